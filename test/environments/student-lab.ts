@@ -10,7 +10,7 @@ import { StoryKeeper } from "../../src/sources/saved/index.ts";
 import { checklistOf, needsSecondLook } from "../../src/teaching/checklist/index.ts";
 import { judgeLab, type LabPlaces } from "../../src/teaching/checklist/node/index.ts";
 import type { ClusterView, TraceEvent } from "../../src/trace/index.ts";
-import { sayIn } from "../../src/views/wording/index.ts";
+import { createTranslator } from "../../src/views/wording/index.ts";
 
 /** Fast, but slow enough for a busy computer to keep its leader most of the time. */
 const preset: Preset = {
@@ -100,7 +100,7 @@ export class StudentLab {
     });
     const cluster = source.control;
     [this.files, this.cutOff] = [cluster, []];
-    const running = runningCluster(source, cluster, sayIn({}));
+    const running = runningCluster(source, cluster, createTranslator({}));
     const outputs = new Map(cluster.known.map(({ id }) => [id, new NodeOutput(id, cluster.known)]));
     running.start({
       onEvent: (event) => {
@@ -166,7 +166,11 @@ export class StudentLab {
       const progress = await judgeLab(this.places);
       if (this.truth !== truth || this.#isBusy) return;
       if (this.#refresher.isAsked && needsSecondLook(progress, false)) return;
-      const { items } = checklistOf(progress, { isTourTaken: true, cluster }, sayIn({})).checklist;
+      const { items } = checklistOf(
+        progress,
+        { isTourTaken: true, cluster },
+        createTranslator({}),
+      ).checklist;
       for (const { id, state, text } of items) {
         if (state === "broken") this.violations.push(`the step ${id} has failed: ${text}`);
       }

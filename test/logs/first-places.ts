@@ -23,7 +23,7 @@ function firstOfCheck(lab: LabFolder): string | undefined {
 }
 
 function firstOfReport(lab: LabFolder): string | undefined {
-  const [table] = contradictionsSection(lab, { say: inEnglish }).blocks;
+  const [table] = contradictionsSection(lab, { t: inEnglish }).blocks;
   return table?.kind === "table" ? table.rows[0]?.[1] : undefined;
 }
 

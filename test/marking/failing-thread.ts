@@ -7,11 +7,11 @@ const failingJob: typeof submissionsJob = (pile, link) =>
     signal: link.signal,
     rest: () => link.rest(),
     onOrder: (listener) => link.onOrder(listener),
-    say: (marked) => {
+    send: (marked) => {
       const name = marked?.submission.name;
       if (name === "fatal") process.exit(1);
       if (name === "endless") Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
-      link.say(marked);
+      link.send(marked);
     },
   });
 

@@ -12,7 +12,7 @@ import {
   type PracticeAnswers,
 } from "../../src/teaching/answers/index.ts";
 import { questionOf } from "../../src/teaching/questions/index.ts";
-import { sayIn } from "../../src/views/wording/index.ts";
+import { createTranslator } from "../../src/views/wording/index.ts";
 
 /** A teacher's puzzle. The player may wake nodes and deliver messages, and nothing else. */
 export const ownPuzzle = `title A first leader
@@ -52,7 +52,11 @@ export function answering(before: PracticeAnswers, results: string): PracticeAns
   return results.split("").reduce((answers, result) => {
     const { name } = answers;
     const number = nextQuestionNumber(answers, "election");
-    const { parts } = questionOf("election", questionSeed(name, "election", number), sayIn({}));
+    const { parts } = questionOf(
+      "election",
+      questionSeed(name, "election", number),
+      createTranslator({}),
+    );
     const picks = parts.map(({ right, options }) => {
       if (result === "+") return right;
       return [options.find(({ id }) => !right.includes(id))?.id ?? "none"];

@@ -171,7 +171,7 @@ async function runCase(each: Case, project: string): Promise<EndedNodes> {
   const stopping = new AbortController();
   let said = "";
   const progress = {
-    say: (text: string) => void (said += text),
+    report: (text: string) => void (said += text),
     onChange: (run: Run) => (each.until?.(run, said) === true ? stopping.abort() : undefined),
   };
   const asked = { name: "case", seed: 7, seconds, hasFaults };

@@ -18,16 +18,16 @@ for (const wire of disguisedWires) {
   const total = { errors: 0, hints: 0, unjudged: 0, seen: 0, proved: 0 };
   for (let seed = first; seed < first + count; seed++) {
     const disguise = new Disguise(seed);
-    const say = (text: string) => console.log(`${wire}, ${disguise.toString()}: ${text}`);
+    const t = (text: string) => console.log(`${wire}, ${disguise.toString()}: ${text}`);
     const { errors, hints, gaps } = verdictOnTalk(messageRun(seed), wire, disguise);
     const [finding] = [...errors, ...hints];
-    if (finding !== undefined) say(`${finding.certainty}: ${finding.text}`);
-    if (values.gaps === true && gaps.length > 0) say(`not checked: ${gaps[0]}`);
+    if (finding !== undefined) t(`${finding.certainty}: ${finding.text}`);
+    if (values.gaps === true && gaps.length > 0) t(`not checked: ${gaps[0]}`);
     const { bug, steps } = plantedRun(seed);
     const found = verdictOnTalk(steps, wire, disguise);
     const isProved = found.errors.some(({ rule }) => rule === bug);
     const isSeen = isProved || found.hints.some(({ rule }) => rule === bug);
-    if (values.gaps === true && !isSeen && found.gaps.length === 0) say(`misses ${bug}`);
+    if (values.gaps === true && !isSeen && found.gaps.length === 0) t(`misses ${bug}`);
     total.errors += Number(errors.length > 0);
     total.hints += Number(hints.length > 0);
     total.unjudged += Number(gaps.length > 0);

@@ -65,16 +65,16 @@ const waiting = seeds.flatMap((seed) => tallies.map((tally) => ({ seed, tally })
 
 async function work(): Promise<void> {
   for (const { seed, tally } of waiting) {
-    const say = (text: string) => console.log(`${tally.subject.name}, seed ${seed}: ${text}`);
+    const t = (text: string) => console.log(`${tally.subject.name}, seed ${seed}: ${text}`);
     const began = performance.now();
     try {
       const { miss, unreached } = await tally.subject.run(seed);
       if (miss === undefined) tally.right++;
-      else say(miss);
+      else t(miss);
       if (unreached.length === 0) tally.whole++;
-      else say(`not reached: ${unreached.join(", ")}`);
+      else t(`not reached: ${unreached.join(", ")}`);
     } catch (error) {
-      say(String(error));
+      t(String(error));
     }
     tally.seconds += (performance.now() - began) / 1000;
   }

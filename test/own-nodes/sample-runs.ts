@@ -50,7 +50,7 @@ export async function runSample(bug: MarkedBug | undefined, seed: number): Promi
     const reading = await loadSetup(project);
     assert.ok(reading?.kind === "read", JSON.stringify(reading));
     const asked = { name: "sample", seed, seconds: undefined, hasFaults: true };
-    return await feedOwnNodes(reading.setup, asked, { say() {} }, new AbortController().signal);
+    return await feedOwnNodes(reading.setup, asked, { report() {} }, new AbortController().signal);
   } finally {
     await rm(project, { recursive: true, force: true });
   }

@@ -50,10 +50,10 @@ test("in a low page, as with a large zoom, the toolbar does not cover the senten
   const { page, tell } = await server.open({ theme: "dark", width: 400, height: 350 });
   await tell(openSample("recorded", null).opened);
   await page.locator(".say", { hasText: "is broken" }).waitFor();
-  const [say, toolbar] = await Promise.all(
+  const [t, toolbar] = await Promise.all(
     [".say", ".toolbar"].map((part) => page.locator(part).first().boundingBox()),
   );
-  assert(say && toolbar && say.y + say.height <= toolbar.y, JSON.stringify([say, toolbar]));
+  assert(t && toolbar && t.y + t.height <= toolbar.y, JSON.stringify([t, toolbar]));
   await page.close();
 });
 

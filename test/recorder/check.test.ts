@@ -46,7 +46,7 @@ async function checkUntil(
     { folder: lab, go, way: "own", millis: 120_000, only, ...more },
     {
       signal: stopping.signal,
-      say(message) {
+      send(message) {
         if (message.kind === "checking" && isEnough(labAnswerOf(message.check))) stopping.abort();
       },
     },
@@ -103,7 +103,7 @@ test("a check names the rules that cannot read a vote, and ends as old when a fi
     { folder: lab, go, way: "own", millis: 120_000, only: ["TestInitialElection2A"] },
     {
       signal: new AbortController().signal,
-      say(message) {
+      send(message) {
         const hasRun =
           message.kind === "checking" && message.check.tests.some(({ runs }) => runs.own > 0);
         if (hasRun) appendFileSync(join(lab, "raft.go"), "// saved\n");

@@ -47,7 +47,7 @@ async function studentLab(context: TestContext, stored?: LabCheck) {
       { folder, go, way: "own", millis: 120_000, ...more },
       {
         signal: stop.signal,
-        say(message) {
+        send(message) {
           if (message.kind === "checking" && isEnough(labAnswerOf(message.check))) stop.abort();
         },
       },

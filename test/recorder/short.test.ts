@@ -257,7 +257,7 @@ async function checked(bug: string, isEnough: (answer: LabAnswer) => boolean): P
     { folder, go, way: "own", millis: 120_000, only: ["TestBasicAgree2B", shortTest] },
     {
       signal: stopping.signal,
-      say(message) {
+      send(message) {
         if (message.kind === "checking" && isEnough(labAnswerOf(message.check))) stopping.abort();
       },
     },

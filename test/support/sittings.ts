@@ -120,7 +120,7 @@ export class Sittings {
     assert(source.kind === "source");
     const story = await openStory(await storyIn(this.folder));
     const report: Report = reportOfStory(story, source.lab, {
-      say: inEnglish,
+      t: inEnglish,
       draw: ({ width }) => ({
         svg: `<svg xmlns="http://www.w3.org/2000/svg"/>`,
         width,

@@ -12,7 +12,7 @@ import {
   titleOf,
 } from "../../src/teaching/checklist/steps.ts";
 import { labQuestions } from "../../src/teaching/report/index.ts";
-import { sayIn } from "../../src/views/wording/index.ts";
+import { createTranslator } from "../../src/views/wording/index.ts";
 
 // The walkthrough and the numbered steps of two pages come from src/teaching/checklist/steps.ts.
 // UPDATE=1 writes them again. Only the descriptions of the pictures are written in package.nls.json itself.
@@ -24,8 +24,8 @@ const readTexts = () =>
 
 const steps = labStepsOf(defaultLabTask).map((id) => ({
   id,
-  title: titleOf(id, defaultLabTask, sayIn({})),
-  question: labQuestions(sayIn({}))[id],
+  title: titleOf(id, defaultLabTask, createTranslator({})),
+  question: labQuestions(createTranslator({}))[id],
   ...(stepGuides[id] ?? assert.fail(`the step ${id} has no guide`)),
 }));
 const allSteps = [...steps, { id: "extra", question: undefined, ...extraStep }];

@@ -11,7 +11,7 @@ import type { Frame } from "playwright-core";
 import { questionSeed } from "../../src/teaching/answers/index.ts";
 import { levelOf, type PuzzleId } from "../../src/teaching/puzzles/index.ts";
 import { questionKinds, questionOf, questionTitleOf } from "../../src/teaching/questions/index.ts";
-import { sayIn } from "../../src/views/wording/index.ts";
+import { createTranslator } from "../../src/views/wording/index.ts";
 import { pressTool, submitInBox } from "../support/panel-controls.ts";
 import { until } from "../support/until.ts";
 import { Workbench, type ThemeName } from "../support/workbench.ts";
@@ -86,7 +86,7 @@ try {
 /** Puzzles, a film, and each kind of question, beside the tree. A teacher's task arrives after the first win. */
 async function practiceScenes(): Promise<void> {
   if (!isWanted("practice") && only?.some((start) => start.startsWith("practice")) !== true) return;
-  const say = sayIn({});
+  const t = createTranslator({});
   await workbench.palette("Raft Lab: Practise");
   const page = await workbench.practice();
   // Each series of pictures changes the size of the window.
@@ -116,12 +116,12 @@ async function practiceScenes(): Promise<void> {
     await take(`practice-${id}`, practiceSizes);
   }
   for (const kind of questionKinds) {
-    const opened = goOnTo(questionTitleOf(kind, say));
+    const opened = goOnTo(questionTitleOf(kind, t));
     if (kind === questionKinds[0]) await workbench.answer("Ada Example");
     await opened;
     await take(`practice-${kind}`, practiceSizes);
     if (kind !== "safe") continue;
-    const { parts } = questionOf(kind, questionSeed("Ada Example", kind, 1), say);
+    const { parts } = questionOf(kind, questionSeed("Ada Example", kind, 1), t);
     await (
       await mouse()
     ).answer(parts.map(({ options }) => ({ right: options.slice(-1).map(({ id }) => id) })));

@@ -4,7 +4,7 @@ import type { Frame } from "playwright-core";
 import * as v from "valibot";
 import { Attempt, levelOf, type PuzzleId } from "../../src/teaching/puzzles/index.ts";
 import type { AskedPart } from "../../src/teaching/questions/index.ts";
-import { sayIn } from "../../src/views/wording/index.ts";
+import { createTranslator } from "../../src/views/wording/index.ts";
 
 /** A button, as a user would describe it. */
 export interface WantedButton {
@@ -22,7 +22,7 @@ export interface WantedButton {
 /** The buttons for the moves of our solution. */
 export function moveButtonsOf(id: PuzzleId): readonly WantedButton[] {
   const level = levelOf(id);
-  const attempt = new Attempt(level, sayIn({}));
+  const attempt = new Attempt(level, createTranslator({}));
   return level.puzzle.solution.map(({ text }, made) => {
     const { offers } = attempt.screen;
     assert(attempt.move(text), text);

@@ -12,14 +12,14 @@ import type { Frame } from "playwright-core";
 import { questionSeed } from "../../src/teaching/answers/index.ts";
 import { levelOf, puzzleIds, type PuzzleId } from "../../src/teaching/puzzles/index.ts";
 import { questionKinds, questionOf, questionTitleOf } from "../../src/teaching/questions/index.ts";
-import { sayIn } from "../../src/views/wording/index.ts";
+import { createTranslator } from "../../src/views/wording/index.ts";
 import { versionNamed } from "../../tools/vscode-server.mjs";
 import { Workbench } from "../support/workbench.ts";
 import { moveButtonsOf, PracticeMouse, pressByKeys } from "./practice-page.ts";
 
 const version = versionNamed(process.env["RAFT_LAB_VSCODE_VERSION"] ?? "newest");
 const root = join(import.meta.dirname, "..", "..");
-const say = sayIn({});
+const t = createTranslator({});
 
 const name = "Ann Example";
 /** The moment that the README shows. */
@@ -112,8 +112,8 @@ suite(`puzzles and questions in VS Code ${version}`, () => {
     for (const kind of questionKinds) {
       await click("Next");
       if (kind === questionKinds[0]) await workbench.answer(name);
-      await shows(questionTitleOf(kind, say));
-      await mouse.answer(questionOf(kind, questionSeed(name, kind, 1), say).parts);
+      await shows(questionTitleOf(kind, t));
+      await mouse.answer(questionOf(kind, questionSeed(name, kind, 1), t).parts);
       await page.getByText("Done", { exact: true }).waitFor();
     }
   });

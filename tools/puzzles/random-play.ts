@@ -1,7 +1,7 @@
 import { Game, lineOfMove } from "../../src/sources/scenario/index.ts";
 import { Chance } from "../../src/sources/simulator/index.ts";
 import { Attempt, deadEndOf, type Level } from "../../src/teaching/puzzles/index.ts";
-import { sayIn } from "../../src/views/wording/index.ts";
+import { createTranslator } from "../../src/views/wording/index.ts";
 
 const maxMoves = 60;
 
@@ -47,7 +47,7 @@ function playOut(game: Game, { puzzle }: Level, chance: Chance, lines: string[])
   }
   let deadEnd: string | null = null;
   while (lines.length < maxMoves) {
-    deadEnd ??= deadEndOf(game, sayIn({}));
+    deadEnd ??= deadEndOf(game, createTranslator({}));
     const moves = game.moves();
     const newest = moves.filter(({ kind }) => kind === "deliver").slice(-4);
     const move = chance.pick(newest.length > 0 && chance.happens(0.6) ? newest : moves);
@@ -63,7 +63,7 @@ function playOut(game: Game, { puzzle }: Level, chance: Chance, lines: string[])
 
 /** Makes the screen and the film of a win that nobody has planned. */
 async function showWin(level: Level, lines: readonly string[]): Promise<void> {
-  const attempt = new Attempt(level, sayIn({}));
+  const attempt = new Attempt(level, createTranslator({}));
   for (const line of lines) attempt.move(line);
   if (attempt.screen.win === null) throw new Error("the screen shows no win");
   if (level.ignoring.length === 0) return;

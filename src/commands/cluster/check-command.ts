@@ -16,10 +16,7 @@ export async function checkCluster(
   { cluster, files, watch, words }: RunningCluster,
   host: Host,
 ): Promise<Checked | undefined> {
-  const comparing = host.say(
-    "Comparing the files of {0}",
-    nodesText(cluster.members.length, host.say),
-  );
+  const comparing = host.t("Comparing the files of {0}", nodesText(cluster.members.length, host.t));
   const differences = await host.withProgressIfLong(comparing, async (signal) => {
     try {
       return (await files?.compareFiles(signal)) ?? [];
@@ -58,8 +55,8 @@ export async function checkCluster(
 }
 
 /** Tells when a changed file is written anew. Until then, the user can look at the change. */
-function whatFollows({ say }: Host): string {
-  return say(
+function whatFollows({ t }: Host): string {
+  return t(
     "If you edit a .log, .storage or .state_machine, your version stays until the node next writes to it. The node then renames your version to end in .differs, and writes the file again.",
   );
 }

@@ -40,19 +40,19 @@ export function checkSummary(
 ): Summary {
   const more = findings.length + differences.length - 1;
   const withMore = (text: string): string =>
-    more > 0 ? words.say("{0} (And {1} more.)", text, more) : text;
+    more > 0 ? words.t("{0} (And {1} more.)", text, more) : text;
   const [finding] = findings;
   if (finding !== undefined) {
-    const text = withMore(words.say("A rule of Raft is broken: {0}", finding));
+    const text = withMore(words.t("A rule of Raft is broken: {0}", finding));
     return { severity: "error", text, offers: [outputOffer(words)] };
   }
   const [difference] = differences;
-  const held = words.say("No rule was broken in {0} events.", events);
+  const held = words.t("No rule was broken in {0} events.", events);
   if (difference === undefined) {
-    const text = words.say(
+    const text = words.t(
       "No rule was broken in {0} events, and the files of {1} agree.",
       events,
-      nodesText(nodes, words.say),
+      nodesText(nodes, words.t),
     );
     return { severity: "information", text: nodes === 0 ? held : text, offers: [] };
   }
@@ -70,7 +70,7 @@ function isTruth({ file }: WordedDifference): boolean {
 
 /** A sentence that names the node and the file. */
 export function fileText({ node, file, text }: WordedDifference, words: Words): string {
-  return words.say("{0}: {1} {2}", words.nameOf(node), file, text);
+  return words.t("{0}: {1} {2}", words.nameOf(node), file, text);
 }
 
 /** Null if no single line shows the difference. */
@@ -86,6 +86,6 @@ function openingOf(
   if (line === null || !file.endsWith(".log")) return [];
   const argument = { node, index: firstEntry + line - 1 };
   return [
-    { label: words.say("Open Line {0}", line), command: "raftLab.openReplicatedLog", argument },
+    { label: words.t("Open Line {0}", line), command: "raftLab.openReplicatedLog", argument },
   ];
 }

@@ -13,7 +13,7 @@ export function pauseCluster(
   running: RunningCluster,
   host: Host,
 ): Promise<Refused | undefined> {
-  return performAction(running, { kind: "pause" }, host.say("Pausing the cluster"), host);
+  return performAction(running, { kind: "pause" }, host.t("Pausing the cluster"), host);
 }
 
 export function resumeCluster(
@@ -21,7 +21,7 @@ export function resumeCluster(
   running: RunningCluster,
   host: Host,
 ): Promise<Refused | undefined> {
-  return performAction(running, { kind: "resume" }, host.say("Resuming the cluster"), host);
+  return performAction(running, { kind: "resume" }, host.t("Resuming the cluster"), host);
 }
 
 export async function setSpeed(
@@ -31,14 +31,14 @@ export async function setSpeed(
 ): Promise<SpeedSet | Refused | undefined> {
   const speed = speedArgument(raw) ?? (await chosenSpeed(running, host));
   if (speed === undefined) return undefined;
-  const title = host.say("Setting the speed");
+  const title = host.t("Setting the speed");
   return (await performAction(running, { kind: "setSpeed", speed }, title, host)) ?? { speed };
 }
 
 const presetSpeeds: readonly number[] = [0.1, 0.25, 0.5, 1, 2, 5, 10];
 
 async function chosenSpeed(running: RunningCluster, host: Host): Promise<number | undefined> {
-  const another = { label: host.say("Another Speed…"), description: "", speed: null };
+  const another = { label: host.t("Another Speed…"), description: "", speed: null };
   const choice = await pickSpeed(presetSpeeds, running.watch.view.speed, [another], host);
   return choice?.speed === null ? askSpeed(running, host) : choice?.speed;
 }
@@ -46,8 +46,8 @@ async function chosenSpeed(running: RunningCluster, host: Host): Promise<number 
 async function askSpeed(running: RunningCluster, host: Host): Promise<number | undefined> {
   const { slowest, fastest } = speedRange;
   const answer = await host.askText({
-    title: host.say("Set Speed"),
-    prompt: host.say("A factor from {0} to {1}, where 1 is normal speed.", slowest, fastest),
+    title: host.t("Set Speed"),
+    prompt: host.t("A factor from {0} to {1}, where 1 is normal speed.", slowest, fastest),
     placeholder: "0.5",
     value: "",
     judge: (text) => judgementOf(text, running),

@@ -76,10 +76,10 @@ export function whileRunning(
     if (running !== undefined) return command(raw, running, parts, isByHand);
     if (lab.state.kind !== "idle") return refuseBusy(parts);
     return host.refuse(
-      host.say("No cluster is running. Start one first."),
+      host.t("No cluster is running. Start one first."),
       host.has("raftLab.startCluster")
-        ? { label: host.say("Start Raft Cluster"), command: "raftLab.startCluster" }
-        : { label: host.say("Start Simulation"), command: "raftLab.startSimulation" },
+        ? { label: host.t("Start Raft Cluster"), command: "raftLab.startCluster" }
+        : { label: host.t("Start Simulation"), command: "raftLab.startSimulation" },
     );
   };
 }
@@ -120,11 +120,9 @@ function asClient(kind: "submit" | "read", command: ClusterCommand): CommandHand
     if (isKnown === true) return command(raw, running, host, panel);
     const { about } = running.run.description;
     if (about?.kind === "ownNodes" && about.wire === "raftos")
-      return host.refuse(
-        host.say("raftos has no clients. Your script writes and reads the values."),
-      );
+      return host.refuse(host.t("raftos has no clients. Your script writes and reads the values."));
     return host.refuse(refusalText({ kind: "noClient" }, running.words), {
-      label: host.say("Open raft-nodes.jsonc"),
+      label: host.t("Open raft-nodes.jsonc"),
       command: "raftLab.openNodesFile",
     });
   });

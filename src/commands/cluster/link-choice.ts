@@ -50,7 +50,7 @@ export async function pickLink(
       link,
     })),
   ];
-  const placeholder = host.say("Which link?");
+  const placeholder = host.t("Which link?");
   return (await host.pickOne({ title, placeholder, items, active: items[0] }))?.link;
 }
 
@@ -58,21 +58,21 @@ export async function pickLink(
 function standingText(
   { from, to }: DirectedLink,
   { watch, words }: RunningCluster,
-  { say }: Host,
+  { t }: Host,
 ): string {
   const { view } = watch;
   const ways = waysOf({ from, to });
   const cut = ways.filter((way) => view.cutLinks.has(linkName(way.from, way.to)));
   const [only] = cut;
-  if (cut.length === 2) return say("cut");
+  if (cut.length === 2) return t("cut");
   if (only !== undefined) {
-    return say("cut from {0} to {1}", words.nameOf(only.from), words.nameOf(only.to));
+    return t("cut from {0} to {1}", words.nameOf(only.from), words.nameOf(only.to));
   }
   const isDisturbed = ways.some((way) => {
     const found = disturbanceOf(view, way.from, way.to);
     return found !== undefined && (found.delay.max > 0 || found.loss > 0);
   });
-  return isDisturbed ? say("slow or lossy") : "";
+  return isDisturbed ? t("slow or lossy") : "";
 }
 
 /** Asks the user whether both directions of a link are meant, or only one. */
@@ -90,12 +90,12 @@ export async function pickWay(
 ): Promise<readonly DirectedLink[] | undefined> {
   const both = waysOf(link);
   const items = [
-    { label: host.say("Both ways"), ways: both },
+    { label: host.t("Both ways"), ways: both },
     ...both.map((way) => ({
-      label: host.say("Only from {0} to {1}", words.nameOf(way.from), words.nameOf(way.to)),
+      label: host.t("Only from {0} to {1}", words.nameOf(way.from), words.nameOf(way.to)),
       ways: [way],
     })),
   ];
-  const placeholder = host.say("Which direction?");
+  const placeholder = host.t("Which direction?");
   return (await host.pickOne({ title, placeholder, items, active: items[0] }))?.ways;
 }

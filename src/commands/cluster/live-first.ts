@@ -31,27 +31,25 @@ export function refuseOverOtherRun(kind: OtherRunKind, host: Host): Refused {
   switch (kind) {
     case "tour":
       return host.refuse(
-        host.say(
-          "The panel shows the guided tour, not your cluster. End the tour, then try again.",
-        ),
-        { label: host.say("End the Tour"), command: "raftLab.endTour" },
+        host.t("The panel shows the guided tour, not your cluster. End the tour, then try again."),
+        { label: host.t("End the Tour"), command: "raftLab.endTour" },
       );
     case "scenario":
       return host.refuse(
-        host.say("The panel shows a lesson, not your cluster. Close the lesson, then try again."),
-        { label: host.say("Close the Lesson"), command: "raftLab.closeScenario" },
+        host.t("The panel shows a lesson, not your cluster. Close the lesson, then try again."),
+        { label: host.t("Close the Lesson"), command: "raftLab.closeScenario" },
       );
     case "run":
       return host.refuse(
-        host.say("The panel shows a saved run, not your cluster. Close the run, then try again."),
-        { label: host.say("Close the Run"), command: "raftLab.closeRun" },
+        host.t("The panel shows a saved run, not your cluster. Close the run, then try again."),
+        { label: host.t("Close the Run"), command: "raftLab.closeRun" },
       );
     case "recording":
       return host.refuse(
-        host.say(
+        host.t(
           "The panel shows a recorded test, not your cluster. Close the test, then try again.",
         ),
-        { label: host.say("Close the Test"), command: "raftLab.closeRun" },
+        { label: host.t("Close the Test"), command: "raftLab.closeRun" },
       );
     default:
       return unreachable(kind);

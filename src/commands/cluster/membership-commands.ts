@@ -19,7 +19,7 @@ export async function addNode(
   if (as === undefined) return undefined;
   const { cluster } = running;
   const before = new Set(cluster.members.map(({ id }) => id));
-  const title = host.say("Adding a node to the cluster");
+  const title = host.t("Adding a node to the cluster");
   const refused = await performAction(running, { kind: "addNode", as }, title, host);
   if (refused !== undefined) return refused;
   const added = cluster.members.findLast(({ id }) => !before.has(id));
@@ -35,7 +35,7 @@ export async function removeNode(
   running: RunningCluster,
   host: Host,
 ): Promise<NodeChanged | Refused | undefined> {
-  const title = host.say("Remove Node");
+  const title = host.t("Remove Node");
   const named = nodeArgument(raw);
   const node =
     named === null
@@ -48,7 +48,7 @@ export async function removeNode(
   }
   if (!isConfirmedArgument(raw) && !(await isMeant(node, running, host))) return undefined;
 
-  const removing = host.say("Removing {0}", words.nameOf(node));
+  const removing = host.t("Removing {0}", words.nameOf(node));
   const refused = await performAction(running, { kind: "removeNode", node }, removing, host);
   if (refused !== undefined) return refused;
   // The node stops in the turn after the one that committed the removal.
@@ -59,18 +59,18 @@ export async function removeNode(
 function chosenStanding(host: Host): Promise<"voter" | "learner" | undefined> {
   const items = [
     {
-      label: host.say("As a voter"),
-      description: host.say("catches up, then counts towards majorities"),
+      label: host.t("As a voter"),
+      description: host.t("catches up, then counts towards majorities"),
       as: "voter",
     },
     {
-      label: host.say("As a learner"),
-      description: host.say("receives the log, but does not vote"),
+      label: host.t("As a learner"),
+      description: host.t("receives the log, but does not vote"),
       as: "learner",
     },
   ] as const;
-  const title = host.say("Add Node");
-  const placeholder = host.say("Should the new node vote?");
+  const title = host.t("Add Node");
+  const placeholder = host.t("Should the new node vote?");
   return host.pickOne({ title, placeholder, items, active: items[0] }).then((choice) => choice?.as);
 }
 
@@ -82,22 +82,20 @@ function isMeant(
   const leader = leaderIn(watch.view);
   const stays =
     files === null
-      ? host.say("The node is stopped for good, and its name is never reused.")
-      : host.say(
+      ? host.t("The node is stopped for good, and its name is never reused.")
+      : host.t(
           "The node is stopped for good. Its files stay in the folder, and its name is never reused.",
         );
-  const elected = host.say("It is the leader, so the others will elect a new one.");
-  const fragile = host.say(
-    "Without it, a single crash would leave the cluster without a majority.",
-  );
+  const elected = host.t("It is the leader, so the others will elect a new one.");
+  const fragile = host.t("Without it, a single crash would leave the cluster without a majority.");
   const detail = [
     stays,
     ...(leader?.id === node ? [elected] : []),
     ...(survivesCrashWithout(node, watch.view, leader) ? [] : [fragile]),
   ];
   return host.confirmed({
-    question: host.say("Remove {0} from the cluster?", words.nameOf(node)),
+    question: host.t("Remove {0} from the cluster?", words.nameOf(node)),
     detail: detail.join(" "),
-    yes: host.say("Remove"),
+    yes: host.t("Remove"),
   });
 }

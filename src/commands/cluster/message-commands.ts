@@ -11,18 +11,18 @@ import { messageArgument, millisArgument } from "./fault-arguments.ts";
 import { performAction, type ClusterChange } from "./perform-action.ts";
 
 export const dropMessage = onMessage(
-  ({ say }) => say("Drop Message"),
+  ({ t }) => t("Drop Message"),
   (message) => ({ kind: "dropMessage", message }),
 );
 
 export const duplicateMessage = onMessage(
-  ({ say }) => say("Duplicate Message"),
+  ({ t }) => t("Duplicate Message"),
   (message) => ({ kind: "duplicateMessage", message }),
 );
 
 /** Makes a message arrive later. If no time is given, it is held back for an election timeout. */
 export const holdMessage = onMessage(
-  ({ say }) => say("Hold Back Message"),
+  ({ t }) => t("Hold Back Message"),
   (message, raw, { history }) => {
     const { timing } = history.moment(history.count);
     const millis = millisArgument(raw) ?? (timing ?? paperTiming).electionTimeoutMillis.max;
@@ -60,7 +60,7 @@ async function chosenMessage(
   // The user chose this message in the past. It is no longer on its way.
   if (!hasJustReturned(raw)) return named;
   return host.refuse(
-    host.say(
+    host.t(
       "The panel is live again, and that message is in the past. Choose one that is in flight now.",
     ),
   );
@@ -78,25 +78,25 @@ async function pickMessage(
   const { inFlight } = history.moment(history.count);
   const items = [...inFlight].map(([id, { message, original }]): MessageItem => ({
     label: `${words.nameOf(message.from)} → ${words.nameOf(message.to)}`,
-    description: `${original?.method ?? message.kind}, ${host.say("term {0}", message.term)}, ${messageLabel(message, words)}`,
+    description: `${original?.method ?? message.kind}, ${host.t("term {0}", message.term)}, ${messageLabel(message, words)}`,
     id,
   }));
   if (items.length === 0 && isOwnProgram) {
-    const text = host.say(
+    const text = host.t(
       "The messages of your nodes arrive at once. Delay those of one link, then choose one of them.",
     );
     return host.refuse(text, {
-      label: host.say("Delay Messages…"),
+      label: host.t("Delay Messages…"),
       command: "raftLab.disturbNetwork",
     });
   }
   if (items.length === 0) {
     return host.refuse(
-      host.say("No message is in flight. Pause the cluster when you see one, then try again."),
+      host.t("No message is in flight. Pause the cluster when you see one, then try again."),
     );
   }
   const placeholder = isOwnProgram
-    ? host.say("Which message?")
-    : host.say("Which message? Pause the cluster to have time to choose.");
+    ? host.t("Which message?")
+    : host.t("Which message? Pause the cluster to have time to choose.");
   return (await host.pickOne({ title, placeholder, items, active: items[0] }))?.id;
 }

@@ -24,8 +24,8 @@ export async function partition(raw: unknown, running: RunningCluster, host: Hos
   const given = groupsArgument(raw)?.map(named);
   if (given !== undefined) return change([{ kind: "partition", groups: given }], running, host);
   const side = sideArgument(raw);
-  const title = host.say("Partition Network");
-  const placeholder = host.say("Which nodes should be cut off? On the panel, Shift+click them.");
+  const title = host.t("Partition Network");
+  const placeholder = host.t("Which nodes should be cut off? On the panel, Shift+click them.");
   const nodes =
     side === null
       ? await pickNodes({ title, placeholder, running }, host)
@@ -34,26 +34,26 @@ export async function partition(raw: unknown, running: RunningCluster, host: Hos
   const others = members.filter((id) => !nodes.includes(id));
   if (nodes.length === 0 || others.length === 0) {
     return host.refuse(
-      host.say("A partition has two sides. Choose some of the nodes, but not all of them."),
+      host.t("A partition has two sides. Choose some of the nodes, but not all of them."),
     );
   }
   if (side !== null && hasJustReturned(raw)) {
     const names = nodes.map(running.words.nameOf).join(", ");
-    if (!(await isStillWanted(title, host.say("Cut Off {0}", names), host))) return undefined;
+    if (!(await isStillWanted(title, host.t("Cut Off {0}", names), host))) return undefined;
   }
   const actions = cutsAround(nodes, running);
   return actions.length > 0
     ? change(actions, running, host)
-    : host.refuse(host.say("These nodes are already cut off from the others."));
+    : host.refuse(host.t("These nodes are already cut off from the others."));
 }
 
 /** Cuts all links of a node. The other links stay as they are. */
 export async function isolateNode(raw: unknown, running: RunningCluster, host: Host): Answer {
   const node = await chosenNode(raw, running, host, {
-    title: host.say("Isolate Node"),
+    title: host.t("Isolate Node"),
     among: allNodes,
-    none: host.say("The cluster has no nodes."),
-    label: (name) => host.say("Isolate {0}", name),
+    none: host.t("The cluster has no nodes."),
+    label: (name) => host.t("Isolate {0}", name),
   });
   if (typeof node !== "string") return node;
   const actions = cutsAround([node], running);
@@ -61,8 +61,8 @@ export async function isolateNode(raw: unknown, running: RunningCluster, host: H
   const name = running.words.nameOf(node);
   return host.refuse(
     running.cluster.members.length === 1
-      ? host.say("{0} is the only node, so there is nothing to cut it off from.", name)
-      : host.say("{0} is already isolated.", name),
+      ? host.t("{0} is the only node, so there is nothing to cut it off from.", name)
+      : host.t("{0} is already isolated.", name),
   );
 }
 
@@ -83,27 +83,27 @@ export function healEverything(_raw: unknown, running: RunningCluster, host: Hos
 export function cutLink(raw: unknown, running: RunningCluster, host: Host): Answer {
   return changeLink(raw, running, host, {
     kind: "cutLink",
-    title: host.say("Cut Link"),
-    none: host.say("Every link is already cut."),
-    label: (name) => host.say("Cut {0}", name),
+    title: host.t("Cut Link"),
+    none: host.t("Every link is already cut."),
+    label: (name) => host.t("Cut {0}", name),
   });
 }
 
 export function healLink(raw: unknown, running: RunningCluster, host: Host): Answer {
   return changeLink(raw, running, host, {
     kind: "healLink",
-    title: host.say("Heal Link"),
-    none: host.say("No link is cut."),
-    label: (name) => host.say("Heal {0}", name),
+    title: host.t("Heal Link"),
+    none: host.t("No link is cut."),
+    label: (name) => host.t("Heal {0}", name),
   });
 }
 
 /** Delays or loses messages, on one link or on all. */
 export async function disturbNetwork(raw: unknown, running: RunningCluster, host: Host): Answer {
-  const title = host.say("Delay or Lose Messages");
+  const title = host.t("Delay or Lose Messages");
   const given = linkArgument(raw);
   const trouble = troubleArgument(raw);
-  const all = host.say("All links");
+  const all = host.t("All links");
   const link =
     given ??
     (trouble === null ? await pickLink({ title, running, among: () => true, all }, host) : null);
@@ -187,7 +187,7 @@ async function change(
   running: RunningCluster,
   host: Host,
 ): Answer {
-  const refused = await performAll(running, actions, host.say("Changing the network"), host);
+  const refused = await performAll(running, actions, host.t("Changing the network"), host);
   return refused ?? standingOf(running);
 }
 

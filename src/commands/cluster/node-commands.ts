@@ -13,13 +13,13 @@ export async function crashNode(
   host: Host,
 ): Promise<NodeChanged | Refused | undefined> {
   const node = await chosenNode(raw, running, host, {
-    title: host.say("Crash Node"),
+    title: host.t("Crash Node"),
     among: runningNodes,
-    none: host.say("No node is running. Restart one first."),
-    label: (name) => host.say("Crash {0}", name),
+    none: host.t("No node is running. Restart one first."),
+    label: (name) => host.t("Crash {0}", name),
   });
   if (typeof node !== "string") return node;
-  const title = host.say("Crashing {0}", running.words.nameOf(node));
+  const title = host.t("Crashing {0}", running.words.nameOf(node));
   return (await performAction(running, { kind: "crash", node }, title, host)) ?? { node };
 }
 
@@ -29,13 +29,13 @@ export async function restartNode(
   host: Host,
 ): Promise<NodeChanged | Refused | undefined> {
   const node = await chosenNode(raw, running, host, {
-    title: host.say("Restart Node"),
+    title: host.t("Restart Node"),
     among: crashedNodes,
-    none: host.say("Every node is running. Crash one first."),
-    label: (name) => host.say("Restart {0}", name),
+    none: host.t("Every node is running. Crash one first."),
+    label: (name) => host.t("Restart {0}", name),
   });
   if (typeof node !== "string") return node;
-  const title = host.say("Restarting {0}", running.words.nameOf(node));
+  const title = host.t("Restarting {0}", running.words.nameOf(node));
   return (await performAction(running, { kind: "restart", node }, title, host)) ?? { node };
 }
 
@@ -46,19 +46,19 @@ export async function crashMidWrite(
   host: Host,
 ): Promise<NodeChanged | Refused | undefined> {
   const node = await chosenNode(raw, running, host, {
-    title: host.say("Crash Node in the Middle of a Write"),
+    title: host.t("Crash Node in the Middle of a Write"),
     among: runningNodes,
-    none: host.say("No node is running. Restart one first."),
-    label: (name) => host.say("Crash {0} During Its Next Write", name),
+    none: host.t("No node is running. Restart one first."),
+    label: (name) => host.t("Crash {0} During Its Next Write", name),
   });
   if (typeof node !== "string") return node;
   const name = running.words.nameOf(node);
   const action = { kind: "crash", node, midWrite: true } as const;
-  const refused = await performAction(running, action, host.say("Crashing {0}", name), host);
+  const refused = await performAction(running, action, host.t("Crashing {0}", name), host);
   if (refused !== undefined) return refused;
   if (running.watch.view.nodes.get(node)?.life.kind === "running") {
-    host.sayDone(
-      host.say("{0} will crash during its next write. Submit an entry to make it write.", name),
+    host.showDoneStatus(
+      host.t("{0} will crash during its next write. Submit an entry to make it write.", name),
     );
   }
   return { node };
@@ -72,13 +72,13 @@ export async function timeOutNode(
 ): Promise<NodeChanged | Refused | undefined> {
   const leader = leaderIn(running.watch.view)?.id;
   const node = await chosenNode(raw, running, host, {
-    title: host.say("Force Election Timeout"),
+    title: host.t("Force Election Timeout"),
     among: (other) => runningNodes(other) && other.id !== leader,
-    none: host.say("No other node is running. Restart one first."),
-    label: (name) => host.say("Time Out {0}", name),
+    none: host.t("No other node is running. Restart one first."),
+    label: (name) => host.t("Time Out {0}", name),
   });
   if (typeof node !== "string") return node;
-  const title = host.say("Forcing an election timeout on {0}", running.words.nameOf(node));
+  const title = host.t("Forcing an election timeout on {0}", running.words.nameOf(node));
   return (await performAction(running, { kind: "timeOut", node }, title, host)) ?? { node };
 }
 
@@ -90,13 +90,13 @@ export async function transferLeadershipCommand(
 ): Promise<NodeChanged | Refused | undefined> {
   const leader = leaderIn(running.watch.view)?.id;
   const node = await chosenNode(raw, running, host, {
-    title: host.say("Transfer Leadership"),
+    title: host.t("Transfer Leadership"),
     among: (other) => runningNodes(other) && other.id !== leader,
-    none: host.say("No other node is running. Restart one first."),
-    label: (name) => host.say("Make {0} the Leader", name),
+    none: host.t("No other node is running. Restart one first."),
+    label: (name) => host.t("Make {0} the Leader", name),
   });
   if (typeof node !== "string") return node;
-  const title = host.say("Transferring leadership to {0}", running.words.nameOf(node));
+  const title = host.t("Transferring leadership to {0}", running.words.nameOf(node));
   return (await performAction(running, { kind: "transfer", to: node }, title, host)) ?? { node };
 }
 
@@ -107,22 +107,22 @@ export async function takeSnapshot(
   host: Host,
 ): Promise<NodeChanged | Refused | undefined> {
   const node = await chosenNode(raw, running, host, {
-    title: host.say("Take Snapshot"),
+    title: host.t("Take Snapshot"),
     among: runningNodes,
-    none: host.say("No node is running. Restart one first."),
-    label: (name) => host.say("Take Snapshot of {0}", name),
+    none: host.t("No node is running. Restart one first."),
+    label: (name) => host.t("Take Snapshot of {0}", name),
   });
   if (typeof node !== "string") return node;
-  const title = host.say("Taking a snapshot of {0}", running.words.nameOf(node));
+  const title = host.t("Taking a snapshot of {0}", running.words.nameOf(node));
   const refused = await performAction(running, { kind: "compact", node }, title, host);
   if (refused !== undefined) return refused;
   const start = running.watch.view.nodes.get(node)?.logStart ?? 0;
-  const said = host.say(
+  const said = host.t(
     "{0} took a snapshot. Its log now begins after entry {1}.",
     running.words.nameOf(node),
     start,
   );
-  host.sayDone(said);
+  host.showDoneStatus(said);
   return { node };
 }
 
@@ -166,6 +166,6 @@ export async function chosenNode(
  */
 export async function isStillWanted(title: string, label: string, host: Host): Promise<boolean> {
   const row = { label };
-  const placeholder = host.say("The panel is live again.");
+  const placeholder = host.t("The panel is live again.");
   return (await host.pickOne({ title, placeholder, items: [row], active: row })) !== undefined;
 }

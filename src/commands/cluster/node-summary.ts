@@ -1,18 +1,18 @@
 import { isQuorum, unreachable, type Role, type Term } from "../../raft/index.ts";
 import { hasScriptEnded, type ClusterView, type NodeView } from "../../trace/index.ts";
-import { roleText, type Say } from "../../views/wording/index.ts";
+import { roleText, type Translate } from "../../views/wording/index.ts";
 
 /** A node in a row of a list. As on the panel, the icon shows its role or state, and the colour its term. */
 export function nodeSummary(
   node: NodeView | undefined,
   view: ClusterView,
-  say: Say,
+  t: Translate,
 ): Look & { readonly facts: readonly string[] } {
   const facts = [
-    ...(node === undefined ? [] : [say("term {0}", node.currentTerm)]),
-    ...(node?.life.kind === "running" ? [say("commit {0}", node.commitIndex)] : []),
+    ...(node === undefined ? [] : [t("term {0}", node.currentTerm)]),
+    ...(node?.life.kind === "running" ? [t("commit {0}", node.commitIndex)] : []),
   ];
-  return { ...lookOf(node, view, say), facts };
+  return { ...lookOf(node, view, t), facts };
 }
 
 /** Whether a node still acts as the leader, though another one or too many voters are in a newer term. */
@@ -34,21 +34,21 @@ interface Look {
   readonly colour: string;
 }
 
-function lookOf(node: NodeView | undefined, view: ClusterView, say: Say): Look {
+function lookOf(node: NodeView | undefined, view: ClusterView, t: Translate): Look {
   if (node === undefined || node.life.kind === "crashed") {
-    const word = hasScriptEnded(node) ? say("script ended") : say("crashed");
+    const word = hasScriptEnded(node) ? t("script ended") : t("crashed");
     return { word, icon: "circle-slash", colour: "disabledForeground" };
   }
   if (node.life.kind === "failed") {
-    return { word: say("stopped by an error"), icon: "error", colour: "errorForeground" };
+    return { word: t("stopped by an error"), icon: "error", colour: "errorForeground" };
   }
   const { id, role, configuration, currentTerm } = node;
   const colour = termColourId(currentTerm);
-  if (isStaleLeaderIn(view, node)) return { word: say("leader (stale)"), icon: "warning", colour };
+  if (isStaleLeaderIn(view, node)) return { word: t("leader (stale)"), icon: "warning", colour };
   if (role !== "follower" || isVoterItself(node)) {
-    return { word: roleText(role, say), icon: iconOf(role), colour };
+    return { word: roleText(role, t), icon: iconOf(role), colour };
   }
-  const word = configuration.learners.includes(id) ? say("learner") : say("not a member");
+  const word = configuration.learners.includes(id) ? t("learner") : t("not a member");
   return { word, icon: "circle-large-outline", colour };
 }
 

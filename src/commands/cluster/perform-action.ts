@@ -58,7 +58,7 @@ export function refusedBy(
       return host.refuse(refusalText({ kind: "stopped" }, words));
     case "failed": {
       const { node, failure } = outcome;
-      const text = host.say(
+      const text = host.t(
         "{0} could not start: {1}",
         words.nameOf(node),
         failureText(failure, words),
@@ -67,7 +67,7 @@ export function refusedBy(
     }
     case "nothingYet":
       return host.refuse(
-        host.say(
+        host.t(
           "The cluster is still working on this, but Raft Lab has stopped waiting for the result.",
         ),
       );
@@ -80,8 +80,8 @@ export function refusedBy(
     case "unanswered":
       return host.refuse(
         history.isObserved
-          ? host.say("{0} has not replied.", words.nameOf(outcome.node))
-          : host.say("{0} stopped before it could reply.", words.nameOf(outcome.node)),
+          ? host.t("{0} has not replied.", words.nameOf(outcome.node))
+          : host.t("{0} stopped before it could reply.", words.nameOf(outcome.node)),
       );
     default:
       return unreachable(outcome);

@@ -31,7 +31,7 @@ export async function readValue(
   const request = await askRead(raw, running, host);
   if (request === undefined) return undefined;
   const { node, name } = request;
-  const title = host.say("Reading: waiting for the leader to confirm the latest value");
+  const title = host.t("Reading: waiting for the leader to confirm the latest value");
   const outcome = await host.withProgressIfLong(title, (signal) =>
     running.perform({ kind: "read", node, name }, signal),
   );
@@ -63,16 +63,16 @@ async function askRead(
   if (argument.name !== undefined) return { name: argument.name, node: named };
   const title =
     named === null
-      ? host.say("Read Value")
-      : host.say("Read Value from {0}", running.words.nameOf(named));
+      ? host.t("Read Value")
+      : host.t("Read Value from {0}", running.words.nameOf(named));
   const choice = await host.pickOrType<NameItem>({
     title,
     // The entries of a student's own nodes have a form of their own, and a read names one key.
     ...(running.isOwnProgram
-      ? { placeholder: host.say("Which key? Type its name."), items: [] }
+      ? { placeholder: host.t("Which key? Type its name."), items: [] }
       : {
-          placeholder: host.say("Which key? Choose one, or type another."),
-          items: [...namesIn(running), { label: host.say("All values"), name: null }],
+          placeholder: host.t("Which key? Choose one, or type another."),
+          items: [...namesIn(running), { label: host.t("All values"), name: null }],
         }),
     typed: (name) => ({ label: name, name }),
   });
@@ -100,24 +100,24 @@ function namesIn({ watch }: RunningCluster): readonly NameItem[] {
   return [...new Set(names.toReversed())].map((name) => ({ label: name, name }));
 }
 
-function readText({ node, name, index, value }: ValueRead, { say, nameOf }: Words): string {
+function readText({ node, name, index, value }: ValueRead, { t, nameOf }: Words): string {
   const from = nameOf(node);
   if (name !== null && value === null) {
-    return say("{0} is not set (linearizable read at entry {1}, from {2})", name, index, from);
+    return t("{0} is not set (linearizable read at entry {1}, from {2})", name, index, from);
   }
   const shown = valueText(value ?? "{}", shownLength);
   return name === null
-    ? say("The values are {0} (linearizable read at entry {1}, from {2})", shown, index, from)
-    : say("{0} is {1} (linearizable read at entry {2}, from {3})", name, shown, index, from);
+    ? t("The values are {0} (linearizable read at entry {1}, from {2})", shown, index, from)
+    : t("{0} is {1} (linearizable read at entry {2}, from {3})", name, shown, index, from);
 }
 
 /** Another program may answer with an old value, so the text does not call the read linearizable. */
 function confirmedText(
   name: string,
   { node, value }: Required<Confirmed>,
-  { say, nameOf }: Words,
+  { t, nameOf }: Words,
 ): string {
   return value === null
-    ? say("{0} says that {1} is not set.", nameOf(node), name)
-    : say("{0} says that {1} is {2}.", nameOf(node), name, valueText(value, shownLength));
+    ? t("{0} says that {1} is not set.", nameOf(node), name)
+    : t("{0} says that {1} is {2}.", nameOf(node), name, valueText(value, shownLength));
 }

@@ -1,4 +1,4 @@
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import type { Host } from "../host/host.ts";
 import type { PickItem } from "../host/questions.ts";
 
@@ -23,29 +23,27 @@ interface SizeQuestion {
 /** Asks for the size of a new cluster. The uncommon sizes are behind "Other…". */
 export async function pickSize(
   { preferred, extras = [], ...texts }: SizeQuestion,
-  host: Pick<Host, "pickOne" | "say">,
+  host: Pick<Host, "pickOne" | "t">,
 ): Promise<SizeItem | undefined> {
-  const { say } = host;
+  const { t } = host;
   const all = sizes.map((size) => {
-    return { label: nodesText(size, say), description: crashesText(size, say), size };
+    return { label: nodesText(size, t), description: crashesText(size, t), size };
   });
   const active = all.find(({ size }) => size === preferred);
   const common = all.filter((item) => item === active || commonSizes.includes(item.size));
-  const other = { label: say("Other…"), description: say("any size from 1 to 9"), size: null };
+  const other = { label: t("Other…"), description: t("any size from 1 to 9"), size: null };
   const items = [...common, other, ...extras];
   const chosen = await host.pickOne<SizeItem | typeof other>({ ...texts, items, active });
   return chosen?.size === null ? await host.pickOne({ ...texts, items: all, active }) : chosen;
 }
 
-export function nodesText(count: number, say: Say): string {
-  return count === 1 ? say("1 node") : say("{0} nodes", count);
+export function nodesText(count: number, t: Translate): string {
+  return count === 1 ? t("1 node") : t("{0} nodes", count);
 }
 
 /** Tells how many crashes a cluster survives: a majority must be up (§5.1). */
-function crashesText(size: number, say: Say): string {
+function crashesText(size: number, t: Translate): string {
   const crashes = Math.floor((size - 1) / 2);
-  if (crashes === 0) return say("cannot survive a crash");
-  return crashes === 1
-    ? say("survives 1 crashed node")
-    : say("survives {0} crashed nodes", crashes);
+  if (crashes === 0) return t("cannot survive a crash");
+  return crashes === 1 ? t("survives 1 crashed node") : t("survives {0} crashed nodes", crashes);
 }

@@ -15,15 +15,15 @@ export function pickSpeed(
 ): Promise<SpeedItem | undefined> {
   const speeds = [...new Set([...presetSpeeds, now])].toSorted((one, other) => one - other);
   const items = speeds.map((speed): SpeedItem => ({
-    label: host.say("{0} ×", speed),
+    label: host.t("{0} ×", speed),
     description: [
-      ...(speed === 1 ? [host.say("normal speed")] : []),
-      ...(speed === now ? [host.say("now")] : []),
+      ...(speed === 1 ? [host.t("normal speed")] : []),
+      ...(speed === now ? [host.t("now")] : []),
     ].join(", "),
     speed,
   }));
-  const title = host.say("Set Speed");
-  const placeholder = host.say("How fast should timers and messages run?");
+  const title = host.t("Set Speed");
+  const placeholder = host.t("How fast should timers and messages run?");
   const active = items.find(({ speed }) => speed === now);
   return host.pickOne({ title, placeholder, items: [...items, ...others], active });
 }

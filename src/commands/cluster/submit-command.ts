@@ -31,7 +31,7 @@ export async function submitEntry(
   const named = argument.node === null ? null : nodeNamed(argument.node, running);
   if (argument.text === null && ![...running.watch.view.nodes.values()].some(runningNodes)) {
     return host.refuse(
-      host.say("No node is running. Restart one first."),
+      host.t("No node is running. Restart one first."),
       ...restarting(running, host),
     );
   }
@@ -48,12 +48,12 @@ export async function submitEntry(
   const submitted = await submitAndWait(node, read.command, running, host);
   const stored = answer(submitted, { typed, command: read.command, since }, running, host);
   if (stored !== undefined && "index" in stored) {
-    const said = host.say(
+    const said = host.t(
       "Your entry is committed at index {0}, in term {1}.",
       stored.index,
       stored.term,
     );
-    host.sayDone(said);
+    host.showDoneStatus(said);
   }
   return stored;
 }
@@ -69,7 +69,7 @@ async function submitAndWait(
   const result = submit(running, { node, command, signal: cancelling.signal, timeoutMillis });
   if (running.watch.view.paused) await offerResume(result, running, host);
   return host.withProgressIfLong(
-    host.say("Submitting an entry: it is not committed yet"),
+    host.t("Submitting an entry: it is not committed yet"),
     (signal) => {
       if (signal.aborted) cancelling.abort();
       signal.addEventListener("abort", () => cancelling.abort());
@@ -92,8 +92,8 @@ async function offerResume(
   if (ending.signal.aborted || !watch.view.paused) return;
   host.notify(
     "information",
-    host.say("The cluster is paused. Your entry waits until you resume it."),
-    [{ label: host.say("Resume"), command: "raftLab.resumeCluster" }],
+    host.t("The cluster is paused. Your entry waits until you resume it."),
+    [{ label: host.t("Resume"), command: "raftLab.resumeCluster" }],
   );
   await watch.until(({ paused }) => !paused, ending.signal);
 }
@@ -108,7 +108,7 @@ export async function submitEntryToNode(
   const node =
     named === null
       ? await pickNode(
-          { title: host.say("Submit Entry to Node"), running, among: runningNodes },
+          { title: host.t("Submit Entry to Node"), running, among: runningNodes },
           host,
         )
       : nodeNamed(named, running);
@@ -142,27 +142,27 @@ async function askEntry(
   for (;;) {
     const given = await host.askText({
       title: titleOf(to, running, host),
-      prompt: host.say("An entry sets a key to a value: x=1, city=Bern or {0}.", objectExample),
+      prompt: host.t("An entry sets a key to a value: x=1, city=Bern or {0}.", objectExample),
       placeholder: "x=1",
       value,
       judge: (text) => judgementOf(text, host),
       button: {
         icon: "server",
-        tooltip: host.say("Choose the Node to Submit To"),
+        tooltip: host.t("Choose the Node to Submit To"),
       },
     });
     if (given === undefined) return undefined;
     value = given.text;
     if (given.kind === "text") return { node: to, ...typedInBox(value) };
-    const title = host.say("Submit Entry to Node");
+    const title = host.t("Submit Entry to Node");
     to = (await pickNode({ title, running, among: runningNodes }, host)) ?? to;
   }
 }
 
-function titleOf(node: NodeId | null, { words }: RunningCluster, { say }: Host): string {
+function titleOf(node: NodeId | null, { words }: RunningCluster, { t }: Host): string {
   return node === null
-    ? say("Submit Entry to the Leader")
-    : say("Submit Entry to {0}", words.nameOf(node));
+    ? t("Submit Entry to the Leader")
+    : t("Submit Entry to {0}", words.nameOf(node));
 }
 
 /** Shows what would be stored, while the user types. */
@@ -170,7 +170,7 @@ function judgementOf(text: string, host: Host): TextJudgement {
   const read = commandIn(typedInBox(text));
   switch (read.kind) {
     case "command": {
-      const message = host.say("Stored as {0}", valueText(read.command, 200));
+      const message = host.t("Stored as {0}", valueText(read.command, 200));
       return { isAcceptable: true, message: { message, severity: "information" } };
     }
     case "empty":
@@ -197,21 +197,21 @@ function judgementOf(text: string, host: Host): TextJudgement {
 
 type NoCommand = Exclude<ObjectCommand, { readonly kind: "command" }>;
 
-function problemText(problem: NoCommand, { say }: Host): string {
+function problemText(problem: NoCommand, { t }: Host): string {
   switch (problem.kind) {
     case "empty":
-      return say("An entry cannot be empty. Type something like x=1.");
+      return t("An entry cannot be empty. Type something like x=1.");
     case "tooLong":
-      return say("The entry is too long. The limit is {0} characters.", problem.limit);
+      return t("The entry is too long. The limit is {0} characters.", problem.limit);
     case "tooDeep":
-      return say("The value is nested too deeply.");
+      return t("The value is nested too deeply.");
     case "malformed":
-      return say(
+      return t(
         "This is not a valid JSON object yet. Write it like {0}, with double quotes.",
         objectExample,
       );
     case "emptyObject":
-      return say("Only a new leader appends an empty entry. Set a key, as in {0}.", objectExample);
+      return t("Only a new leader appends an empty entry. Set a key, as in {0}.", objectExample);
     default:
       return unreachable(problem);
   }
@@ -239,11 +239,11 @@ function answer(
       return { node, index, term };
     }
     case "confirmed":
-      host.sayDone(host.say("{0} confirmed the write.", words.nameOf(submitted.node)));
+      host.showDoneStatus(host.t("{0} confirmed the write.", words.nameOf(submitted.node)));
       return { node: submitted.node };
     case "unknown":
       return host.refuse(
-        host.say(
+        host.t(
           "{0} has not confirmed the write. Look at the logs before you submit it again.",
           words.nameOf(submitted.node),
         ),
@@ -253,14 +253,14 @@ function answer(
     case "notLeader": {
       const { node, leaderId } = submitted;
       if (leaderId === null) {
-        const toLeader = submitAgain(host.say("Submit to the Leader"), typed);
+        const toLeader = submitAgain(host.t("Submit to the Leader"), typed);
         return host.refuse(
-          host.say("{0} is not the leader, and does not know who is.", words.nameOf(node)),
+          host.t("{0} is not the leader, and does not know who is.", words.nameOf(node)),
           toLeader,
         );
       }
-      const label = host.say("Submit to {0}", words.nameOf(leaderId));
-      const said = host.say(
+      const label = host.t("Submit to {0}", words.nameOf(leaderId));
+      const said = host.t(
         "{0} is not the leader; {1} is.",
         words.nameOf(node),
         words.nameOf(leaderId),
@@ -270,37 +270,34 @@ function answer(
     case "replaced":
       return host.refuse(
         replacedText(submitted.node, given, running, host),
-        submitAgain(host.say("Submit to the Leader"), typed),
+        submitAgain(host.t("Submit to the Leader"), typed),
       );
     case "busy":
-      return host.refuse(
-        answerText(submitted, words),
-        submitAgain(host.say("Submit Again"), typed),
-      );
+      return host.refuse(answerText(submitted, words), submitAgain(host.t("Submit Again"), typed));
     case "unanswered":
       return host.refuse(
-        host.say(
+        host.t(
           "{0} stopped before it could reply, and there is no new leader yet. The entry may or may not be committed later. Look at the logs before you submit it again.",
           words.nameOf(submitted.node),
         ),
-        { label: host.say("Open Replicated Log"), command: "raftLab.openReplicatedLog" },
+        { label: host.t("Open Replicated Log"), command: "raftLab.openReplicatedLog" },
       );
     case "nothingYet":
       return host.refuse(
-        host.say(
+        host.t(
           "The entry is not committed yet. The leader commits it once a majority has stored it, unless a new leader overwrites it first.",
         ),
       );
     case "stopped":
       return host.refuse(
-        host.say(
+        host.t(
           "The cluster was stopped before the entry was committed. It may or may not be committed when you start the cluster again.",
         ),
       );
     case "noLeaderWhilePaused":
       return host.refuse(
-        host.say("There is no leader, and none will be elected while the cluster is paused."),
-        { label: host.say("Resume"), command: "raftLab.resumeCluster" },
+        host.t("There is no leader, and none will be elected while the cluster is paused."),
+        { label: host.t("Resume"), command: "raftLab.resumeCluster" },
       );
     case "noLeader":
       return host.refuse(refusalText(submitted, words), ...restarting(running, host));
@@ -316,7 +313,7 @@ function replacedText(
   node: NodeId,
   { command, since }: Given,
   { history, words }: RunningCluster,
-  { say }: Host,
+  { t }: Host,
 ): string {
   for (const replacement of history.replacedBetween(since, history.count)) {
     const own = replacement.commands.find(({ entry }) => entry.command === command);
@@ -324,13 +321,13 @@ function replacedText(
       return replacementText({ ...replacement, commands: [own] }, words);
     }
   }
-  return say("Another leader's entry has replaced this one on {0}.", words.nameOf(node));
+  return t("Another leader's entry has replaced this one on {0}.", words.nameOf(node));
 }
 
 /** Offers to restart a node, if one is down. */
-function restarting({ watch }: RunningCluster, { say }: Host): readonly CommandOffer[] {
+function restarting({ watch }: RunningCluster, { t }: Host): readonly CommandOffer[] {
   const isOneDown = [...watch.view.nodes.values()].some(crashedNodes);
-  return isOneDown ? [{ label: say("Restart Node"), command: "raftLab.restartNode" }] : [];
+  return isOneDown ? [{ label: t("Restart Node"), command: "raftLab.restartNode" }] : [];
 }
 
 function submitAgain(

@@ -28,11 +28,11 @@ export async function chosenTrouble(
   const { heartbeatMillis, electionTimeoutMillis } = timing ?? paperTiming;
   const slow = { min: heartbeatMillis / 2, max: heartbeatMillis * 2 };
   const verySlow = { min: electionTimeoutMillis.min, max: electionTimeoutMillis.max };
-  const later = ({ min, max }: Trouble["delay"]) => host.say("delayed by {0} to {1} ms", min, max);
+  const later = ({ min, max }: Trouble["delay"]) => host.t("delayed by {0} to {1} ms", min, max);
   const items: readonly TroubleItem[] = [
-    { label: host.say("Slow"), description: later(slow), trouble: { delay: slow, loss: 0 } },
+    { label: host.t("Slow"), description: later(slow), trouble: { delay: slow, loss: 0 } },
     {
-      label: host.say("Too slow for elections"),
+      label: host.t("Too slow for elections"),
       description: later(verySlow),
       trouble: { delay: verySlow, loss: 0 },
     },
@@ -40,30 +40,30 @@ export async function chosenTrouble(
     ...(running.isOwnProgram
       ? [
           {
-            label: host.say("Slow enough to pick a message"),
-            description: host.say("delayed by {0} s", pickable.max / 1000),
+            label: host.t("Slow enough to pick a message"),
+            description: host.t("delayed by {0} s", pickable.max / 1000),
             trouble: { delay: pickable, loss: 0 },
           },
         ]
       : []),
     {
-      label: host.say("Lossy"),
-      description: host.say("one message in five is lost"),
+      label: host.t("Lossy"),
+      description: host.t("one message in five is lost"),
       trouble: { delay: none, loss: 0.2 },
     },
     {
-      label: host.say("Very lossy"),
-      description: host.say("half of the messages are lost"),
+      label: host.t("Very lossy"),
+      description: host.t("half of the messages are lost"),
       trouble: { delay: none, loss: 0.5 },
     },
     {
-      label: host.say("Back to normal"),
-      description: host.say("no delay and no loss"),
+      label: host.t("Back to normal"),
+      description: host.t("no delay and no loss"),
       trouble: { delay: none, loss: 0 },
     },
-    { label: host.say("Custom Delay and Loss…"), trouble: null },
+    { label: host.t("Custom Delay and Loss…"), trouble: null },
   ];
-  const placeholder = host.say("What should happen to these messages from now on?");
+  const placeholder = host.t("What should happen to these messages from now on?");
   const choice = await host.pickOne({ title, placeholder, items, active: items[0] });
   return choice?.trouble === null ? askTrouble(title, running, host) : choice?.trouble;
 }
@@ -75,7 +75,7 @@ async function askTrouble(
 ): Promise<Trouble | undefined> {
   const delay = await host.askText({
     title,
-    prompt: host.say("The extra delay in milliseconds: one number, or a range such as 200-800."),
+    prompt: host.t("The extra delay in milliseconds: one number, or a range such as 200-800."),
     placeholder: "200-800",
     value: "",
     judge: (text) => {
@@ -88,11 +88,11 @@ async function askTrouble(
   if (longer === undefined) return undefined;
   const loss = await host.askText({
     title,
-    prompt: host.say("The percentage of messages that are lost."),
+    prompt: host.t("The percentage of messages that are lost."),
     placeholder: "20",
     value: "0",
     judge: (text) =>
-      judgementOf(text, lossIn(text) !== undefined, host.say("The number must be from 0 to 100.")),
+      judgementOf(text, lossIn(text) !== undefined, host.t("The number must be from 0 to 100.")),
     button: null,
   });
   const lost = loss && lossIn(loss.text);

@@ -16,12 +16,12 @@ export function writeFinding(
   const { code, section, text, because, at } = finding;
   const proof = [...because, at].map((event) => `\n    ${proofText(event, words)}`).join("");
   const told = inNames(text, words);
-  const head = words.say("Finding ({0}): {1} The events that prove it:", code, told);
-  const consequence = words.say("Why it matters ({0}): {1}", section, detailsOf(finding));
+  const head = words.t("Finding ({0}): {1} The events that prove it:", code, told);
+  const consequence = words.t("Why it matters ({0}): {1}", section, detailsOf(finding));
   output.error(`${head}${proof}\n    ${consequence}`);
 }
 
 function proofText(event: TraceEvent, words: Words): string {
   const time = timeText(event.time);
-  return words.say("event {0}, at {1}: {2}", event.seq, time, eventText(event, words));
+  return words.t("event {0}, at {1}: {2}", event.seq, time, eventText(event, words));
 }

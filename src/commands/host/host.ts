@@ -1,5 +1,5 @@
 import type { PanelCommand } from "../../views/panel/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import type { Played, Refused } from "./answers.ts";
 import type {
   Confirmation,
@@ -18,7 +18,7 @@ import type {
  */
 export interface Host {
   /** Translates a text, and fills in its values. */
-  readonly say: Say;
+  readonly t: Translate;
 
   pickOne<Item extends PickItem>(options: PickOptions<Item>): Promise<Item | undefined>;
   /** Lets the user tick several items, or none. */
@@ -40,7 +40,7 @@ export interface Host {
   /** Warns the user that nothing was done, and why. The command answers the result to its caller. */
   refuse(text: string, ...offers: readonly CommandOffer[]): Refused;
   /** Confirms for a moment a result that the user does not see. */
-  sayDone(text: string): void;
+  showDoneStatus(text: string): void;
   /** Runs a task, shows its progress, and lets the user cancel it. */
   withProgress<Result>(title: string, task: CancellableTask<Result>): Promise<Result>;
   /** As `withProgress`, but shows nothing if the task ends soon, or within `delayMillis`. */
@@ -84,6 +84,6 @@ export type CancellableTask<Result> = (
   tell: (message: string) => void,
 ) => Promise<Result>;
 
-export function outputOffer({ say }: Pick<Host, "say">): CommandOffer {
-  return { label: say("Show Output"), command: "raftLab.showOutput" };
+export function outputOffer({ t }: Pick<Host, "t">): CommandOffer {
+  return { label: t("Show Output"), command: "raftLab.showOutput" };
 }

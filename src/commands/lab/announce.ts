@@ -6,7 +6,7 @@ import type { CommandParts } from "./command.ts";
 /** Notifies the user of problems that the nodes report, and of what the checks find. */
 export function announce({ host, lab, panel }: CommandParts): { dispose(): void } {
   const announcer = new Announcer((severity, text, more) => {
-    const whole = more === 0 ? text : host.say("{0} (And {1} more.)", text, more);
+    const whole = more === 0 ? text : host.t("{0} (And {1} more.)", text, more);
     host.notify(severity, whole, [outputOffer(host)]);
   });
   lab.onDidHappen(({ running, what }) => {
@@ -23,8 +23,8 @@ export function announce({ host, lab, panel }: CommandParts): { dispose(): void 
     if (running.history.isObserved && panel.isVisible && panel.run === running.run) return;
     const told = inNames(what.text, running.words);
     if (what.certainty === "proved") {
-      announcer.tell("error", host.say("A rule of Raft is broken: {0}", told));
-    } else announcer.tell("warning", host.say("A rule of Raft may be broken: {0}", told));
+      announcer.tell("error", host.t("A rule of Raft is broken: {0}", told));
+    } else announcer.tell("warning", host.t("A rule of Raft may be broken: {0}", told));
   });
   return { dispose: () => announcer.clear() };
 }

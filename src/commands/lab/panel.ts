@@ -74,8 +74,8 @@ export abstract class Panel {
         host.output.error(error instanceof Error ? error : String(error));
         const text =
           limitsOf(host).lacking === undefined
-            ? host.say("The cluster panel stopped working. Close it and open it again.")
-            : host.say("The cluster panel stopped working. Load the page again.");
+            ? host.t("The cluster panel stopped working. Close it and open it again.")
+            : host.t("The cluster panel stopped working. Load the page again.");
         host.notify("error", text, [outputOffer(host)]);
       },
       now: () => performance.now(),
@@ -249,7 +249,7 @@ export abstract class Panel {
       ...options,
       source: () => ({ ...options.source(), ...limits, ...this.#edited.get(run) }),
       guided: (own) => this.guideOf(run)?.picture(own) ?? own,
-      say: this.#host.say,
+      t: this.#host.t,
       strings: this.strings(),
       runs: () => this.#lab.runs.all,
       ...(playedToEnd && { playedToEnd }),

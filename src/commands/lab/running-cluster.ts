@@ -61,7 +61,7 @@ export interface RunningCluster {
 export function runningCluster(
   source: RunSource & { readonly control: HostedCluster },
   files: ClusterFiles | null,
-  say: Words["say"],
+  t: Words["t"],
   options: Pick<RunOptions, "continues"> = {},
 ): RunningCluster {
   const cluster = source.control;
@@ -82,7 +82,7 @@ export function runningCluster(
     isSimulated,
     watch,
     history,
-    words: { say, nameOf: namesOf(cluster.known, history), isOwnProgram: () => isOwnProgram },
+    words: { t, nameOf: namesOf(cluster.known, history), isOwnProgram: () => isOwnProgram },
     sessions: new ClientSessions(nameClient, () => cluster.logTime),
     perform: (action, signal) => run.perform(action, signal),
     start(listener) {

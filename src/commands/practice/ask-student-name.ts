@@ -8,17 +8,15 @@ export async function askStudentName(
   host: Host,
   why?: string,
 ): Promise<string | undefined> {
-  const { say } = host;
+  const { t } = host;
   const answer = await host.askText({
-    title: say("Your Name"),
+    title: t("Your Name"),
     prompt:
       why ??
       (known === ""
-        ? say(
-            "Your questions are generated from your name. Use the same name as on your other work.",
-          )
-        : say("Use the same name as on your other work. Your answers so far are kept.")),
-    placeholder: say("First name and last name"),
+        ? t("Your questions are generated from your name. Use the same name as on your other work.")
+        : t("Use the same name as on your other work. Your answers so far are kept.")),
+    placeholder: t("First name and last name"),
     value: known,
     judge: (name) => judgeName(name, host),
     button: null,
@@ -26,11 +24,11 @@ export async function askStudentName(
   return answer?.text;
 }
 
-function judgeName(name: string, { say }: Host): TextJudgement {
+function judgeName(name: string, { t }: Host): TextJudgement {
   if (name.length > answerLimits.name) {
-    const message = say("A name can have at most {0} characters.", answerLimits.name);
+    const message = t("A name can have at most {0} characters.", answerLimits.name);
     return { isAcceptable: false, message: { message, severity: "error" } };
   }
-  const refusal = say("Type your name.");
+  const refusal = t("Type your name.");
   return { isAcceptable: nameKey(name) !== "", message: undefined, refusal };
 }

@@ -47,15 +47,15 @@ export class PracticeGuide {
   readonly session: PracticeSession;
 
   constructor(host: Host, surface: PracticeSurface) {
-    const { say } = host;
+    const { t } = host;
     this.#host = host;
     this.#surface = surface;
     this.session = new PracticeSession({
-      say,
+      t,
       ownKeeper: surface.ownKeeper,
       hasDownload: surface.download !== undefined,
       look: surface.look,
-      changed: (standing, screen) => surface.show(courseOutlineOf(standing, say), screen),
+      changed: (standing, screen) => surface.show(courseOutlineOf(standing, t), screen),
     });
   }
 
@@ -69,7 +69,7 @@ export class PracticeGuide {
     if (wanted.kind === "exercise") return await this.#go(exerciseNamed(wanted.id), standing);
     if (wanted.kind === "lesson") {
       if (isLessonId(wanted.id)) return await this.#playLesson(wanted.id);
-      return host.refuse(host.say("There is no lesson “{0}”.", wanted.id));
+      return host.refuse(host.t("There is no lesson “{0}”.", wanted.id));
     }
     if (wanted.kind === "name")
       await this.#storeName(await askStudentName(standing.answers.name, host));
@@ -94,7 +94,7 @@ export class PracticeGuide {
   async answersToHandIn(): Promise<PracticeAnswers | undefined> {
     const { answers, asked } = await this.session.refresh();
     if (asked.length === 0 || answers.name !== "") return answers;
-    const why = this.#host.say(
+    const why = this.#host.t(
       "Your name goes into the file that you hand in. Use the same name as on your other work.",
     );
     if (!(await this.#storeName(await askStudentName("", this.#host, why)))) return undefined;
@@ -113,20 +113,20 @@ export class PracticeGuide {
   ): Promise<Practised | Refused | undefined> {
     if (item.kind === "lesson") return await this.#playLesson(item.id);
     const [host, surface] = [this.#host, this.#surface];
-    const row = rowOfItem(courseOutlineOf(standing, host.say), item);
+    const row = rowOfItem(courseOutlineOf(standing, host.t), item);
     if (row !== undefined) surface.select(row, opensOutline);
     const visit = ++this.#visits;
     if (!(await this.#hasName(item, standing))) {
       // After a double click, the second prompt for the name has closed the first one.
       if (visit !== this.#visits) return undefined;
-      const text = host.say("These questions count for your task, so they need your name.");
-      const again = { label: host.say("Enter My Name"), command: "raftLab.practise" } as const;
+      const text = host.t("These questions count for your task, so they need your name.");
+      const again = { label: host.t("Enter My Name"), command: "raftLab.practise" } as const;
       return host.refuse(text, { ...again, argument: item.id });
     }
     const last = surface.lastPlace?.();
     const made = last?.exercise.id === item.id ? last.moves : undefined;
     if (!(await this.session.open(item, made))) {
-      return host.refuse(host.say("There is no puzzle and no kind of question “{0}”.", item.id));
+      return host.refuse(host.t("There is no puzzle and no kind of question “{0}”.", item.id));
     }
     surface.reveal();
     return item;

@@ -40,7 +40,7 @@ export async function playScenarioFile(
   { host, panel }: CommandParts,
 ): Promise<Played | Refused | undefined> {
   const { name, text } = file;
-  const opened = await host.withProgressIfLong(host.say("Running {0}", name), async (signal) => {
+  const opened = await host.withProgressIfLong(host.t("Running {0}", name), async (signal) => {
     try {
       return await file.open({ text, keep }, signal);
     } catch (error) {
@@ -69,7 +69,7 @@ function tellOfSolution(name: string, [first]: readonly FailedLine[], host: Host
   const { line, text } = first;
   host.notify(
     "warning",
-    host.say("The solution in {0} does not win. Line {1}: {2}.", name, line, text),
+    host.t("The solution in {0} does not win. Line {1}: {2}.", name, line, text),
     [],
   );
 }
@@ -82,6 +82,6 @@ async function refuseUnread(
   await showProblem?.(first);
   const { line, column, text } = first;
   return host.refuse(
-    host.say("{0} cannot be played. Line {1}, column {2}: {3}.", name, line, column, text),
+    host.t("{0} cannot be played. Line {1}, column {2}: {3}.", name, line, column, text),
   );
 }

@@ -14,112 +14,110 @@ export interface Experiment {
   readonly moves?: string;
 }
 
-export function experiments({ say }: Host): Readonly<Record<RuleId, Experiment>> {
-  const twoCandidates = say(
+export function experiments({ t }: Host): Readonly<Record<RuleId, Experiment>> {
+  const twoCandidates = t(
     "Wait for a leader. Pause, choose Time Out on two followers, and press Play. Both become leaders of the same term.",
   );
   return {
     "one-vote-per-term": {
-      name: say("One vote per term"),
-      harm: say("two leaders are elected in one term."),
+      name: t("One vote per term"),
+      harm: t("two leaders are elected in one term."),
       moves: twoCandidates,
     },
     "majority-elects": {
-      name: say("A leader needs a majority of the votes"),
-      harm: say("every candidate becomes leader."),
+      name: t("A leader needs a majority of the votes"),
+      harm: t("every candidate becomes leader."),
       moves: twoCandidates,
     },
     "random-timeouts": {
-      name: say("Election timeouts are random"),
-      harm: say("every election ends in a split vote."),
-      moves: say(
-        "Just watch. All nodes time out together and vote for themselves, term after term.",
-      ),
+      name: t("Election timeouts are random"),
+      harm: t("every election ends in a split vote."),
+      moves: t("Just watch. All nodes time out together and vote for themselves, term after term."),
     },
     "up-to-date-log": {
-      name: say("Vote only for an up-to-date log"),
-      harm: say("a new leader overwrites committed entries."),
-      moves: say(
+      name: t("Vote only for an up-to-date log"),
+      harm: t("a new leader overwrites committed entries."),
+      moves: t(
         "Isolate a follower, submit x=1, and wait until it is committed. Then pause, heal the network, choose Time Out on that node, and press Play. It wins, and overwrites x=1.",
       ),
     },
     "old-terms-are-refused": {
-      name: say("Reject requests from older terms"),
-      harm: say("a deposed leader overwrites a committed entry."),
+      name: t("Reject requests from older terms"),
+      harm: t("a deposed leader overwrites a committed entry."),
     },
     "newer-terms-are-adopted": {
-      name: say("Adopt a newer term"),
-      harm: say("no leader is ever elected."),
-      moves: say(
+      name: t("Adopt a newer term"),
+      harm: t("no leader is ever elected."),
+      moves: t(
         "Just watch. A node reaches a new term only as a candidate, so it has always voted for itself already.",
       ),
     },
     "previous-entry-matches": {
-      name: say("Check the entry before the new ones"),
-      harm: say("logs differ, and no node notices."),
-      moves: say(
+      name: t("Check the entry before the new ones"),
+      harm: t("logs differ, and no node notices."),
+      moves: t(
         "Isolate the leader, and submit x=1 to it. When the others have a new leader, crash that one. When they have a third, heal the network. The first leader commits x=1, which nobody else has.",
       ),
     },
     "conflicts-are-replaced": {
-      name: say("Delete conflicting entries"),
-      harm: say("nodes apply different entries at one index."),
-      moves: say(
+      name: t("Delete conflicting entries"),
+      harm: t("nodes apply different entries at one index."),
+      moves: t(
         "Isolate the leader, and submit x=1 to it. When the others have a new leader, heal the network. The old leader keeps x=1 and applies it, but nobody else does.",
       ),
     },
     "only-conflicts-truncate": {
-      name: say("Delete only entries that conflict"),
-      harm: say("a delayed request deletes a committed entry."),
+      name: t("Delete only entries that conflict"),
+      harm: t("a delayed request deletes a committed entry."),
     },
     "majority-commits": {
-      name: say("Commit only what a majority has stored"),
-      harm: say("a confirmed command is lost."),
-      moves: say(
+      name: t("Commit only what a majority has stored"),
+      harm: t("a confirmed command is lost."),
+      moves: t(
         "Isolate the leader, and submit x=1 to it: it commits x=1 alone. When the others have a new leader, heal the network. x=1 is overwritten.",
       ),
     },
     "own-term-commits": {
-      name: say("Count replicas only for the current term"),
-      harm: say("a committed entry is overwritten, as in Figure 8."),
+      name: t("Count replicas only for the current term"),
+      harm: t("a committed entry is overwritten, as in Figure 8."),
     },
     "save-before-answering": {
-      name: say("Save to disk before replying"),
-      harm: say("a node forgets its vote in a crash, and votes twice."),
+      name: t("Save to disk before replying"),
+      harm: t("a node forgets its vote in a crash, and votes twice."),
     },
     "no-op-first": {
-      name: say("Start each term with a no-op entry"),
-      harm: say("entries from earlier terms wait for the next command."),
-      moves: say(
+      name: t("Start each term with a no-op entry"),
+      harm: t("entries from earlier terms wait for the next command."),
+      moves: t(
         "Submit x=1, and wait until it is committed. Crash all nodes, then restart them. They elect a leader, but no node applies x=1 again until you submit another entry.",
       ),
     },
     "both-configurations-agree": {
-      name: say("Change members by joint consensus"),
-      harm: say("two majorities decide without sharing a node."),
+      name: t("Change members by joint consensus"),
+      harm: t("two majorities decide without sharing a node."),
     },
     "who-has-left-is-ignored": {
-      name: say("Ignore vote requests from removed nodes"),
-      harm: say("a removed node deposes the leader."),
+      name: t("Ignore vote requests from removed nodes"),
+      harm: t("a removed node deposes the leader."),
     },
     "old-snapshots-are-ignored": {
-      name: say("Ignore outdated snapshots"),
-      harm: say("a delayed snapshot undoes applied entries."),
+      name: t("Ignore outdated snapshots"),
+      harm: t("a delayed snapshot undoes applied entries."),
     },
     "reads-confirm-the-leader": {
-      name: say("Confirm leadership before a read"),
-      harm: say("a deposed leader returns a stale value."),
-      moves: say(
+      name: t("Confirm leadership before a read"),
+      harm: t("a deposed leader returns a stale value."),
+      moves: t(
         "Submit x=1, then isolate the leader. When the others have a new leader, submit x=2. Then read x from the old leader: it still answers 1.",
       ),
     },
     "reads-wait-for-own-term": {
-      name: say("Commit in the current term before a read"),
-      harm: say("a new leader returns a stale value."),
+      name: t("Commit in the current term before a read"),
+      harm: t("a new leader returns a stale value."),
     },
     "repeated-once": {
-      name: say("Apply a retried command only once"),
-      harm: say("a command is applied twice."),
+      name: t("Apply a retried command only once"),
+      harm: t("a command is applied twice."),
     },
   };
 }

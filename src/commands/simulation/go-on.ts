@@ -34,9 +34,9 @@ export async function goOnFromHere(
   const { run, session } = panel;
   if (run === undefined || session === undefined) {
     return host.refuse(
-      host.say("There is no run to branch from. Start a cluster or a simulation first."),
+      host.t("There is no run to branch from. Start a cluster or a simulation first."),
       {
-        label: host.say("Start Simulation"),
+        label: host.t("Start Simulation"),
         command: "raftLab.startSimulation",
       },
     );
@@ -44,13 +44,13 @@ export async function goOnFromHere(
   const { runs } = lab;
   if (runs.all.filter(({ origin }) => origin !== null).length >= maxBranches) {
     return host.refuse(
-      host.say("{0} branches are open, which is the limit. Close one first.", maxBranches),
+      host.t("{0} branches are open, which is the limit. Close one first.", maxBranches),
     );
   }
   const { history } = run;
   if (history.isObserved) {
     return host.refuse(
-      host.say(
+      host.t(
         "You cannot branch from a recording: Raft Lab does not know the whole state of its nodes.",
       ),
     );
@@ -59,12 +59,12 @@ export async function goOnFromHere(
   const { start, count } = history;
   const seq = event ?? session.seq;
   if (seq < start.seq || seq > count) {
-    const text = host.say("Choose an event from {0} to {1} to branch from.", start.seq, count);
+    const text = host.t("Choose an event from {0} to {1} to branch from.", start.seq, count);
     return host.refuse(text);
   }
   const origin = runs.of(run) ?? addOrigin(run, { host, lab, panel });
   const running = await host.withProgressIfLong(
-    host.say("Branching from event {0}", seq),
+    host.t("Branching from event {0}", seq),
     async (signal) => {
       try {
         return await hostSimulation(
@@ -154,16 +154,16 @@ function isPausedAt(history: History, seq: number): boolean {
  * Adds the original run to the open runs, so that the user can return to it. It may be a scenario or a
  * saved run.
  */
-export function addOrigin(run: Run, { host: { say }, lab, panel }: CommandParts): ShownRun {
+export function addOrigin(run: Run, { host: { t }, lab, panel }: CommandParts): ShownRun {
   const shown = { run, running: null, origin: null };
   return panel.guideOf(run) === undefined
-    ? lab.runs.add({ ...shown, name: runName(run) ?? say("Original Run") })
-    : lab.runs.add({ ...shown, name: say("the tour"), isOfTour: true });
+    ? lab.runs.add({ ...shown, name: runName(run) ?? t("Original Run") })
+    : lab.runs.add({ ...shown, name: t("the tour"), isOfTour: true });
 }
 
-export function nextBranchName(runs: OpenRuns, { say }: Host): string {
+export function nextBranchName(runs: OpenRuns, { t }: Host): string {
   const taken = new Set(runs.all.map(({ name }) => name));
   let number = 1;
-  while (taken.has(say("Branch {0}", number))) number++;
-  return say("Branch {0}", number);
+  while (taken.has(t("Branch {0}", number))) number++;
+  return t("Branch {0}", number);
 }

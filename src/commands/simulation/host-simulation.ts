@@ -24,7 +24,7 @@ export async function hostSimulation(
 ): Promise<RunningCluster> {
   signal.throwIfAborted();
   const source = simulationSource(recipe, first, advice, options.continues?.seq ?? 0);
-  const running = runningCluster(source, null, host.say, options);
+  const running = runningCluster(source, null, host.t, options);
   lab.follow(running);
   await Promise.race([source.begun, stopped(signal)]);
   if (signal.aborted) await running.stop();

@@ -19,7 +19,7 @@ export async function leaveOutRule(
   const { host } = parts;
   const rule = ruleArgument(raw) ?? (await askRule(host));
   if (rule === undefined) return undefined;
-  if (!isRule(rule)) return host.refuse(host.say("There is no rule {0}.", rule));
+  if (!isRule(rule)) return host.refuse(host.t("There is no rule {0}.", rule));
   if (experiments(host)[rule].moves !== undefined) {
     return startSimulation({ size: 5, without: [rule] }, parts);
   }
@@ -39,16 +39,13 @@ async function askRule(host: Host): Promise<RuleId | undefined> {
       .filter(({ id }) => (all[id].moves !== undefined) === hasMoves)
       .map(({ id, section }) => {
         const { name, harm } = all[id];
-        return { id, label: name, description: section, detail: host.say("Without it, {0}", harm) };
+        return { id, label: name, description: section, detail: host.t("Without it, {0}", harm) };
       }),
   ];
   const chosen = await host.pickOne({
-    title: host.say("Leave Out a Rule of Raft"),
-    placeholder: host.say("Which rule should the nodes ignore?"),
-    items: [
-      ...group(host.say("Try it yourself"), true),
-      ...group(host.say("Watch it happen"), false),
-    ],
+    title: host.t("Leave Out a Rule of Raft"),
+    placeholder: host.t("Which rule should the nodes ignore?"),
+    items: [...group(host.t("Try it yourself"), true), ...group(host.t("Watch it happen"), false)],
     active: undefined,
   });
   return chosen?.id;

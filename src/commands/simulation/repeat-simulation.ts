@@ -64,7 +64,7 @@ export async function repeatSimulation(
   const { runs } = lab;
   const own =
     start.kind === "new"
-      ? { name: host.say("Simulation {0}", options.seed), origin: null }
+      ? { name: host.t("Simulation {0}", options.seed), origin: null }
       : {
           name: nextBranchName(runs, host),
           origin: {

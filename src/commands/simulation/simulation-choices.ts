@@ -40,21 +40,21 @@ export async function chosenSimulation(
 
 function problemIn(
   { size, seed, speed, timing, without }: SimulationArgument,
-  { say }: Host,
+  { t }: Host,
 ): string | undefined {
-  if (size !== null && !sizes.includes(size)) return say("A cluster has 1 to 9 nodes.");
+  if (size !== null && !sizes.includes(size)) return t("A cluster has 1 to 9 nodes.");
   if (seed !== null && !isSeed(seed)) {
-    return say("A seed is a whole number from 0 to {0}.", maxSeed);
+    return t("A seed is a whole number from 0 to {0}.", maxSeed);
   }
   const { slowest, fastest } = speedRange;
   if (speed !== null && !(speed >= slowest && speed <= fastest)) {
-    return say("The speed must be between {0} and {1}.", slowest, fastest);
+    return t("The speed must be between {0} and {1}.", slowest, fastest);
   }
   if (timing !== null && !isTiming(timing)) {
-    return say("The timing must be one of these: {0}.", timingNames.join(", "));
+    return t("The timing must be one of these: {0}.", timingNames.join(", "));
   }
   const unknown = without.find((id) => !isRule(id));
-  return unknown === undefined ? undefined : say("There is no rule {0}.", unknown);
+  return unknown === undefined ? undefined : t("There is no rule {0}.", unknown);
 }
 
 function choiceOf(given: SimulationArgument & { readonly size: number }): SimulationChoice {
@@ -89,11 +89,11 @@ async function askSize(
   host: Host,
 ): Promise<{ readonly size: number; readonly wantsMore: boolean } | undefined> {
   const more: SizeItem = {
-    label: host.say("5 nodes, with more options…"),
-    description: host.say("choose the seed, the network, and rules to leave out"),
+    label: host.t("5 nodes, with more options…"),
+    description: host.t("choose the seed, the network, and rules to leave out"),
     size: 5,
   };
-  const texts = { title: host.say("Start Simulation"), placeholder: host.say("How many nodes?") };
+  const texts = { title: host.t("Start Simulation"), placeholder: host.t("How many nodes?") };
   const chosen = await pickSize({ ...texts, preferred: 5, extras: [more] }, host);
   return chosen && { size: chosen.size, wantsMore: chosen === more };
 }
@@ -102,11 +102,11 @@ async function askSize(
 async function askMore(
   host: Host,
 ): Promise<Pick<SimulationArgument, "isUnreliable" | "seed" | "without"> | undefined> {
-  const title = host.say("Start Simulation");
+  const title = host.t("Start Simulation");
   const seed = await host.askText({
     title,
-    prompt: host.say("The same seed and the same actions reproduce the run."),
-    placeholder: host.say("A whole number"),
+    prompt: host.t("The same seed and the same actions reproduce the run."),
+    placeholder: host.t("A whole number"),
     value: String(drawnSeed()),
     judge: (text) => ({ isAcceptable: isSeed(numberIn(text)), message: undefined }),
     button: null,
@@ -114,23 +114,23 @@ async function askMore(
   if (seed === undefined) return undefined;
   const networks = [
     {
-      label: host.say("Reliable"),
-      description: host.say("every message arrives"),
+      label: host.t("Reliable"),
+      description: host.t("every message arrives"),
       isUnreliable: false,
     },
     {
-      label: host.say("Unreliable"),
-      description: host.say("one message in ten is lost"),
+      label: host.t("Unreliable"),
+      description: host.t("one message in ten is lost"),
       isUnreliable: true,
     },
   ];
-  const placeholder = host.say("How reliable is the network?");
+  const placeholder = host.t("How reliable is the network?");
   const network = await host.pickOne({ title, placeholder, items: networks, active: networks[0] });
   if (network === undefined) return undefined;
   const all = experiments(host);
   const left = await host.pickSome({
     title,
-    placeholder: host.say(
+    placeholder: host.t(
       "Select any rules that the nodes should ignore, or press Enter to keep them all.",
     ),
     items: rules.map(({ id, section }) => ({ label: all[id].name, description: section, id })),

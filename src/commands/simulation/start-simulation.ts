@@ -22,7 +22,7 @@ export async function startSimulation(
   const advice = experimentAdvice(options, host);
   const running = await hostSimulation({ recipe: newRecipe(options), first, ...advice }, parts);
   const { seed } = options;
-  const name = host.say("Simulation {0}", seed);
+  const name = host.t("Simulation {0}", seed);
   lab.runs.add({ name, run: running.run, running, origin: null });
   lab.toFront(running);
   panel.show();

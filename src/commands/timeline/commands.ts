@@ -45,7 +45,7 @@ async function copyNodeState(raw: unknown, { host, panel }: CommandParts): Promi
   const { session } = panel;
   const node = nodeArgument(raw) ?? selectedNode(session);
   const text = node === null ? undefined : session?.textOf(node);
-  if (text === undefined) return host.refuse(host.say("Select a node in the cluster panel first."));
+  if (text === undefined) return host.refuse(host.t("Select a node in the cluster panel first."));
   await host.copy(text);
   return { text };
 }
@@ -56,7 +56,7 @@ async function copyEntry(raw: unknown, { host, panel }: CommandParts): Promise<u
   const index = entryArgument(raw) ?? selectedEntry(session);
   const text = index === null ? undefined : session?.commandAt(index);
   if (text === undefined) {
-    return host.refuse(host.say("Select an entry in the cluster panel first."));
+    return host.refuse(host.t("Select an entry in the cluster panel first."));
   }
   await host.copy(text);
   return { text };

@@ -21,18 +21,18 @@ const conditionKinds = [
 export function conditionNamed(
   { until, term, index, node }: ConditionArgument,
   members: readonly Member[],
-  { say }: Host,
+  { t }: Host,
 ): WaitCondition | string {
   const kind = conditionKinds.find((each) => each === until);
   switch (kind) {
     case undefined:
-      return say("Run Until can wait for one of these: {0}.", conditionKinds.join(", "));
+      return t("Run Until can wait for one of these: {0}.", conditionKinds.join(", "));
     case "term":
-      return term === null ? say("Which term? Give its number as “term”.") : { kind, term };
+      return term === null ? t("Which term? Give its number as “term”.") : { kind, term };
     case "role": {
       const member = members.find((each) => isCalled(node ?? "", each));
       return member === undefined
-        ? say("Which node? Give its name as “node”.")
+        ? t("Which node? Give its name as “node”.")
         : { kind, node: member.id };
     }
     case "commit":
@@ -46,28 +46,28 @@ export function conditionNamed(
 export function conditionText(
   condition: WaitCondition,
   members: readonly Member[],
-  { say }: Host,
+  { t }: Host,
 ): string {
   switch (condition.kind) {
     case "election":
-      return say("a node becomes a candidate");
+      return t("a node becomes a candidate");
     case "leader":
-      return say("a node becomes the leader");
+      return t("a node becomes the leader");
     case "commit":
       return condition.index === null
-        ? say("an entry is committed")
-        : say("entry {0} is committed", condition.index);
+        ? t("an entry is committed")
+        : t("entry {0} is committed", condition.index);
     case "crash":
-      return say("a node crashes");
+      return t("a node crashes");
     case "restart":
-      return say("a node starts");
+      return t("a node starts");
     case "finding":
-      return say("a rule is broken");
+      return t("a rule is broken");
     case "term":
-      return say("term {0} begins", condition.term);
+      return t("term {0} begins", condition.term);
     case "role": {
       const member = members.find(({ id }) => id === condition.node);
-      return say("{0} changes its role", member?.name ?? condition.node);
+      return t("{0} changes its role", member?.name ?? condition.node);
     }
     default:
       return unreachable(condition);
@@ -101,14 +101,14 @@ export async function chosenCondition(
   const items = [
     ...(node === undefined ? [] : [itemOf({ kind: "role", node: node.id })]),
     ...simple.map((condition) => itemOf(condition)),
-    { label: host.say("A term begins…"), condition: null, asks: "term" } as const,
+    { label: host.t("A term begins…"), condition: null, asks: "term" } as const,
     ...(node === undefined
-      ? [{ label: host.say("A node changes its role…"), condition: null, asks: "node" } as const]
+      ? [{ label: host.t("A node changes its role…"), condition: null, asks: "node" } as const]
       : []),
   ];
   const choice = await host.pickOne({
-    title: host.say("Run Until"),
-    placeholder: host.say("What should happen?"),
+    title: host.t("Run Until"),
+    placeholder: host.t("What should happen?"),
     items,
     active: undefined,
   });
@@ -119,8 +119,8 @@ export async function chosenCondition(
 async function askTerm(next: Term, host: Host): Promise<WaitCondition | undefined> {
   const isTerm = (text: string) => /^\d{1,15}$/.test(text.trim()) && Number(text) >= next;
   const answer = await host.askText({
-    title: host.say("Run Until"),
-    prompt: host.say("Which term? The next one is {0}.", next),
+    title: host.t("Run Until"),
+    prompt: host.t("Which term? The next one is {0}.", next),
     placeholder: String(next),
     value: String(next),
     judge: (text) => ({ isAcceptable: isTerm(text), message: undefined }),
@@ -131,10 +131,10 @@ async function askTerm(next: Term, host: Host): Promise<WaitCondition | undefine
 
 async function askNode(members: readonly Member[], host: Host): Promise<WaitCondition | undefined> {
   const items = members.map(({ id, name, address }) => ({ label: name, description: address, id }));
-  const title = host.say("Run Until");
+  const title = host.t("Run Until");
   const choice = await host.pickOne({
     title,
-    placeholder: host.say("Which node?"),
+    placeholder: host.t("Which node?"),
     items,
     active: undefined,
   });

@@ -24,24 +24,21 @@ export async function askPictureKind(host: Host): Promise<PictureKind | undefine
   const items: readonly (PickItem & { readonly picture: PictureKind })[] = [
     {
       picture: "cluster",
-      label: host.say("Cluster"),
-      description: host.say("the nodes and the messages between them"),
+      label: host.t("Cluster"),
+      description: host.t("the nodes and the messages between them"),
     },
     {
       picture: "logs",
-      label: host.say("Logs"),
-      description: host.say("the entries that each node has stored"),
+      label: host.t("Logs"),
+      description: host.t("the entries that each node has stored"),
     },
     {
       picture: "time",
-      label: host.say("Space-Time Diagram"),
-      description: host.say("the part of the run that is visible below the timeline"),
+      label: host.t("Space-Time Diagram"),
+      description: host.t("the part of the run that is visible below the timeline"),
     },
   ];
-  const [title, placeholder] = [
-    host.say("Export Picture"),
-    host.say("What should the picture show?"),
-  ];
+  const [title, placeholder] = [host.t("Export Picture"), host.t("What should the picture show?")];
   return (await host.pickOne({ title, placeholder, items, active: undefined }))?.picture;
 }
 
@@ -49,16 +46,16 @@ export async function askPictureFormat(host: Host): Promise<PictureFormat | unde
   const items: readonly (PickItem & { readonly format: PictureFormat })[] = [
     {
       format: "svg",
-      label: host.say("SVG"),
-      description: host.say("sharp at any size, for Word, web pages and Markdown"),
+      label: host.t("SVG"),
+      description: host.t("sharp at any size, for Word, web pages and Markdown"),
     },
     {
       format: "png",
-      label: host.say("PNG"),
-      description: host.say("for programs that cannot open SVG"),
+      label: host.t("PNG"),
+      description: host.t("for programs that cannot open SVG"),
     },
   ];
-  const [title, placeholder] = [host.say("Export Picture"), host.say("Which file format?")];
+  const [title, placeholder] = [host.t("Export Picture"), host.t("Which file format?")];
   return (await host.pickOne({ title, placeholder, items, active: undefined }))?.format;
 }
 
@@ -81,11 +78,11 @@ export function pictureRequest(
 function titleOf(kind: PictureKind, at: string, host: Host): string {
   switch (kind) {
     case "cluster":
-      return host.say("The Raft cluster at {0}", at);
+      return host.t("The Raft cluster at {0}", at);
     case "logs":
-      return host.say("The logs of the Raft cluster at {0}", at);
+      return host.t("The logs of the Raft cluster at {0}", at);
     case "time":
-      return host.say("What happened in the Raft cluster up to {0}", at);
+      return host.t("What happened in the Raft cluster up to {0}", at);
     default:
       return unreachable(kind);
   }

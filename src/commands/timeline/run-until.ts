@@ -44,7 +44,7 @@ export async function runUntil(
   if (typeof condition === "string") return host.refuse(condition);
   const text = conditionText(condition, members, host);
   if (holdsAlready(condition, moment)) {
-    return host.refuse(host.say("This has already happened: {0}.", text));
+    return host.refuse(host.t("This has already happened: {0}.", text));
   }
   current?.abort();
   const stopping = (current = new AbortController());
@@ -52,7 +52,7 @@ export async function runUntil(
   await over;
   if (stopping.signal.aborted) return undefined;
   if (!panel.isOpen) panel.show();
-  const found = await host.withProgressIfLong(host.say("Searching the run: {0}", text), (signal) =>
+  const found = await host.withProgressIfLong(host.t("Searching the run: {0}", text), (signal) =>
     search(condition, session.seq, history, AbortSignal.any([signal, stopping.signal])),
   );
   if (found === "cancelled") return undefined;
@@ -63,11 +63,11 @@ export async function runUntil(
   }
   const { running } = lab;
   if (running?.history !== history) {
-    return host.refuse(host.say("This does not happen in the rest of the run: {0}.", text));
+    return host.refuse(host.t("This does not happen in the rest of the run: {0}.", text));
   }
   // A wait ends by pausing the cluster, and the clocks of another program do not stop.
   if (running.isOwnProgram) {
-    return host.refuse(host.say("This has not happened since the moment shown: {0}.", text));
+    return host.refuse(host.t("This has not happened since the moment shown: {0}.", text));
   }
   session.goLive();
   panel.refresh();
@@ -112,7 +112,7 @@ async function wait(waiting: Waiting, host: Host): Promise<Reached | Refused | u
   // The wait must begin before the cluster goes on. Otherwise it could miss an event.
   const ending = endOf(waiting);
   if (wasPaused) await running.perform({ kind: "resume" }, never);
-  const title = host.say("Running until {0}", text);
+  const title = host.t("Running until {0}", text);
   const end = await host.withProgress(title, (signal) => {
     signal.addEventListener("abort", () => stopping.abort());
     return ending;
@@ -120,16 +120,16 @@ async function wait(waiting: Waiting, host: Host): Promise<Reached | Refused | u
   switch (end.kind) {
     case "reached":
       await end.paused;
-      host.sayDone(host.say("The cluster is paused: {0}", text));
+      host.showDoneStatus(host.t("The cluster is paused: {0}", text));
       return { seq: end.seq, time: end.time };
     case "cancelled":
       // The cluster is paused again, as it was before.
       if (wasPaused) await running.perform({ kind: "pause" }, never);
       return undefined;
     case "paused":
-      return host.refuse(host.say("The cluster was paused before this happened: {0}.", text));
+      return host.refuse(host.t("The cluster was paused before this happened: {0}.", text));
     case "stopped":
-      return host.refuse(host.say("The cluster was stopped before this happened: {0}.", text));
+      return host.refuse(host.t("The cluster was stopped before this happened: {0}.", text));
     default:
       return unreachable(end);
   }

@@ -12,20 +12,20 @@ export async function showOtherRun(
   const { all } = lab.runs;
   if (typeof raw === "string") {
     const named = all.find(({ name }) => name === raw);
-    if (named === undefined) return host.refuse(host.say("There is no run called {0}.", raw));
+    if (named === undefined) return host.refuse(host.t("There is no run called {0}.", raw));
     panel.showRun(named);
     return { name: raw };
   }
   const items = all.map((run) => ({ label: run.name, description: originText(run, host), run }));
-  const [title, placeholder] = [host.say("Show Another Run"), host.say("Which run?")];
+  const [title, placeholder] = [host.t("Show Another Run"), host.t("Which run?")];
   const chosen = await host.pickOne({ title, placeholder, items, active: undefined });
   if (chosen === undefined) return undefined;
   panel.showRun(chosen.run);
   return { name: chosen.run.name };
 }
 
-function originText({ origin }: ShownRun, { say }: Host): string {
+function originText({ origin }: ShownRun, { t }: Host): string {
   if (origin === null) return "";
   const { of, seq } = origin;
-  return say("from {0}, {1}", of.name, timeText(of.history.timeAt(seq), 100));
+  return t("from {0}, {1}", of.name, timeText(of.history.timeAt(seq), 100));
 }

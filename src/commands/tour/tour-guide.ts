@@ -28,13 +28,13 @@ export class TourGuide {
 
   /** Makes a new tour, and shows its first beat. */
   async start(host: Host, isPaperLesson = false): Promise<Tour> {
-    const { say } = host;
+    const { t } = host;
     const sources: readonly RunSource<unknown>[] = isPaperLesson
-      ? [paperTourSource(say, host.has("raftLab.startCluster"))]
-      : tourSources(say);
+      ? [paperTourSource(t, host.has("raftLab.startCluster"))]
+      : tourSources(t);
     const runs = sources.map((source) => new Run(source));
     for (const run of runs) await run.start(new AbortController().signal);
-    const end = { points: tourPoints(say), reached: this.#ended };
+    const end = { points: tourPoints(t), reached: this.#ended };
     const tour = new Tour({ runs, panel: this.#panel, ...(!isPaperLesson && { end }) });
     tour.visit(0);
     this.#panel.refresh();

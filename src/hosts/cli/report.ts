@@ -3,7 +3,7 @@ import { oneLine } from "../../sources/files/node/index.ts";
 import { unreachable } from "../../raft/index.ts";
 import { reportScorer } from "../../teaching/checklist/node/index.ts";
 import { reportExtensions, writeReport, type ReportOutcome } from "../../teaching/report/index.ts";
-import { sayIn } from "../../views/wording/index.ts";
+import { createTranslator } from "../../views/wording/index.ts";
 import { fail, unreadText, UsageError } from "./failure.ts";
 import { labFoldersBelow } from "./folders.ts";
 import { refuseUnwritable } from "./out-file.ts";
@@ -76,7 +76,7 @@ async function report(
     strings: {},
   };
   const remarked = (remark: string) => terminal.err(`raft-lab: ${remark}\n`);
-  const score = reportScorer(sayIn({}), set);
+  const score = reportScorer(createTranslator({}), set);
   const outcome = await writeReport(request, { remarked, score, ...(signal && { signal }) }).catch(
     (error: unknown) => {
       if (signal?.aborted !== true) throw error;

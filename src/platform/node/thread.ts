@@ -21,10 +21,10 @@ export type Job<Task, Word, Result> = (task: Task, link: ThreadChannel<Word>) =>
 export interface ThreadChannel<Word> {
   /** Aborts when the job must stop. */
   readonly signal: AbortSignal;
-  say(word: Word): void;
+  send(word: Word): void;
   /** A fast job waits for this between words. Undefined if the listener has kept up. */
   rest(): Promise<void> | undefined;
-  /** Gets the orders for the job from now on. The job must say a word before it can expect any. */
+  /** Gets the requests for the job from now on. The job must send a message before it can expect any. */
   onOrder(listener: (order: never) => void): void;
 }
 
@@ -166,7 +166,7 @@ class PortLink implements ThreadChannel<unknown> {
     });
   }
 
-  say(word: unknown): void {
+  send(word: unknown): void {
     this.#unsent.push(word);
     this.#send();
   }

@@ -106,7 +106,7 @@ class SendingInput<Message> implements RunInput {
   }
 
   begin(beginning: Beginning): void {
-    this.#say({ kind: "begin", beginning });
+    this.#post({ kind: "begin", beginning });
   }
 
   take(event: TraceEvent): void {
@@ -116,15 +116,15 @@ class SendingInput<Message> implements RunInput {
   }
 
   note(finding: Finding<TraceEvent | number>): void {
-    this.#say({ kind: "note", finding });
+    this.#post({ kind: "note", finding });
   }
 
   describe(change: Partial<Description>): void {
-    this.#say({ kind: "describe", change });
+    this.#post({ kind: "describe", change });
   }
 
   tell(message: Message): void {
-    this.#say({ kind: "message", message });
+    this.#post({ kind: "message", message });
   }
 
   rest(): Promise<void> | undefined {
@@ -134,11 +134,11 @@ class SendingInput<Message> implements RunInput {
   sendEvents(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    if (this.#packer.weight > 0) this.#link.say({ kind: "events", pack: this.#packer.take() });
+    if (this.#packer.weight > 0) this.#link.send({ kind: "events", pack: this.#packer.take() });
   }
 
-  #say(word: SourceWord<Message>): void {
+  #post(word: SourceWord<Message>): void {
     this.sendEvents();
-    this.#link.say(word);
+    this.#link.send(word);
   }
 }

@@ -118,10 +118,10 @@ class VirtualRun {
     const { environment } = await goEnvironment(this.#options);
     const build = await this.#builds.virtualFor(lab, { ...this.#options, environment });
     if (signal.aborted) return this.#ran(new SeedTally([]).passed);
-    if (build.kind === "unavailable") this.#say(realTimeNotice(build.why), build.needsOtherGo);
+    if (build.kind === "unavailable") this.#notify(realTimeNotice(build.why), build.needsOtherGo);
     if (build.kind !== "ready") return this.#realTime(build.kind === "failed");
     const { program, notices } = build;
-    for (const notice of notices) this.#say(notice);
+    for (const notice of notices) this.#notify(notice);
     const tests = await testsMatching(program, { ...this.#options, environment });
     if (signal.aborted) return this.#ran(new SeedTally([]).passed);
     if (tests === undefined) return this.#realTime(true);
@@ -135,7 +135,7 @@ class VirtualRun {
         : tests.filter((each) => each === (seed.test ?? each));
       if (test === undefined || other !== undefined) return { kind: "whichTest", tests };
       if (ofMemory.includes(test)) return this.#forMemory([test]);
-      if ((seed.identity ?? program.identity) !== program.identity) this.#say(otherGoNotice);
+      if ((seed.identity ?? program.identity) !== program.identity) this.#notify(otherGoNotice);
       return this.#replay(wholeSeedOf(program, { ...seed, test }, isRace));
     }
     const [test] = tests;
@@ -152,7 +152,7 @@ class VirtualRun {
   }
 
   #forMemory(tests: readonly string[]): VirtualResult {
-    this.#say(memoryNotice(tests));
+    this.#notify(memoryNotice(tests));
     return this.#realTime(true, `^(${tests.join("|")})$`);
   }
 
@@ -194,10 +194,10 @@ class VirtualRun {
       const tests = ground.tests.filter((test) => loops.has(test));
       if (failure === undefined && !signal.aborted)
         return this.#realTimeFor(tests, loop.text, loop.seed);
-      this.#say(neverWaitsNotice(loop.text, tests, false, loop.seed));
+      this.#notify(neverWaitsNotice(loop.text, tests, false, loop.seed));
     }
     if (failure === undefined) {
-      this.#say(nothingFoundNotice(this.#count, ground.tests, tally.hinted));
+      this.#notify(nothingFoundNotice(this.#count, ground.tests, tally.hinted));
       const missing = [...ground.program.missing, ...tally.passed.missing];
       return this.#ran({ ...tally.passed, missing });
     }
@@ -231,16 +231,16 @@ class VirtualRun {
     const isAskedFor = this.#task.aim.kind === "seed";
     const earlier = this.#notices.length;
     const hasGivenUp = recorded.tests.some(({ outcome }) => outcome === "unfinished");
-    if (seed.script !== undefined) this.#say(shortTestNotice);
-    else if (seed.faults === "harsh") this.#say(harshNotice(hasGivenUp));
-    if (now.hasFailed && recorded.exitCode === 0) this.#say(brokenRuleNotice);
+    if (seed.script !== undefined) this.#notify(shortTestNotice);
+    else if (seed.faults === "harsh") this.#notify(harshNotice(hasGivenUp));
+    if (now.hasFailed && recorded.exitCode === 0) this.#notify(brokenRuleNotice);
     const counted = countedNotice(recorded.diagnoses[0]?.complaint ?? "");
     if (counted !== undefined && !isHeartbeatExcess(recorded.diagnoses[0]?.cause ?? null))
-      this.#say(counted);
-    if (found !== undefined && !now.hasFailed) this.#say(lostFailureNotice);
-    else if (found !== undefined || isAskedFor) this.#say(replayNotice(before, now));
+      this.#notify(counted);
+    if (found !== undefined && !now.hasFailed) this.#notify(lostFailureNotice);
+    else if (found !== undefined || isAskedFor) this.#notify(replayNotice(before, now));
     if (found === undefined && !now.hasFailed)
-      this.#say(seedPassedNotice(before?.hasFailed === true));
+      this.#notify(seedPassedNotice(before?.hasFailed === true));
     // The user has not seen the run of the search, so we need not say that this one is the same.
     const message = this.#notices
       .slice(earlier)
@@ -249,7 +249,7 @@ class VirtualRun {
     return this.#ran(recorded);
   }
 
-  #say(notice: VirtualNotice, needsOtherGo = false): void {
+  #notify(notice: VirtualNotice, needsOtherGo = false): void {
     this.#notices.push(notice);
     this.#task.onMessage({ kind: "notice", notice, ...(needsOtherGo && { needsOtherGo }) });
   }
@@ -262,7 +262,7 @@ class VirtualRun {
   /** A loop that waits for a deadline without sleeping never ends in virtual time, but it does in real time. */
   #realTimeFor(tests: readonly string[], loop: string, seed: WholeSeed): VirtualResult {
     const notice = neverWaitsNotice(loop, tests, true, seed);
-    this.#say(notice);
+    this.#notify(notice);
     this.#into.describe({ diagnoses: [], verdict: { outcome: null }, remarks: [notice.text] });
     return this.#realTime(true, `^(${tests.join("|")})$`);
   }

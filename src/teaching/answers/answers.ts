@@ -1,5 +1,5 @@
 import { getOrInsert } from "../../platform/index.ts";
-import { sayIn } from "../../views/wording/index.ts";
+import { createTranslator } from "../../views/wording/index.ts";
 import { isRightAnswer, questionKinds, questionOf, type QuestionKind } from "../questions/index.ts";
 import { questionSeed, tidyName } from "./names.ts";
 
@@ -77,7 +77,7 @@ export function isAnsweredRight(kind: QuestionKind, { name, number, picks }: Giv
 
 /** Making a question takes milliseconds, and `answersToKeep` may ask about 200 of them without a pause. */
 const verdicts = new Map<string, boolean>();
-const english = sayIn({});
+const english = createTranslator({});
 
 /** Only the first answer to a number counts, so a second one changes nothing. At the limit, the numbers go on. */
 export function withAnswer(

@@ -1,7 +1,7 @@
 import { visible } from "../../cluster/index.ts";
 import { invariant } from "../../raft/index.ts";
 import { Game } from "../../sources/scenario/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import { lastMoveText } from "../board/index.ts";
 import { isPuzzleId, levelOf, readLevel, type Level } from "../puzzles/index.ts";
 import type { AskedPuzzle } from "./practice-task.ts";
@@ -20,7 +20,11 @@ export interface PlayedAgain {
  * Plays a student's moves on our puzzle, or on the teacher's text. The moves may be any texts. Those after a win
  * do not matter, and the limits of a game bound the work.
  */
-export function playedAgain(puzzle: AskedPuzzle, moves: readonly string[], say: Say): PlayedAgain {
+export function playedAgain(
+  puzzle: AskedPuzzle,
+  moves: readonly string[],
+  t: Translate,
+): PlayedAgain {
   const level = levelAsked(puzzle);
   const game = new Game(level, { isQuick: true });
   const made: string[] = [];
@@ -34,18 +38,18 @@ export function playedAgain(puzzle: AskedPuzzle, moves: readonly string[], say: 
       const [number, why] = [made.length + 1, visible(obstacle.text)];
       return {
         ...played,
-        result: say("Move {0}, “{1}”, cannot be made: {2}.", number, shown, why),
+        result: t("Move {0}, “{1}”, cannot be made: {2}.", number, shown, why),
       };
     }
-    made.push(lastMoveText(game, say));
+    made.push(lastMoveText(game, t));
     if (!game.isWon) continue;
     const result =
       made.length === 1
-        ? say("The move reaches the goal.")
-        : say("The {0} moves reach the goal.", made.length);
+        ? t("The move reaches the goal.")
+        : t("The {0} moves reach the goal.", made.length);
     return { ...played, isWon: true, result };
   }
-  return { ...played, result: say("The moves do not reach the goal.") };
+  return { ...played, result: t("The moves do not reach the goal.") };
 }
 
 const maxShownChars = 60;

@@ -1,7 +1,7 @@
 import { slice } from "../../raft/index.ts";
 import type { Game, GameNode, GameRequest } from "../../sources/scenario/index.ts";
 import type { Board, BoardNode, BoardRequest } from "../../views/practice/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import { boardMessageOf } from "./message-words.ts";
 import {
   commandWords,
@@ -15,15 +15,19 @@ export interface BoardOptions {
   readonly isTermsOnly?: boolean;
 }
 
-export function boardOf(game: Game, say: Say, { isTermsOnly = false }: BoardOptions = {}): Board {
+export function boardOf(
+  game: Game,
+  t: Translate,
+  { isTermsOnly = false }: BoardOptions = {},
+): Board {
   return {
-    nodes: game.nodes.map((node) => boardNodeOf(node, isTermsOnly, say)),
-    messages: game.letters.map((letter) => boardMessageOf(letter, say, !isTermsOnly)),
-    requests: isTermsOnly ? [] : game.requests.map((request) => clientRequestOf(request, say)),
+    nodes: game.nodes.map((node) => boardNodeOf(node, isTermsOnly, t)),
+    messages: game.letters.map((letter) => boardMessageOf(letter, t, !isTermsOnly)),
+    requests: isTermsOnly ? [] : game.requests.map((request) => clientRequestOf(request, t)),
   };
 }
 
-function boardNodeOf(node: GameNode, isTermsOnly: boolean, say: Say): BoardNode {
+function boardNodeOf(node: GameNode, isTermsOnly: boolean, t: Translate): BoardNode {
   const { id, state, disk } = node;
   const { currentTerm, votedFor, log } = state ?? disk;
   return {
@@ -38,45 +42,45 @@ function boardNodeOf(node: GameNode, isTermsOnly: boolean, say: Say): BoardNode 
       return { term: entry.term, text: isTermsOnly ? "" : entryWords(entry, at + 1) };
     }),
     commitIndex: state?.commitIndex ?? null,
-    note: noteOf(node, say),
+    note: noteOf(node, t),
   };
 }
 
-function noteOf({ state, disk, isWriting }: GameNode, say: Say): string {
+function noteOf({ state, disk, isWriting }: GameNode, t: Translate): string {
   if (state === undefined || !isWriting) return "";
   const isNewTerm = state.currentTerm !== disk.currentTerm;
   if (state.votedFor !== null && (isNewTerm || state.votedFor !== disk.votedFor)) {
-    return say("vote not on disk yet");
+    return t("vote not on disk yet");
   }
   const isLogSaved = state.savedIndex === state.log.length;
-  return isNewTerm && isLogSaved ? say("term not on disk yet") : say("log not on disk yet");
+  return isNewTerm && isLogSaved ? t("term not on disk yet") : t("log not on disk yet");
 }
 
-function clientRequestOf(request: GameRequest, say: Say): BoardRequest {
+function clientRequestOf(request: GameRequest, t: Translate): BoardRequest {
   const { errand } = request;
   const node = nodeName(request.node);
-  const told = answerWords(request, say);
-  if (errand.kind === "read") return { asked: say("Read {0} from {1}", errand.name, node), told };
+  const told = answerWords(request, t);
+  if (errand.kind === "read") return { asked: t("Read {0} from {1}", errand.name, node), told };
   const command = commandWords(errand.command);
   const asked =
     errand.by === null
-      ? say("Submit {0} to {1}", command, node)
-      : say("{0} submits {1} to {2}", errand.by.name, command, node);
+      ? t("Submit {0} to {1}", command, node)
+      : t("{0} submits {1} to {2}", errand.by.name, command, node);
   return { asked, told };
 }
 
-function answerWords({ errand, answer }: GameRequest, say: Say): string | null {
+function answerWords({ errand, answer }: GameRequest, t: Translate): string | null {
   if (answer === null) return null;
   switch (answer.kind) {
     case "committed":
-      return say("committed as entry {0}", answer.index);
+      return t("committed as entry {0}", answer.index);
     case "read":
-      return readWords(errand.kind === "read" ? errand.name : "", answer.value, say);
+      return readWords(errand.kind === "read" ? errand.name : "", answer.value, t);
     case "superseded":
-      return say("not committed");
+      return t("not committed");
     case "unanswered":
-      return say("no reply: the node crashed");
+      return t("no reply: the node crashed");
     default:
-      return say("refused");
+      return t("refused");
   }
 }

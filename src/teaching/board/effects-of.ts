@@ -1,7 +1,7 @@
 import { ignores, lastIndex, RaftNode, type Log } from "../../raft/index.ts";
 import type { Game, GameNode, GameRequest, GameTurn } from "../../sources/scenario/index.ts";
 import type { EventOf, TraceEvent } from "../../trace/index.ts";
-import type { Say, CitedSentence } from "../../views/wording/index.ts";
+import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import {
   commandWords,
   nodeName,
@@ -29,7 +29,7 @@ export function effectsOf(remarks: readonly Remark[]): readonly CitedSentence[] 
 }
 
 /** Everything that can be said about the game's last move or step. */
-export function remarksOf(game: Game, say: Say): readonly Remark[] {
+export function remarksOf(game: Game, t: Translate): readonly Remark[] {
   const turn = game.last;
   if (turn === null) return [];
   const isFailed = turn.events.some(({ kind }) => kind === "failed");
@@ -38,16 +38,16 @@ export function remarksOf(game: Game, say: Say): readonly Remark[] {
   // The step that has stopped a node would fail here again.
   const steps = isFailed ? [] : stepsOf(turn, logs);
   return [
-    ...turn.events.flatMap((event) => lifeRemarks(event, nodes, say)),
-    ...steps.flatMap((step) => stepRemarks(step, say)),
-    ...diskRemarks(game, turn, steps, say),
-    ...turn.events.flatMap((event) => clientRemarks(event, game.requests, say)),
+    ...turn.events.flatMap((event) => lifeRemarks(event, nodes, t)),
+    ...steps.flatMap((step) => stepRemarks(step, t)),
+    ...diskRemarks(game, turn, steps, t),
+    ...turn.events.flatMap((event) => clientRemarks(event, game.requests, t)),
   ];
 }
 
 /** Whether a node has done something in the last move that Raft forbids. */
-export function isRuleBroken(game: Game, say: Say): boolean {
-  return remarksOf(game, say).some(({ broken }) => broken !== undefined);
+export function isRuleBroken(game: Game, t: Translate): boolean {
+  return remarksOf(game, t).some(({ broken }) => broken !== undefined);
 }
 
 function stepsOf({ inputs }: GameTurn, logs: readonly Log[]): readonly BoardStep[] {
@@ -58,53 +58,53 @@ function stepsOf({ inputs }: GameTurn, logs: readonly Log[]): readonly BoardStep
   });
 }
 
-function lifeRemarks(event: TraceEvent, nodes: readonly GameNode[], say: Say): readonly Remark[] {
+function lifeRemarks(
+  event: TraceEvent,
+  nodes: readonly GameNode[],
+  t: Translate,
+): readonly Remark[] {
   switch (event.kind) {
     case "crashed":
       return nodes
         .filter(({ id }) => id === event.node)
-        .map((node) => remark(crashText(node, event.unsaved > 0, say), "Figure 2"));
+        .map((node) => remark(crashText(node, event.unsaved > 0, t), "Figure 2"));
     case "started":
-      return [remark(restartText(event, say), "Figure 2")];
+      return [remark(restartText(event, t), "Figure 2")];
     case "failed": {
-      const text = say(
+      const text = t(
         "{0} stops: it has reached a state that cannot occur in Raft.",
         nodeName(event.node),
       );
       return [turningPoint(text, "")];
     }
     case "dropped":
-      return [aside(say("Nobody is told that a message is lost."), "")];
+      return [aside(t("Nobody is told that a message is lost."), "")];
     default:
       return [];
   }
 }
 
-function crashText({ id, disk }: GameNode, hasLost: boolean, say: Say): string {
+function crashText({ id, disk }: GameNode, hasLost: boolean, t: Translate): string {
   const node = nodeName(id);
-  if (hasLost) return say("{0} is down, and has lost what was not on its disk yet.", node);
+  if (hasLost) return t("{0} is down, and has lost what was not on its disk yet.", node);
   if (disk.votedFor === null) {
     return lastIndex(disk.log) === 0
-      ? say("{0} is down. Its disk has term {1}, and no vote.", node, disk.currentTerm)
-      : say("{0} is down. Its disk has its log and term {1}, and no vote.", node, disk.currentTerm);
+      ? t("{0} is down. Its disk has term {1}, and no vote.", node, disk.currentTerm)
+      : t("{0} is down. Its disk has its log and term {1}, and no vote.", node, disk.currentTerm);
   }
   return lastIndex(disk.log) === 0
-    ? say("{0} is down. Its term and its vote stay on its disk.", node)
-    : say("{0} is down. Its term, its vote and its log stay on its disk.", node);
+    ? t("{0} is down. Its term and its vote stay on its disk.", node)
+    : t("{0} is down. Its term, its vote and its log stay on its disk.", node);
 }
 
-function restartText({ node, saved }: EventOf<"started">, say: Say): string {
+function restartText({ node, saved }: EventOf<"started">, t: Translate): string {
   const { currentTerm, votedFor, log } = saved;
   const name = nodeName(node);
   if (votedFor === null)
-    return say(
-      "{0} is back as a follower in term {1}, with no vote on its disk.",
-      name,
-      currentTerm,
-    );
+    return t("{0} is back as a follower in term {1}, with no vote on its disk.", name, currentTerm);
   return lastIndex(log) === 0
-    ? say("{0} is back as a follower in term {1}, and remembers its vote.", name, currentTerm)
-    : say("{0} is back as a follower in term {1}, with its vote and its log.", name, currentTerm);
+    ? t("{0} is back as a follower in term {1}, and remembers its vote.", name, currentTerm)
+    : t("{0} is back as a follower in term {1}, with its vote and its log.", name, currentTerm);
 }
 
 /** Says what a slow disk holds back, or would have to hold back. */
@@ -112,13 +112,13 @@ function diskRemarks(
   game: Game,
   turn: GameTurn,
   steps: readonly BoardStep[],
-  say: Say,
+  t: Translate,
 ): readonly Remark[] {
   const { move, events } = turn;
   if (move?.kind === "sync") {
     const text = events.some(({ kind }) => kind === "sent")
-      ? say("{0} has saved its state, and its messages leave.", nodeName(move.node))
-      : say("{0} has saved its state, so a crash cannot undo it.", nodeName(move.node));
+      ? t("{0} has saved its state, and its messages leave.", nodeName(move.node))
+      : t("{0} has saved its state, so a crash cannot undo it.", nodeName(move.node));
     return [remark(text, "Figure 2")];
   }
   const writing = game.nodes.filter(({ isWriting }) => isWriting).map(({ id }) => id);
@@ -131,14 +131,14 @@ function diskRemarks(
     return ignores(before, "save-before-answering")
       ? [
           neglect(
-            say("{0} sends its message before its disk has saved its state.", node),
+            t("{0} sends its message before its disk has saved its state.", node),
             "save-before-answering",
-            say,
+            t,
           ),
         ]
       : [
           remark(
-            say("{0} holds its message back until its disk has saved its state.", node),
+            t("{0} holds its message back until its disk has saved its state.", node),
             "Figure 2",
           ),
         ];
@@ -148,9 +148,9 @@ function diskRemarks(
 function clientRemarks(
   event: TraceEvent,
   requests: readonly GameRequest[],
-  say: Say,
+  t: Translate,
 ): readonly Remark[] {
-  if (event.kind === "requested") return retryRemarks(event, say);
+  if (event.kind === "requested") return retryRemarks(event, t);
   if (event.kind !== "answered") return [];
   const errand = requests.find(({ id }) => id === event.action)?.errand;
   if (errand === undefined) return [];
@@ -159,25 +159,23 @@ function clientRemarks(
     return answer.kind === "read"
       ? [
           turningPoint(
-            say("{0} tells the client that {1}.", node, readWords(errand.name, answer.value, say)),
+            t("{0} tells the client that {1}.", node, readWords(errand.name, answer.value, t)),
             "§8",
           ),
         ]
-      : [remark(say("{0} refuses the read: the client must ask the new leader.", node), "§8")];
+      : [remark(t("{0} refuses the read: the client must ask the new leader.", node), "§8")];
   }
-  const [client, command] = [errand.by?.name ?? say("the client"), commandWords(errand.command)];
+  const [client, command] = [errand.by?.name ?? t("the client"), commandWords(errand.command)];
   if (answer.kind === "committed") {
-    return [
-      turningPoint(say("{0} tells {1} that {2} is committed.", node, client, command), "§5.3"),
-    ];
+    return [turningPoint(t("{0} tells {1} that {2} is committed.", node, client, command), "§5.3")];
   }
   if (answer.kind !== "superseded") return [];
-  return [remark(say("{0} tells {1} that {2} was not committed.", node, client, command), "§5.3")];
+  return [remark(t("{0} tells {1} that {2} was not committed.", node, client, command), "§5.3")];
 }
 
-function retryRemarks({ node, requests }: EventOf<"requested">, say: Say): readonly Remark[] {
+function retryRemarks({ node, requests }: EventOf<"requested">, t: Translate): readonly Remark[] {
   if (!requests.some(({ withheld }) => withheld === "repeated")) return [];
-  const text = say(
+  const text = t(
     "{0} recognises the retry, and does not append the command again.",
     nodeName(node),
   );

@@ -1,47 +1,47 @@
 import { gameLimits, type Game, type GameTurn } from "../../sources/scenario/index.ts";
 import type { Board, BoardFrame, Spot } from "../../views/practice/index.ts";
-import type { Say, CitedSentence } from "../../views/wording/index.ts";
+import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { boardOf, type BoardOptions } from "./board-of.ts";
 import { effectsOf, remarksOf } from "./effects-of.ts";
 import { isRetryIn, messageMoveWords, nodeMoveWords } from "./offers-of.ts";
 import { stakesOf, stakeSpots } from "./stake-of.ts";
 
 /** The board, with the game's last move and what it has caused. After a win it marks the entry at stake. */
-export function boardFrameOf(game: Game, say: Say, options: BoardOptions = {}): BoardFrame {
-  const board = boardOf(game, say, options);
+export function boardFrameOf(game: Game, t: Translate, options: BoardOptions = {}): BoardFrame {
+  const board = boardOf(game, t, options);
   const [stake] = stakesOf(game);
   const acted = game.last === null ? [] : markedOf([game.last], board);
   return {
     board,
-    move: lastMoveText(game, say),
-    effects: [...effectsOf(remarksOf(game, say)), ...limitSentences(game, say)],
+    move: lastMoveText(game, t),
+    effects: [...effectsOf(remarksOf(game, t)), ...limitSentences(game, t)],
     marked: stake === undefined ? acted : stakeSpots(stake, game),
   };
 }
 
 /** The last move in the words of its offer. Empty before the first move, and after a step. */
-export function lastMoveText({ last, requests }: Game, say: Say): string {
+export function lastMoveText({ last, requests }: Game, t: Translate): string {
   if (last === null || last.move === null) return "";
   const { move, letter, inputs } = last;
   if ("to" in move)
-    return letter === undefined ? "" : messageMoveWords(move.kind, letter, say).description;
+    return letter === undefined ? "" : messageMoveWords(move.kind, letter, t).description;
   const isLeader = inputs[0]?.before.role.kind === "leader";
   const isRetry = isRetryIn(move, requests.slice(0, -1));
-  return nodeMoveWords(move, { isLeader, isRetry }, say).description;
+  return nodeMoveWords(move, { isLeader, isRetry }, t).description;
 }
 
 /** Says why the player has fewer moves than before. */
-function limitSentences(game: Game, say: Say): readonly CitedSentence[] {
+function limitSentences(game: Game, t: Translate): readonly CitedSentence[] {
   if (game.isWon || game.scenario.puzzle === undefined) return [];
   if (game.made.length >= gameLimits.moves) {
-    const text = say(
+    const text = t(
       "You have made {0} moves, which is the limit. Undo some, or start over.",
       gameLimits.moves,
     );
     return [{ text, section: "" }];
   }
   if (!game.isCrowded) return [];
-  const text = say(
+  const text = t(
     "The network is full: timers and clients wait until fewer than {0} messages are on their way.",
     gameLimits.waiting,
   );

@@ -2,7 +2,7 @@ import { ignores, unreachable, type Message } from "../../raft/index.ts";
 import type { Letter } from "../../sources/scenario/index.ts";
 import type { BoardMessage } from "../../views/practice/index.ts";
 import { messageFields, messageLabel } from "../../views/wording/sentences/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import {
   nodeName,
   placedWords,
@@ -12,7 +12,7 @@ import {
 import { voteReasonOf } from "../../trace/index.ts";
 
 /** A message names the command of its entry only if the logs on the board show commands, too. */
-export function boardMessageOf(letter: Letter, say: Say, showsCommands = false): BoardMessage {
+export function boardMessageOf(letter: Letter, t: Translate, showsCommands = false): BoardMessage {
   const { message, fate } = letter;
   const { kind, from, to, term } = message;
   return {
@@ -23,8 +23,8 @@ export function boardMessageOf(letter: Letter, say: Say, showsCommands = false):
     term,
     success: successOf(message),
     entries: message.kind === "AppendEntries" ? message.entries.length : 0,
-    says: saysOf(letter, showsCommands, say),
-    fields: messageFields(message, { say, nameOf: nodeName }),
+    says: saysOf(letter, showsCommands, t),
+    fields: messageFields(message, { t, nameOf: nodeName }),
     isDelivered: fate === "delivered",
   };
 }
@@ -39,59 +39,57 @@ function successOf(message: Message): boolean | null {
 }
 
 /** The message as its sender would say it. */
-function saysOf(letter: Letter, showsCommands: boolean, say: Say): string {
+function saysOf(letter: Letter, showsCommands: boolean, t: Translate): string {
   const { message } = letter;
   const { term } = message;
   switch (message.kind) {
     case "RequestVote":
-      return say("Vote for me in term {0}", term);
+      return t("Vote for me in term {0}", term);
     case "RequestVoteReply":
-      return message.voteGranted
-        ? say("You have my vote in term {0}", term)
-        : refusalText(letter, say);
+      return message.voteGranted ? t("You have my vote in term {0}", term) : refusalText(letter, t);
     case "AppendEntries": {
       const { prevLogIndex, entries } = message;
       const [index, [entry]] = [prevLogIndex + 1, entries];
-      if (entry === undefined) return say("I still lead term {0}", term);
+      if (entry === undefined) return t("I still lead term {0}", term);
       const what =
         showsCommands && entries.length === 1
-          ? placedWords({ index, entry }, say)
-          : termedRangeWords(index, entries, say);
-      return say("Append {0}", what);
+          ? placedWords({ index, entry }, t)
+          : termedRangeWords(index, entries, t);
+      return t("Append {0}", what);
     }
     case "AppendEntriesReply": {
       const { outcome } = message;
       if (!outcome.success) {
-        if (isAnswerToOlderTerm(letter)) return say("Rejected: I am already in term {0}", term);
+        if (isAnswerToOlderTerm(letter)) return t("Rejected: I am already in term {0}", term);
         const { prevLogIndex, conflictTerm } = outcome;
         return conflictTerm === null
-          ? say("Rejected: I have no entry {0}", prevLogIndex)
-          : say("Rejected: my entry {0} is from term {1}", prevLogIndex, conflictTerm);
+          ? t("Rejected: I have no entry {0}", prevLogIndex)
+          : t("Rejected: my entry {0} is from term {1}", prevLogIndex, conflictTerm);
       }
-      if (outcome.matchIndex === 0) return say("I follow you in term {0}", term);
-      return say("I have your log up to entry {0}", outcome.matchIndex);
+      if (outcome.matchIndex === 0) return t("I follow you in term {0}", term);
+      return t("I have your log up to entry {0}", outcome.matchIndex);
     }
     default:
-      return messageLabel(message, { say, nameOf: nodeName });
+      return messageLabel(message, { t, nameOf: nodeName });
   }
 }
 
 /** A refusal does not carry its cause. We take it from the state in which the voter got the request. */
-function refusalText({ message: { term, from }, answers }: Letter, say: Say): string {
+function refusalText({ message: { term, from }, answers }: Letter, t: Translate): string {
   const request = answers?.input.kind === "receive" ? answers.input.message : undefined;
   const reason =
     answers && request?.kind === "RequestVote" ? voteReasonOf(answers.before, request) : undefined;
-  if (reason?.kind !== "refused") return say("No vote in term {0}", term);
+  if (reason?.kind !== "refused") return t("No vote in term {0}", term);
   const [objection] = reason.objections;
   switch (objection.kind) {
     case "old-terms-are-refused":
-      return say("No vote: I am already in term {0}", term);
+      return t("No vote: I am already in term {0}", term);
     case "one-vote-per-term":
       return objection.rival === from
-        ? say("No vote in term {0}: I voted for myself", term)
-        : say("No vote in term {0}: I voted for {1}", term, nodeName(objection.rival));
+        ? t("No vote in term {0}: I voted for myself", term)
+        : t("No vote in term {0}: I voted for {1}", term, nodeName(objection.rival));
     case "up-to-date-log":
-      return say("No vote in term {0}: your log is behind", term);
+      return t("No vote in term {0}: your log is behind", term);
     default:
       return unreachable(objection);
   }
@@ -104,30 +102,30 @@ function isAnswerToOlderTerm({ message, answers }: Letter): boolean {
 }
 
 /** The message as the object of a sentence: `node1's vote request of term 2`. */
-export function messageWords(message: Message, say: Say): string {
+export function messageWords(message: Message, t: Translate): string {
   const [from, term] = [nodeName(message.from), message.term];
   switch (message.kind) {
     case "RequestVote":
-      return say("{0}'s vote request of term {1}", from, term);
+      return t("{0}'s vote request of term {1}", from, term);
     case "RequestVoteReply":
       return message.voteGranted
-        ? say("{0}'s vote of term {1}", from, term)
-        : say("{0}'s refusal of term {1}", from, term);
+        ? t("{0}'s vote of term {1}", from, term)
+        : t("{0}'s refusal of term {1}", from, term);
     case "AppendEntries": {
       const { prevLogIndex, entries } = message;
-      if (entries.length === 0) return say("{0}'s heartbeat of term {1}", from, term);
+      if (entries.length === 0) return t("{0}'s heartbeat of term {1}", from, term);
       const range = entries.every((entry) => entry.term === term)
-        ? rangeWords(prevLogIndex + 1, prevLogIndex + entries.length, say)
-        : termedRangeWords(prevLogIndex + 1, entries, say);
-      return say("{0}'s message of term {1} with {2}", from, term, range);
+        ? rangeWords(prevLogIndex + 1, prevLogIndex + entries.length, t)
+        : termedRangeWords(prevLogIndex + 1, entries, t);
+      return t("{0}'s message of term {1} with {2}", from, term, range);
     }
     case "AppendEntriesReply": {
       const { outcome } = message;
-      if (!outcome.success) return say("{0}'s rejection of term {1}", from, term);
-      if (outcome.matchIndex === 0) return say("{0}'s acknowledgement of term {1}", from, term);
-      return say("{0}'s acknowledgement of entry {1}", from, outcome.matchIndex);
+      if (!outcome.success) return t("{0}'s rejection of term {1}", from, term);
+      if (outcome.matchIndex === 0) return t("{0}'s acknowledgement of term {1}", from, term);
+      return t("{0}'s acknowledgement of entry {1}", from, outcome.matchIndex);
     }
     default:
-      return say("{0}'s {1} of term {2}", from, message.kind, term);
+      return t("{0}'s {1} of term {2}", from, message.kind, term);
   }
 }

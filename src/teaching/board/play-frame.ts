@@ -1,7 +1,7 @@
 import { invariant } from "../../raft/index.ts";
 import type { Game, GameTurn } from "../../sources/scenario/index.ts";
 import type { BoardFrame, Spot } from "../../views/practice/index.ts";
-import type { Say, CitedSentence } from "../../views/wording/index.ts";
+import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { boardOf, type BoardOptions } from "./board-of.ts";
 import { effectsOf, remarksOf } from "./effects-of.ts";
 import { lastMoveText, markedOf } from "./frame-of.ts";
@@ -26,7 +26,7 @@ export type FrameScript =
 export function playFrame(
   game: Game,
   frame: FrameScript,
-  say: Say,
+  t: Translate,
   options: BoardOptions = {},
 ): BoardFrame {
   const turns: GameTurn[] = [];
@@ -38,11 +38,11 @@ export function playFrame(
       `a film can play ${line}: ${obstacle?.text}`,
     );
     turns.push(game.last);
-    remarks.push(...remarksOf(game, say));
+    remarks.push(...remarksOf(game, t));
   }
-  const board = boardOf(game, say, options);
+  const board = boardOf(game, t, options);
   const played = { board, effects: effectsOf(remarks), marked: markedOf(turns, board) };
-  if (typeof frame === "string") return { ...played, move: lastMoveText(game, say) };
+  if (typeof frame === "string") return { ...played, move: lastMoveText(game, t) };
   const { caption, effects = played.effects, marked = played.marked } = frame;
   return { board, move: caption, effects, marked };
 }

@@ -1,7 +1,7 @@
 import { sameEntry, unreachable } from "../../raft/index.ts";
 import type { Feat, Game } from "../../sources/scenario/index.ts";
 import { inNames } from "../../views/wording/sentences/index.ts";
-import { joined, type Say, type CitedSentence } from "../../views/wording/index.ts";
+import { joined, type CitedSentence, type Translate } from "../../views/wording/index.ts";
 import {
   commandWords,
   entryWords,
@@ -12,20 +12,20 @@ import {
 import { stakeOf, type EntryAtStake } from "./stake-of.ts";
 
 /** What is true now that the game is won, one sentence for each condition. Null if it is not won. */
-export function winOf(game: Game, say: Say): readonly CitedSentence[] | null {
-  return game.feats?.map((feat) => featSentence(feat, game, say)) ?? null;
+export function winOf(game: Game, t: Translate): readonly CitedSentence[] | null {
+  return game.feats?.map((feat) => featSentence(feat, game, t)) ?? null;
 }
 
-function featSentence(feat: Feat, game: Game, say: Say): CitedSentence {
+function featSentence(feat: Feat, game: Game, t: Translate): CitedSentence {
   const stake = stakeOf(feat, game);
   switch (feat.kind) {
     case "breaks": {
       const { text, section } = feat.finding;
-      if (stake === undefined) return { text: inNames(text, { say, nameOf: nodeName }), section };
-      const lacks = say(
+      if (stake === undefined) return { text: inNames(text, { t, nameOf: nodeName }), section };
+      const lacks = t(
         "{0} has been elected without {1}, although that entry was committed.",
         nodeName(stake.node),
-        placedWords(stake, say),
+        placedWords(stake, t),
       );
       return { text: lacks, section };
     }
@@ -34,8 +34,8 @@ function featSentence(feat: Feat, game: Game, say: Say): CitedSentence {
       const [first, second] = [nodeName(one.id), nodeName(other.id)];
       const text =
         one.currentTerm === other.currentTerm
-          ? say("{0} and {1} are both leaders of term {2}.", first, second, one.currentTerm)
-          : say(
+          ? t("{0} and {1} are both leaders of term {2}.", first, second, one.currentTerm)
+          : t(
               "{0} leads term {1}, and {2} leads term {3} at the same time.",
               first,
               one.currentTerm,
@@ -46,7 +46,7 @@ function featSentence(feat: Feat, game: Game, say: Say): CitedSentence {
     }
     case "confirmedLost": {
       const { entry, index, leader } = feat;
-      const text = say(
+      const text = t(
         "A client was told that {0} is committed as entry {1}. But {2}, the leader of term {3}, does not have that entry.",
         commandWords(entry.command),
         index,
@@ -56,35 +56,35 @@ function featSentence(feat: Feat, game: Game, say: Say): CitedSentence {
       return { text, section: "§5.4" };
     }
     case "confirmedOverwritten": {
-      const text = say(
+      const text = t(
         "A client was told that {0} is committed as entry {1}. {2}",
         entryWords(feat.entry, feat.index),
         feat.index,
-        deletionText(feat, say),
+        deletionText(feat, t),
       );
       return { text, section: "§5.4" };
     }
     case "majorityOverwritten": {
-      const text = say(
+      const text = t(
         "A majority of the nodes had stored {0}. {1}",
-        placedWords(feat, say),
-        deletionText(feat, say),
+        placedWords(feat, t),
+        deletionText(feat, t),
       );
       return { text, section: "§5.4.2" };
     }
     case "staleRead": {
       const { node, name, value, missed } = feat;
-      const text = say(
+      const text = t(
         "{0} answered that {1}, although a client had been told before the read that {2} is committed.",
         nodeName(node),
-        readWords(name, value, say),
+        readWords(name, value, t),
         commandWords(missed.entry.command),
       );
       return { text, section: "§8" };
     }
     case "appliedTwice": {
       const { node, entry, firstIndex, index } = feat;
-      const text = say(
+      const text = t(
         "{0} has applied the one command {1} twice: as entry {2} and as entry {3}.",
         nodeName(node),
         entryWords(entry, index),
@@ -95,7 +95,7 @@ function featSentence(feat: Feat, game: Game, say: Say): CitedSentence {
     }
     case "voted": {
       const { voter, candidate } = feat;
-      const text = say(
+      const text = t(
         "{0} has voted for {1} in term {2}.",
         nodeName(voter.id),
         nodeName(candidate),
@@ -105,7 +105,7 @@ function featSentence(feat: Feat, game: Game, say: Say): CitedSentence {
     }
     case "holds":
       return {
-        text: stake === undefined ? expectationText(feat, say) : appliedText(stake, game, say),
+        text: stake === undefined ? expectationText(feat, t) : appliedText(stake, game, t),
         section: "",
       };
     default:
@@ -113,67 +113,63 @@ function featSentence(feat: Feat, game: Game, say: Say): CitedSentence {
   }
 }
 
-function appliedText(stake: EntryAtStake, { committed }: Game, say: Say): string {
-  const [node, own] = [nodeName(stake.node), placedWords(stake, say)];
+function appliedText(stake: EntryAtStake, { committed }: Game, t: Translate): string {
+  const [node, own] = [nodeName(stake.node), placedWords(stake, t)];
   const rival = committed.find(
     ({ index, entry }) => index === stake.index && !sameEntry(entry, stake.entry),
   );
-  if (rival === undefined) return say("{0} has committed and applied {1}.", node, own);
-  return say(
+  if (rival === undefined) return t("{0} has committed and applied {1}.", node, own);
+  return t(
     "{0} has committed and applied {1}. But {2} is committed, too, at the same index.",
     node,
     own,
-    placedWords(rival, say),
+    placedWords(rival, t),
   );
 }
 
 function deletionText(
   { node, replacement }: Extract<Feat, { replacement: unknown }>,
-  say: Say,
+  t: Translate,
 ): string {
   return replacement === undefined
-    ? say("But {0} has deleted it.", nodeName(node))
-    : say("But {0} has replaced it with an entry of term {1}.", nodeName(node), replacement.term);
+    ? t("But {0} has deleted it.", nodeName(node))
+    : t("But {0} has replaced it with an entry of term {1}.", nodeName(node), replacement.term);
 }
 
 function expectationText(
   { expectation, nodes }: Extract<Feat, { kind: "holds" }>,
-  say: Say,
+  t: Translate,
 ): string {
-  const names = joined(nodes.map(nodeName), say);
+  const names = joined(nodes.map(nodeName), t);
   switch (expectation.kind) {
     case "role":
-      return nodes.map((node) => roleText(nodeName(node), expectation.role, say)).join(" ");
+      return nodes.map((node) => roleText(nodeName(node), expectation.role, t)).join(" ");
     case "log":
-      return say("On {0}, the terms of the entries are {1}.", names, expectation.terms.join(", "));
+      return t("On {0}, the terms of the entries are {1}.", names, expectation.terms.join(", "));
     case "applied": {
       const { commands } = expectation;
-      if (commands.length === 0) return say("No command is applied on {0}.", names);
-      return say(
-        "Applied on {0}, in this order: {1}.",
-        names,
-        commands.map(commandWords).join(", "),
-      );
+      if (commands.length === 0) return t("No command is applied on {0}.", names);
+      return t("Applied on {0}, in this order: {1}.", names, commands.map(commandWords).join(", "));
     }
     case "committed": {
       const { what, on } = expectation;
-      const where = on === "all" ? say("all nodes") : say("at least {0} of the nodes", on);
-      if (what.kind === "index") return say("Entry {0} is committed on {1}.", what.index, where);
+      const where = on === "all" ? t("all nodes") : t("at least {0} of the nodes", on);
+      if (what.kind === "index") return t("Entry {0} is committed on {1}.", what.index, where);
       if (what.kind === "acknowledged")
-        return say("Every confirmed command is applied on {0}.", where);
-      return say("Applied on {0}: {1}.", where, what.commands.map(commandWords).join(", "));
+        return t("Every confirmed command is applied on {0}.", where);
+      return t("Applied on {0}: {1}.", where, what.commands.map(commandWords).join(", "));
     }
     case "uncommitted": {
       const { what } = expectation;
-      if (what.kind === "index") return say("No node has ever committed entry {0}.", what.index);
-      return say("No node has ever committed {0}.", what.commands.map(commandWords).join(", "));
+      if (what.kind === "index") return t("No node has ever committed entry {0}.", what.index);
+      return t("No node has ever committed {0}.", what.commands.map(commandWords).join(", "));
     }
     default:
       return unreachable(expectation);
   }
 }
 
-function roleText(node: string, role: "leader" | "follower" | "candidate", say: Say): string {
-  if (role === "leader") return say("{0} is a leader.", node);
-  return role === "follower" ? say("{0} is a follower.", node) : say("{0} is a candidate.", node);
+function roleText(node: string, role: "leader" | "follower" | "candidate", t: Translate): string {
+  if (role === "leader") return t("{0} is a leader.", node);
+  return role === "follower" ? t("{0} is a follower.", node) : t("{0} is a candidate.", node);
 }

@@ -1,6 +1,6 @@
 import { invariant } from "../../raft/index.ts";
 import type { Button, Checklist, Item, Note, Project } from "../../views/checklist/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import { isFinding, type MarkedRequirement } from "../marking/index.ts";
 import { labQuestions } from "../report/index.ts";
 import { filesStanding, isFindingInFiles } from "./files-standing.ts";
@@ -20,7 +20,11 @@ export interface LabChecklist {
 }
 
 /** The side bar: what the student can do with a Raft of their own, and then the steps of the lab. */
-export function checklistOf(progress: LabProgress, now: WindowSituation, say: Say): LabChecklist {
+export function checklistOf(
+  progress: LabProgress,
+  now: WindowSituation,
+  t: Translate,
+): LabChecklist {
   const { task, taskFile, hasBegun } = progress;
   const { projects: kinds = [] } = now;
   // A student who has nodes of their own does the lab with them, unless they have started ours.
@@ -30,7 +34,7 @@ export function checklistOf(progress: LabProgress, now: WindowSituation, say: Sa
   const situation = { ...now, isOwnProgram, scripts };
   const steps = labStepsOf(task, needsStepForRules(progress)).map((id) => ({
     id,
-    ...standingOf(id, progress, situation, say),
+    ...standingOf(id, progress, situation, t),
   }));
   // Python may need some seconds to start the scripts.
   const areScriptsStarting = scripts !== undefined && now.cluster === "busy";
@@ -41,7 +45,7 @@ export function checklistOf(progress: LabProgress, now: WindowSituation, say: Sa
   // An edited file would cost points in the report. A bug of a student's own nodes cannot be undone.
   const isToUndo = ({ state }: Standing) => state === "broken" && !isOwnProgram;
   const nextStep = steps.find((step) => isToDo(step) || isToUndo(step)) ?? steps.at(-1);
-  const offers = kinds.map((kind) => offerFor(kind, progress, situation, say));
+  const offers = kinds.map((kind) => offerFor(kind, progress, situation, t));
   // A teacher's task, or a lab with our nodes or with raftos, is what the student is working on.
   const isLabMeant = taskFile !== null || (isUnderWay && (!isOwnProgram || scripts !== undefined));
   const nextOffered = isLabMeant ? undefined : offers.flatMap(({ moves }) => moves)[0];
@@ -51,7 +55,7 @@ export function checklistOf(progress: LabProgress, now: WindowSituation, say: Sa
     ...steps.map(({ move }) => move),
     ...offers.flatMap(({ moves }) => moves),
   ].flatMap((move) => move ?? []);
-  const trust = now.isUntrusted === true ? trustOffer(wanted, say) : undefined;
+  const trust = now.isUntrusted === true ? trustOffer(wanted, t) : undefined;
   const next = trust?.moves[0] ?? nextOffered ?? nextStep?.move;
   const moves = new Map<string, Move>();
   const buttonOf = (move: Move | null): Button | null => {
@@ -60,19 +64,19 @@ export function checklistOf(progress: LabProgress, now: WindowSituation, say: Sa
     // Two steps often wait for the same move. Only the first offers it.
     if (move === null || moves.has(key)) return null;
     moves.set(key, move);
-    return { key, label: labelOf(move, say), isPrimary: key === JSON.stringify(next) };
+    return { key, label: labelOf(move, t), isPrimary: key === JSON.stringify(next) };
   };
   const projects = [...(trust === undefined ? [] : [trust]), ...offers].map(
     ({ title, text, moves: offered }): Project => {
       return { title, text, buttons: offered.flatMap((move) => buttonOf(move) ?? []) };
     },
   );
-  const stateTexts = { done: say("done"), open: say("to do"), broken: say("failed") };
+  const stateTexts = { done: t("done"), open: t("to do"), broken: t("failed") };
   const hasLogFiles = !isOwnProgram || progress.logs.length > 0;
   const items = steps.map(({ id, state, text, move }): Item => {
-    const title = titleOf(id, task, say);
-    const hint = (scripts && hintForScripts(id, say)) ?? hintOf(id, hasLogFiles, say);
-    const guide = { hint: state === "broken" ? "" : hint, question: questionOf(id, progress, say) };
+    const title = titleOf(id, task, t);
+    const hint = (scripts && hintForScripts(id, t)) ?? hintOf(id, hasLogFiles, t);
+    const guide = { hint: state === "broken" ? "" : hint, question: questionOf(id, progress, t) };
     return {
       id,
       title,
@@ -83,13 +87,11 @@ export function checklistOf(progress: LabProgress, now: WindowSituation, say: Sa
       ...guide,
     };
   });
-  const heading = isOwnProgram ? say("The lab, with your nodes") : say("Learn Raft with a cluster");
+  const heading = isOwnProgram ? t("The lab, with your nodes") : t("Learn Raft with a cluster");
   const note =
-    now.lacksFolder === true
-      ? storageNote(hasBegun, buttonOf, say)
-      : noteOf(progress, buttonOf, say);
+    now.lacksFolder === true ? storageNote(hasBegun, buttonOf, t) : noteOf(progress, buttonOf, t);
   const lead = projects.length > 0 && { lead: { projects, heading } };
-  const labels = { next: say("Next"), answer: say("Your answer, for the report") };
+  const labels = { next: t("Next"), answer: t("Your answer, for the report") };
   return { checklist: { ...lead, note, items, current: nextStep?.id ?? "", labels }, moves };
 }
 
@@ -101,14 +103,18 @@ function needsStepForRules({ requirements }: LabProgress): boolean {
 }
 
 /** A folder that is opened later has a lab of its own, so it is offered only before the start. */
-function storageNote(hasBegun: boolean, buttonOf: (move: Move) => Button | null, say: Say): Note {
-  const text = say("No folder is open, so your files and report go to VS Code's storage.");
+function storageNote(
+  hasBegun: boolean,
+  buttonOf: (move: Move) => Button | null,
+  t: Translate,
+): Note {
+  const text = t("No folder is open, so your files and report go to VS Code's storage.");
   return { text, isProblem: false, button: hasBegun ? null : buttonOf({ kind: "openFolder" }) };
 }
 
 /** A teacher's questions replace ours. They belong to no step, so only the report asks them. */
-function questionOf(id: LabStepId, { task, answers }: LabProgress, say: Say): Item["question"] {
-  const text = labQuestions(say)[id];
+function questionOf(id: LabStepId, { task, answers }: LabProgress, t: Translate): Item["question"] {
+  const text = labQuestions(t)[id];
   if (text === undefined || task.questions.length > 0) return null;
   return { text, answer: answers.find(({ question }) => question === text)?.answer ?? "" };
 }
@@ -116,16 +122,16 @@ function questionOf(id: LabStepId, { task, answers }: LabProgress, say: Say): It
 function noteOf(
   { taskFile, requirements }: LabProgress,
   buttonOf: (move: Move) => Button | null,
-  say: Say,
+  t: Translate,
 ): Note | null {
   if (taskFile === null) return null;
   const { path, name, problem } = taskFile;
   if (problem === null) {
     const [points, maxPoints] = [sumOf(requirements, "points"), sumOf(requirements, "most")];
-    const text = say("{0} of {1} points for the task in {2}", points, maxPoints, name);
+    const text = t("{0} of {1} points for the task in {2}", points, maxPoints, name);
     return { text, isProblem: false, button: null };
   }
-  const text = say("{0} This list shows the default lab instead.", problem);
+  const text = t("{0} This list shows the default lab instead.", problem);
   return { text, isProblem: true, button: buttonOf({ kind: "openTask", path }) };
 }
 
@@ -135,35 +141,35 @@ function standingOf(
   id: LabStepId,
   progress: LabProgress,
   situation: WindowSituation,
-  say: Say,
+  t: Translate,
 ): Standing {
-  if (id === "report") return reportStanding(progress, say);
+  if (id === "report") return reportStanding(progress, t);
   if (id === "tour") {
     return situation.isTourTaken ? done : { state: "open", text: "", move: { kind: "takeTour" } };
   }
   const requirement = progress.requirements.find((each) => each.id === id);
   invariant(requirement !== undefined, "each requirement of the task is checked");
-  const ofFiles = id === "agree" ? filesStanding(progress, situation, say) : undefined;
-  return ofFiles ?? requirementStanding(requirement, progress, situation, say);
+  const ofFiles = id === "agree" ? filesStanding(progress, situation, t) : undefined;
+  return ofFiles ?? requirementStanding(requirement, progress, situation, t);
 }
 
 function requirementStanding(
   requirement: MarkedRequirement,
   { task, requirements, hasBegun }: LabProgress,
   situation: WindowSituation,
-  say: Say,
+  t: Translate,
 ): Standing {
   if (requirement.verdict === "met") return done;
   const move = nextMove(requirement, task, situation);
   if (requirement.id === "practice") {
-    return { state: "open", text: practiceText(requirement, say), move };
+    return { state: "open", text: practiceText(requirement, t), move };
   }
   if (isFinding(requirement)) {
     const { reason } = requirement;
     const text =
       situation.isOwnProgram === true
         ? reason
-        : say("{0} If you edited a file, undo your change.", reason);
+        : t("{0} If you edited a file, undo your change.", reason);
     return { state: "broken", text, move };
   }
   // Until a leader is elected, every later step would only say that there is none.
@@ -171,13 +177,13 @@ function requirementStanding(
   if (waiting !== undefined && requirement !== waiting)
     return { state: "open", text: "", move: null };
   if (requirement === waiting && move === null) {
-    return { state: "open", text: say("Waiting for the first election…"), move };
+    return { state: "open", text: t("Waiting for the first election…"), move };
   }
-  const text = hasBegun ? missingText(requirement, task, situation, say) : "";
+  const text = hasBegun ? missingText(requirement, task, situation, t) : "";
   return { state: "open", text, move };
 }
 
-function practiceText({ practice, place, reason }: MarkedRequirement, say: Say): string {
+function practiceText({ practice, place, reason }: MarkedRequirement, t: Translate): string {
   // Without a place, the file with the answers cannot be read, and the reason says why.
   if (practice === undefined || place === null) return reason;
   const puzzles = practice.items.filter(({ kind }) => kind === "puzzle");
@@ -185,18 +191,18 @@ function practiceText({ practice, place, reason }: MarkedRequirement, say: Say):
   const questions = practice.items.filter(({ kind }) => kind === "questions");
   const [right, asked] = [sumOf(questions, "points"), sumOf(questions, "most")];
   return [
-    ...(puzzles.length === 0 ? [] : [say("Puzzles solved: {0} of {1}.", solved, puzzles.length)]),
-    ...(asked === 0 ? [] : [say("Right answers: {0} of {1}.", right, asked)]),
+    ...(puzzles.length === 0 ? [] : [t("Puzzles solved: {0} of {1}.", solved, puzzles.length)]),
+    ...(asked === 0 ? [] : [t("Right answers: {0} of {1}.", right, asked)]),
   ].join(" ");
 }
 
-function reportStanding({ task, report, requirements }: LabProgress, say: Say): Standing {
+function reportStanding({ task, report, requirements }: LabProgress, t: Translate): Standing {
   const step = { state: "open" } as const;
   const [points, maxPoints] = [sumOf(requirements, "points"), sumOf(requirements, "most")];
   if (report === null)
     return { ...step, text: "", move: points > 0 ? { kind: "writeReport" } : null };
   if (report.points < points) {
-    const text = say(
+    const text = t(
       "The report is out of date: it earns {0} of {1} points.",
       report.points,
       maxPoints,
@@ -204,27 +210,27 @@ function reportStanding({ task, report, requirements }: LabProgress, say: Say): 
     return { ...step, text, move: { kind: "updateReport" } };
   }
   if (requirements.some(({ id, verdict }) => verdict === "met" && !report.met.includes(id))) {
-    const text = say("The report is out of date: it lacks a step that you have done.");
+    const text = t("The report is out of date: it lacks a step that you have done.");
     return { ...step, text, move: { kind: "updateReport" } };
   }
   if (!report.hasQuestions) {
-    const text = say("Your task has a question that is not in the report yet.");
+    const text = t("Your task has a question that is not in the report yet.");
     return { ...step, text, move: { kind: "updateReport" } };
   }
   const missing = [
-    ...(report.hasName ? [] : [say("Your name is missing.")]),
-    ...(report.unanswered === 1 ? [say("1 question has no answer.")] : []),
-    ...(report.unanswered > 1 ? [say("{0} questions have no answer.", report.unanswered)] : []),
+    ...(report.hasName ? [] : [t("Your name is missing.")]),
+    ...(report.unanswered === 1 ? [t("1 question has no answer.")] : []),
+    ...(report.unanswered > 1 ? [t("{0} questions have no answer.", report.unanswered)] : []),
     ...(report.points < maxPoints
-      ? [say("So far the report earns {0} of {1} points.", report.points, maxPoints)]
+      ? [t("So far the report earns {0} of {1} points.", report.points, maxPoints)]
       : []),
   ];
   const move = { kind: "openReport" } as const;
   if (missing.length > 0) return { ...step, text: missing.join(" "), move };
   const text =
     task.practice === undefined
-      ? say("Hand in {0}. It earns all {1} points for the run.", report.name, maxPoints)
-      : say("Hand in {0}. It earns all {1} points of this list.", report.name, maxPoints);
+      ? t("Hand in {0}. It earns all {1} points for the run.", report.name, maxPoints)
+      : t("Hand in {0}. It earns all {1} points of this list.", report.name, maxPoints);
   return { state: "done", text, move };
 }
 

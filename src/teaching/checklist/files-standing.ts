@@ -1,5 +1,5 @@
 import { firstSentence } from "../../platform/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import { isFinding, type MarkedRequirement } from "../marking/index.ts";
 import type { LabProgress, WindowSituation } from "./progress.ts";
 import type { Standing } from "./standing.ts";
@@ -26,7 +26,7 @@ export function isFindingInFiles(requirement: MarkedRequirement): boolean {
 export function filesStanding(
   progress: LabProgress,
   { editorError, seenLogs = [], isOwnProgram = false }: WindowSituation,
-  say: Say,
+  t: Translate,
 ): Standing | undefined {
   const { requirements, logs, fileError } = progress;
   const error = editorError ?? fileError;
@@ -34,16 +34,16 @@ export function filesStanding(
     const { file, line } = error;
     // A diagnostic of the editor has only its whole message, which is too long for the list.
     const fact = error === editorError ? firstSentence(error.text) : error.text;
-    const found = say("See line {1} of {0}. {2}", file, line, fact);
+    const found = t("See line {1} of {0}. {2}", file, line, fact);
     const move = { kind: "showFault", file, line } as const;
     if (!isOwnProgram) {
-      const text = say("{0} If you edited a file, undo your change and save.", found);
+      const text = t("{0} If you edited a file, undo your change and save.", found);
       return { state: "broken", text, move };
     }
     const costsPoints = requirements.some(isFindingInFiles);
     return {
       state: "broken",
-      text: costsPoints ? found : say("{0} This costs no points.", found),
+      text: costsPoints ? found : t("{0} This costs no points.", found),
       move,
     };
   }
@@ -52,5 +52,5 @@ export function filesStanding(
   if (!areLogsWorthSeeing(progress)) return { state: "open", text: "", move: null };
   return seenLogs.length < Math.min(logs.length, enoughLogs)
     ? { state: "open", text: "", move: { kind: "openLogs" } }
-    : { state: "done", text: say("The files agree."), move: null };
+    : { state: "done", text: t("The files agree."), move: null };
 }

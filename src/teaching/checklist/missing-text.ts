@@ -1,4 +1,4 @@
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import type { MarkedRequirement, Task } from "../marking/index.ts";
 import type { WindowSituation } from "./progress.ts";
 
@@ -10,41 +10,41 @@ export function missingText(
   requirement: MarkedRequirement,
   task: Task,
   situation: WindowSituation,
-  say: Say,
+  t: Translate,
 ): string {
   const { id, verdict, points, most } = requirement;
   const { cluster } = situation;
-  if (id === "entries") return entriesText(requirement, task, situation, say);
-  if (id === "majority") return majorityText(requirement, situation, say);
-  if (id === "leader" && verdict === "missed") return say("No leader has been elected yet.");
+  if (id === "entries") return entriesText(requirement, task, situation, t);
+  if (id === "majority") return majorityText(requirement, situation, t);
+  if (id === "leader" && verdict === "missed") return t("No leader has been elected yet.");
   if (id === "crash" && typeof cluster === "object" && cluster.leader === null) {
-    if (!cluster.hasMajority) return say("Too few nodes are running to elect a leader.");
-    if (!cluster.isPaused && !cluster.hasCutLinks) return say("Waiting for the next election…");
+    if (!cluster.hasMajority) return t("Too few nodes are running to elect a leader.");
+    if (!cluster.isPaused && !cluster.hasCutLinks) return t("Waiting for the next election…");
   }
   // Half of a single point is rounded down to none, so there the points do not show a first try.
   const isUntried = verdict === "missed" && points === 0 && most > 1;
-  if (id === "crash" && isUntried) return say("You have not crashed a leader yet.");
+  if (id === "crash" && isUntried) return t("You have not crashed a leader yet.");
   // After a reload, the judge's reason would read as if the student's cluster had failed.
   if (id === "crash" && cluster === "none" && situation.isOwnProgram !== true)
-    return say("Your cluster has stopped. Start it again, and choose Continue.");
-  if (id === "partition" && isUntried) return say("You have not partitioned the network yet.");
+    return t("Your cluster has stopped. Start it again, and choose Continue.");
+  if (id === "partition" && isUntried) return t("You have not partitioned the network yet.");
   return requirement.reason;
 }
 
 function majorityText(
   { shortfall }: MarkedRequirement,
   { cluster }: WindowSituation,
-  say: Say,
+  t: Translate,
 ): string {
   if (typeof cluster !== "object" || cluster.isPaused || cluster.hasCutLinks) return "";
   if (cluster.leader !== null) {
-    return cluster.running > 1 ? "" : say("Another node must be running when the leader crashes.");
+    return cluster.running > 1 ? "" : t("Another node must be running when the leader crashes.");
   }
-  if (cluster.hasMajority) return say("Waiting for the next election…");
-  if (cluster.running === 0) return say("No node is running.");
+  if (cluster.hasMajority) return t("Waiting for the next election…");
+  if (cluster.running === 0) return t("No node is running.");
   return shortfall?.kind === "noRecovery"
-    ? say("The election has failed, and so will the next ones. Now bring a majority back.")
-    : say("Too few nodes are left. Watch the next election…");
+    ? t("The election has failed, and so will the next ones. Now bring a majority back.")
+    : t("Too few nodes are left. Watch the next election…");
 }
 
 /** The panel counts the submitted entries that are committed. The judge counts only those on every node. */
@@ -52,28 +52,28 @@ function entriesText(
   requirement: MarkedRequirement,
   { nodes, entries }: Task,
   { hasSubmitted = false, isOwnProgram = false, scripts }: WindowSituation,
-  say: Say,
+  t: Translate,
 ): string {
   const { shortfall, verdict } = requirement;
   const hasNone =
     verdict === "notJudged" || (shortfall?.kind === "fewSubmitted" && shortfall.count === 0);
-  if (scripts !== undefined && hasNone) return say("No entry is on every node yet.");
+  if (scripts !== undefined && hasNone) return t("No entry is on every node yet.");
   if (shortfall === undefined || shortfall.kind === "noRecovery") {
     return isOwnProgram && verdict === "notJudged"
-      ? say("The messages do not show a submitted entry on every node yet.")
+      ? t("The messages do not show a submitted entry on every node yet.")
       : requirement.reason;
   }
-  if (shortfall.kind === "fewNodes") return say("This lab needs at least {0} nodes.", nodes);
+  if (shortfall.kind === "fewNodes") return t("This lab needs at least {0} nodes.", nodes);
   if (shortfall.kind === "fewSubmitted") {
     if (shortfall.count > 0) {
-      return say("Your entries on every node: {0} of {1}.", shortfall.count, entries);
+      return t("Your entries on every node: {0} of {1}.", shortfall.count, entries);
     }
     // An entry may be on its way, or a new leader may have replaced it.
     return hasSubmitted
-      ? say("None of your entries is on every node yet.")
-      : say("You have not submitted an entry yet.");
+      ? t("None of your entries is on every node yet.")
+      : t("You have not submitted an entry yet.");
   }
   return shortfall.kind === "down"
-    ? say("{0} is still down, so it lacks entry {1}.", shortfall.node, shortfall.index)
-    : say("{0} does not have entry {1} yet.", shortfall.node, shortfall.index);
+    ? t("{0} is still down, so it lacks entry {1}.", shortfall.node, shortfall.index)
+    : t("{0} does not have entry {1} yet.", shortfall.node, shortfall.index);
 }

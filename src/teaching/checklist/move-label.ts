@@ -1,65 +1,65 @@
 import { unreachable } from "../../raft/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import type { Move } from "./next-move.ts";
 
-export function labelOf(move: Move, say: Say): string {
+export function labelOf(move: Move, t: Translate): string {
   switch (move.kind) {
     case "takeTour":
-      return say("Take the Guided Tour");
+      return t("Take the Guided Tour");
     case "startSimulation":
-      return say("Start Simulation");
+      return t("Start Simulation");
     case "manageTrust":
-      return say("Manage Workspace Trust");
+      return t("Manage Workspace Trust");
     case "practise":
-      return say("Practise");
+      return t("Practise");
     case "openFolder":
-      return say("Open a Folder");
+      return t("Open a Folder");
     case "openLogs":
-      return say("Open the Logs");
+      return t("Open the Logs");
     case "start":
-      return say("Start Raft Cluster");
+      return t("Start Raft Cluster");
     case "startOwnNodes":
-      return say("Start My Own Nodes");
+      return t("Start My Own Nodes");
     case "startTask":
-      return say("Start Task {0}", move.task);
+      return t("Start Task {0}", move.task);
     case "showOutput":
-      return say("Show Node Output");
+      return t("Show Node Output");
     case "showFiles":
-      return say("Show Their Files");
+      return t("Show Their Files");
     case "reportFiles":
-      return say("Write a Report of These Files");
+      return t("Write a Report of These Files");
     case "testWithFaults":
-      return say("Test with Faults");
+      return t("Test with Faults");
     case "checkLab":
-      return say("Check My Lab");
+      return t("Check My Lab");
     case "recordTest":
-      return say("Record a Test");
+      return t("Record a Test");
     case "resume":
-      return say("Resume the Cluster");
+      return t("Resume the Cluster");
     case "closeSimulation":
-      return say("Close the Simulation");
+      return t("Close the Simulation");
     case "submit":
-      return say("Submit Entry");
+      return t("Submit Entry");
     case "heal":
-      return say("Heal Everything");
+      return t("Heal Everything");
     case "addNode":
-      return say("Add Node");
+      return t("Add Node");
     case "crash":
-      return say("Crash {0}", move.node);
+      return t("Crash {0}", move.node);
     case "restart":
-      return say("Restart {0}", move.node);
+      return t("Restart {0}", move.node);
     case "isolate":
-      return say("Isolate {0}", move.node);
+      return t("Isolate {0}", move.node);
     case "writeReport":
-      return say("Write Lab Report");
+      return t("Write Lab Report");
     case "updateReport":
-      return say("Update the Report");
+      return t("Update the Report");
     case "openReport":
-      return say("Open the Report");
+      return t("Open the Report");
     case "openTask":
-      return say("Open the Task");
+      return t("Open the Task");
     case "showFault":
-      return say("Open {0}", move.file);
+      return t("Open {0}", move.file);
     default:
       return unreachable(move);
   }

@@ -1,4 +1,4 @@
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import { moveToStart, type Move } from "./next-move.ts";
 import type { LabProgress, ProjectKind, WindowSituation } from "./progress.ts";
 
@@ -13,16 +13,16 @@ export function offerFor(
   project: ProjectKind,
   progress: LabProgress,
   situation: WindowSituation,
-  say: Say,
+  t: Translate,
 ): ProjectOffer {
   if (project === "ownNodes" && situation.scripts !== undefined)
-    return scriptsOffer(progress, situation, say);
+    return scriptsOffer(progress, situation, t);
   if (project === "ownNodes") {
-    return { title: say("Your own nodes"), ...ownNodesOffer(situation, say) };
+    return { title: t("Your own nodes"), ...ownNodesOffer(situation, t) };
   }
   return {
-    title: say("Your Raft in Go"),
-    text: say("See which parts pass, and which bugs remain."),
+    title: t("Your Raft in Go"),
+    text: t("See which parts pass, and which bugs remain."),
     moves: [{ kind: "checkLab" }, { kind: "recordTest" }],
   };
 }
@@ -31,21 +31,21 @@ export function offerFor(
 function scriptsOffer(
   progress: LabProgress,
   { scripts, cluster, hasFinishedFiles = false }: WindowSituation,
-  say: Say,
+  t: Translate,
 ): ProjectOffer {
   const { hasBegun, logs, isRaftosAtFault } = progress;
   const title =
     scripts?.task === undefined
-      ? say("Your raftos scripts")
-      : say("Your raftos scripts, task {0}", scripts.task);
+      ? t("Your raftos scripts")
+      : t("Your raftos scripts, task {0}", scripts.task);
   if (!hasBegun && cluster === "none") {
     const start = moveToStart(scripts);
-    if (!hasFinishedFiles) return { title, text: say("They run here unchanged."), moves: [start] };
-    const text = say("Run them here, or use the files of your earlier run.");
+    if (!hasFinishedFiles) return { title, text: t("They run here unchanged."), moves: [start] };
+    const text = t("Run them here, or use the files of your earlier run.");
     return { title, text, moves: [start, { kind: "reportFiles" }] };
   }
   const text = isRaftosAtFault
-    ? say("raftos itself broke a rule. That costs no points if the logs agree.")
+    ? t("raftos itself broke a rule. That costs no points if the logs agree.")
     : "";
   if (!hasBegun || cluster === "busy") return { title, text, moves: [] };
   if (cluster !== "none") return { title, text, moves: [{ kind: "showOutput" }] };
@@ -54,15 +54,15 @@ function scriptsOffer(
 
 function ownNodesOffer(
   { cluster, isOwnProgram = false }: WindowSituation,
-  say: Say,
+  t: Translate,
 ): Omit<ProjectOffer, "title"> {
   if (cluster === "none" || cluster === "busy") {
-    const text = say("Start them, and then test them with faults.");
+    const text = t("Start them, and then test them with faults.");
     return { text, moves: cluster === "none" ? [{ kind: "startOwnNodes" }] : [] };
   }
-  if (!isOwnProgram) return { text: say("To start them, stop the cluster first."), moves: [] };
+  if (!isOwnProgram) return { text: t("To start them, stop the cluster first."), moves: [] };
   return {
-    text: say("The test cuts links and crashes nodes. Then it stops them."),
+    text: t("The test cuts links and crashes nodes. Then it stops them."),
     moves: [{ kind: cluster === "hidden" ? "closeSimulation" : "testWithFaults" }],
   };
 }

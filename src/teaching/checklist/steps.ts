@@ -1,5 +1,5 @@
 import { unreachable } from "../../raft/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import { defaultTask, type RequirementId, type Task } from "../marking/index.ts";
 
 // The steps of the lab: their order and their words. The list in the side bar reads them while it runs.
@@ -22,61 +22,61 @@ export function labStepsOf({ requirements }: Task, isRuleBroken = false): readon
   return ["tour", ...ids.filter((id) => id !== "rules" || showsRules), "report"];
 }
 
-export function titleOf(id: LabStepId, { entries, practice }: Task, say: Say): string {
+export function titleOf(id: LabStepId, { entries, practice }: Task, t: Translate): string {
   switch (id) {
     case "tour":
-      return say("See how Raft works");
+      return t("See how Raft works");
     case "leader":
-      return say("Elect a leader");
+      return t("Elect a leader");
     case "crash":
-      return say("Crash the leader");
+      return t("Crash the leader");
     case "majority":
-      return say("Crash the next leader, too");
+      return t("Crash the next leader, too");
     case "partition":
-      return say("Partition the network, heal it");
+      return t("Partition the network, heal it");
     case "entries":
       return entries === 1
-        ? say("Store an entry on every node")
-        : say("Store {0} entries on every node", entries);
+        ? t("Store an entry on every node")
+        : t("Store {0} entries on every node", entries);
     case "agree":
-      return say("Compare the nodes' logs");
+      return t("Compare the nodes' logs");
     case "rules":
-      return say("Check the rules of Raft");
+      return t("Check the rules of Raft");
     case "practice":
-      if (practice?.puzzles.length === 0) return say("Answer the practice questions");
+      if (practice?.puzzles.length === 0) return t("Answer the practice questions");
       return practice?.questions.length === 0
-        ? say("Solve the puzzles")
-        : say("Solve puzzles, answer questions");
+        ? t("Solve the puzzles")
+        : t("Solve puzzles, answer questions");
     case "report":
-      return say("Write the report");
+      return t("Write the report");
     default:
       return unreachable(id);
   }
 }
 
 /** What the list says of the open step. It must be true before the step is done, and after. */
-export function hintOf(id: LabStepId, hasLogFiles: boolean, say: Say): string {
+export function hintOf(id: LabStepId, hasLogFiles: boolean, t: Translate): string {
   switch (id) {
     case "tour":
-      return say("New to Raft? The tour takes about seven minutes.");
+      return t("New to Raft? The tour takes about seven minutes.");
     case "leader":
-      return say("The nodes elect a leader within seconds. A leader is a square with a crown.");
+      return t("The nodes elect a leader within seconds. A leader is a square with a crown.");
     case "crash":
-      return say("When the leader crashes, the other nodes elect a new one. Watch the term.");
+      return t("When the leader crashes, the other nodes elect a new one. Watch the term.");
     case "majority":
-      return say("Without a majority, no node is elected until you restart one.");
+      return t("Without a majority, no node is elected until you restart one.");
     case "partition":
-      return say("Cut the leader off from the other nodes. Then heal the network.");
+      return t("Cut the leader off from the other nodes. Then heal the network.");
     case "entries":
-      return say("Submit an entry while a node is down. Restart that node, and watch its log.");
+      return t("Submit an entry while a node is down. Restart that node, and watch its log.");
     case "agree":
       return hasLogFiles
-        ? say(
+        ? t(
             "Find your entry in each .log file. Then click .storage above a log, to see that node's term and vote.",
           )
-        : say("Raft Lab compares the logs of your nodes.");
+        : t("Raft Lab compares the logs of your nodes.");
     case "rules":
-      return say("Raft Lab checks the rules while the nodes run.");
+      return t("Raft Lab checks the rules while the nodes run.");
     case "practice":
     case "report":
       return "";
@@ -86,13 +86,13 @@ export function hintOf(id: LabStepId, hasLogFiles: boolean, say: Say): string {
 }
 
 /** The hints that differ if the nodes are scripts of raftos. */
-export function hintForScripts(id: LabStepId, say: Say): string | undefined {
+export function hintForScripts(id: LabStepId, t: Translate): string | undefined {
   if (id === "crash")
-    return say(
+    return t(
       "Wait until Node Output names the leader. Then crash it, unless its script ends by itself.",
     );
   if (id === "entries")
-    return say("Only your scripts can write an entry: the leader must set a replicated value.");
+    return t("Only your scripts can write an entry: the leader must set a replicated value.");
   return undefined;
 }
 

@@ -1,4 +1,4 @@
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import type { Move } from "./next-move.ts";
 import type { ProjectOffer } from "./projects.ts";
 
@@ -12,20 +12,20 @@ export function needsTrust({ kind }: Move): boolean {
  * In Restricted Mode, one button takes the place of all that need trust. `moves` are those of the list, with
  * the one that leads on first. Undefined if none needs trust.
  */
-export function trustOffer(moves: readonly Move[], say: Say): ProjectOffer | undefined {
+export function trustOffer(moves: readonly Move[], t: Translate): ProjectOffer | undefined {
   const first = moves.find(needsTrust);
   if (first === undefined) return undefined;
   const start = starts.has(first.kind) ? first : null;
   return {
-    title: say("This workspace is not trusted yet"),
-    text: textFor(start, say),
+    title: t("This workspace is not trusted yet"),
+    text: textFor(start, t),
     moves: [{ kind: "manageTrust", start }, { kind: "startSimulation" }],
   };
 }
 
-function textFor(start: Move | null, say: Say): string {
-  if (start === null) return say("Your tests need your trust. The tour and a simulation do not.");
+function textFor(start: Move | null, t: Translate): string {
+  if (start === null) return t("Your tests need your trust. The tour and a simulation do not.");
   return start.kind === "start"
-    ? say("A cluster needs your trust. The tour and a simulation do not.")
-    : say("Your nodes need your trust. The tour and a simulation do not.");
+    ? t("A cluster needs your trust. The tour and a simulation do not.")
+    : t("Your nodes need your trust. The tour and a simulation do not.");
 }

@@ -1,5 +1,5 @@
 import { addToGroup, getOrInsert } from "../../platform/index.ts";
-import { joined, sayIn } from "../../views/wording/index.ts";
+import { createTranslator, joined } from "../../views/wording/index.ts";
 import { nameKey } from "../answers/index.ts";
 import type { MarkedSubmission, TypedReport } from "./marked.ts";
 import { namesIn } from "./results/summary.ts";
@@ -27,7 +27,7 @@ const keysByPart: Readonly<Record<string, (report: TypedReport) => string>> = {
 
 /** Names the submissions into whose reports the same was typed. Their runs may differ, and no points change. */
 export function sameReportNotes(submissions: readonly MarkedSubmission[]): readonly string[] {
-  const say = sayIn({});
+  const t = createTranslator({});
   const people = namesIn(submissions);
   const partsByPeople = new Map<string, Set<string>>();
   for (const [part, keyOf] of Object.entries(keysByPart)) {
@@ -38,11 +38,11 @@ export function sameReportNotes(submissions: readonly MarkedSubmission[]): reado
     }
     for (const [key, group] of peopleByKey) {
       if (key !== "" && group.length > 1)
-        getOrInsert(partsByPeople, joined(group, say), () => new Set()).add(part);
+        getOrInsert(partsByPeople, joined(group, t), () => new Set()).add(part);
     }
   }
   return Array.from(
     partsByPeople,
-    ([names, parts]) => `The reports of ${names} have the same ${joined([...parts], say)}.`,
+    ([names, parts]) => `The reports of ${names} have the same ${joined([...parts], t)}.`,
   );
 }

@@ -1,5 +1,5 @@
 import { textOfUserFile } from "../../cluster/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import {
   answersFileName,
   answersText,
@@ -44,7 +44,7 @@ export type AnswersChange = (answers: PracticeAnswers) => PracticeAnswers;
 export class AnswerKeeper {
   readonly #place: AnswersPlace;
   readonly #spare: SparePlace;
-  readonly #say: Say;
+  readonly #t: Translate;
   readonly #warnings: PlaceWarnings;
   #answers = noAnswers;
   #isNew = true;
@@ -54,10 +54,10 @@ export class AnswerKeeper {
   /** The text that was last read or written, what it holds, and the name of its copy once there is one. */
   #last: { readonly text: string; readonly read: ReadAnswers; copy?: string } | undefined;
 
-  constructor(place: AnswersPlace, spare: SparePlace, say: Say, warnings = warningsOfFile(say)) {
+  constructor(place: AnswersPlace, spare: SparePlace, t: Translate, warnings = warningsOfFile(t)) {
     this.#place = place;
     this.#spare = spare;
-    this.#say = say;
+    this.#t = t;
     this.#warnings = warnings;
   }
 
@@ -112,8 +112,8 @@ export class AnswerKeeper {
       return this.#last.read;
     } catch (error) {
       this.#isNew = false;
-      const say = this.#say;
-      const problem = say("{0} cannot be read: {1}.", answersFileName, reasonOf(error));
+      const t = this.#t;
+      const problem = t("{0} cannot be read: {1}.", answersFileName, reasonOf(error));
       return { kind: "unreadable", problem };
     }
   }
@@ -143,18 +143,18 @@ export class AnswerKeeper {
   }
 }
 
-function warningsOfFile(say: Say): PlaceWarnings {
+function warningsOfFile(t: Translate): PlaceWarnings {
   return {
     unreadable: (problem) =>
-      say(
+      t(
         "{0} VS Code keeps your new answers, but they cannot be marked yet. They go into the file as soon as it can be read, or when you move it away.",
         problem,
       ),
     damaged: (damage) =>
-      say("{0} With your next answer, Raft Lab keeps a copy and rewrites the file.", damage),
-    copied: (copy) => say("{0} was damaged. The old file is kept as {1}.", answersFileName, copy),
+      t("{0} With your next answer, Raft Lab keeps a copy and rewrites the file.", damage),
+    copied: (copy) => t("{0} was damaged. The old file is kept as {1}.", answersFileName, copy),
     unwritten: (reason) =>
-      say(
+      t(
         "{0} cannot be written: {1}. VS Code keeps your new answers, but they cannot be marked yet. They go into the file as soon as it can be written.",
         answersFileName,
         reason,

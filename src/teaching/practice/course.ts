@@ -1,4 +1,4 @@
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import type { PuzzleId } from "../puzzles/index.ts";
 import type { QuestionKind } from "../questions/index.ts";
 import type { LessonId } from "./lessons.ts";
@@ -12,7 +12,7 @@ export type CourseItem = CourseExercise | { readonly kind: "lesson"; readonly id
 
 export interface CourseChapter {
   readonly id: string;
-  readonly title: (say: Say) => string;
+  readonly title: (t: Translate) => string;
   /** `lesson` explains an exercise. */
   readonly items: readonly (CourseItem & { readonly lesson?: LessonId })[];
 }
@@ -21,7 +21,7 @@ export interface CourseChapter {
 export const courseChapters: readonly CourseChapter[] = [
   {
     id: "elections",
-    title: (say) => say("Elections"),
+    title: (t) => t("Elections"),
     items: [
       lesson("tour"),
       lesson("leader-election"),
@@ -35,7 +35,7 @@ export const courseChapters: readonly CourseChapter[] = [
   },
   {
     id: "replication",
-    title: (say) => say("Replication"),
+    title: (t) => t("Replication"),
     items: [
       lesson("heartbeats"),
       lesson("log-replication"),
@@ -48,7 +48,7 @@ export const courseChapters: readonly CourseChapter[] = [
   },
   {
     id: "new-leader",
-    title: (say) => say("A New Leader"),
+    title: (t) => t("A New Leader"),
     items: [
       questions("election", "leader-election"),
       puzzle("empty-handed-leader", "leader-election"),
@@ -60,7 +60,7 @@ export const courseChapters: readonly CourseChapter[] = [
   },
   {
     id: "repair",
-    title: (say) => say("Repairing Logs"),
+    title: (t) => t("Repairing Logs"),
     items: [
       lesson("conflicting-logs"),
       questions("reply", "conflicting-logs"),
@@ -73,7 +73,7 @@ export const courseChapters: readonly CourseChapter[] = [
   },
   {
     id: "safety",
-    title: (say) => say("What Is Safe"),
+    title: (t) => t("What Is Safe"),
     items: [
       lesson("reads"),
       puzzle("stale-read", "reads"),

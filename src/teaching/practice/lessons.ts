@@ -1,26 +1,26 @@
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 
 /** Except for the tour, each lesson is the file scenarios/ID.raft. A test compares the titles with the files. */
 const titles = {
-  tour: (say) => say("The guided tour"),
-  "leader-election": (say) => say("Leader election"),
-  "split-vote": (say) => say("Split vote"),
-  heartbeats: (say) => say("Heartbeats"),
-  terms: (say) => say("Terms"),
-  "log-replication": (say) => say("Log replication"),
-  commit: (say) => say("Commit"),
-  majority: (say) => say("Majority"),
-  "crash-and-restart": (say) => say("Crash and restart"),
-  "network-partition": (say) => say("Network partition"),
-  "conflicting-logs": (say) => say("Conflicting logs"),
-  "client-retries": (say) => say("Client retries"),
-  reads: (say) => say("Reads"),
-  snapshot: (say) => say("Snapshot"),
-  "membership-change": (say) => say("Membership change"),
-  "leader-hands-over": (say) => say("Leadership transfer"),
-  "figure-8": (say) => say("Figure 8, (a) to (d)"),
-  "figure-8-committed": (say) => say("Figure 8, (e)"),
-} satisfies Record<string, (say: Say) => string>;
+  tour: (t) => t("The guided tour"),
+  "leader-election": (t) => t("Leader election"),
+  "split-vote": (t) => t("Split vote"),
+  heartbeats: (t) => t("Heartbeats"),
+  terms: (t) => t("Terms"),
+  "log-replication": (t) => t("Log replication"),
+  commit: (t) => t("Commit"),
+  majority: (t) => t("Majority"),
+  "crash-and-restart": (t) => t("Crash and restart"),
+  "network-partition": (t) => t("Network partition"),
+  "conflicting-logs": (t) => t("Conflicting logs"),
+  "client-retries": (t) => t("Client retries"),
+  reads: (t) => t("Reads"),
+  snapshot: (t) => t("Snapshot"),
+  "membership-change": (t) => t("Membership change"),
+  "leader-hands-over": (t) => t("Leadership transfer"),
+  "figure-8": (t) => t("Figure 8, (a) to (d)"),
+  "figure-8-committed": (t) => t("Figure 8, (e)"),
+} satisfies Record<string, (t: Translate) => string>;
 
 export type LessonId = keyof typeof titles;
 
@@ -28,6 +28,6 @@ export function isLessonId(text: string): text is LessonId {
   return Object.hasOwn(titles, text);
 }
 
-export function lessonTitle(id: LessonId, say: Say): string {
-  return titles[id](say);
+export function lessonTitle(id: LessonId, t: Translate): string {
+  return titles[id](t);
 }

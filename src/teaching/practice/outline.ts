@@ -1,5 +1,5 @@
 import { unreachable } from "../../raft/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import { questionTitleOf } from "../questions/index.ts";
 import { courseChapters, isSameItem, type CourseItem } from "./course.ts";
 import { lessonTitle, type LessonId } from "./lessons.ts";
@@ -30,20 +30,20 @@ export type PractiseArgument =
   | { readonly showsMistake: true };
 
 /** The teacher's task, if there is one, and then the chapters. */
-export function courseOutlineOf(standing: CourseStanding, say: Say): readonly OutlineRow[] {
+export function courseOutlineOf(standing: CourseStanding, t: Translate): readonly OutlineRow[] {
   const { asked, firstOpen } = standing;
   const ofChapters = courseChapters.map(({ id, title, items }) => {
     const done = items.filter((item) => standing.isDone(item)).length;
     const isOpen = asked.length === 0 && items.some((item) => isSameItem(item, firstOpen));
-    const children = items.map((item) => itemRow(id, item, standing, say));
+    const children = items.map((item) => itemRow(id, item, standing, t));
     return {
-      ...groupRow(id, title(say), done === items.length, children),
-      description: say("{0} of {1}", done, items.length),
-      ...tooltipOf(say("{0}: {1} of {2} done", title(say), done, items.length)),
+      ...groupRow(id, title(t), done === items.length, children),
+      description: t("{0} of {1}", done, items.length),
+      ...tooltipOf(t("{0}: {1} of {2} done", title(t), done, items.length)),
       isOpen,
     };
   });
-  return [...mistakeRows(standing, say), ...taskRows(standing, say), ...ofChapters];
+  return [...mistakeRows(standing, t), ...taskRows(standing, t), ...ofChapters];
 }
 
 /** The first row that opens an item. */
@@ -53,14 +53,14 @@ export function rowOfItem(rows: readonly OutlineRow[], item: CourseItem): Outlin
   )[0];
 }
 
-export function itemTitle(item: CourseItem, standing: CourseStanding, say: Say): string {
+export function itemTitle(item: CourseItem, standing: CourseStanding, t: Translate): string {
   switch (item.kind) {
     case "lesson":
-      return lessonTitle(item.id, say);
+      return lessonTitle(item.id, t);
     case "puzzle":
       return standing.level(item.id)?.title ?? item.id;
     case "questions":
-      return questionTitleOf(item.id, say);
+      return questionTitleOf(item.id, t);
     default:
       return unreachable(item);
   }
@@ -71,13 +71,16 @@ const doneIcon = { id: "pass-filled", colour: "testing.iconPassed" };
 const kindIcons = { lesson: "play-circle", puzzle: "extensions", questions: "question" };
 const leaf = { isOpen: false, children: [] };
 
-function mistakeRows({ setting: { mistake } }: CourseStanding, say: Say): readonly OutlineRow[] {
+function mistakeRows(
+  { setting: { mistake } }: CourseStanding,
+  t: Translate,
+): readonly OutlineRow[] {
   if (mistake === null) return [];
   return [
     {
       ...leaf,
       key: "mistake",
-      label: say("The task has a mistake"),
+      label: t("The task has a mistake"),
       description: mistake,
       ...tooltipOf(mistake),
       icon: { id: "warning", colour: "list.warningForeground" },
@@ -86,18 +89,18 @@ function mistakeRows({ setting: { mistake } }: CourseStanding, say: Say): readon
   ];
 }
 
-function taskRows(standing: CourseStanding, say: Say): readonly OutlineRow[] {
+function taskRows(standing: CourseStanding, t: Translate): readonly OutlineRow[] {
   const { asked, answers } = standing;
   if (asked.length === 0) return [];
   const points = asked.reduce((sum, item) => sum + standing.pointsFor(item), 0);
   const maxPoints = asked.reduce((sum, item) => sum + standing.maxPointsFor(item), 0);
   const children = [
-    ...asked.map((item) => itemRow(taskKey, item, standing, say)),
-    ...(answers.name === "" ? [] : [nameRow(answers.name, say)]),
+    ...asked.map((item) => itemRow(taskKey, item, standing, t)),
+    ...(answers.name === "" ? [] : [nameRow(answers.name, t)]),
   ];
   const description =
-    maxPoints === 1 ? say("{0} of 1 point", points) : say("{0} of {1} points", points, maxPoints);
-  const title = say("Your Task");
+    maxPoints === 1 ? t("{0} of 1 point", points) : t("{0} of {1} points", points, maxPoints);
+  const title = t("Your Task");
   return [
     {
       ...groupRow(taskKey, title, standing.isTaskDone, children),
@@ -108,13 +111,13 @@ function taskRows(standing: CourseStanding, say: Say): readonly OutlineRow[] {
   ];
 }
 
-function nameRow(name: string, say: Say): OutlineRow {
+function nameRow(name: string, t: Translate): OutlineRow {
   return {
     ...leaf,
     key: "name",
     label: name,
-    description: say("Change…"),
-    ...tooltipOf(say("Your questions are generated from the name {0}. Click to correct it.", name)),
+    description: t("Change…"),
+    ...tooltipOf(t("Your questions are generated from the name {0}. Click to correct it.", name)),
     icon: { id: "account", colour: null },
     argument: { changesName: true },
   };
@@ -131,11 +134,16 @@ function groupRow(key: string, label: string, isDone: boolean, children: readonl
  */
 const lettersInRow = 24;
 
-function itemRow(parent: string, item: CourseItem, standing: CourseStanding, say: Say): OutlineRow {
-  const label = itemTitle(item, standing, say);
+function itemRow(
+  parent: string,
+  item: CourseItem,
+  standing: CourseStanding,
+  t: Translate,
+): OutlineRow {
+  const label = itemTitle(item, standing, t);
   const isDone = standing.isDone(item);
-  const { kind, state, about } = wordsFor(item, standing, say);
-  const points = parent === taskKey ? pointsText(item, standing, say) : null;
+  const { kind, state, about } = wordsFor(item, standing, t);
+  const points = parent === taskKey ? pointsText(item, standing, t) : null;
   const summary = [kind, state, ...(points === null ? [] : [points])].join(", ");
   // A narrow side bar cuts off the end of a row, so the score comes first.
   const hasScore = points !== null || (item.kind === "questions" && !isDone);
@@ -154,32 +162,30 @@ function itemRow(parent: string, item: CourseItem, standing: CourseStanding, say
   };
 }
 
-function wordsFor(item: CourseItem, standing: CourseStanding, say: Say) {
+function wordsFor(item: CourseItem, standing: CourseStanding, t: Translate) {
   const isDone = standing.isDone(item);
   switch (item.kind) {
     case "lesson": {
-      const about = say(
-        "It plays on the cluster panel, and is done when it has played to its end.",
-      );
-      return { kind: say("lesson"), state: isDone ? say("watched") : say("not watched"), about };
+      const about = t("It plays on the cluster panel, and is done when it has played to its end.");
+      return { kind: t("lesson"), state: isDone ? t("watched") : t("not watched"), about };
     }
     case "puzzle": {
       const about = standing.level(item.id)?.puzzle.goal ?? "";
-      return { kind: say("puzzle"), state: isDone ? say("solved") : say("not solved"), about };
+      return { kind: t("puzzle"), state: isDone ? t("solved") : t("not solved"), about };
     }
     case "questions": {
-      const about = say("A wrong answer costs nothing, and you get a new question.");
-      return { kind: say("questions"), state: standing.tally(item.id, say), about };
+      const about = t("A wrong answer costs nothing, and you get a new question.");
+      return { kind: t("questions"), state: standing.tally(item.id, t), about };
     }
     default:
       return unreachable(item);
   }
 }
 
-function pointsText(item: CourseItem, standing: CourseStanding, say: Say): string {
+function pointsText(item: CourseItem, standing: CourseStanding, t: Translate): string {
   const [points, maxPoints] = [standing.pointsFor(item), standing.maxPointsFor(item)];
-  if (points > 0 && points < maxPoints) return say("{0} of {1} points", points, maxPoints);
-  return maxPoints === 1 ? say("1 point") : say("{0} points", maxPoints);
+  if (points > 0 && points < maxPoints) return t("{0} of {1} points", points, maxPoints);
+  return maxPoints === 1 ? t("1 point") : t("{0} points", maxPoints);
 }
 
 function tooltipOf(text: string): Pick<OutlineRow, "tooltip" | "accessibleLabel"> {

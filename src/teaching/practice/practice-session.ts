@@ -1,7 +1,7 @@
 import { paced } from "../../platform/index.ts";
 import { invariant, unreachable } from "../../raft/index.ts";
 import type { Film, PracticeScreen, PracticeAction } from "../../views/practice/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import { noAnswers, withSolution } from "../answers/index.ts";
 import { Attempt, isPuzzleId, puzzleIds, type Level } from "../puzzles/index.ts";
 import type { QuestionKind } from "../questions/index.ts";
@@ -15,7 +15,7 @@ import { QuestionAtHand } from "./question-at-hand.ts";
 import type { PracticeSetting, CourseStanding } from "./standing.ts";
 
 export interface PracticeOptions {
-  readonly say: Say;
+  readonly t: Translate;
   /** The answers of a user who follows no course. */
   readonly ownKeeper: AnswerKeeper;
   /** True if students hand in a download. A finished task then leads to that, and not on through the course. */
@@ -217,7 +217,7 @@ export class PracticeSession {
       const last = this.#asked.get(exercise.id);
       const asked = last?.fits(answers)
         ? last
-        : QuestionAtHand.of(exercise.id, answers, this.#options.say);
+        : QuestionAtHand.of(exercise.id, answers, this.#options.t);
       this.#asked.set(exercise.id, asked);
       return { kind: "questions", asked };
     }
@@ -231,7 +231,7 @@ export class PracticeSession {
   }
 
   #newPlay(level: Level): OpenPuzzle {
-    return { level, attempt: new Attempt(level, this.#options.say) };
+    return { level, attempt: new Attempt(level, this.#options.t) };
   }
 
   async #show(shown: OpenExercise): Promise<void> {
@@ -335,7 +335,7 @@ export class PracticeSession {
   }
 
   #screenOf(shown: OpenExercise): PracticeScreen {
-    const { say } = this.#options;
+    const { t } = this.#options;
     const standing = this.#standing;
     const exercise = shown.kind === "file" ? undefined : exerciseOf(shown);
     const lesson = exercise && lessonFor(exercise);
@@ -343,13 +343,12 @@ export class PracticeSession {
     const next = exercise && !offersDownload ? standing.after(exercise) : undefined;
     return {
       turn: this.#turn,
-      place: shown.kind === "file" ? shown.name : placeText(exerciseOf(shown), say),
-      lesson: lesson === undefined ? null : lessonTitle(lesson, say),
-      next: next === undefined ? null : itemTitle(next, standing, say),
+      place: shown.kind === "file" ? shown.name : placeText(exerciseOf(shown), t),
+      lesson: lesson === undefined ? null : lessonTitle(lesson, t),
+      next: next === undefined ? null : itemTitle(next, standing, t),
       offersDownload,
       warning: this.#keeper.warning ?? standing.setting.mistake,
-      exercise:
-        shown.kind === "questions" ? shown.asked.screen(standing, say) : shown.attempt.screen,
+      exercise: shown.kind === "questions" ? shown.asked.screen(standing, t) : shown.attempt.screen,
       film: this.#film,
     };
   }
@@ -367,11 +366,11 @@ function isSameScreen(one: PracticeScreen, other: PracticeScreen | null): boolea
   return other !== null && one.film === other.film && textOf(one) === textOf(other);
 }
 
-function placeText(exercise: CourseExercise, say: Say): string {
-  const chapter = chapterOf(exercise)?.title(say) ?? say("Your Task");
-  if (exercise.kind === "questions") return say("{0} · Questions", chapter);
-  if (!isPuzzleId(exercise.id)) return say("{0} · Puzzle", chapter);
-  return say(
+function placeText(exercise: CourseExercise, t: Translate): string {
+  const chapter = chapterOf(exercise)?.title(t) ?? t("Your Task");
+  if (exercise.kind === "questions") return t("{0} · Questions", chapter);
+  if (!isPuzzleId(exercise.id)) return t("{0} · Puzzle", chapter);
+  return t(
     "{0} · Puzzle {1} of {2}",
     chapter,
     puzzleIds.indexOf(exercise.id) + 1,

@@ -1,5 +1,5 @@
 import type { QuestionScreen, ShownPart } from "../../views/practice/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import {
   nameKey,
   nextQuestionNumber,
@@ -28,17 +28,21 @@ export class QuestionAtHand {
   readonly #name: string;
 
   /** The question that the student has left half answered, or else the next one. */
-  static of(kind: QuestionKind, answers: PracticeAnswers, say: Say): QuestionAtHand {
+  static of(kind: QuestionKind, answers: PracticeAnswers, t: Translate): QuestionAtHand {
     const last = answers.questions.get(kind)?.at(-1);
-    const begun = last && new QuestionAtHand(kind, last, say);
+    const begun = last && new QuestionAtHand(kind, last, t);
     if (begun !== undefined && !begun.isAnsweredIn(answers)) return begun;
     const number = nextQuestionNumber(answers, kind);
-    return new QuestionAtHand(kind, { number, name: answers.name }, say);
+    return new QuestionAtHand(kind, { number, name: answers.name }, t);
   }
 
-  private constructor(kind: QuestionKind, { number, name }: Omit<GivenAnswer, "picks">, say: Say) {
+  private constructor(
+    kind: QuestionKind,
+    { number, name }: Omit<GivenAnswer, "picks">,
+    t: Translate,
+  ) {
     this.kind = kind;
-    this.question = questionOf(kind, questionSeed(name, kind, number), say);
+    this.question = questionOf(kind, questionSeed(name, kind, number), t);
     this.#number = number;
     this.#name = name;
   }
@@ -73,7 +77,7 @@ export class QuestionAtHand {
     return mergedAnswers(answers, withAnswer(noAnswers, this.kind, answer));
   }
 
-  screen(standing: CourseStanding, say: Say): QuestionScreen {
+  screen(standing: CourseStanding, t: Translate): QuestionScreen {
     const { answers } = standing;
     const { situation, board, parts } = this.question;
     const picks = this.#picksIn(answers);
@@ -85,7 +89,7 @@ export class QuestionAtHand {
       return { prompt, picks: howMany, options, marked, outcome };
     });
     const isRight = this.isAnsweredIn(answers) ? isRightAnswer(this.question, picks) : null;
-    const title = questionTitleOf(this.kind, say);
+    const title = questionTitleOf(this.kind, t);
     const progress = standing.progressIn(this.kind);
     const partCount = picks.length === 0 ? null : parts.length;
     return {

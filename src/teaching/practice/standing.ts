@@ -1,5 +1,5 @@
 import { invariant, unreachable } from "../../raft/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import type { PracticeAnswers, PracticeTask } from "../answers/index.ts";
 import { isPuzzleId, levelOf, type Level } from "../puzzles/index.ts";
 import type { QuestionKind } from "../questions/index.ts";
@@ -107,9 +107,9 @@ export class CourseStanding {
     return { earned: this.#rightOf(kind), needed: rightAnswersNeeded(kind, this.setting.task) };
   }
 
-  tally(kind: QuestionKind, say: Say): string {
+  tally(kind: QuestionKind, t: Translate): string {
     const { earned, needed } = this.progressIn(kind);
-    return say("{0} of {1} right", earned, needed);
+    return t("{0} of {1} right", earned, needed);
   }
 
   /** The points that the task gives for an item which it asks for. */

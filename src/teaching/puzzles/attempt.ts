@@ -1,7 +1,7 @@
 import { paced } from "../../platform/index.ts";
 import { Game, lineOfMove } from "../../sources/scenario/index.ts";
 import type { Film, PuzzleScreen } from "../../views/practice/index.ts";
-import type { Say, CitedSentence } from "../../views/wording/index.ts";
+import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { boardFrameOf, lastMoveText, offersOf, winOf } from "../board/index.ts";
 import { deadEndOf } from "./dead-end.ts";
 import { leftOutOf } from "./left-out.ts";
@@ -11,15 +11,15 @@ import { ruleBackFilm } from "./rule-back-film.ts";
 /** A player at work on one puzzle. What plays many moves does so in slices: await it before the next call. */
 export class Attempt {
   readonly #level: Level;
-  readonly #say: Say;
+  readonly #t: Translate;
   #game: Game;
   /** The moves so far, in words. */
   #made: readonly string[] = [];
   #hints = 0;
 
-  constructor(level: Level, say: Say) {
+  constructor(level: Level, t: Translate) {
     this.#level = level;
-    this.#say = say;
+    this.#t = t;
     this.#game = new Game(level, { isQuick: true });
   }
 
@@ -33,9 +33,9 @@ export class Attempt {
   }
 
   get screen(): PuzzleScreen {
-    const [game, say] = [this.#game, this.#say];
+    const [game, t] = [this.#game, this.#t];
     const { title, shows, ignoring, puzzle } = this.#level;
-    const win = winOf(game, say);
+    const win = winOf(game, t);
     // A file without a line `shows` has its goal in that place.
     const lesson: readonly CitedSentence[] =
       shows === puzzle.goal ? [] : [{ text: shows, section: "" }];
@@ -44,23 +44,23 @@ export class Attempt {
       title,
       story: puzzle.story,
       goal: puzzle.goal,
-      without: ignoring.length === 0 ? null : leftOutOf(ignoring, say),
-      frame: boardFrameOf(game, say),
+      without: ignoring.length === 0 ? null : leftOutOf(ignoring, t),
+      frame: boardFrameOf(game, t),
       made: this.#made,
-      offers: offersOf(game, say),
+      offers: offersOf(game, t),
       hasWideMoves: puzzle.allowed.some(({ kind }) => ["submit", "read", "sync"].includes(kind)),
       hints: puzzle.hints.slice(0, this.#hints),
       hintsLeft: puzzle.hints.length - this.#hints,
       shortest: puzzle.solution.length,
       win: win && [...win, ...lesson],
-      deadEnd: deadEndOf(game, say),
+      deadEnd: deadEndOf(game, t),
     };
   }
 
   /** False if the line is no possible move. Nothing changes then. */
   move(line: string): boolean {
     if (this.#game.play(line) !== undefined) return false;
-    this.#made = [...this.#made, lastMoveText(this.#game, this.#say)];
+    this.#made = [...this.#made, lastMoveText(this.#game, this.#t)];
     return true;
   }
 
@@ -87,12 +87,12 @@ export class Attempt {
   /** The player's moves with the rule back in. Null before a win, and if the puzzle keeps every rule. */
   async ruleBackFilm(): Promise<Film | null> {
     if (!this.isWon || this.#level.ignoring.length === 0) return null;
-    return await paced(ruleBackFilm(this.#level, this.lines, this.#say));
+    return await paced(ruleBackFilm(this.#level, this.lines, this.#t));
   }
 
   /** Null if the file has no solution, or one that does not win. */
   solutionFilm(): Promise<Film | null> {
-    return paced(solutionFilm(this.#level, this.#say));
+    return paced(solutionFilm(this.#level, this.#t));
   }
 
   /** The attempt changes only in the last step, so its screen is never one from the middle. */
@@ -102,7 +102,7 @@ export class Attempt {
     for (const line of lines) {
       yield;
       if (game.play(line) !== undefined) break;
-      made.push(lastMoveText(game, this.#say));
+      made.push(lastMoveText(game, this.#t));
     }
     this.#game = game;
     this.#made = made;
@@ -110,14 +110,14 @@ export class Attempt {
 }
 
 /** Plays the solution in the puzzle's file. Null if there is none, or if it does not win. */
-function* solutionFilm(level: Level, say: Say): Generator<void, Film | null> {
+function* solutionFilm(level: Level, t: Translate): Generator<void, Film | null> {
   const game = new Game(level, { isQuick: true });
-  const frames = [boardFrameOf(game, say)];
+  const frames = [boardFrameOf(game, t)];
   for (const { move } of level.puzzle.solution) {
     yield;
     if (game.make(move) !== undefined) return null;
-    frames.push(boardFrameOf(game, say));
+    frames.push(boardFrameOf(game, t));
   }
-  const conclusion = winOf(game, say);
-  return conclusion && { title: say("The shortest solution that we know"), frames, conclusion };
+  const conclusion = winOf(game, t);
+  return conclusion && { title: t("The shortest solution that we know"), frames, conclusion };
 }

@@ -5,25 +5,25 @@ import {
   type GameNode,
   type WinCondition,
 } from "../../sources/scenario/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import { commandWords } from "../../views/wording/narrator/index.ts";
 
 // Each reason here is a proof that no moves can win. In doubt the goal counts as within reach, so silence
 // does not mean that the puzzle can still be won.
 
 /** Why the goal can no longer be reached. Null unless that is certain. */
-export function deadEndOf(game: Game, say: Say): string | null {
+export function deadEndOf(game: Game, t: Translate): string | null {
   if (game.isWon) return null;
-  const [reason = game.moves().length === 0 ? say("No move is left.") : undefined] =
-    game.unmet.flatMap((condition) => reasonAgainst(condition, game, say) ?? []);
-  return reason === undefined ? null : say("{0} Undo some moves, or start over.", reason);
+  const [reason = game.moves().length === 0 ? t("No move is left.") : undefined] =
+    game.unmet.flatMap((condition) => reasonAgainst(condition, game, t) ?? []);
+  return reason === undefined ? null : t("{0} Undo some moves, or start over.", reason);
 }
 
-function reasonAgainst(condition: WinCondition, game: Game, say: Say): string | undefined {
+function reasonAgainst(condition: WinCondition, game: Game, t: Translate): string | undefined {
   switch (condition.kind) {
     case "twoLeaders":
       return condition.terms === "one" && !canShareTerm(game)
-        ? say("From here, no two nodes can win the same term.")
+        ? t("From here, no two nodes can win the same term.")
         : undefined;
     case "confirmedLost":
     case "confirmedOverwritten": {
@@ -35,7 +35,7 @@ function reasonAgainst(condition: WinCondition, game: Game, say: Say): string | 
       if (isWaiting && twoLeaderRules.some((rule) => leavesOut(game, rule))) return undefined;
       if (game.requests.some(({ answer }) => answer?.kind === "committed")) return undefined;
       return commands.every((command) => isGone(command, game))
-        ? goneText(commands.at(-1), say)
+        ? goneText(commands.at(-1), t)
         : undefined;
     }
     case "holds": {
@@ -43,7 +43,7 @@ function reasonAgainst(condition: WinCondition, game: Game, say: Say): string | 
       const needed = expectation.kind === "applied" ? expectation.commands : [];
       return goneText(
         needed.find((command) => isGone(command, game)),
-        say,
+        t,
       );
     }
     default:
@@ -58,9 +58,9 @@ const twoLeaderRules: readonly RuleId[] = [
   "save-before-answering",
 ];
 
-function goneText(command: string | undefined, say: Say): string | undefined {
+function goneText(command: string | undefined, t: Translate): string | undefined {
   if (command === undefined) return undefined;
-  return say(
+  return t(
     "The goal needs {0}, but it is in no log and in no message, and it cannot be submitted any more.",
     commandWords(command),
   );

@@ -6,7 +6,7 @@ import type {
   BoardNode,
   Spot,
 } from "../../views/practice/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 
 /** One move, as it ends without a rule and with the rule kept. */
@@ -30,52 +30,55 @@ export interface RuleDifference {
  * What a move changes differently with the rule: in the nodes, in what they send, and in what the clients are
  * told. Of each it names only the first difference, because the others follow from that one.
  */
-export function differencesOf(boards: RuleOutcomes<Board>, say: Say): readonly RuleDifference[] {
+export function differencesOf(
+  boards: RuleOutcomes<Board>,
+  t: Translate,
+): readonly RuleDifference[] {
   const ofNodes = boards.kept.nodes.flatMap((kept, at) => {
     const [before = kept, without = kept] = [boards.before.nodes[at], boards.without.nodes[at]];
-    return nodeDifference({ before, without, kept }, say) ?? [];
+    return nodeDifference({ before, without, kept }, t) ?? [];
   });
   // If a node is not elected or does not commit, it is no news that its requests differ, too.
   const ofMessages =
-    changedMessage(boards, "reply", say) ??
+    changedMessage(boards, "reply", t) ??
     (ofNodes.length > 0
       ? undefined
-      : (changedMessage(boards, "request", say) ?? missingMessage(boards, say)));
-  return [...ofNodes, ofMessages ?? [], answerDifference(boards, say) ?? []].flat();
+      : (changedMessage(boards, "request", t) ?? missingMessage(boards, t)));
+  return [...ofNodes, ofMessages ?? [], answerDifference(boards, t) ?? []].flat();
 }
 
-function nodeDifference(nodes: RuleOutcomes<BoardNode>, say: Say): RuleDifference | undefined {
-  const text = roleText(nodes, say);
+function nodeDifference(nodes: RuleOutcomes<BoardNode>, t: Translate): RuleDifference | undefined {
+  const text = roleText(nodes, t);
   if (text !== undefined) return { text, spots: [{ kind: "node", node: nodes.kept.id }] };
-  return logDifference(nodes, say) ?? commitDifference(nodes, say);
+  return logDifference(nodes, t) ?? commitDifference(nodes, t);
 }
 
-function roleText({ without, kept }: RuleOutcomes<BoardNode>, say: Say): string | undefined {
+function roleText({ without, kept }: RuleOutcomes<BoardNode>, t: Translate): string | undefined {
   const { name, currentTerm, votedFor, role } = kept;
   if (kept.isUp !== without.isUp) {
-    return kept.isUp ? say("{0} goes on running.", name) : say("{0} stops.", name);
+    return kept.isUp ? t("{0} goes on running.", name) : t("{0} stops.", name);
   }
   if (currentTerm !== without.currentTerm) {
-    return say("{0} moves on to term {1}.", name, currentTerm ?? 0);
+    return t("{0} moves on to term {1}.", name, currentTerm ?? 0);
   }
   if (role !== without.role) {
-    if (role === "leader") return say("{0} stays leader.", name);
-    if (role === "follower") return say("{0} becomes a follower.", name);
+    if (role === "leader") return t("{0} stays leader.", name);
+    if (role === "follower") return t("{0} becomes a follower.", name);
     return without.role === "leader"
-      ? say("{0} does not become leader, but keeps waiting for votes.", name)
-      : say("{0} stays a candidate.", name);
+      ? t("{0} does not become leader, but keeps waiting for votes.", name)
+      : t("{0} stays a candidate.", name);
   }
   if (votedFor === without.votedFor) return undefined;
-  if (without.votedFor === null) return say("{0} votes for {1}.", name, nodeName(votedFor ?? ""));
+  if (without.votedFor === null) return t("{0} votes for {1}.", name, nodeName(votedFor ?? ""));
   const candidate = nodeName(without.votedFor);
   return votedFor === null
-    ? say("{0} does not vote for {1}.", name, candidate)
-    : say("{0} does not vote for {1}, but keeps its first vote.", name, candidate);
+    ? t("{0} does not vote for {1}.", name, candidate)
+    : t("{0} does not vote for {1}, but keeps its first vote.", name, candidate);
 }
 
 function logDifference(
   { before, without, kept }: RuleOutcomes<BoardNode>,
-  say: Say,
+  t: Translate,
 ): RuleDifference | undefined {
   const { id: node, name, log } = kept;
   const longer = log.length > without.log.length ? log : without.log;
@@ -85,19 +88,19 @@ function logDifference(
   if (entry === undefined) {
     const text =
       before.log[at] === undefined
-        ? say("{0} does not append entry {1}.", name, index)
-        : say("{0} deletes entry {1}.", name, index);
+        ? t("{0} does not append entry {1}.", name, index)
+        : t("{0} deletes entry {1}.", name, index);
     return { text, spots: [{ kind: "node", node }] };
   }
   const text = isSameEntry(entry, before.log[at])
-    ? say("{0} keeps its entry {1} of term {2}.", name, index, entry.term)
-    : say("{0} stores entry {1} of term {2}.", name, index, entry.term);
+    ? t("{0} keeps its entry {1} of term {2}.", name, index, entry.term)
+    : t("{0} stores entry {1} of term {2}.", name, index, entry.term);
   return { text, spots: [{ kind: "entry", node, index }] };
 }
 
 function commitDifference(
   { without, kept }: RuleOutcomes<BoardNode>,
-  say: Say,
+  t: Translate,
 ): RuleDifference | undefined {
   const [own, other] = [kept.commitIndex ?? 0, without.commitIndex ?? 0];
   if (own === other) return undefined;
@@ -105,8 +108,8 @@ function commitDifference(
   const index = Math.max(own, other);
   const spots: readonly Spot[] =
     index <= kept.log.length ? [{ kind: "entry", node, index }] : [{ kind: "node", node }];
-  if (own > other) return { text: say("{0} commits entry {1}.", name, index), spots };
-  const text = say("{0} does not commit entry {1} yet.", name, index);
+  if (own > other) return { text: t("{0} commits entry {1}.", name, index), spots };
+  const text = t("{0} does not commit entry {1} yet.", name, index);
   return { text, spots, uncommitted: { node, index } };
 }
 
@@ -114,7 +117,7 @@ function commitDifference(
 function changedMessage(
   { without, kept }: RuleOutcomes<Board>,
   kind: "request" | "reply",
-  say: Say,
+  t: Translate,
 ): RuleDifference | undefined {
   const message = kept.messages
     .filter(({ success }) => (success === null) === (kind === "request"))
@@ -123,8 +126,8 @@ function changedMessage(
   const { key, from, to, says } = message;
   const text =
     kind === "request"
-      ? say("{0} sends a request to {1}: “{2}”.", nodeName(from), nodeName(to), says)
-      : say("{0} replies to {1}: “{2}”.", nodeName(from), nodeName(to), says);
+      ? t("{0} sends a request to {1}: “{2}”.", nodeName(from), nodeName(to), says)
+      : t("{0} replies to {1}: “{2}”.", nodeName(from), nodeName(to), says);
   const spots: readonly Spot[] = [
     { kind: "node", node: from },
     { kind: "message", key },
@@ -134,25 +137,25 @@ function changedMessage(
 
 function missingMessage(
   { without, kept }: RuleOutcomes<Board>,
-  say: Say,
+  t: Translate,
 ): RuleDifference | undefined {
   const message = without.messages.find((each) => !isAmong(each, kept.messages));
   if (message === undefined) return undefined;
   const [from, to] = [nodeName(message.from), nodeName(message.to)];
-  const text = say("{0} does not send this message to {1} yet: “{2}”.", from, to, message.says);
+  const text = t("{0} does not send this message to {1} yet: “{2}”.", from, to, message.says);
   return { text, spots: [{ kind: "node", node: message.from }] };
 }
 
 function answerDifference(
   { without, kept }: RuleOutcomes<Board>,
-  say: Say,
+  t: Translate,
 ): RuleDifference | undefined {
   const request = kept.requests.find(({ told }, at) => told !== without.requests[at]?.told);
   if (request === undefined) return undefined;
   const text =
     request.told === null
-      ? say("The client gets no reply yet.")
-      : say("The client is told: {0}.", request.told);
+      ? t("The client gets no reply yet.")
+      : t("The client is told: {0}.", request.told);
   return { text, spots: [] };
 }
 

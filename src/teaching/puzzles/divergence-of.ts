@@ -1,7 +1,7 @@
 import type { RuleId } from "../../raft/index.ts";
 import { Game, logHolds, type GameTurn } from "../../sources/scenario/index.ts";
 import type { Board } from "../../views/practice/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import { boardOf, isRuleBroken, stakesOf, type EntryAtStake } from "../board/index.ts";
 import { differencesOf, type RuleDifference } from "./differences.ts";
 import type { Level } from "./level.ts";
@@ -23,13 +23,13 @@ export function* decisiveDivergenceOf(
   level: Level,
   won: Game,
   turns: readonly GameTurn[],
-  say: Say,
+  t: Translate,
 ): Generator<void, Divergence | undefined> {
   const divergences = yield* divergencesOf(
     level,
     turns,
     { ignoring: [], stakes: stakesOf(won) },
-    say,
+    t,
   );
   if (divergences[0]?.moves === 0) return divergences[0];
   let needed = turns;
@@ -46,7 +46,7 @@ export function* rulesActingAt(
   moves: number,
   level: Level,
   turns: readonly GameTurn[],
-  say: Say,
+  t: Translate,
 ): Generator<void, readonly RuleId[]> {
   if (level.ignoring.length === 1) return level.ignoring;
   const acting: RuleId[] = [];
@@ -56,7 +56,7 @@ export function* rulesActingAt(
       level,
       turns.slice(0, moves),
       { ignoring, stakes: [] },
-      say,
+      t,
     );
     if (divergences.at(-1)?.moves === moves) acting.push(rule);
   }
@@ -71,25 +71,25 @@ function* divergencesOf(
     ignoring,
     stakes,
   }: { readonly ignoring: readonly RuleId[]; readonly stakes: readonly EntryAtStake[] },
-  say: Say,
+  t: Translate,
 ): Generator<void, readonly Divergence[]> {
   yield;
   const without = new Game(level, { isQuick: true });
   yield;
   const kept = new Game(level, { ignoring, isQuick: true });
   const divergences: Divergence[] = [];
-  let last = { without: boardOf(without, say), kept: boardOf(kept, say) };
-  const ofScene = differencesOf({ ...last, before: last.without }, say);
+  let last = { without: boardOf(without, t), kept: boardOf(kept, t) };
+  const ofScene = differencesOf({ ...last, before: last.without }, t);
   if (ofScene.length > 0) divergences.push({ moves: 0, differences: ofScene, isSuspect: true });
   for (const [at, turn] of turns.entries()) {
     yield;
     repeatTurn(turn, without);
     const isPossible = repeatTurn(turn, kept);
-    const now = { without: boardOf(without, say), kept: boardOf(kept, say) };
-    const differences = isPossible ? differencesOf(changesOf(last, now), say) : [];
+    const now = { without: boardOf(without, t), kept: boardOf(kept, t) };
+    const differences = isPossible ? differencesOf(changesOf(last, now), t) : [];
     last = now;
     if (differences.length === 0) continue;
-    const isSuspect = isRuleBroken(without, say) && !isOtherCommit(differences, without, stakes);
+    const isSuspect = isRuleBroken(without, t) && !isOtherCommit(differences, without, stakes);
     divergences.push({ moves: at + 1, differences, isSuspect });
   }
   return divergences;

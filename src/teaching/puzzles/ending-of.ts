@@ -1,7 +1,7 @@
 import { sameEntry } from "../../raft/index.ts";
 import type { Feat, Game } from "../../sources/scenario/index.ts";
 import type { Board } from "../../views/practice/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import { stakeOf } from "../board/index.ts";
 import { nodeName, placedWords } from "../../views/wording/narrator/index.ts";
 
@@ -12,17 +12,17 @@ interface TwoGames {
 }
 
 /** What has happened with the rule, in place of the harm. `boards` are those of that game, from its scene on. */
-export function endingOf(games: TwoGames, boards: readonly Board[], say: Say): string {
+export function endingOf(games: TwoGames, boards: readonly Board[], t: Translate): string {
   const { won, kept } = games;
   const conditions = won.scenario.puzzle?.conditions ?? [];
   const spared = (won.feats ?? [])
     .filter((_, at) => kept.unmet.some((each) => each === conditions[at]))
-    .flatMap((feat) => sparedText(feat, games, say) ?? []);
-  return [...new Set([...electionTexts(won, boards, say), ...spared])].join(" ");
+    .flatMap((feat) => sparedText(feat, games, t) ?? []);
+  return [...new Set([...electionTexts(won, boards, t), ...spared])].join(" ");
 }
 
 /** What has become of the leaders that the player has made. */
-function electionTexts({ nodes }: Game, boards: readonly Board[], say: Say): readonly string[] {
+function electionTexts({ nodes }: Game, boards: readonly Board[], t: Translate): readonly string[] {
   return nodes.flatMap(({ id, state }, at) => {
     if (state?.role.kind !== "leader") return [];
     const term = state.currentTerm;
@@ -31,35 +31,32 @@ function electionTexts({ nodes }: Game, boards: readonly Board[], say: Say): rea
     });
     if (since === 0) return [];
     return since > 0
-      ? say("{0} still wins term {1}.", nodeName(id), term)
-      : say("{0} does not win term {1}.", nodeName(id), term);
+      ? t("{0} still wins term {1}.", nodeName(id), term)
+      : t("{0} does not win term {1}.", nodeName(id), term);
   });
 }
 
 /** The nodes keep every rule, so whatever Raft promises is true of their game. */
-function sparedText(feat: Feat, { won, kept }: TwoGames, say: Say): string | undefined {
+function sparedText(feat: Feat, { won, kept }: TwoGames, t: Translate): string | undefined {
   if (feat.kind === "twoLeaders") {
     const isOneTerm = feat.one.currentTerm === feat.other.currentTerm;
-    return isOneTerm ? say("No term has two leaders.") : undefined;
+    return isOneTerm ? t("No term has two leaders.") : undefined;
   }
-  if (feat.kind === "appliedTwice") return say("No command is applied twice.");
+  if (feat.kind === "appliedTwice") return t("No command is applied twice.");
   if (feat.kind === "staleRead") {
     return kept.requests.some(({ errand, answer }) => errand.kind === "read" && answer === null)
-      ? say("No read returns an old value: the client keeps waiting for its reply.")
-      : say("No read returns an old value.");
+      ? t("No read returns an old value: the client keeps waiting for its reply.")
+      : t("No read returns an old value.");
   }
   const stake = stakeOf(feat, won);
   if (stake === undefined) return undefined;
-  const entry = placedWords(stake, say);
+  const entry = placedWords(stake, t);
   if (
     kept.committed.some((each) => each.index === stake.index && sameEntry(each.entry, stake.entry))
   ) {
-    return say(
-      "The cluster keeps {0}: it is committed, and every later leader must have it.",
-      entry,
-    );
+    return t("The cluster keeps {0}: it is committed, and every later leader must have it.", entry);
   }
   return feat.kind === "holds"
-    ? say("No node commits {0}, so no node applies it.", entry)
-    : say("No node commits {0}, so nothing that was committed is lost.", entry);
+    ? t("No node commits {0}, so no node applies it.", entry)
+    : t("No node commits {0}, so nothing that was committed is lost.", entry);
 }

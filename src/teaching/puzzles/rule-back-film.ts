@@ -1,6 +1,6 @@
 import { Game, type GameTurn } from "../../sources/scenario/index.ts";
 import type { Film, BoardFrame, Spot } from "../../views/practice/index.ts";
-import type { Say, CitedSentence } from "../../views/wording/index.ts";
+import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { boardFrameOf, boardOf, lastMoveText } from "../board/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { endingOf } from "./ending-of.ts";
@@ -16,36 +16,36 @@ import { isLeaderIn, repeatTurn, wasLeader } from "./same-moves.ts";
 export function* ruleBackFilm(
   level: Level,
   lines: readonly string[],
-  say: Say,
+  t: Translate,
 ): Generator<void, Film> {
-  const title = say("Your moves, with the rule back in");
-  const rule = quotedRules(level.ignoring, say);
+  const title = t("Your moves, with the rule back in");
+  const rule = quotedRules(level.ignoring, t);
   const won = new Game(level, { isQuick: true });
-  const scene = boardFrameOf(won, say);
+  const scene = boardFrameOf(won, t);
   yield;
   const kept = new Game(level, { ignoring: [], isQuick: true });
   if (kept.sceneFailures.length > 0 && !kept.isWon) {
-    const text = say(
+    const text = t(
       "With the rule, the nodes never get to where this puzzle begins. So your moves cannot be played.",
     );
     return { title, frames: [scene], conclusion: [plain(text), rule] };
   }
-  const { turns, frames } = yield* playBoth(won, kept, lines, say);
+  const { turns, frames } = yield* playBoth(won, kept, lines, t);
   const skipped = frames.length - 1 - kept.made.length;
   if (kept.isWon) {
     const text =
       kept.made.length === lines.length
-        ? say("Your moves reach the goal even with the rule.")
-        : say("The goal is reached even with the rule, by {0} of your moves.", kept.made.length);
+        ? t("Your moves reach the goal even with the rule.")
+        : t("The goal is reached even with the rule, by {0} of your moves.", kept.made.length);
     return { title, frames, conclusion: [rule, plain(text)] };
   }
   const boards = frames.map(({ board }) => board);
-  const ending = [endingOf({ won, kept }, boards, say), missedText(skipped, say)]
+  const ending = [endingOf({ won, kept }, boards, t), missedText(skipped, t)]
     .filter((text) => text !== "")
     .map(plain);
-  const divergence = yield* decisiveDivergenceOf(level, won, turns, say);
+  const divergence = yield* decisiveDivergenceOf(level, won, turns, t);
   if (divergence === undefined) {
-    const same = say("The rule changes nothing that the picture shows.");
+    const same = t("The rule changes nothing that the picture shows.");
     return { title, frames, conclusion: [plain(same), rule, ...ending] };
   }
   const { moves, differences } = divergence;
@@ -53,14 +53,14 @@ export function* ruleBackFilm(
   const shown = frames.map((frame, at) => (at === moves ? { ...frame, marked } : frame));
   const instead =
     moves === 0
-      ? say("The rule acts before your first move: with it, the puzzle would begin like this.")
+      ? t("The rule acts before your first move: with it, the puzzle would begin like this.")
       : differences.map(({ text }) => text).join(" ");
-  const why = [plain(instead), quotedRules(yield* rulesActingAt(moves, level, turns, say), say)];
+  const why = [plain(instead), quotedRules(yield* rulesActingAt(moves, level, turns, t), t)];
   if (moves === turns.length) {
-    const last = plain(say("The rule makes the difference in your last move."));
+    const last = plain(t("The rule makes the difference in your last move."));
     return { title, frames: shown, conclusion: [last, ...why, ...ending] };
   }
-  const stopped = say(
+  const stopped = t(
     "The replay has stopped after {0} of your {1} moves, because the rule makes the difference here.",
     moves,
     turns.length,
@@ -74,45 +74,45 @@ function* playBoth(
   won: Game,
   kept: Game,
   lines: readonly string[],
-  say: Say,
+  t: Translate,
 ): Generator<void, { turns: readonly GameTurn[]; frames: readonly BoardFrame[] }> {
   const turns: GameTurn[] = [];
-  const frames = [boardFrameOf(kept, say)];
+  const frames = [boardFrameOf(kept, t)];
   for (const line of lines) {
     yield;
     if (kept.isWon || won.play(line) !== undefined || won.last === null) break;
     const turn = won.last;
     turns.push(turn);
-    if (repeatTurn(turn, kept)) frames.push(boardFrameOf(kept, say));
+    if (repeatTurn(turn, kept)) frames.push(boardFrameOf(kept, t));
     else {
-      const move = say("Not possible: {0}", lastMoveText(won, say));
-      const effects = [plain(obstacleText(turn, kept, say))];
-      frames.push({ board: boardOf(kept, say), move, effects, marked: [] });
+      const move = t("Not possible: {0}", lastMoveText(won, t));
+      const effects = [plain(obstacleText(turn, kept, t))];
+      frames.push({ board: boardOf(kept, t), move, effects, marked: [] });
     }
   }
   return { turns, frames };
 }
 
-function obstacleText(turn: GameTurn, kept: Game, say: Say): string {
+function obstacleText(turn: GameTurn, kept: Game, t: Translate): string {
   const { move } = turn;
   if (move !== null && "from" in move) {
-    return say("With the rule, this message from {0} is not in the network.", nodeName(move.from));
+    return t("With the rule, this message from {0} is not in the network.", nodeName(move.from));
   }
   const needsRole = move?.kind === "wake" || move?.kind === "submit" || move?.kind === "read";
   if (needsRole && isLeaderIn(kept, move.node) !== (move.kind !== "wake" || wasLeader(turn))) {
     return isLeaderIn(kept, move.node)
-      ? say("With the rule, {0} is a leader, so it has no election timer.", nodeName(move.node))
-      : say("With the rule, {0} is not a leader.", nodeName(move.node));
+      ? t("With the rule, {0} is a leader, so it has no election timer.", nodeName(move.node))
+      : t("With the rule, {0} is not a leader.", nodeName(move.node));
   }
-  return say("With the rule, the puzzle does not offer this move here.");
+  return t("With the rule, the puzzle does not offer this move here.");
 }
 
-function missedText(skipped: number, say: Say): string {
-  const missed = say("With this rule, your moves do not reach the goal.");
+function missedText(skipped: number, t: Translate): string {
+  const missed = t("With this rule, your moves do not reach the goal.");
   if (skipped === 0) return missed;
   return skipped === 1
-    ? say("{0} One of them is no longer possible.", missed)
-    : say("{0} Of these moves, {1} are no longer possible.", missed, skipped);
+    ? t("{0} One of them is no longer possible.", missed)
+    : t("{0} Of these moves, {1} are no longer possible.", missed, skipped);
 }
 
 function distinct(spots: readonly Spot[]): readonly Spot[] {

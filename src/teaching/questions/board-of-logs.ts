@@ -1,6 +1,6 @@
 import type { LogIndex, NodeId } from "../../raft/index.ts";
 import type { Board, BoardNode } from "../../views/practice/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import type { DrawnLog } from "./reachable.ts";
 
@@ -28,10 +28,10 @@ export function boardOfLogs(drawn: readonly DrawnLog[], leader?: NodeId): Board 
 export function withMatchIndexes(
   board: Board,
   matchIndexOf: (id: NodeId) => LogIndex,
-  say: Say,
+  t: Translate,
 ): Board {
   const nodes = board.nodes.map((node) =>
-    node.role === "leader" ? node : { ...node, note: say("matchIndex {0}", matchIndexOf(node.id)) },
+    node.role === "leader" ? node : { ...node, note: t("matchIndex {0}", matchIndexOf(node.id)) },
   );
   return { ...board, nodes };
 }

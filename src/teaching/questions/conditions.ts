@@ -1,5 +1,5 @@
 import type { Message, NodeId } from "../../raft/index.ts";
-import type { Say, CitedSentence } from "../../views/wording/index.ts";
+import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { isAsUpToDate, type DrawnNode } from "./reachable.ts";
 import { whyVotes } from "./why-vote.ts";
@@ -27,45 +27,45 @@ export interface ReceiverCondition {
 /** The conditions in the order of Figure 2. They only explain the reply, which a real node gives. */
 export function receiverConditions(
   waiting: WaitingRequest,
-  say: Say,
+  t: Translate,
 ): readonly ReceiverCondition[] {
   const { request, sender, receiver } = waiting;
   const term = {
     id: "old-term",
-    label: say("The request comes from an older term"),
+    label: t("The request comes from an older term"),
     holds: request.term >= receiver.currentTerm,
-    why: [{ text: termText(waiting, say), section: "§5.1" }],
+    why: [{ text: termText(waiting, t), section: "§5.1" }],
   };
-  if (request.kind === "AppendEntries") return [term, ...entryConditions(request, receiver, say)];
+  if (request.kind === "AppendEntries") return [term, ...entryConditions(request, receiver, t)];
   const vote = request.term === receiver.currentTerm ? receiver.votedFor : null;
   return [
     term,
     {
       id: "voted",
-      label: say("It has already voted in the request's term"),
+      label: t("It has already voted in the request's term"),
       holds: vote === null || vote === request.from,
-      why: [{ text: voteText(request, vote, say), section: "§5.2" }],
+      why: [{ text: voteText(request, vote, t), section: "§5.2" }],
     },
     {
       id: "log",
-      label: say("The candidate's log is less up-to-date"),
+      label: t("The candidate's log is less up-to-date"),
       holds: isAsUpToDate(sender.log, receiver.log),
-      why: whyVotes(sender, [receiver], say),
+      why: whyVotes(sender, [receiver], t),
     },
   ];
 }
 
 function termText(
   { request: { term }, receiver: { id, currentTerm } }: WaitingRequest,
-  say: Say,
+  t: Translate,
 ): string {
   const name = nodeName(id);
   if (term === currentTerm)
-    return say("The request has term {0}, and {1} is in the same term.", term, name);
+    return t("The request has term {0}, and {1} is in the same term.", term, name);
   if (term > currentTerm) {
-    return say("The request has the newer term {0}, so {1} first moves to that term.", term, name);
+    return t("The request has the newer term {0}, so {1} first moves to that term.", term, name);
   }
-  return say(
+  return t(
     "The request has term {0}, but {1} is already in term {2}. It refuses, and replies with its own term.",
     term,
     name,
@@ -73,12 +73,12 @@ function termText(
   );
 }
 
-function voteText({ from, to, term }: VoteRequest, vote: NodeId | null, say: Say): string {
+function voteText({ from, to, term }: VoteRequest, vote: NodeId | null, t: Translate): string {
   const name = nodeName(to);
-  if (vote === null) return say("{0} has not voted in term {1}.", name, term);
+  if (vote === null) return t("{0} has not voted in term {1}.", name, term);
   return vote === from
-    ? say("{0} has voted for the same candidate in this term, and may repeat that vote.", name)
-    : say(
+    ? t("{0} has voted for the same candidate in this term, and may repeat that vote.", name)
+    : t(
         "{0} has voted for {1} in this term, so it refuses every other candidate.",
         name,
         nodeName(vote),
@@ -88,11 +88,11 @@ function voteText({ from, to, term }: VoteRequest, vote: NodeId | null, say: Say
 function entryConditions(
   { prevLogIndex, prevLogTerm }: EntriesRequest,
   { id, log }: DrawnNode,
-  say: Say,
+  t: Translate,
 ): readonly ReceiverCondition[] {
   const name = nodeName(id);
   const term = log[prevLogIndex - 1];
-  const missing = say(
+  const missing = t(
     "prevLogIndex is {0}, but the log of {1} ends at index {2}. So it refuses.",
     prevLogIndex,
     name,
@@ -100,13 +100,13 @@ function entryConditions(
   );
   const compared = (own: number) =>
     own === prevLogTerm
-      ? say(
+      ? t(
           "At prevLogIndex {0}, {1} has an entry of term {2}. That is prevLogTerm, so it accepts the request.",
           prevLogIndex,
           name,
           own,
         )
-      : say(
+      : t(
           "At prevLogIndex {0}, {1} has an entry of term {2}. But prevLogTerm is {3}, so it refuses.",
           prevLogIndex,
           name,
@@ -116,13 +116,13 @@ function entryConditions(
   return [
     {
       id: "no-entry",
-      label: say("Its log has no entry at prevLogIndex"),
+      label: t("Its log has no entry at prevLogIndex"),
       holds: term !== undefined,
       why: term === undefined ? [{ text: missing, section: "§5.3" }] : [],
     },
     {
       id: "other-term",
-      label: say("Its entry at prevLogIndex has another term"),
+      label: t("Its entry at prevLogIndex has another term"),
       holds: term === undefined || term === prevLogTerm,
       why: term === undefined ? [] : [{ text: compared(term), section: "§5.3" }],
     },

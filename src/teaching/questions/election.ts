@@ -1,7 +1,7 @@
 import { majorityOf, type Term } from "../../raft/index.ts";
 import { Chance } from "../../sources/simulator/index.ts";
 import type { Film, BoardFrame } from "../../views/practice/index.ts";
-import type { Say, CitedSentence } from "../../views/wording/index.ts";
+import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { isSamePick } from "./outcome.ts";
 import { mistakesBeside, nodeNamesOf, nodeOption, noneOption, orNone } from "./parts.ts";
@@ -16,15 +16,15 @@ import { whyVotes } from "./why-vote.ts";
  * 1. The nodes that can win. Ids: the running nodes, `n1` …
  * 2. The other nodes that vote for the marked node. Ids: the other running nodes, and `none`.
  */
-export function electionQuestion(seed: number, say: Say): Question {
+export function electionQuestion(seed: number, t: Translate): Question {
   const chance = new Chance(seed);
   const cluster = drawCluster(chance);
   const candidate = drawCandidate(chance, cluster);
   return {
-    situation: situationOf(cluster, say),
-    board: gameOf(cluster, say).board,
-    parts: [winnersPart(cluster, say), votersPart(cluster, candidate, say)],
-    proof: () => proofOf(cluster, candidate, say),
+    situation: situationOf(cluster, t),
+    board: gameOf(cluster, t).board,
+    parts: [winnersPart(cluster, t), votersPart(cluster, candidate, t)],
+    proof: () => proofOf(cluster, candidate, t),
   };
 }
 
@@ -109,83 +109,83 @@ function stoppedIn({ disks, running }: Cluster): readonly DrawnNode[] {
   return disks.filter((disk) => !running.includes(disk));
 }
 
-function situationOf(cluster: Cluster, say: Say): string {
+function situationOf(cluster: Cluster, t: Translate): string {
   const stopped = stoppedIn(cluster);
   return [
-    say("These {0} nodes have no leader.", cluster.disks.length),
-    ...(stopped.length === 1 ? [say("{0} stays down.", nodeNamesOf(stopped, say))] : []),
-    ...(stopped.length > 1 ? [say("{0} stay down.", nodeNamesOf(stopped, say))] : []),
-    say(
+    t("These {0} nodes have no leader.", cluster.disks.length),
+    ...(stopped.length === 1 ? [t("{0} stays down.", nodeNamesOf(stopped, t))] : []),
+    ...(stopped.length > 1 ? [t("{0} stay down.", nodeNamesOf(stopped, t))] : []),
+    t(
       "One node becomes a candidate in a term that is newer than all terms here. It votes for itself and asks the others. No message is lost, and no log changes before the votes.",
     ),
   ].join(" ");
 }
 
 /** The wrong ways to vote, each with its correction. */
-function wrongVotings(say: Say): readonly { readonly votes: Voting; readonly text: string }[] {
+function wrongVotings(t: Translate): readonly { readonly votes: Voting; readonly text: string }[] {
   return [
     {
       votes: byLength,
-      text: say(
+      text: t(
         "A longer log is not always more up-to-date. The term of the last entry counts first.",
       ),
     },
     {
       votes: onlyIfNewer,
-      text: say("The candidate's log need not be newer than the voter's. An equal log is enough."),
+      text: t("The candidate's log need not be newer than the voter's. An equal log is enough."),
     },
     {
       votes: byLastTerm,
-      text: say("If two logs end with the same term, the longer one is more up-to-date."),
+      text: t("If two logs end with the same term, the longer one is more up-to-date."),
     },
     {
       votes: byCurrentTerm,
-      text: say("A high current term wins no votes. Voters compare the last entries of the logs."),
+      text: t("A high current term wins no votes. Voters compare the last entries of the logs."),
     },
   ];
 }
 
-function winnersPart(cluster: Cluster, say: Say): AskedPart {
+function winnersPart(cluster: Cluster, t: Translate): AskedPart {
   const { disks, running } = cluster;
   const winners = winnersOf(cluster, byRule);
   const right = idsOf(winners);
   const counts = running.map((disk) =>
-    say("{0} for {1}", voteCountOf(cluster, disk), nodeName(disk.id)),
+    t("{0} for {1}", voteCountOf(cluster, disk), nodeName(disk.id)),
   );
   return {
-    prompt: say("Which nodes could win this election?"),
+    prompt: t("Which nodes could win this election?"),
     picks: "many",
     options: idsOf(running).map(nodeOption),
     marked: [],
     right,
     why: [
       {
-        text: say(
+        text: t(
           "{0} can win. A candidate needs {1} votes, its own included.",
-          nodeNamesOf(winners, say),
+          nodeNamesOf(winners, t),
           majorityOf(disks.length),
         ),
         section: "§5.2",
       },
       {
-        text: say("The votes that each candidate would get: {0}.", counts.join(", ")),
+        text: t("The votes that each candidate would get: {0}.", counts.join(", ")),
         section: "",
       },
-      voteRule(say),
+      voteRule(t),
     ],
     mistakes: mistakesBeside(right, [
       {
         picked: idsOf(winnersOf(cluster, byRule, running.length)),
-        text: say(
+        text: t(
           "The winner need not have the most up-to-date log of all. A majority of the votes is enough.",
         ),
       },
       {
         picked: idsOf(winnersOf(cluster, byRule, majorityOf(running.length))),
-        text: say("A candidate needs a majority of all nodes, not only of those that are running."),
+        text: t("A candidate needs a majority of all nodes, not only of those that are running."),
       },
       // A mistake can count a majority as well, or pick only the nodes that it takes for the best.
-      ...wrongVotings(say).flatMap(({ votes, text }) => [
+      ...wrongVotings(t).flatMap(({ votes, text }) => [
         { picked: idsOf(winnersOf(cluster, votes)), text },
         { picked: idsOf(winnersOf(cluster, votes, running.length)), text },
       ]),
@@ -193,36 +193,36 @@ function winnersPart(cluster: Cluster, say: Say): AskedPart {
   };
 }
 
-function voteRule(say: Say): CitedSentence {
-  const text = say(
+function voteRule(t: Translate): CitedSentence {
+  const text = t(
     "A node refuses a candidate if its own log is more up-to-date: it ends with a newer term, or it ends with the same term and is longer.",
   );
   return { text, section: "§5.4.1" };
 }
 
-function votersPart(cluster: Cluster, candidate: DrawnNode, say: Say): AskedPart {
+function votersPart(cluster: Cluster, candidate: DrawnNode, t: Translate): AskedPart {
   const others = othersOf(cluster, candidate);
   const pickedBy = (votes: Voting) => orNone(idsOf(votersOf(cluster, candidate, votes)));
   const right = pickedBy(byRule);
   return {
-    prompt: say(
+    prompt: t(
       "Suppose that {0} is the candidate. Which other nodes vote for it?",
       nodeName(candidate.id),
     ),
     picks: "many",
-    options: [...idsOf(others).map(nodeOption), noneOption(say)],
+    options: [...idsOf(others).map(nodeOption), noneOption(t)],
     marked: [{ kind: "node", node: candidate.id }],
     right,
-    why: whyVotes(candidate, others, say),
+    why: whyVotes(candidate, others, t),
     mistakes: mistakesBeside(
       right,
-      wrongVotings(say).map(({ votes, text }) => ({ picked: pickedBy(votes), text })),
+      wrongVotings(t).map(({ votes, text }) => ({ picked: pickedBy(votes), text })),
     ),
   };
 }
 
-function gameOf(cluster: Cluster, say: Say): QuestionGame {
-  const game = new QuestionGame(cluster.disks, say);
+function gameOf(cluster: Cluster, t: Translate): QuestionGame {
+  const game = new QuestionGame(cluster.disks, t);
   game.play(...stoppedIn(cluster).map(({ id }) => `crash ${id}`));
   return game;
 }
@@ -231,7 +231,7 @@ function gameOf(cluster: Cluster, say: Say): QuestionGame {
  * A loser and then a winner stand, and the asked candidate is one of them. The other is the one that comes
  * closest to the line between them. A lost election changes no log, so the second one has the same votes.
  */
-function* proofOf(cluster: Cluster, asked: DrawnNode, say: Say): Generator<void, Film> {
+function* proofOf(cluster: Cluster, asked: DrawnNode, t: Translate): Generator<void, Film> {
   const winners = winnersOf(cluster, byRule);
   const ranked = cluster.running.toSorted(
     (one, other) => voteCountOf(cluster, one) - voteCountOf(cluster, other),
@@ -239,37 +239,37 @@ function* proofOf(cluster: Cluster, asked: DrawnNode, say: Say): Generator<void,
   const candidates = winners.includes(asked)
     ? [ranked.findLast((disk) => !winners.includes(disk)), asked]
     : [asked, ranked.find((disk) => winners.includes(disk))];
-  const game = gameOf(cluster, say);
+  const game = gameOf(cluster, t);
   const frames = [game.firstFrame()];
   const newest = Math.max(...cluster.disks.map(({ currentTerm }) => currentTerm));
   for (const [at, candidate] of candidates.filter((disk) => disk !== undefined).entries()) {
     yield;
-    frames.push(...electionFrames(game, { cluster, candidate, term: newest + 1 + at }, say));
+    frames.push(...electionFrames(game, { cluster, candidate, term: newest + 1 + at }, t));
   }
-  const text = say("With the logs of the question, only {0} could win.", nodeNamesOf(winners, say));
+  const text = t("With the logs of the question, only {0} could win.", nodeNamesOf(winners, t));
   return {
-    title: say("One candidate loses, and another wins"),
+    title: t("One candidate loses, and another wins"),
     frames,
-    conclusion: [{ text, section: "" }, voteRule(say)],
+    conclusion: [{ text, section: "" }, voteRule(t)],
   };
 }
 
 function electionFrames(
   game: QuestionGame,
   { cluster, candidate, term }: { cluster: Cluster; candidate: DrawnNode; term: Term },
-  say: Say,
+  t: Translate,
 ): readonly BoardFrame[] {
   const { id } = candidate;
   const name = nodeName(id);
   const isBehind = () => game.diskOf(id).currentTerm < term - 1;
   const timeOut = isBehind()
-    ? say("{0} times out again and again, until it is in term {1}", name, term)
-    : say("{0} times out", name);
+    ? t("{0} times out again and again, until it is in term {1}", name, term)
+    : t("{0} times out", name);
   const [votes, needed] = [voteCountOf(cluster, candidate), majorityOf(cluster.disks.length)];
   const result =
     votes < needed
-      ? say("{0} needs {1} votes, and gets only {2}. No log has changed.", name, needed, votes)
-      : say(
+      ? t("{0} needs {1} votes, and gets only {2}. No log has changed.", name, needed, votes)
+      : t(
           "{0} needs {1} votes, and gets {2}. It becomes leader, and appends a no-op entry.",
           name,
           needed,
@@ -281,12 +281,12 @@ function electionFrames(
     game.frameAfter({ lines: [`wake ${id}`], caption: timeOut }),
     game.frameAfter({
       lines: [`deliver ${id} to up`, `lose ${id} to down`],
-      caption: say("The requests of {0} arrive", name),
-      effects: whyVotes(candidate, othersOf(cluster, candidate), say),
+      caption: t("The requests of {0} arrive", name),
+      effects: whyVotes(candidate, othersOf(cluster, candidate), t),
     }),
     game.frameAfter({
       lines: [`deliver up to ${id}`],
-      caption: say("The replies arrive at {0}", name),
+      caption: t("The replies arrive at {0}", name),
       effects: [{ text: result, section: "§5.2" }],
     }),
   ];

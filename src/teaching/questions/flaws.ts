@@ -1,5 +1,5 @@
 import { unreachable, type LogIndex, type Term } from "../../raft/index.ts";
-import type { Say, CitedSentence } from "../../views/wording/index.ts";
+import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { agreedLength, type DrawnLog } from "./reachable.ts";
 
@@ -60,15 +60,15 @@ export function nodePairsOf(
 }
 
 /** What is wrong with the logs, and then the rule. */
-export function whyImpossible(flaw: Flaw, say: Say): readonly CitedSentence[] {
-  return [{ text: flawText(flaw, say), section: "" }, whyLogRule(flaw.rule, say)];
+export function whyImpossible(flaw: Flaw, t: Translate): readonly CitedSentence[] {
+  return [{ text: flawText(flaw, t), section: "" }, whyLogRule(flaw.rule, t)];
 }
 
-function flawText({ rule, node, index, term, witness }: Flaw, say: Say): string {
+function flawText({ rule, node, index, term, witness }: Flaw, t: Translate): string {
   const [name, other] = [nodeName(node.id), nodeName(witness.id)];
   switch (rule) {
     case "falling":
-      return say(
+      return t(
         "{0} has term {1} at index {2}, after an entry of term {3}.",
         name,
         term,
@@ -76,7 +76,7 @@ function flawText({ rule, node, index, term, witness }: Flaw, say: Say): string 
         node.log[index - 2] ?? 0,
       );
     case "matching":
-      return say(
+      return t(
         "{0} and {1} both have term {2} at index {3}, but differ at index {4}.",
         name,
         other,
@@ -85,7 +85,7 @@ function flawText({ rule, node, index, term, witness }: Flaw, say: Say): string 
         index - 1,
       );
     case "start":
-      return say(
+      return t(
         "Term {0} begins at index {1} on {2}, but at index {3} on {4}.",
         term,
         index,
@@ -98,15 +98,15 @@ function flawText({ rule, node, index, term, witness }: Flaw, say: Say): string 
   }
 }
 
-export function whyLogRule(rule: LogRule, say: Say): CitedSentence {
+export function whyLogRule(rule: LogRule, t: Translate): CitedSentence {
   const texts: Record<LogRule, string> = {
-    falling: say(
+    falling: t(
       "Terms never decrease along a log. A leader appends only entries of its own term, and a node that knows a newer term refuses that leader.",
     ),
-    matching: say(
+    matching: t(
       "Logs with the same entry agree on all earlier entries. A follower accepts an entry only if the entry before it matches the leader's.",
     ),
-    start: say(
+    start: t(
       "A term begins at the same index in every log. It has only one leader, and a follower accepts an entry only if the entry before it matches the leader's.",
     ),
   };

@@ -1,4 +1,4 @@
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import { electionQuestion } from "./election.ts";
 import { lostQuestion } from "./lost.ts";
 import type { Question, QuestionKind, QuestionMaker } from "./question.ts";
@@ -17,18 +17,18 @@ const makers: Record<QuestionKind, QuestionMaker> = {
 };
 
 /** The question of a seed. Stored answers are marked later, so a seed must give the same question for ever. */
-export function questionOf(kind: QuestionKind, seed: number, say: Say): Question {
-  return makers[kind](seed, say);
+export function questionOf(kind: QuestionKind, seed: number, t: Translate): Question {
+  return makers[kind](seed, t);
 }
 
-export function questionTitleOf(kind: QuestionKind, say: Say): string {
+export function questionTitleOf(kind: QuestionKind, t: Translate): string {
   const titles: Record<QuestionKind, string> = {
-    election: say("Who can be elected?"),
-    reply: say("What does the node reply?"),
-    repair: say("How is the log repaired?"),
-    together: say("Can these logs coexist?"),
-    safe: say("Which entries are safe?"),
-    lost: say("Can this entry still be lost?"),
+    election: t("Who can be elected?"),
+    reply: t("What does the node reply?"),
+    repair: t("How is the log repaired?"),
+    together: t("Can these logs coexist?"),
+    safe: t("Which entries are safe?"),
+    lost: t("Can this entry still be lost?"),
   };
   return titles[kind];
 }

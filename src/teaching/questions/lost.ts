@@ -1,7 +1,7 @@
 import { majorityOf } from "../../raft/index.ts";
 import { Chance } from "../../sources/simulator/index.ts";
 import type { Film } from "../../views/practice/index.ts";
-import type { Say, CitedSentence } from "../../views/wording/index.ts";
+import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { boardOfLogs } from "./board-of-logs.ts";
 import { mistakesBeside, nodeNamesOf, nodeOption, noneOption, orNone } from "./parts.ts";
 import type { AskedPart, Question } from "./question.ts";
@@ -28,16 +28,16 @@ import {
  * 1. The nodes that lack the entry and can be the next leader. Ids: `n1` …, and `none`, which is right only
  *    if no chain of leaders loses the entry. The part marks the entry in every log that has it.
  */
-export function lostQuestion(seed: number, say: Say): Question {
+export function lostQuestion(seed: number, t: Translate): Question {
   const asked = drawCase(new Chance(seed));
   return {
-    situation: say(
+    situation: t(
       "These {0} nodes have no leader, and no message is under way. Any node may start elections, crash and come back, and any message may be lost.",
       asked.nodes.length,
     ),
     board: boardOfLogs(asked.nodes),
-    parts: [rivalsPart(asked, say)],
-    proof: () => proofOf(asked, say),
+    parts: [rivalsPart(asked, t)],
+    proof: () => proofOf(asked, t),
   };
 }
 
@@ -106,94 +106,94 @@ function pickOf(nodes: readonly DrawnLog[]): readonly string[] {
   return orNone(nodes.map(({ id }) => id));
 }
 
-function rivalsPart(asked: EntryAndLogs, say: Say): AskedPart {
+function rivalsPart(asked: EntryAndLogs, t: Translate): AskedPart {
   const { entry, nodes } = asked;
   const right = pickOf(rivalsOf(entry, nodes));
   return {
-    prompt: say(
+    prompt: t(
       "Which nodes could be the next leader, and then overwrite {0}?",
-      entryNameOf(entry, say),
+      entryNameOf(entry, t),
     ),
     picks: "many",
-    options: [...nodes.map(({ id }) => nodeOption(id)), noneOption(say)],
+    options: [...nodes.map(({ id }) => nodeOption(id)), noneOption(t)],
     marked: copiesOf(entry, nodes),
     right,
-    why: whyOf(asked, say),
-    mistakes: mistakesBeside(right, mistakesOf(asked, say)),
+    why: whyOf(asked, t),
+    mistakes: mistakesBeside(right, mistakesOf(asked, t)),
   };
 }
 
-function whyOf(asked: EntryAndLogs, say: Say): readonly CitedSentence[] {
+function whyOf(asked: EntryAndLogs, t: Translate): readonly CitedSentence[] {
   const { entry, nodes } = asked;
   const guard = guardOf(entry, nodes);
   if (guard !== undefined) {
-    const text = say("No node can overwrite this entry, now or later.");
-    return [{ text, section: "" }, whyGuarded(guard, nodes, say)];
+    const text = t("No node can overwrite this entry, now or later.");
+    return [{ text, section: "" }, whyGuarded(guard, nodes, t)];
   }
   const losers = lackersOf(asked).filter((node) => !canWin(node, nodes));
-  const tooOld = say(
+  const tooOld = t(
     "{0} cannot win: a majority has logs that are more up-to-date.",
-    nodeNamesOf(losers, say),
+    nodeNamesOf(losers, t),
   );
   return [
-    { text: say("This entry can be lost: a leader that lacks it overwrites it."), section: "§5.3" },
-    ...rivalsOf(entry, nodes).map((rival) => whyRivalWins(rival, nodes, say)),
+    { text: t("This entry can be lost: a leader that lacks it overwrites it."), section: "§5.3" },
+    ...rivalsOf(entry, nodes).map((rival) => whyRivalWins(rival, nodes, t)),
     ...(losers.length > 0 ? [{ text: tooOld, section: "" }] : []),
   ];
 }
 
-function mistakesOf(asked: EntryAndLogs, say: Say): AskedPart["mistakes"] {
+function mistakesOf(asked: EntryAndLogs, t: Translate): AskedPart["mistakes"] {
   const { entry, nodes } = asked;
   const lackers = lackersOf(asked);
   const isLongEnough = ({ log }: DrawnLog): boolean =>
     nodes.filter((voter) => log.length >= voter.log.length).length >= majorityOf(nodes.length);
-  const onMajority = { picked: pickOf([]), text: majorityCorrection(say) };
+  const onMajority = { picked: pickOf([]), text: majorityCorrection(t) };
   return [
     ...(isOnMajority(entry, nodes) ? [onMajority] : []),
     {
       picked: pickOf(lackers),
-      text: say("It is not enough to lack the entry. The node must also win an election."),
+      text: t("It is not enough to lack the entry. The node must also win an election."),
     },
     {
       picked: pickOf(newerLackersOf(asked)),
-      text: say(
+      text: t(
         "This entry does not decide an election. Voters look only at the last entry of each log.",
       ),
     },
     {
       picked: pickOf(lackers.filter(isLongEnough)),
-      text: say("The length of a log counts only if the last terms are equal."),
+      text: t("The length of a log counts only if the last terms are equal."),
     },
     {
       picked: pickOf(nodes.filter((node) => canWin(node, nodes))),
-      text: say("A leader that has the entry keeps it. A leader never overwrites its own log."),
+      text: t("A leader that has the entry keeps it. A leader never overwrites its own log."),
     },
   ];
 }
 
-function* proofOf(asked: EntryAndLogs, say: Say): Generator<void, Film> {
+function* proofOf(asked: EntryAndLogs, t: Translate): Generator<void, Film> {
   const { entry, nodes } = asked;
   // The board shows no current terms. With equal ones, no election fails because of its term.
   const currentTerm = Math.max(...nodes.map((node) => node.currentTerm));
   const recorder = new FilmRecorder(
     nodes.map(({ id, log }) => ({ id, log, currentTerm })),
-    say,
+    t,
   );
-  const name = entryNameOf(entry, say);
+  const name = entryNameOf(entry, t);
   recorder.showStart(
-    say("These are the logs of the question. Watch {0}.", name),
+    t("These are the logs of the question. Watch {0}.", name),
     copiesOf(entry, nodes),
   );
   yield;
   const [rival] = rivalsOf(entry, nodes);
   if (rival === undefined) {
     recorder.showBestRefused(entry);
-    return recorder.film(say("The best rival is refused"), whyOf(asked, say));
+    return recorder.film(t("The best rival is refused"), whyOf(asked, t));
   }
   yield* recorder.showLoss(rival.id, entry);
-  const text = say(
+  const text = t(
     "No log has {0} any more. It was never committed, so no leader has confirmed it to a client.",
     name,
   );
-  return recorder.film(say("The entry is lost"), [{ text, section: "§5.4.2" }]);
+  return recorder.film(t("The entry is lost"), [{ text, section: "§5.4.2" }]);
 }

@@ -1,13 +1,13 @@
 import type { LogIndex, NodeId } from "../../raft/index.ts";
 import type { Option } from "../../views/practice/index.ts";
-import { joined, type Say } from "../../views/wording/index.ts";
+import { joined, type Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { isSamePick } from "./outcome.ts";
 import type { AskedPart } from "./question.ts";
 
-export function nodeNamesOf(nodes: readonly { readonly id: NodeId }[], say: Say): string {
+export function nodeNamesOf(nodes: readonly { readonly id: NodeId }[], t: Translate): string {
   const names = nodes.map(({ id }) => nodeName(id));
-  return joined(names, say);
+  return joined(names, t);
 }
 
 export function nodeOption(node: NodeId): Option {
@@ -15,14 +15,14 @@ export function nodeOption(node: NodeId): Option {
 }
 
 /** One option for each column of the logs, up to `last`. */
-export function indexOptions(last: LogIndex, say: Say): readonly Option[] {
+export function indexOptions(last: LogIndex, t: Translate): readonly Option[] {
   return indexesAfter(0, last).map((index) => {
-    return { id: String(index), at: { kind: "index", index }, label: say("Index {0}", index) };
+    return { id: String(index), at: { kind: "index", index }, label: t("Index {0}", index) };
   });
 }
 
-export function noneOption(say: Say): Option {
-  return { id: "none", at: null, label: say("None") };
+export function noneOption(t: Translate): Option {
+  return { id: "none", at: null, label: t("None") };
 }
 
 /** A part never takes an empty answer. */

@@ -1,7 +1,7 @@
 import { invariant, progressOf, slice, type LogIndex, type NodeId } from "../../raft/index.ts";
 import { Game, parseScenario, type Letter } from "../../sources/scenario/index.ts";
 import type { Board, BoardMessage, BoardFrame, Spot } from "../../views/practice/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import { boardMessageOf, boardOf, playFrame, type FrameScript } from "../board/index.ts";
 import type { DrawnLog, DrawnNode } from "./reachable.ts";
 
@@ -18,22 +18,22 @@ interface QuestionGameOptions {
  */
 export class QuestionGame {
   readonly #game: Game;
-  protected readonly say: Say;
+  protected readonly t: Translate;
   readonly #hidden: NodeId | null;
   #held: Letter | null = null;
 
   constructor(
     start: readonly DrawnLog[],
-    say: Say,
+    t: Translate,
     { hidden = null, isStepwise = false }: QuestionGameOptions = {},
   ) {
     this.#game = gameFrom(start, isStepwise ? ["messages of 1 entry"] : []);
-    this.say = say;
+    this.t = t;
     this.#hidden = hidden;
   }
 
   get board(): Board {
-    return this.#shown(boardOf(this.#game, this.say, { isTermsOnly: true }));
+    return this.#shown(boardOf(this.#game, this.t, { isTermsOnly: true }));
   }
 
   /** Plays steps of the scenario language, without frames. */
@@ -92,7 +92,7 @@ export class QuestionGame {
 
   frameAfter(script: FrameScript): BoardFrame {
     this.#held = null;
-    const frame = playFrame(this.#game, script, this.say, { isTermsOnly: true });
+    const frame = playFrame(this.#game, script, this.t, { isTermsOnly: true });
     return { ...frame, board: this.#shown(frame.board) };
   }
 
@@ -110,7 +110,7 @@ export class QuestionGame {
         })),
       messages: letters
         .filter(({ message }) => message.to !== hidden)
-        .map((letter) => withEntryTerms(letter, this.say)),
+        .map((letter) => withEntryTerms(letter, this.t)),
       requests: [],
     };
   }
@@ -134,10 +134,10 @@ export function deliveryOf({ message: { from, to }, number }: Letter): string {
 }
 
 /** The panel counts the entries of a request. To find a conflict, a student needs their terms. */
-function withEntryTerms(letter: Letter, say: Say): BoardMessage {
-  const shown = boardMessageOf(letter, say);
+function withEntryTerms(letter: Letter, t: Translate): BoardMessage {
+  const shown = boardMessageOf(letter, t);
   if (letter.message.kind !== "AppendEntries") return shown;
-  const terms = letter.message.entries.map(({ term }) => say("term {0}", term));
+  const terms = letter.message.entries.map(({ term }) => t("term {0}", term));
   const fields = shown.fields.map((field) =>
     field[0] === "entries[]" ? (["entries", `[${terms.join(", ")}]`] as const) : field,
   );

@@ -1,6 +1,6 @@
 import { invariant, type NodeId, type Term } from "../../raft/index.ts";
 import type { Film, Spot } from "../../views/practice/index.ts";
-import type { Say, CitedSentence } from "../../views/wording/index.ts";
+import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { whyLogRule, type Flaw } from "./flaws.ts";
 import { agreedLength, type DrawnLog } from "./reachable.ts";
@@ -13,7 +13,7 @@ import { FilmRecorder } from "./film-recorder.ts";
 export function* refusalFilm(
   nodes: readonly DrawnLog[],
   flaw: Flaw,
-  say: Say,
+  t: Translate,
 ): Generator<void, Film> {
   const { node, index, term, witness } = flaw;
   const others = nodes.filter((each) => each !== node);
@@ -31,15 +31,15 @@ export function* refusalFilm(
     const shared = base.slice(0, Math.min(agreedLength(base, log), agreedLength(base, kept)));
     return { id, log: id === leader.id ? base : shared, currentTerm: term - 1 };
   });
-  const recorder = new FilmRecorder(start, say);
+  const recorder = new FilmRecorder(start, t);
   yield;
   const scene = { recorder, flaw, leader: leader.id, voter: voter.id };
-  if (flaw.rule === "falling") showStaleLeader(scene, Math.max(...kept), say);
-  else showMismatch(scene, say);
-  const text = say("{0} cannot get the log of the question in this way.", nodeName(node.id));
-  return recorder.film(say("A node refuses the step that these logs need"), [
+  if (flaw.rule === "falling") showStaleLeader(scene, Math.max(...kept), t);
+  else showMismatch(scene, t);
+  const text = t("{0} cannot get the log of the question in this way.", nodeName(node.id));
+  return recorder.film(t("A node refuses the step that these logs need"), [
     { text, section: "" },
-    whyLogRule(flaw.rule, say),
+    whyLogRule(flaw.rule, t),
   ]);
 }
 
@@ -50,7 +50,7 @@ interface RefusalScene {
   readonly voter: NodeId;
 }
 
-function showStaleLeader(scene: RefusalScene, newerTerm: Term, say: Say): void {
+function showStaleLeader(scene: RefusalScene, newerTerm: Term, t: Translate): void {
   const { recorder, flaw, leader, voter } = scene;
   recorder.elect(leader, flaw.term, [voter]);
   recorder.fill(leader, flaw.index);
@@ -58,32 +58,32 @@ function showStaleLeader(scene: RefusalScene, newerTerm: Term, say: Say): void {
   // out once more, because a vote for itself in that very term would contradict this.
   recorder.raiseTerm(voter, newerTerm + 1);
   recorder.play(`crash ${voter}`, `restart ${voter}`, "lose all to all");
-  showStart(scene, say);
-  const text = say(
+  showStart(scene, t);
+  const text = t(
     "{0} is in term {1}, so it rejects a request from term {2}.",
     nodeName(flaw.node.id),
     newerTerm,
     flaw.term,
   );
-  showRefusal(scene, { text, section: "§5.1" }, say);
+  showRefusal(scene, { text, section: "§5.1" }, t);
 }
 
-function showMismatch(scene: RefusalScene, say: Say): void {
+function showMismatch(scene: RefusalScene, t: Translate): void {
   const { recorder, flaw, leader, voter } = scene;
   const { node, term, witness } = flaw;
   const first = witness.log.indexOf(term) + 1;
-  showStart(scene, say);
+  showStart(scene, t);
   recorder.showElection(leader, term, [voter]);
-  const text = say(
+  const text = t(
     "The request needs an entry of term {0} at index {1}, just before the new one. {2} has no such entry.",
     witness.log[first - 2] ?? 0,
     first - 1,
     nodeName(node.id),
   );
-  showRefusal(scene, { text, section: "§5.3" }, say);
+  showRefusal(scene, { text, section: "§5.3" }, t);
   recorder.play(`talk ${leader} ${node.id}`, "lose all to all");
   recorder.show(
-    say(
+    t(
       "{0} goes back, and sends earlier entries too. {1} now has an entry of term {2}, but only after the same entries as the leader.",
       nodeName(leader),
       nodeName(node.id),
@@ -94,8 +94,8 @@ function showMismatch(scene: RefusalScene, say: Say): void {
   );
 }
 
-function showStart({ recorder, flaw: { node, index, term } }: RefusalScene, say: Say): void {
-  const text = say(
+function showStart({ recorder, flaw: { node, index, term } }: RefusalScene, t: Translate): void {
+  const text = t(
     "This run begins earlier, with logs that can occur. To get its log of the question, {0} needs an entry of term {1} at index {2}.",
     nodeName(node.id),
     term,
@@ -107,14 +107,14 @@ function showStart({ recorder, flaw: { node, index, term } }: RefusalScene, say:
 function showRefusal(
   { recorder, flaw, leader, voter }: RefusalScene,
   why: CitedSentence,
-  say: Say,
+  t: Translate,
 ): void {
   const { id } = flaw.node;
   const underWay = (): readonly Spot[] =>
     recorder.board.messages.map(({ key }) => ({ kind: "message", key }));
   recorder.play(`wake ${leader}`, `lose ${leader} to ${voter}`);
   recorder.show(
-    say(
+    t(
       "{0}, the leader of term {1}, sends AppendEntries to {2}.",
       nodeName(leader),
       flaw.term,
@@ -124,5 +124,5 @@ function showRefusal(
     underWay(),
   );
   recorder.play(`deliver ${leader} to ${id}`);
-  recorder.show(say("{0} refuses, and its log stays as it is.", nodeName(id)), [why], underWay());
+  recorder.show(t("{0} refuses, and its log stays as it is.", nodeName(id)), [why], underWay());
 }

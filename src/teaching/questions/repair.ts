@@ -1,7 +1,7 @@
 import { invariant, type LogIndex, type Message, type Term } from "../../raft/index.ts";
 import { Chance } from "../../sources/simulator/index.ts";
 import type { BoardFrame, Film } from "../../views/practice/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import {
   canSenderLead,
@@ -22,9 +22,9 @@ import { QuestionGame } from "./question-game.ts";
  * 1. The last index at which the logs agree. Ids: `1` …, and `none`.
  * 2. The entries that the marked follower deletes. Ids: `n2:4` …, and `none`.
  */
-export function repairQuestion(seed: number, say: Say): Question {
+export function repairQuestion(seed: number, t: Translate): Question {
   const nodes = drawLogs(new Chance(seed));
-  const game = staged(nodes, say);
+  const game = staged(nodes, t);
   const { board } = game;
   const [leader, follower] = [game.diskOf(nodes.sender.id), game.diskOf(nodes.receiver.id)];
   game.play(`wake ${leader.id}`, `talk ${leader.id} ${follower.id}`);
@@ -34,15 +34,15 @@ export function repairQuestion(seed: number, say: Say): Question {
     kept: agreedLength(follower.log, game.diskOf(follower.id).log),
   };
   return {
-    situation: say(
+    situation: t(
       "{0} has just been elected in term {1}, and has appended the no-op entry of this term. It stays leader, and sends AppendEntries to {2} until their logs are the same. The other nodes are not shown.",
       nodeName(leader.id),
       leader.currentTerm,
       nodeName(follower.id),
     ),
     board,
-    parts: [agreementPart(repair, say), deletionPart(repair, say)],
-    proof: () => proofOf(staged(nodes, say), repair, say),
+    parts: [agreementPart(repair, t), deletionPart(repair, t)],
+    proof: () => proofOf(staged(nodes, t), repair, t),
   };
 }
 
@@ -77,8 +77,8 @@ function drawLogs(chance: Chance): RequestNodes {
   );
 }
 
-function staged(nodes: RequestNodes, say: Say): QuestionGame {
-  const game = new QuestionGame([nodes.sender, nodes.receiver, nodes.third], say, {
+function staged(nodes: RequestNodes, t: Translate): QuestionGame {
+  const game = new QuestionGame([nodes.sender, nodes.receiver, nodes.third], t, {
     hidden: nodes.third.id,
   });
   electSender(game, nodes, false);
@@ -86,21 +86,21 @@ function staged(nodes: RequestNodes, say: Say): QuestionGame {
   return game;
 }
 
-function agreementPart({ leader, follower, kept }: Repair, say: Say): AskedPart {
+function agreementPart({ leader, follower, kept }: Repair, t: Translate): AskedPart {
   const right = [kept === 0 ? "none" : String(kept)];
   const shorter = Math.min(leader.log.length, follower.log.length);
   const same =
     kept === 0
-      ? say("The logs agree nowhere.")
-      : say(
+      ? t("The logs agree nowhere.")
+      : t(
           "The logs agree up to index {0}: both have an entry of term {1} there.",
           kept,
           follower.log[kept - 1] ?? 0,
         );
   const next =
     kept === follower.log.length
-      ? say("The log of {0} ends there.", nodeName(follower.id))
-      : say(
+      ? t("The log of {0} ends there.", nodeName(follower.id))
+      : t(
           "At index {0}, {1} has term {2}, but {3} has term {4}.",
           kept + 1,
           nodeName(leader.id),
@@ -109,31 +109,28 @@ function agreementPart({ leader, follower, kept }: Repair, say: Say): AskedPart 
           follower.log[kept] ?? 0,
         );
   return {
-    prompt: say("Which is the last index at which the two logs agree?"),
+    prompt: t("Which is the last index at which the two logs agree?"),
     picks: "one",
-    options: [
-      ...indexOptions(Math.max(leader.log.length, follower.log.length), say),
-      noneOption(say),
-    ],
+    options: [...indexOptions(Math.max(leader.log.length, follower.log.length), t), noneOption(t)],
     marked: [],
     right,
     why: [{ text: `${same} ${next}`, section: "§5.3" }],
     mistakes: mistakesBeside(right, [
       {
         picked: [String(shorter)],
-        text: say(
+        text: t(
           "The same index is not enough. Two entries agree only if they have the same term, too.",
         ),
       },
       {
         picked: [String(kept + 1)],
-        text: say("This is the first index at which the logs differ."),
+        text: t("This is the first index at which the logs differ."),
       },
     ]),
   };
 }
 
-function deletionPart({ leader, follower, kept }: Repair, say: Say): AskedPart {
+function deletionPart({ leader, follower, kept }: Repair, t: Translate): AskedPart {
   const { id: node, log } = follower;
   const name = nodeName(node);
   const idsOf = (indexes: readonly LogIndex[]) =>
@@ -143,26 +140,26 @@ function deletionPart({ leader, follower, kept }: Repair, say: Say): AskedPart {
   const isNewer = (index: LogIndex) => termOf(follower, index) > termOf(leader, index);
   const text =
     deleted.length === 0
-      ? say(
+      ? t(
           "{0} deletes nothing, because none of its entries conflicts with the leader's. It only appends, from index {1} on.",
           name,
           kept + 1,
         )
-      : say(
+      : t(
           "{0} deletes its log from index {1} on, because its entry there conflicts with the leader's. Then it appends the leader's entries.",
           name,
           kept + 1,
         );
   return {
-    prompt: say("Which entries does {0} delete?", name),
+    prompt: t("Which entries does {0} delete?", name),
     picks: "many",
     options: [
       ...indexesAfter(0, log.length).map((index) => ({
         id: `${node}:${index}`,
         at: { kind: "entry", node, index } as const,
-        label: say("Entry {0} of {1}", index, name),
+        label: t("Entry {0} of {1}", index, name),
       })),
-      noneOption(say),
+      noneOption(t),
     ],
     marked: [{ kind: "node", node }],
     right,
@@ -170,29 +167,29 @@ function deletionPart({ leader, follower, kept }: Repair, say: Say): AskedPart {
     mistakes: mistakesBeside(right, [
       {
         picked: idsOf(indexesAfter(0, log.length)),
-        text: say(
+        text: t(
           "The follower keeps the entries on which the logs agree. It need not start from an empty log.",
         ),
       },
       {
         picked: idsOf(deleted.filter((index) => index <= leader.log.length)),
-        text: say("All entries after a conflict are deleted, even beyond the leader's last index."),
+        text: t("All entries after a conflict are deleted, even beyond the leader's last index."),
       },
       {
         picked: idsOf(indexesAfter(leader.log.length, log.length)),
-        text: say(
+        text: t(
           "An entry does not stay just because the leader has one at the same index. Their terms must be the same.",
         ),
       },
       {
         picked: idsOf(deleted.filter((index) => index > leader.log.length || !isNewer(index))),
-        text: say(
+        text: t(
           "A newer term does not save an entry. In a conflict, the leader's entry always wins.",
         ),
       },
       {
         picked: ["none"],
-        text: say("The leader overwrites a follower's log, however long that log is."),
+        text: t("The leader overwrites a follower's log, however long that log is."),
       },
     ]),
   };
@@ -203,14 +200,14 @@ function termOf({ log }: DrawnNode, index: LogIndex): Term {
 }
 
 /** Each request takes two frames: the leader sends it, and the follower compares one entry. */
-function* proofOf(game: QuestionGame, repair: Repair, say: Say): Generator<void, Film> {
+function* proofOf(game: QuestionGame, repair: Repair, t: Translate): Generator<void, Film> {
   const { leader, follower, kept } = repair;
   const [from, to] = [nodeName(leader.id), nodeName(follower.id)];
   const frames = [game.firstFrame()];
   let step = {
     line: `wake ${leader.id}`,
-    caption: say("{0} sends AppendEntries", from),
-    why: say("A new leader first assumes that the follower lacks only the no-op."),
+    caption: t("{0} sends AppendEntries", from),
+    why: t("A new leader first assumes that the follower lacks only the no-op."),
   };
   for (;;) {
     game.play(step.line);
@@ -219,8 +216,8 @@ function* proofOf(game: QuestionGame, repair: Repair, say: Say): Generator<void,
     const { prevLogIndex: index, prevLogTerm } = request;
     const condition =
       index === 0
-        ? say("The request begins at index 1, so no earlier entry has to match.")
-        : say("The request fits only if {0} has term {1} at index {2}.", to, prevLogTerm, index);
+        ? t("The request begins at index 1, so no earlier entry has to match.")
+        : t("The request fits only if {0} has term {1} at index {2}.", to, prevLogTerm, index);
     const sent: BoardFrame = {
       board: game.board,
       move: step.caption,
@@ -231,27 +228,27 @@ function* proofOf(game: QuestionGame, repair: Repair, say: Say): Generator<void,
       marked: index === 0 ? [] : [{ kind: "index", index }],
     };
     const lines = [`deliver ${leader.id} to ${follower.id}`];
-    frames.push(sent, game.frameAfter({ lines, caption: say("The request arrives at {0}", to) }));
+    frames.push(sent, game.frameAfter({ lines, caption: t("The request arrives at {0}", to) }));
     const reply = game.newest(follower.id, leader.id).message;
     invariant(reply.kind === "AppendEntriesReply", "the follower replies");
     if (reply.outcome.success) break;
     step = {
       line: `deliver ${follower.id} to ${leader.id}`,
-      caption: say("{0} gets the refusal, and tries further back", from),
-      why: hintText(repair, reply.outcome, say),
+      caption: t("{0} gets the refusal, and tries further back", from),
+      why: hintText(repair, reply.outcome, t),
     };
     yield;
   }
   const text =
     kept === 0
-      ? say("The logs are the same now. {0} has kept none of its entries.", to)
-      : say(
+      ? t("The logs are the same now. {0} has kept none of its entries.", to)
+      : t(
           "The logs are the same now. {0} has kept its entries up to index {1}, where the logs agreed.",
           to,
           kept,
         );
   const conclusion = [{ text, section: "§5.3" }];
-  return { title: say("{0} repairs the log of {1}", from, to), frames, conclusion };
+  return { title: t("{0} repairs the log of {1}", from, to), frames, conclusion };
 }
 
 type Refusal = Extract<
@@ -263,11 +260,11 @@ type Refusal = Extract<
 function hintText(
   { leader, follower }: Repair,
   { conflictTerm, conflictIndex }: Refusal,
-  say: Say,
+  t: Translate,
 ): string {
   const [from, to] = [nodeName(leader.id), nodeName(follower.id)];
   if (conflictTerm === null) {
-    return say(
+    return t(
       "The refusal says that the log of {0} ends at index {1}. So {2} goes back to there.",
       to,
       conflictIndex - 1,
@@ -275,13 +272,13 @@ function hintText(
     );
   }
   return leader.log.includes(conflictTerm)
-    ? say(
+    ? t(
         "The refusal says that {0} has term {1} there. So {2} goes back to its own last entry of that term.",
         to,
         conflictTerm,
         from,
       )
-    : say(
+    : t(
         "The refusal says that {0} has term {1} from index {2} on. {3} has no entry of that term, so it goes back past all of them.",
         to,
         conflictTerm,

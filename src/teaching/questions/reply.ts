@@ -2,7 +2,7 @@ import { invariant, type Term } from "../../raft/index.ts";
 import type { Letter } from "../../sources/scenario/index.ts";
 import { Chance } from "../../sources/simulator/index.ts";
 import type { Film, Spot } from "../../views/practice/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { receiverConditions, type WaitingRequest, type EntriesRequest } from "./conditions.ts";
 import { indexOptions, mistakesBeside } from "./parts.ts";
@@ -20,18 +20,18 @@ import { deliveryOf, QuestionGame } from "./question-game.ts";
  *    After a successful AppendEntries, the receiver's last index afterwards. Ids: `1` …
  *    After a granted vote there is no second part.
  */
-export function replyQuestion(seed: number, say: Say): Question {
+export function replyQuestion(seed: number, t: Translate): Question {
   const chance = new Chance(seed);
-  const script = drawScript(chance, say);
-  const { game, letter } = staged(script, say);
+  const script = drawScript(chance, t);
+  const { game, letter } = staged(script, t);
   const { board } = game;
   const exchange = exchangeOf(game, letter);
-  const parts = [replyPart(exchange, script, chance, say), ...laterParts(exchange, chance, say)];
+  const parts = [replyPart(exchange, script, chance, t), ...laterParts(exchange, chance, t)];
   return {
-    situation: situationOf(exchange, say),
+    situation: situationOf(exchange, t),
     board,
     parts,
-    proof: () => proofOf(script, exchange, say),
+    proof: () => proofOf(script, exchange, t),
   };
 }
 
@@ -45,10 +45,10 @@ interface Exchange extends WaitingRequest {
 
 function staged(
   { kind, nodes, play }: RequestScript,
-  say: Say,
+  t: Translate,
 ): { game: QuestionGame; letter: Letter } {
   const { sender, receiver, third } = nodes;
-  const game = new QuestionGame([sender, receiver, third], say, {
+  const game = new QuestionGame([sender, receiver, third], t, {
     hidden: kind === "RequestVote" ? null : third.id,
   });
   const letter = play(game);
@@ -76,10 +76,10 @@ function exchangeOf(game: QuestionGame, letter: Letter): Exchange {
   };
 }
 
-function situationOf({ request, sender, receiver }: Exchange, say: Say): string {
+function situationOf({ request, sender, receiver }: Exchange, t: Translate): string {
   const [from, to] = [nodeName(sender.id), nodeName(receiver.id)];
   if (request.kind === "AppendEntries") {
-    return say(
+    return t(
       "{0} has sent AppendEntries to {1}. The request may have been delayed, and it arrives now. The other nodes are not shown.",
       from,
       to,
@@ -88,21 +88,21 @@ function situationOf({ request, sender, receiver }: Exchange, say: Say): string 
   const { currentTerm, votedFor } = receiver;
   const vote =
     votedFor === null
-      ? say("{0} is in term {1}, and has not voted in this term.", to, currentTerm)
-      : say(
+      ? t("{0} is in term {1}, and has not voted in this term.", to, currentTerm)
+      : t(
           "{0} is in term {1}, and has voted for {2} in this term.",
           to,
           currentTerm,
           nodeName(votedFor),
         );
-  return `${vote} ${say("Now a RequestVote from {0} arrives.", from)}`;
+  return `${vote} ${t("Now a RequestVote from {0} arrives.", from)}`;
 }
 
 function replyPart(
   exchange: Exchange,
   { correction }: RequestScript,
   chance: Chance,
-  say: Say,
+  t: Translate,
 ): AskedPart {
   const { request, receiver, isYes, replyTerm, marked } = exchange;
   const isSameTerm = request.term === receiver.currentTerm;
@@ -112,30 +112,30 @@ function replyPart(
     terms.map((term) => ({
       id: idOf(yes, term),
       at: null,
-      label: replyText(request, yes, term, say),
+      label: replyText(request, yes, term, t),
     })),
   );
   // The next part asks for the reason of a refusal, so this one must not name it.
-  const refusal = say(
+  const refusal = t(
     "{0} refuses. Every reply carries the newer of the two terms, here {1}.",
     nodeName(receiver.id),
     replyTerm,
   );
   const why = isYes
     ? [
-        { text: say("{0} has no reason to refuse.", nodeName(receiver.id)), section: "" },
-        ...receiverConditions(exchange, say).flatMap((condition) => condition.why),
+        { text: t("{0} has no reason to refuse.", nodeName(receiver.id)), section: "" },
+        ...receiverConditions(exchange, t).flatMap((condition) => condition.why),
       ]
     : [{ text: refusal, section: "§5.1" }];
   return {
-    prompt: say("What does {0} reply?", nodeName(receiver.id)),
+    prompt: t("What does {0} reply?", nodeName(receiver.id)),
     picks: "one",
     options,
     marked,
     right: [idOf(isYes, replyTerm)],
     why,
     mistakes: [
-      { picked: [idOf(isYes, wrongTerm)], text: termCorrection(exchange, say) },
+      { picked: [idOf(isYes, wrongTerm)], text: termCorrection(exchange, t) },
       ...terms.map((term) => ({ picked: [idOf(!isYes, term)], text: correction })),
     ],
   };
@@ -149,38 +149,38 @@ function replyText(
   { kind }: WaitingRequest["request"],
   isYes: boolean,
   term: Term,
-  say: Say,
+  t: Translate,
 ): string {
   if (kind === "RequestVote") {
-    return isYes ? say("Vote granted, in term {0}", term) : say("Vote refused, in term {0}", term);
+    return isYes ? t("Vote granted, in term {0}", term) : t("Vote refused, in term {0}", term);
   }
-  return isYes ? say("Success, in term {0}", term) : say("Failure, in term {0}", term);
+  return isYes ? t("Success, in term {0}", term) : t("Failure, in term {0}", term);
 }
 
 function termCorrection(
   { request: { term }, receiver: { currentTerm } }: Exchange,
-  say: Say,
+  t: Translate,
 ): string {
-  if (term === currentTerm) return say("A reply starts no new term. Only an election does.");
+  if (term === currentTerm) return t("A reply starts no new term. Only an election does.");
   return term > currentTerm
-    ? say("A node moves to a newer term before it does anything else with the request.")
-    : say(
+    ? t("A node moves to a newer term before it does anything else with the request.")
+    : t(
         "A node never goes back to an older term. From the reply, the sender learns that it is behind.",
       );
 }
 
-function laterParts(exchange: Exchange, chance: Chance, say: Say): readonly AskedPart[] {
+function laterParts(exchange: Exchange, chance: Chance, t: Translate): readonly AskedPart[] {
   const { request, isYes } = exchange;
-  if (!isYes) return [reasonPart(exchange, chance, say)];
-  return request.kind === "AppendEntries" ? [logEndPart(exchange, request, say)] : [];
+  if (!isYes) return [reasonPart(exchange, chance, t)];
+  return request.kind === "AppendEntries" ? [logEndPart(exchange, request, t)] : [];
 }
 
-function reasonPart(exchange: Exchange, chance: Chance, say: Say): AskedPart {
-  const conditions = receiverConditions(exchange, say);
+function reasonPart(exchange: Exchange, chance: Chance, t: Translate): AskedPart {
+  const conditions = receiverConditions(exchange, t);
   const [broken, ...others] = conditions.filter(({ holds }) => !holds);
   invariant(broken !== undefined && others.length === 0, "exactly one rule refuses the request");
   return {
-    prompt: say("Why does {0} refuse?", nodeName(exchange.receiver.id)),
+    prompt: t("Why does {0} refuse?", nodeName(exchange.receiver.id)),
     picks: "one",
     options: shuffled(chance, conditions).map(({ id, label }) => ({ id, at: null, label })),
     marked: exchange.marked,
@@ -193,39 +193,39 @@ function reasonPart(exchange: Exchange, chance: Chance, say: Say): AskedPart {
 function logEndPart(
   exchange: Exchange,
   { prevLogIndex, entries }: EntriesRequest,
-  say: Say,
+  t: Translate,
 ): AskedPart {
   const { sender, receiver, logAfter, marked } = exchange;
   const right = [String(logAfter.length)];
   const delayed = {
     picked: [String(prevLogIndex + entries.length)],
-    text: say(
+    text: t(
       "A follower deletes entries only if they conflict. A delayed request does not shorten its log.",
     ),
   };
   const wholeLog = {
     picked: [String(sender.log.length)],
-    text: say("The follower gets only the entries in the request, not the leader's whole log."),
+    text: t("The follower gets only the entries in the request, not the leader's whole log."),
   };
   const longerStays = {
     picked: [String(Math.max(receiver.log.length, logAfter.length))],
-    text: say("With a conflicting entry, the follower also deletes all entries after it."),
+    text: t("With a conflicting entry, the follower also deletes all entries after it."),
   };
   return {
-    prompt: say("At which index does the log of {0} end afterwards?", nodeName(receiver.id)),
+    prompt: t("At which index does the log of {0} end afterwards?", nodeName(receiver.id)),
     picks: "one",
-    options: indexOptions(Math.max(sender.log.length, receiver.log.length), say),
+    options: indexOptions(Math.max(sender.log.length, receiver.log.length), t),
     marked,
     right,
-    why: [{ text: logChangeText(exchange, say), section: "§5.3" }],
+    why: [{ text: logChangeText(exchange, t), section: "§5.3" }],
     mistakes: mistakesBeside(right, [delayed, longerStays, wholeLog]),
   };
 }
 
-function logChangeText({ receiver: { id, log }, logAfter }: Exchange, say: Say): string {
+function logChangeText({ receiver: { id, log }, logAfter }: Exchange, t: Translate): string {
   const [name, kept, last] = [nodeName(id), agreedLength(log, logAfter), logAfter.length];
   if (kept < log.length) {
-    return say(
+    return t(
       "At index {0}, the request has an entry of another term. {1} deletes its own entry there and all after it. Then it appends the new entries, up to index {2}.",
       kept + 1,
       name,
@@ -233,29 +233,29 @@ function logChangeText({ receiver: { id, log }, logAfter }: Exchange, say: Say):
     );
   }
   return kept < last
-    ? say(
+    ? t(
         "Nothing conflicts, so {0} only appends the entries of the request that it lacks. Its log ends at index {1}.",
         name,
         last,
       )
-    : say(
+    : t(
         "{0} already has all entries of the request. Nothing conflicts, so it deletes nothing, and its log still ends at index {1}.",
         name,
         last,
       );
 }
 
-function* proofOf(script: RequestScript, exchange: Exchange, say: Say): Generator<void, Film> {
+function* proofOf(script: RequestScript, exchange: Exchange, t: Translate): Generator<void, Film> {
   const { request, receiver, isYes, replyTerm, marked } = exchange;
-  const { game, letter } = staged(script, say);
+  const { game, letter } = staged(script, t);
   yield;
   const name = nodeName(receiver.id);
-  const arrival = { lines: [deliveryOf(letter)], caption: say("The request arrives at {0}", name) };
-  const reply = say("{0} replies: “{1}”.", name, replyText(request, isYes, replyTerm, say));
+  const arrival = { lines: [deliveryOf(letter)], caption: t("The request arrives at {0}", name) };
+  const reply = t("{0} replies: “{1}”.", name, replyText(request, isYes, replyTerm, t));
   // The conditions that hold describe the node before the request, and so would not fit the last picture.
-  const why = receiverConditions(exchange, say).flatMap((each) => (each.holds ? [] : each.why));
+  const why = receiverConditions(exchange, t).flatMap((each) => (each.holds ? [] : each.why));
   return {
-    title: say("The reply of {0}", name),
+    title: t("The reply of {0}", name),
     frames: [game.firstFrame(marked), game.frameAfter(arrival)],
     conclusion: [{ text: reply, section: "" }, ...why],
   };

@@ -1,6 +1,6 @@
 import type { Letter } from "../../sources/scenario/index.ts";
 import type { Chance } from "../../sources/simulator/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import {
   canSenderLead,
   drawRequestNodes,
@@ -22,7 +22,7 @@ export interface RequestScript {
 }
 
 /** Half of the requests are refused, each by exactly one rule of Figure 2. */
-export function drawScript(chance: Chance, say: Say): RequestScript {
+export function drawScript(chance: Chance, t: Translate): RequestScript {
   const votes = [
     staleVote,
     spentVote,
@@ -39,7 +39,7 @@ export function drawScript(chance: Chance, say: Say): RequestScript {
     replacedEntries,
     delayedEntries,
   ];
-  return oneOf(chance, [...votes, ...entries])(chance, say);
+  return oneOf(chance, [...votes, ...entries])(chance, t);
 }
 
 /** All three nodes begin in the same term, so that every vote of the receiver is given in the game. */
@@ -74,27 +74,27 @@ function rivals(
   return { kind: "RequestVote", nodes, play } as const;
 }
 
-function staleVote(chance: Chance, say: Say): RequestScript {
+function staleVote(chance: Chance, t: Translate): RequestScript {
   const nodes = drawVoters(chance, (each) => isSenderFit(each) && !isThirdFit(each));
   return {
     ...rivals(nodes, { third: 2, sender: 1 }),
-    correction: say(
+    correction: t(
       "The terms are compared first. In an old term, even an up-to-date log wins no vote.",
     ),
   };
 }
 
-function spentVote(chance: Chance, say: Say): RequestScript {
+function spentVote(chance: Chance, t: Translate): RequestScript {
   const nodes = drawVoters(chance, (each) => isSenderFit(each) && isThirdFit(each));
   return {
     ...rivals(nodes, { third: 1, sender: 1 }),
-    correction: say(
+    correction: t(
       "An up-to-date log is not enough. A node never takes back its vote within a term.",
     ),
   };
 }
 
-function candidateBehind(chance: Chance, say: Say): RequestScript {
+function candidateBehind(chance: Chance, t: Translate): RequestScript {
   const isLonger = chance.happens(0.5);
   const isNewerTerm = chance.happens(0.6);
   const nodes = drawVoters(
@@ -106,21 +106,21 @@ function candidateBehind(chance: Chance, say: Say): RequestScript {
   );
   return {
     ...rivals(nodes, { third: 1, sender: isNewerTerm ? 2 : 1 }),
-    correction: say(
+    correction: t(
       "A high term or a long log is not enough. The voter compares the last entries of the two logs.",
     ),
   };
 }
 
-function voteOfOlderTerm(chance: Chance, say: Say): RequestScript {
+function voteOfOlderTerm(chance: Chance, t: Translate): RequestScript {
   const nodes = drawVoters(chance, (each) => isSenderFit(each) && isThirdFit(each));
   return {
     ...rivals(nodes, { third: 1, sender: 2 }),
-    correction: say("A vote counts only in its term. In a newer term the node can vote again."),
+    correction: t("A vote counts only in its term. In a newer term the node can vote again."),
   };
 }
 
-function repeatedVote(chance: Chance, say: Say): RequestScript {
+function repeatedVote(chance: Chance, t: Translate): RequestScript {
   const nodes = drawVoters(chance, isSenderFit);
   const { sender, receiver } = nodes;
   return {
@@ -130,13 +130,13 @@ function repeatedVote(chance: Chance, say: Say): RequestScript {
       game.play(`wake ${sender.id}`);
       return game.deliver(sender.id, receiver.id);
     },
-    correction: say(
+    correction: t(
       "The node has voted, but for this very candidate. Its first reply may have been lost.",
     ),
   };
 }
 
-function shortCandidate(chance: Chance, say: Say): RequestScript {
+function shortCandidate(chance: Chance, t: Translate): RequestScript {
   const isShorter = chance.happens(0.6);
   const nodes = drawVoters(
     chance,
@@ -144,7 +144,7 @@ function shortCandidate(chance: Chance, say: Say): RequestScript {
   );
   return {
     ...rivals(nodes, { third: 1, sender: 1 }),
-    correction: say(
+    correction: t(
       "The candidate's log need not be longer than the voter's, only at least as up-to-date.",
     ),
   };
@@ -178,7 +178,7 @@ function firstRequest(chance: Chance, nodes: RequestNodes) {
   return { kind: "AppendEntries", nodes, play } as const;
 }
 
-function staleLeader(chance: Chance, say: Say): RequestScript {
+function staleLeader(chance: Chance, t: Translate): RequestScript {
   const nodes = drawLeader(chance, (each) => agreedIn(each) === each.sender.log.length);
   const first = firstRequest(chance, nodes);
   return {
@@ -189,28 +189,26 @@ function staleLeader(chance: Chance, say: Say): RequestScript {
       game.deliver(nodes.third.id, nodes.receiver.id);
       return request;
     },
-    correction: say("It is not enough that the logs match. The terms are compared first."),
+    correction: t("It is not enough that the logs match. The terms are compared first."),
   };
 }
 
-function missingEntry(chance: Chance, say: Say): RequestScript {
+function missingEntry(chance: Chance, t: Translate): RequestScript {
   const nodes = drawLeader(chance, (each) => leadOfSender(each) > 0);
   return {
     ...firstRequest(chance, nodes),
-    correction: say(
-      "A log never has a hole. The follower must have the entry before the new ones.",
-    ),
+    correction: t("A log never has a hole. The follower must have the entry before the new ones."),
   };
 }
 
-function conflictingEntry(chance: Chance, say: Say): RequestScript {
+function conflictingEntry(chance: Chance, t: Translate): RequestScript {
   const nodes = drawLeader(
     chance,
     (each) => leadOfSender(each) <= 0 && agreedIn(each) < each.sender.log.length,
   );
   return {
     ...firstRequest(chance, nodes),
-    correction: say(
+    correction: t(
       "It is not enough to have an entry at prevLogIndex. Its term must be prevLogTerm.",
     ),
   };
@@ -238,25 +236,25 @@ function fittingRequest(chance: Chance, fits: (nodes: RequestNodes) => boolean) 
   return { ...first, play };
 }
 
-function newEntries(chance: Chance, say: Say): RequestScript {
+function newEntries(chance: Chance, t: Translate): RequestScript {
   return {
     ...fittingRequest(chance, (each) => agreedIn(each) === each.receiver.log.length),
-    correction: say(
+    correction: t(
       "The follower's log may lag behind the leader's. Only the entry at prevLogIndex must match.",
     ),
   };
 }
 
-function replacedEntries(chance: Chance, say: Say): RequestScript {
+function replacedEntries(chance: Chance, t: Translate): RequestScript {
   return {
     ...fittingRequest(chance, (each) => agreedIn(each) < each.receiver.log.length),
-    correction: say(
+    correction: t(
       "A conflict after prevLogIndex is no reason to refuse. The follower deletes such entries.",
     ),
   };
 }
 
-function delayedEntries(chance: Chance, say: Say): RequestScript {
+function delayedEntries(chance: Chance, t: Translate): RequestScript {
   const [replicated, unsent] = [1 + chance.below(2), chance.below(3)];
   const nodes = drawLeader(chance, () => true, replicated + unsent);
   const { sender, receiver } = nodes;
@@ -270,7 +268,7 @@ function delayedEntries(chance: Chance, say: Say): RequestScript {
       submit(game, nodes, unsent);
       return request;
     },
-    correction: say(
+    correction: t(
       "A follower does not refuse entries that it has already. Only the entry at prevLogIndex must match.",
     ),
   };

@@ -1,7 +1,7 @@
 import { invariant, majorityOf, type LogIndex, type NodeId } from "../../raft/index.ts";
 import { Chance } from "../../sources/simulator/index.ts";
 import type { Film, Option } from "../../views/practice/index.ts";
-import type { Say, CitedSentence } from "../../views/wording/index.ts";
+import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { boardOfLogs, withMatchIndexes } from "./board-of-logs.ts";
 import { mistakesBeside, noneOption, orNone } from "./parts.ts";
@@ -30,18 +30,18 @@ import {
  *
  * Ids in both parts: the leader's entries, such as `n2:4` for index 4 of the leader `n2`, and `none`.
  */
-export function safeQuestion(seed: number, say: Say): Question {
+export function safeQuestion(seed: number, t: Translate): Question {
   const asked = drawCase(new Chance(seed));
   const { leader, term, after } = asked.leadership;
   return {
-    situation: say(
+    situation: t(
       "{0} leads term {1}, and no message is under way. A matchIndex is the last index for which that follower's reply has reached the leader. Replies can be lost.",
       nodeName(leader),
       term,
     ),
-    board: withMatchIndexes(boardOfLogs(after, leader), asked.matchIndexOf, say),
-    parts: [committedPart(asked, say), safePart(asked, say)],
-    proof: () => proofOf(asked, say),
+    board: withMatchIndexes(boardOfLogs(after, leader), asked.matchIndexOf, t),
+    parts: [committedPart(asked, t), safePart(asked, t)],
+    proof: () => proofOf(asked, t),
   };
 }
 
@@ -142,13 +142,13 @@ function caseOf(
   return { leadership, unheard, matchIndexOf, onAll, onMajority, acknowledged, committed, safe };
 }
 
-function optionsOf({ leader, log }: DrawnLeadership, say: Say): readonly Option[] {
+function optionsOf({ leader, log }: DrawnLeadership, t: Translate): readonly Option[] {
   const entries = log.map((term, at): Option => {
     const index = at + 1;
-    const label = say("Entry {0} of term {1}", index, term);
+    const label = t("Entry {0} of term {1}", index, term);
     return { id: `${leader}:${index}`, at: { kind: "entry", node: leader, index }, label };
   });
-  return [...entries, noneOption(say)];
+  return [...entries, noneOption(t)];
 }
 
 /** The ids of the leader's entries up to `last`, without the first `skipped`. */
@@ -160,78 +160,78 @@ function upTo({ leader, log }: DrawnLeadership, last: LogIndex, skipped = 0): re
 function countingMistakes(
   { leadership, onAll }: LeaderProgress,
   last: LogIndex,
-  say: Say,
+  t: Translate,
 ): AskedPart["mistakes"] {
   const { log, term } = leadership;
   const ownTermOnly = {
     picked: upTo(leadership, last, log.indexOf(term)),
-    text: say("The earlier entries count too, whatever their terms."),
+    text: t("The earlier entries count too, whatever their terms."),
   };
   const onAllOnly = {
     picked: upTo(leadership, onAll),
-    text: say("An entry need not be on all nodes."),
+    text: t("An entry need not be on all nodes."),
   };
   return [
     ...(log[last - 1] === term ? [ownTermOnly] : []),
     ...(onAll < last ? [onAllOnly] : []),
     {
       picked: upTo(leadership, log.length),
-      text: say("It is not enough that the leader has an entry. The leader can crash."),
+      text: t("It is not enough that the leader has an entry. The leader can crash."),
     },
   ];
 }
 
-function committedPart(asked: LeaderProgress, say: Say): AskedPart {
+function committedPart(asked: LeaderProgress, t: Translate): AskedPart {
   const { leadership, onAll, onMajority, acknowledged, committed } = asked;
   const right = upTo(leadership, committed);
   const onEveryNode = {
     picked: upTo(leadership, onAll),
-    text: say(
+    text: t(
       "What is on every node is safe, as §5.4.2 notes. But this leader does not know it, and the commit rule makes no use of it.",
     ),
   };
   return {
-    prompt: say(
+    prompt: t(
       "The commit index of {0} is still 0. Which entries does it commit now, by the commit rule of the paper's Figure 2?",
       nodeName(leadership.leader),
     ),
     picks: "many",
-    options: optionsOf(leadership, say),
+    options: optionsOf(leadership, t),
     marked: [{ kind: "node", node: leadership.leader }],
     right,
-    why: whyCommitted(asked, say),
+    why: whyCommitted(asked, t),
     mistakes: mistakesBeside(right, [
       ...(onAll > committed ? [onEveryNode] : []),
       {
         picked: upTo(leadership, acknowledged),
-        text: say("A majority is not enough for an entry of an earlier term (Figure 8)."),
+        text: t("A majority is not enough for an entry of an earlier term (Figure 8)."),
       },
       {
         picked: upTo(leadership, onMajority),
-        text: say("The leader cannot see the followers' logs. It counts only by matchIndex."),
+        text: t("The leader cannot see the followers' logs. It counts only by matchIndex."),
       },
-      ...countingMistakes(asked, committed, say),
+      ...countingMistakes(asked, committed, t),
     ]),
   };
 }
 
 function whyCommitted(
   { leadership, acknowledged, committed }: LeaderProgress,
-  say: Say,
+  t: Translate,
 ): readonly CitedSentence[] {
   const [name, last] = [
     nodeName(leadership.leader),
-    entryNameOf(leadership.log.slice(0, acknowledged), say),
+    entryNameOf(leadership.log.slice(0, acknowledged), t),
   ];
   const text =
     committed > 0
-      ? say(
+      ? t(
           "{0} commits up to index {1}. It counts a majority for {2}, its own copy included, and that entry is from its current term.",
           name,
           committed,
           last,
         )
-      : say(
+      : t(
           "{0} commits nothing. It counts a majority only up to {1}, and the rule needs an entry of its current term, {2}.",
           name,
           last,
@@ -240,26 +240,26 @@ function whyCommitted(
   return [{ text, section: "§5.4.2" }];
 }
 
-function safePart(asked: LeaderProgress, say: Say): AskedPart {
+function safePart(asked: LeaderProgress, t: Translate): AskedPart {
   const { leadership, onMajority, committed, safe } = asked;
   const right = upTo(leadership, safe);
   return {
-    prompt: say(
+    prompt: t(
       "Which entries of {0} can never be overwritten, whichever nodes crash and whichever messages are lost?",
       nodeName(leadership.leader),
     ),
     picks: "many",
-    options: optionsOf(leadership, say),
+    options: optionsOf(leadership, t),
     marked: [{ kind: "node", node: leadership.leader }],
     right,
-    why: whySafe(asked, say),
+    why: whySafe(asked, t),
     mistakes: mistakesBeside(right, [
-      { picked: upTo(leadership, onMajority), text: majorityCorrection(say) },
+      { picked: upTo(leadership, onMajority), text: majorityCorrection(t) },
       {
         picked: upTo(leadership, committed),
-        text: say("An entry can be safe before the leader commits it."),
+        text: t("An entry can be safe before the leader commits it."),
       },
-      ...countingMistakes(asked, safe, say),
+      ...countingMistakes(asked, safe, t),
     ]),
   };
 }
@@ -274,16 +274,16 @@ function firstLoss({
   return rival && { entry, rival };
 }
 
-function whySafe(asked: LeaderProgress, say: Say): readonly CitedSentence[] {
+function whySafe(asked: LeaderProgress, t: Translate): readonly CitedSentence[] {
   const { log, after: nodes } = asked.leadership;
   const guard = guardOf(log.slice(0, asked.safe), nodes);
   invariant(guard !== undefined, "only proven cases are asked");
-  const point = say("The log is safe up to index {0}.", asked.safe);
-  const kept = claimWith(point, whyGuarded(guard, nodes, say));
+  const point = t("The log is safe up to index {0}.", asked.safe);
+  const kept = claimWith(point, whyGuarded(guard, nodes, t));
   const loss = firstLoss(asked);
   if (loss === undefined) return [kept];
-  const lost = say("But {0} can be overwritten.", entryNameOf(loss.entry, say));
-  return [kept, claimWith(lost, whyRivalWins(loss.rival, nodes, say))];
+  const lost = t("But {0} can be overwritten.", entryNameOf(loss.entry, t));
+  return [kept, claimWith(lost, whyRivalWins(loss.rival, nodes, t))];
 }
 
 /** A claim and its reason share a paragraph, so that the explanation fits a small window. */
@@ -291,12 +291,12 @@ function claimWith(claim: string, { text, section }: CitedSentence): CitedSenten
   return { text: `${claim} ${text}`, section };
 }
 
-function* proofOf(asked: LeaderProgress, say: Say): Generator<void, Film> {
+function* proofOf(asked: LeaderProgress, t: Translate): Generator<void, Film> {
   const { leadership, unheard, safe } = asked;
-  const title = say("How these logs came about, and what can follow");
-  const recorder = new FilmRecorder(leadership.before, say, { isStepwise: true });
+  const title = t("How these logs came about, and what can follow");
+  const recorder = new FilmRecorder(leadership.before, t, { isStepwise: true });
   recorder.showStart(
-    say(
+    t(
       "This run begins earlier than the question, before {0} is elected.",
       nodeName(leadership.leader),
     ),
@@ -304,22 +304,19 @@ function* proofOf(asked: LeaderProgress, say: Say): Generator<void, Film> {
   yield* recorder.showLeadership(leadership, unheard);
   recorder.showCommit(
     leadership.leader,
-    say("This is the moment of the question."),
-    whyCommitted(asked, say),
+    t("This is the moment of the question."),
+    whyCommitted(asked, t),
   );
   yield;
   recorder.showBestRefused(leadership.log.slice(0, safe));
   yield;
   const loss = firstLoss(asked);
-  if (loss === undefined) return recorder.film(title, whySafe(asked, say));
+  if (loss === undefined) return recorder.film(title, whySafe(asked, t));
   yield* recorder.showLoss(loss.rival.id, loss.entry);
   return recorder.film(title, [
-    { text: say("No log has {0} any more.", entryNameOf(loss.entry, say)), section: "" },
+    { text: t("No log has {0} any more.", entryNameOf(loss.entry, t)), section: "" },
     {
-      text: say(
-        "The log up to index {0} has survived, because no node could win without it.",
-        safe,
-      ),
+      text: t("The log up to index {0} has survived, because no node could win without it.", safe),
       section: "§5.4.1",
     },
   ]);

@@ -1,6 +1,6 @@
 import { majorityOf, type Term } from "../../raft/index.ts";
 import type { Spot } from "../../views/practice/index.ts";
-import type { Say, CitedSentence } from "../../views/wording/index.ts";
+import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { nodeNamesOf } from "./parts.ts";
 import { agreedLength, canWin, isAsUpToDate, votersFor, type DrawnLog } from "./reachable.ts";
@@ -55,18 +55,22 @@ export function copiesOf(entry: LogPrefix, nodes: readonly DrawnLog[]): readonly
 }
 
 /** An index alone does not name an entry: other logs have other entries there. */
-export function entryNameOf(entry: LogPrefix, say: Say): string {
-  return say("entry {0} of term {1}", entry.length, entry.at(-1) ?? 0);
+export function entryNameOf(entry: LogPrefix, t: Translate): string {
+  return t("entry {0} of term {1}", entry.length, entry.at(-1) ?? 0);
 }
 
 /** Why every future leader has the guard, and so all entries before it. */
-export function whyGuarded(guard: LogPrefix, nodes: readonly DrawnLog[], say: Say): CitedSentence {
+export function whyGuarded(
+  guard: LogPrefix,
+  nodes: readonly DrawnLog[],
+  t: Translate,
+): CitedSentence {
   const holders = nodes.filter((node) => holdsEntry(node, guard));
-  const name = entryNameOf(guard, say);
+  const name = entryNameOf(guard, t);
   const text =
     holders.length === nodes.length
-      ? say("Every node stores {0}, so every future leader has the log up to there.", name)
-      : say(
+      ? t("Every node stores {0}, so every future leader has the log up to there.", name)
+      : t(
           "A majority stores {0}, and refuses every node without it as less up-to-date. So every future leader has the log up to there.",
           name,
         );
@@ -74,19 +78,23 @@ export function whyGuarded(guard: LogPrefix, nodes: readonly DrawnLog[], say: Sa
 }
 
 /** It follows a sentence that names the entry. */
-export function whyRivalWins(rival: DrawnLog, nodes: readonly DrawnLog[], say: Say): CitedSentence {
+export function whyRivalWins(
+  rival: DrawnLog,
+  nodes: readonly DrawnLog[],
+  t: Translate,
+): CitedSentence {
   const voters = votersFor(rival, nodes).filter((node) => node !== rival);
-  const text = say(
+  const text = t(
     "{0} lacks it and can win: its log is up-to-date enough for {1}.",
     nodeName(rival.id),
-    nodeNamesOf(voters, say),
+    nodeNamesOf(voters, t),
   );
   return { text, section: "§5.4.1" };
 }
 
 /** The answer to a student who takes every entry on a majority for safe. */
-export function majorityCorrection(say: Say): string {
-  return say(
+export function majorityCorrection(t: Translate): string {
+  return t(
     "An entry on a majority is not always safe. A node that lacks it can win if its own log ends with a newer term (Figure 8).",
   );
 }

@@ -1,6 +1,6 @@
 import { Chance } from "../../sources/simulator/index.ts";
 import type { Film } from "../../views/practice/index.ts";
-import { joined, type Say, type CitedSentence } from "../../views/wording/index.ts";
+import { joined, type CitedSentence, type Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { boardOfLogs } from "./board-of-logs.ts";
 import { flawsOf, logRules, nodePairsOf, whyImpossible, type Flaw, type LogRule } from "./flaws.ts";
@@ -21,19 +21,19 @@ import { FilmRecorder } from "./film-recorder.ts";
  *    - The broken rule. Ids: `falling` (terms decrease within a log), `matching` (two logs have the same term at
  *      an index, and differ before it), `start` (a term begins at different indexes in two logs).
  */
-export function togetherQuestion(seed: number, say: Say): Question {
+export function togetherQuestion(seed: number, t: Translate): Question {
   const chance = new Chance(seed);
-  const situation = say(
+  const situation = t(
     "These 3 nodes follow every rule of Raft. Messages can be lost, and nodes can crash and come back.",
   );
   if (chance.happens(0.5)) {
     const { leaderships, nodes } = drawPossible(chance);
-    const why = whyPossible(leaderships, say);
+    const why = whyPossible(leaderships, t);
     return {
       situation,
       board: boardOfLogs(nodes),
-      parts: [possiblePart("yes", why, say)],
-      proof: () => historyFilm(leaderships, say),
+      parts: [possiblePart("yes", why, t)],
+      proof: () => historyFilm(leaderships, t),
     };
   }
   const asksPlace = chance.happens(0.5);
@@ -42,10 +42,10 @@ export function togetherQuestion(seed: number, say: Say): Question {
     situation,
     board: boardOfLogs(nodes),
     parts: [
-      possiblePart("no", whyNot(say), say),
-      asksPlace ? placePart(nodes, flaw, say) : rulePart(shuffled(chance, logRules), flaw, say),
+      possiblePart("no", whyNot(t), t),
+      asksPlace ? placePart(nodes, flaw, t) : rulePart(shuffled(chance, logRules), flaw, t),
     ],
-    proof: () => refusalFilm(nodes, flaw, say),
+    proof: () => refusalFilm(nodes, flaw, t),
   };
 }
 
@@ -105,13 +105,17 @@ function looksSuspicious(nodes: readonly DrawnLog[]): boolean {
   );
 }
 
-function possiblePart(answer: "yes" | "no", why: readonly CitedSentence[], say: Say): AskedPart {
+function possiblePart(
+  answer: "yes" | "no",
+  why: readonly CitedSentence[],
+  t: Translate,
+): AskedPart {
   return {
-    prompt: say("Can these logs occur at the same moment?"),
+    prompt: t("Can these logs occur at the same moment?"),
     picks: "one",
     options: [
-      { id: "yes", at: null, label: say("Yes") },
-      { id: "no", at: null, label: say("No") },
+      { id: "yes", at: null, label: t("Yes") },
+      { id: "no", at: null, label: t("No") },
     ],
     marked: [],
     right: [answer],
@@ -121,13 +125,11 @@ function possiblePart(answer: "yes" | "no", why: readonly CitedSentence[], say: 
       [
         {
           picked: ["yes"],
-          text: say(
-            "Lost messages and crashes explain many differences between logs, but not all.",
-          ),
+          text: t("Lost messages and crashes explain many differences between logs, but not all."),
         },
         {
           picked: ["no"],
-          text: say(
+          text: t(
             "Logs can have different entries at one index until a leader repairs them (Figure 7).",
           ),
         },
@@ -136,7 +138,7 @@ function possiblePart(answer: "yes" | "no", why: readonly CitedSentence[], say: 
   };
 }
 
-function placePart(nodes: readonly DrawnLog[], flaw: Flaw, say: Say): AskedPart {
+function placePart(nodes: readonly DrawnLog[], flaw: Flaw, t: Translate): AskedPart {
   const right = nodes
     .filter((node) => node === flaw.node || node === flaw.witness)
     .map(({ id }) => id);
@@ -144,68 +146,71 @@ function placePart(nodes: readonly DrawnLog[], flaw: Flaw, say: Say): AskedPart 
     (pair) => isInConflict(pair) && flawsOf(pair).length === 0,
   );
   return {
-    prompt: say(
+    prompt: t(
       "Whose log is impossible by itself? If there is no such node: which two nodes have logs that cannot occur together?",
     ),
     picks: "many",
     options: nodes.map(({ id }) => nodeOption(id)),
     marked: [],
     right,
-    why: whyImpossible(flaw, say),
+    why: whyImpossible(flaw, t),
     mistakes: harmless.map((pair) => ({
       picked: pair.map(({ id }) => id),
-      text: say(
+      text: t(
         "These two logs differ, but different leaders can have written their ends (Figure 7).",
       ),
     })),
   };
 }
 
-function rulePart(order: readonly LogRule[], flaw: Flaw, say: Say): AskedPart {
+function rulePart(order: readonly LogRule[], flaw: Flaw, t: Translate): AskedPart {
   const labels: Record<LogRule, string> = {
-    falling: say("In one log, an entry has a lower term than the entry before it."),
-    matching: say("Two logs have the same term at one index, but differ before it."),
-    start: say("The entries of one term begin at different indexes in two logs."),
+    falling: t("In one log, an entry has a lower term than the entry before it."),
+    matching: t("Two logs have the same term at one index, but differ before it."),
+    start: t("The entries of one term begin at different indexes in two logs."),
   };
   return {
-    prompt: say("What is wrong with these logs?"),
+    prompt: t("What is wrong with these logs?"),
     picks: "one",
     options: order.map((id) => ({ id, at: null, label: labels[id] })),
     marked: [],
     right: [flaw.rule],
-    why: whyImpossible(flaw, say),
+    why: whyImpossible(flaw, t),
     mistakes: [],
   };
 }
 
 /** It names all rules at once, so that it does not answer the second part. */
-function whyNot(say: Say): readonly CitedSentence[] {
+function whyNot(t: Translate): readonly CitedSentence[] {
   return [
-    { text: say("No: some node has an entry that it could never have received."), section: "" },
+    { text: t("No: some node has an entry that it could never have received."), section: "" },
     {
-      text: say(
+      text: t(
         "Each term has at most one leader. A follower accepts a leader's entry only if it knows no newer term, and if the entry before it matches the leader's.",
       ),
       section: "§5.3",
     },
-    { text: say("The next part asks what is wrong here."), section: "" },
+    { text: t("The next part asks what is wrong here."), section: "" },
   ];
 }
 
-function whyPossible(leaderships: readonly DrawnLeadership[], say: Say): readonly CitedSentence[] {
+function whyPossible(
+  leaderships: readonly DrawnLeadership[],
+  t: Translate,
+): readonly CitedSentence[] {
   const leaders = leaderships.map(({ leader, term }) =>
-    say("{0} in term {1}", nodeName(leader), term),
+    t("{0} in term {1}", nodeName(leader), term),
   );
   return [
     {
-      text: say(
+      text: t(
         "Yes. They arise if some messages are lost, and the leaders are {0}.",
-        joined(leaders, say),
+        joined(leaders, t),
       ),
       section: "",
     },
     {
-      text: say(
+      text: t(
         "Terms never decrease along these logs, and logs with the same entry agree on all earlier entries.",
       ),
       section: "§5.3",
@@ -213,10 +218,13 @@ function whyPossible(leaderships: readonly DrawnLeadership[], say: Say): readonl
   ];
 }
 
-function* historyFilm(leaderships: readonly DrawnLeadership[], say: Say): Generator<void, Film> {
-  const recorder = new FilmRecorder(leaderships[0]?.before ?? [], say, { isStepwise: true });
-  recorder.showStart(say("This run begins with empty logs, and ends with those of the question."));
+function* historyFilm(
+  leaderships: readonly DrawnLeadership[],
+  t: Translate,
+): Generator<void, Film> {
+  const recorder = new FilmRecorder(leaderships[0]?.before ?? [], t, { isStepwise: true });
+  recorder.showStart(t("This run begins with empty logs, and ends with those of the question."));
   for (const leadership of leaderships) yield* recorder.showLeadership(leadership);
-  const text = say("These are the logs of the question, and every node has followed every rule.");
-  return recorder.film(say("How these logs come about"), [{ text, section: "" }]);
+  const text = t("These are the logs of the question, and every node has followed every rule.");
+  return recorder.film(t("How these logs come about"), [{ text, section: "" }]);
 }

@@ -1,4 +1,4 @@
-import type { Say, CitedSentence } from "../../views/wording/index.ts";
+import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { logComparisons, type LogComparison } from "../../trace/index.ts";
 import { nodeNamesOf } from "./parts.ts";
@@ -8,9 +8,9 @@ import { compareDrawnLogs, type DrawnLog } from "./reachable.ts";
 export function whyVotes(
   candidate: DrawnLog,
   voters: readonly DrawnLog[],
-  say: Say,
+  t: Translate,
 ): readonly CitedSentence[] {
-  const end = say(
+  const end = t(
     "The log of {0} ends at index {1} with term {2}.",
     nodeName(candidate.id),
     candidate.log.length,
@@ -19,10 +19,7 @@ export function whyVotes(
   const reasons = logComparisons.flatMap((comparison) => {
     const alike = voters.filter(({ log }) => compareDrawnLogs(log, candidate.log) === comparison);
     if (alike.length === 0) return [];
-    const texts = (alike.length === 1 ? textsForOne : textsForSeveral)(
-      nodeNamesOf(alike, say),
-      say,
-    );
+    const texts = (alike.length === 1 ? textsForOne : textsForSeveral)(nodeNamesOf(alike, t), t);
     return [texts[comparison]];
   });
   return [end, ...reasons].map((text, at) => {
@@ -30,22 +27,22 @@ export function whyVotes(
   });
 }
 
-function textsForOne(name: string, say: Say): Record<LogComparison, string> {
+function textsForOne(name: string, t: Translate): Record<LogComparison, string> {
   return {
-    older: say("{0} votes for it: its own log ends with an older term.", name),
-    shorter: say("{0} votes for it: its own log ends with the same term, and is shorter.", name),
-    same: say("{0} votes for it: its own log ends with the same entry.", name),
-    longer: say("{0} refuses: its own log ends with the same term, and is longer.", name),
-    newer: say("{0} refuses: its own log ends with a newer term.", name),
+    older: t("{0} votes for it: its own log ends with an older term.", name),
+    shorter: t("{0} votes for it: its own log ends with the same term, and is shorter.", name),
+    same: t("{0} votes for it: its own log ends with the same entry.", name),
+    longer: t("{0} refuses: its own log ends with the same term, and is longer.", name),
+    newer: t("{0} refuses: its own log ends with a newer term.", name),
   };
 }
 
-function textsForSeveral(names: string, say: Say): Record<LogComparison, string> {
+function textsForSeveral(names: string, t: Translate): Record<LogComparison, string> {
   return {
-    older: say("{0} vote for it: their logs end with an older term.", names),
-    shorter: say("{0} vote for it: their logs end with the same term, and are shorter.", names),
-    same: say("{0} vote for it: their logs end with the same entry.", names),
-    longer: say("{0} refuse: their logs end with the same term, and are longer.", names),
-    newer: say("{0} refuse: their logs end with a newer term.", names),
+    older: t("{0} vote for it: their logs end with an older term.", names),
+    shorter: t("{0} vote for it: their logs end with the same term, and are shorter.", names),
+    same: t("{0} vote for it: their logs end with the same entry.", names),
+    longer: t("{0} refuse: their logs end with the same term, and are longer.", names),
+    newer: t("{0} refuse: their logs end with a newer term.", names),
   };
 }

@@ -21,14 +21,14 @@ import type { Election, Story, Succession } from "./story.ts";
 
 /** Says which node leads, which nodes follow it, which are down, and which cannot be reached. */
 export function clusterCaption({ view, time }: Moment, words: Words): string {
-  const { say } = words;
+  const { t } = words;
   const nodes = [...view.nodes.values()];
   const up = nodes.filter(({ life }) => life.kind === "running");
   const leader = leaderIn(view);
   const sentences = [
     leader === undefined
-      ? say("At {0}, there is no leader.", timeText(time, 10))
-      : say(
+      ? t("At {0}, there is no leader.", timeText(time, 10))
+      : t(
           "At {0}, {1} is the leader of term {2}.",
           timeText(time, 10),
           words.nameOf(leader.id),
@@ -56,66 +56,62 @@ export function clusterCaption({ view, time }: Moment, words: Words): string {
     leader !== undefined && leaderId === leader.id;
   about(
     others.filter(isKnowing),
-    (name) => say("{0} follows it.", name),
-    (names) => say("{0} follow it.", names),
+    (name) => t("{0} follows it.", name),
+    (names) => t("{0} follow it.", names),
   );
   about(
     newer,
-    (name) => say("{0} is in a newer term.", name),
-    (names) => say("{0} are in a newer term.", names),
+    (name) => t("{0} is in a newer term.", name),
+    (names) => t("{0} are in a newer term.", names),
   );
   if (leader !== undefined) {
     about(
       others.filter((node) => !isKnowing(node)),
-      (name) => say("{0} does not know about this leader.", name),
-      (names) => say("{0} do not know about this leader.", names),
+      (name) => t("{0} does not know about this leader.", name),
+      (names) => t("{0} do not know about this leader.", names),
     );
   }
   about(
     up.filter(({ role, id }) => role === "leader" && id !== leader?.id),
-    (name) => say("{0} still acts as the leader of an earlier term.", name),
-    (names) => say("{0} still act as leaders of earlier terms.", names),
+    (name) => t("{0} still acts as the leader of an earlier term.", name),
+    (names) => t("{0} still act as leaders of earlier terms.", names),
   );
   about(
     up.filter(({ role }) => role === "candidate"),
-    (name) => say("{0} is a candidate.", name),
-    (names) => say("{0} are candidates.", names),
+    (name) => t("{0} is a candidate.", name),
+    (names) => t("{0} are candidates.", names),
   );
   about(
     nodes.filter(({ life }) => life.kind !== "running"),
-    (name) => say("{0} is down.", name),
-    (names) => say("{0} are down.", names),
+    (name) => t("{0} is down.", name),
+    (names) => t("{0} are down.", names),
   );
   return [...sentences, ...cutTexts(view, words)].join(" ");
 }
 
 function cutTexts(view: ClusterView, words: Words): readonly string[] {
-  const { say } = words;
+  const { t } = words;
   const [first = [], second = [], ...others] = partsOf(view);
   if (second.length > 0 && others.length === 0) {
-    return [say("{0} cannot reach {1}.", namesText(first, words), namesText(second, words))];
+    return [t("{0} cannot reach {1}.", namesText(first, words), namesText(second, words))];
   }
-  if (second.length > 0) return [say("The network is split into {0} parts.", others.length + 2)];
+  if (second.length > 0) return [t("The network is split into {0} parts.", others.length + 2)];
   const ids = [...view.nodes.keys()];
   const links = ids.flatMap((from) => ids.filter((to) => view.cutLinks.has(linkName(from, to))));
   if (links.length === 0) return [];
   return links.length === 1
-    ? [say("One link between the nodes is cut.")]
-    : [say("{0} links between the nodes are cut (each direction counts as one).", links.length)];
+    ? [t("One link between the nodes is cut.")]
+    : [t("{0} links between the nodes are cut (each direction counts as one).", links.length)];
 }
 
 /** Says which nodes stood for election in one term, which of them won, and with whose votes. */
 export function electionText({ term, candidates, votes, leader }: Election, words: Words): string {
-  const { say } = words;
+  const { t } = words;
   const standing = candidates.map(({ node }) => node);
   if (leader === null) {
     return standing.length === 1
-      ? say(
-          "{0} starts an election in term {1} but does not win.",
-          namesText(standing, words),
-          term,
-        )
-      : say(
+      ? t("{0} starts an election in term {1} but does not win.", namesText(standing, words), term)
+      : t(
           "{0} are candidates in term {1}, but none of them wins.",
           namesText(standing, words),
           term,
@@ -127,17 +123,17 @@ export function electionText({ term, candidates, votes, leader }: Election, word
   const voters = namesText(votes.slice(1), words);
   const won =
     votes.length === 0
-      ? say("{0} becomes the leader of term {1}.", name, term)
+      ? t("{0} becomes the leader of term {1}.", name, term)
       : votes.length === 1
-        ? say("{0} starts an election in term {1} and wins with its own vote.", name, term)
+        ? t("{0} starts an election in term {1} and wins with its own vote.", name, term)
         : votes.length === 2
-          ? say(
+          ? t(
               "{0} starts an election in term {1} and wins with its own vote and that of {2}.",
               name,
               term,
               voters,
             )
-          : say(
+          : t(
               "{0} starts an election in term {1} and wins with its own vote and those of {2}.",
               name,
               term,
@@ -147,11 +143,11 @@ export function electionText({ term, candidates, votes, leader }: Election, word
 }
 
 function rivalsText(rivals: readonly NodeId[], term: number, words: Words): string {
-  const { say } = words;
+  const { t } = words;
   const names = namesText(rivals, words);
   return rivals.length === 1
-    ? say("{0} is also a candidate in term {1}, and loses.", names, term)
-    : say("{0} are also candidates in term {1}, and lose.", names, term);
+    ? t("{0} is also a candidate in term {1}, and loses.", names, term)
+    : t("{0} are also candidates in term {1}, and lose.", names, term);
 }
 
 /** The election without the candidates that stood before a picture begins. */
@@ -167,26 +163,26 @@ export function successionText(story: Story, told: Succession, from: Millis, wor
   const start = fall ?? all[0]?.candidates[0];
   const isCut = start !== undefined && start.time < from;
   const first = isCut
-    ? words.say("The picture begins at {0}.", timeText(from, 10))
+    ? words.t("The picture begins at {0}.", timeText(from, 10))
     : fall === null
-      ? words.say("{0} was the leader of term {1}.", name, before.term)
+      ? words.t("{0} was the leader of term {1}.", name, before.term)
       : leaderFallText(fall, before.term, timeText(fall.time, 10), words);
   const between = all
     .map((election) => electionSince(from, election))
     .filter(({ candidates }) => candidates.length > 0);
   const lost = between.length > 2 ? [between.at(-1)].filter((each) => each !== undefined) : between;
   const skipped = between.length - lost.length;
-  const more = skipped === 0 ? [] : [words.say("No candidate wins the next {0} terms.", skipped)];
+  const more = skipped === 0 ? [] : [words.t("No candidate wins the next {0} terms.", skipped)];
   const texts = lost.map((election) => electionText(election, words));
   return [first, ...more, ...texts, electionText(electionSince(from, next), words)].join(" ");
 }
 
 /** Says how long the logs of the nodes are, and whether they agree. */
 export function logsCaption(moment: Moment, commit: KnownCommit, words: Words): string {
-  const { say } = words;
+  const { t } = words;
   const nodes = [...moment.view.nodes.values()].filter(({ id }) => isMember(id, moment));
   const last = Math.max(0, ...nodes.map(({ log }) => lastIndex(log)));
-  if (last === 0) return say("All logs are empty.");
+  if (last === 0) return t("All logs are empty.");
   const reference = referenceLog(nodes.map(({ log }) => log));
   const others = nodes.filter(({ log }) => !agree(reference, log));
   const behind = nodes.filter(
@@ -195,29 +191,27 @@ export function logsCaption(moment: Moment, commit: KnownCommit, words: Words): 
   const isSame = others.length + behind.length === 0;
   const texts = [
     isSame
-      ? say("All logs are the same and end with entry {0}.", last)
-      : say("The longest log ends with entry {0}.", last),
+      ? t("All logs are the same and end with entry {0}.", last)
+      : t("The longest log ends with entry {0}.", last),
   ];
   const shorter = namesText(
     behind.map(({ id }) => id),
     words,
   );
-  if (behind.length === 1) texts.push(say("The log of {0} is shorter.", shorter));
-  if (behind.length > 1) texts.push(say("The logs of {0} are shorter.", shorter));
+  if (behind.length === 1) texts.push(t("The log of {0} is shorter.", shorter));
+  if (behind.length > 1) texts.push(t("The logs of {0} are shorter.", shorter));
   const differing = namesText(
     others.map(({ id }) => id),
     words,
   );
-  if (others.length === 1) texts.push(say("The log of {0} has different entries.", differing));
-  if (others.length > 1) texts.push(say("The logs of {0} have different entries.", differing));
+  if (others.length === 1) texts.push(t("The log of {0} has different entries.", differing));
+  if (others.length > 1) texts.push(t("The logs of {0} have different entries.", differing));
   const committed =
-    isSame && commit.index >= last
-      ? [say("All entries are committed.")]
-      : commitTexts(commit, words);
+    isSame && commit.index >= last ? [t("All entries are committed.")] : commitTexts(commit, words);
   // The picture shows what the nodes know.
   const forgotten =
     commit.index > clusterCommit(moment)
-      ? [say("After their start, the nodes must learn this again.")]
+      ? [t("After their start, the nodes must learn this again.")]
       : [];
   return [...texts, ...(commit.known === "notAtAll" ? [] : [...committed, ...forgotten])].join(" ");
 }
@@ -235,10 +229,10 @@ function referenceLog(logs: readonly Log[]): Log {
   ).log;
 }
 
-function commitTexts({ index: commit, known }: KnownCommit, { say }: Words): readonly string[] {
-  if (commit === 0) return known === "wholly" ? [say("No entry is known to be committed.")] : [];
-  if (known === "partly") return [say("Entries are committed at least up to index {0}.", commit)];
-  return [say("Entries up to index {0} are committed.", commit)];
+function commitTexts({ index: commit, known }: KnownCommit, { t }: Words): readonly string[] {
+  if (commit === 0) return known === "wholly" ? [t("No entry is known to be committed.")] : [];
+  if (known === "partly") return [t("Entries are committed at least up to index {0}.", commit)];
+  return [t("Entries up to index {0} are committed.", commit)];
 }
 
 /** False for a node that has left the cluster: its log is old, and the report ignores it. */

@@ -2,7 +2,7 @@ import { isSubmitted } from "../../cluster/index.ts";
 import { entryAt, lastIndex, termAt, type LogIndex, type Message } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { Words } from "../../views/wording/sentences/index.ts";
-import { timeText, type Say } from "../../views/wording/index.ts";
+import { timeText, type Translate } from "../../views/wording/index.ts";
 import { logsCaption } from "./captions.ts";
 import type { Block, Section } from "./model.ts";
 import { commitAt, whenText, type KnownCommit, type PartMoment, type ToldPart } from "./parts.ts";
@@ -19,7 +19,7 @@ const maxSteps = 14;
  */
 export function catchUpSection(telling: Telling): Section {
   const { story, words } = telling;
-  const { say, nameOf } = words;
+  const { t, nameOf } = words;
   const found = story.history.isObserved ? undefined : returnToTell(telling);
   if (found === undefined) return stillDownSection(telling);
   const { restart, goal } = found;
@@ -29,34 +29,34 @@ export function catchUpSection(telling: Telling): Section {
   const { rows, end } = stepsOf(found, story, words);
   const facts = [
     name,
-    whenText(restart, say),
+    whenText(restart, t),
     own?.currentTerm ?? 0,
     own ? lastIndex(own.log) : 0,
     goal.index,
   ];
   const texts = [
     goal.known === "wholly"
-      ? say(
+      ? t(
           "{0} restarts at {1}, in term {2}. The last index in its log is {3}, but the cluster has committed entries up to index {4}.",
           ...facts,
         )
-      : say(
+      : t(
           "{0} restarts at {1}, in term {2}. The last index in its log is {3}, but the cluster has committed entries at least up to index {4}.",
           ...facts,
         ),
     end === undefined
-      ? say("{0} does not catch up completely in this part of the run.", name)
-      : say("{0} catches up in {1}.", name, timeText(end.time - restart.time, 10)),
+      ? t("{0} does not catch up completely in this part of the run.", name)
+      : t("{0} catches up in {1}.", name, timeText(end.time - restart.time, 10)),
   ];
   const seq = allStartedAt(restart, story);
   const logs = logsCaption(part.history.moment(seq), commitAt({ part, seq }), words);
-  const caption = `${say("The logs when {0} restarts.", name)} ${logs}`;
+  const caption = `${t("The logs when {0} restarts.", name)} ${logs}`;
   return {
-    heading: say("How {0} catches up", name),
+    heading: t("How {0} catches up", name),
     blocks: [
       paragraph(texts.join(" ")),
       figureOf(telling, part, { kind: "logs", seq, caption }),
-      ...stepsTable(rows, name, say),
+      ...stepsTable(rows, name, t),
     ],
   };
 }
@@ -68,15 +68,15 @@ function allStartedAt({ part, seq }: Deed, { starts }: Story): number {
   return Math.max(seq, (part.from === 0 ? starts.find(isLast)?.seq : 0) ?? 0);
 }
 
-function stillDownSection({ story, words: { say, nameOf } }: Telling): Section {
+function stillDownSection({ story, words: { t, nameOf } }: Telling): Section {
   const fall = successionToTell(story)?.fall;
   const isDown = fall && !story.history.isObserved && restartAfter(fall, story) === undefined;
   // The restart may be in a gap.
   if (!fall || !isDown || fall.part.gaps < story.gaps) return { heading: "", blocks: [] };
   const name = nameOf(fall.node);
   return {
-    heading: say("{0} stays down", name),
-    blocks: [paragraph(say("{0} is not restarted in this run, so it gets no new entries.", name))],
+    heading: t("{0} stays down", name),
+    blocks: [paragraph(t("{0} is not restarted in this run, so it gets no new entries.", name))],
   };
 }
 
@@ -193,16 +193,16 @@ function stepsOf(found: Return, story: Story, words: Words) {
   return { rows, end };
 }
 
-function receivedText(message: Message, { say, nameOf }: Words): string | undefined {
+function receivedText(message: Message, { t, nameOf }: Words): string | undefined {
   const from = nameOf(message.from);
   if (message.kind === "InstallSnapshot" && message.offset === 0) {
-    return say("{0} sends its snapshot, which ends at index {1}.", from, message.lastIncludedIndex);
+    return t("{0} sends its snapshot, which ends at index {1}.", from, message.lastIncludedIndex);
   }
   if (message.kind !== "AppendEntries") return undefined;
   const { prevLogIndex, prevLogTerm, entries } = message;
   const what =
-    entries.length === 0 ? say("no entries") : entriesText(prevLogIndex + 1, entries.length, say);
-  return say(
+    entries.length === 0 ? t("no entries") : entriesText(prevLogIndex + 1, entries.length, t);
+  return t(
     "AppendEntries arrives from {0}: prevLogIndex {1}, prevLogTerm {2}, {3}.",
     from,
     prevLogIndex,
@@ -211,45 +211,43 @@ function receivedText(message: Message, { say, nameOf }: Words): string | undefi
   );
 }
 
-function deedText(event: TraceEvent, { say, nameOf }: Words): string | undefined {
+function deedText(event: TraceEvent, { t, nameOf }: Words): string | undefined {
   const name = event.node === null ? "" : nameOf(event.node);
   switch (event.kind) {
     case "termChanged":
-      return say("{0} moves to term {1}.", name, event.term);
+      return t("{0} moves to term {1}.", name, event.term);
     case "truncated":
-      return say("{0} deletes its conflicting entries, from index {1} on.", name, event.from);
+      return t("{0} deletes its conflicting entries, from index {1} on.", name, event.from);
     case "appended":
-      return say("{0} appends {1}.", name, entriesText(event.first, event.entries.length, say));
+      return t("{0} appends {1}.", name, entriesText(event.first, event.entries.length, t));
     case "restored":
-      return say("{0} installs the snapshot.", name);
+      return t("{0} installs the snapshot.", name);
     case "sent":
-      return replyText(event.message, name, say);
+      return replyText(event.message, name, t);
     default:
       return undefined;
   }
 }
 
-function replyText(message: Message, name: string, say: Say): string | undefined {
+function replyText(message: Message, name: string, t: Translate): string | undefined {
   if (message.kind === "InstallSnapshotReply" && message.outcome.kind === "installed") {
-    return say("{0} confirms the snapshot.", name);
+    return t("{0} confirms the snapshot.", name);
   }
   if (message.kind !== "AppendEntriesReply") return undefined;
   const { outcome } = message;
   return outcome.success
-    ? say("{0} confirms that its log matches up to index {1}.", name, outcome.matchIndex)
-    : say("{0} rejects the request with prevLogIndex {1}.", name, outcome.prevLogIndex);
+    ? t("{0} confirms that its log matches up to index {1}.", name, outcome.matchIndex)
+    : t("{0} rejects the request with prevLogIndex {1}.", name, outcome.prevLogIndex);
 }
 
-function entriesText(first: LogIndex, count: number, say: Say): string {
-  return count === 1
-    ? say("entry {0}", first)
-    : say("entries {0} to {1}", first, first + count - 1);
+function entriesText(first: LogIndex, count: number, t: Translate): string {
+  return count === 1 ? t("entry {0}", first) : t("entries {0} to {1}", first, first + count - 1);
 }
 
 function stepsTable(
   rows: readonly (readonly string[])[],
   name: string,
-  say: Say,
+  t: Translate,
 ): readonly Block[] {
   if (rows.length === 0) return [];
   const left = rows.length - maxSteps;
@@ -257,10 +255,7 @@ function stepsTable(
   const shown =
     left < 2
       ? rows
-      : [...rows.slice(0, half), ["…", say("{0} more steps", left)], ...rows.slice(-half)];
-  const columns = [
-    { title: say("Time"), looks: "number" },
-    { title: say("What happens") },
-  ] as const;
-  return [{ kind: "table", caption: say("After {0} restarts", name), columns, rows: shown }];
+      : [...rows.slice(0, half), ["…", t("{0} more steps", left)], ...rows.slice(-half)];
+  const columns = [{ title: t("Time"), looks: "number" }, { title: t("What happens") }] as const;
+  return [{ kind: "table", caption: t("After {0} restarts", name), columns, rows: shown }];
 }

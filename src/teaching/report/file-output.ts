@@ -10,14 +10,14 @@ import { withoutPaths } from "./without-paths.ts";
  * at the first crash of a leader. The scripts of the lab print no times.
  */
 export function outputIn(view: FolderView, words: Words): readonly OutputColumns[] {
-  const { say } = words;
+  const { t } = words;
   const { nodes, lines, crash } = readOutput(view, words);
-  if (crash === undefined) return inColumns(nodes, lines, say("The output of each node"), words);
+  if (crash === undefined) return inColumns(nodes, lines, t("The output of each node"), words);
   const before = lines.filter(({ date }) => date <= crash.date);
   const after = lines.filter(({ date }) => date > crash.date);
   return [
-    ...inColumns(nodes, before, say("Before {0} crashes", crash.node), words),
-    ...inColumns(nodes, after, say("After {0} crashes", crash.node), words),
+    ...inColumns(nodes, before, t("Before {0} crashes", crash.node), words),
+    ...inColumns(nodes, after, t("After {0} crashes", crash.node), words),
   ];
 }
 
@@ -55,11 +55,7 @@ interface DatedLine extends ReportOutputLine {
   readonly isFall: boolean;
 }
 
-function linesOf(
-  nodeOutput: NodeOutputDocument,
-  node: string,
-  { say }: Words,
-): readonly DatedLine[] {
+function linesOf(nodeOutput: NodeOutputDocument, node: string, { t }: Words): readonly DatedLine[] {
   return nodeOutput.lines.lines.flatMap(({ term, role, said }, at) => {
     const line = lineOf(nodeOutput, at).trim();
     if (line === "") return [];
@@ -69,7 +65,7 @@ function linesOf(
       return [{ ...about, date: "", time: "", standing: "", text: line }];
     }
     const [date = "", , , ...words] = line.split(" | ");
-    const standing = say("term {0}, {1}", term ?? "?", role);
+    const standing = t("term {0}, {1}", term ?? "?", role);
     return [{ ...about, date, time: date.slice(11), standing, text: words.join(" | ") }];
   });
 }
@@ -78,7 +74,7 @@ const importantKinds: ReadonlySet<NodeOutputDocument["lines"]["lines"][number]["
   new Set(["leads", "wrote", "stopped"] as const);
 
 /** A table of the leader of each term. It is made from node output that names the term in each line. */
-export function leadersTable({ nodeOutputs }: FolderView, { say }: Words): readonly Table[] {
+export function leadersTable({ nodeOutputs }: FolderView, { t }: Words): readonly Table[] {
   const rows = nodeOutputs
     .flatMap(({ node, facts, text, lines }) => {
       return [...facts.ledAt].map(([term, line]) => {
@@ -90,12 +86,12 @@ export function leadersTable({ nodeOutputs }: FolderView, { say }: Words): reado
   if (rows.length === 0) return [];
   const shown = rows.slice(-24);
   const columns = [
-    { title: say("Term"), looks: "number" },
-    { title: say("Leader") },
-    { title: say("Since") },
+    { title: t("Term"), looks: "number" },
+    { title: t("Leader") },
+    { title: t("Since") },
   ] as const;
   const caption =
-    shown.length === rows.length ? say("Leaders") : say("The last {0} leaders", shown.length);
+    shown.length === rows.length ? t("Leaders") : t("The last {0} leaders", shown.length);
   return [
     {
       kind: "table",
@@ -107,10 +103,7 @@ export function leadersTable({ nodeOutputs }: FolderView, { say }: Words): reado
 }
 
 /** Tables of the leaders in the logs of other programs: one table for each test, region or range. */
-export function leadersInLogs(
-  { labLogs }: FolderView,
-  { say }: Pick<Words, "say">,
-): readonly Table[] {
+export function leadersInLogs({ labLogs }: FolderView, { t }: Pick<Words, "t">): readonly Table[] {
   return accountsOf(clustersIn(labLogs))
     .filter(({ history }) => history.leaderships.length > 0)
     .slice(-maxTables)
@@ -118,21 +111,21 @@ export function leadersInLogs(
       const shown = leaderships.slice(-24);
       const leaders =
         shown.length === leaderships.length
-          ? say("Leaders")
-          : say("The last {0} leaders", shown.length);
+          ? t("Leaders")
+          : t("The last {0} leaders", shown.length);
       const title = name === "" ? leaders : `${name}: ${leaders}`;
       const caveats = [
-        ...(guess === undefined ? [] : [say("guessed from the wording")]),
-        ...(guess !== undefined || isAtLeast.leaderships ? [say("there may be more")] : []),
+        ...(guess === undefined ? [] : [t("guessed from the wording")]),
+        ...(guess !== undefined || isAtLeast.leaderships ? [t("there may be more")] : []),
         ...doubts.map(({ summary }) => summary),
       ];
       return {
         kind: "table",
         caption: caveats.length === 0 ? title : `${title} (${caveats.join("; ")})`,
         columns: [
-          { title: say("Term"), looks: "number" },
-          { title: say("Leader") },
-          { title: say("Where"), looks: "code" },
+          { title: t("Term"), looks: "number" },
+          { title: t("Leader") },
+          { title: t("Where"), looks: "code" },
         ],
         rows: shown.map(({ term, leader, file, line }) => [
           String(term ?? "?"),

@@ -6,13 +6,13 @@ import { joined } from "../../views/wording/index.ts";
 const maxNames = 6;
 
 /** Lists nodes for a sentence: `node1, node2 and node3`. If there are many, it says only how many. */
-export function namesText(nodes: readonly NodeId[], { say, nameOf }: Words): string {
-  return listedNames(nodes.map(nameOf).toSorted(inOrder), say);
+export function namesText(nodes: readonly NodeId[], { t, nameOf }: Words): string {
+  return listedNames(nodes.map(nameOf).toSorted(inOrder), t);
 }
 
 /** Like `namesText`, for names instead of the ids of nodes. */
-export function listedNames(names: readonly string[], say: Words["say"]): string {
-  return names.length > maxNames ? say("{0} nodes", names.length) : joined(names, say);
+export function listedNames(names: readonly string[], t: Words["t"]): string {
+  return names.length > maxNames ? t("{0} nodes", names.length) : joined(names, t);
 }
 
 /** Sorts numbers in names by value, so that `node2` comes before `node10`. */

@@ -112,12 +112,12 @@ function comparisonOf(
   ending: Ending,
   all: readonly Stored[],
   without: readonly string[],
-  { say }: Words,
+  { t }: Words,
 ): FileComparison {
-  const sentences = [comparedText(all, ending, say)];
+  const sentences = [comparedText(all, ending, t)];
   for (const { node, start } of all.slice(0, maxFiles).filter((each) => each.start > 0)) {
     sentences.push(
-      say(
+      t(
         "The log of {0} begins after entry {1}: a snapshot holds the earlier entries.",
         node,
         start,
@@ -125,16 +125,16 @@ function comparisonOf(
     );
   }
   if (without.length > 0) {
-    const names = listedNames(without, say);
+    const names = listedNames(without, t);
     sentences.push(
       without.length === 1
-        ? say("{0} has no {1} file.", names, ending)
-        : say("{0} have no {1} files.", names, ending),
+        ? t("{0} has no {1} file.", names, ending)
+        : t("{0} have no {1} files.", names, ending),
     );
   }
   const hidden = all.slice(maxFiles).map(({ node }) => node);
   if (hidden.length > 0)
-    sentences.push(say("The files of {0} are left out.", listedNames(hidden, say)));
+    sentences.push(t("The files of {0} are left out.", listedNames(hidden, t)));
   const files = [...grouped(all.slice(0, maxFiles), versionOf).values()].flatMap((equal) => {
     const [first] = equal;
     if (first === undefined) return [];
@@ -142,10 +142,10 @@ function comparisonOf(
       const isNamed = !file.startsWith(node.replaceAll(":", "_"));
       return { name: file, node: isNamed ? node : "" };
     });
-    return { copies, rows: rowsOf(first, ending === ".log" ? all : [], say) };
+    return { copies, rows: rowsOf(first, ending === ".log" ? all : [], t) };
   });
   if (files.some(({ rows }) => rows.some(({ kind }) => kind === "different"))) {
-    sentences.push(say("Lines that are not in every file are in bold."));
+    sentences.push(t("Lines that are not in every file are in bold."));
   }
   return { kind: "files", file: ending, text: sentences.join(" "), files };
 }
@@ -154,25 +154,25 @@ function versionOf({ start, lines }: Stored): string {
   return [start, ...lines].join("\n");
 }
 
-function comparedText(all: readonly Stored[], ending: Ending, say: Words["say"]): string {
+function comparedText(all: readonly Stored[], ending: Ending, t: Words["t"]): string {
   const versions = new Set(all.map(versionOf)).size;
   if (versions > 1) {
     return ending === ".storage"
-      ? say("Each node stores its own term and vote, so these files may differ.")
-      : say("The {0} files differ: there are {1} versions.", ending, versions);
+      ? t("Each node stores its own term and vote, so these files may differ.")
+      : t("The {0} files differ: there are {1} versions.", ending, versions);
   }
   const names = listedNames(
     all.map(({ node }) => node),
-    say,
+    t,
   );
   if (all[0]?.lines.length === 0) {
     return all.length === 1
-      ? say("The {0} file of {1} is empty.", ending, names)
-      : say("The {0} files of {1} are empty.", ending, names);
+      ? t("The {0} file of {1} is empty.", ending, names)
+      : t("The {0} files of {1} are empty.", ending, names);
   }
   return all.length === 1
-    ? say("This is the {0} file of {1}.", ending, names)
-    : say("The {0} file is the same on {1}.", ending, names);
+    ? t("This is the {0} file of {1}.", ending, names)
+    : t("The {0} file is the same on {1}.", ending, names);
 }
 
 /** Blank lines at the end make no other version of a file. */
@@ -185,7 +185,7 @@ function linesOf(text: string): readonly string[] {
 function rowsOf(
   { lines, start }: Stored,
   others: readonly Stored[],
-  say: Words["say"],
+  t: Words["t"],
 ): readonly FileRow[] {
   const isDifferent = (line: string, at: number): boolean =>
     others.some(
@@ -204,7 +204,7 @@ function rowsOf(
       left++;
       continue;
     }
-    if (left > 0) rows.push({ kind: "gap", text: moreLinesText(left, say) });
+    if (left > 0) rows.push({ kind: "gap", text: moreLinesText(left, t) });
     left = 0;
     rows.push({
       kind: isDifferent(line, at) ? "different" : "same",

@@ -36,7 +36,7 @@ export function isImportant({ sign }: Pick<NodeOutputLine, "sign">): boolean {
 export function outputExcerptOf(
   lines: readonly ReportOutputLine[],
   maxLines: number,
-  { say }: Pick<Words, "say">,
+  { t }: Pick<Words, "t">,
 ): readonly ExcerptLine[] {
   const kept = chosen(unlike(lines), maxLines);
   const told: ExcerptLine[] = [];
@@ -44,7 +44,7 @@ export function outputExcerptOf(
   const close = (): void => {
     // One or two lines take no more room than the note that they are missing.
     if (left.length <= 2) told.push(...left.map((line) => ({ kind: "line", ...line }) as const));
-    else told.push({ kind: "gap", text: moreLinesText(left.length, say) });
+    else told.push({ kind: "gap", text: moreLinesText(left.length, t) });
     left = [];
   };
   for (const line of lines) {
@@ -57,8 +57,8 @@ export function outputExcerptOf(
   return told;
 }
 
-export function moreLinesText(count: number, say: Words["say"]): string {
-  return count === 1 ? say("1 more line") : say("{0} more lines", count);
+export function moreLinesText(count: number, t: Words["t"]): string {
+  return count === 1 ? t("1 more line") : t("{0} more lines", count);
 }
 
 /** This many columns fit side by side on a page, and this many lines into one of them. */
@@ -74,7 +74,7 @@ export function inColumns(
   nodes: readonly string[],
   lines: readonly ReportOutputLine[],
   caption: string,
-  words: Pick<Words, "say">,
+  words: Pick<Words, "t">,
 ): readonly OutputColumns[] {
   if (lines.length === 0) return [];
   const all = nodes.map((node) => {
@@ -91,7 +91,7 @@ export function inColumns(
   const shown =
     kept.size === all.length
       ? caption
-      : words.say("{0} ({1} of {2} nodes)", caption, kept.size, all.length);
+      : words.t("{0} ({1} of {2} nodes)", caption, kept.size, all.length);
   return parts.map((part) => ({ kind: "output", caption: shown, columns: part }));
 }
 

@@ -10,8 +10,8 @@ import { isUnbroken, type Story } from "./story.ts";
 /** Shows that too few nodes elect nobody (§5.2), and how the cluster got a leader again. */
 export function outageSection(telling: Telling): Section {
   const { story, words } = telling;
-  const { say, nameOf } = words;
-  const heading = say("No majority, no leader");
+  const { t, nameOf } = words;
+  const heading = t("No majority, no leader");
   const histories = story.test === undefined ? story.parts.map(({ history }) => history) : [];
   const outage = outageIn(histories);
   if (outage === undefined) return { heading, blocks: [] };
@@ -23,8 +23,8 @@ export function outageSection(telling: Telling): Section {
   );
   const texts = [
     ...crashTexts(last, telling),
-    say("Of the {0} nodes, that leaves only {1}.", nodes.size, namesText(running, words)),
-    say(
+    t("Of the {0} nodes, that leaves only {1}.", nodes.size, namesText(running, words)),
+    t(
       "While the others are down, {0} asks for votes {1} times, and gets no majority. Its term is then {2}.",
       nameOf(node),
       attempts,
@@ -33,8 +33,8 @@ export function outageSection(telling: Telling): Section {
   ];
   const end =
     recovery === null
-      ? say("The report shows no leader after that.")
-      : say(
+      ? t("The report shows no leader after that.")
+      : t(
           "After a restart, a majority is running again. At {0}, {1} is the leader of term {2}.",
           timeOf(inStory(recovery, story), telling),
           nameOf(recovery.leader),
@@ -62,21 +62,21 @@ const eventsToSave = 32;
 
 /** The latest crash before a moment, unless it was in another run or a gap may hide a later one. */
 function crashTexts(moment: PartMoment, { story, words }: Telling): string[] {
-  const { say, nameOf } = words;
+  const { t, nameOf } = words;
   const fall = story.falls.findLast((each) => orderOf(each) < orderOf(moment));
   if (fall === undefined || !isUnbroken(fall.part, moment.part)) {
-    return [say("Too many nodes have crashed.")];
+    return [t("Too many nodes have crashed.")];
   }
-  const [name, when] = [nameOf(fall.node), whenText(fall, say)];
+  const [name, when] = [nameOf(fall.node), whenText(fall, t)];
   return [
     fall.term === undefined
-      ? say("{0} goes down at {1}.", name, when)
+      ? t("{0} goes down at {1}.", name, when)
       : leaderFallText(fall, fall.term, when, words),
   ];
 }
 
 function timeOf({ part, seq }: PartMoment, { words }: Telling): string {
-  return whenText({ part, time: part.history.timeAt(seq) }, words.say);
+  return whenText({ part, time: part.history.timeAt(seq) }, words.t);
 }
 
 function inStory({ history, seq }: HistoryMoment, { parts }: Story): PartMoment {

@@ -2,7 +2,7 @@ import type { Member } from "../../cluster/index.ts";
 import { lastIndex, termAt, type LogIndex, type Millis, type Term } from "../../raft/index.ts";
 import { clusterCommit, type History } from "../../run/history/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import { timeText, type Say } from "../../views/wording/index.ts";
+import { timeText, type Translate } from "../../views/wording/index.ts";
 
 /** A run, or a piece of a long one. A cluster that is started again begins a new run, at the time 0. */
 export interface RunPart {
@@ -116,15 +116,15 @@ export function commitAt({ part, seq }: PartMoment): KnownCommit {
 /** A time for a sentence, with its run if there are several. */
 export function whenText(
   { part, time }: { readonly part: ToldPart; readonly time: Millis },
-  say: Say,
+  t: Translate,
 ): string {
   const text = timeText(time, 10);
-  return part.namesRun ? say("{0} of run {1}", text, part.run) : text;
+  return part.namesRun ? t("{0} of run {1}", text, part.run) : text;
 }
 
 /** A caption, with its run if there are several. */
-export function inRunText({ namesRun, run }: ToldPart, caption: string, say: Say): string {
-  return namesRun ? say("Run {0}: {1}", run, caption) : caption;
+export function inRunText({ namesRun, run }: ToldPart, caption: string, t: Translate): string {
+  return namesRun ? t("Run {0}: {1}", run, caption) : caption;
 }
 
 /** The cell of a table's column Run. It is empty if there is only one run. */

@@ -86,7 +86,7 @@ export class Figures {
     const session = new PanelSession({
       history,
       members,
-      say: words.say,
+      t: words.t,
       source: () => ({ ...stoppedSource, ...(about && { about }) }),
     });
     session.request({ kind: "look", first: null, columns: logTableColumns });
@@ -111,14 +111,14 @@ export interface FiguresOptions {
   readonly hasOnlyLogs?: boolean;
 }
 
-function alternativeOf(kind: PictureKind, { say }: Words): string {
+function alternativeOf(kind: PictureKind, { t }: Words): string {
   switch (kind) {
     case "cluster":
-      return say("The nodes of the cluster, with the messages between them");
+      return t("The nodes of the cluster, with the messages between them");
     case "logs":
-      return say("The logs of all nodes, one row per node");
+      return t("The logs of all nodes, one row per node");
     case "time":
-      return say("The messages between the nodes over time, one line per node");
+      return t("The messages between the nodes over time, one line per node");
     default:
       return unreachable(kind);
   }

@@ -1,5 +1,5 @@
 import { visible } from "../../cluster/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import {
   answersFileName,
   isGarbledName,
@@ -38,9 +38,9 @@ export interface PracticePart {
 export function practicePart(
   read: ReadAnswers,
   task: PracticeTask | undefined,
-  say: Say,
+  t: Translate,
 ): PracticePart {
-  const heading = say("Puzzles and practice questions");
+  const heading = t("Puzzles and practice questions");
   if (read.kind === "unreadable") {
     return { section: { heading, blocks: [paragraph(read.problem)] }, name: "" };
   }
@@ -52,21 +52,25 @@ export function practicePart(
     questionKinds.filter((kind) => answers.questions.has(kind));
   const blocks = [
     ...problems.map(paragraph),
-    ...puzzles.flatMap((puzzle) => puzzleBlocks(puzzle, answers, say)),
-    ...kinds.flatMap((kind) => questionBlocks(kind, answers, say)),
+    ...puzzles.flatMap((puzzle) => puzzleBlocks(puzzle, answers, t)),
+    ...kinds.flatMap((kind) => questionBlocks(kind, answers, t)),
   ];
   return { section: { heading, blocks }, name: answers.name };
 }
 
-function puzzleBlocks(puzzle: AskedPuzzle, answers: PracticeAnswers, say: Say): readonly Block[] {
+function puzzleBlocks(
+  puzzle: AskedPuzzle,
+  answers: PracticeAnswers,
+  t: Translate,
+): readonly Block[] {
   const moves = answers.puzzles.get(puzzle.id);
-  const { title, goal, made, result } = playedAgain(puzzle, moves ?? [], say);
+  const { title, goal, made, result } = playedAgain(puzzle, moves ?? [], t);
   const heading = { kind: "heading", text: title } as const;
-  if (moves === undefined) return [heading, paragraph(say("This puzzle is not solved yet."))];
+  if (moves === undefined) return [heading, paragraph(t("This puzzle is not solved yet."))];
   const list = { kind: "list", items: made, isNumbered: true } as const;
   return [
     heading,
-    paragraph(say("Goal: {0}", goal)),
+    paragraph(t("Goal: {0}", goal)),
     ...(made.length === 0 ? [] : [list]),
     paragraph(result),
   ];
@@ -74,17 +78,21 @@ function puzzleBlocks(puzzle: AskedPuzzle, answers: PracticeAnswers, say: Say): 
 
 const maxShown = 20;
 
-function questionBlocks(kind: QuestionKind, answers: PracticeAnswers, say: Say): readonly Block[] {
-  const heading = { kind: "heading", text: questionTitleOf(kind, say) } as const;
+function questionBlocks(
+  kind: QuestionKind,
+  answers: PracticeAnswers,
+  t: Translate,
+): readonly Block[] {
+  const heading = { kind: "heading", text: questionTitleOf(kind, t) } as const;
   const given = answers.questions.get(kind) ?? [];
-  if (given.length === 0) return [heading, paragraph(say("No question is answered yet."))];
+  if (given.length === 0) return [heading, paragraph(t("No question is answered yet."))];
   const judged = given.map((answer) => {
-    const question = questionOf(kind, questionSeed(answer.name, kind, answer.number), say);
-    return { isRight: isRightAnswer(question, answer.picks), rows: rowsOf(question, answer, say) };
+    const question = questionOf(kind, questionSeed(answer.name, kind, answer.number), t);
+    return { isRight: isRightAnswer(question, answer.picks), rows: rowsOf(question, answer, t) };
   });
   const garbled = given.find(({ name }, at) => isGarbledName(name) && judged[at]?.isRight !== true);
   if (garbled !== undefined) {
-    const text = say(
+    const text = t(
       "The name “{0}” seems damaged, so these answers cannot be marked. The questions are generated from the name: correct it in {1}.",
       visible(garbled.name),
       answersFileName,
@@ -92,28 +100,28 @@ function questionBlocks(kind: QuestionKind, answers: PracticeAnswers, say: Say):
     return [heading, paragraph(text)];
   }
   const right = judged.filter(({ isRight }) => isRight).length;
-  const tally = say("{0} right of {1} answered", right, given.length);
+  const tally = t("{0} right of {1} answered", right, given.length);
   const columns = [
-    { title: say("Number"), looks: "number" },
-    { title: say("Question") },
-    { title: say("Answer") },
-    { title: say("Result") },
+    { title: t("Number"), looks: "number" },
+    { title: t("Question") },
+    { title: t("Answer") },
+    { title: t("Result") },
   ] as const;
-  const caption = given.length > maxShown ? say("{0}; the last {1}", tally, maxShown) : tally;
+  const caption = given.length > maxShown ? t("{0}; the last {1}", tally, maxShown) : tally;
   const rows = judged.slice(-maxShown).flatMap((each) => each.rows);
   return [heading, { kind: "table", caption, columns, rows }];
 }
 
 /** One row for each part of the question. */
-function rowsOf({ parts }: Question, { number, picks }: GivenAnswer, say: Say): Table["rows"] {
+function rowsOf({ parts }: Question, { number, picks }: GivenAnswer, t: Translate): Table["rows"] {
   return parts.map((part, at) => {
     const picked = picks[at] ?? [];
     // An edited file may pick anything, and any number of times.
     const labels = picked.slice(0, part.options.length).map((id) => {
       return part.options.find((option) => option.id === id)?.label ?? visible(id.slice(0, 20));
     });
-    const verdict = outcomeOf(part, picked).isRight ? say("right") : say("wrong");
-    const result = at < picks.length ? verdict : say("not answered");
+    const verdict = outcomeOf(part, picked).isRight ? t("right") : t("wrong");
+    const result = at < picks.length ? verdict : t("not answered");
     return [at === 0 ? String(number) : "", part.prompt, labels.join(", "), result];
   });
 }

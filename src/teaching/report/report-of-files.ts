@@ -17,8 +17,8 @@ import { entriesTable } from "./tables.ts";
 
 /** Makes a report from the node files in a folder, whether raftos or Raft Lab wrote them. */
 export function reportOfFiles(lab: LabFolder, options: ReportOptions): Report {
-  const { title, name, say, draw, questions = [], leftOut = [] } = options;
-  const words: Words = { say, nameOf: (id) => id };
+  const { title, name, t, draw, questions = [], leftOut = [] } = options;
+  const words: Words = { t, nameOf: (id) => id };
   const view = lab.view();
   const figures = new Figures({
     history: historyOf(lab.logs()),
@@ -28,65 +28,65 @@ export function reportOfFiles(lab: LabFolder, options: ReportOptions): Report {
     hasOnlyLogs: true,
   });
   const sections: readonly Section[] = [
-    questionsSection(questions, say),
+    questionsSection(questions, t),
     {
-      heading: say("The nodes"),
+      heading: t("The nodes"),
       blocks: [paragraph(limitsText(view, words)), ...nodesTable(view, words)],
     },
     {
-      heading: say("Node output"),
+      heading: t("Node output"),
       blocks: [
         ...leadersTable(view, words),
         ...leadersInLogs(view, words),
         ...outputIn(view, words),
       ],
     },
-    { heading: say("The entries"), blocks: entriesBlocks(lab, figures, words) },
+    { heading: t("The entries"), blocks: entriesBlocks(lab, figures, words) },
     filesSection(filesIn(view), words),
     contradictionsSection(lab, words),
     ...(options.practice === undefined ? [] : [options.practice]),
     leftOutSection(leftOut, words),
   ];
   return {
-    title: title ?? say("Raft lab report"),
+    title: title ?? t("Raft lab report"),
     name: name ?? null,
     date: null,
     summary: "",
-    labels: labelsIn(say),
+    labels: labelsIn(t),
     sections: sections.filter(({ blocks }) => blocks.length > 0),
   };
 }
 
 /** Tells the reader what node files do not record, and so what the report lacks. */
-function limitsText({ nodeOutputs, labLogs }: FolderView, { say }: Words): string {
+function limitsText({ nodeOutputs, labLogs }: FolderView, { t }: Words): string {
   const haveTerms = labLogs.length > 0 || nodeOutputs.some(({ facts }) => facts.ledAt.size > 0);
   return haveTerms
-    ? say(
+    ? t(
         "This report is based on the node files. They do not record the messages between the nodes, so there are no pictures of the elections.",
       )
-    : say(
+    : t(
         "This report is based on the node files. They record neither the messages between the nodes nor when a term began, so the elections are left out.",
       );
 }
 
-function nodesTable(view: FolderView, { say }: Words): readonly Table[] {
+function nodesTable(view: FolderView, { t }: Words): readonly Table[] {
   const nodes = [...new Set([...view.storages, ...view.logs].map(({ node }) => node))].toSorted();
   if (nodes.length === 0) return [];
   const rows = nodes.map((node) => {
     const storage = view.storageOf.get(node)?.storage;
     const shape = view.logOf.get(node)?.shape;
     const last = shape === undefined ? "" : String(shape.firstIndex + shape.entries.length - 1);
-    const vote = storage === undefined ? "" : (storage.votedFor ?? say("none"));
+    const vote = storage === undefined ? "" : (storage.votedFor ?? t("none"));
     return [nameOf(node, view), storage === undefined ? "" : String(storage.term), vote, last];
   });
   const columns = [
-    { title: say("Node") },
-    { title: say("Term"), looks: "number" },
-    { title: say("Vote"), looks: "code" },
-    { title: say("Last entry"), looks: "number" },
+    { title: t("Node") },
+    { title: t("Term"), looks: "number" },
+    { title: t("Vote"), looks: "code" },
+    { title: t("Last entry"), looks: "number" },
   ] as const;
   return [
-    { kind: "table", caption: say("Each node's state, from its .storage and .log"), columns, rows },
+    { kind: "table", caption: t("Each node's state, from its .storage and .log"), columns, rows },
   ];
 }
 
@@ -113,15 +113,15 @@ function entriesBlocks(lab: LabFolder, figures: Figures, words: Words): readonly
 
 const maxProblems = 16;
 
-export function contradictionsSection(lab: LabFolder, { say }: Pick<Words, "say">): Section {
-  return { heading: say("Contradictions between the files"), blocks: problemsBlocks(lab, say) };
+export function contradictionsSection(lab: LabFolder, { t }: Pick<Words, "t">): Section {
+  return { heading: t("Contradictions between the files"), blocks: problemsBlocks(lab, t) };
 }
 
 /** The messages of own nodes say nothing about their files, so the report says how those compare. */
 export function ownContradictions(
   { about }: Pick<RunToReport, "about">,
   lab: LabFolder,
-  words: Pick<Words, "say">,
+  words: Pick<Words, "t">,
 ): readonly Section[] {
   const { logs } = lab.view();
   const areCompared = logs.length > 1 && logs.every(({ shape }) => !shape.isPacked);
@@ -136,23 +136,23 @@ function isContradiction(problem: Problem): boolean {
   return isSerious(problem) && problem.rule !== "blank-last-line";
 }
 
-function problemsBlocks(lab: LabFolder, say: Words["say"]): readonly Block[] {
+function problemsBlocks(lab: LabFolder, t: Words["t"]): readonly Block[] {
   const all = causesIn(lab).filter(isContradiction);
   if (all.length === 0)
-    return [paragraph(say("Raft Lab found no contradictions between the files."))];
+    return [paragraph(t("Raft Lab found no contradictions between the files."))];
   const rows = all.slice(0, maxProblems).map((problem) => {
     const { file, range } = problem.at;
-    const severity = problem.severity === "error" ? say("error") : say("warning");
+    const severity = problem.severity === "error" ? t("error") : t("warning");
     return [severity, `${file}:${range.start.line + 1}`, messageOf(problem)];
   });
   const columns = [
-    { title: say("Kind") },
-    { title: say("Where"), looks: "code" },
-    { title: say("What is wrong") },
+    { title: t("Kind") },
+    { title: t("Where"), looks: "code" },
+    { title: t("What is wrong") },
   ] as const;
   const left = all.length - rows.length;
   return [
-    { kind: "table", caption: say("What Raft Lab found"), columns, rows },
-    ...(left > 0 ? [paragraph(say("The table leaves out {0} more.", left))] : []),
+    { kind: "table", caption: t("What Raft Lab found"), columns, rows },
+    ...(left > 0 ? [paragraph(t("The table leaves out {0} more.", left))] : []),
   ];
 }

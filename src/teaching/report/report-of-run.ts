@@ -69,42 +69,38 @@ export interface ReportOptions {
   readonly practice?: Section;
   /** Sentences about files that the report should carry, but cannot. */
   readonly leftOut?: readonly string[];
-  readonly say: Words["say"];
+  readonly t: Words["t"];
   readonly draw: Draw;
 }
 
 /** Makes the report of a run that was recorded event by event. */
 export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
-  const { title, name, say, questions = [], leftOut = [] } = options;
+  const { title, name, t, questions = [], leftOut = [] } = options;
   const { about } = run;
   const drawn = { count: 0 };
-  const told = toldByTask(run, (each) => toldRun(each, options, drawn), say);
-  const words: Words = { say, nameOf: (id) => id };
+  const told = toldByTask(run, (each) => toldRun(each, options, drawn), t);
+  const words: Words = { t, nameOf: (id) => id };
   const sections = [
-    questionsSection(questions, say),
+    questionsSection(questions, t),
     ...told.sections,
     ...(options.practice === undefined ? [] : [options.practice]),
     leftOutSection([...told.leftOut, ...leftOut], words),
   ] satisfies readonly Section[];
   return {
-    title: title ?? say("Raft lab report"),
+    title: title ?? t("Raft lab report"),
     name: name ?? null,
     date: about === null || about.date === null ? null : dateText(about.date),
     summary: told.summary,
-    labels: labelsIn(say),
+    labels: labelsIn(t),
     sections: sections.filter(({ blocks }) => blocks.length > 0),
   };
 }
 
 /** `drawn` counts the figures of the whole report. */
-function toldRun(
-  run: RunToReport,
-  { say, draw }: ReportOptions,
-  drawn: { count: number },
-): ToldRun {
+function toldRun(run: RunToReport, { t, draw }: ReportOptions, drawn: { count: number }): ToldRun {
   const { history, members: first, about, kept } = run;
   const story = storyOf(partsToTell(run), kept?.lacksEnd ?? false);
-  const words = { say, nameOf: namesIn(story) };
+  const words = { t, nameOf: namesIn(story) };
   const members = history.membersAt(story.to, first);
   const isOfScripts = about?.run?.kind === "ownNodes" && about.run.wire === "raftos";
   const figures = new Figures(
@@ -128,7 +124,7 @@ function toldRun(
     historySection(telling),
     entriesSection(telling),
     filesSection(files, words),
-    { heading: say("The rules of Raft"), blocks: findingsBlocks(story, run.verdicts, words) },
+    { heading: t("The rules of Raft"), blocks: findingsBlocks(story, run.verdicts, words) },
     ...(run.contradictions ?? []),
   ];
   return {
@@ -158,30 +154,30 @@ function partsToTell({ history, members, about, kept }: RunToReport): readonly R
 const maxGaps = 6;
 
 /** Says where the story has gaps. */
-function gapTexts({ parts, last, gaps }: Story, say: Words["say"]): readonly string[] {
+function gapTexts({ parts, last, gaps }: Story, t: Words["t"]): readonly string[] {
   const when = (part: ToldPart, seq: number) => {
-    return whenText({ part, time: part.history.timeAt(seq) }, say);
+    return whenText({ part, time: part.history.timeAt(seq) }, t);
   };
   const texts = parts.flatMap((part, at) => {
     const before = parts[at - 1];
     if (!part.isAfterGap) return [];
     if (before !== undefined) {
       const [from, to] = [when(before, before.to), when(part, part.from)];
-      return say("What happened between {0} and {1} was not kept.", from, to);
+      return t("What happened between {0} and {1} was not kept.", from, to);
     }
     return part.from === 0
-      ? say("The cluster has run before, but those runs are missing here.")
-      : say(
+      ? t("The cluster has run before, but those runs are missing here.")
+      : t(
           "The report begins at {0}. It does not show the earlier part of the run.",
           when(part, part.from),
         );
   });
   return [
     ...texts.slice(0, maxGaps),
-    ...(texts.length > maxGaps ? [say("There are more such gaps.")] : []),
+    ...(texts.length > maxGaps ? [t("There are more such gaps.")] : []),
     ...(gaps > last.gaps
       ? [
-          say(
+          t(
             "What happened after {0} was not kept. The report ends there, but it shows the node files as they are now.",
             when(last, last.to),
           ),
@@ -195,33 +191,31 @@ function leftOutTexts(
   { about, problem, missing = [], contradictions = [] }: RunToReport,
   { story, nodeOutputs, words }: Telling,
 ): readonly string[] {
-  const { say } = words;
+  const { t } = words;
   const { shown, all } = nodeOutputs.counts;
   const texts: string[] = [];
   if (problem !== null) texts.push(problem);
   texts.push(...missing);
-  if (about?.run?.kind === "ownNodes" && contradictions.length === 0) texts.push(unseenText(say));
+  if (about?.run?.kind === "ownNodes" && contradictions.length === 0) texts.push(unseenText(t));
   const { start } = story.history;
-  texts.push(...gapTexts(story, say));
+  texts.push(...gapTexts(story, t));
   if (story.gaps === 0 && story.parts.length === 1 && start.seq > 0 && story.from === start.seq) {
     const time = timeText(start.time, 10);
-    texts.push(
-      say("The report begins at {0}. It does not show the earlier part of the run.", time),
-    );
+    texts.push(t("The report begins at {0}. It does not show the earlier part of the run.", time));
   }
   const { length } = story.history.timeline.chapters;
   if (length > 1)
-    texts.push(say("The recording contains {0} tests. This report is about one of them.", length));
+    texts.push(t("The recording contains {0} tests. This report is about one of them.", length));
   if (nodeOutputs.hasHarmlessErrors) {
     texts.push(
-      say(
+      t(
         "The node output leaves out a harmless AttributeError, which raftos prints from Python 3.8 on when a follower applies an entry.",
       ),
     );
   }
   if (shown < all) {
     texts.push(
-      say(
+      t(
         "The report shows {0} of the {1} lines of node output. Open the run in Raft Lab to read them all.",
         shown,
         all,
@@ -231,16 +225,16 @@ function leftOutTexts(
   return texts;
 }
 
-export function labelsIn(say: Words["say"]): Labels {
+export function labelsIn(t: Words["t"]): Labels {
   return {
-    language: say("en"),
-    name: say("Name"),
-    date: say("Date"),
-    studentNumber: say("Student number"),
-    figure: say("Figure"),
-    important: say("important"),
-    answer: say("Answer"),
-    hint: say(
+    language: t("en"),
+    name: t("Name"),
+    date: t("Date"),
+    studentNumber: t("Student number"),
+    figure: t("Figure"),
+    important: t("important"),
+    answer: t("Answer"),
+    hint: t(
       "To fill in this report, open it in VS Code with Raft Lab, which saves your name and answers in the file. What you type in a browser is printed, but not saved.",
     ),
   };

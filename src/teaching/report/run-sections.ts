@@ -58,13 +58,13 @@ export function clusterSection(
   run: TraceAbout["run"],
   isKept: boolean,
 ): Section {
-  const { say } = words;
+  const { t } = words;
   const { timing } = story.history.moment(story.to);
   const texts = [sourceText(run, story, words)];
   if (timing !== null) {
     const { electionTimeoutMillis: timeout, heartbeatMillis } = timing;
     texts.push(
-      say(
+      t(
         "The leader sends a heartbeat every {0} ms. A follower that hears from no leader for {1} to {2} ms starts an election.",
         heartbeatMillis,
         timeout.min,
@@ -75,26 +75,26 @@ export function clusterSection(
   const { history, from, to } = story;
   const lasted = history.timeAt(to) - history.timeAt(from + 1);
   // A kept story ends with the last work, and not with the run.
-  if (!isKept) texts.push(say("The run lasts {0}.", timeText(lasted, 100)));
+  if (!isKept) texts.push(t("The run lasts {0}.", timeText(lasted, 100)));
   if (story.last.namesRun) {
-    texts.push(say("Each start of the cluster begins a new run, whose time counts from 0."));
+    texts.push(t("Each start of the cluster begins a new run, whose time counts from 0."));
   }
   const blocks: readonly Block[] = [
     { kind: "paragraph", text: texts.filter((text) => text !== "").join(" ") },
     membersTable(story, members, words),
   ];
-  return { heading: say("The cluster"), blocks };
+  return { heading: t("The cluster"), blocks };
 }
 
-function sourceText(run: TraceAbout["run"], { test }: Story, { say }: Words): string {
+function sourceText(run: TraceAbout["run"], { test }: Story, { t }: Words): string {
   if (run?.kind === "ownNodes" && run.wire === "raftos") {
-    return say(
+    return t(
       "The nodes are the scripts of “{0}”, with the library raftos. Raft Lab inferred their roles, terms and logs from their messages. The lines of node output are the scripts' own; Raft Lab added the time, the term and the role.",
       run.name,
     );
   }
   if (run?.kind === "ownNodes") {
-    return say(
+    return t(
       "The nodes are the program “{0}”, on the wire {1}. Raft Lab saw only their messages and their output: roles, terms and logs are inferred from the messages, and the tables of node output describe them in Raft Lab's words.",
       run.name,
       run.wire,
@@ -102,15 +102,15 @@ function sourceText(run: TraceAbout["run"], { test }: Story, { say }: Words): st
   }
   const name = run?.kind === "recording" ? run.test : test?.name;
   if (test !== undefined && name !== undefined) {
-    return say("This is a recording of the test {0} of a Raft implementation in Go.", test.name);
+    return t("This is a recording of the test {0} of a Raft implementation in Go.", test.name);
   }
   switch (run?.kind) {
     case "live":
-      return say("The nodes talk over sockets and keep their logs in files.");
+      return t("The nodes talk over sockets and keep their logs in files.");
     case "simulation":
-      return say("The cluster is simulated.");
+      return t("The cluster is simulated.");
     case "scenario":
-      return say("The cluster is simulated and follows the lesson “{0}”.", run.name);
+      return t("The cluster is simulated and follows the lesson “{0}”.", run.name);
     default:
       return "";
   }
@@ -122,7 +122,7 @@ export function figureOf(
   part: ToldPart,
   picture: PictureToDraw,
 ): Figure {
-  const caption = inRunText(part, picture.caption, words.say);
+  const caption = inRunText(part, picture.caption, words.t);
   return figures.of(part).draw({ ...picture, caption });
 }
 
@@ -151,25 +151,25 @@ function electionFigures(
 
 export function firstElectionSection(telling: Telling): Section {
   const { story, words } = telling;
-  const { say } = words;
-  const heading = say("The first election");
+  const { t } = words;
+  const heading = t("The first election");
   const [first] = wonElections(story);
   if (first === undefined) {
     const text =
       story.gaps === 0
-        ? say("No leader was elected in this run.")
-        : say("No leader is elected in the part of the cluster's history that was kept.");
+        ? t("No leader was elected in this run.")
+        : t("No leader is elected in the part of the cluster's history that was kept.");
     return { heading, blocks: [paragraph(text)] };
   }
   const figures = electionFigures(telling, first);
   if (isFirstElection(first)) return { heading, blocks: figures };
   const text =
     leadsAlready(first) && story.parts.length === 1
-      ? say("The beginning of the run was not kept, so the first election is missing.")
-      : say(
+      ? t("The beginning of the run was not kept, so the first election is missing.")
+      : t(
           "An earlier part of the cluster's history is missing, and it may have had other leaders.",
         );
-  return { heading: say("The earliest known leader"), blocks: [paragraph(text), ...figures] };
+  return { heading: t("The earliest known leader"), blocks: [paragraph(text), ...figures] };
 }
 
 /**
@@ -178,7 +178,7 @@ export function firstElectionSection(telling: Telling): Section {
  */
 export function successionSection(telling: Telling): Section {
   const { story, words } = telling;
-  const { say, nameOf } = words;
+  const { t, nameOf } = words;
   const told = successionToTell(story);
   if (told === undefined) return withoutSuccession(telling);
   if (told.across !== "nothing") return interruptedSuccession(telling, told);
@@ -189,26 +189,24 @@ export function successionSection(telling: Telling): Section {
   const took = timeText(next.leader.time - start.time, 10);
   const terms = next.term - before.term;
   const heading =
-    fall === null
-      ? say("The next leader")
-      : say("{0} and the next election", fallHeading(fall, words));
+    fall === null ? t("The next leader") : t("{0} and the next election", fallHeading(fall, words));
   const first =
     fall === null
-      ? say(
+      ? t(
           "{0} becomes leader in term {1}. It replaces {2}, the leader of term {3}.",
           heir,
           next.term,
           name,
           before.term,
         )
-      : say("{0} at {1}.", fallText(fall, words), whenText(fall, say));
-  const second = say("{0} is elected {1} later, in term {2}.", heir, took, next.term);
+      : t("{0} at {1}.", fallText(fall, words), whenText(fall, t));
+  const second = t("{0} is elected {1} later, in term {2}.", heir, took, next.term);
   const lost =
     terms === 1
       ? ""
       : terms === 2
-        ? say("No candidate wins the term in between.")
-        : say("No candidate wins the {0} terms in between.", terms - 1);
+        ? t("No candidate wins the term in between.")
+        : t("No candidate wins the {0} terms in between.", terms - 1);
   const reasons = whyTexts(telling, before.leader, next.leader);
   return {
     heading,
@@ -227,24 +225,24 @@ function interruptedSuccession(
   telling: Telling,
   { before, next, fall, across }: Succession,
 ): Section {
-  const { say, nameOf } = telling.words;
+  const { t, nameOf } = telling.words;
   const [name, heir] = [nameOf(before.leader.node), nameOf(next.leader.node)];
   const texts = [
     fall === null
-      ? say("{0} was the leader of term {1}.", name, before.term)
-      : leaderFallText(fall, before.term, whenText(fall, say), telling.words),
+      ? t("{0} was the leader of term {1}.", name, before.term)
+      : leaderFallText(fall, before.term, whenText(fall, t), telling.words),
     across === "gap"
-      ? say("A part of what happens next is missing.")
-      : say("The cluster is stopped before another leader is elected, and is started again."),
+      ? t("A part of what happens next is missing.")
+      : t("The cluster is stopped before another leader is elected, and is started again."),
     leadsAlready(next)
-      ? say("Later, {0} is the leader of term {1}.", heir, next.term)
-      : say("{0} is elected in term {1}, at {2}.", heir, next.term, whenText(next.leader, say)),
+      ? t("Later, {0} is the leader of term {1}.", heir, next.term)
+      : t("{0} is elected in term {1}, at {2}.", heir, next.term, whenText(next.leader, t)),
   ];
   const ofFall = fall === null ? "" : fallHeading(fall, telling.words);
   const headings =
     across === "gap"
-      ? [say("A later leader"), say("{0} and a later leader", ofFall)]
-      : [say("The next leader"), say("{0} and the next election", ofFall)];
+      ? [t("A later leader"), t("{0} and a later leader", ofFall)]
+      : [t("The next leader"), t("{0} and the next election", ofFall)];
   return {
     heading: headings[fall === null ? 0 : 1] ?? "",
     blocks: [paragraph(texts.join(" ")), ...electionFigures(telling, next)],
@@ -253,26 +251,26 @@ function interruptedSuccession(
 
 function withoutSuccession(telling: Telling): Section {
   const { story, words } = telling;
-  const { say, nameOf } = words;
+  const { t, nameOf } = words;
   const fall = fallWithoutHeir(story);
   const last = wonElections(story).at(-1);
   if (fall === undefined) {
     const text =
       story.gaps > 0
-        ? say("The part of the cluster's history that was kept shows no other leader.")
+        ? t("The part of the cluster's history that was kept shows no other leader.")
         : story.last.namesRun
-          ? say("No other leader is elected after that.")
-          : say("The leader does not change for the rest of the run.");
-    return { heading: say("After the election"), blocks: last ? [paragraph(text)] : [] };
+          ? t("No other leader is elected after that.")
+          : t("The leader does not change for the rest of the run.");
+    return { heading: t("After the election"), blocks: last ? [paragraph(text)] : [] };
   }
-  const [name, when] = [nameOf(fall.node), whenText(fall, say)];
+  const [name, when] = [nameOf(fall.node), whenText(fall, t)];
   const texts = [
     fall.isScriptEnd
-      ? say("The leader, {0}, finishes its script at {1}.", name, when)
-      : say("The leader, {0}, crashes at {1}.", name, when),
+      ? t("The leader, {0}, finishes its script at {1}.", name, when)
+      : t("The leader, {0}, crashes at {1}.", name, when),
     last?.gaps === story.gaps
-      ? say("No new leader is elected after that.")
-      : say("A part of what happens next is missing."),
+      ? t("No new leader is elected after that.")
+      : t("A part of what happens next is missing."),
   ];
   const part = story.parts.findLast(({ run }) => run === fall.part.run) ?? fall.part;
   return {
@@ -289,22 +287,22 @@ export function outputSection(
   { story, members, nodeOutputs, words }: Telling,
   files: FolderView | null,
 ): Section {
-  const { say, nameOf } = words;
+  const { t, nameOf } = words;
   const { to, parts } = story;
-  const heading = say("Node output");
+  const heading = t("Node output");
   const nodes = [
     ...new Set([...members.map(({ id }) => id), ...story.history.moment(to).view.nodes.keys()]),
   ].map(nameOf);
   const told = successionToTell(story);
   const fall = told?.fall ?? fallWithoutHeir(story);
   const ofRun = (part: ToldPart) =>
-    nodeOutputs.columns(nodes, part.run, inRunText(part, say("The output of each node"), say));
+    nodeOutputs.columns(nodes, part.run, inRunText(part, t("The output of each node"), t));
   if (fall !== undefined) {
     const { part } = fall;
-    const captioned = (text: string) => inRunText(part, text, say);
+    const captioned = (text: string) => inRunText(part, text, t);
     const [before, after] = [
-      say("Before {0}", fallText(fall, words)),
-      say("After {0}", fallText(fall, words)),
+      t("Before {0}", fallText(fall, words)),
+      t("After {0}", fallText(fall, words)),
     ];
     const heir = told?.fall === fall ? told.next.leader.part : part;
     const blocks = [
@@ -317,10 +315,8 @@ export function outputSection(
   if (files !== null && !story.history.isObserved && showsCrash(files, words)) {
     const text =
       parts.length === 1 && story.gaps === story.last.gaps
-        ? say("This output comes from the node files, which go further back than the run.")
-        : say(
-            "This output comes from the node files, which show more than the runs that were kept.",
-          );
+        ? t("This output comes from the node files, which go further back than the run.")
+        : t("This output comes from the node files, which show more than the runs that were kept.");
     return { heading, blocks: [paragraph(text), ...outputIn(files, words)] };
   }
   const [first = story.last] = parts;
@@ -343,9 +339,7 @@ function whyTexts({ story, words }: Telling, from: Deed, to: Deed): readonly str
   return shown.flatMap(({ part, seq }) => {
     const [why] = stepTexts(part.history.stepBehind(seq), words);
     if (why === undefined) return [];
-    return [
-      why.section === "" ? why.text : words.say("{0} (Raft paper {1})", why.text, why.section),
-    ];
+    return [why.section === "" ? why.text : words.t("{0} (Raft paper {1})", why.text, why.section)];
   });
 }
 
@@ -354,28 +348,25 @@ const maxIncidents = 16;
 /** Lists the elections, the crashes and restarts of nodes, and the changes of the network. */
 export function historySection(telling: Telling): Section {
   const { story, words } = telling;
-  const { say } = words;
+  const { t } = words;
   const { parted } = story;
   const groups = inGroups(story.incidents);
   const shown = groups.slice(0, maxIncidents);
   const rows = shown.map((group) => [timeText(group[0].event.time, 10), groupText(group, words)]);
   const parts = shown.map(([{ part }]) => part);
-  const columns = [
-    { title: say("Time"), looks: "number" },
-    { title: say("What happens") },
-  ] as const;
+  const columns = [{ title: t("Time"), looks: "number" }, { title: t("What happens") }] as const;
   const caption = story.falls.some(({ isScriptEnd }) => isScriptEnd)
-    ? say("Stops, restarts and network changes")
-    : say("Crashes, restarts and network changes");
+    ? t("Stops, restarts and network changes")
+    : t("Crashes, restarts and network changes");
   const left = groups.length - rows.length;
   return {
-    heading: say("Elections and faults"),
+    heading: t("Elections and faults"),
     blocks: [
       ...electionsTable(story, words),
       ...(rows.length === 0
         ? []
         : [withRuns({ kind: "table", caption, columns, rows }, parts, words)]),
-      ...(left > 0 ? [paragraph(say("The table leaves out {0} later events.", left))] : []),
+      ...(left > 0 ? [paragraph(t("The table leaves out {0} later events.", left))] : []),
       ...(parted === null ? [] : [clusterFigure(telling, parted)]),
     ],
   };
@@ -386,8 +377,8 @@ type Group = readonly [Incident, ...Incident[]];
 function groupText(group: Group, words: Words): string {
   const [{ event, isFreshStart }] = group;
   if (isFreshStart && event.kind === "crashed")
-    return words.say("The cluster starts again, and {0} stays down", words.nameOf(event.node));
-  if (isFreshStart) return words.say("The cluster starts again, with all its nodes and links");
+    return words.t("The cluster starts again, and {0} stays down", words.nameOf(event.node));
+  if (isFreshStart) return words.t("The cluster starts again, with all its nodes and links");
   const events = group.map((each) => each.event);
   const text = isOfLinks(events) ? linksText(events, words) : eventText(event, words);
   return event.kind === "failed" ? withoutPaths(text) : text;
@@ -411,15 +402,14 @@ function inGroups(incidents: readonly Incident[]): readonly Group[] {
 
 export function entriesSection(telling: Telling): Section {
   const { story, nodeOutputs, words } = telling;
-  const { say } = words;
+  const { t } = words;
   const { history, to, last } = story;
   const commit = commitAt({ part: last, seq: to });
   const caption = logsCaption(history.moment(to), commit, words);
   const write = firstWrite(story);
-  const about =
-    write && inRunText(write.part, say("Node output about entry {0}", write.index), say);
+  const about = write && inRunText(write.part, t("Node output about entry {0}", write.index), t);
   return {
-    heading: say("The entries"),
+    heading: t("The entries"),
     blocks: [
       figureOf(telling, last, { kind: "logs", seq: to, caption }),
       ...entriesTable(story, commit, words),
@@ -429,13 +419,13 @@ export function entriesSection(telling: Telling): Section {
 }
 
 export function filesSection(files: readonly StoredNodeFiles[], words: Words): Section {
-  const { say } = words;
+  const { t } = words;
   if (files.length === 0) return { heading: "", blocks: [] };
   return {
-    heading: say("What each node has stored"),
+    heading: t("What each node has stored"),
     blocks: [
       paragraph(
-        say(
+        t(
           "The .log file holds the entries, .state_machine holds the values that they set, and .storage holds the term and the vote.",
         ),
       ),
@@ -444,9 +434,9 @@ export function filesSection(files: readonly StoredNodeFiles[], words: Words): S
   };
 }
 
-export function leftOutSection(texts: readonly string[], { say }: Words): Section {
+export function leftOutSection(texts: readonly string[], { t }: Words): Section {
   const blocks = texts.length === 0 ? [] : [paragraph(texts.join(" "))];
-  return { heading: say("What this report leaves out"), blocks };
+  return { heading: t("What this report leaves out"), blocks };
 }
 
 export function reportSpanOf(

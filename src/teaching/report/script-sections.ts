@@ -10,7 +10,7 @@ export function scriptSections(
   files: FolderView,
   { nodeOutputs, words }: Telling,
 ): readonly Section[] {
-  const { say } = words;
+  const { t } = words;
   const byTask = grouped(files.nodeOutputs, ({ file }) => taskOfNote(file) ?? Infinity);
   const tasks = [...byTask].toSorted(([one], [other]) => one - other);
   return tasks.flatMap(([task, ofTask]) => {
@@ -20,11 +20,11 @@ export function scriptSections(
     return {
       heading:
         task === Infinity
-          ? say("What the scripts wrote")
-          : say("What the scripts of task {0} wrote", task),
+          ? t("What the scripts wrote")
+          : t("What the scripts of task {0} wrote", task),
       blocks: [
         ...(isEarlier
-          ? [paragraph(say("These files are from another run, which the figures do not show."))]
+          ? [paragraph(t("These files are from another run, which the figures do not show."))]
           : []),
         ...outputIn({ ...files, nodeOutputs: ofTask }, words),
       ],

@@ -26,25 +26,25 @@ export function summaryOf(
     ...leaderTexts(story, words),
     ...entryTexts(story, words),
     ...ruleTexts(story, hasRaftosViolation(about, story.history.findings), words),
-    ...(story.gaps > 0 ? [words.say("A part of the cluster's history is missing.")] : []),
+    ...(story.gaps > 0 ? [words.t("A part of the cluster's history is missing.")] : []),
     ...(missing.every((each) => each === raftosExcuse)
       ? []
-      : [words.say("Not everything could be checked.")]),
+      : [words.t("Not everything could be checked.")]),
   ].join(" ");
 }
 
 function leaderTexts(story: Story, words: Words): readonly string[] {
-  const { say, nameOf } = words;
+  const { t, nameOf } = words;
   const won = wonElections(story);
   const [first] = won;
-  if (first === undefined) return story.gaps === 0 ? [say("No leader is elected.")] : [];
+  if (first === undefined) return story.gaps === 0 ? [t("No leader is elected.")] : [];
   const name = nameOf(first.leader.node);
   const texts = [
     isFirstElection(first)
-      ? say("{0} wins the first election.", name)
+      ? t("{0} wins the first election.", name)
       : leadsAlready(first) && story.parts.length === 1
-        ? say("{0} is the leader when the run begins.", name)
-        : say("{0} is the leader of term {1}.", name, first.term),
+        ? t("{0} is the leader when the run begins.", name)
+        : t("{0} is the leader of term {1}.", name, first.term),
   ];
   const told = successionToTell(story);
   if (told?.fall === null || told === undefined) return texts;
@@ -55,13 +55,13 @@ function leaderTexts(story: Story, words: Words): readonly string[] {
   if (told.across !== "nothing") {
     return [
       ...texts,
-      say("{0} as leader, and {1} is the leader of term {2}.", goesDown, heir, next.term),
+      t("{0} as leader, and {1} is the leader of term {2}.", goesDown, heir, next.term),
     ];
   }
   const then =
     old === heir
-      ? say("{0} as leader and is elected again {1} later.", goesDown, took)
-      : say("{0} as leader, and {1} takes over {2} later.", goesDown, heir, took);
+      ? t("{0} as leader and is elected again {1} later.", goesDown, took)
+      : t("{0} as leader, and {1} takes over {2} later.", goesDown, heir, took);
   return [...texts, then];
 }
 
@@ -75,37 +75,37 @@ function submittedUpTo(index: LogIndex, { history, last, to }: Story): number | 
   return witness === undefined ? null : submittedCount(witness.log, index);
 }
 
-function entryTexts(story: Story, { say }: Words): readonly string[] {
+function entryTexts(story: Story, { t }: Words): readonly string[] {
   const { last, to, gaps } = story;
   const { index, known } = commitAt({ part: last, seq: to });
   if (known === "notAtAll") return [];
   if (known === "partly" || gaps > last.gaps) {
-    return index === 0 ? [] : [say("Entries are committed at least up to index {0}.", index)];
+    return index === 0 ? [] : [t("Entries are committed at least up to index {0}.", index)];
   }
   const count = submittedUpTo(index, story);
-  if (count === null) return [say("Entries up to index {0} are committed.", index)];
-  if (count === 0) return [say("No submitted entry is committed.")];
+  if (count === null) return [t("Entries up to index {0} are committed.", index)];
+  if (count === 0) return [t("No submitted entry is committed.")];
   return [
     count === 1
-      ? say("One submitted entry is committed.")
-      : say("In all, {0} submitted entries are committed.", count),
+      ? t("One submitted entry is committed.")
+      : t("In all, {0} submitted entries are committed.", count),
   ];
 }
 
-function ruleTexts(story: Story, isOfRaftos: boolean, { say }: Words): readonly string[] {
+function ruleTexts(story: Story, isOfRaftos: boolean, { t }: Words): readonly string[] {
   const found = findingsOf(story).map(({ finding }) => finding);
-  if (found.length === 0) return [say("Raft Lab found no broken rule.")];
+  if (found.length === 0) return [t("Raft Lab found no broken rule.")];
   const proved = found.filter(({ certainty }) => certainty === "proved");
   if (isOfRaftos) {
     const hasDied = proved.some(({ rule }) => rule === "node-keeps-running");
     return [
-      say("raftos itself breaks a rule of Raft."),
-      ...(hasDied ? [say("A script dies of an error.")] : []),
+      t("raftos itself breaks a rule of Raft."),
+      ...(hasDied ? [t("A script dies of an error.")] : []),
     ];
   }
   const count = new Set(proved.map(({ code }) => code)).size;
-  if (count === 0) return [say("Raft Lab suspects a mistake, but cannot prove it.")];
+  if (count === 0) return [t("Raft Lab suspects a mistake, but cannot prove it.")];
   return [
-    count === 1 ? say("One rule of Raft is broken.") : say("{0} rules of Raft are broken.", count),
+    count === 1 ? t("One rule of Raft is broken.") : t("{0} rules of Raft are broken.", count),
   ];
 }

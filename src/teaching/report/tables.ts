@@ -15,16 +15,16 @@ const maxMembers = 25;
 
 /** The members of the cluster, with the role and the term of each at the end of the run. */
 export function membersTable(story: Story, members: readonly Member[], words: Words): Table {
-  const { say } = words;
+  const { t } = words;
   const { view } = story.history.moment(story.to);
   const rows = members.slice(0, maxMembers).map(({ id, name, address }) => {
     const node = view.nodes.get(id);
     const isUp = node?.life.kind === "running";
-    const what = node === undefined || !isUp ? say("down") : roleText(node.role, words.say);
+    const what = node === undefined || !isUp ? t("down") : roleText(node.role, words.t);
     if (node?.logged !== undefined) {
       const { hasRole, logEnd } = node.logged;
       const [term, last] = [node.currentTerm || "?", logEnd?.index ?? "?"];
-      return [name, address, hasRole || !isUp ? what : say("unknown"), String(term), String(last)];
+      return [name, address, hasRole || !isUp ? what : t("unknown"), String(term), String(last)];
     }
     return [
       name,
@@ -35,26 +35,26 @@ export function membersTable(story: Story, members: readonly Member[], words: Wo
     ];
   });
   const columns = [
-    { title: say("Node") },
-    { title: say("Address"), looks: "code" },
-    { title: say("Role at the end") },
-    { title: say("Term"), looks: "number" },
-    { title: say("Last entry"), looks: "number" },
+    { title: t("Node") },
+    { title: t("Address"), looks: "code" },
+    { title: t("Role at the end") },
+    { title: t("Term"), looks: "number" },
+    { title: t("Last entry"), looks: "number" },
   ] as const;
   const caption =
     rows.length === members.length
-      ? say("The nodes")
-      : say("The first {0} of {1} nodes", rows.length, members.length);
+      ? t("The nodes")
+      : t("The first {0} of {1} nodes", rows.length, members.length);
   return withoutEmptyColumns({ kind: "table", caption, columns, rows });
 }
 
 /** One row for each election, in order of time. */
 export function electionsTable({ elections, attempts }: Story, words: Words): readonly Block[] {
-  const { say } = words;
+  const { t } = words;
   const held = [
-    ...elections.map((each) => ({ ...each, without: say("none") })),
+    ...elections.map((each) => ({ ...each, without: t("none") })),
     ...attempts.map(({ isLost, ...each }) => {
-      const without = isLost ? say("not elected") : say("unknown");
+      const without = isLost ? t("not elected") : t("unknown");
       return { ...each, leader: null, votes: [], without };
     }),
   ]
@@ -70,14 +70,14 @@ export function electionsTable({ elections, attempts }: Story, words: Words): re
   const table = withRuns(
     {
       kind: "table",
-      caption: say("Elections"),
+      caption: t("Elections"),
       columns: [
-        { title: say("Term"), looks: "number" },
-        { title: say("Candidates") },
-        { title: say("Leader") },
-        { title: say("Votes"), looks: "number" },
-        { title: say("Start"), looks: "number" },
-        { title: say("Duration"), looks: "number" },
+        { title: t("Term"), looks: "number" },
+        { title: t("Candidates") },
+        { title: t("Leader") },
+        { title: t("Votes"), looks: "number" },
+        { title: t("Start"), looks: "number" },
+        { title: t("Duration"), looks: "number" },
       ],
       rows: told.map((election) => electionRow(election, election.without, words)),
     },
@@ -88,7 +88,7 @@ export function electionsTable({ elections, attempts }: Story, words: Words): re
   const count = held.length - told.length;
   const text =
     told.length === won.length && count > 1
-      ? words.say("The table leaves out {0} elections without a known winner.", count)
+      ? words.t("The table leaves out {0} elections without a known winner.", count)
       : leftOutText(count, words);
   return [table, { kind: "paragraph", text }];
 }
@@ -97,21 +97,21 @@ export function electionsTable({ elections, attempts }: Story, words: Words): re
 export function withRuns(
   table: Table,
   parts: readonly (ToldPart | undefined)[],
-  { say }: Words,
+  { t }: Words,
 ): Table {
   const cells = parts.map((part) => (part === undefined ? "" : runCell(part)));
   if (cells.every((cell) => cell === "")) return table;
   return {
     ...table,
-    columns: [{ title: say("Run"), looks: "number" }, ...table.columns],
+    columns: [{ title: t("Run"), looks: "number" }, ...table.columns],
     rows: table.rows.map((row, at) => [cells[at] ?? "", ...row]),
   };
 }
 
-function leftOutText(count: number, { say }: Words): string {
+function leftOutText(count: number, { t }: Words): string {
   return count === 1
-    ? say("The table leaves out one election.")
-    : say("The table leaves out {0} elections.", count);
+    ? t("The table leaves out one election.")
+    : t("The table leaves out {0} elections.", count);
 }
 
 /** `without` stands in the place of the leader if the election has none. */
@@ -141,7 +141,7 @@ export function entriesTable(
   { index: commit, known }: KnownCommit,
   words: Words,
 ): readonly Block[] {
-  const { say } = words;
+  const { t } = words;
   const { history, to } = story;
   const moment = history.moment(to);
   const nodes = [...moment.view.nodes.values()];
@@ -151,8 +151,8 @@ export function entriesTable(
   const leaders = new Map(story.elections.map(({ term, leader }) => [term, leader?.node]));
   const { shown, hidden } = indicesToTell(first, last);
   const committed = (index: LogIndex, term: Term): string => {
-    if (index > commit) return known === "wholly" ? say("no") : "";
-    return commitTime(index, term, story.parts, words) ?? say("yes");
+    if (index > commit) return known === "wholly" ? t("no") : "";
+    return commitTime(index, term, story.parts, words) ?? t("yes");
   };
   const rows = shown.flatMap((index) => {
     const { entry, copies } = history.standingOf(index, moment);
@@ -166,20 +166,20 @@ export function entriesTable(
         entryText(entry, words),
         by === undefined ? "" : words.nameOf(by),
         committed(index, entry.term),
-        say("{0} of {1}", holders.length, copies.length),
+        t("{0} of {1}", holders.length, copies.length),
       ],
     ];
   });
   const table: Table = {
     kind: "table",
-    caption: say("Entries"),
+    caption: t("Entries"),
     columns: [
-      { title: say("Entry"), looks: "number" },
-      { title: say("Term"), looks: "number" },
-      { title: say("Command"), looks: "code" },
-      { title: say("Written by") },
-      { title: say("Committed"), looks: "number" },
-      { title: say("Copies"), looks: "number" },
+      { title: t("Entry"), looks: "number" },
+      { title: t("Term"), looks: "number" },
+      { title: t("Command"), looks: "code" },
+      { title: t("Written by") },
+      { title: t("Committed"), looks: "number" },
+      { title: t("Copies"), looks: "number" },
     ],
     rows,
   };
@@ -198,27 +198,24 @@ function commitTime(
   index: LogIndex,
   term: Term,
   parts: readonly ToldPart[],
-  { say }: Words,
+  { t }: Words,
 ): string | undefined {
   const part = parts.findLast(({ committedBefore }) => committedBefore < index);
   const found = part?.history.commitOf(index);
   // After a start, a new leader commits all entries again. The first time may be in a gap.
   if (part === undefined || found === undefined || (part.gaps > 0 && found.term !== term))
     return undefined;
-  return whenText({ part, time: part.history.timeAt(found.seq) }, say);
+  return whenText({ part, time: part.history.timeAt(found.seq) }, t);
 }
 
 /** Tells readers who have counted what they submitted why there are more entries. */
-function noOpText({ say }: Words): string {
-  return say("A no-op is an empty entry that each new leader appends at the start of its term.");
+function noOpText({ t }: Words): string {
+  return t("A no-op is an empty entry that each new leader appends at the start of its term.");
 }
 
-function hiddenText(
-  hidden: readonly [LogIndex, LogIndex] | null,
-  { say }: Words,
-): readonly Block[] {
+function hiddenText(hidden: readonly [LogIndex, LogIndex] | null, { t }: Words): readonly Block[] {
   if (hidden === null) return [];
-  return [{ kind: "paragraph", text: say("The table leaves out entries {0} to {1}.", ...hidden) }];
+  return [{ kind: "paragraph", text: t("The table leaves out entries {0} to {1}.", ...hidden) }];
 }
 
 /** Leaves out columns without any value. */
@@ -252,7 +249,7 @@ export function findingsBlocks(
   verdicts: ReadonlyMap<string, RuleVerdict>,
   words: Words,
 ): readonly Block[] {
-  const { say } = words;
+  const { t } = words;
   const inTest = findingsOf(story);
   const judged = [...verdicts.values()];
   const holding = judged.filter(({ kind }) => kind === "holds").length;
@@ -260,36 +257,36 @@ export function findingsBlocks(
   const texts = [
     inTest.length === 0
       ? holding === 0
-        ? say("Raft Lab found no broken rule.")
+        ? t("Raft Lab found no broken rule.")
         : story.gaps > 0
-          ? say(
+          ? t(
               "Raft Lab checked {0} rules after every event that was kept, and found none broken.",
               holding,
             )
-          : say("Raft Lab checked {0} rules after every event and found none broken.", holding)
+          : t("Raft Lab checked {0} rules after every event and found none broken.", holding)
       : inTest.length === 1
-        ? say("Raft Lab has one finding.")
-        : say("Raft Lab has {0} findings.", inTest.length),
+        ? t("Raft Lab has one finding.")
+        : t("Raft Lab has {0} findings.", inTest.length),
   ];
   if (unknown > 0)
-    texts.push(say("This run does not record enough to check {0} other rules.", unknown));
+    texts.push(t("This run does not record enough to check {0} other rules.", unknown));
   const paragraph: Block = { kind: "paragraph", text: texts.join(" ") };
   if (inTest.length === 0) return [paragraph];
   const table: Table = {
     kind: "table",
-    caption: say("Broken rules"),
+    caption: t("Broken rules"),
     columns: [
-      { title: say("Time"), looks: "number" },
-      { title: say("What happens") },
-      { title: say("Why it matters") },
-      { title: say("Raft paper") },
+      { title: t("Time"), looks: "number" },
+      { title: t("What happens") },
+      { title: t("Why it matters") },
+      { title: t("Raft paper") },
     ],
     rows: inTest
       .slice(0, maxFindings)
       .flatMap(({ part, finding }) =>
         findingLines([finding], words).map((line) => [
-          whenText({ part, time: part.history.timeAt(line.seq) }, say),
-          line.isHint === true ? say("Likely: {0}", line.text) : line.text,
+          whenText({ part, time: part.history.timeAt(line.seq) }, t),
+          line.isHint === true ? t("Likely: {0}", line.text) : line.text,
           line.details,
           line.section,
         ]),
@@ -300,6 +297,6 @@ export function findingsBlocks(
   return [
     paragraph,
     table,
-    { kind: "paragraph", text: say("The table leaves out {0} later findings.", left) },
+    { kind: "paragraph", text: t("The table leaves out {0} later findings.", left) },
   ];
 }

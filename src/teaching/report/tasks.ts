@@ -1,6 +1,6 @@
 import type { FolderView } from "../../sources/files/index.ts";
 import { taskOfNote } from "../../sources/text/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import type { Section } from "./model.ts";
 
 /** What a report says about a run. */
@@ -19,7 +19,7 @@ export function toldByTask<Run>(
   last: NoInfer<Run> &
     WithFiles & { readonly earlierTasks?: readonly { readonly task: number; readonly run: Run }[] },
   tell: (run: NoInfer<Run> & WithFiles) => ToldRun,
-  say: Say,
+  t: Translate,
 ): ToldRun {
   const { files, earlierTasks = [] } = last;
   const tasks = files?.nodeOutputs.flatMap(({ file }) => taskOfNote(file) ?? []) ?? [];
@@ -27,7 +27,7 @@ export function toldByTask<Run>(
   const lastTask = Math.max(...tasks);
   const earlier = earlierTasks.map(({ task }) => task);
   const told = [...earlierTasks, { task: lastTask, run: last }].map(({ task, run }) => {
-    return underNumber(task, tell({ ...run, files: filesOfTask(task, earlier, files) }), say);
+    return underNumber(task, tell({ ...run, files: filesOfTask(task, earlier, files) }), t);
   });
   return {
     sections: told.flatMap(({ sections }) => sections),
@@ -48,8 +48,8 @@ function filesOfTask(task: number, earlier: readonly number[], all: FolderView):
   return { ...all, nodeOutputs };
 }
 
-function underNumber(task: number, { sections, summary, leftOut }: ToldRun, say: Say): ToldRun {
-  const numbered = (text: string) => say("Task {0}: {1}", task, text);
+function underNumber(task: number, { sections, summary, leftOut }: ToldRun, t: Translate): ToldRun {
+  const numbered = (text: string) => t("Task {0}: {1}", task, text);
   return {
     sections: sections.map((section) => ({ ...section, heading: numbered(section.heading) })),
     summary: numbered(summary),

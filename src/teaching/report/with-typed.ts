@@ -1,4 +1,4 @@
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import type { Block, Report, Section } from "./model.ts";
 import { isAnswer, type TypedAnswer, type ReportField } from "./page/fields.ts";
 import { htmlText } from "./page/html-text.ts";
@@ -7,7 +7,7 @@ import { htmlText } from "./page/html-text.ts";
  * Carries the fields of earlier reports over into a new one. An answer goes only under the very question that
  * it was typed under. If the new report does not ask that question, the answer is kept in a section of its own.
  */
-export function withTyped(report: Report, fields: readonly ReportField[], say: Say): Report {
+export function withTyped(report: Report, fields: readonly ReportField[], t: Translate): Report {
   const filled = fields.filter(({ text }) => text !== "");
   const left = filled
     .filter(isAnswer)
@@ -28,15 +28,15 @@ export function withTyped(report: Report, fields: readonly ReportField[], say: S
       report.name ?? filled.find(({ kind }) => kind === "name")?.text ?? report.likelyName ?? null,
     studentNumber: filled.find(({ kind }) => kind === "studentNumber")?.text ?? "",
     date: isDateTyped ? date : (report.date ?? date ?? null),
-    sections: left.length === 0 ? sections : [...sections, earlierSection(left, say)],
+    sections: left.length === 0 ? sections : [...sections, earlierSection(left, t)],
   };
 }
 
-function earlierSection(answers: readonly TypedAnswer[], say: Say): Section {
+function earlierSection(answers: readonly TypedAnswer[], t: Translate): Section {
   return {
-    heading: earlierHeading(say),
+    heading: earlierHeading(t),
     blocks: [
-      { kind: "paragraph", text: earlierNote(say) },
+      { kind: "paragraph", text: earlierNote(t) },
       {
         kind: "questions",
         isEarlier: true,
@@ -47,10 +47,10 @@ function earlierSection(answers: readonly TypedAnswer[], say: Say): Section {
   };
 }
 
-export function earlierHeading(say: Say): string {
-  return say("Answers to earlier questions");
+export function earlierHeading(t: Translate): string {
+  return t("Answers to earlier questions");
 }
 
-export function earlierNote(say: Say): string {
-  return say("An earlier version of this report asked these questions.");
+export function earlierNote(t: Translate): string {
+  return t("An earlier version of this report asked these questions.");
 }

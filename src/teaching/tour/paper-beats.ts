@@ -1,6 +1,6 @@
 import { majorityOf, type NodeId } from "../../raft/index.ts";
 import type { Beat } from "../../run/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import { stopsOf } from "./paper-stops.ts";
 import type { RecordedTour, StopId } from "./record-paper-tour.ts";
 
@@ -11,11 +11,11 @@ const playMillis = { min: 3000, max: 6000 };
 export function paperBeats(
   recorded: RecordedTour,
   nameOf: (id: NodeId) => string,
-  say: Say,
+  t: Translate,
   hasRealCluster: boolean,
 ): readonly Beat[] {
-  const stops = stopsOf(recorded, nameOf, say, hasRealCluster);
-  const questions = paperQuestions(recorded, nameOf, say);
+  const stops = stopsOf(recorded, nameOf, t, hasRealCluster);
+  const questions = paperQuestions(recorded, nameOf, t);
   const timeAt = (seq = 0) => recorded.events[seq - 1]?.time ?? 0;
   return stops.map(({ id, seq, watch, title, text, section, focus }, at): Beat => {
     const before = stops[at - 1];
@@ -46,34 +46,34 @@ type PaperQuestion = NonNullable<Beat["question"]> & {
 function paperQuestions(
   { cast, members }: RecordedTour,
   nameOf: (id: NodeId) => string,
-  say: Say,
+  t: Translate,
 ): Partial<Record<StopId, PaperQuestion>> {
   const first = nameOf(cast.first);
   const size = members.length;
   const counts = [1, majorityOf(size), size];
   return {
     start: {
-      text: say("Whose timeout runs out first?"),
+      text: t("Whose timeout runs out first?"),
       choices: members.map(({ id }) => ({ text: nameOf(id), node: id })),
       right: members.findIndex(({ id }) => id === cast.first),
-      why: say("{0} had the shortest ring: the least time left.", first),
+      why: t("{0} had the shortest ring: the least time left.", first),
     },
     copies: {
-      text: say("When {0} commits the entry, how many nodes know that it is committed?", first),
-      choices: inWords(counts.map((count) => say("{0} of {1}", count, size))),
+      text: t("When {0} commits the entry, how many nodes know that it is committed?", first),
+      choices: inWords(counts.map((count) => t("{0} of {1}", count, size))),
       right: counts.indexOf(1),
-      why: say("Only the leader gets the replies, so only the leader can count them."),
+      why: t("Only the leader gets the replies, so only the leader can count them."),
     },
     goesOn: {
-      text: say("{0} crashed as the leader. What is it right after its restart?", first),
+      text: t("{0} crashed as the leader. What is it right after its restart?", first),
       choices: inWords([
-        say("Leader in term {0}", cast.firstTerm),
-        say("Follower in term 0"),
-        say("Follower in term {0}", cast.firstTerm),
-        say("Follower in term {0}", cast.secondTerm),
+        t("Leader in term {0}", cast.firstTerm),
+        t("Follower in term 0"),
+        t("Follower in term {0}", cast.firstTerm),
+        t("Follower in term {0}", cast.secondTerm),
       ]),
       right: 2,
-      why: say("A node saves its term to disk, but not its role."),
+      why: t("A node saves its term to disk, but not its role."),
     },
   };
 }

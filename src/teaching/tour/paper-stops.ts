@@ -1,5 +1,5 @@
 import { majorityOf, type NodeId } from "../../raft/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import { stopIds, type Cast, type RecordedTour, type StopId } from "./record-paper-tour.ts";
 
 /** One stop of the lesson in the paper's words, with its texts. */
@@ -22,7 +22,7 @@ export interface TourStop {
 export function stopsOf(
   { seqs, cast, members }: RecordedTour,
   nameOf: (id: NodeId) => string,
-  say: Say,
+  t: Translate,
   hasRealCluster = true,
 ): readonly TourStop[] {
   const size = members.length;
@@ -40,7 +40,7 @@ export function stopsOf(
   return stopIds.map((id) => ({
     id,
     seq: seqs[id],
-    ...pages[id](people, say),
+    ...pages[id](people, t),
   }));
 }
 
@@ -52,34 +52,34 @@ type People = Cast & {
   readonly hasRealCluster: boolean;
 };
 
-type Page = (people: People, say: Say) => Omit<TourStop, "id" | "seq">;
+type Page = (people: People, t: Translate) => Omit<TourStop, "id" | "seq">;
 
 /** The texts of each stop. Every sentence must be true in the recorded run: see test/unit/teaching/tour. */
 const pages: Readonly<Record<StopId, Page>> = {
-  start: ({ size }, say) => ({
-    watch: say("The nodes start."),
-    title: say("{0} nodes, and no leader yet", size),
+  start: ({ size }, t) => ({
+    watch: t("The nodes start."),
+    title: t("{0} nodes, and no leader yet", size),
     text: [
-      say(
+      t(
         "Each circle is a node: a program that keeps a log. The goal is the same log on every node, even though any of them may crash. They all start as followers in term 0, with an empty log.",
       ),
-      say(
+      t(
         "The ring around a node is its election timeout. Each node picks the length at random, so two timeouts rarely run out at the same time.",
       ),
     ],
     section: "§5.1",
     focus: "ring",
   }),
-  candidate: ({ first, firstAsked, firstTerm }, say) => ({
-    watch: say("Watch the rings run down."),
-    title: say("{0} starts an election", first),
+  candidate: ({ first, firstAsked, firstTerm }, t) => ({
+    watch: t("Watch the rings run down."),
+    title: t("{0} starts an election", first),
     text: [
-      say(
+      t(
         "{0} has not heard from a leader in time. It starts term {1}, becomes a candidate (the diamond), votes for itself and asks the others for their votes. The triangles are its RequestVote messages.",
         first,
         firstTerm,
       ),
-      say(
+      t(
         "The first request has just reached {0}, which votes for {1}. A node votes for at most one candidate per term, and saves its vote to disk before it replies.",
         firstAsked,
         first,
@@ -88,81 +88,81 @@ const pages: Readonly<Record<StopId, Page>> = {
     section: "§5.2",
     focus: "ring",
   }),
-  votes: ({ first, firstVoter, size, majority }, say) => ({
-    watch: say("The hollow triangles are the replies."),
-    title: say("{0} has 2 of the {1} votes it needs", first, majority),
+  votes: ({ first, firstVoter, size, majority }, t) => ({
+    watch: t("The hollow triangles are the replies."),
+    title: t("{0} has 2 of the {1} votes it needs", first, majority),
     text: [
-      say(
+      t(
         "The vote from {0} has arrived, and {1} also has its own. There is one dot around the diamond for each node; a filled dot is a vote.",
         firstVoter,
         first,
       ),
-      say("A candidate needs {0} votes to win: a majority of all {1} nodes.", majority, size),
+      t("A candidate needs {0} votes to win: a majority of all {1} nodes.", majority, size),
     ],
     section: "§5.2",
     focus: "ring",
   }),
-  leader: ({ first, firstTerm, size, majority }, say) => ({
-    watch: say("One more vote is enough."),
-    title: say("{0} is the leader of term {1}", first, firstTerm),
+  leader: ({ first, firstTerm, size, majority }, t) => ({
+    watch: t("One more vote is enough."),
+    title: t("{0} is the leader of term {1}", first, firstTerm),
     text: [
-      say(
+      t(
         "{2} has {0} of {1} votes, including its own, so it becomes the leader: the square with the crown. It does not have to wait for the other replies.",
         majority,
         size,
         first,
       ),
-      say(
+      t(
         "Any two majorities share a node, and that node votes only once per term. So a term can never have two leaders.",
       ),
     ],
     section: "§5.2",
     focus: "ring",
   }),
-  heartbeats: ({ first }, say) => ({
-    watch: say("The new leader announces itself right away."),
-    title: say("Heartbeats prevent new elections"),
+  heartbeats: ({ first }, t) => ({
+    watch: t("The new leader announces itself right away."),
+    title: t("Heartbeats prevent new elections"),
     text: [
-      say(
+      t(
         "The small dots are heartbeats from {0}: AppendEntries messages without entries. Each one resets the election timeout of the follower that receives it. So nobody starts an election as long as heartbeats keep arriving.",
         first,
       ),
-      say(
+      t(
         "The timeline shows the same events from left to right: a line for each node, and a stroke for each message. The double line is the leader.",
       ),
     ],
     section: "§5.2",
     focus: "timeline",
   }),
-  copies: ({ first, firstCopy, entry, size }, say) => ({
-    watch: say("A client sends the leader a command: x=1."),
-    title: say("{0} replicates the entry", first),
+  copies: ({ first, firstCopy, entry, size }, t) => ({
+    watch: t("A client sends the leader a command: x=1."),
+    title: t("{0} replicates the entry", first),
     text: [
-      say(
+      t(
         "{0} has appended the command to its log as entry {1}, and sent it to all followers. {2} has received it, so 2 of {3} nodes have it.",
         first,
         entry,
         firstCopy,
         size,
       ),
-      say(
+      t(
         "Each row is one node's log, and the term is shown above its entries. The entry is dashed because it is not committed yet: it could still be lost.",
       ),
     ],
     section: "§5.3",
     focus: "logTable",
   }),
-  committed: ({ first, entry, majority, size }, say) => ({
-    watch: say("Each follower replies once it has saved the entry."),
-    title: say("Entry {0} is committed", entry),
+  committed: ({ first, entry, majority, size }, t) => ({
+    watch: t("Each follower replies once it has saved the entry."),
+    title: t("Entry {0} is committed", entry),
     text: [
-      say(
+      t(
         "{0} now knows that {1} of {2} nodes have stored the entry. That is a majority, and the entry is from the leader's own term, so it is committed and will never be lost. {0} applies it, x becomes 1, and the client gets its reply.",
         first,
         majority,
         size,
       ),
-      say(
+      t(
         "Entry {1} is filled now, and {0}'s commit index has reached it. The followers do not know yet that it is committed, so their state machines are still empty.",
         first,
         entry,
@@ -171,77 +171,77 @@ const pages: Readonly<Record<StopId, Page>> = {
     section: "§5.3",
     focus: "logTable",
   }),
-  known: ({ entry }, say) => ({
-    watch: say("The next heartbeats carry the news."),
-    title: say("The followers learn that it is committed"),
+  known: ({ entry }, t) => ({
+    watch: t("The next heartbeats carry the news."),
+    title: t("The followers learn that it is committed"),
     text: [
-      say(
+      t(
         "Every AppendEntries carries the leader's commit index. Every node has now applied entry {0}, so x is 1 in all state machines.",
         entry,
       ),
-      say("All nodes apply the same commands in the same order, so they all reach the same state."),
+      t("All nodes apply the same commands in the same order, so they all reach the same state."),
     ],
     section: "§5.3",
     focus: "logTable",
   }),
-  crash: ({ first }, say) => ({
-    watch: say("Everything is quiet, until…"),
-    title: say("{0} crashes", first),
+  crash: ({ first }, t) => ({
+    watch: t("Everything is quiet, until…"),
+    title: t("{0} crashes", first),
     text: [
-      say(
+      t(
         "The leader is down, and has lost everything that was not on its disk. Nobody tells the followers: they just stop hearing from it.",
       ),
-      say(
+      t(
         "Watch their rings. The heartbeats that were already sent still arrive. After that, nothing resets the timeouts.",
       ),
     ],
     section: "§5.2",
     focus: "ring",
   }),
-  secondCandidate: ({ first, second, secondTerm }, say) => ({
-    watch: say("Which follower times out first?"),
-    title: say("{0} is a candidate in term {1}", second, secondTerm),
+  secondCandidate: ({ first, second, secondTerm }, t) => ({
+    watch: t("Which follower times out first?"),
+    title: t("{0} is a candidate in term {1}", second, secondTerm),
     text: [
-      say(
+      t(
         "{0} starts term {1} and asks for votes. Nodes and messages have the colour of their term, so you can watch the new term spread. The request to {2} goes unanswered.",
         second,
         secondTerm,
         first,
       ),
-      say(
+      t(
         "Each request carries the term and index of the candidate's last entry. A node votes no if its own log is more up-to-date. So only a candidate with every committed entry can win.",
       ),
     ],
     section: "§5.4.1",
     focus: "ring",
   }),
-  secondLeader: ({ second, secondTerm, entry, size, majority }, say) => ({
-    watch: say("{0} nodes are left. Are they enough?", size - 1),
-    title: say("{0} is the leader of term {1}", second, secondTerm),
+  secondLeader: ({ second, secondTerm, entry, size, majority }, t) => ({
+    watch: t("{0} nodes are left. Are they enough?", size - 1),
+    title: t("{0} is the leader of term {1}", second, secondTerm),
     text: [
-      say(
+      t(
         "{0} votes are a majority of {1}: the crashed node still counts as a member. With {2} of {1} nodes down, no leader could be elected and no new entry could be committed.",
         majority,
         size,
         size - majority + 1,
       ),
-      say("Entry {0} was committed, so it is in {1}'s log, as Raft guarantees.", entry, second),
+      t("Entry {0} was committed, so it is in {1}'s log, as Raft guarantees.", entry, second),
     ],
     section: "§5.4",
     focus: "ring",
   }),
-  goesOn: ({ first, second, secondEntry, size }, say) => ({
-    watch: say("Another client, another command: x=2."),
-    title: say("A majority is enough to keep working"),
+  goesOn: ({ first, second, secondEntry, size }, t) => ({
+    watch: t("Another client, another command: x=2."),
+    title: t("A majority is enough to keep working"),
     text: [
-      say(
+      t(
         "Entry {0}, x=2, is committed, and {1} of {2} nodes have it. {3} is still down, so its log ends earlier.",
         secondEntry,
         size - 1,
         size,
         first,
       ),
-      say(
+      t(
         "The entry before it is a no-op, an empty entry that {0} appended when it was elected. A leader counts replicas only for entries from its own term. Committing the no-op also commits all earlier entries.",
         second,
       ),
@@ -249,37 +249,37 @@ const pages: Readonly<Record<StopId, Page>> = {
     section: "§5.4.2",
     focus: "logTable",
   }),
-  returns: ({ first, firstTerm, secondTerm }, say) => ({
-    watch: say("What about the node that crashed?"),
-    title: say("{0} comes back", first),
+  returns: ({ first, firstTerm, secondTerm }, t) => ({
+    watch: t("What about the node that crashed?"),
+    title: t("{0} comes back", first),
     text: [
-      say(
+      t(
         "It reads its term, its vote and its log from disk, and restarts as a follower in term {0}. It does not know yet that term {1} has begun.",
         firstTerm,
         secondTerm,
       ),
-      say(
+      t(
         "The next AppendEntries from the new leader brings it the new term and the entries that it missed.",
       ),
     ],
     section: "§5.5",
     focus: "ring",
   }),
-  end: ({ first, hasRealCluster }, say) => ({
-    watch: say("{0} catches up.", first),
-    title: say("That is the core of Raft"),
+  end: ({ first, hasRealCluster }, t) => ({
+    watch: t("{0} catches up.", first),
+    title: t("That is the core of Raft"),
     text: [
-      say(
+      t(
         "All logs match again. Each term has at most one leader. An entry from the leader's own term is committed once a majority has stored it, and so are all entries before it. For an older entry, a majority alone is not enough (Figure 8).",
       ),
-      say(
+      t(
         "Any two majorities share a node, and no node votes for a log that is less up-to-date than its own. So every later leader has every committed entry.",
       ),
       hasRealCluster
-        ? say(
+        ? t(
             "Next, start a cluster of your own, with real sockets and files. Find its leader, and crash it.",
           )
-        : say("Next, start a simulation of your own. Find its leader, and crash it."),
+        : t("Next, start a simulation of your own. Find its leader, and crash it."),
     ],
     section: "",
     focus: null,

@@ -1,5 +1,5 @@
 import { inSteps, takeAll, type RunSource } from "../../run/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import { namesOf } from "../../views/wording/sentences/index.ts";
 import { paperBeats } from "./paper-beats.ts";
 import { recordTour, type RecordedTour } from "./record-paper-tour.ts";
@@ -8,13 +8,13 @@ import { recordTour, type RecordedTour } from "./record-paper-tour.ts";
  * The run of the lesson "The same in the paper's words". Released links such as `#tour=3` point into it, so it
  * must never change. No scenario can make it, because its network is slower than any `weather`.
  */
-export function paperTourSource(say: Say, hasRealCluster: boolean): RunSource<RecordedTour> {
+export function paperTourSource(t: Translate, hasRealCluster: boolean): RunSource<RecordedTour> {
   return {
     description: { about: null, recorded: "everything" },
     async feed(into, signal) {
       const recorded = await inSteps(recordTour(), into, signal);
       const { events, members, seed } = recorded;
-      const beats = paperBeats(recorded, namesOf(members), say, hasRealCluster);
+      const beats = paperBeats(recorded, namesOf(members), t, hasRealCluster);
       into.describe({ about: { kind: "simulation", recipe: { seed } }, beats });
       into.begin({ members });
       await takeAll(events, into, signal);

@@ -1,11 +1,11 @@
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 
 /** What a reader knows at the end of the tour. Its last page lists these. */
-export function tourPoints(say: Say): readonly string[] {
+export function tourPoints(t: Translate): readonly string[] {
   return [
-    say("A majority elects the leader: never two in one term."),
-    say("A write is committed when a majority stores it."),
-    say("Every later leader has every committed write."),
-    say("Without a majority, nothing is committed."),
+    t("A majority elects the leader: never two in one term."),
+    t("A write is committed when a majority stores it."),
+    t("Every later leader has every committed write."),
+    t("Without a majority, nothing is committed."),
   ];
 }

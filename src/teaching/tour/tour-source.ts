@@ -1,18 +1,18 @@
 import { invariant } from "../../raft/index.ts";
 import type { Beat, RunSource } from "../../run/index.ts";
 import { scenarioSource } from "../../sources/scenario/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Translate } from "../../views/wording/index.ts";
 import { tourTexts } from "./tour-texts.ts";
 
 /**
  * The runs of the guided tour, in order: the files in scenarios/tour. They lack the last beat of a lesson,
  * except for the last run, whose last beat is the tour's end page.
  */
-export function tourSources(say: Say): readonly RunSource[] {
+export function tourSources(t: Translate): readonly RunSource[] {
   return Object.values(tourTexts).map((text, at, all) => {
     const source = scenarioSource({ text, keep: Infinity });
     const told = (beats: readonly Beat[]) =>
-      (at === all.length - 1 ? beats : beats.slice(0, -1)).map((beat) => translated(beat, say));
+      (at === all.length - 1 ? beats : beats.slice(0, -1)).map((beat) => translated(beat, t));
     return {
       ...source,
       async feed(into, signal) {
@@ -26,7 +26,7 @@ export function tourSources(say: Say): readonly RunSource[] {
 }
 
 /** l10n.test.ts puts these texts into the file for translators. */
-function translated(beat: Beat, translate: Say): Beat {
+function translated(beat: Beat, translate: Translate): Beat {
   const { text, chapter, question } = beat;
   const choices = question?.choices.map((choice) => ({ ...choice, text: translate(choice.text) }));
   return {

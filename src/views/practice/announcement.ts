@@ -1,4 +1,4 @@
-import type { Say, CitedSentence } from "../wording/index.ts";
+import type { CitedSentence, Translate } from "../wording/index.ts";
 import type { Film, BoardFrame } from "./board.ts";
 import { answersIn, isSameExercise } from "./page-state.ts";
 import type { PuzzleScreen, PracticeScreen } from "./protocol.ts";
@@ -7,55 +7,55 @@ import type { PuzzleScreen, PracticeScreen } from "./protocol.ts";
 export function announcementOf(
   before: PracticeScreen | undefined,
   screen: PracticeScreen,
-  say: Say,
+  t: Translate,
 ): string {
   const { exercise, film } = screen;
   if (film !== null)
     return before?.film?.title === film.title
       ? ""
-      : `${film.title}\n${frameAnnouncement(film, 0, say)}`;
+      : `${film.title}\n${frameAnnouncement(film, 0, t)}`;
   if (before === undefined || !isSameExercise(before, screen)) {
     return exercise.kind === "puzzle"
-      ? `${exercise.story}\n${say("Goal: {0}", exercise.goal)}`
+      ? `${exercise.story}\n${t("Goal: {0}", exercise.goal)}`
       : exercise.situation;
   }
   if (exercise.kind === "puzzle") {
     return before.exercise.kind === "puzzle"
-      ? puzzleAnnouncement(before.exercise, exercise, say).join("\n")
+      ? puzzleAnnouncement(before.exercise, exercise, t).join("\n")
       : "";
   }
   const outcome = exercise.parts[answersIn(screen) - 1]?.outcome;
   if (answersIn(screen) === answersIn(before) || !outcome) return "";
-  return [verdictText(outcome.isRight, say), ...textsOf(outcome.why)].join("\n");
+  return [verdictText(outcome.isRight, t), ...textsOf(outcome.why)].join("\n");
 }
 
 function puzzleAnnouncement(
   before: PuzzleScreen,
   puzzle: PuzzleScreen,
-  say: Say,
+  t: Translate,
 ): readonly string[] {
   const { hints, made, frame, win, deadEnd } = puzzle;
   if (hints.length > before.hints.length) return hints.slice(-1);
   if (made.length === before.made.length) return [];
-  if (made.length < before.made.length) return [say("Taken back. Moves so far: {0}.", made.length)];
+  if (made.length < before.made.length) return [t("Taken back. Moves so far: {0}.", made.length)];
   const end =
     win === null
       ? [
-          say(
+          t(
             "Waiting messages: {0}.",
             frame.board.messages.filter((each) => !each.isDelivered).length,
           ),
         ]
-      : [say("Goal reached"), ...textsOf(win)];
+      : [t("Goal reached"), ...textsOf(win)];
   return [...captionOf(frame), ...end, ...(deadEnd === null ? [] : [deadEnd])];
 }
 
-export function frameAnnouncement(film: Film, at: number, say: Say): string {
+export function frameAnnouncement(film: Film, at: number, t: Translate): string {
   const { frames } = film;
   const frame = frames[at];
   const caption = frame === undefined ? [] : captionOf(frame);
   const end = textsOf(wordsAtStop(film, at));
-  return [filmPlaceText(at, frames.length, say), ...caption, ...end].join("\n");
+  return [filmPlaceText(at, frames.length, t), ...caption, ...end].join("\n");
 }
 
 /** What a film says at a frame where it stops; nothing at the other frames. */
@@ -67,12 +67,12 @@ export function wordsAtStop(
   return at === stop?.at ? stop.why : [];
 }
 
-export function filmPlaceText(at: number, frames: number, say: Say): string {
-  return at === 0 ? say("The start") : say("Move {0} of {1}", at, frames - 1);
+export function filmPlaceText(at: number, frames: number, t: Translate): string {
+  return at === 0 ? t("The start") : t("Move {0} of {1}", at, frames - 1);
 }
 
-export function verdictText(isRight: boolean, say: Say): string {
-  return isRight ? say("Right") : say("Not right");
+export function verdictText(isRight: boolean, t: Translate): string {
+  return isRight ? t("Right") : t("Not right");
 }
 
 function captionOf({ move, effects }: BoardFrame): readonly string[] {

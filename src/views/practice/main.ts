@@ -1,6 +1,6 @@
 import { render } from "lit";
 import { connectToHost } from "../frame/view/index.ts";
-import { sayIn } from "../wording/index.ts";
+import { createTranslator } from "../wording/index.ts";
 import { announcementOf, frameAnnouncement } from "./announcement.ts";
 import {
   answersIn,
@@ -58,7 +58,7 @@ class Page {
     if (focus === "title" || focus === "win" || focus === "play") this.#main.scrollTop = 0;
     this.#draw(focus);
     this.#showNewMessages();
-    this.#announce(announcementOf(before, screen, sayIn(strings)));
+    this.#announce(announcementOf(before, screen, createTranslator(strings)));
     this.#playOn();
   }
 
@@ -83,7 +83,7 @@ class Page {
     this.#state = { ...this.#state, ...change };
     const { screen, strings } = this.#update;
     if (screen.film !== null && this.#state.frame !== frame) {
-      this.#announce(frameAnnouncement(screen.film, this.#state.frame, sayIn(strings)));
+      this.#announce(frameAnnouncement(screen.film, this.#state.frame, createTranslator(strings)));
     }
     this.#draw(focus);
     if (screen.film !== null) this.#showNewMessages();
@@ -144,7 +144,7 @@ class Page {
       page: { width: innerWidth / zoom, height: innerHeight / zoom },
       ring: this.#ring,
       hidden: this.#hidden,
-      say: sayIn(this.#update.strings),
+      t: createTranslator(this.#update.strings),
       send: (action) => this.#send(action),
       change: (change, focus) => this.#change(change, focus),
     });

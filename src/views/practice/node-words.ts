@@ -1,5 +1,5 @@
 import type { NodeId } from "../../raft/index.ts";
-import { joined, roleText, type Say } from "../wording/index.ts";
+import { joined, roleText, type Translate } from "../wording/index.ts";
 import type { Board, BoardNode } from "./board.ts";
 
 export function nameOnBoard({ nodes }: Board, id: NodeId): string {
@@ -7,29 +7,27 @@ export function nameOnBoard({ nodes }: Board, id: NodeId): string {
 }
 
 /** Empty if the board does not tell the role. */
-export function roleWord({ isUp, role }: BoardNode, say: Say): string {
-  if (!isUp) return say("crashed");
-  return role === null ? "" : roleText(role, say);
+export function roleWord({ isUp, role }: BoardNode, t: Translate): string {
+  if (!isUp) return t("crashed");
+  return role === null ? "" : roleText(role, t);
 }
 
 /** The role and the term, as far as the board tells them. */
-export function standingWords(node: BoardNode, say: Say): string {
-  const term = node.currentTerm === null ? "" : say("term {0}", node.currentTerm);
-  return [roleWord(node, say), term].filter((part) => part !== "").join(", ");
+export function standingWords(node: BoardNode, t: Translate): string {
+  const term = node.currentTerm === null ? "" : t("term {0}", node.currentTerm);
+  return [roleWord(node, t), term].filter((part) => part !== "").join(", ");
 }
 
 /** The votes that a candidate has, or the vote that another node has given. */
-export function voteWords({ id, votes, votedFor }: BoardNode, board: Board, say: Say): string {
-  if (votes.length === 1) return say("1 vote so far");
-  if (votes.length > 1) return say("{0} votes so far", votes.length);
+export function voteWords({ id, votes, votedFor }: BoardNode, board: Board, t: Translate): string {
+  if (votes.length === 1) return t("1 vote so far");
+  if (votes.length > 1) return t("{0} votes so far", votes.length);
   if (votedFor === null) return "";
-  return votedFor === id
-    ? say("voted for itself")
-    : say("voted for {0}", nameOnBoard(board, votedFor));
+  return votedFor === id ? t("voted for itself") : t("voted for {0}", nameOnBoard(board, votedFor));
 }
 
 /** Whose votes a candidate has; empty for other nodes. */
-export function votersWords({ votes }: BoardNode, board: Board, say: Say): string {
+export function votersWords({ votes }: BoardNode, board: Board, t: Translate): string {
   const names = votes.map((id) => nameOnBoard(board, id));
-  return names.length === 0 ? "" : say("votes from {0}", joined(names, say));
+  return names.length === 0 ? "" : t("votes from {0}", joined(names, t));
 }

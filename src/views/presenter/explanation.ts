@@ -50,9 +50,9 @@ export interface ExplainedMoment {
  * Explains in Markdown what led to the first error of a run, or to its end. The text is written for
  * readers who have not seen the run.
  */
-export function explanationOf(explained: ExplainedMoment, say: Words["say"]): string {
+export function explanationOf(explained: ExplainedMoment, t: Words["t"]): string {
   const { history, members, title, diagnoses = [] } = explained;
-  const words = { say, nameOf: namesOf(members, history) };
+  const words = { t, nameOf: namesOf(members, history) };
   const [diagnosis, ...others] = diagnoses;
   const matter = diagnosis === undefined ? matterOf(history) : diagnosedMatter(diagnosis, history);
   const verdict =
@@ -63,7 +63,7 @@ export function explanationOf(explained: ExplainedMoment, say: Words["say"]): st
   const leaders = leadersText(history, matter, words);
   const messages = messagesText(history, matter, words);
   const fixed = [...head, ...leaders, ...messages].join("\n\n");
-  const heading = `## ${say("The last events before this moment")}`;
+  const heading = `## ${t("The last events before this moment")}`;
   const room = explanationLimit - fixed.length - heading.length - 8;
   const events = eventsText(history, matter, words, room);
   const told = events === "" ? [] : [`${heading}\n\n${events}`];
@@ -111,46 +111,46 @@ function diagnosedMatter({ test: name, cause, seq }: Diagnosis, history: History
 function diagnosedText(
   diagnosis: Diagnosis,
   { test, verdict }: Matter,
-  { say }: Words,
+  { t }: Words,
 ): readonly string[] {
   const { test: name, cause, earlier, complaint, lastEvents } = diagnosis;
   const time = verdict && timeText(verdict.time - (test?.from ?? 0), 100);
   const how =
     time === undefined
-      ? say("The test {0} failed.", inLine(name))
-      : say("The test {0} failed after {1}.", inLine(name), time);
-  const ending = complaint === "" ? [] : [say("The test ended with:"), `> ${inLine(complaint)}`];
+      ? t("The test {0} failed.", inLine(name))
+      : t("The test {0} failed after {1}.", inLine(name), time);
+  const ending = complaint === "" ? [] : [t("The test ended with:"), `> ${inLine(complaint)}`];
   // Students paste this text into forums, where their course forbids code. So it names the lines only.
-  const placesOf = ({ places }: Cause) => listOf(places.map((place) => placeText(place, say)));
+  const placesOf = ({ places }: Cause) => listOf(places.map((place) => placeText(place, t)));
   const told = (label: string, mistake: Cause, paper = "") => {
-    const [fact = "", ...reasons] = causeTexts(mistake, say);
+    const [fact = "", ...reasons] = causeTexts(mistake, t);
     return [`**${label}** ${inLine(fact + paper)}`, ...reasons.map(inLine), ...placesOf(mistake)];
   };
-  const second = earlier === undefined ? [] : told(earlierLabel(earlier, say), earlier);
-  const facts = listOf(evidenceTexts(diagnosis, say));
+  const second = earlier === undefined ? [] : told(earlierLabel(earlier, t), earlier);
+  const facts = listOf(evidenceTexts(diagnosis, t));
   const calls = [
-    ...harmTexts(diagnosis, say),
-    ...symptomTexts(diagnosis, say),
+    ...harmTexts(diagnosis, t),
+    ...symptomTexts(diagnosis, t),
     ...serviceTexts(diagnosis),
   ].map(inLine);
-  const evidence = [...calls, ...(facts.length === 0 ? [] : [evidenceHeading(say), ...facts])];
+  const evidence = [...calls, ...(facts.length === 0 ? [] : [evidenceHeading(t), ...facts])];
   if (cause === null || !hasFact(cause)) {
-    const unknown = `**${causeHeading(diagnosis, say)}**`;
-    const guess = cause ? [...reasonsTexts(cause, say).map(inLine), ...placesOf(cause)] : [];
+    const unknown = `**${causeHeading(diagnosis, t)}**`;
+    const guess = cause ? [...reasonsTexts(cause, t).map(inLine), ...placesOf(cause)] : [];
     return [how, unknown, ...ending, ...guess, ...listOf(lastEvents), ...second, ...evidence];
   }
-  const label = cause.isHint ? say("A hint:") : say("What is wrong:");
-  const paper = cause.section === "" ? "" : ` (${say("Raft paper {0}", cause.section)})`;
+  const label = cause.isHint ? t("A hint:") : t("What is wrong:");
+  const paper = cause.section === "" ? "" : ` (${t("Raft paper {0}", cause.section)})`;
   const whose =
-    (diagnosis.service ?? diagnosis.library) === undefined ? label : causeHeading(diagnosis, say);
+    (diagnosis.service ?? diagnosis.library) === undefined ? label : causeHeading(diagnosis, t);
   return [how, ...told(whose, cause, paper), ...ending, ...second, ...evidence];
 }
 
-function othersText(others: readonly Diagnosis[], { say }: Words): readonly string[] {
+function othersText(others: readonly Diagnosis[], { t }: Words): readonly string[] {
   if (others.length === 0) return [];
-  const texts = others.slice(0, maxOthers).map((each) => diagnosisText(each, say));
+  const texts = others.slice(0, maxOthers).map((each) => diagnosisText(each, t));
   const count =
-    others.length === 1 ? say("1 more test failed") : say("{0} more tests failed", others.length);
+    others.length === 1 ? t("1 more test failed") : t("{0} more tests failed", others.length);
   return [`**${count}**`, ...listOf(texts.map((text) => shortened(text, maxOtherChars)))];
 }
 
@@ -173,43 +173,43 @@ function verdictText(
   title: string,
   words: Words,
 ): readonly string[] {
-  const { say } = words;
+  const { t } = words;
   const paragraphs: string[] = [];
   if (verdict !== undefined) {
     const name = inLine(test?.name ?? title);
     const [time, said] = [timeText(verdict.time - (test?.from ?? 0), 100), inLine(verdict.text)];
     const how =
       verdict.outcome === "passed"
-        ? say("The test {0} passed after {1}.", name, time)
-        : say("The test {0} failed after {1}.", name, time);
+        ? t("The test {0} passed after {1}.", name, time)
+        : t("The test {0} failed after {1}.", name, time);
     paragraphs.push(said === "" ? how : `${how}\n\n> ${said}`);
   }
   if (finding !== undefined) {
     const { section } = finding;
     const text = inNames(finding.text, words);
-    const paper = section === "" ? "" : ` (${say("Raft paper {0}", section)})`;
+    const paper = section === "" ? "" : ` (${t("Raft paper {0}", section)})`;
     const details = inNames(detailsOf(finding), words);
-    const label = finding.certainty === "likely" ? say("A hint:") : say("What is wrong:");
+    const label = finding.certainty === "likely" ? t("A hint:") : t("What is wrong:");
     paragraphs.push(`**${label}** ${inLine(text)}${paper}`);
     if (details !== "") paragraphs.push(inLine(details));
   }
-  if (paragraphs.length === 0) paragraphs.push(say("No broken rule was found in this run."));
+  if (paragraphs.length === 0) paragraphs.push(t("No broken rule was found in this run."));
   return paragraphs;
 }
 
 function leadersText(
   history: History,
   { seq, test }: Matter,
-  { say, nameOf }: Words,
+  { t, nameOf }: Words,
 ): readonly string[] {
   const leaders = history.timeline.marks.items.flatMap(({ event }) => {
     const isLater = event.seq >= seq || event.seq < (test?.seq ?? 0);
     if (isLater || event.kind !== "roleChanged" || event.role !== "leader") return [];
     const time = timeText(event.time, 10);
-    return [say("{0} in term {1}, elected at {2}", nameOf(event.node), event.term, time)];
+    return [t("{0} in term {1}, elected at {2}", nameOf(event.node), event.term, time)];
   });
-  if (leaders.length === 0) return [say("No leader had been elected by then.")];
-  return [`${say("Leaders so far:")} ${leaders.slice(-maxLeaders).join("; ")}.`];
+  if (leaders.length === 0) return [t("No leader had been elected by then.")];
+  return [`${t("Leaders so far:")} ${leaders.slice(-maxLeaders).join("; ")}.`];
 }
 
 /** Lists the newest events that matter, oldest first, as many as fit into `room` characters. */
@@ -283,7 +283,7 @@ function messagesText(history: History, { finding }: Matter, words: Words): read
     return [`- ${inLine(`${what}: ${fields.join(", ")}`)}`];
   });
   if (lines.length === 0) return [];
-  return [`## ${words.say("The messages that show this")}\n\n${lines.join("\n")}`];
+  return [`## ${words.t("The messages that show this")}\n\n${lines.join("\n")}`];
 }
 
 /** Escapes a text of the student or the tester, so that Markdown shows it as it is, in one line. */

@@ -2,7 +2,7 @@ import { unreachable } from "../../raft/index.ts";
 import type { Cause, Diagnosis, Harm, SourcePlace } from "../../rules/index.ts";
 import { aligned } from "./aligned.ts";
 import { placeText } from "./diagnosis-words.ts";
-import type { Say } from "./say.ts";
+import type { Translate } from "./translate.ts";
 import { formatLogs, type FormattedLogs } from "./worded-logs.ts";
 
 /** The steps to a failure of a short test, as every host shows them. */
@@ -20,18 +20,18 @@ export interface FormattedStep {
   readonly place: (SourcePlace & { readonly text: string; readonly quote: string }) | null;
 }
 
-export function formatCounterexample(harm: Harm, say: Say): FormattedCounterexample {
+export function formatCounterexample(harm: Harm, t: Translate): FormattedCounterexample {
   const { mistake, logs } = harm;
   const steps = harm.steps.map((text, at): FormattedStep => {
     if (at !== mistake?.step) return { text, label: "", place: null };
     const { place } = mistake;
     // The last step is the failure itself, and an unseen mistake may have led to it.
-    const label = at === harm.steps.length - 1 ? say("Failure:") : say("Mistake:");
+    const label = at === harm.steps.length - 1 ? t("Failure:") : t("Mistake:");
     if (place === undefined) return { text, label, place: null };
     const quote = place.precision === "function" ? "" : place.code.replaceAll("\t", " ");
-    return { text, label, place: { ...place, text: placeText(place, say), quote } };
+    return { text, label, place: { ...place, text: placeText(place, t), quote } };
   });
-  return { title: harmTitle(harm, say), steps, logs: logs ? formatLogs(logs, say) : null };
+  return { title: harmTitle(harm, t), steps, logs: logs ? formatLogs(logs, t) : null };
 }
 
 /** Whether a step already states the fact and the first place of this cause. */
@@ -61,30 +61,30 @@ export function counterexampleLines({
   return [title, ...stepLines, logs.caption, ...table.map((row) => `  ${row}`)];
 }
 
-export function harmTitle({ kind }: Harm, say: Say): string {
+export function harmTitle({ kind }: Harm, t: Translate): string {
   switch (kind) {
     case "twoCommands":
-      return say("Your Raft can apply two different commands as one entry.");
+      return t("Your Raft can apply two different commands as one entry.");
     case "outOfOrder":
-      return say("Your Raft can apply entries out of order.");
+      return t("Your Raft can apply entries out of order.");
     case "twoLeaders":
-      return say("Your Raft can elect two leaders in one term.");
+      return t("Your Raft can elect two leaders in one term.");
     case "wrongSnapshot":
-      return say("Your Raft can give its service a wrong snapshot.");
+      return t("Your Raft can give its service a wrong snapshot.");
     case "panic":
-      return say("Your Raft can panic.");
+      return t("Your Raft can panic.");
     case "hang":
-      return say("Your Raft can hang.");
+      return t("Your Raft can hang.");
     case "wrongIndex":
-      return say("Your Raft can apply a command at a different index than Start returned.");
+      return t("Your Raft can apply a command at a different index than Start returned.");
     default:
       return unreachable(kind);
   }
 }
 
 /** The harm and its numbered steps, for a view without lists; empty if the diagnosis has none. */
-export function harmTexts({ harm }: Pick<Diagnosis, "harm">, say: Say): readonly string[] {
+export function harmTexts({ harm }: Pick<Diagnosis, "harm">, t: Translate): readonly string[] {
   return harm === undefined
     ? []
-    : [harmTitle(harm, say), ...harm.steps.map((step, at) => `${at + 1}. ${step}`)];
+    : [harmTitle(harm, t), ...harm.steps.map((step, at) => `${at + 1}. ${step}`)];
 }

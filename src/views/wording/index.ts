@@ -13,7 +13,7 @@
 //   node files and node output, and `sources/logs/rules/votes.ts` for another program's log.
 // - The answer about logs, and what precedes a change of leader: `sources/logs/answer`.
 
-export { sayIn, type Say, type Strings } from "./say.ts";
+export { createTranslator, type Strings, type Translate } from "./translate.ts";
 export { bareTimeText, minutesText, timeText } from "./time-text.ts";
 export { roleText } from "./role-text.ts";
 export { withFullStop } from "./full-stop.ts";

@@ -2,7 +2,7 @@
 // cause one in a correct program.
 import type { NodeId } from "../../raft/index.ts";
 import { book, type BookRuleId, type SummaryRow } from "../../rules/index.ts";
-import type { Say } from "./say.ts";
+import type { Translate } from "./translate.ts";
 import { clientRequestsOf, type SummedNodes } from "./summed-nodes.ts";
 
 type RowId = SummaryRow["id"];
@@ -31,25 +31,25 @@ const restartRules: ReadonlySet<BookRuleId | null> = new Set([
 ]);
 
 /** Says what works, in the order in which a student builds a Raft. */
-export function ownNodesRows(nodes: SummedNodes, say: Say): readonly SummaryRow[] {
+export function ownNodesRows(nodes: SummedNodes, t: Translate): readonly SummaryRow[] {
   const row = (id: RowId, title: string, seen: RowResult): SummaryRow => {
-    return { id, title, ...withFindings(id, seen, nodes, say) };
+    return { id, title, ...withFindings(id, seen, nodes, t) };
   };
   return [
-    row("starts", say("Starts"), starts(nodes, say)),
-    row("elects", say("Elects a leader"), elects(nodes, say)),
-    row("replicates", say("Replicates"), replicates(nodes, say)),
-    row("survivesFaults", say("Survives faults"), survivesFaults(nodes, say)),
-    row("survivesRestarts", say("Survives restarts"), survivesRestarts(nodes, say)),
+    row("starts", t("Starts"), starts(nodes, t)),
+    row("elects", t("Elects a leader"), elects(nodes, t)),
+    row("replicates", t("Replicates"), replicates(nodes, t)),
+    row("survivesFaults", t("Survives faults"), survivesFaults(nodes, t)),
+    row("survivesRestarts", t("Survives restarts"), survivesRestarts(nodes, t)),
   ];
 }
 
 /** An error makes its row a "no". A hint proves nothing, so it only takes a "yes" away. */
-function withFindings(id: RowId, seen: RowResult, nodes: SummedNodes, say: Say): RowResult {
+function withFindings(id: RowId, seen: RowResult, nodes: SummedNodes, t: Translate): RowResult {
   const own = nodes.findings.filter((finding) => rowOf(finding, nodes) === id);
   const claimOf = ({ rule }: RowFinding) => (rule === null ? "" : book[rule].claim);
   const error = own.find(isError);
-  if (error !== undefined) return no(say("This rule was broken: {0}", claimOf(error)));
+  if (error !== undefined) return no(t("This rule was broken: {0}", claimOf(error)));
   if (seen.status === "no") return seen;
   const [hint] = own;
   if (hint === undefined && seen.status === "notTested") return seen;
@@ -58,9 +58,9 @@ function withFindings(id: RowId, seen: RowResult, nodes: SummedNodes, say: Say):
     ![id, "survivesRestarts"].includes(rowOf(finding, nodes));
   const isLateRow = id === "survivesFaults" || id === "survivesRestarts";
   if (isLateRow && nodes.findings.some(isEarlier))
-    return notTested(say("Look at the rule above first. One mistake can hide another."));
+    return notTested(t("Look at the rule above first. One mistake can hide another."));
   if (hint === undefined) return seen;
-  return notTested(say("This rule may be broken, so check its hint: {0}", claimOf(hint)));
+  return notTested(t("This rule may be broken, so check its hint: {0}", claimOf(hint)));
 }
 
 function isError({ certainty }: RowFinding): boolean {
@@ -79,12 +79,12 @@ function rowOf({ rule, at: { seq } }: RowFinding, { findings, result }: SummedNo
   return electionRules.has(rule) ? "elects" : "replicates";
 }
 
-function starts(nodes: SummedNodes, say: Say): RowResult {
+function starts(nodes: SummedNodes, t: Translate): RowResult {
   const { obstacle, silent, warnings } = nodes.result;
   if (obstacle !== undefined)
     return obstacle.isOfProgram ? no(obstacle.text) : notTested(obstacle.text);
   if (silent.length === 0)
-    return yes(say("All {0} nodes ran and sent messages.", nodes.members.length));
+    return yes(t("All {0} nodes ran and sent messages.", nodes.members.length));
   const exit = warnings.find(({ kind, node, isPlanned }) => {
     return kind === "exited" && !isPlanned && silent.some((id) => id === node);
   });
@@ -92,87 +92,83 @@ function starts(nodes: SummedNodes, say: Say): RowResult {
   const silence = warnings.find(({ kind }) => kind === "silent");
   if (silence !== undefined && nodes.result.messages === 0) return notTested(silence.text);
   const names = silent.map((id) => nameOf(id, nodes)).join(", ");
-  return notTested(say("No message came from {0}. Check the nodes' output and addresses.", names));
+  return notTested(t("No message came from {0}. Check the nodes' output and addresses.", names));
 }
 
-function elects(nodes: SummedNodes, say: Say): RowResult {
+function elects(nodes: SummedNodes, t: Translate): RowResult {
   const { result, series, hasLed } = nodes;
   const { elected } = result.progress;
-  if (result.messages === 0) return notTested(say("This needs messages between the nodes."));
+  if (result.messages === 0) return notTested(t("This needs messages between the nodes."));
   const remark = series?.ending === "noLeader" ? series.remarks[0] : undefined;
   if (remark !== undefined) return notTested(remark);
-  if (!hasLed) return notTested(say("No leader was seen before the run ended."));
-  if (elected === undefined)
-    return notTested(say("A node led, but was not seen to ask for votes."));
-  return yes(say("{0} was elected in term {1}.", nameOf(elected.node, nodes), elected.term));
+  if (!hasLed) return notTested(t("No leader was seen before the run ended."));
+  if (elected === undefined) return notTested(t("A node led, but was not seen to ask for votes."));
+  return yes(t("{0} was elected in term {1}.", nameOf(elected.node, nodes), elected.term));
 }
 
-function replicates(nodes: SummedNodes, say: Say): RowResult {
+function replicates(nodes: SummedNodes, t: Translate): RowResult {
   const { progress, coverage, clients, hasUnsentWrites } = nodes.result;
-  if (lacksLeader(nodes)) return notTested(say("This needs a leader."));
+  if (lacksLeader(nodes)) return notTested(t("This needs a leader."));
   if (hasUnsentWrites)
     return no(
-      say(
+      t(
         "The leader confirmed writes, but sent only empty heartbeats. Send each entry to the followers.",
       ),
     );
-  if (lacksEntries(nodes)) return notTested(howToGetEntries(nodes, say));
+  if (lacksEntries(nodes)) return notTested(howToGetEntries(nodes, t));
   if (!progress.hasCopied)
-    return notTested(say("The leader sent entries, but no follower was seen to accept one."));
+    return notTested(t("The leader sent entries, but no follower was seen to accept one."));
   if (coverage.exercised.commits > 0)
-    return yes(say("Followers accepted entries, and the leader committed them."));
-  if (clients.writes > 0) return yes(say("Followers accepted entries, and writes were confirmed."));
-  return notTested(say("Followers accepted entries, but no commit was seen."));
+    return yes(t("Followers accepted entries, and the leader committed them."));
+  if (clients.writes > 0) return yes(t("Followers accepted entries, and writes were confirmed."));
+  return notTested(t("Followers accepted entries, but no commit was seen."));
 }
 
-function survivesFaults(nodes: SummedNodes, say: Say): RowResult {
+function survivesFaults(nodes: SummedNodes, t: Translate): RowResult {
   const { progress, clients } = nodes.result;
-  const missing = missingForFaults(nodes, say);
+  const missing = missingForFaults(nodes, t);
   if (missing !== undefined) return notTested(missing);
   if (!hasReached("leader-replaced", nodes))
-    return notTested(say("No new leader was seen to replace a cut-off one."));
-  if (replicates(nodes, say).status !== "yes")
-    return notTested(
-      say("A new leader replaced a cut-off one. The other faults need replication."),
-    );
-  if (!hasReached("lossy-network", nodes))
-    return notTested(say("The run did not reach all faults."));
-  if (!progress.worksAfterKill) return notTested(say("No commit was seen after the last fault."));
+    return notTested(t("No new leader was seen to replace a cut-off one."));
+  if (replicates(nodes, t).status !== "yes")
+    return notTested(t("A new leader replaced a cut-off one. The other faults need replication."));
+  if (!hasReached("lossy-network", nodes)) return notTested(t("The run did not reach all faults."));
+  if (!progress.worksAfterKill) return notTested(t("No commit was seen after the last fault."));
   if (!areLogsChecked(nodes))
     return notTested(
-      say("The nodes kept working after the faults, but their logs could not be checked."),
+      t("The nodes kept working after the faults, but their logs could not be checked."),
     );
-  const evidence = say("The nodes kept working after cuts, lost messages and a killed leader.");
+  const evidence = t("The nodes kept working after cuts, lost messages and a killed leader.");
   if (clients.verdict === "linearizable") return yes(evidence);
-  return yes(`${evidence} ${say("Their reads may still be wrong.")}`);
+  return yes(`${evidence} ${t("Their reads may still be wrong.")}`);
 }
 
-function survivesRestarts(nodes: SummedNodes, say: Say): RowResult {
+function survivesRestarts(nodes: SummedNodes, t: Translate): RowResult {
   const { progress, hasLostTerm } = nodes.result;
   if (hasLostTerm)
-    return no(say("A node restarted without its term. Many courses do not ask you to save it."));
-  const missing = missingForFaults(nodes, say);
+    return no(t("A node restarted without its term. Many courses do not ask you to save it."));
+  const missing = missingForFaults(nodes, t);
   if (missing !== undefined) return notTested(missing);
   if (progress.firstRestartSeq === undefined)
-    return notTested(say("The run ended before the restarts."));
+    return notTested(t("The run ended before the restarts."));
   if (!hasReached("restart-all", nodes))
-    return notTested(say("The run did not get through a restart of all nodes."));
-  if (replicates(nodes, say).status !== "yes")
+    return notTested(t("The run did not get through a restart of all nodes."));
+  if (replicates(nodes, t).status !== "yes")
     return notTested(
-      say("The restarted nodes elected a leader. Testing their logs needs replication."),
+      t("The restarted nodes elected a leader. Testing their logs needs replication."),
     );
   if (!progress.hasKeptLog || !progress.worksAfterRestart || !areLogsChecked(nodes))
     return notTested(
-      say("The restarted nodes elected a leader, but were not seen to continue their log."),
+      t("The restarted nodes elected a leader, but were not seen to continue their log."),
     );
-  return yes(say("All nodes were killed and restarted, and continued their log."));
+  return yes(t("All nodes were killed and restarted, and continued their log."));
 }
 
-function missingForFaults(nodes: SummedNodes, say: Say): string | undefined {
-  if (lacksLeader(nodes)) return say("This needs a leader.");
+function missingForFaults(nodes: SummedNodes, t: Translate): string | undefined {
+  if (lacksLeader(nodes)) return t("This needs a leader.");
   // Only the editor runs nodes without a series, and only the terminal runs a series without faults.
-  if (nodes.series === undefined) return say("Choose Test with Faults while your nodes run.");
-  return nodes.series.aims === undefined ? say("Run again with --faults.") : undefined;
+  if (nodes.series === undefined) return t("Choose Test with Faults while your nodes run.");
+  return nodes.series.aims === undefined ? t("Run again with --faults.") : undefined;
 }
 
 function lacksLeader({ hasLed, series }: SummedNodes): boolean {
@@ -185,20 +181,20 @@ function lacksEntries({ wire, result }: SummedNodes): boolean {
   return !result.progress.hasSentWrite && entries <= (wire === "raftos" ? 0 : leaderships);
 }
 
-function howToGetEntries(nodes: SummedNodes, say: Say): string {
+function howToGetEntries(nodes: SummedNodes, t: Translate): string {
   const { wire, result, series } = nodes;
   const wasAsked = clientRequestsOf(nodes) > 0;
-  if (wire === "raftos") return say("Let your leader set a replicated value.");
+  if (wire === "raftos") return t("Let your leader set a replicated value.");
   if (result.clients.writes > 0)
-    return say(
+    return t(
       'No confirmed write was seen in an entry. If your leader sends entries, name their field under "messages" in raft-nodes.jsonc.',
     );
-  if (series === undefined && !wasAsked) return say("Submit an entry.");
+  if (series === undefined && !wasAsked) return t("Submit an entry.");
   if (wire === "grpc" || wire === "http")
-    return say('If your nodes accept writes, describe one under "client" in raft-nodes.jsonc.');
+    return t('If your nodes accept writes, describe one under "client" in raft-nodes.jsonc.');
   return wasAsked
-    ? say("No write was confirmed, or seen in an entry. Check how your leader handles a write.")
-    : say("The run ended before the first write.");
+    ? t("No write was confirmed, or seen in an entry. Check how your leader handles a write.")
+    : t("The run ended before the first write.");
 }
 
 /** Whether a lost entry would have shown, in the messages or in a read. */

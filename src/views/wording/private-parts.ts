@@ -1,6 +1,6 @@
 import type { Diagnosis } from "../../rules/index.ts";
 import { joined } from "./joined.ts";
-import type { Say } from "./say.ts";
+import type { Translate } from "./translate.ts";
 
 /** A run that is about to be put into a web page. */
 export interface RunToSend {
@@ -10,18 +10,18 @@ export interface RunToSend {
 }
 
 /** Says what an exported page shows of the user's program or logs; undefined if it shows nothing of them. */
-export function privatePartsText(run: RunToSend, say: Say): string | undefined {
+export function privatePartsText(run: RunToSend, t: Translate): string | undefined {
   const { events, diagnoses = [], about } = run;
   const has = (kind: string) => events.some((event) => event.kind === kind);
   const files = [...new Set(diagnoses.flatMap(quotedFiles))].join(", ");
   const parts = [
-    ...(files === "" ? [] : [say("lines of your code (from {0})", files)]),
-    ...(has("printed") ? [say("everything that your program printed")] : []),
-    ...(has("variablesChanged") ? [say("the values of your variables")] : []),
-    ...(about?.kind === "logs" ? [say("names and quotes from the logs")] : []),
+    ...(files === "" ? [] : [t("lines of your code (from {0})", files)]),
+    ...(has("printed") ? [t("everything that your program printed")] : []),
+    ...(has("variablesChanged") ? [t("the values of your variables")] : []),
+    ...(about?.kind === "logs" ? [t("names and quotes from the logs")] : []),
   ];
   if (parts.length === 0) return undefined;
-  return say("The page contains {0}. Anybody who gets the file can read this.", joined(parts, say));
+  return t("The page contains {0}. Anybody who gets the file can read this.", joined(parts, t));
 }
 
 function quotedFiles({ cause, earlier, evidence = [], service }: Diagnosis): readonly string[] {

@@ -1,6 +1,6 @@
 import type { Cause } from "../../rules/index.ts";
 import { harshFaults, type Coverage } from "../../rules/observed/index.ts";
-import type { Say } from "./say.ts";
+import type { Translate } from "./translate.ts";
 import {
   exercisedIn,
   findingCounts,
@@ -37,82 +37,82 @@ export interface SummedSearch {
 export function recordingSummary(
   recorded: SummedTests,
   search: SummedSearch | null,
-  say: Say,
+  t: Translate,
 ): VerdictSummary {
   const { tests, messages, missing, coverage } = recorded;
-  const sent = [say("no message"), say("1 message")][messages] ?? say("{0} messages", messages);
+  const sent = [t("no message"), t("1 message")][messages] ?? t("{0} messages", messages);
   // A search names its harsh faults itself, with the number of seeds.
   const gaps =
     search === null
-      ? verdictGapsIn(coverage, say)
+      ? verdictGapsIn(coverage, t)
       : [
-          ...verdictGapsIn(coverage, say).filter(({ text }) => text !== harshFaults.text),
-          ...searchGaps(search, say),
+          ...verdictGapsIn(coverage, t).filter(({ text }) => text !== harshFaults.text),
+          ...searchGaps(search, t),
         ];
   return {
-    result: search === null ? testsResult(recorded, say) : searchResult(search, say),
-    exercised: tests.length === 0 ? [] : [sent, ...exercisedIn(coverage, say)],
+    result: search === null ? testsResult(recorded, t) : searchResult(search, t),
+    exercised: tests.length === 0 ? [] : [sent, ...exercisedIn(coverage, t)],
     gaps,
     notes: missing,
   };
 }
 
-function testsResult(recorded: SummedTests, say: Say): string {
+function testsResult(recorded: SummedTests, t: Translate): string {
   const { exitCode, tests, findings, diagnoses } = recorded;
   const failed = diagnoses.map(({ test }) => test);
   if (recorded.isPlain === true && failed.length === 0) {
-    if (exitCode === null) return say("You stopped the run, and nothing was checked.");
+    if (exitCode === null) return t("You stopped the run, and nothing was checked.");
     return exitCode === 0
-      ? say("go test passed, and Raft Lab checked nothing more.")
-      : say("go test failed, and Raft Lab checked nothing more.");
+      ? t("go test passed, and Raft Lab checked nothing more.")
+      : t("go test failed, and Raft Lab checked nothing more.");
   }
   if (tests.length === 0) {
     return failed.length === 0
-      ? say("No test ran, so nothing was checked.")
-      : say("{0} failed, and nothing was checked.", failed.join(", "));
+      ? t("No test ran, so nothing was checked.")
+      : t("{0} failed, and nothing was checked.", failed.join(", "));
   }
   const hints = findings.filter(({ isHint }) => isHint).length;
   // One bug breaks its rule again and again, so each rule counts once.
   const mistakes = [...findings, ...diagnoses.flatMap(({ cause }) => cause ?? [])];
   const errors = new Set(mistakes.filter(({ isHint }) => !isHint).map(({ check }) => check)).size;
-  const counts = findingCounts(errors, hints, say);
+  const counts = findingCounts(errors, hints, t);
   // A test that makes several clusters is listed once for each.
   const names = [...new Set([...tests.map(({ name }) => name), ...failed])];
-  const all = names.length === 1 ? names.join("") : say("{0} tests", names.length);
+  const all = names.length === 1 ? names.join("") : t("{0} tests", names.length);
   if (exitCode !== 0 && failed.length > 0) {
     return names.length === 1
-      ? say("{0} failed: {1}.", all, counts)
-      : say("{0} of {1} failed ({2}): {3}.", failed.length, all, failed.join(", "), counts);
+      ? t("{0} failed: {1}.", all, counts)
+      : t("{0} of {1} failed ({2}): {3}.", failed.length, all, failed.join(", "), counts);
   }
-  if (exitCode === null) return say("You stopped the run after {0} had begun: {1}.", all, counts);
-  if (exitCode !== 0) return say("go test failed, but not during a test: {0}.", counts);
+  if (exitCode === null) return t("You stopped the run after {0} had begun: {1}.", all, counts);
+  if (exitCode !== 0) return t("go test failed, but not during a test: {0}.", counts);
   if (errors > 0) {
     return names.length === 1
-      ? say("{0} broke a rule of Raft, unnoticed by the tester: {1}.", all, counts)
-      : say("At least one of {0} broke a rule of Raft, unnoticed by the tester: {1}.", all, counts);
+      ? t("{0} broke a rule of Raft, unnoticed by the tester: {1}.", all, counts)
+      : t("At least one of {0} broke a rule of Raft, unnoticed by the tester: {1}.", all, counts);
   }
   const last = new Map(tests.map(({ name, outcome }) => [name, outcome]));
   return [...last.values()].every((outcome) => outcome === "passed")
-    ? say("{0} passed: {1}.", all, counts)
-    : say("No failure in {0}: {1}.", all, counts);
+    ? t("{0} passed: {1}.", all, counts)
+    : t("No failure in {0}: {1}.", all, counts);
 }
 
-function searchResult(search: SummedSearch, say: Say): string {
+function searchResult(search: SummedSearch, t: Translate): string {
   const { seeds, tests, millis } = search;
-  if (seeds === 0) return say("No seed has run to its end.");
-  const [all, seconds] = [seedCountText(seeds, say), (millis / 1000).toFixed(1)];
+  if (seeds === 0) return t("No seed has run to its end.");
+  const [all, seconds] = [seedCountText(seeds, t), (millis / 1000).toFixed(1)];
   const result =
     tests.length > 1
-      ? say("No failure in {0} of {1} tests ({2} s).", all, tests.length, seconds)
-      : say("No failure in {0} ({1} s).", all, seconds);
-  return `${result} ${judgesText(search, say)}`;
+      ? t("No failure in {0} of {1} tests ({2} s).", all, tests.length, seconds)
+      : t("No failure in {0} ({1} s).", all, seconds);
+  return `${result} ${judgesText(search, t)}`;
 }
 
 /** What has judged how many seeds. */
-function judgesText({ seeds, judged, withVariables }: SummedSearch, say: Say): string {
+function judgesText({ seeds, judged, withVariables }: SummedSearch, t: Translate): string {
   return withVariables === 0
-    ? say("The tester checked {0}, and the rules {1}.", seeds, judged)
-    : say(
+    ? t("The tester checked {0}, and the rules {1}.", seeds, judged)
+    : t(
         "The tester checked {0}, and the rules {1} ({2} with your variables).",
         seeds,
         judged,
@@ -122,21 +122,21 @@ function judgesText({ seeds, judged, withVariables }: SummedSearch, say: Say): s
 
 function searchGaps(
   { seeds, judged, unread, harsh }: SummedSearch,
-  say: Say,
+  t: Translate,
 ): readonly VerdictGap[] {
   const cutShort = seeds - judged - unread;
   const skipped = {
-    head: say("Not checked by the rules: {0}.", seedCountText(unread, say)),
-    text: say(
+    head: t("Not checked by the rules: {0}.", seedCountText(unread, t)),
+    text: t(
       "To try more seeds, Raft Lab records only some seeds of a long test. The counts above are of the recorded ones.",
     ),
   };
   const cut = {
-    head: say("Not checked by the rules: the end of {0}.", seedCountText(cutShort, say)),
-    text: say("The recording was too long or empty, so only the tester checked it."),
+    head: t("Not checked by the rules: the end of {0}.", seedCountText(cutShort, t)),
+    text: t("The recording was too long or empty, so only the tester checked it."),
   };
   const progress = {
-    head: say("Progress was not checked in {0} with harsh faults.", seedCountText(harsh, say)),
+    head: t("Progress was not checked in {0} with harsh faults.", seedCountText(harsh, t)),
   };
   return [
     ...(unread === 0 ? [] : [skipped]),
@@ -145,6 +145,6 @@ function searchGaps(
   ];
 }
 
-function seedCountText(seeds: number, say: Say): string {
-  return seeds === 1 ? say("1 seed") : say("{0} seeds", seeds);
+function seedCountText(seeds: number, t: Translate): string {
+  return seeds === 1 ? t("1 seed") : t("{0} seeds", seeds);
 }

@@ -1,14 +1,14 @@
 import { unreachable, type Role } from "../../raft/index.ts";
-import type { Say } from "./say.ts";
+import type { Translate } from "./translate.ts";
 
-export function roleText(role: Role["kind"], say: Say): string {
+export function roleText(role: Role["kind"], t: Translate): string {
   switch (role) {
     case "follower":
-      return say("follower");
+      return t("follower");
     case "candidate":
-      return say("candidate");
+      return t("candidate");
     case "leader":
-      return say("leader");
+      return t("leader");
     default:
       return unreachable(role);
   }

@@ -1,5 +1,5 @@
 import type { Coverage } from "../../rules/observed/index.ts";
-import type { Say } from "./say.ts";
+import type { Translate } from "./translate.ts";
 
 /** The end of a report on somebody else's program. A result without errors means little without the rest. */
 export interface VerdictSummary {
@@ -29,21 +29,21 @@ export interface VerdictGap {
 const maxGaps = 4;
 
 /** The summary for a terminal. The lines may quote outside text. */
-export function verdictLines(summary: VerdictSummary, say: Say): readonly string[] {
-  return [summary.result, ...exercisedLine(summary, say), ...limitLines(summary, say)];
+export function verdictLines(summary: VerdictSummary, t: Translate): readonly string[] {
+  return [summary.result, ...exercisedLine(summary, t), ...limitLines(summary, t)];
 }
 
 /** The gaps, and then the notes that say something else. */
 export function limitLines(
   { gaps, notes }: Pick<VerdictSummary, "gaps" | "notes">,
-  say: Say,
+  t: Translate,
 ): readonly string[] {
   const shown = gaps.slice(0, maxGaps);
   const more = gaps.slice(maxGaps).map(({ head }) => head);
   const limits = [
     ...shown.flatMap(({ head, text, example, advice, lines = [] }) => [
       text === undefined ? head : `${head} ${text}`,
-      ...(example === undefined ? [] : [`  ${say("For example: {0}", example)}`]),
+      ...(example === undefined ? [] : [`  ${t("For example: {0}", example)}`]),
       ...(advice === undefined ? [] : [`  ${advice}`]),
       ...lines.map((line) => `    ${line}`),
     ]),
@@ -56,57 +56,57 @@ export function limitLines(
 }
 
 /** The summary for a notification. It only says that there are gaps, and `where` says where to read them. */
-export function verdictBrief(summary: VerdictSummary, where: string, say: Say): string {
+export function verdictBrief(summary: VerdictSummary, where: string, t: Translate): string {
   const rest = hasGaps(summary) ? [where] : [];
-  return [summary.result, ...exercisedLine(summary, say), ...rest].join(" ");
+  return [summary.result, ...exercisedLine(summary, t), ...rest].join(" ");
 }
 
 export function hasGaps({ gaps, notes }: VerdictSummary): boolean {
   return gaps.length > 0 || notes.length > 0;
 }
 
-function exercisedLine({ exercised }: VerdictSummary, say: Say): readonly string[] {
-  return exercised.length === 0 ? [] : [say("Exercised: {0}.", exercised.join(", "))];
+function exercisedLine({ exercised }: VerdictSummary, t: Translate): readonly string[] {
+  return exercised.length === 0 ? [] : [t("Exercised: {0}.", exercised.join(", "))];
 }
 
-export function findingCounts(errors: number, hints: number, say: Say): string {
+export function findingCounts(errors: number, hints: number, t: Translate): string {
   return [
-    errors === 1 ? say("1 error") : say("{0} errors", errors),
-    hints === 1 ? say("1 hint") : say("{0} hints", hints),
+    errors === 1 ? t("1 error") : t("{0} errors", errors),
+    hints === 1 ? t("1 hint") : t("{0} hints", hints),
   ].join(", ");
 }
 
 /** What the nodes have done. Zeros are named, because the rules about them had nothing to judge. */
-export function exercisedIn({ exercised }: Coverage, say: Say): readonly string[] {
+export function exercisedIn({ exercised }: Coverage, t: Translate): readonly string[] {
   const { elections, commits, restarts, snapshots } = exercised;
   return [
-    [say("no election"), say("1 election")][elections] ?? say("{0} elections", elections),
-    [say("no commit"), say("1 commit")][commits] ?? say("{0} commits", commits),
-    [say("no restart"), say("1 restart")][restarts] ?? say("{0} restarts", restarts),
-    [say("no snapshot"), say("1 snapshot")][snapshots] ?? say("{0} snapshots", snapshots),
+    [t("no election"), t("1 election")][elections] ?? t("{0} elections", elections),
+    [t("no commit"), t("1 commit")][commits] ?? t("{0} commits", commits),
+    [t("no restart"), t("1 restart")][restarts] ?? t("{0} restarts", restarts),
+    [t("no snapshot"), t("1 snapshot")][snapshots] ?? t("{0} snapshots", snapshots),
   ];
 }
 
 /** The unread messages with one example, then the rules that could not judge, then the guesses. */
 export function verdictGapsIn(
   { unread, unjudged, guesses }: Coverage,
-  say: Say,
+  t: Translate,
 ): readonly VerdictGap[] {
   const [most] = unread.toSorted((one, other) => other.count - one.count);
   const count = unread.reduce((sum, each) => sum + each.count, 0);
   const names = [...new Set(unread.map(({ name }) => name))].join(", ");
   const ofUnread = unjudged.filter(({ text }) => unread.some((each) => each.text === text));
   const rulesText = (rules: number) =>
-    rules === 1 ? say("Not checked: 1 rule.") : say("Not checked: {0} rules.", rules);
+    rules === 1 ? t("Not checked: 1 rule.") : t("Not checked: {0} rules.", rules);
   const sinceRestartText = (rules: number) =>
     rules === 1
-      ? say("Not checked after the restart: 1 rule.")
-      : say("Not checked after the restart: {0} rules.", rules);
+      ? t("Not checked after the restart: 1 rule.")
+      : t("Not checked after the restart: {0} rules.", rules);
   const hindered = ofUnread.flatMap(({ rules }) => rules).length;
   const head = [
     count === 1
-      ? say("Not read: 1 message ({0}).", names)
-      : say("Not read: {0} messages ({1}).", count, names),
+      ? t("Not read: 1 message ({0}).", names)
+      : t("Not read: {0} messages ({1}).", count, names),
     ...(hindered === 0 ? [] : [rulesText(hindered)]),
   ].join(" ");
   return [
@@ -121,7 +121,7 @@ export function verdictGapsIn(
         advice,
       })),
     ...guesses.map(({ text, advice }) => ({
-      head: say("Not certain: some rules depend on a guess."),
+      head: t("Not certain: some rules depend on a guess."),
       text,
       advice,
     })),

@@ -1,8 +1,8 @@
-import type { Say } from "./say.ts";
+import type { Translate } from "./translate.ts";
 
 /** This holds for every run of a student's own nodes, so it is listed, but is no reason for a warning. */
-export function unseenText(say: Say): string {
-  return say(
+export function unseenText(t: Translate): string {
+  return t(
     "Raft Lab cannot see what the nodes save and apply: it checks only their messages and their replies to clients.",
   );
 }

@@ -1,5 +1,5 @@
 import type { LastLog, LastLogs } from "../../rules/index.ts";
-import type { Say } from "./say.ts";
+import type { Translate } from "./translate.ts";
 
 /** The logs at the end of a counterexample, with a row for each node and a column for each index. */
 export interface FormattedLogs {
@@ -11,7 +11,7 @@ export interface FormattedLogs {
 const maxColumns = 7;
 const maxCommandLength = 12;
 
-export function formatLogs({ source, nodes }: LastLogs, say: Say): FormattedLogs {
+export function formatLogs({ source, nodes }: LastLogs, t: Translate): FormattedLogs {
   const last = nodes.reduce((max, log) => Math.max(max, lastIndexIn(log)), 0);
   const first = firstShownIndex(nodes, last);
   const indexes = Array.from(
@@ -22,14 +22,14 @@ export function formatLogs({ source, nodes }: LastLogs, say: Say): FormattedLogs
   return {
     caption:
       source === "saves"
-        ? say("The logs, as last seen on disk (t is the term):")
-        : say("The logs, as far as messages show them (t is the term):"),
-    head: [say("entry"), ...indexes.map(String), ...(last >= end ? ["…"] : [])],
+        ? t("The logs, as last seen on disk (t is the term):")
+        : t("The logs, as far as messages show them (t is the term):"),
+    head: [t("entry"), ...indexes.map(String), ...(last >= end ? ["…"] : [])],
     rows: nodes.map((log) => {
       const rest = last < end ? [] : [lastIndexIn(log) < end ? "-" : "…"];
-      const cells = [...indexes.map((index) => cellText(log, index, say)), ...rest];
+      const cells = [...indexes.map((index) => cellText(log, index, t)), ...rest];
       return {
-        name: say("node {0}", log.node),
+        name: t("node {0}", log.node),
         cells: log.isUnknown ? cells.map(() => "?") : cells,
       };
     }),
@@ -53,11 +53,11 @@ function lastIndexIn({ entries, snapshotIndex }: LastLog): number {
   return entries.at(-1)?.index ?? snapshotIndex;
 }
 
-function cellText(log: LastLog, index: number, say: Say): string {
-  if (index <= log.snapshotIndex) return say("snapshot");
+function cellText(log: LastLog, index: number, t: Translate): string {
+  if (index <= log.snapshotIndex) return t("snapshot");
   const entry = log.entries.find((each) => each.index === index);
   if (entry === undefined) return index < lastIndexIn(log) ? "?" : "-";
-  const command = entry.command ?? say("no-op");
+  const command = entry.command ?? t("no-op");
   const shown =
     command.length > maxCommandLength ? `${command.slice(0, maxCommandLength)}…` : command;
   return `${shown} t${entry.term}`;

@@ -6,7 +6,7 @@ import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { answersText, withAnswer, withStudentName } from "../../../src/teaching/answers/index.ts";
 import { typedIn } from "../../../src/teaching/report/index.ts";
 import { carry } from "../../../src/teaching/report/node/carry.ts";
-import { sayIn } from "../../../src/views/wording/index.ts";
+import { createTranslator } from "../../../src/views/wording/index.ts";
 import {
   folderWith,
   fullMarks,
@@ -204,7 +204,7 @@ function pointsIn(out: string): readonly string[] {
 test("a report with only practice earns its points, unless a person must look for the cluster", async (t) => {
   const report = (name: string) => reportWith({ [file]: fileOf(name) });
   const originals = { files: new Map(), run: () => Promise.resolve(null), hasOtherLogs: false };
-  const ofLongRun = await carry({ ...originals, answers: fileOf("Cem") }, sayIn({}));
+  const ofLongRun = await carry({ ...originals, answers: fileOf("Cem") }, createTranslator({}));
   const folder = await folderWith(t, {
     ...practiceTask({ leader: 2 }),
     "Anna.html": await report("Anna"),

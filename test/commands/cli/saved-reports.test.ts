@@ -9,7 +9,7 @@ import { LabFolder } from "../../../src/sources/files/index.ts";
 import { carriedFiles, carriedHtml, openRun } from "../../../src/sources/saved/index.ts";
 import { defaultTask, markClass } from "../../../src/teaching/marking/index.ts";
 import { carry } from "../../../src/teaching/report/node/carry.ts";
-import { sayIn } from "../../../src/views/wording/index.ts";
+import { createTranslator } from "../../../src/views/wording/index.ts";
 import { folderWith, reportWith, rowsOf, zipWith } from "../../marking/class-with.ts";
 
 const read = (path: string) => readFile(join(import.meta.dirname, "../..", path), "utf8");
@@ -133,6 +133,9 @@ test("the files of a report unpack to at most 200 MB together", async () => {
 
 test("a report does not pack more lines than its readers take", async () => {
   const files = new Map([["node1.log", "\n".repeat(1_000_001)]]);
-  const { elements, leftOut } = await carry({ files, run: null, hasOtherLogs: false }, sayIn({}));
+  const { elements, leftOut } = await carry(
+    { files, run: null, hasOtherLogs: false },
+    createTranslator({}),
+  );
   assert.deepEqual([elements, leftOut.length], [[], 1]);
 });

@@ -47,7 +47,7 @@ const planting = {
   go: go.path,
   run: values.run,
   count,
-  say: console.log,
+  t: console.log,
   keep(result: PlantedResult) {
     results.push(result);
     if (values.out !== undefined) appendFileSync(values.out, `${JSON.stringify(result)}\n`);

@@ -32,7 +32,7 @@ export interface Planting {
   /** Planting ends when so many mistakes have failed a test. */
   readonly count: number;
   keep(result: PlantedResult): void;
-  say(text: string): void;
+  t(text: string): void;
 }
 
 export async function plantMistakes(folder: string, planting: Planting): Promise<void> {
@@ -40,7 +40,7 @@ export async function plantMistakes(folder: string, planting: Planting): Promise
   await withCopyOf(folder, async (lab) => {
     const tests = await withBuild(lab, go, (built) => cleanTests(built, run));
     if (typeof tests !== "object") {
-      return planting.say(`${folder} is left out: ${tests ?? "it cannot be built"}.`);
+      return planting.t(`${folder} is left out: ${tests ?? "it cannot be built"}.`);
     }
     let failing = 0;
     const code = await readStudentCode([lab.raftFolder], lab.folder);
@@ -53,7 +53,7 @@ export async function plantMistakes(folder: string, planting: Planting): Promise
       planting.keep({ folder, mistake, ...tried });
       if (hasFailure(tried)) failing++;
     }
-    planting.say(`${folder}: ${failing} mistakes have failed a test.`);
+    planting.t(`${folder}: ${failing} mistakes have failed a test.`);
   });
 }
 

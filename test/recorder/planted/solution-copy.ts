@@ -114,7 +114,7 @@ export async function checkedRuns(
   await checkLaneJob(built, {
     signal: AbortSignal.timeout(timeoutMillis.check),
     onOrder: (listener) => void (send = listener),
-    say(message) {
+    send(message) {
       if (message.kind === "ended") runs.push(message.run);
       if (message.kind !== "failed") send(orders.shift() ?? null);
     },

@@ -40,7 +40,7 @@ export class ScriptedHost implements Host {
   #pressed: number | null = null;
   #typed: string | null = null;
   readonly execute: (id: string, ...given: readonly unknown[]) => Promise<unknown>;
-  readonly say = inEnglish;
+  readonly t = inEnglish;
   readonly output = {
     info: (text: string) => void this.lines.push(text),
     warn: (text: string) => void this.lines.push(text),
@@ -97,7 +97,7 @@ export class ScriptedHost implements Host {
     return { refused: text };
   }
 
-  sayDone(text: string): void {
+  showDoneStatus(text: string): void {
     this.done.push(text);
   }
 

@@ -3,13 +3,13 @@ import { getHeapStatistics } from "node:v8";
 import { serveJobs, type ThreadChannel } from "../../../src/platform/node/index.ts";
 import { stopped } from "../../../src/run/index.ts";
 
-/** Says numbers as fast as it may. `ahead[0]` counts those that it has said. */
+/** Sends numbers as fast as it may. `ahead[0]` counts those that it has sent. */
 async function count(
   [length, ahead]: [number, Int32Array],
   link: ThreadChannel<number>,
 ): Promise<string> {
   for (let number = 0; number < length; number++) {
-    link.say(number);
+    link.send(number);
     Atomics.add(ahead, 0, 1);
     await link.rest();
   }
@@ -17,24 +17,24 @@ async function count(
 }
 
 async function cleanUp(_: null, link: ThreadChannel<string>): Promise<never> {
-  link.say("working");
+  link.send("working");
   await stopped(link.signal);
-  link.say("cleaned up");
+  link.send("cleaned up");
   throw new Error("stopped");
 }
 
 function spin(_: null, link: ThreadChannel<string>): Promise<never> {
-  link.say("working");
+  link.send("working");
   for (;;);
 }
 
 async function fail(_: null, link: ThreadChannel<number>): Promise<never> {
-  for (let number = 0; number < 20; number++) link.say(number);
+  for (let number = 0; number < 20; number++) link.send(number);
   return Promise.reject(new Error("the job has failed"));
 }
 
 function double(_: null, link: ThreadChannel<string>): Promise<number> {
-  link.say("ready");
+  link.send("ready");
   return new Promise((resolve) => link.onOrder((order: number) => resolve(2 * order)));
 }
 

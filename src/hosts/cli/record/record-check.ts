@@ -46,7 +46,7 @@ export async function recordCheck(
     only: chosen,
     thread: terminal.checkThread,
   };
-  const end = await checkLab(task, { signal, say: show }).finally(() => progress.clear());
+  const end = await checkLab(task, { signal, send: show }).finally(() => progress.clear());
   if (end.kind === "stopped") return false;
   if (end.kind === "notBuilt") {
     const sentence = "Go cannot build the tests.";

@@ -42,7 +42,7 @@ const fewEvents = 2000;
 
 export interface NodesProgress {
   /** Gets the steps and warnings as they come. */
-  say(this: void, text: string): void;
+  report(this: void, text: string): void;
   /** Gets the run after each event and each finding. */
   onChange?(this: void, run: Run): void;
 }
@@ -55,18 +55,18 @@ export async function feedOwnNodes(
     name: string;
     out?: string | undefined;
   },
-  { say, onChange }: NodesProgress,
+  { report: t, onChange }: NodesProgress,
   signal: AbortSignal,
 ): Promise<EndedNodes> {
   const { name, seed, seconds, hasFaults } = asked;
-  const sayNow = (text: string) => say(`${secondsText(control.readTime())}  ${oneLine(text)}\n`);
+  const sayNow = (text: string) => t(`${secondsText(control.readTime())}  ${oneLine(text)}\n`);
   const onWarning = ({ kind, node, text, lastLines, hasDied }: OwnNodesWarning) => {
     // The summary explains a known error of the library.
     if (kind === "traceback" && node === null) return;
     sayNow(text);
     // The finding shows the last lines of a node that has died.
     if (hasDied) return;
-    for (const line of lastLines) say(`${" ".repeat(10)}| ${oneLine(line)}\n`);
+    for (const line of lastLines) t(`${" ".repeat(10)}| ${oneLine(line)}\n`);
   };
   const source = await openOwnNodes(setup, { name, seed, onWarning });
   const { control, members } = source;

@@ -79,15 +79,18 @@ async function runOwnNodes(asked: OwnNodesAsked, terminal: Terminal): Promise<nu
   await refuseUnwritable(asked.out);
   const signal = terminal.interrupted?.() ?? new AbortController().signal;
   const seed = asked.seed ?? Math.floor(Math.random() * 1_000_000);
-  const say = asked.isJson ? terminal.err : terminal.out;
+  const t = asked.isJson ? terminal.err : terminal.out;
   const commands = commandLinesOf(setup).map((line) => `  ${oneLine(line)}\n`);
   const nodes = counted(setup.nodes.length, "node");
-  say(
-    `Starting ${nodes} on the wire ${setup.wire}, with the seed ${seed}:\n${commands.join("")}\n`,
-  );
+  t(`Starting ${nodes} on the wire ${setup.wire}, with the seed ${seed}:\n${commands.join("")}\n`);
   let ended;
   try {
-    ended = await feedOwnNodes(setup, { ...asked, seed, name: runNameOf(setup) }, { say }, signal);
+    ended = await feedOwnNodes(
+      setup,
+      { ...asked, seed, name: runNameOf(setup) },
+      { report: t },
+      signal,
+    );
   } catch (error) {
     if (!(error instanceof StartFailure)) throw error;
     const lines = error.message.split("\n").map((line) => `${oneLine(line)}\n`);
@@ -98,7 +101,7 @@ async function runOwnNodes(asked: OwnNodesAsked, terminal: Terminal): Promise<nu
   const { all = [], chosen = 0 } = setup.tasks ?? {};
   const next = all.find((task) => task > chosen);
   if (next !== undefined)
-    say(`This was task ${chosen}. Continue with: raft-lab run --task ${next}\n`);
+    t(`This was task ${chosen}. Continue with: raft-lab run --task ${next}\n`);
   const folder = ended.result.kept?.folder;
   // With the run beside them, the files of raftos are all that a report needs.
   if (setup.wire === "raftos" && folder != null)

@@ -1,7 +1,7 @@
 import { l10n, type Uri } from "vscode";
 import { saveAnswers, whyNotWritten } from "../../../teaching/report/index.ts";
 import { notify } from "../ui/notifications.ts";
-import { say } from "../ui/say.ts";
+import { t } from "../ui/translate.ts";
 import { fileNameOf } from "../ui/uri-of.ts";
 
 /** Lets `write` change a report while nobody else does, neither its editor nor an update. */
@@ -40,13 +40,13 @@ export class AnswerSaver {
     if (this.#unsaved.size === 0) return;
     const [report, answers] = [this.#report(), new Map(this.#unsaved)];
     try {
-      await this.#change(report, () => saveAnswers(report.fsPath, answers, say));
+      await this.#change(report, () => saveAnswers(report.fsPath, answers, t));
       for (const [question, answer] of answers) {
         if (this.#unsaved.get(question) === answer) this.#unsaved.delete(question);
       }
       this.#hasFailed = false;
     } catch (error) {
-      const [name, why] = [fileNameOf(report), whyNotWritten(error, say)];
+      const [name, why] = [fileNameOf(report), whyNotWritten(error, t)];
       const text = l10n.t("Your latest changes are not saved in {0}: {1}.", name, why);
       if (!this.#hasFailed) notify("error", text, []);
       this.#hasFailed = true;

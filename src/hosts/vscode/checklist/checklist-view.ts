@@ -26,7 +26,7 @@ import {
   type Checklist,
   type ChecklistRequest,
 } from "../../../views/checklist/index.ts";
-import { say } from "../ui/say.ts";
+import { t } from "../ui/translate.ts";
 import { readSettings } from "../ui/settings.ts";
 import { onPageRequest, postToPage, showPage } from "../ui/show-page.ts";
 import { threadFor } from "../ui/thread.ts";
@@ -265,7 +265,7 @@ export class ChecklistView implements Disposable {
       ? this.#seenLogs.among(places.folder, progress.logs)
       : [];
     const now = { ...situation, editorError, seenLogs, isUntrusted: !workspace.isTrusted };
-    this.#shown = { ...judged, situation: now, ...checklistOf(progress, now, say) };
+    this.#shown = { ...judged, situation: now, ...checklistOf(progress, now, t) };
     this.#post(this.#shown.checklist);
     this.#walkthrough.tick(doneIn(this.#shown.checklist));
   }

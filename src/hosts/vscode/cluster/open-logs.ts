@@ -12,7 +12,7 @@ import { kindOf } from "../../../sources/text/index.ts";
 import type { NodeView } from "../../../trace/index.ts";
 import type { Opened } from "../ui/api.ts";
 import { pickSome } from "../ui/ask.ts";
-import { refuse, sayDone, type Refused } from "../ui/notifications.ts";
+import { refuse, showDoneStatus, type Refused } from "../ui/notifications.ts";
 import { readSettings } from "../ui/settings.ts";
 import type { Parts } from "../window/parts.ts";
 import { differingLogs } from "./node/differing-logs.ts";
@@ -69,7 +69,7 @@ export async function openLogs(
   });
   await fileStack.showLogs(locations, panel);
   if (hasMore && !isOpen) {
-    sayDone(
+    showDoneStatus(
       l10n.t(
         "{0} of {1} logs are open. Press Log Files again to choose others.",
         chosen.length,

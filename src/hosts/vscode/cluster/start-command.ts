@@ -34,13 +34,13 @@ import {
   offerOutput,
   refuse,
   refuseFailed,
-  sayDone,
+  showDoneStatus,
   type Offer,
   type Refused,
 } from "../ui/notifications.ts";
 import type { Parts } from "../window/parts.ts";
 import { withProgress, withProgressIfLong } from "../ui/progress.ts";
-import { say } from "../ui/say.ts";
+import { t } from "../ui/translate.ts";
 import { readSettings, type ClusterFolder } from "../ui/settings.ts";
 import { firstChoices, startsAnew } from "../ui/size-choices.ts";
 import { refuseUntrusted } from "../ui/trust.ts";
@@ -93,7 +93,7 @@ function showStarted({ size, startAnew }: StartArgument, parts: Parts): Refused 
   if (run === undefined || size !== null || startAnew) return refuseBusy(parts);
   parts.panel.showRun(run);
   const text = l10n.t("Your cluster is already running.");
-  sayDone(text);
+  showDoneStatus(text);
   return { refused: text };
 }
 
@@ -157,7 +157,7 @@ async function start(
   folder: ClusterFolder,
   options: Omit<OpenOptions, "listener" | "signal">,
 ): Promise<RunningCluster | FolderInUse | Refused | undefined> {
-  const title = l10n.t("Starting {0} in {1}", nodesText(options.size, say), folder.shown);
+  const title = l10n.t("Starting {0} in {1}", nodesText(options.size, t), folder.shown);
   let signal: AbortSignal | undefined;
   try {
     return await withProgress(title, async (cancelling, tell) => {
@@ -170,7 +170,7 @@ async function start(
         signal,
         open: async (closing) => {
           const source = await openLiveSource({ ...options, progress, signal: closing });
-          return runningCluster(source, source.control, say);
+          return runningCluster(source, source.control, t);
         },
       });
     });
@@ -251,7 +251,7 @@ async function chosenSize(
         `${folder.shown}/earlier/`,
       )
     : question;
-  const choice = await pickSize({ title, placeholder, preferred }, { pickOne, say });
+  const choice = await pickSize({ title, placeholder, preferred }, { pickOne, t });
   return choice && { size: choice.size, startAnew: hasFiles, folder };
 }
 

@@ -8,7 +8,7 @@ import {
 } from "vscode";
 import { nodeSummary, type Lab } from "../../../commands/index.ts";
 import type { Highlights, LineInterval } from "../../../sources/files/index.ts";
-import { say } from "../ui/say.ts";
+import { t } from "../ui/translate.ts";
 import { Throttle } from "../ui/throttle.ts";
 import { logOwner } from "../window/log-owner.ts";
 import { HighlightPainter } from "./highlight-painter.ts";
@@ -154,7 +154,7 @@ export class Highlighter implements Disposable {
     const { view } = started.running.watch;
     const owner = logOwner(document, started.running);
     const node = owner && view.nodes.get(owner.node);
-    return node && nodeSummary(node, view, say).word;
+    return node && nodeSummary(node, view, t).word;
   }
 }
 

@@ -21,7 +21,7 @@ import {
 import type { FormTaught } from "../ui/api.ts";
 import { uriArgument } from "../ui/arguments.ts";
 import { folderAt } from "./folder-at.ts";
-import { notify, refuse, sayDone, type Refused } from "../ui/notifications.ts";
+import { notify, refuse, showDoneStatus, type Refused } from "../ui/notifications.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
 import { uriInFront } from "../ui/uri-in-front.ts";
 import { fileNameOf, uriOf } from "../ui/uri-of.ts";
@@ -94,7 +94,7 @@ function tellResult(suggested: readonly SuggestedLine[], result: string | null):
         ),
         [],
       );
-    else sayDone(l10n.t("There is nothing to add: Raft Lab already finds {0}.", result));
+    else showDoneStatus(l10n.t("There is nothing to add: Raft Lab already finds {0}.", result));
   } else if (result !== null) {
     notify(
       "information",

@@ -39,7 +39,7 @@ export const markJob: Job<ClassToMark, MarkingProgress, Marking> = async (
     return { kind: "wrongTask", task: file.path, problems: read.problems };
   }
   const task = read?.kind === "task" ? read.task : defaultTask;
-  const progress = (...told: MarkingProgress) => link.say(told);
+  const progress = (...told: MarkingProgress) => link.send(told);
   const marked = await markClass(folder, task, { progress, thread });
   return { kind: "marked", marked, task: file?.path ?? null };
 };

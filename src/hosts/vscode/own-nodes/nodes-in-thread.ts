@@ -13,7 +13,7 @@ import type {
 } from "../../../sources/own-nodes/index.ts";
 import type { ActionId } from "../../../trace/index.ts";
 import { ownNodesSummary } from "../../../views/wording/index.ts";
-import { say } from "../ui/say.ts";
+import { t } from "../ui/translate.ts";
 import type {
   NodesFailure,
   OwnNodesMessage,
@@ -232,7 +232,7 @@ export class NodesInThread implements RunSource, HostedCluster {
     const told = result.warnings.filter(({ kind, node }) => kind === "traceback" && node === null);
     const isTold = (text: string) => told.some((each) => each.text === text);
     const warnings = (this.#description.warnings ?? []).filter(({ text }) => !isTold(text));
-    this.#describe({ summary: ownNodesSummary(nodes, say), warnings });
+    this.#describe({ summary: ownNodesSummary(nodes, t), warnings });
   }
 
   #warn({ text, lastLines }: Pick<OwnNodesWarning, "text" | "lastLines">): void {

@@ -3,9 +3,9 @@ import { returnToLive } from "../../../commands/index.ts";
 import { seriesStepText } from "../../../sources/own-nodes/index.ts";
 import { causeHeading, headlineOf, rowStatusText } from "../../../views/wording/index.ts";
 import type { SeriesRun } from "../ui/api.ts";
-import { notify, refuse, sayDone, type Refused } from "../ui/notifications.ts";
+import { notify, refuse, showDoneStatus, type Refused } from "../ui/notifications.ts";
 import { withProgress } from "../ui/progress.ts";
-import { say } from "../ui/say.ts";
+import { t } from "../ui/translate.ts";
 import type { Parts } from "../window/parts.ts";
 import { drawSeed, NodesInThread } from "./nodes-in-thread.ts";
 
@@ -28,7 +28,8 @@ export async function runFaultSeries(
     nodes.runSeries(drawSeed(), (step) => tell(seriesStepText(step, running.words.nameOf)), signal),
   );
   if (result.ending === "cancelled") {
-    if (running.run.isGoingOn) sayDone(l10n.t("The test is cancelled. All links are healed."));
+    if (running.run.isGoingOn)
+      showDoneStatus(l10n.t("The test is cancelled. All links are healed."));
     return undefined;
   }
   // Only the end of the run judges all that the clients were told, and finds the first cause.
@@ -40,9 +41,9 @@ export async function runFaultSeries(
   if (summary !== undefined && !isInSight) {
     const cause = diagnosis?.cause;
     const text = [
-      ...summary.rows.map((row) => `${row.title}: ${rowStatusText(row, say)}.`),
+      ...summary.rows.map((row) => `${row.title}: ${rowStatusText(row, t)}.`),
       l10n.t("The panel shows why."),
-      ...(cause ? [causeHeading(diagnosis, say), headlineOf(diagnosis, say)] : []),
+      ...(cause ? [causeHeading(diagnosis, t), headlineOf(diagnosis, t)] : []),
       l10n.t("Your nodes are stopped."),
     ];
     const isQuiet = summary.rows.every(({ status }) => status === "yes");

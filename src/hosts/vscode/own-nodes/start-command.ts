@@ -25,7 +25,7 @@ import { withProgressIfLong } from "../ui/progress.ts";
 import { threadFor } from "../ui/thread.ts";
 import { refuseUntrusted } from "../ui/trust.ts";
 import { uriOf } from "../ui/uri-of.ts";
-import { say } from "../ui/say.ts";
+import { t } from "../ui/translate.ts";
 import { copyLastRunTo } from "../window/keep-run.ts";
 import { lastRunFolder, rememberRunFolder } from "../window/last-run.ts";
 import { lastSetupFile, lastSetupTask, rememberSetup } from "../window/last-setup.ts";
@@ -134,7 +134,7 @@ async function start(setup: Setup, file: Uri, parts: Parts): Answer {
   const open = async (signal: AbortSignal) => {
     rememberRunFolder(extension, undefined);
     const thread = threadFor("ownNodes", extension);
-    return runningCluster(await NodesInThread.open(thread, task, listener, signal), null, say);
+    return runningCluster(await NodesInThread.open(thread, task, listener, signal), null, t);
   };
   return await withProgressIfLong(l10n.t("Starting your nodes"), async (signal) => {
     try {

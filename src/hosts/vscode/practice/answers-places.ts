@@ -3,7 +3,7 @@ import { errorName } from "../../../cluster/index.ts";
 import { answerLimits, answersFileName } from "../../../teaching/answers/index.ts";
 import { AnswerKeeper, type SparePlace } from "../../../teaching/practice/index.ts";
 import { whyNotWritten } from "../../../teaching/report/index.ts";
-import { say } from "../ui/say.ts";
+import { t } from "../ui/translate.ts";
 import { putAnswers } from "./node/put-answers.ts";
 import { readSmallFile } from "./small-file.ts";
 
@@ -18,7 +18,7 @@ export function keeperInEditor({ globalState }: ExtensionContext): AnswerKeeper 
       return `${key}.bak`;
     },
   };
-  return new AnswerKeeper(place, spareIn(globalState, `${key}.unsaved`), say);
+  return new AnswerKeeper(place, spareIn(globalState, `${key}.unsaved`), t);
 }
 
 /** Keeps the answers in the file `raft-practice.json` of a folder. */
@@ -30,7 +30,7 @@ export function keeperInFolder(folder: Uri, { workspaceState }: ExtensionContext
     keepCopy: () => keepCopy(folder).catch(inPlainWords),
   };
   const key = `raftLab.practice.unsaved ${file.toString()}`;
-  return new AnswerKeeper(place, spareIn(workspaceState, key), say);
+  return new AnswerKeeper(place, spareIn(workspaceState, key), t);
 }
 
 function spareIn(state: Memento, key: string): SparePlace {
@@ -59,6 +59,6 @@ function inPlainWords(error: unknown): never {
   const isRefused = errorName(error) === "NoPermissions";
   const reason = isRefused
     ? l10n.t("you have no permission to write there")
-    : whyNotWritten(error, say);
+    : whyNotWritten(error, t);
   throw new Error(reason, { cause: error });
 }

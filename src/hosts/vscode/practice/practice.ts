@@ -18,7 +18,7 @@ import {
 } from "../../../teaching/practice/index.ts";
 import type { PracticeScreen } from "../../../views/practice/index.ts";
 import { refuseFailed } from "../ui/notifications.ts";
-import { say } from "../ui/say.ts";
+import { t } from "../ui/translate.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import type { Parts } from "../window/parts.ts";
 import { hasTakenTour } from "../window/tour-taken.ts";
@@ -71,7 +71,7 @@ export class Practice implements Disposable {
   }
 
   async outline(): Promise<readonly OutlineRow[]> {
-    return courseOutlineOf(await this.guide.session.refresh(), say);
+    return courseOutlineOf(await this.guide.session.refresh(), t);
   }
 
   /** Shows the last exercise again in the webview that VS Code has brought back, or closes it. */

@@ -12,27 +12,25 @@ import {
   serviceTexts,
   symptomTexts,
 } from "../../../views/wording/index.ts";
-import { say } from "../ui/say.ts";
+import { t } from "../ui/translate.ts";
 
 /** A diagnosis without its test: the cause, its places or the last events, the complaint, an earlier mistake, the evidence. */
 export function diagnosisLines(diagnosis: Diagnosis): readonly string[] {
   const { cause, earlier, lastEvents } = diagnosis;
   const isOfService =
     cause !== null && ["held", "partlyJudged"].includes(diagnosis.service?.raft ?? "");
-  const facts = evidenceTexts(diagnosis, say);
+  const facts = evidenceTexts(diagnosis, t);
   return [
-    ...labelled(causeHeading(diagnosis, say), diagnosisTexts(diagnosis, say), isOfService),
-    ...(cause?.places ?? []).map((place) => placeText(place, say)),
-    ...harmTexts(diagnosis, say),
-    ...symptomTexts(diagnosis, say),
+    ...labelled(causeHeading(diagnosis, t), diagnosisTexts(diagnosis, t), isOfService),
+    ...(cause?.places ?? []).map((place) => placeText(place, t)),
+    ...harmTexts(diagnosis, t),
+    ...symptomTexts(diagnosis, t),
     ...serviceTexts(diagnosis),
     ...lastEvents,
-    ...laterEndingTexts(diagnosis, say),
-    ...(earlier === undefined
-      ? []
-      : labelled(earlierLabel(earlier, say), causeTexts(earlier, say))),
-    ...(earlier?.places.slice(0, 1) ?? []).map((place) => placeText(place, say)),
-    ...(facts.length === 0 ? [] : [evidenceHeading(say), ...facts]),
+    ...laterEndingTexts(diagnosis, t),
+    ...(earlier === undefined ? [] : labelled(earlierLabel(earlier, t), causeTexts(earlier, t))),
+    ...(earlier?.places.slice(0, 1) ?? []).map((place) => placeText(place, t)),
+    ...(facts.length === 0 ? [] : [evidenceHeading(t), ...facts]),
   ];
 }
 

@@ -2,9 +2,9 @@ import { env, l10n, window, workspace } from "vscode";
 import { runName } from "../../../commands/index.ts";
 import { explanationOf } from "../../../views/presenter/index.ts";
 import type { RunExplained } from "../ui/api.ts";
-import { choose, refuse, sayDone, type Refused } from "../ui/notifications.ts";
+import { choose, refuse, showDoneStatus, type Refused } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
-import { say } from "../ui/say.ts";
+import { t } from "../ui/translate.ts";
 
 /** Opens a new document that explains what led to the first error in the run on the panel. */
 export async function explainRun({
@@ -16,7 +16,7 @@ export async function explainRun({
   const { history, members } = run;
   const { diagnoses } = run.description;
   const title = runName(run) ?? l10n.t("A Raft cluster");
-  const text = explanationOf({ history, members, title, diagnoses }, say);
+  const text = explanationOf({ history, members, title, diagnoses }, t);
   const document = await workspace.openTextDocument({ language: "markdown", content: text });
   await window.showTextDocument(document);
   void offerCopy(text);
@@ -27,5 +27,5 @@ async function offerCopy(text: string): Promise<void> {
   const question = l10n.t("You can copy this explanation and paste it into a question.");
   if ((await choose("information", question, [{ label: l10n.t("Copy") }])) === undefined) return;
   await env.clipboard.writeText(text);
-  sayDone(l10n.t("Explanation copied"));
+  showDoneStatus(l10n.t("Explanation copied"));
 }

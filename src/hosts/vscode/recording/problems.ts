@@ -19,7 +19,7 @@ import type { Run } from "../../../run/index.ts";
 import { virtualSeedOf } from "../../../views/panel/index.ts";
 import { placeText } from "../../../views/wording/index.ts";
 import type { CommandId } from "../ui/manifest.ts";
-import { say } from "../ui/say.ts";
+import { t } from "../ui/translate.ts";
 import { diagnosisLines } from "./diagnosis-lines.ts";
 import type { StudentLab } from "./labs.ts";
 import { locationOf } from "./place-location.ts";
@@ -225,7 +225,7 @@ function textOf({ text, certainty, places: [place] = [] }: Finding): string {
   // The underlined line may be innocent, so the text says why it is underlined.
   const needsReason =
     place !== undefined && (place.precision !== "exact" || place.did !== undefined);
-  return needsReason ? `${what} (${placeText(place, say)})` : what;
+  return needsReason ? `${what} (${placeText(place, t)})` : what;
 }
 
 /** VS Code's Problems do not list hints, so a likely finding is shown as information. */

@@ -11,7 +11,7 @@ import {
 } from "../../../sources/go-tests/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { verdictLines } from "../../../views/wording/index.ts";
-import { say } from "../ui/say.ts";
+import { t } from "../ui/translate.ts";
 import type { TestRecorded } from "../ui/api.ts";
 import { threadFor } from "../ui/thread.ts";
 import type { Parts } from "../window/parts.ts";
@@ -101,7 +101,7 @@ export async function record(
   }
   const diagnoses = [...(told?.diagnoses ?? []), ...report.brokenRules];
   await report.end(told ?? null, told && (await recorder.note({ ...told, diagnoses })));
-  if (told !== undefined) report.conclude(verdictLines(summaryOfTests(told), say));
+  if (told !== undefined) report.conclude(verdictLines(summaryOfTests(told), t));
   await problems.diagnose(told?.diagnoses ?? [], tests, run);
   return told;
 }

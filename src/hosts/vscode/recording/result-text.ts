@@ -9,8 +9,8 @@ import {
   type VerdictSummary,
 } from "../../../views/wording/index.ts";
 import type { TestRecorded } from "../ui/api.ts";
-import { notify, sayDone, type Offer } from "../ui/notifications.ts";
-import { say } from "../ui/say.ts";
+import { notify, showDoneStatus, type Offer } from "../ui/notifications.ts";
+import { t } from "../ui/translate.ts";
 
 export interface RecordingResultText {
   /** The name of the test, or of the lab if several tests ran. */
@@ -46,7 +46,7 @@ export function tellResult(told: RecordingResultText): void {
     return notify("information", `${text} ${briefOfTests(recorded)}`, offersForGaps(recorded));
   }
   // The status bar has no room for the summary.
-  sayDone(
+  showDoneStatus(
     hasGaps(summaryOfTests(recorded))
       ? l10n.t("{0} passed; the test output shows what was not checked", name)
       : l10n.t("{0} passed", name),
@@ -55,12 +55,12 @@ export function tellResult(told: RecordingResultText): void {
 
 export function summaryOfTests(recorded: TestRecorded): VerdictSummary {
   const { seed = null, search = null } = recorded.virtual ?? {};
-  return recordingSummary(recorded, seed === null ? search : null, say);
+  return recordingSummary(recorded, seed === null ? search : null, t);
 }
 
 export function briefOfTests(recorded: TestRecorded): string {
   const where = l10n.t("The test output shows what was not checked.");
-  return verdictBrief(summaryOfTests(recorded), where, say);
+  return verdictBrief(summaryOfTests(recorded), where, t);
 }
 
 export function offersForGaps(recorded: TestRecorded): readonly Offer[] {
@@ -81,12 +81,12 @@ export function recordingFailureText({
     // In virtual time, a broken rule has a diagnosis even if the tester has not failed the test.
     const text =
       exitCode === 0 && cause !== null
-        ? l10n.t("{0} broke a rule of Raft: {1}", test, causeText(cause, say))
-        : diagnosisText(diagnosis, say);
+        ? l10n.t("{0} broke a rule of Raft: {1}", test, causeText(cause, t))
+        : diagnosisText(diagnosis, t);
     return [
       ...(isRepeated ? [l10n.t("In run {0}:", run)] : []),
       ...(diagnoses.length > 1 ? [l10n.t("{0} tests failed.", diagnoses.length)] : []),
-      place === undefined ? text : `${text} (${placeText(place, say)})`,
+      place === undefined ? text : `${text} (${placeText(place, t)})`,
     ].join(" ");
   }
   const certain = findings.find(({ isHint }) => !isHint);

@@ -6,7 +6,7 @@ import type {
   VirtualOutcome,
   WholeSeed,
 } from "../../../sources/go-tests/index.ts";
-import { notify, sayDone, type Offer } from "../ui/notifications.ts";
+import { notify, showDoneStatus, type Offer } from "../ui/notifications.ts";
 import type { LabSeed } from "./failing-seeds.ts";
 import {
   briefOfTests,
@@ -66,7 +66,7 @@ export function tellVirtualResult(
     ]);
   }
   const [sameRun] = textsAbout("sameRun");
-  if (search === null && sameRun !== undefined) return sayDone(sameRun);
+  if (search === null && sameRun !== undefined) return showDoneStatus(sameRun);
   if (isInSight && recorded.diagnoses.length > 0) {
     // The panel folds these notes, and the user expects the same run.
     const differences = textsAbout("otherGo", "otherRun");

@@ -2,7 +2,7 @@ import { commands, env, l10n, Uri, workspace, type ExtensionContext } from "vsco
 import { findBrowser, printPdf, safePage } from "../../../teaching/report/index.ts";
 import { choose, notify, refuse } from "../ui/notifications.ts";
 import { withProgress } from "../ui/progress.ts";
-import { say } from "../ui/say.ts";
+import { t } from "../ui/translate.ts";
 import { fileNameOf } from "../ui/uri-of.ts";
 import { openInBrowser } from "./node/open-in-browser.ts";
 import type { PrintCopies } from "./node/print-copies.ts";
@@ -26,7 +26,7 @@ export async function savePdf(html: string, report: OpenReport): Promise<void> {
   const out = Uri.joinPath(report.uri, "..", `${stemOf(report.uri)}.pdf`);
   const name = fileNameOf(out);
   const printed = await withProgress(l10n.t("Saving {0}", name), (signal) =>
-    printPdf(html, out.fsPath, { browser, say, signal }).catch((error: unknown) => {
+    printPdf(html, out.fsPath, { browser, t, signal }).catch((error: unknown) => {
       if (signal.aborted) return undefined;
       throw error;
     }),

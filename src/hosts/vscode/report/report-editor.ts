@@ -28,7 +28,7 @@ import {
 } from "../../../views/report/index.ts";
 import type { CommandId } from "../ui/manifest.ts";
 import { notify } from "../ui/notifications.ts";
-import { say } from "../ui/say.ts";
+import { t } from "../ui/translate.ts";
 import { onPageRequest, pageStrings, postToPage, showPage } from "../ui/show-page.ts";
 import { labReportOf } from "../window/lab-report.ts";
 import type { Parts } from "../window/parts.ts";
@@ -60,7 +60,7 @@ export class ReportEditor {
     this.#parts = parts;
     this.#printCopies = printCopies;
     if (uri.scheme === "file") {
-      this.#file = new ReportFile(uri.fsPath, say, (html) => this.#draw(html));
+      this.#file = new ReportFile(uri.fsPath, t, (html) => this.#draw(html));
       this.#watcher = watch(uri, () => void this.#save());
     }
     onPageRequest(tab.webview, parts.channel, decodeReportRequest, (request) => this.#do(request));
@@ -140,7 +140,7 @@ export class ReportEditor {
     } catch (error) {
       // While another program writes the file, it may be unreadable. That matters only if we have changes.
       if (typed === turns.saved) return;
-      const why = whyNotWritten(error, say);
+      const why = whyNotWritten(error, t);
       const text = l10n.t(
         "Your latest changes are not saved in {0}: {1}.",
         fileNameOf(this.uri),

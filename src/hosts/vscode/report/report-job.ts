@@ -6,7 +6,7 @@ import {
   type ReportOutcome,
   type ReportRequest,
 } from "../../../teaching/report/index.ts";
-import { sayIn } from "../../../views/wording/index.ts";
+import { createTranslator } from "../../../views/wording/index.ts";
 
 export interface ReportTask extends ReportRequest {
   /** The folder in which the teacher's task may lie. */
@@ -28,11 +28,10 @@ export type ReportResult =
 
 /** Writes a report with the teacher's questions, and says which share of it is done. */
 export const reportJob: Job<ReportTask, number, ReportResult> = async (request, link) => {
-  const options = { progress: (share: number) => link.say(share), signal: link.signal };
-  const say = sayIn(request.strings);
+  const options = { progress: (share: number) => link.send(share), signal: link.signal };
+  const t = createTranslator(request.strings);
   const file = request.taskFolder === undefined ? undefined : await findTask(request.taskFolder);
-  if (file === undefined)
-    return await writeReport(request, { ...options, score: reportScorer(say) });
+  if (file === undefined) return await writeReport(request, { ...options, score: reportScorer(t) });
   if (file.problem !== null) return { kind: "unreadTask", problem: file.problem };
   const read = await openTask(file);
   if (read.kind === "task") {
@@ -42,7 +41,7 @@ export const reportJob: Job<ReportTask, number, ReportResult> = async (request, 
     const isAlone = isPracticeAlone(read.task) && request.isOfLab === true;
     const source =
       isAlone && answers !== undefined && (await pathExists(answers)) ? answers : request.source;
-    const score = reportScorer(say, read.task);
+    const score = reportScorer(t, read.task);
     return await writeReport({ ...request, source, questions, practice }, { ...options, score });
   }
   const [{ line, text } = { line: 1, text: "" }] = read.problems;

@@ -5,7 +5,7 @@ import { unreachable } from "../../../raft/index.ts";
 import type { ReportWritten } from "../ui/api.ts";
 import { reportArgument } from "../ui/arguments.ts";
 import { confirmed, pickOne } from "../ui/ask.ts";
-import { choose, notify, refuse, sayDone, type Refused } from "../ui/notifications.ts";
+import { choose, notify, refuse, showDoneStatus, type Refused } from "../ui/notifications.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
 import { threadFor } from "../ui/thread.ts";
 import { fileNameOf, uriOf } from "../ui/uri-of.ts";
@@ -73,7 +73,7 @@ async function writeOfLab(subject: ReportSubject | undefined, parts: Writing): P
   const wanted = { subject, out, replaces: true, isOfLab: true, ...ownWork() };
   const result = await writeAfterAsking(wanted, parts);
   // If the report is open already, it may look just as before.
-  if (result?.kind === "written") sayDone(l10n.t("The lab report is up to date."));
+  if (result?.kind === "written") showDoneStatus(l10n.t("The lab report is up to date."));
   return await shown(answerOf(result, wanted), out, parts);
 }
 

@@ -27,7 +27,7 @@ export async function exportPage(
   const { history, description } = run;
   const written = wholeRun(history, aboutOf(run), session?.bookmarks.items);
   const events = history.events(history.start.seq, history.count);
-  const detail = privatePartsText({ ...description, events }, host.say);
+  const detail = privatePartsText({ ...description, events }, host.t);
   const [question, yes] = [l10n.t("Export this run as a web page?"), l10n.t("Export")];
   if (detail !== undefined && !(await host.confirmed({ question, detail, yes }))) return undefined;
 

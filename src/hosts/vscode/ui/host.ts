@@ -2,14 +2,14 @@ import { commands, env, Uri, type ExtensionContext, type LogOutputChannel } from
 import type { Host } from "../../../commands/index.ts";
 import { askText, confirmed, pickOne, pickOrType, pickSome } from "./ask.ts";
 import type { CommandId } from "./manifest.ts";
-import { notify, refuse, sayDone } from "./notifications.ts";
+import { notify, refuse, showDoneStatus } from "./notifications.ts";
 import { withProgress, withProgressIfLong } from "./progress.ts";
-import { say } from "./say.ts";
+import { t } from "./translate.ts";
 
 /** VS Code, as the commands in `src/commands` see it. */
 export function vscodeHost(extension: ExtensionContext, output: LogOutputChannel): Host {
   return {
-    say,
+    t,
     pickOne,
     pickSome,
     pickOrType,
@@ -17,7 +17,7 @@ export function vscodeHost(extension: ExtensionContext, output: LogOutputChannel
     confirmed,
     notify,
     refuse,
-    sayDone,
+    showDoneStatus,
     withProgress,
     withProgressIfLong,
     output,

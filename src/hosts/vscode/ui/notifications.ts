@@ -79,12 +79,12 @@ export async function choose<Button extends { readonly label: string }>(
  * Confirms for a moment in the status bar that something was done. This is for results that the user does
  * not see.
  */
-export function sayDone(text: string): void {
+export function showDoneStatus(text: string): void {
   window.setStatusBarMessage(`$(check) ${plainText(text)}`, saidMillis);
 }
 
 /** Says in the status bar what is going on, until the work has ended. */
-export function sayWhile(text: string, work: Promise<unknown>): void {
+export function showStatusWhile(text: string, work: Promise<unknown>): void {
   window.setStatusBarMessage(`$(loading~spin) ${plainText(text)}`, work);
 }
 

@@ -1,6 +1,6 @@
 import { l10n } from "vscode";
 import { nodesText } from "../../../commands/index.ts";
-import { say } from "./say.ts";
+import { t } from "./translate.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { FolderContents, FoundCluster } from "../../../sources/live/index.ts";
 
@@ -78,7 +78,7 @@ function presentChoice(
       return [isHeld ? takenOver(contents.size) : continued(contents.size, folder)];
     case "raftosFiles": {
       const { size } = contents;
-      const label = l10n.t("Import {0}", nodesText(size, say));
+      const label = l10n.t("Import {0}", nodesText(size, t));
       const description = l10n.t("the raftos files in {0}", folder);
       return [{ label, description, size }];
     }
@@ -98,11 +98,11 @@ function withDown(choice: FirstChoice, down: readonly string[]): readonly FirstC
 }
 
 function takenOver(size: number): FirstChoice {
-  const description = l10n.t("continue with {0}; nothing is lost", nodesText(size, say));
+  const description = l10n.t("continue with {0}; nothing is lost", nodesText(size, t));
   return { label: l10n.t("Stop It and Start Here"), description, size };
 }
 
 function continued(size: number, folder: string): FirstChoice {
-  const label = l10n.t("Continue with {0}", nodesText(size, say));
+  const label = l10n.t("Continue with {0}", nodesText(size, t));
   return { label, description: l10n.t("the cluster in {0}", folder), size };
 }

@@ -9,7 +9,7 @@ import {
   type Words,
 } from "../../../views/wording/sentences/index.ts";
 import { escapeMarkdown } from "../../../views/wording/index.ts";
-import { say } from "../ui/say.ts";
+import { t } from "../ui/translate.ts";
 import type { NodeState } from "../ui/manifest.ts";
 
 /** The row of a node in the tree. It is plain data, so that rows are easy to compare and to test. */
@@ -32,7 +32,7 @@ export interface NodeRow {
 export function nodeRow(member: Member, view: ClusterView, words: Words): NodeRow {
   const node = view.nodes.get(member.id);
   const state = node?.life.kind ?? "crashed";
-  const { word, icon, colour, facts } = nodeSummary(node, view, say);
+  const { word, icon, colour, facts } = nodeSummary(node, view, t);
   return {
     label: member.name,
     description: [word, ...facts].join(" · "),

@@ -48,7 +48,7 @@ export class AnswersFile {
     const text = answersText(answers);
     // A tab of its own may not have the answers that were stored in another site's frame.
     const copy = {
-      label: this.#host.say("Copy My Answers"),
+      label: this.#host.t("Copy My Answers"),
       press: () => void this.#copy(text),
     };
     if (download(answersFileName, "application/json", text, copy)) this.#inFile = answers;
@@ -63,11 +63,11 @@ export class AnswersFile {
   async remove(): Promise<void> {
     const host = this.#host;
     const isSure = await host.confirmed({
-      question: host.say("Remove your answers from this browser?"),
-      detail: host.say(
+      question: host.t("Remove your answers from this browser?"),
+      detail: host.t(
         "Your name, your solved puzzles and your answers are then only in the files that you have downloaded.",
       ),
-      yes: host.say("Remove"),
+      yes: host.t("Remove"),
     });
     if (!isSure) return;
     // On a page that has just opened, this finds out which task the answers belong to.
@@ -80,14 +80,14 @@ export class AnswersFile {
   async #copy(text: string): Promise<void> {
     const host = this.#host;
     if (!(await host.copied(text))) return await host.copy(text);
-    host.sayDone(host.say("Copied. Paste the text into a file named {0}.", answersFileName));
+    host.showDoneStatus(host.t("Copied. Paste the text into a file named {0}.", answersFileName));
   }
 
   async #load(file: File): Promise<void> {
     const host = this.#host;
     const read = readAnswers(await bytesOf(file));
     if (read.kind === "unreadable")
-      return void host.refuse(host.say("Nothing was loaded. {0}", read.problem));
+      return void host.refuse(host.t("Nothing was loaded. {0}", read.problem));
     const standing = await this.#guide.session.refresh();
     if (areOfTwoStudents(standing.answers, read.answers))
       return this.#refuseOther(standing.answers, read.answers);
@@ -95,15 +95,16 @@ export class AnswersFile {
     await this.#guide.session.store((answers) => withLoaded(answers, read.answers, isWon));
     this.#inFile = withLoaded(this.#inFile, read.answers, isWon);
     const [damage] = read.problems;
-    if (damage === undefined) host.sayDone(host.say("The answers in {0} are loaded.", file.name));
-    else host.notify("warning", host.say("{0} The readable answers were loaded.", damage), []);
+    if (damage === undefined)
+      host.showDoneStatus(host.t("The answers in {0} are loaded.", file.name));
+    else host.notify("warning", host.t("{0} The readable answers were loaded.", damage), []);
     await host.execute("raftLab.practise");
   }
 
   #refuseOther(stored: PracticeAnswers, loaded: PracticeAnswers): void {
     const host = this.#host;
     host.refuse(
-      host.say(
+      host.t(
         "Nothing was loaded. The file has the answers of {0}, and this browser has those of {1}. If both are you, correct your name first. Otherwise choose Remove My Answers in the menu first.",
         loaded.name,
         stored.name,

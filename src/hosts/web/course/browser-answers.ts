@@ -1,6 +1,6 @@
 import { readAnswers, type PracticeAnswers } from "../../../teaching/answers/index.ts";
 import { AnswerKeeper } from "../../../teaching/practice/index.ts";
-import { inEnglish as say } from "../../../views/wording/sentences/index.ts";
+import { inEnglish as t } from "../../../views/wording/sentences/index.ts";
 import { storedText, storeText } from "../ui/storage.ts";
 
 /** docs/formats.md lists the keys that begin with this. */
@@ -39,12 +39,12 @@ export class BrowserAnswers {
       },
     };
     const damaged = () =>
-      say(
+      t(
         "Some of the answers in this browser are damaged. If you have downloaded them, load that file.",
       );
-    this.keeper = new AnswerKeeper(place, spare, say, {
+    this.keeper = new AnswerKeeper(place, spare, t, {
       unreadable: () =>
-        say(
+        t(
           "The earlier answers in this browser cannot be read. Your new answers are kept beside them. If you have downloaded the earlier ones, load that file.",
         ),
       damaged,

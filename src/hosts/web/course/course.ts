@@ -62,15 +62,15 @@ export class WebCourse {
     host.offer({ "raftLab.practise": (raw) => this.guide.practise(raw) }, parts);
     this.section = {
       place: "sections",
-      label: host.say("Practice"),
+      label: host.t("Practice"),
       icon: "extensions",
       press: () => (this.#screen === null ? host.execute("raftLab.practise") : this.#reveal()),
       isCurrent: () => shell.front === "practice",
     };
     for (const [label, icon, press] of [
-      [host.say("Download My Answers"), "desktop-download", () => file.download()],
-      [host.say("Load My Answers…"), "folder-opened", () => file.chooseAndLoad()],
-      [host.say("Remove My Answers…"), "trash", () => file.remove()],
+      [host.t("Download My Answers"), "desktop-download", () => file.download()],
+      [host.t("Load My Answers…"), "folder-opened", () => file.chooseAndLoad()],
+      [host.t("Remove My Answers…"), "trash", () => file.remove()],
     ] as const) {
       shell.add({ place: "menu", label, icon, press });
     }
@@ -100,8 +100,8 @@ export class WebCourse {
 
   /** The page's task, or why it cannot be read; undefined if the page has none. */
   async #packedTask(): Promise<PackedTask | string | undefined> {
-    const { say } = this.#parts.host;
-    const damaged = say(
+    const { t } = this.#parts.host;
+    const damaged = t(
       "The task in this page cannot be read. Get the page again from your teacher.",
     );
     try {
@@ -130,11 +130,7 @@ export class WebCourse {
     shell.toFront("practice");
     if (this.#frame === undefined) {
       const onMessage = (request: unknown) => this.#onMessage(request);
-      this.#frame = new PageFrame({
-        name: "practice",
-        title: host.say("Raft Practice"),
-        onMessage,
-      });
+      this.#frame = new PageFrame({ name: "practice", title: host.t("Raft Practice"), onMessage });
       shell.places.practice.append(this.#frame.element);
     }
     // A page in another site's frame must not take the focus from that site.
@@ -164,10 +160,10 @@ export class WebCourse {
     // The site around a frame can also forbid downloads, and the question before leaving.
     this.#warning ??= shell.warn(
       parent === window
-        ? host.say(
+        ? host.t(
             "This browser cannot store your answers. Choose Download My Answers before you leave.",
           )
-        : host.say(
+        : host.t(
             "Your answers cannot be stored here. Open this page in its own tab before you begin, or choose Download My Answers before you leave.",
           ),
     );

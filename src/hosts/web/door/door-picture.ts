@@ -3,7 +3,7 @@ import type { Run } from "../../../run/index.ts";
 import { leaderIn, type ClusterView } from "../../../trace/index.ts";
 import type { BeatPicture, ScenePicture } from "../../../views/panel/index.ts";
 import { roleMessageText, sceneMessages } from "../../../views/presenter/index.ts";
-import type { Say } from "../../../views/wording/index.ts";
+import type { Translate } from "../../../views/wording/index.ts";
 import { namesOf } from "../../../views/wording/sentences/index.ts";
 
 /** The page draws a little behind the cluster, so it still needs the messages of this time. */
@@ -12,7 +12,7 @@ const behindMillis = 500;
 /** The simple picture of a running cluster, and one sentence that says what the visitor can do. */
 export function doorPicture(
   { history, members }: Pick<Run, "history" | "members">,
-  say: Say,
+  t: Translate,
 ): BeatPicture {
   const { view, count: seq, end } = history;
   const leader = leaderIn(view);
@@ -21,7 +21,7 @@ export function doorPicture(
   const messages = sceneMessages(
     history,
     { seq, time: Infinity, since: end - behindMillis },
-    ({ message }) => roleMessageText(message, parts, say),
+    ({ message }) => roleMessageText(message, parts, t),
   );
   const isFirstLeader = leader?.currentTerm === 1 && downIn(view) === 0;
   const invited = isFirstLeader ? ({ kind: "node", id: leader.id } as const) : null;
@@ -30,7 +30,7 @@ export function doorPicture(
     at: 0,
     count: 1,
     isThere: true,
-    text: doorText(view, leader && namesOf(members)(leader.id), say),
+    text: doorText(view, leader && namesOf(members)(leader.id), t),
     paragraphs: [],
     section: "",
     focus: null,
@@ -42,22 +42,19 @@ export function doorPicture(
   };
 }
 
-function doorText(view: ClusterView, leader: string | undefined, say: Say): string {
+function doorText(view: ClusterView, leader: string | undefined, t: Translate): string {
   const [size, down] = [view.nodes.size, downIn(view)];
   if (size - down < majorityOf(size)) {
-    return say("Without a majority, Raft decides nothing. Click a crashed node to restart it.");
+    return t("Without a majority, Raft decides nothing. Click a crashed node to restart it.");
   }
   if (leader === undefined) {
     return down === 0
-      ? say("This is Raft, running in your browser. The nodes elect a leader.")
-      : say("The leader is gone. When a timer runs out, the others elect a new one.");
+      ? t("This is Raft, running in your browser. The nodes elect a leader.")
+      : t("The leader is gone. When a timer runs out, the others elect a new one.");
   }
   return down === 0
-    ? say("This is Raft, running in your browser. Click the leader to crash it.")
-    : say(
-        "{0} leads: two of three nodes are enough. Click the crashed node to restart it.",
-        leader,
-      );
+    ? t("This is Raft, running in your browser. Click the leader to crash it.")
+    : t("{0} leads: two of three nodes are enough. Click the crashed node to restart it.", leader);
 }
 
 function downIn({ nodes }: ClusterView): number {

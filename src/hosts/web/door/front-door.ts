@@ -17,18 +17,18 @@ export class FrontDoor {
     this.#parts = parts;
     const way = (label: string, press: () => unknown, look = "") =>
       html`<button class="button ${look}" @click=${() => press()}>${label}</button>`;
-    render(html`<h1>${host.say("How servers agree, even when some fail")}</h1>`, shell.door.head);
+    render(html`<h1>${host.t("How servers agree, even when some fail")}</h1>`, shell.door.head);
     render(
       [
-        way(host.say("Take the tour · 7 min"), () => host.execute("raftLab.startTour"), "primary"),
-        way(host.say("Play with a cluster"), () => startOpening(parts)),
-        way(host.say("Solve a puzzle"), () => host.execute("raftLab.practise")),
+        way(host.t("Take the tour · 7 min"), () => host.execute("raftLab.startTour"), "primary"),
+        way(host.t("Play with a cluster"), () => startOpening(parts)),
+        way(host.t("Solve a puzzle"), () => host.execute("raftLab.practise")),
       ],
       shell.door.ways,
     );
     shell.add({
       place: "menu",
-      label: host.say("Front Page"),
+      label: host.t("Front Page"),
       icon: "home",
       press: () => this.open(),
     });
@@ -42,7 +42,7 @@ export class FrontDoor {
     const shown = lab.runs.of(panel.run);
     if (shown === undefined) return;
     this.#shown = shown;
-    const picture = () => doorPicture(shown.run, host.say);
+    const picture = () => doorPicture(shown.run, host.t);
     panel.lead(shown.run, { picture, visit: () => false, leaveRun: () => false });
     shell.showDoor(true);
   }

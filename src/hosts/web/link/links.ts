@@ -51,13 +51,13 @@ export function followLinks(parts: WebParts, features: LinkedFeatures): void {
   addEventListener("popstate", () => void address.open());
   shell.add({
     place: "actions",
-    label: host.say("Copy Link"),
+    label: host.t("Copy Link"),
     icon: "link",
     press: () => copyLink(address, { slide: false }, parts),
   });
   shell.add({
     place: "menu",
-    label: host.say("Copy Link for a Slide"),
+    label: host.t("Copy Link for a Slide"),
     icon: "link",
     press: () => copyLink(address, { slide: true }, parts),
     isOffered: () => shell.front === "panel",
@@ -73,16 +73,16 @@ async function copyLink(
   if (typeof link === "string") {
     host.refuse(
       link === "tooLarge"
-        ? host.say("This run is too large for a link. Save the run, and send that file.")
-        : host.say("A link cannot include the contents of your own file. Send that file instead."),
+        ? host.t("This run is too large for a link. Save the run, and send that file.")
+        : host.t("A link cannot include the contents of your own file. Send that file instead."),
     );
     return;
   }
   const whole = addressWith(linkText({ ...link, ...flags }));
   if (!(await host.copied(whole))) {
     await host.askText({
-      title: host.say("Copy Link"),
-      prompt: host.say(
+      title: host.t("Copy Link"),
+      prompt: host.t(
         "The browser does not let this page use the clipboard. Copy the link from here.",
       ),
       placeholder: "",
@@ -92,12 +92,12 @@ async function copyLink(
     });
     return;
   }
-  host.sayDone(
+  host.showDoneStatus(
     location.protocol === "file:"
-      ? host.say(
+      ? host.t(
           "Link copied. It points to a file on this computer. To share it, publish the page on a website.",
         )
-      : host.say("Link copied."),
+      : host.t("Link copied."),
   );
 }
 

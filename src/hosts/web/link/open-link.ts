@@ -8,7 +8,7 @@ import {
 } from "../../../commands/index.ts";
 import { rules } from "../../../raft/index.ts";
 import type { Run } from "../../../run/index.ts";
-import type { Say } from "../../../views/wording/index.ts";
+import type { Translate } from "../../../views/wording/index.ts";
 import { fingerprint } from "./fingerprint.ts";
 import { rootOf, startLinkOf, type LinkParts } from "./link-of.ts";
 import { defaultLinkNodeCount, linkLimits, linkText, type Link, type LinkProblem } from "./link.ts";
@@ -41,7 +41,7 @@ export async function openLink(
   if (select !== undefined) session.select(select);
   const isSame = check === fingerprint(link, run.history.moment(session.seq));
   if (how === "made" && check !== undefined && !isSame) {
-    const text = host.say(
+    const text = host.t(
       "This is not the picture that the link was made from. The link was changed or cut, or it comes from another version of this page.",
     );
     host.notify("warning", text, []);
@@ -51,50 +51,50 @@ export async function openLink(
   return true;
 }
 
-export function linkProblemText(problem: LinkProblem, say: Say): string {
+export function linkProblemText(problem: LinkProblem, t: Translate): string {
   switch (problem) {
     case "damaged":
-      return say("This link is damaged, so Raft Lab cannot open it. Ask for the link again.");
+      return t("This link is damaged, so Raft Lab cannot open it. Ask for the link again.");
     case "cut":
-      return say("The end of this link is missing. Copy the whole link into the address bar.");
+      return t("The end of this link is missing. Copy the whole link into the address bar.");
     case "newer":
-      return say("This link comes from a newer Raft Lab. Open it in a newer version of this page.");
+      return t("This link comes from a newer Raft Lab. Open it in a newer version of this page.");
     case "tooLarge":
-      return say("The run in this link is too large to open.");
+      return t("The run in this link is too large to open.");
     default:
-      return wrongValueText(problem, allowedValues(say)[problem], say);
+      return wrongValueText(problem, allowedValues(t)[problem], t);
   }
 }
 
-function wrongValueText(key: keyof Link, allowed: string, say: Say): string {
-  return say("In this link, “{0}” must be {1}.", key, allowed);
+function wrongValueText(key: keyof Link, allowed: string, t: Translate): string {
+  return t("In this link, “{0}” must be {1}.", key, allowed);
 }
 
-function rangeText(min: number, max: number, say: Say): string {
-  return say("a whole number from {0} to {1}", min, max);
+function rangeText(min: number, max: number, t: Translate): string {
+  return t("a whole number from {0} to {1}", min, max);
 }
 
-function allowedValues(say: Say): Readonly<Record<keyof Link, string>> {
-  const flag = say("0 or 1");
+function allowedValues(t: Translate): Readonly<Record<keyof Link, string>> {
+  const flag = t("0 or 1");
   const ruleIds = rules.map(({ id }) => id).join(", ");
   return {
-    lesson: say("the name of a lesson, such as {0}", "split-vote"),
-    tour: say("the number of a stop"),
-    beat: say("the number of a beat"),
-    puzzle: say("the name of a puzzle, such as {0}", "forgotten-vote"),
-    questions: say("a kind of question, such as {0}", "election"),
-    check: say("the letters and digits that Copy Link wrote"),
-    branch: say("the number of an event in a run that can be continued"),
-    seed: rangeText(0, maxSeed, say),
-    nodes: rangeText(Math.min(...sizes), Math.max(...sizes), say),
-    timing: say("one of these: {0}", timingNames.join(", ")),
+    lesson: t("the name of a lesson, such as {0}", "split-vote"),
+    tour: t("the number of a stop"),
+    beat: t("the number of a beat"),
+    puzzle: t("the name of a puzzle, such as {0}", "forgotten-vote"),
+    questions: t("a kind of question, such as {0}", "election"),
+    check: t("the letters and digits that Copy Link wrote"),
+    branch: t("the number of an event in a run that can be continued"),
+    seed: rangeText(0, maxSeed, t),
+    nodes: rangeText(Math.min(...sizes), Math.max(...sizes), t),
+    timing: t("one of these: {0}", timingNames.join(", ")),
     lossy: flag,
-    without: say("one or more of these, with commas between them: {0}", ruleIds),
-    do: say("a list of actions, such as {0}", "8000:crash:n1,9000:pause"),
-    select: say("a part of the picture, such as {0}", "node:n2"),
+    without: t("one or more of these, with commas between them: {0}", ruleIds),
+    do: t("a list of actions, such as {0}", "8000:crash:n1,9000:pause"),
+    select: t("a part of the picture, such as {0}", "node:n2"),
     slide: flag,
     play: flag,
-    at: say("“end” or the number of an event"),
+    at: t("“end” or the number of an event"),
   };
 }
 
@@ -104,7 +104,7 @@ type Shown = "made" | "kept" | "failed";
 async function showWatched({ lesson, tour, beat }: Link, parts: LinkParts): Promise<Shown> {
   const { host, panel, guide } = parts;
   const refuse = (key: keyof Link, count: number) =>
-    host.refuse(wrongValueText(key, rangeText(1, count, host.say), host.say));
+    host.refuse(wrongValueText(key, rangeText(1, count, host.t), host.t));
   if (lesson !== undefined) {
     const before = panel.run;
     await host.playScenario(lesson);
@@ -124,9 +124,7 @@ async function showWatched({ lesson, tour, beat }: Link, parts: LinkParts): Prom
     return "made";
   }
   if (await parts.showPacked()) return "made";
-  host.refuse(
-    host.say("This link is for a page that contains a run, and this page contains none."),
-  );
+  host.refuse(host.t("This link is for a page that contains a run, and this page contains none."));
   return "failed";
 }
 
@@ -136,7 +134,7 @@ async function showSimulation(
   { signal, runName }: LinkOpening,
 ): Promise<Shown> {
   const { host, lab, panel } = parts;
-  const name = runName ?? host.say("Simulation {0}", link.seed);
+  const name = runName ?? host.t("Simulation {0}", link.seed);
   const replaces = lab.runs.all.find(
     (each) => each.name === name && beginsAs(each.run, link, parts),
   );
@@ -149,7 +147,7 @@ async function showSimulation(
   const { do: actions = [], at } = link;
   const script = { actions, events: typeof at === "object" ? at.seq : 0 };
   const common = { start, script, limits: linkLimits, pauses: at !== undefined, replaces };
-  const problem = await host.withProgressIfLong(host.say("Opening the link"), async (own, tell) => {
+  const problem = await host.withProgressIfLong(host.t("Opening the link"), async (own, tell) => {
     const either = AbortSignal.any([signal, own]);
     const progress = (share: number) => tell(`${Math.floor(100 * share)}%`);
     try {
@@ -161,7 +159,7 @@ async function showSimulation(
   });
   if (problem === undefined) return "made";
   if (problem !== "cancelled") {
-    host.refuse(linkProblemText(problem === "badStart" ? "branch" : problem, host.say));
+    host.refuse(linkProblemText(problem === "badStart" ? "branch" : problem, host.t));
   }
   return "failed";
 }

@@ -92,7 +92,7 @@ export class PageAddress {
     const { host } = this.#parts;
     const isOpened = await this.#show(signal).catch((error: unknown) => {
       host.output.warn(String(error));
-      host.refuse(linkProblemText("damaged", host.say));
+      host.refuse(linkProblemText("damaged", host.t));
       return false;
     });
     if (signal.aborted) return;
@@ -110,7 +110,7 @@ export class PageAddress {
     const link = text === "" ? {} : readLink(text);
     showAsSlide(typeof link !== "string" && link.slide === true);
     if (typeof link === "string") {
-      host.refuse(linkProblemText(link, host.say));
+      host.refuse(linkProblemText(link, host.t));
       return false;
     }
     if (!namesNoRun(link)) return await openLink(link, this.#parts, { signal, runName });

@@ -15,11 +15,11 @@ export function offerMenusAndKeys(parts: WebParts): void {
   const { host, panel, shell } = parts;
   shell.add({
     place: "menu",
-    label: host.say("Leave Out a Rule of Raft…"),
+    label: host.t("Leave Out a Rule of Raft…"),
     icon: "law",
     press: () => host.execute("raftLab.leaveOutRule"),
   });
-  const label = host.say("Menus and Keys");
+  const label = host.t("Menus and Keys");
   const press = () => showDialog(label, () => keyTable(parts));
   shell.add({ place: "menu", label, icon: "record-keys", press });
   listenForKeys(document, parts);
@@ -78,7 +78,7 @@ function listenForKeys(page: Document, parts: WebParts): void {
 }
 
 function keyTable(parts: WebParts) {
-  const { say } = parts.host;
+  const { t } = parts.host;
   const rows = keyList(offered(parts)).map(({ title, keys }) => {
     return html`<div>
       <dt>${title}</dt>
@@ -87,7 +87,7 @@ function keyTable(parts: WebParts) {
   });
   return html`<div class="key-list" tabindex="0" autofocus>
     <p>
-      ${say("Each node, link, message, entry and bookmark has a menu. Right-click it, hold a finger on it, or press Shift+F10.")}
+      ${t("Each node, link, message, entry and bookmark has a menu. Right-click it, hold a finger on it, or press Shift+F10.")}
     </p>
     <dl>${rows}</dl>
   </div>`;

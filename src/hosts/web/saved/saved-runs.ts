@@ -31,7 +31,7 @@ export function addSavedRuns(parts: WebParts): void {
     parts,
   );
   const press = () => host.execute("raftLab.openRun");
-  shell.add({ place: "menu", label: host.say("Open Run…"), icon: "folder-opened", press });
+  shell.add({ place: "menu", label: host.t("Open Run…"), icon: "folder-opened", press });
   onDroppedFile(async (file) => {
     if (!(await mayHoldRun(runFileOf(file)))) return false;
     await openFile(file, parts);
@@ -71,9 +71,9 @@ async function chooseRun(
 ): Promise<void> {
   const { host } = parts;
   const items = runs.map((run) => ({ run, label: labelOf(run, runs, parts) }));
-  const text = host.say("{0} has {1} saved runs.", report, runs.length);
+  const text = host.t("{0} has {1} saved runs.", report, runs.length);
   const chosen = await host.pickOne({
-    title: host.say("Open Run"),
+    title: host.t("Open Run"),
     placeholder: text,
     items: items.toSorted((one, other) =>
       one.label.localeCompare(other.label, "en", { numeric: true }),
@@ -81,10 +81,10 @@ async function chooseRun(
     active: items[0],
   });
   if (chosen === undefined) return;
-  const name = host.say("{0} of {1}", chosen.label, report);
+  const name = host.t("{0} of {1}", chosen.label, report);
   await show(name, (options) => openPackedRun({ ...chosen.run, name }, options), parts);
   const press = () => void chooseRun(report, runs, parts);
-  showNotice("information", text, [{ label: host.say("Open Another One…"), press }]);
+  showNotice("information", text, [{ label: host.t("Open Another One…"), press }]);
 }
 
 function labelOf(
@@ -95,8 +95,8 @@ function labelOf(
   if (place === undefined) return name;
   const isWhole = runs.every((each) => each.place?.run !== place.run || each.place.part === 1);
   return isWhole
-    ? host.say("Run {0}", place.run)
-    : host.say("Run {0}, part {1}", place.run, place.part);
+    ? host.t("Run {0}", place.run)
+    : host.t("Run {0}, part {1}", place.run, place.part);
 }
 
 async function show(

@@ -40,7 +40,7 @@ export class WebScenarios {
     host.offer({ "raftLab.playScenario": play }, parts);
     this.section = {
       place: "sections",
-      label: host.say("Lessons"),
+      label: host.t("Lessons"),
       icon: "play-circle",
       press: () => host.execute("raftLab.playScenario"),
       isCurrent: () => shell.front === "panel" && this.nameOf(parts.panel.otherRun) !== undefined,
@@ -70,14 +70,14 @@ export class WebScenarios {
   async #playBrought(name: string): Answer {
     const { host } = this.#parts;
     const text = broughtTexts().get(name);
-    if (text === undefined) return host.refuse(host.say("There is no lesson “{0}”.", name));
+    if (text === undefined) return host.refuse(host.t("There is no lesson “{0}”.", name));
     return await this.#play(`${name}.raft`, text, name);
   }
 
   async #playFile(file: File): Answer {
     const { host } = this.#parts;
     if (file.size > maxBytes)
-      return host.refuse(host.say("{0} is too large for a scenario.", file.name));
+      return host.refuse(host.t("{0} is too large for a scenario.", file.name));
     return await this.#play(file.name, textOfUserFile(new Uint8Array(await file.arrayBuffer())));
   }
 

@@ -6,7 +6,7 @@ import type { WebParts } from "../window/parts.ts";
 export function tourButton({ host, panel, shell }: WebParts, guide: TourGuide): BarItem {
   return {
     place: "sections",
-    label: host.say("Tour"),
+    label: host.t("Tour"),
     icon: "compass",
     press: () =>
       guide.tour?.isPaperLesson === false ? panel.show() : host.execute("raftLab.startTour"),

@@ -8,7 +8,7 @@ import type {
   TextAnswer,
   TextOptions,
 } from "../../../commands/index.ts";
-import { inEnglish as say } from "../../../views/wording/sentences/index.ts";
+import { inEnglish as t } from "../../../views/wording/sentences/index.ts";
 import { showDialog } from "./dialog.ts";
 import { icon } from "./icon.ts";
 import { headingRow, matchingItems, moveInList, rowTexts } from "./pick-list.ts";
@@ -67,7 +67,7 @@ function chooseFrom<Item extends PickItem>(
       <div class="rows">
         ${shown.map((item) => (item.isHeading ? headingRow(item) : row(item)))}
       </div>
-      <p class="prompt" role="status">${first === undefined ? say("Nothing matches.") : nothing}</p>
+      <p class="prompt" role="status">${first === undefined ? t("Nothing matches.") : nothing}</p>
     </div>`;
   });
 }
@@ -102,7 +102,7 @@ export function chooseSome<Item extends PickItem>(
         </div>
       </div>
       <div class="buttons">
-        <button class="button primary" @click=${accept}>${say("OK")}</button>
+        <button class="button primary" @click=${accept}>${t("OK")}</button>
       </div>`;
   });
 }
@@ -128,7 +128,7 @@ export function enterText(options: TextOptions): Promise<TextAnswer | undefined>
       <p class="prompt" role="status">${isWrong ? icon("error") : nothing}${remark}</p>
       <div class="buttons">
         ${button && html`<button class="button" @click=${other}>${icon(button.icon)}${button.tooltip}</button>`}
-        <button class="button primary" @click=${accept}>${say("OK")}</button>
+        <button class="button primary" @click=${accept}>${t("OK")}</button>
       </div>`;
   });
   // The user can copy the given text, or type over it.
@@ -140,7 +140,7 @@ export async function isConfirmed({ question, detail, yes }: Confirmation): Prom
   const answered = await showDialog<true>(question, (answer) => {
     return html`<p class="prompt">${detail}</p>
       <div class="buttons">
-        <button class="button" @click=${() => answer()}>${say("Cancel")}</button>
+        <button class="button" @click=${() => answer()}>${t("Cancel")}</button>
         <button class="button primary" autofocus @click=${() => answer(true)}>${yes}</button>
       </div>`;
   });

@@ -1,4 +1,4 @@
-import { inEnglish as say } from "../../../views/wording/sentences/index.ts";
+import { inEnglish as t } from "../../../views/wording/sentences/index.ts";
 import { showNotice } from "./notices.ts";
 
 /** Opens a file. Answers false, and tells the user nothing, if the file is not of its kind. */
@@ -21,12 +21,12 @@ export function acceptDroppedFiles(page: Document): void {
     if (file === undefined) return;
     event.preventDefault();
     offerToTakers(file).catch(() =>
-      showNotice("error", say("{0} could not be read.", file.name), []),
+      showNotice("error", t("{0} could not be read.", file.name), []),
     );
   });
 }
 
 async function offerToTakers(file: File): Promise<void> {
   for (const taker of takers) if (await taker(file)) return;
-  showNotice("warning", say("This page cannot open {0}.", file.name), []);
+  showNotice("warning", t("This page cannot open {0}.", file.name), []);
 }

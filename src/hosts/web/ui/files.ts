@@ -1,4 +1,4 @@
-import { inEnglish as say } from "../../../views/wording/sentences/index.ts";
+import { inEnglish as t } from "../../../views/wording/sentences/index.ts";
 import { showNotice, type NoticeButton } from "./notices.ts";
 
 /** A browser reads the bytes of a download after the click, and does not say when it is done. */
@@ -20,15 +20,12 @@ export function download(
   if (parent === window) return true;
   const text =
     outcome === "forbidden"
-      ? say(
-          "{0} was not downloaded, because the site that embeds this page blocks downloads.",
-          name,
-        )
-      : say("If {0} was not downloaded, the site that embeds this page blocks downloads.", name);
+      ? t("{0} was not downloaded, because the site that embeds this page blocks downloads.", name)
+      : t("If {0} was not downloaded, the site that embeds this page blocks downloads.", name);
   const advice =
     otherWays.length === 0
-      ? say("Open this page in its own tab.")
-      : say("You can copy the text, and save it under that name.");
+      ? t("Open this page in its own tab.")
+      : t("You can copy the text, and save it under that name.");
   showNotice(outcome === "forbidden" ? "warning" : "information", `${text} ${advice}`, otherWays);
   return false;
 }

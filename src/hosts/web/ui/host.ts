@@ -24,7 +24,7 @@ const shortMillis = 1000;
 export class WebHost implements Host {
   readonly #commands = new Map<string, (given: readonly unknown[]) => unknown>();
 
-  readonly say = inEnglish;
+  readonly t = inEnglish;
   readonly pickOne = chooseOne;
   readonly pickSome = chooseSome;
   readonly pickOrType = chooseOrType;
@@ -45,12 +45,12 @@ export class WebHost implements Host {
 
   async execute(id: string, ...given: readonly unknown[]): Promise<unknown> {
     const command = this.#commands.get(id);
-    if (command === undefined) return this.refuse(this.say("This needs Raft Lab in VS Code."));
+    if (command === undefined) return this.refuse(this.t("This needs Raft Lab in VS Code."));
     try {
       return await command(given);
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
-      const text = this.say("Raft Lab could not do this: {0}", reason);
+      const text = this.t("Raft Lab could not do this: {0}", reason);
       this.output.error(error);
       this.notify("error", text, []);
       return { refused: text };
@@ -79,7 +79,7 @@ export class WebHost implements Host {
     return { refused: text };
   }
 
-  sayDone(text: string): void {
+  showDoneStatus(text: string): void {
     const notice = showNotice("done", text, []);
     setTimeout(() => notice.close(), saidMillis);
   }
@@ -98,7 +98,7 @@ export class WebHost implements Host {
 
   async copy(text: string): Promise<void> {
     if (await this.copied(text)) return;
-    const title = this.say(
+    const title = this.t(
       "The browser does not let this page use the clipboard. Copy the text from here.",
     );
     void showDialog(title, () => html`<pre tabindex="0" autofocus>${text}</pre>`);
@@ -116,7 +116,7 @@ export class WebHost implements Host {
 
   async #withProgressAfter<Result>(millis: number, title: string, task: CancellableTask<Result>) {
     const cancelling = new AbortController();
-    const cancel = { label: this.say("Cancel"), press: () => cancelling.abort() };
+    const cancel = { label: this.t("Cancel"), press: () => cancelling.abort() };
     let notice: ShownNotice | undefined;
     const timer = setTimeout(() => (notice = showNotice("progress", title, [cancel])), millis);
     try {

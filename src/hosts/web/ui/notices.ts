@@ -1,5 +1,5 @@
 import { html, nothing, render } from "lit";
-import { inEnglish as say } from "../../../views/wording/sentences/index.ts";
+import { inEnglish as t } from "../../../views/wording/sentences/index.ts";
 import { icon } from "./icon.ts";
 
 export interface NoticeButton {
@@ -26,7 +26,7 @@ const maxNotices = 3;
 
 const place = document.body.appendChild(document.createElement("aside"));
 place.className = "notices";
-place.ariaLabel = say("Notifications");
+place.ariaLabel = t("Notifications");
 place.ariaLive = "polite";
 
 /** Shows a text until the user closes it, or presses one of its buttons. The same text is shown only once. */
@@ -50,7 +50,7 @@ export function showNotice(
   const change = (text: string) => {
     const view = html`${icon(icons[kind])}
       <p>${text}</p>
-      <button class="plain" aria-label=${say("Close")} @click=${close}>${icon("close")}</button>
+      <button class="plain" aria-label=${t("Close")} @click=${close}>${icon("close")}</button>
       ${buttons.length === 0 ? nothing : html`<div class="buttons">${buttons.map(button)}</div>`}`;
     render(view, notice);
   };

@@ -4,7 +4,7 @@ import { partText } from "../ui/parts-of-file.ts";
 import type { WebParts } from "./parts.ts";
 
 export function offerLicences({ host, shell }: WebParts): void {
-  const label = host.say("Licences");
+  const label = host.t("Licences");
   const text = () => html`<pre tabindex="0" autofocus>${partText("notices.txt")}</pre>`;
   shell.add({ place: "menu", label, icon: "info", press: () => showDialog(label, text) });
 }

@@ -25,7 +25,7 @@ export class PanelInFrame extends Panel {
     super(lab, host);
     this.#shell = shell;
     const onMessage = (request: unknown) => void this.onMessage(request);
-    this.frame = new PageFrame({ name: "panel", title: host.say("Raft Cluster"), onMessage });
+    this.frame = new PageFrame({ name: "panel", title: host.t("Raft Cluster"), onMessage });
     shell.places.panel.append(this.frame.element);
     const catchUp = () => {
       if (this.isVisible) this.sendAgain();

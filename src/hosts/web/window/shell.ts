@@ -1,6 +1,6 @@
 import { html, render } from "lit";
 import { Emitter } from "../../../commands/index.ts";
-import { inEnglish as say } from "../../../views/wording/sentences/index.ts";
+import { inEnglish as t } from "../../../views/wording/sentences/index.ts";
 import { icon } from "../ui/icon.ts";
 import { extensionLine, hideMenu, topBar, type BarItem } from "./bar.ts";
 import { magnification } from "./magnify.ts";
@@ -32,7 +32,7 @@ export class Shell {
 
   constructor() {
     const main = document.createElement("main");
-    main.ariaLabel = say("Raft Lab");
+    main.ariaLabel = t("Raft Lab");
     main.append(...Object.values(this.places));
     const footer = Object.assign(document.createElement("footer"), {
       textContent: extensionLine(),
@@ -112,7 +112,7 @@ export class Shell {
   }
 
   #slideExit() {
-    const label = say("Leave the Slide (Esc)");
+    const label = t("Leave the Slide (Esc)");
     return html`<button
       class="plain slide-exit"
       title=${label}

@@ -37,7 +37,7 @@ export function offerSimulation(parts: WebParts): void {
   const { host, lab, panel, shell } = parts;
   shell.add({
     place: "sections",
-    label: host.say("Simulation"),
+    label: host.t("Simulation"),
     icon: "pulse",
     isCurrent: () => shell.front === "panel" && panel.run?.control !== undefined,
     press: () => {
@@ -48,7 +48,7 @@ export function offerSimulation(parts: WebParts): void {
   });
   shell.add({
     place: "menu",
-    label: host.say("New Simulation…"),
+    label: host.t("New Simulation…"),
     icon: "add",
     press: () => host.execute("raftLab.startSimulation"),
   });

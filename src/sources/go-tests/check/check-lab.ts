@@ -66,7 +66,7 @@ export type CheckEnd =
 /** A check asks no question. It ends after this time, unless the user stops it. */
 export const checkMinutes = 5;
 
-type Link = Pick<ThreadChannel<CheckProgressMessage>, "say" | "signal">;
+type Link = Pick<ThreadChannel<CheckProgressMessage>, "send" | "signal">;
 
 /** Checks a lab, and keeps the result. A check of the same code adds to the last one. */
 export async function checkLab(task: CheckTask, link: Link): Promise<CheckEnd> {
@@ -76,7 +76,7 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckEnd> {
   const digest = await digestOfLab(lab);
   const given = { folder: lab.folder, go: task.go, run: ".", isRace: task.way === "race", signal };
   const { environment } = await goEnvironment({ ...given, environment: task.environment ?? {} });
-  const onBuilding = (progress: BuildProgress) => link.say({ kind: "building", ...progress });
+  const onBuilding = (progress: BuildProgress) => link.send({ kind: "building", ...progress });
   const options = { ...given, environment, onBuilding };
   const builds = new Builds();
   const folder = await makeTemporaryFolder("search");
@@ -141,7 +141,7 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckEnd> {
       signal,
       shortTests: !hasShortTests ? "none" : isReplayOnly ? "replay" : "search",
       onProgress: (check, passed) =>
-        link.say({ kind: "checking", check, millis: passed, isRealTime }),
+        link.send({ kind: "checking", check, millis: passed, isRealTime }),
     });
     return { kind: "checked", ...(await run.run()) };
   } finally {

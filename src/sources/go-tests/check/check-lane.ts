@@ -41,7 +41,7 @@ type OrderEnd =
   /** The run was stopped or skipped, or the code has changed, so that a diagnosis would name wrong lines. */
   | { readonly kind: "void" };
 
-interface LaneLink extends Pick<ThreadChannel<TestWorkerMessage>, "say" | "signal"> {
+interface LaneLink extends Pick<ThreadChannel<TestWorkerMessage>, "send" | "signal"> {
   onOrder(listener: (order: CheckOrder | null) => void): void;
 }
 
@@ -58,14 +58,14 @@ export async function checkLaneJob(bench: CheckBench, link: LaneLink): Promise<v
   let message: TestWorkerMessage = { kind: "ready" };
   while (!signal.aborted) {
     const coming = new Promise<CheckOrder | null>((resolve) => void (give = resolve));
-    link.say(message);
+    link.send(message);
     const order = await coming;
     if (order === null) return;
     const begin = performance.now();
     const end = await obey(order);
     message = { ...end, test: order.test, millis: performance.now() - begin };
   }
-  link.say(message);
+  link.send(message);
 }
 
 async function obeyerOf(bench: CheckBench, link: LaneLink) {
@@ -100,7 +100,7 @@ async function obeyerOf(bench: CheckBench, link: LaneLink) {
   if (program === null) return inRealTime;
   const trySeed = await seedTrier({ ...bench, program }, signal);
   const sayFailed = (seed: WholeSeed, way: RunWay) =>
-    link.say({ kind: "failed", failed: { test: seed.test, way, seed: seedText(seed) } });
+    link.send({ kind: "failed", failed: { test: seed.test, way, seed: seedText(seed) } });
 
   const withSeed = async (seed: WholeSeed, { test, way, known }: CheckOrder): Promise<OrderEnd> => {
     const tried = await trySeed(seed, () => sayFailed(seed, way));

@@ -172,7 +172,7 @@ export class CheckRun {
     const connect = (listener: typeof send) => void (send = listener);
     try {
       await (thread === undefined
-        ? checkLaneJob(bench, { signal, say: onMessage, onOrder: connect })
+        ? checkLaneJob(bench, { signal, send: onMessage, onOrder: connect })
         : runInThread(thread, bench, { signal, onMessage, connect, stopTimeoutMillis }));
     } catch (error) {
       if (!signal.aborted) throw error;

@@ -101,11 +101,11 @@ export function checkJob(_task: null, link: ThreadChannel<WorkerMessage>): Promi
       if (request === "stop") return stop.abort();
       stop = new AbortController();
       const signal = AbortSignal.any([link.signal, stop.signal]);
-      checkLab(request, { signal, say: (message) => link.say(message) }).then(
-        (end) => link.say({ kind: "ended", end }),
+      checkLab(request, { signal, send: (message) => link.send(message) }).then(
+        (end) => link.send({ kind: "ended", end }),
         reject,
       );
     });
-    link.say({ kind: "ready" });
+    link.send({ kind: "ready" });
   });
 }

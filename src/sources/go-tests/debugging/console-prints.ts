@@ -5,14 +5,14 @@ const flushMillis = 250;
 /** Passes on what the program prints. Each run of the seed prints the same, so only the first one is heard. */
 export class ConsolePrints {
   readonly #show: (text: string) => void;
-  readonly #say: (sentence: string) => void;
+  readonly #printNotice: (sentence: string) => void;
   /** How many characters of the seed's output have been passed on. */
   #heard = 0;
   #waiting = "";
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(show: (text: string) => void, say: (sentence: string) => void) {
-    [this.#show, this.#say] = [show, say];
+  constructor(show: (text: string) => void, printNotice: (sentence: string) => void) {
+    [this.#show, this.#printNotice] = [show, printNotice];
   }
 
   /** Takes the output of one run. After a value was set by hand, all that the run prints is new. */
@@ -34,7 +34,9 @@ export class ConsolePrints {
       text.length > maxCharacters ? text.indexOf("\n", text.length - maxCharacters) + 1 : 0;
     if (from > 0) {
       const lines = (text.slice(0, from).split("\n").length - 1).toLocaleString("en-US");
-      this.#say(`The test prints too fast for this console. Lines left out here: ${lines}.`);
+      this.#printNotice(
+        `The test prints too fast for this console. Lines left out here: ${lines}.`,
+      );
     }
     if (from < text.length) this.#show(text.slice(from));
   }

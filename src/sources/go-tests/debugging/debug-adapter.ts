@@ -72,7 +72,7 @@ class SeedSession implements DebugAdapter {
     [this.#launch, this.#client] = [launch, client];
     this.#prints = new ConsolePrints(
       (output) => client.event("output", { category: "stdout", output }),
-      (sentence) => client.say(sentence),
+      (sentence) => client.print(sentence),
     );
   }
 
@@ -253,7 +253,10 @@ class SeedSession implements DebugAdapter {
     } catch (error) {
       if (this.#closing !== undefined) return;
       this.#prints.flush();
-      this.#client.say(errorText(error), error instanceof WorkCancelled ? "console" : "important");
+      this.#client.print(
+        errorText(error),
+        error instanceof WorkCancelled ? "console" : "important",
+      );
       if (this.#stop === undefined) this.#client.event("terminated");
       else
         await this.#arrive({
@@ -300,8 +303,8 @@ class SeedSession implements DebugAdapter {
     const stopEvent = await this.#stopEventOf(stop);
     [this.#stop, this.#threads] = [stop, stop.threads];
     this.#prints.flush();
-    if (note !== undefined) this.#client.say(note);
-    if (warning !== undefined) this.#client.say(warning, "important");
+    if (note !== undefined) this.#client.print(note);
+    if (warning !== undefined) this.#client.print(warning, "important");
     this.#client.event(debugStopEvent, stopEvent);
     const threadId = halt.thread.serial;
     this.#client.event("stopped", { reason, threadId, allThreadsStopped: true, text: note });
@@ -310,7 +313,7 @@ class SeedSession implements DebugAdapter {
   async #stopEventOf({ run, halt }: Inspection): Promise<DebugStop> {
     const difference = run.alteredAt === undefined ? await this.#lastingDifference() : "valueSet";
     if (difference !== this.#difference) {
-      this.#client.say(difference ? differenceTexts[difference] : "This is the same run again.");
+      this.#client.print(difference ? differenceTexts[difference] : "This is the same run again.");
     }
     this.#difference = difference;
     const statement = halt.statement + (halt.isLeaving ? 1 : 0);

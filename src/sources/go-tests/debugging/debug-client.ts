@@ -58,7 +58,7 @@ export class DebugClient {
   }
 
   /** Writes into the Debug Console. What is `important` may also get a notification. */
-  say(sentences: string, category: "console" | "important" = "console"): void {
+  print(sentences: string, category: "console" | "important" = "console"): void {
     this.event("output", { category, output: `${sentences}\n` });
   }
 

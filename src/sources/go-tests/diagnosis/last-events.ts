@@ -63,11 +63,11 @@ export class LastEvents {
         if (known === undefined) return;
         [state.role, state.applied] = ["follower", 0];
         this.restarts.set(nodeNumberOf(id), event.time);
-        return this.#say(event.time, `node ${nodeNumberOf(id)} restarts`);
+        return this.#addEvent(event.time, `node ${nodeNumberOf(id)} restarts`);
       case "roleChanged":
         state.role = event.role;
         if (event.role !== "leader") return;
-        return this.#say(
+        return this.#addEvent(
           event.time,
           `node ${nodeNumberOf(id)} becomes leader of term ${event.term}`,
         );
@@ -105,13 +105,13 @@ export class LastEvents {
       if (event.kind !== "crashed") continue;
       const state = this.#nodes.get(event.node);
       if (state !== undefined) state.role = "down";
-      this.#say(event.time, `node ${nodeNumberOf(event.node)} crashes`);
+      this.#addEvent(event.time, `node ${nodeNumberOf(event.node)} crashes`);
     }
     const hasLinks = this.#pending.some(({ kind }) => kind !== "crashed");
     this.#pending = [];
     if (!hasLinks) return;
     const network = this.#networkText();
-    if (network !== this.#network) this.#say(time, network);
+    if (network !== this.#network) this.#addEvent(time, network);
     this.#network = network;
   }
 
@@ -133,7 +133,7 @@ export class LastEvents {
     return `was last seen as ${role} in term ${term}: ${log}, last message sent at ${this.#timeText(sent)}`;
   }
 
-  #say(time: Millis, text: string): void {
+  #addEvent(time: Millis, text: string): void {
     this.#sentences = [...this.#sentences, `at ${this.#timeText(time)}, ${text}`].slice(-maxEvents);
   }
 

@@ -37,7 +37,7 @@ export function endsSearch({ hasFailed, endlessLoop }: TriedSeed): boolean {
 /** Tries one seed after the other. */
 export async function searchJob(
   lane: SearchLane,
-  link: Pick<ThreadChannel<TriedSeed>, "say" | "signal">,
+  link: Pick<ThreadChannel<TriedSeed>, "send" | "signal">,
 ): Promise<void> {
   const { program, isRace, plan } = lane;
   const trySeed = await seedTrier(lane, link.signal);
@@ -45,7 +45,7 @@ export async function searchJob(
   for await (const next of seeds) {
     const tried = await trySeed(wholeSeedOf(program, next, isRace));
     if (tried === undefined) return;
-    link.say(tried);
+    link.send(tried);
     if (endsSearch(tried) && plan.kind === "share") return;
   }
 }

@@ -73,7 +73,7 @@ async function runLanes(
     const lane: SearchLane = { ...ground, folder, plan };
     try {
       await (thread === undefined
-        ? searchJob(lane, { signal, say: onMessage })
+        ? searchJob(lane, { signal, send: onMessage })
         : runInThread(thread, lane, { signal, onMessage, stopTimeoutMillis }));
     } catch (error) {
       if (!signal.aborted) broken.abort(error);

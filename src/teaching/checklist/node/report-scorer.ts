@@ -1,14 +1,14 @@
-import type { Say } from "../../../views/wording/index.ts";
+import type { Translate } from "../../../views/wording/index.ts";
 import { markReport, type Task } from "../../marking/index.ts";
 import type { ReportScorer } from "../../report/index.ts";
 import { defaultLabTask, titleOf } from "../steps.ts";
 
 /** Marks reports as the teacher will, and names the steps as the list does. */
-export function reportScorer(say: Say, task: Task = defaultLabTask): ReportScorer {
+export function reportScorer(t: Translate, task: Task = defaultLabTask): ReportScorer {
   return async (html) => {
     const requirements = await markReport(Buffer.from(html), task);
     return requirements.map(({ id, points, most, verdict }) => {
-      return { title: titleOf(id, task, say), points, maxPoints: most, isDone: verdict === "met" };
+      return { title: titleOf(id, task, t), points, maxPoints: most, isDone: verdict === "met" };
     });
   };
 }

@@ -1,4 +1,4 @@
-import { sayIn } from "../../../views/wording/index.ts";
+import { createTranslator } from "../../../views/wording/index.ts";
 import { addToGroup } from "../../../platform/index.ts";
 import {
   answersFileName,
@@ -63,7 +63,7 @@ export function itemsOf(task: PracticeTask): readonly Pick<MarkedItem, "kind" | 
   ];
 }
 
-const english = sayIn({});
+const english = createTranslator({});
 
 function markedPuzzle(
   puzzle: PracticeTask["puzzles"][number],

@@ -18,13 +18,13 @@ interface Pile {
   readonly standard: Standard;
 }
 
-/** Marks submissions in order, and says each result. The first word is null: the thread has started. */
+/** Marks submissions in order, and sends each result. The first message is null: the thread has started. */
 export const submissionsJob: Job<Pile, MarkedOne | null, void> = async (pile, link) => {
-  link.say(null);
+  link.send(null);
   for (const handIn of pile.handIns) {
     // A result that still waits in this thread would be lost if the next submission ended the thread.
     await link.rest();
-    link.say(await markOne(handIn, pile.standard));
+    link.send(await markOne(handIn, pile.standard));
   }
 };
 

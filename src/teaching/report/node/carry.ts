@@ -15,7 +15,7 @@ import {
   type CarriedFile,
   type OpenedPart,
 } from "../../../sources/saved/index.ts";
-import type { Say } from "../../../views/wording/index.ts";
+import type { Translate } from "../../../views/wording/index.ts";
 import { answersFileName, holdsAllOf, readAnswers } from "../../answers/index.ts";
 import { runWithoutPaths } from "../without-paths.ts";
 import type { EarlierTask, Originals } from "./read-source.ts";
@@ -41,7 +41,7 @@ interface ToCarry extends Originals {
  */
 export async function carry(
   { files, run, hasOtherLogs, answers, parts = [], earlierTasks = [] }: ToCarry,
-  say: Say,
+  t: Translate,
   room: number = carryLimits.pageBytes,
 ): Promise<Carried> {
   const ofAnswers =
@@ -59,15 +59,15 @@ export async function carry(
   const ofTasks = await packedTasks(earlierTasks, left - lengthOf(ofRun ?? []));
   const leftOut = [
     ofTasks === null &&
-      say("The runs of the earlier tasks are too long to be packed into this report."),
+      t("The runs of the earlier tasks are too long to be packed into this report."),
     ofStory.length < parts.length &&
-      say("Not all runs fit into this report. Hand in the cluster's folder, too."),
+      t("Not all runs fit into this report. Hand in the cluster's folder, too."),
     ofNodes === null &&
-      say("The node files are too large to be packed into this report. Hand them in separately."),
+      t("The node files are too large to be packed into this report. Hand them in separately."),
     ofRun === null &&
-      say("The run is too long to be packed into this report. Save it, and hand it in separately."),
+      t("The run is too long to be packed into this report. Save it, and hand it in separately."),
     hasOtherLogs &&
-      say("The logs of other programs are not packed into this report. Hand them in separately."),
+      t("The logs of other programs are not packed into this report. Hand them in separately."),
   ].filter((each) => each !== false);
   // Otherwise the marking would take this for a report that was written without a cluster.
   const lack = answers !== undefined && leftOut.length > 0 ? [lackHtml] : [];

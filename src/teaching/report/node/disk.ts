@@ -3,7 +3,7 @@ import { copyFile, readFile, stat } from "node:fs/promises";
 import { errorName } from "../../../cluster/index.ts";
 import { find, isPresence, retryRead } from "../../../platform/node/index.ts";
 import { carryLimits } from "../../../sources/saved/index.ts";
-import type { Say } from "../../../views/wording/index.ts";
+import type { Translate } from "../../../views/wording/index.ts";
 
 /** The bytes of a report. Empty if the file is far too large for one, and null if there is no such file. */
 export async function readReportFile(path: string): Promise<Buffer | null> {
@@ -28,23 +28,23 @@ export async function keepBeside(path: string): Promise<string> {
 }
 
 /** Says why a file could not be written, as the end of a sentence. */
-export function whyNotWritten(error: unknown, say: Say): string {
+export function whyNotWritten(error: unknown, t: Translate): string {
   const name = errorName(error);
   switch (name) {
     case "ENOENT":
     case "ENOTDIR":
-      return say("its folder does not exist");
+      return t("its folder does not exist");
     case "EISDIR":
-      return say("a folder has this name");
+      return t("a folder has this name");
     case "EACCES":
     case "EPERM":
     case "EROFS":
-      return say("you have no permission to write there");
+      return t("you have no permission to write there");
     case "ENOSPC":
     case "EDQUOT":
-      return say("the disk is full");
+      return t("the disk is full");
     case "ENAMETOOLONG":
-      return say("its name is too long");
+      return t("its name is too long");
     default:
       return error instanceof Error ? error.message : name;
   }

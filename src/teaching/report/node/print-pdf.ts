@@ -10,14 +10,14 @@ import {
   NoTemporaryFolder,
   writeAtomically,
 } from "../../../platform/node/index.ts";
-import type { Say } from "../../../views/wording/index.ts";
+import type { Translate } from "../../../views/wording/index.ts";
 import { safePage } from "../page/safe-page.ts";
 import { keepBeside, readReportFile, whyNotWritten } from "./disk.ts";
 
 export interface PrintOptions {
   /** The path of a Chrome, Edge or Chromium. */
   readonly browser: string;
-  readonly say: Say;
+  readonly t: Translate;
   readonly signal?: AbortSignal | undefined;
   readonly limitMillis?: number;
 }
@@ -41,7 +41,7 @@ export async function printPdf(
   out: string,
   options: PrintOptions,
 ): Promise<PdfResult> {
-  const { say, signal, browser } = options;
+  const { t, signal, browser } = options;
   let pdf: Buffer | string;
   try {
     pdf = await inOwnFolder(browser, (folder) => printIn(folder, html, options));
@@ -49,7 +49,7 @@ export async function printPdf(
     pdf =
       error instanceof NoTemporaryFolder
         ? error.message
-        : say("{0} could not be started ({1}).", basename(browser), errorName(error));
+        : t("{0} could not be started ({1}).", basename(browser), errorName(error));
   }
   signal?.throwIfAborted();
   if (typeof pdf === "string") return { kind: "notPrinted", reason: pdf };
@@ -60,7 +60,7 @@ export async function printPdf(
     await writeAtomically(out, pdf);
     return { kind: "printed", keptAs };
   } catch (error) {
-    return { kind: "notWritten", reason: whyNotWritten(error, say) };
+    return { kind: "notWritten", reason: whyNotWritten(error, t) };
   }
 }
 
@@ -86,7 +86,7 @@ async function inOwnFolder<Result>(
 async function printIn(
   folder: string,
   html: string,
-  { browser, say, signal, limitMillis = defaultTimeoutMillis }: PrintOptions,
+  { browser, t, signal, limitMillis = defaultTimeoutMillis }: PrintOptions,
 ): Promise<Buffer | string> {
   const [page, pdf] = [join(folder, "report.html"), join(folder, "report.pdf")];
   await writeFile(page, safePage(html));
@@ -108,8 +108,8 @@ async function printIn(
   const printed = await readFile(pdf).catch(() => Buffer.alloc(0));
   if (printed.subarray(-32).includes("%%EOF")) return printed;
   return limit.aborted
-    ? say("{0} did not finish within {1} seconds.", basename(browser), limitMillis / 1000)
-    : say("{0} ended without printing the report.", basename(browser));
+    ? t("{0} did not finish within {1} seconds.", basename(browser), limitMillis / 1000)
+    : t("{0} ended without printing the report.", basename(browser));
 }
 
 const quietFlags = [

@@ -1,6 +1,6 @@
 import { writeAtomically } from "../../../platform/node/index.ts";
 import { textOfUserFile } from "../../../cluster/index.ts";
-import type { Say } from "../../../views/wording/index.ts";
+import type { Translate } from "../../../views/wording/index.ts";
 import { withText } from "../page/edit-field.ts";
 import { fieldsIn, isSameField, type FieldKey } from "../page/fields.ts";
 import { readReportFile } from "./disk.ts";
@@ -16,16 +16,16 @@ interface Edit {
  */
 export class ReportFile {
   readonly #path: string;
-  readonly #say: Say;
+  readonly #t: Translate;
   /** Gets the HTML when it is first read, and whenever something other than typing has changed it. */
   readonly #changed: (html: string) => void;
   #unsaved: readonly Edit[] = [];
   #known: string | undefined;
   #turn: Promise<unknown> = Promise.resolve();
 
-  constructor(path: string, say: Say, changed: (html: string) => void) {
+  constructor(path: string, t: Translate, changed: (html: string) => void) {
     this.#path = path;
-    this.#say = say;
+    this.#t = t;
     this.#changed = changed;
   }
 
@@ -67,13 +67,10 @@ export class ReportFile {
     // If the file was deleted, typing brings it back, as in any editor.
     const found = bytes === null ? this.#known : textOfUserFile(bytes);
     if (found === undefined || fieldsIn(found).length === 0) {
-      throw new Error(notAReport(this.#say));
+      throw new Error(notAReport(this.#t));
     }
     const edits = this.#unsaved;
-    const html = edits.reduce(
-      (text, edit) => withText(text, edit.key, edit.text, this.#say),
-      found,
-    );
+    const html = edits.reduce((text, edit) => withText(text, edit.key, edit.text, this.#t), found);
     if (edits.length > 0) await writeAtomically(this.#path, html);
     this.#unsaved = this.#unsaved.filter((each) => !edits.includes(each));
     const isNew = found !== this.#known;
@@ -83,6 +80,6 @@ export class ReportFile {
   }
 }
 
-function notAReport(say: Say): string {
-  return say("it is no longer a lab report");
+function notAReport(t: Translate): string {
+  return t("it is no longer a lab report");
 }

@@ -1,7 +1,7 @@
 import { mkdir } from "node:fs/promises";
 import { dirname } from "node:path";
 import { writeAtomically } from "../../../platform/node/index.ts";
-import type { Say } from "../../../views/wording/index.ts";
+import type { Translate } from "../../../views/wording/index.ts";
 import { sealed } from "../page/seal.ts";
 import { questionsSection } from "../questions.ts";
 import { labelsIn } from "../report-of-run.ts";
@@ -18,13 +18,13 @@ const draftMark = "<div hidden data-raft-lab-draft></div>";
 export async function saveAnswers(
   path: string,
   answers: ReadonlyMap<string, string>,
-  say: Say,
+  t: Translate,
 ): Promise<void> {
   if ((await readReportFile(path)) === null) {
     await mkdir(dirname(path), { recursive: true });
-    await writeAtomically(path, await sealed(draftHtml(say)));
+    await writeAtomically(path, await sealed(draftHtml(t)));
   }
-  const file = new ReportFile(path, say, () => {});
+  const file = new ReportFile(path, t, () => {});
   for (const [label, text] of answers) file.type({ kind: "answer", label, repeats: 0 }, text);
   await file.save();
 }
@@ -34,17 +34,17 @@ export function isDraftReport(html: string): boolean {
   return html.includes(draftMark);
 }
 
-function draftHtml(say: Say): string {
+function draftHtml(t: Translate): string {
   const draft = {
-    title: say("Raft lab report"),
+    title: t("Raft lab report"),
     name: null,
     date: null,
-    warning: say(
+    warning: t(
       "Do not hand in this draft: it has your answers, but not your run. In VS Code, choose Write Lab Report.",
     ),
     summary: "",
-    labels: labelsIn(say),
-    sections: [questionsSection([], say)],
+    labels: labelsIn(t),
+    sections: [questionsSection([], t)],
   };
   return toHtml(draft, [draftMark]);
 }

@@ -10,7 +10,7 @@ import {
 } from "../../../sources/saved/index.ts";
 import { reportFormOf } from "../../../sources/text/index.ts";
 import { loadDrawing, type PictureRequest } from "../../../views/pictures/index.ts";
-import { sayIn, type Say, type Strings } from "../../../views/wording/index.ts";
+import { createTranslator, type Strings, type Translate } from "../../../views/wording/index.ts";
 import { pathExists, writeAtomically } from "../../../platform/node/index.ts";
 import { openStory } from "../../../sources/saved/index.ts";
 import type { PracticeTask } from "../../answers/index.ts";
@@ -92,7 +92,7 @@ export async function writeReport(
   options: WritingOptions = {},
 ): Promise<ReportOutcome> {
   const { source, out, replaces, title, name, questions = [] } = request;
-  const say = sayIn(request.strings);
+  const t = createTranslator(request.strings);
   const form = extname(out).toLowerCase();
   // If a path cannot even be looked at, writing will fail and say why.
   for (const path of replaces ? [] : form === ".md" ? [out, picturesFolder(out)] : [out]) {
@@ -103,7 +103,7 @@ export async function writeReport(
   const page = await pageAt(source);
   if (typeof page === "object" && page !== null) return page;
   const print = async (html: string, path: string): Promise<ReportOutcome> => {
-    const printed = await printPdf(html, out, { browser: path, say, signal: options.signal });
+    const printed = await printPdf(html, out, { browser: path, t, signal: options.signal });
     if (printed.kind !== "printed") return printed;
     const figures = html.split("<figure").length - 1;
     return { kind: "written", figures, earlierAnswers: 0, keptAs: printed.keptAs };
@@ -112,19 +112,19 @@ export async function writeReport(
   const isUnchanged = title === undefined && name === undefined && questions.length === 0;
   if (browser !== null && page !== null && isUnchanged) return await print(page, browser);
   try {
-    const made = await make(request, page, say, options);
+    const made = await make(request, page, t, options);
     if (made.kind !== "made") return made;
     const { report, carried } = made;
     const fields = page === null ? [] : fieldsIn(page);
-    if (browser !== null) return await print(toHtml(withTyped(report, fields, say)), browser);
+    if (browser !== null) return await print(toHtml(withTyped(report, fields, t)), browser);
     return form === ".md"
-      ? await writeMarkdown(withTyped(report, fields, say), out)
-      : await writeHtml({ report, carried, fields }, request, say, options);
+      ? await writeMarkdown(withTyped(report, fields, t), out)
+      : await writeHtml({ report, carried, fields }, request, t, options);
   } catch (error) {
     options.signal?.throwIfAborted();
     // Only errors of the system are about the file. Any other one is a mistake of ours.
     if (!(error instanceof Error && ("code" in error || "file" in error))) throw error;
-    return { kind: "notWritten", reason: whyNotWritten(error, say) };
+    return { kind: "notWritten", reason: whyNotWritten(error, t) };
   }
 }
 
@@ -154,7 +154,7 @@ async function pageAt(source: string): Promise<string | Unreadable | null> {
 async function make(
   request: ReportRequest,
   page: string | null,
-  say: Say,
+  t: Translate,
   { progress = () => {}, signal, remarked = () => {} }: ReadingOptions,
 ) {
   const { source, folder, out, name } = request;
@@ -180,8 +180,8 @@ async function make(
     earlierTasks,
     answers: answers?.text ?? undefined,
   };
-  const carried = isHtml ? await carry(originals, say) : { elements: [], leftOut: [] };
-  const practice = answers && practicePart(answers.read, request.practice, say);
+  const carried = isHtml ? await carry(originals, t) : { elements: [], leftOut: [] };
+  const practice = answers && practicePart(answers.read, request.practice, t);
   const drawing = await loadDrawing();
   signal?.throwIfAborted();
   const title = request.title ?? (page === null ? undefined : titleIn(page));
@@ -192,7 +192,7 @@ async function make(
     questions: questions.length > 0 || page === null ? questions : questionsIn(page),
     ...(practice && { practice: practice.section }),
     leftOut: [...story.problems, ...carried.leftOut, ...found.remarks],
-    say,
+    t,
     draw: (picture: PictureRequest) => drawing.draw(picture),
   };
   const { run, lab } = found;
@@ -225,7 +225,7 @@ interface NewPage {
 async function writeHtml(
   page: NewPage,
   { out, keepsBetter = false }: ReportRequest,
-  say: Say,
+  t: Translate,
   { score, signal }: WritingOptions,
 ): Promise<ReportOutcome> {
   // The old file is read only now, because the student may have gone on typing.
@@ -234,7 +234,7 @@ async function writeHtml(
   const others = fieldsIn(old ?? "").filter(({ label, text }) => {
     return !page.fields.some((each) => each.label === label && each.text === text);
   });
-  const report = withTyped(page.report, [...page.fields, ...others], say);
+  const report = withTyped(page.report, [...page.fields, ...others], t);
   const html = await sealed(toHtml(report, page.carried));
   const loss = old === null || score === undefined ? null : await reportLoss(old, html, score);
   signal?.throwIfAborted();

@@ -1,5 +1,5 @@
 import { html, nothing, type TemplateResult } from "lit";
-import type { Say } from "../../wording/index.ts";
+import type { Translate } from "../../wording/index.ts";
 import type { MarksRequest } from "../decode-request.ts";
 import type { ClassAnswers } from "../protocol.ts";
 
@@ -14,7 +14,7 @@ export interface AnswersTools {
 export function answersView(
   { questions, rows }: ClassAnswers,
   { question, ask, send }: AnswersTools,
-  say: Say,
+  t: Translate,
 ): TemplateResult {
   const shown = Math.min(question, questions.length - 1);
   const choice = (text: string, at: number) =>
@@ -40,16 +40,14 @@ export function answersView(
       </dt>
       ${
         answer === ""
-          ? html`<dd class="none">${file === "" ? say("No HTML report") : say("No answer")}</dd>`
+          ? html`<dd class="none">${file === "" ? t("No HTML report") : t("No answer")}</dd>`
           : html`<dd class="answer" dir="auto" .textContent=${answer}></dd>`
       }
-      ${summary === "" ? nothing : html`<dd class="remark run">${say("The run: {0}", summary)}</dd>`}
+      ${summary === "" ? nothing : html`<dd class="remark run">${t("The run: {0}", summary)}</dd>`}
     </div>`;
   };
   return html`<div class="question">
-      <div class="choices" role="group" aria-label=${say("Questions")}>
-        ${questions.map(choice)}
-      </div>
+      <div class="choices" role="group" aria-label=${t("Questions")}>${questions.map(choice)}</div>
       <h2 aria-live="polite">${questions[shown]}</h2>
     </div>
     <dl>${rows.map(answerView)}</dl>`;

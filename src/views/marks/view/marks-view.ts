@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
-import { joined, sayIn, type Say } from "../../wording/index.ts";
+import { createTranslator, joined, type Translate } from "../../wording/index.ts";
 import { isShown, type Filter, type MarksState } from "../filter.ts";
 import type { MarkedCell, MarkedRow, Marks, MarksUpdate } from "../protocol.ts";
 import { answersView, type AnswersTools } from "./answers-view.ts";
@@ -12,15 +12,15 @@ export interface MarksTools extends MarksState, Omit<AnswersTools, "question"> {
 
 /** The marks of a class, or its answers to one question. */
 export function marksView({ marks, strings }: MarksUpdate, given: MarksTools): TemplateResult {
-  const say = sayIn(strings);
+  const t = createTranslator(strings);
   const question = hasAnswers(marks) ? given.question : null;
   const tools = { ...given, question };
   return html`
     <header>
       <h1>${marks.folder}</h1>
-      ${filters(marks, tools, say)} ${buttons(marks, tools, say)}
+      ${filters(marks, tools, t)} ${buttons(marks, tools, t)}
     </header>
-    ${question === null ? tableView(marks, tools, say) : answersView(marks.answers, { ...tools, question }, say)}
+    ${question === null ? tableView(marks, tools, t) : answersView(marks.answers, { ...tools, question }, t)}
   `;
 }
 
@@ -28,36 +28,36 @@ function hasAnswers({ answers }: Marks): boolean {
   return answers.questions.length > 0;
 }
 
-function tableView(marks: Marks, tools: MarksTools, say: Say): TemplateResult {
+function tableView(marks: Marks, tools: MarksTools, t: Translate): TemplateResult {
   const shown = marks.submissions.filter((row) => isShown(row, tools.filter));
   return html`
-    ${notesOf(marks, say)}
+    ${notesOf(marks, t)}
     <div
       class=${`table of-${marks.requirements.length} ${hasAnswers(marks) ? "with-answers" : ""}`}
       role="table"
-      aria-label=${say("Marks")}
+      aria-label=${t("Marks")}
     >
       <div class="row head" role="row">
-        <span role="columnheader">${say("Submission")}</span>
-        ${marks.requirements.map(({ id }) => columnHead(id, marks, tools, say))}
-        <span class="points" role="columnheader">${say("Points")}</span>
-        ${hasAnswers(marks) ? html`<span class="answer-count" role="columnheader">${say("Answered")}</span>` : nothing}
-        <span class="reasons" role="columnheader">${say("What is missing")}</span>
+        <span role="columnheader">${t("Submission")}</span>
+        ${marks.requirements.map(({ id }) => columnHead(id, marks, tools, t))}
+        <span class="points" role="columnheader">${t("Points")}</span>
+        ${hasAnswers(marks) ? html`<span class="answer-count" role="columnheader">${t("Answered")}</span>` : nothing}
+        <span class="reasons" role="columnheader">${t("What is missing")}</span>
       </div>
       ${repeat(
         shown,
         ({ folder }) => folder,
-        (row) => submission(row, marks, tools, say),
+        (row) => submission(row, marks, tools, t),
       )}
     </div>
-    <p class="none" ?hidden=${shown.length > 0}>${say("No submission matches this filter.")}</p>
+    <p class="none" ?hidden=${shown.length > 0}>${t("No submission matches this filter.")}</p>
   `;
 }
 
 function filters(
   { submissions, answers }: Marks,
   { filter, question, choose, ask }: MarksTools,
-  say: Say,
+  t: Translate,
 ): TemplateResult {
   const count = (name: Filter) => submissions.filter((row) => isShown(row, name)).length;
   const button = (name: Filter, text: string) =>
@@ -68,15 +68,15 @@ function filters(
     >
       ${text}
     </button>`;
-  return html`<div class="choices" role="group" aria-label=${say("What to show")}>
-    ${button("all", say("All {0}", submissions.length))}
-    ${button("failed", say("Below full marks {0}", count("failed")))}
-    ${count("byHand") === 0 ? nothing : button("byHand", say("By hand {0}", count("byHand")))}
-    ${answers.questions.length === 0 ? nothing : html`<button class="choice" aria-pressed=${String(question !== null)} @click=${() => ask(question ?? 0)}>${say("Answers")}</button>`}
+  return html`<div class="choices" role="group" aria-label=${t("What to show")}>
+    ${button("all", t("All {0}", submissions.length))}
+    ${button("failed", t("Below full marks {0}", count("failed")))}
+    ${count("byHand") === 0 ? nothing : button("byHand", t("By hand {0}", count("byHand")))}
+    ${answers.questions.length === 0 ? nothing : html`<button class="choice" aria-pressed=${String(question !== null)} @click=${() => ask(question ?? 0)}>${t("Answers")}</button>`}
   </div>`;
 }
 
-function buttons({ task }: Marks, { question, send }: MarksTools, say: Say): TemplateResult {
+function buttons({ task }: Marks, { question, send }: MarksTools, t: Translate): TemplateResult {
   const button = (
     kind: "task" | "again" | "export" | "exportAnswers",
     icon: string,
@@ -86,20 +86,20 @@ function buttons({ task }: Marks, { question, send }: MarksTools, say: Say): Tem
       <i class=${`codicon codicon-${icon}`} aria-hidden="true"></i>${text}
     </button>`;
   return html`<div class="buttons">
-    ${button("task", "checklist", task ?? say("Write a Task"))}
-    ${button("again", "refresh", say("Mark Again"))}
-    ${question === null ? button("export", "export", say("Export…")) : button("exportAnswers", "export", say("Export Answers…"))}
+    ${button("task", "checklist", task ?? t("Write a Task"))}
+    ${button("again", "refresh", t("Mark Again"))}
+    ${question === null ? button("export", "export", t("Export…")) : button("exportAnswers", "export", t("Export Answers…"))}
   </div>`;
 }
 
 /** The notes about several submissions, or about the folder as a whole. */
-function notesOf(marks: Marks, say: Say): readonly TemplateResult[] {
+function notesOf(marks: Marks, t: Translate): readonly TemplateResult[] {
   const { likenesses, notes, submissions } = marks;
   const questions = likenesses.map(({ folders, reason }) => {
     const rows = submissions.filter(({ folder }) => folders.includes(folder));
     const names = rows.map((row) => shownName(row, marks));
-    const people = joined(names, say);
-    return say("{0} may have handed in the same run. {1} Ask them.", people, reason);
+    const people = joined(names, t);
+    return t("{0} may have handed in the same run. {1} Ask them.", people, reason);
   });
   const note = (icon: string, text: string) =>
     html`<p class="note">
@@ -116,21 +116,21 @@ function columnHead(
   id: MarkedCell["id"],
   marks: Marks,
   { filter, choose }: MarksTools,
-  say: Say,
+  t: Translate,
 ): TemplateResult {
   const isChosen = filter === id;
   return html`<span class="sign" role="columnheader">
     <button
       aria-pressed=${String(isChosen)}
-      title=${say("{0}. Click to see who does not meet this.", requirementOf(id, marks, say))}
+      title=${t("{0}. Click to see who does not meet this.", requirementOf(id, marks, t))}
       @click=${() => choose(isChosen ? "all" : id)}
     >
-      ${headOf(id, say)}
+      ${headOf(id, t)}
     </button>
   </span>`;
 }
 
-function submission(row: MarkedRow, marks: Marks, tools: MarksTools, say: Say): TemplateResult {
+function submission(row: MarkedRow, marks: Marks, tools: MarksTools, t: Translate): TemplateResult {
   const { folder, points, most, problem, byHand, remarks, uncounted } = row;
   const missing = reasonsIn(row);
   return html`<div class="row submission" role="row">
@@ -138,16 +138,16 @@ function submission(row: MarkedRow, marks: Marks, tools: MarksTools, say: Say): 
       <button class="name" title=${folder} @click=${() => tools.send({ kind: "look", folder })}>
         ${shownName(row, marks)}
       </button>
-      ${typedNames(row, say)}
+      ${typedNames(row, t)}
     </span>
     ${marks.requirements.map(({ id }) => {
       const cell = row.requirements.find((each) => each.id === id);
-      return html`<span class="sign" role="cell">${cell && sign(cell, marks, say)}</span>`;
+      return html`<span class="sign" role="cell">${cell && sign(cell, marks, t)}</span>`;
     })}
     <span class="points" role="cell">
-      ${byHand ? html`<span class="by-hand">${say("by hand")}</span>` : `${points}/${most}`}
+      ${byHand ? html`<span class="by-hand">${t("by hand")}</span>` : `${points}/${most}`}
     </span>
-    ${hasAnswers(marks) ? answerCounts(row, say) : nothing}
+    ${hasAnswers(marks) ? answerCounts(row, t) : nothing}
     <div class="reasons" role="cell">
       ${problem === null ? nothing : html`<p class="problem">${problem}</p>`}
       ${missing.map((cell) => reasonText(cell, folder, tools))}
@@ -157,20 +157,20 @@ function submission(row: MarkedRow, marks: Marks, tools: MarksTools, say: Say): 
 }
 
 /** The names in a submission's reports, unless they only repeat the name of the submission. */
-function typedNames(row: MarkedRow, say: Say): readonly TemplateResult[] {
+function typedNames(row: MarkedRow, t: Translate): readonly TemplateResult[] {
   const others = new Set(row.reports.map(({ name }) => name).filter((name) => name !== row.name));
   return Array.from(others, (name) => {
-    const text = name === "" ? say("No name in the report") : say("In the report: {0}", name);
+    const text = name === "" ? t("No name in the report") : t("In the report: {0}", name);
     return html`<span class="remark typed-name">${text}</span>`;
   });
 }
 
-function answerCounts({ reports }: MarkedRow, say: Say): TemplateResult {
+function answerCounts({ reports }: MarkedRow, t: Translate): TemplateResult {
   const counts = reports
     .filter(({ asked }) => asked > 0)
     .map(
       ({ file, asked, answered }) =>
-        html`<div title=${file}>${say("{0} of {1}", answered, asked)}</div>`,
+        html`<div title=${file}>${t("{0} of {1}", answered, asked)}</div>`,
     );
   return html`<div class="answer-count" role="cell">${counts}</div>`;
 }
@@ -191,13 +191,13 @@ function shownName(row: MarkedRow, { submissions }: Marks): string {
 
 const icons = { met: "check", missed: "close", notJudged: "dash" } as const;
 
-function sign(cell: MarkedCell, marks: Marks, say: Say): TemplateResult {
+function sign(cell: MarkedCell, marks: Marks, t: Translate): TemplateResult {
   const { id, verdict } = cell;
   // In a task without any points, every requirement counts.
   const isFree =
     verdict === "missed" && cell.most === 0 && marks.requirements.some(({ most }) => most > 0);
-  const result = isFree ? say("not met, which costs no points") : verdictOf(cell, say);
-  const text = `${requirementOf(id, marks, say)}: ${result}`;
+  const result = isFree ? t("not met, which costs no points") : verdictOf(cell, t);
+  const text = `${requirementOf(id, marks, t)}: ${result}`;
   if (isPartlyMet(cell)) {
     return html`<span class="missed" role="img" title=${text} aria-label=${text}>½</span>`;
   }

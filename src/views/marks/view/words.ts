@@ -1,50 +1,50 @@
 import { unreachable } from "../../../raft/index.ts";
-import type { Say } from "../../wording/index.ts";
+import type { Translate } from "../../wording/index.ts";
 import type { MarkedCell, Marks, MarksColumnId } from "../protocol.ts";
 
 /** The head of a requirement's column. */
-export function headOf(id: MarksColumnId, say: Say): string {
+export function headOf(id: MarksColumnId, t: Translate): string {
   switch (id) {
     case "leader":
-      return say("Leader");
+      return t("Leader");
     case "crash":
-      return say("Crash");
+      return t("Crash");
     case "majority":
-      return say("Majority");
+      return t("Majority");
     case "partition":
-      return say("Partition");
+      return t("Partition");
     case "entries":
-      return say("Entries");
+      return t("Entries");
     case "agree":
-      return say("Agree");
+      return t("Agree");
     case "rules":
-      return say("Rules");
+      return t("Rules");
     case "practice":
-      return say("Practice");
+      return t("Practice");
     default:
       return unreachable(id);
   }
 }
 
 /** What a requirement asks for. */
-export function requirementOf(id: MarksColumnId, { entries }: Marks, say: Say): string {
+export function requirementOf(id: MarksColumnId, { entries }: Marks, t: Translate): string {
   switch (id) {
     case "leader":
-      return say("A leader was elected");
+      return t("A leader was elected");
     case "crash":
-      return say("The leader crashed, and another node took over");
+      return t("The leader crashed, and another node took over");
     case "majority":
-      return say("Without a majority no leader was elected, and after a restart one was");
+      return t("Without a majority no leader was elected, and after a restart one was");
     case "partition":
-      return say("The network was partitioned and then healed");
+      return t("The network was partitioned and then healed");
     case "entries":
-      return say("Entries that must be committed on every node: {0}", entries);
+      return t("Entries that must be committed on every node: {0}", entries);
     case "agree":
-      return say("The files of the nodes agree");
+      return t("The files of the nodes agree");
     case "rules":
-      return say("No rule of Raft was broken");
+      return t("No rule of Raft was broken");
     case "practice":
-      return say("The puzzles are solved and the questions are answered");
+      return t("The puzzles are solved and the questions are answered");
     default:
       return unreachable(id);
   }
@@ -54,16 +54,16 @@ export function isPartlyMet({ verdict, points }: MarkedCell): boolean {
   return verdict === "missed" && points > 0;
 }
 
-export function verdictOf(cell: MarkedCell, say: Say): string {
+export function verdictOf(cell: MarkedCell, t: Translate): string {
   const { verdict } = cell;
-  if (isPartlyMet(cell)) return say("partly met");
+  if (isPartlyMet(cell)) return t("partly met");
   switch (verdict) {
     case "met":
-      return say("met");
+      return t("met");
     case "missed":
-      return say("not met");
+      return t("not met");
     case "notJudged":
-      return say("cannot be checked from these files");
+      return t("cannot be checked from these files");
     default:
       return unreachable(verdict);
   }

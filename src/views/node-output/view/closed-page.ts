@@ -1,44 +1,41 @@
 import { html, type TemplateResult } from "lit";
 import { unreachable } from "../../../raft/index.ts";
 import type { NodeOutputCommand, NothingBecause, Strings } from "../protocol.ts";
-import { sayIn, type Say } from "../../wording/index.ts";
+import { createTranslator, type Translate } from "../../wording/index.ts";
 
 /** The page while there is no node output to show. */
 export function closedPage(
   { why, strings }: { readonly why: NothingBecause; readonly strings: Strings },
   run: (command: NodeOutputCommand) => void,
 ): TemplateResult {
-  const say = sayIn(strings);
+  const t = createTranslator(strings);
   const isUntrusted = why === "untrusted";
   const [icon, start] = isUntrusted
-    ? ["shield", say("Manage Workspace Trust")]
-    : ["play", say("Start Raft Cluster")];
-  return html` <p>${textOf(why, say)}</p>
+    ? ["shield", t("Manage Workspace Trust")]
+    : ["play", t("Start Raft Cluster")];
+  return html` <p>${textOf(why, t)}</p>
     <div class="buttons" ?hidden=${why !== "noCluster" && !isUntrusted}>
       <button class="button primary" @click=${() => run("startCluster")}>
         <i class="codicon codicon-${icon}" aria-hidden="true"></i>${start}
       </button>
       <button class="button" @click=${() => run("startTour")}>
-        <i class="codicon codicon-mortar-board" aria-hidden="true"></i
-        >${say("Take the Guided Tour")}
+        <i class="codicon codicon-mortar-board" aria-hidden="true"></i>${t("Take the Guided Tour")}
       </button>
     </div>`;
 }
 
-function textOf(why: NothingBecause, say: Say): string {
+function textOf(why: NothingBecause, t: Translate): string {
   switch (why) {
     case "noCluster":
-      return say("The output of every node appears here, side by side.");
+      return t("The output of every node appears here, side by side.");
     case "starting":
-      return say("The cluster is starting");
+      return t("The cluster is starting");
     case "stopping":
-      return say("The cluster is stopping");
+      return t("The cluster is stopping");
     case "playedLog":
-      return say("The panel plays a log. The output of its nodes is the log itself.");
+      return t("The panel plays a log. The output of its nodes is the log itself.");
     case "untrusted":
-      return say(
-        "A cluster writes files and opens sockets, so it only runs in a trusted workspace.",
-      );
+      return t("A cluster writes files and opens sockets, so it only runs in a trusted workspace.");
     default:
       return unreachable(why);
   }

@@ -3,7 +3,7 @@ import type { NodeId } from "../../../raft/index.ts";
 import { termClass } from "../../frame/view/index.ts";
 import type { Arrangement } from "../model.ts";
 import type { ShownNode, NodeOutputHeading } from "../protocol.ts";
-import { roleText, type Say } from "../../wording/index.ts";
+import { roleText, type Translate } from "../../wording/index.ts";
 import { iconOfNode } from "./line-look.ts";
 
 export interface HeadActions {
@@ -15,11 +15,11 @@ export interface HeadActions {
 export function headRow(
   { nodes, hasFiles }: NodeOutputHeading,
   arrangement: Arrangement,
-  say: Say,
+  t: Translate,
   { arrange, open }: HeadActions,
 ): TemplateResult {
   const isMerged = arrangement === "merged";
-  const other = isMerged ? say("Show the nodes side by side") : say("Merge the output by time");
+  const other = isMerged ? t("Show the nodes side by side") : t("Merge the output by time");
   const icon = isMerged ? "split-horizontal" : "list-flat";
   return html`<div class="row head" role="row">
     <div class="time" role="columnheader">
@@ -32,23 +32,23 @@ export function headRow(
         <i class="codicon codicon-${icon}" aria-hidden="true"></i>
       </button>
     </div>
-    ${nodes.map((node) => headOf(node, hasFiles, say, open))}
+    ${nodes.map((node) => headOf(node, hasFiles, t, open))}
   </div>`;
 }
 
 function headOf(
   node: ShownNode,
   hasFile: boolean,
-  say: Say,
+  t: Translate,
   open: (node: NodeId) => void,
 ): TemplateResult {
   const { id, name, what, term } = node;
-  const role = node.isScriptEnd === true ? say("script ended") : roleOf(what, say);
+  const role = node.isScriptEnd === true ? t("script ended") : roleOf(what, t);
   const words = html`<i class="codicon codicon-${iconOfNode(node)}" aria-hidden="true"></i>
     <b>${name}</b> <span class="what">${role}</span> <span class="term-chip">t${term}</span>`;
   const look = `node is-${what} ${termClass(term)}`;
   if (!hasFile) return html`<div class=${look} role="columnheader"><span>${words}</span></div>`;
-  const title = say("Open the output of {0}", name);
+  const title = t("Open the output of {0}", name);
   return html`<div class=${look} role="columnheader">
     <button title=${title} data-node=${id} @click=${() => open(id)}>
       ${words} <i class="codicon codicon-go-to-file" aria-hidden="true"></i>
@@ -56,6 +56,6 @@ function headOf(
   </div>`;
 }
 
-export function roleOf(what: ShownNode["what"], say: Say): string {
-  return what === "down" ? say("crashed") : roleText(what, say);
+export function roleOf(what: ShownNode["what"], t: Translate): string {
+  return what === "down" ? t("crashed") : roleText(what, t);
 }

@@ -13,12 +13,12 @@ import {
   type Row,
   type LineInColumn,
 } from "../rows.ts";
-import { bareTimeText, sayIn, timeText, type Say } from "../../wording/index.ts";
+import { bareTimeText, createTranslator, timeText, type Translate } from "../../wording/index.ts";
 import { roleOf } from "./head-row.ts";
 import { iconOfLine } from "./line-look.ts";
 
 interface Surrounding {
-  readonly say: Say;
+  readonly t: Translate;
   readonly isMerged: boolean;
   /**
    * The moment on the panel, and the event of the last line before it. Both are null while the panel is
@@ -38,7 +38,7 @@ export function lineRows(model: OpenModel, arrangement: Arrangement): unknown {
   const isMerged = arrangement === "merged";
   const rows = isMerged ? rowsByTime(lines, columns) : rowsOf(lines, columns);
   const around: Surrounding = {
-    say: sayIn(model.strings),
+    t: createTranslator(model.strings),
     isMerged,
     moment,
     now: moment === null ? null : (lines.findLast(({ seq }) => seq < moment)?.seq ?? null),
@@ -90,11 +90,11 @@ function lineOf(
   { line, lane, isNewTerm }: LineInColumn,
   around: Surrounding,
 ): TemplateResult {
-  const { moment, now, say, isMerged, nodes } = around;
+  const { moment, now, t, isMerged, nodes } = around;
   const state = stateOf(line, moment, now);
   const name = nodes.get(node) ?? node;
-  const role = roleOf(line.role, say);
-  const head = say("{0}, {1}, term {2}, {3}:", name, timeText(line.time), line.term, role);
+  const role = roleOf(line.role, t);
+  const head = t("{0}, {1}, term {2}, {3}:", name, timeText(line.time), line.term, role);
   const icon = iconOfLine(line);
   return html`<div
     class=${`line ${lookOf(lane)} ${line.sign ?? "plain"} ${state}`}

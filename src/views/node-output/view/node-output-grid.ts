@@ -2,7 +2,7 @@ import { html, render } from "lit";
 import { copiedText } from "../copied-text.ts";
 import { arrangementFor, type Arrangement, type OpenModel } from "../model.ts";
 import { travelKeys, type NodeOutputCommand } from "../protocol.ts";
-import { bareTimeText, sayIn } from "../../wording/index.ts";
+import { bareTimeText, createTranslator } from "../../wording/index.ts";
 import type { NodeOutputRequest } from "../decode-request.ts";
 import { listenToGridKeys, makeReachable } from "./grid-keys.ts";
 import { headRow } from "./head-row.ts";
@@ -81,23 +81,21 @@ export class NodeOutputGrid {
     if (before?.before !== model.before) this.#isAsking = false;
     const { surroundings, strings } = model;
     const { nodes, moment } = surroundings;
-    const say = sayIn(strings);
+    const t = createTranslator(strings);
     const arrangement = arrangementFor(this.#chosen, nodes.length, this.#scroller.clientWidth);
     const anchor = this.#anchor();
     this.#grid.className = arrangement;
     this.#grid.style.setProperty("--columns", String(nodes.length));
     const longest = bareTimeText(model.lines.at(-1)?.time ?? 0).length;
     this.#grid.style.setProperty("--time-length", String(longest));
-    this.#title.textContent = say("Node output");
+    this.#title.textContent = t("Node output");
     this.#grid.setAttribute("aria-label", this.#title.textContent);
     this.#none.hidden = surroundings.prints === undefined || model.lines.length > 0;
     this.#none.textContent =
       surroundings.prints === "unrecorded"
-        ? say(
-            "In real time, your prints are in the test output. In virtual time, they appear here.",
-          )
-        : say("Your nodes have printed nothing.");
-    const head = headRow(surroundings, arrangement, say, {
+        ? t("In real time, your prints are in the test output. In virtual time, they appear here.")
+        : t("Your nodes have printed nothing.");
+    const head = headRow(surroundings, arrangement, t, {
       arrange: (wanted) => this.#arrange(wanted),
       open: (node) => this.#options.send({ kind: "open", node }),
     });
@@ -226,9 +224,9 @@ export class NodeOutputGrid {
   #drawNewest(): void {
     const model = this.#model;
     if (model === null) return;
-    const say = sayIn(model.strings);
+    const t = createTranslator(model.strings);
     const isPast = model.surroundings.moment !== null;
-    const words = isPast ? say("Back to live") : say("Newest lines");
+    const words = isPast ? t("Back to live") : t("Newest lines");
     this.#newest.hidden = this.#follows;
     render(
       html`<button class="button" @click=${() => this.#toNewest()}>

@@ -1,5 +1,5 @@
 import { unreachable } from "../../../raft/index.ts";
-import type { Say } from "../../wording/index.ts";
+import type { Translate } from "../../wording/index.ts";
 import { ballotTallies, nameIn } from "../cluster/node-look.ts";
 import { sidesOf } from "../cluster/partition.ts";
 import type { NodePicture, Picture, SceneClient, ScenePicture } from "../protocol/protocol.ts";
@@ -19,23 +19,23 @@ export function sceneNodeWords(
   node: NodePicture,
   scene: ScenePicture,
   cluster: Cluster,
-  say: Say,
+  t: Translate,
 ): SceneNodeWords {
   const { parts, values, logs } = scene;
   const [hasRoles, isUp] = [parts.includes("roles"), node.life === "running"];
-  const name = hasRoles ? nameIn(cluster)(node.id) : say("server");
+  const name = hasRoles ? nameIn(cluster)(node.id) : t("server");
   // A candidate counts its own vote only when it has saved it. The picture shows no disks.
   const { counted } = ballotTallies(node, cluster)[0];
-  const votes = counted <= 1 ? say("1 vote") : say("{0} votes", counted);
-  const role = isUp ? (hasRoles ? roleWord(node, say) : "") : say("crashed");
+  const votes = counted <= 1 ? t("1 vote") : t("{0} votes", counted);
+  const role = isUp ? (hasRoles ? roleWord(node, t) : "") : t("crashed");
   const tally = isUp && hasRoles && node.role === "candidate" ? votes : "";
-  const term = isUp && parts.includes("terms") ? say("term {0}", node.currentTerm) : "";
+  const term = isUp && parts.includes("terms") ? t("term {0}", node.currentTerm) : "";
   const value = values[node.id];
   const entries = (logs[node.id] ?? []).map(({ text, isCommitted }) =>
-    isCommitted ? text : say("{0} (not final)", text),
+    isCommitted ? text : t("{0} (not final)", text),
   );
-  const log = entries.length === 0 ? "" : say("log: {0}", entries.join(", "));
-  const holds = value === undefined || value === "" ? "" : say("holds {0}", value);
+  const log = entries.length === 0 ? "" : t("log: {0}", entries.join(", "));
+  const holds = value === undefined || value === "" ? "" : t("holds {0}", value);
   const number =
     hasRoles || cluster.nodes.length === 1 ? "" : ` ${cluster.nodes.indexOf(node) + 1}`;
   return {
@@ -47,39 +47,39 @@ export function sceneNodeWords(
 }
 
 /** A node is called a follower only once it has a leader to follow. */
-function roleWord({ role, leaderId }: NodePicture, say: Say): string {
-  if (role === "follower") return leaderId === null ? "" : say("follower");
-  return role === "leader" ? say("leader") : say("candidate");
+function roleWord({ role, leaderId }: NodePicture, t: Translate): string {
+  if (role === "follower") return leaderId === null ? "" : t("follower");
+  return role === "leader" ? t("leader") : t("candidate");
 }
 
 /** What the screen of a client shows. */
-export function clientWord({ state }: SceneClient, say: Say): string {
+export function clientWord({ state }: SceneClient, t: Translate): string {
   switch (state) {
     case "idle":
       return "";
     case "waiting":
-      return say("waits");
+      return t("waits");
     case "confirmed":
-      return say("OK");
+      return t("OK");
     case "failed":
-      return say("failed");
+      return t("failed");
     default:
       return unreachable(state);
   }
 }
 
 /** One line for each node, client and cut. A screen reader gets the lines that have changed since the last beat. */
-export function sceneLines(scene: ScenePicture, cluster: Cluster, say: Say): readonly string[] {
+export function sceneLines(scene: ScenePicture, cluster: Cluster, t: Translate): readonly string[] {
   const nameOf = nameIn(cluster);
   const [side] = sidesOf(cluster);
   return [
-    ...cluster.nodes.map((node) => sceneNodeWords(node, scene, cluster, say).spoken),
+    ...cluster.nodes.map((node) => sceneNodeWords(node, scene, cluster, t).spoken),
     ...scene.clients.flatMap((client) =>
-      client.state === "idle" ? [] : `${client.name}: ${clientWord(client, say)}`,
+      client.state === "idle" ? [] : `${client.name}: ${clientWord(client, t)}`,
     ),
     ...(side === undefined
       ? []
-      : [say("Cut off from the others: {0}", side.nodes.map(nameOf).join(", "))]),
+      : [t("Cut off from the others: {0}", side.nodes.map(nameOf).join(", "))]),
   ];
 }
 

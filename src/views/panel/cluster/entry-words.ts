@@ -1,31 +1,35 @@
-import { namesOrCount, type Say } from "../../wording/index.ts";
+import { namesOrCount, type Translate } from "../../wording/index.ts";
 import type { EntryTally, NodePicture, Picture } from "../protocol/protocol.ts";
 import { nameIn } from "./node-look.ts";
 
 /** Says what has become of the submitted entries: `4 entries committed, 1 stuck on node1.` Empty if nothing is known. */
-export function entriesNote(picture: Picture, leader: NodePicture | undefined, say: Say): string {
+export function entriesNote(
+  picture: Picture,
+  leader: NodePicture | undefined,
+  t: Translate,
+): string {
   const tally = picture.entryTally ?? (leader && tallyByLeader(picture, leader));
   if (tally === undefined) return "";
   const { committed, commitIndex, waiting, stuck, stuckOn, lost } = tally;
   // Nobody takes an index for the number of submitted entries.
   const parts =
-    committed === null && commitIndex > 0 ? [say("Committed up to index {0}", commitIndex)] : [];
+    committed === null && commitIndex > 0 ? [t("Committed up to index {0}", commitIndex)] : [];
   const counted = (count: number) => {
     if (parts.length > 0) return count;
-    return count === 1 ? say("1 entry") : say("{0} entries", count);
+    return count === 1 ? t("1 entry") : t("{0} entries", count);
   };
-  if (committed !== null && committed > 0) parts.push(say("{0} committed", counted(committed)));
-  if (waiting > 0) parts.push(say("{0} waiting", counted(waiting)));
+  if (committed !== null && committed > 0) parts.push(t("{0} committed", counted(committed)));
+  if (waiting > 0) parts.push(t("{0} waiting", counted(waiting)));
   if (stuck > 0)
     parts.push(
-      say("{0} stuck on {1}", counted(stuck), namesOrCount(stuckOn.map(nameIn(picture)), say)),
+      t("{0} stuck on {1}", counted(stuck), namesOrCount(stuckOn.map(nameIn(picture)), t)),
     );
-  if (lost > 0) parts.push(say("{0} lost (never committed)", counted(lost)));
+  if (lost > 0) parts.push(t("{0} lost (never committed)", counted(lost)));
   if (parts.length > 0) return `${parts.join(", ")}.`;
   const isEmpty = picture.nodes.every(
     ({ submitted, lastLogIndex }) => (submitted?.held ?? lastLogIndex) === 0,
   );
-  return isEmpty && leader !== undefined ? say("No submitted entries yet.") : "";
+  return isEmpty && leader !== undefined ? t("No submitted entries yet.") : "";
 }
 
 /** Without the fate of each entry, only the leader's log is counted. */

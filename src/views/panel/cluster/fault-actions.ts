@@ -1,4 +1,4 @@
-import type { Say } from "../../wording/index.ts";
+import type { Translate } from "../../wording/index.ts";
 import { linkState, type Ends } from "./link-look.ts";
 import { offeredBy } from "./offered.ts";
 import type { PanelAction } from "./panel-action.ts";
@@ -9,16 +9,16 @@ export function messageFaults(
   { id, end, arrival }: FlightPicture,
   picture: Picture,
   time: number,
-  say: Say,
+  t: Translate,
 ): readonly PanelAction[] {
   if (!isLive(picture.source)) return [];
   const isFlying = end === null && (arrival === null || time < arrival);
   const isEnabled = isFlying && picture.clock.position === "live";
   const target = { message: id };
   return offeredBy<PanelAction>(picture.source, [
-    { command: "dropMessage", icon: "trash", text: say("Drop"), key: "D", isEnabled, target },
-    { command: "duplicateMessage", icon: "copy", text: say("Duplicate"), isEnabled, target },
-    { command: "holdMessage", icon: "watch", text: say("Hold Back"), isEnabled, target },
+    { command: "dropMessage", icon: "trash", text: t("Drop"), key: "D", isEnabled, target },
+    { command: "duplicateMessage", icon: "copy", text: t("Duplicate"), isEnabled, target },
+    { command: "holdMessage", icon: "watch", text: t("Hold Back"), isEnabled, target },
   ]);
 }
 
@@ -27,7 +27,7 @@ export function linkFaults(
   { from, to }: Ends,
   picture: Picture,
   nameOf: (id: string) => string,
-  say: Say,
+  t: Translate,
 ): readonly PanelAction[] {
   if (!isLive(picture.source)) return [];
   const state = linkState(picture, { from, to });
@@ -45,7 +45,7 @@ export function linkFaults(
           {
             command: "cutLink",
             icon: "debug-disconnect",
-            text: say("Cut"),
+            text: t("Cut"),
             isEnabled,
             target: { from, to },
           } as const,
@@ -56,7 +56,7 @@ export function linkFaults(
             ({
               command: "cutLink",
               icon: "debug-disconnect",
-              text: say("Cut {0} → {1}", nameOf(way.from), nameOf(way.to)),
+              text: t("Cut {0} → {1}", nameOf(way.from), nameOf(way.to)),
               isEnabled,
               target: { ...way, isOneWay: true },
             }) as const,
@@ -65,7 +65,7 @@ export function linkFaults(
           {
             command: "healLink",
             icon: "link",
-            text: say("Heal"),
+            text: t("Heal"),
             isEnabled,
             target: { from, to },
           } as const,
@@ -73,7 +73,7 @@ export function linkFaults(
     {
       command: "disturbNetwork",
       icon: "pulse",
-      text: say("Delay or Lose Messages…"),
+      text: t("Delay or Lose Messages…"),
       isEnabled,
       target: { from, to },
     },

@@ -1,6 +1,6 @@
 import type { NodeId } from "../../../raft/index.ts";
 import { disturbanceOf } from "../../../trace/index.ts";
-import type { Say } from "../../wording/index.ts";
+import type { Translate } from "../../wording/index.ts";
 import { sidesOf } from "./partition.ts";
 import type { Picture } from "../protocol/protocol.ts";
 
@@ -33,25 +33,23 @@ export function wayOf(picture: Network, { from, to }: Ends): LinkDirection {
 const noFault = { delay: { min: 0, max: 0 }, loss: 0 };
 
 /** What a user has done to the network, in a few words; empty if nothing. */
-export function faultsText(picture: Network & Pick<Picture, "members">, say: Say): string {
-  return [cutsText(picture, say), troublesText(picture, say)]
-    .filter((text) => text !== "")
-    .join(", ");
+export function faultsText(picture: Network & Pick<Picture, "members">, t: Translate): string {
+  return [cutsText(picture, t), troublesText(picture, t)].filter((text) => text !== "").join(", ");
 }
 
-function cutsText(picture: Network & Pick<Picture, "members">, say: Say): string {
-  if (sidesOf(picture).length > 0) return say("Partitioned");
+function cutsText(picture: Network & Pick<Picture, "members">, t: Translate): string {
+  if (sidesOf(picture).length > 0) return t("Partitioned");
   const cut = picture.cutLinks.map(({ from, to }) => [from, to].toSorted().join(" "));
   const links = new Set(cut).size;
   if (links === 0) return "";
-  return links === 1 ? say("1 link cut") : say("{0} links cut", links);
+  return links === 1 ? t("1 link cut") : t("{0} links cut", links);
 }
 
-function troublesText({ disturbances }: Network, say: Say): string {
+function troublesText({ disturbances }: Network, t: Translate): string {
   const isSlow = disturbances.some(({ delay }) => delay.max > 0);
   const isLossy = disturbances.some(({ loss }) => loss > 0);
-  if (isSlow) return isLossy ? say("slow and lossy links") : say("slow links");
-  return isLossy ? say("lossy links") : "";
+  if (isSlow) return isLossy ? t("slow and lossy links") : t("slow links");
+  return isLossy ? t("lossy links") : "";
 }
 
 /**
@@ -74,19 +72,19 @@ export function linkState(picture: Network, { from, to }: Ends): LinkState {
 }
 
 /** What happens to messages in this direction, in a few words. */
-export function wayText({ isCut, delay, loss }: LinkDirection, say: Say): string {
-  if (isCut) return say("cut: no messages get through");
+export function wayText({ isCut, delay, loss }: LinkDirection, t: Translate): string {
+  if (isCut) return t("cut: no messages get through");
   const told = [
     ...(delay.max === 0
       ? []
       : [
           delay.min === delay.max
-            ? say("delayed by {0} ms", delay.max)
-            : say("delayed by {0} to {1} ms", delay.min, delay.max),
+            ? t("delayed by {0} ms", delay.max)
+            : t("delayed by {0} to {1} ms", delay.min, delay.max),
         ]),
-    ...(loss === 0 ? [] : [say("{0}% lost", Math.round(loss * 100))]),
+    ...(loss === 0 ? [] : [t("{0}% lost", Math.round(loss * 100))]),
   ];
-  return told.length === 0 ? say("normal") : told.join(", ");
+  return told.length === 0 ? t("normal") : told.join(", ");
 }
 
 /** What a screen reader says of a link. */
@@ -94,12 +92,12 @@ export function linkLabel(
   picture: Network,
   ends: Ends,
   nameOf: (id: NodeId) => string,
-  say: Say,
+  t: Translate,
 ): string {
-  const there = wayText(wayOf(picture, ends), say);
-  const back = wayText(wayOf(picture, { from: ends.to, to: ends.from }), say);
+  const there = wayText(wayOf(picture, ends), t);
+  const back = wayText(wayOf(picture, { from: ends.to, to: ends.from }), t);
   const [from, to] = [nameOf(ends.from), nameOf(ends.to)];
   return there === back
-    ? say("Link between {0} and {1}: {2}", from, to, there)
-    : say("Link from {0} to {1}: {2}; back: {3}", from, to, there, back);
+    ? t("Link between {0} and {1}: {2}", from, to, there)
+    : t("Link from {0} to {1}: {2}; back: {3}", from, to, there, back);
 }

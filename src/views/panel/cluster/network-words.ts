@@ -1,5 +1,5 @@
 import { isQuorum, isVoter, type NodeId } from "../../../raft/index.ts";
-import { namesOrCount, type Say } from "../../wording/index.ts";
+import { namesOrCount, type Translate } from "../../wording/index.ts";
 import { lookOfWay, wayOf, wayText } from "./link-look.ts";
 import { isLagging, nameIn } from "./node-look.ts";
 import { sidesOf, spareNodes } from "./partition.ts";
@@ -43,7 +43,7 @@ function strandingOf(node: NodePicture, picture: Picture): Stranding | undefined
 export function deafnessOf(
   picture: Picture,
   leader: NodePicture | undefined,
-  say: Say,
+  t: Translate,
 ): readonly string[] {
   if (leader === undefined || sidesOf(picture).length > 0) return [];
   const nameOf = nameIn(picture);
@@ -54,17 +54,17 @@ export function deafnessOf(
     const isDeaf = wayOf(picture, { from: leader.id, to: id }).isCut;
     const isUnheard = wayOf(picture, { from: id, to: leader.id }).isCut;
     if (isDeaf)
-      return [say("{0} gets no messages from {1}, so it will time out", nameOf(id), leading)];
+      return [t("{0} gets no messages from {1}, so it will time out", nameOf(id), leading)];
     // If the node lags, `laggardsOf` already names this as the reason.
     return isUnheard && !isLagging(node, leader)
-      ? [say("{0} gets no replies from {1}", leading, nameOf(id))]
+      ? [t("{0} gets no replies from {1}", leading, nameOf(id))]
       : [];
   });
-  return told.length > 2 ? [say("{0} nodes have a cut link to {1}", told.length, leading)] : told;
+  return told.length > 2 ? [t("{0} nodes have a cut link to {1}", told.length, leading)] : told;
 }
 
 /** Says where messages are late or lost; empty if nowhere. */
-export function disturbedText(picture: Picture, say: Say): string {
+export function disturbedText(picture: Picture, t: Translate): string {
   if (picture.disturbances.length === 0) return "";
   const nameOf = nameIn(picture);
   const ids = picture.members.map(({ id }) => id);
@@ -74,61 +74,61 @@ export function disturbedText(picture: Picture, say: Say): string {
     const open = ways.filter(({ isCut }) => !isCut);
     const way = open.find((each) => lookOfWay(each) !== "");
     if (way === undefined) return [];
-    const isAlike = open.every((each) => wayText(each, say) === wayText(way, say));
-    return [{ from, to, text: wayText(way, say), isAlike }];
+    const isAlike = open.every((each) => wayText(each, t) === wayText(way, t));
+    return [{ from, to, text: wayText(way, t), isAlike }];
   });
   const [first] = disturbed;
   if (first === undefined) return "";
   const { from, to, text } = first;
   if (disturbed.length === 1) {
-    return say("Messages between {0} and {1}: {2}.", nameOf(from), nameOf(to), text);
+    return t("Messages between {0} and {1}: {2}.", nameOf(from), nameOf(to), text);
   }
   const isEverywhere =
     disturbed.length === pairs.length &&
     disturbed.every((each) => each.isAlike && each.text === text);
   return isEverywhere
-    ? say("Messages on all links: {0}.", text)
-    : say("{0} links are slow or lose messages.", disturbed.length);
+    ? t("Messages on all links: {0}.", text)
+    : t("{0} links are slow or lose messages.", disturbed.length);
 }
 
 /** Says how cut links keep a leader from committing; empty if they do not. */
-export function strandedText(leader: NodePicture, picture: Picture, say: Say): string {
+export function strandedText(leader: NodePicture, picture: Picture, t: Translate): string {
   const stranding = strandingOf(leader, picture);
   if (stranding === undefined) return "";
   const nameOf = nameIn(picture);
   const name = nameOf(leader.id);
   if (stranding.kind === "reaches") {
-    return say(
+    return t(
       "{0} reaches only {1} of {2} voters, so it cannot commit.",
       name,
       stranding.counted,
       stranding.of,
     );
   }
-  const others = namesOrCount(stranding.others.map(nameOf), say);
+  const others = namesOrCount(stranding.others.map(nameOf), t);
   return others === ""
-    ? say("{0} is cut off, so it cannot commit.", name)
-    : say("{0} is cut off with {1}, so it cannot commit.", name, others);
+    ? t("{0} is cut off, so it cannot commit.", name)
+    : t("{0} is cut off with {1}, so it cannot commit.", name, others);
 }
 
 /** Says what further crashes would do. */
-export function crashText(picture: Picture, say: Say): string {
+export function crashText(picture: Picture, t: Translate): string {
   const spare = spareNodes(picture, configurationOf(picture));
-  if (spare < 0) return say("Without a majority, nothing can be committed.");
+  if (spare < 0) return t("Without a majority, nothing can be committed.");
   const isUneven = picture.cutLinks.length > cutsBetweenSides(picture);
   const crashes = isUneven ? Number(survivesAnyCrash(picture)) : spare;
   const isOneDown = picture.nodes.some(({ life }) => life !== "running");
   if (crashes === 0)
     return isOneDown
-      ? say("One more crash can stop all commits.")
-      : say("One crash can stop all commits.");
+      ? t("One more crash can stop all commits.")
+      : t("One crash can stop all commits.");
   if (crashes === 1)
     return isOneDown
-      ? say("The cluster can survive 1 more crash.")
-      : say("The cluster can survive 1 crash.");
+      ? t("The cluster can survive 1 more crash.")
+      : t("The cluster can survive 1 crash.");
   return isOneDown
-    ? say("The cluster can survive {0} more crashes.", crashes)
-    : say("The cluster can survive {0} crashes.", crashes);
+    ? t("The cluster can survive {0} more crashes.", crashes)
+    : t("The cluster can survive {0} crashes.", crashes);
 }
 
 function cutsBetweenSides(picture: Picture): number {

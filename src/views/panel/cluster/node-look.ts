@@ -1,6 +1,6 @@
 import { unreachable, type NodeId } from "../../../raft/index.ts";
 import { isOfOwnNodes, type NodePicture, type Picture } from "../protocol/protocol.ts";
-import type { Say } from "../../wording/index.ts";
+import type { Translate } from "../../wording/index.ts";
 import { blameOf } from "./failure.ts";
 import { missingLogText, loggedIndexes, loggedRoleText } from "./logged-node.ts";
 import {
@@ -109,72 +109,70 @@ export function timerOf(
 }
 
 /** Says why a node does not run. */
-export function downNodeText({ life, isScriptEnd }: NodePicture, say: Say): string {
-  if (life === "failed") return say("failed");
-  return isScriptEnd === true ? say("script ended") : say("crashed");
+export function downNodeText({ life, isScriptEnd }: NodePicture, t: Translate): string {
+  if (life === "failed") return t("failed");
+  return isScriptEnd === true ? t("script ended") : t("crashed");
 }
 
 /** The word that is true of every node of this source that does not run. */
-export function downSignText({ about }: Picture["source"], say: Say): string {
-  if (about?.kind === "logs") return say("stopped");
-  return about?.kind === "ownNodes" && about.wire === "raftos" ? say("down") : say("crashed");
+export function downSignText({ about }: Picture["source"], t: Translate): string {
+  if (about?.kind === "logs") return t("stopped");
+  return about?.kind === "ownNodes" && about.wire === "raftos" ? t("down") : t("crashed");
 }
 
-export function shownRoleText(node: NodePicture, picture: Picture, say: Say): string {
+export function shownRoleText(node: NodePicture, picture: Picture, t: Translate): string {
   if (node.logged !== undefined && !isStaleLeader(node, picture)) {
-    return loggedRoleText(node, node.logged, say);
+    return loggedRoleText(node, node.logged, t);
   }
-  if (node.life !== "running") return downNodeText(node, say);
-  if (isHanging(node, picture)) return say("hangs");
+  if (node.life !== "running") return downNodeText(node, t);
+  if (isHanging(node, picture)) return t("hangs");
   if (node.role === "candidate") {
-    return candidateText(node, picture, say);
+    return candidateText(node, picture, t);
   }
   if (node.role === "leader") {
-    return isStaleLeader(node, picture) ? say("leader (stale)") : say("leader");
+    return isStaleLeader(node, picture) ? t("leader (stale)") : t("leader");
   }
   const standing = standingIn(configurationOf(picture), node.id);
   switch (standing) {
     case "voter":
-      return say("follower");
+      return t("follower");
     case "learner":
-      return say("learner");
+      return t("learner");
     case "outside":
-      return say("not a member");
+      return t("not a member");
     default:
       return unreachable(standing);
   }
 }
 
-function candidateText(node: NodePicture, picture: Picture, say: Say): string {
+function candidateText(node: NodePicture, picture: Picture, t: Translate): string {
   const [now, old] = ballotTallies(node, picture);
   if (!isMajorityKnown(picture)) {
-    return now.counted === 1
-      ? say("candidate · 1 vote")
-      : say("candidate · {0} votes", now.counted);
+    return now.counted === 1 ? t("candidate · 1 vote") : t("candidate · {0} votes", now.counted);
   }
   if (old === undefined) {
     return now.counted === 1
-      ? say("candidate · 1 vote, needs {0}", now.needed)
-      : say("candidate · {0} votes, needs {1}", now.counted, now.needed);
+      ? t("candidate · 1 vote, needs {0}", now.needed)
+      : t("candidate · {0} votes, needs {1}", now.counted, now.needed);
   }
   const { counted, needed } = old;
-  return say("candidate · {0}/{1} and {2}/{3} votes", now.counted, now.needed, counted, needed);
+  return t("candidate · {0}/{1} and {2}/{3} votes", now.counted, now.needed, counted, needed);
 }
 
 /** The second line of text beside a node. If the node is down, the line tells what is on its disk. */
-export function timerText(node: NodePicture, picture: Picture, time: number, say: Say): string {
-  if (node.logged !== undefined) return node.logged.isHearsay ? missingLogText(say) : "";
+export function timerText(node: NodePicture, picture: Picture, time: number, t: Translate): string {
+  if (node.logged !== undefined) return node.logged.isHearsay ? missingLogText(t) : "";
   if (node.life !== "running") {
-    if (node.lastLogIndex === 0) return say("no entries");
+    if (node.lastLogIndex === 0) return t("no entries");
     // We do not know what a student's own node has saved.
     return isOfOwnNodes(picture.source)
-      ? say("had log up to {0}", node.lastLogIndex)
-      : say("keeps log up to {0}", node.lastLogIndex);
+      ? t("had log up to {0}", node.lastLogIndex)
+      : t("keeps log up to {0}", node.lastLogIndex);
   }
   const timer = timerOf(node, picture, time);
   if (timer === null) return "";
   const left = roundedMillis(timer.millis);
-  return node.role === "leader" ? say("heartbeat in {0}", left) : say("timeout in {0}", left);
+  return node.role === "leader" ? t("heartbeat in {0}", left) : t("timeout in {0}", left);
 }
 
 /** Rounds up to tens of milliseconds, because single milliseconds flicker and cannot be read. */
@@ -187,28 +185,28 @@ export function roundedMillis(millis: number): string {
  * What a screen reader says of a node. A node that is down has lost its commitIndex, so the text
  * leaves it out.
  */
-export function nodeLabel(node: NodePicture, picture: Picture, say: Say): string {
-  const state = stateLabel(node, picture, say);
+export function nodeLabel(node: NodePicture, picture: Picture, t: Translate): string {
+  const state = stateLabel(node, picture, t);
   const blame = blameOf(node.id, picture);
   if (blame === undefined) return state;
-  return blame === "certain" ? say("{0}, at fault", state) : say("{0}, probably at fault", state);
+  return blame === "certain" ? t("{0}, at fault", state) : t("{0}, probably at fault", state);
 }
 
-function stateLabel(node: NodePicture, picture: Picture, say: Say): string {
+function stateLabel(node: NodePicture, picture: Picture, t: Translate): string {
   const name = nameIn(picture)(node.id);
-  const role = shownRoleText(node, picture, say);
+  const role = shownRoleText(node, picture, t);
   if (node.logged !== undefined) {
-    const term = isTermKnown(node) ? say("term {0}", node.currentTerm) : say("term unknown");
-    const missing = node.logged.isHearsay ? [say("known only from other nodes' lines")] : [];
-    return [name, role, term, ...loggedIndexes(node.logged, say), ...missing].join(", ");
+    const term = isTermKnown(node) ? t("term {0}", node.currentTerm) : t("term unknown");
+    const missing = node.logged.isHearsay ? [t("known only from other nodes' lines")] : [];
+    return [name, role, term, ...loggedIndexes(node.logged, t), ...missing].join(", ");
   }
   if (node.life !== "running") {
     const { currentTerm, lastLogIndex } = node;
     return isOfOwnNodes(picture.source)
-      ? say("{0}, {1}, last seen: term {2}, log up to {3}", name, role, currentTerm, lastLogIndex)
-      : say("{0}, {1}, on disk: term {2}, log up to {3}", name, role, currentTerm, lastLogIndex);
+      ? t("{0}, {1}, last seen: term {2}, log up to {3}", name, role, currentTerm, lastLogIndex)
+      : t("{0}, {1}, on disk: term {2}, log up to {3}", name, role, currentTerm, lastLogIndex);
   }
-  return say(
+  return t(
     "{0}, {1}, term {2}, log up to {3}, committed up to {4}",
     name,
     role,

@@ -1,4 +1,4 @@
-import type { Say } from "../../wording/index.ts";
+import type { Translate } from "../../wording/index.ts";
 import { hostHas, type HostLimits, type PanelCommand } from "../protocol/commands.ts";
 import type { Source } from "../protocol/source.ts";
 
@@ -32,8 +32,8 @@ export function offeredBy<Button extends { readonly command: PanelCommand }>(
 }
 
 /** How the user starts a cluster. A host without sockets and files starts a simulated one. */
-export function wayToStart(limits: HostLimits, say: Say) {
+export function wayToStart(limits: HostLimits, t: Translate) {
   return hostHas(limits, "startCluster")
-    ? ({ command: "startCluster", title: say("Start Raft Cluster") } as const)
-    : ({ command: "startSimulation", title: say("Start Simulation") } as const);
+    ? ({ command: "startCluster", title: t("Start Raft Cluster") } as const)
+    : ({ command: "startSimulation", title: t("Start Simulation") } as const);
 }

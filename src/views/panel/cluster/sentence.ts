@@ -16,7 +16,7 @@ import {
   strandedText,
   withDeadLinksCut,
 } from "./network-words.ts";
-import { joined, namesOrCount, withFullStop, type Say } from "../../wording/index.ts";
+import { joined, namesOrCount, withFullStop, type Translate } from "../../wording/index.ts";
 import {
   configurationOf,
   isMajorityKnown,
@@ -38,11 +38,11 @@ export interface ClusterHeadline {
 }
 
 /** Describes the cluster at this moment. */
-export function sentenceOf(picture: Picture, say: Say): ClusterHeadline {
+export function sentenceOf(picture: Picture, t: Translate): ClusterHeadline {
   const headline = isPlayedLog(picture.source)
-    ? loggedHeadline(picture, say)
-    : clusterHeadline(picture, say);
-  const alarm = brokenOf(picture, say);
+    ? loggedHeadline(picture, t)
+    : clusterHeadline(picture, t);
+  const alarm = brokenOf(picture, t);
   return {
     ...headline,
     ...(alarm !== undefined && { alarm }),
@@ -61,21 +61,21 @@ export function happenedNow(
 }
 
 /** The headline as text, for a screen reader. A broken rule comes first. */
-export function sentenceText({ title, term, alarm, notes }: ClusterHeadline, say: Say): string {
-  const who = term === undefined ? title : `${title} ${say("term {0}", term)}.`;
+export function sentenceText({ title, term, alarm, notes }: ClusterHeadline, t: Translate): string {
+  const who = term === undefined ? title : `${title} ${t("term {0}", term)}.`;
   return [...(alarm === undefined ? [] : [alarm]), who, ...notes].join(" ");
 }
 
-function clusterHeadline(shown: Picture, say: Say): ClusterHeadline {
+function clusterHeadline(shown: Picture, t: Translate): ClusterHeadline {
   const { source, clock, members, replaced } = shown;
   const state = source.hasControl && clock.position === "live" ? source.state : undefined;
   if (state === "ended") {
     return {
-      title: say("The cluster has stopped."),
-      notes: [say("You can still explore its timeline.")],
+      title: t("The cluster has stopped."),
+      notes: [t("You can still explore its timeline.")],
     };
   }
-  if (members.length === 0) return { title: say("No node has started yet."), notes: [] };
+  if (members.length === 0) return { title: t("No node has started yet."), notes: [] };
   const picture = withDeadLinksCut(shown);
   const leader = shownLeaderIn(picture);
   const nameOf = nameIn(picture);
@@ -83,109 +83,109 @@ function clusterHeadline(shown: Picture, say: Say): ClusterHeadline {
   // Nodes that leave out a rule may commit without a majority, or lose entries in one crash.
   const isPredictable = isMajorityKnown(picture) && source.without.length === 0;
   const notes = [
-    state === "paused" ? say("The cluster is paused.") : "",
-    leader === undefined ? electionNote(picture, say) : "",
-    entriesNote(picture, leader, say),
+    state === "paused" ? t("The cluster is paused.") : "",
+    leader === undefined ? electionNote(picture, t) : "",
+    entriesNote(picture, leader, t),
     ...stale.map(({ id, currentTerm }) =>
-      say("{0} is a stale leader of term {1}.", nameOf(id), currentTerm),
+      t("{0} is a stale leader of term {1}.", nameOf(id), currentTerm),
     ),
-    downNote(picture, say),
-    ...(leader !== undefined && isPredictable ? majorityNotes(picture, leader, say) : []),
+    downNote(picture, t),
+    ...(leader !== undefined && isPredictable ? majorityNotes(picture, leader, t) : []),
     replaced,
-    ...stale.map((node) => (node === leader ? "" : strandedText(node, picture, say))),
-    ...asidesOf(picture, leader, say).map(withFullStop),
-    disturbedText(shown, say),
+    ...stale.map((node) => (node === leader ? "" : strandedText(node, picture, t))),
+    ...asidesOf(picture, leader, t).map(withFullStop),
+    disturbedText(shown, t),
   ];
-  if (leader === undefined) return { title: say("No leader."), notes };
-  return { title: say("{0} leads", nameOf(leader.id)), term: leader.currentTerm, notes };
+  if (leader === undefined) return { title: t("No leader."), notes };
+  return { title: t("{0} leads", nameOf(leader.id)), term: leader.currentTerm, notes };
 }
 
 /**
  * Tells which rule is broken: by a finding of this very moment, else by the first finding of the
  * run before it.
  */
-function brokenOf({ findings, clock, source }: Picture, say: Say): string | undefined {
+function brokenOf({ findings, clock, source }: Picture, t: Translate): string | undefined {
   const finding =
     findings.find(({ seq }) => seq === clock.seq) ?? findings.find(({ seq }) => seq < clock.seq);
   if (finding === undefined) return undefined;
   const text = withFullStop(finding.text);
-  if (finding.check === "scenario") return `${say("The scenario fails.")} ${text}`;
-  if (finding.isHint === true) return `${say("This looks wrong.")} ${text}`;
+  if (finding.check === "scenario") return `${t("The scenario fails.")} ${text}`;
+  if (finding.isHint === true) return `${t("This looks wrong.")} ${text}`;
   // The id of a rule means nothing to a student who looks for a bug.
-  if (source.isObserved) return `${say("A rule of Raft is broken.")} ${text}`;
-  return `${say("The rule “{0}” is broken.", finding.check.replaceAll("-", " "))} ${text}`;
+  if (source.isObserved) return `${t("A rule of Raft is broken.")} ${text}`;
+  return `${t("The rule “{0}” is broken.", finding.check.replaceAll("-", " "))} ${text}`;
 }
 
 /** A log seldom shows that nobody leads, that a node is up, or every vote. So these sentences say less. */
-function loggedHeadline(picture: Picture, say: Say): ClusterHeadline {
+function loggedHeadline(picture: Picture, t: Translate): ClusterHeadline {
   const { nodes, source, clock } = picture;
   const nameOf = nameIn(picture);
   const gap = source.story?.gaps.find(({ from, to }) => from < clock.time && clock.time < to);
   if (gap !== undefined) {
     return {
-      title: say("The leader is unknown here."),
-      notes: [say("The history has a gap: {0}.", gap.text)],
+      title: t("The leader is unknown here."),
+      notes: [t("The history has a gap: {0}.", gap.text)],
     };
   }
   const leader = shownLeaderIn(picture);
   const newest = Math.max(0, ...nodes.map(({ currentTerm }) => currentTerm));
-  const notes = [loggedElectionNote(picture, newest, say)];
+  const notes = [loggedElectionNote(picture, newest, t)];
   const end = source.story?.ends?.find(({ from, to }) => from <= clock.time && clock.time < to);
   if (leader === undefined && end !== undefined) {
     const [from, to] = [momentTime(source, end.from, 100), momentTime(source, end.to, 100)];
-    const when = say("Its leadership ends between {0} and {1}.", from, to);
-    return { title: say("{0} may still lead.", nameOf(end.node)), notes: [when, ...notes] };
+    const when = t("Its leadership ends between {0} and {1}.", from, to);
+    return { title: t("{0} may still lead.", nameOf(end.node)), notes: [when, ...notes] };
   }
-  if (leader === undefined) return { title: say("No leader is known."), notes };
+  if (leader === undefined) return { title: t("No leader is known."), notes };
   const [name, term] = [nameOf(leader.id), leader.currentTerm];
-  if (!isTermKnown(leader)) return { title: say("{0} leads.", name), notes };
-  if (term === newest) return { title: say("{0} leads", name), term, notes: [] };
-  return { title: say("The last known leader is {0}, in", name), term, notes };
+  if (!isTermKnown(leader)) return { title: t("{0} leads.", name), notes };
+  if (term === newest) return { title: t("{0} leads", name), term, notes: [] };
+  return { title: t("The last known leader is {0}, in", name), term, notes };
 }
 
-function loggedElectionNote(picture: Picture, term: Term, say: Say): string {
+function loggedElectionNote(picture: Picture, term: Term, t: Translate): string {
   const candidates = picture.nodes.filter(
     (node) => node.role === "candidate" && (!isTermKnown(node) || node.currentTerm === term),
   );
   const [first] = candidates;
   if (first === undefined) return "";
-  const names = joined(namesOf(candidates, picture), say);
-  if (candidates.length > 1) return say("{0} are candidates.", names);
-  if (!isTermKnown(first)) return say("{0} is a candidate.", names);
-  return say(
+  const names = joined(namesOf(candidates, picture), t);
+  if (candidates.length > 1) return t("{0} are candidates.", names);
+  if (!isTermKnown(first)) return t("{0} is a candidate.", names);
+  return t(
     "{0} is a candidate in term {1} with at least {2}.",
     names,
     term,
-    allVotesText(candidates, picture, say),
+    allVotesText(candidates, picture, t),
   );
 }
 
-function downNote(picture: Picture, say: Say): string {
+function downNote(picture: Picture, t: Translate): string {
   const down = picture.nodes.filter(({ life }) => life !== "running");
   if (down.length === 0) return "";
-  const names = namesOrCount(namesOf(down, picture), say);
-  return down.length === 1 ? say("{0} is down.", names) : say("{0} are down.", names);
+  const names = namesOrCount(namesOf(down, picture), t);
+  return down.length === 1 ? t("{0} is down.", names) : t("{0} are down.", names);
 }
 
 /** Says what keeps the leader from a majority, or else what further crashes would do. */
-function majorityNotes(picture: Picture, leader: NodePicture, say: Say): readonly string[] {
+function majorityNotes(picture: Picture, leader: NodePicture, t: Translate): readonly string[] {
   const configuration = configurationOf(picture);
-  const stranded = strandedText(leader, picture, say);
+  const stranded = strandedText(leader, picture, t);
   const joint = isJoint(configuration)
-    ? say("The membership is changing: majorities of both the old and the new members are needed.")
+    ? t("The membership is changing: majorities of both the old and the new members are needed.")
     : "";
-  if (stranded === "") return [crashText(picture, say), joint];
+  if (stranded === "") return [crashText(picture, t), joint];
   const succession =
     spareNodes(picture, configuration) < 0
-      ? say("No other node can reach a majority.")
-      : say("The others can elect another leader.");
+      ? t("No other node can reach a majority.")
+      : t("The others can elect another leader.");
   return [stranded, succession, joint];
 }
 
 /** Names the candidates of the newest term and counts their votes, or says why no node can win. */
-function electionNote(picture: Picture, say: Say): string {
+function electionNote(picture: Picture, t: Translate): string {
   const running = picture.nodes.filter(({ life }) => life === "running");
-  const lacking = isMajorityKnown(picture) ? lackingMajority(picture, running, say) : null;
+  const lacking = isMajorityKnown(picture) ? lackingMajority(picture, running, t) : null;
   if (lacking !== null) return lacking;
   const term = Math.max(0, ...running.map(({ currentTerm }) => currentTerm));
   const candidates = running.filter(
@@ -194,49 +194,49 @@ function electionNote(picture: Picture, say: Say): string {
   if (candidates.length === 0) {
     return isPlayedByHand(picture.source)
       ? ""
-      : say("The first node to time out becomes a candidate.");
+      : t("The first node to time out becomes a candidate.");
   }
   if (candidates.length > 3)
-    return say("{0} nodes are candidates in term {1}.", candidates.length, term);
-  const names = joined(namesOf(candidates, picture), say);
-  const votes = allVotesText(candidates, picture, say);
+    return t("{0} nodes are candidates in term {1}.", candidates.length, term);
+  const names = joined(namesOf(candidates, picture), t);
+  const votes = allVotesText(candidates, picture, t);
   return candidates.length === 1
-    ? say("{0} is a candidate in term {1} with {2}.", names, term, votes)
-    : say("{0} are candidates in term {1} with {2}.", names, term, votes);
+    ? t("{0} is a candidate in term {1} with {2}.", names, term, votes)
+    : t("{0} are candidates in term {1} with {2}.", names, term, votes);
 }
 
 /** `1 and 2 of 3 required votes`, in the order of the candidates. A longer text would wrap the status. */
-function allVotesText(candidates: readonly NodePicture[], picture: Picture, say: Say): string {
+function allVotesText(candidates: readonly NodePicture[], picture: Picture, t: Translate): string {
   const tallies = candidates.flatMap((node) => ballotTallies(node, picture));
   const [needed, other] = new Set(tallies.map((tally) => tally.needed));
   const isAlike = other === undefined && tallies.length === candidates.length;
   if (needed === undefined || !isAlike || !isMajorityKnown(picture)) {
     return joined(
-      candidates.map((node) => votesText(node, picture, say)),
-      say,
+      candidates.map((node) => votesText(node, picture, t)),
+      t,
     );
   }
   const counts = tallies.map(({ counted }) => String(counted));
-  return say("{0} of {1} required votes", joined(counts, say), needed);
+  return t("{0} of {1} required votes", joined(counts, t), needed);
 }
 
 /** Why no node can be elected: too few are up or connected. Null if a node can be elected. */
 function lackingMajority(
   picture: Picture,
   running: readonly NodePicture[],
-  say: Say,
+  t: Translate,
 ): string | null {
   const configuration = configurationOf(picture);
   const tallies = talliesOf(configuration, (id) => running.some((node) => node.id === id));
   const lacking = tallies.find(({ counted, needed }) => counted < needed);
   if (lacking === undefined) {
     return spareNodes(picture, configuration) < 0
-      ? say("No node can reach a majority, so none can be elected until links are healed.")
+      ? t("No node can reach a majority, so none can be elected until links are healed.")
       : null;
   }
   const { counted, of, needed } = lacking;
   if (of === picture.members.length) {
-    return say(
+    return t(
       "With {0} of {1} nodes up, none can be elected: a majority is {2}.",
       counted,
       of,
@@ -244,28 +244,23 @@ function lackingMajority(
     );
   }
   return lacking === tallies[1]
-    ? say(
+    ? t(
         "With {0} of {1} old voters up, none can be elected: a majority is {2}.",
         counted,
         of,
         needed,
       )
-    : say(
-        "With {0} of {1} voters up, none can be elected: a majority is {2}.",
-        counted,
-        of,
-        needed,
-      );
+    : t("With {0} of {1} voters up, none can be elected: a majority is {2}.", counted, of, needed);
 }
 
-function votesText(node: NodePicture, picture: Picture, say: Say): string {
+function votesText(node: NodePicture, picture: Picture, t: Translate): string {
   const [now, old] = ballotTallies(node, picture);
   if (!isMajorityKnown(picture)) {
-    return now.counted === 1 ? say("1 vote") : say("{0} votes", now.counted);
+    return now.counted === 1 ? t("1 vote") : t("{0} votes", now.counted);
   }
-  if (old === undefined) return say("{0} of {1} required votes", now.counted, now.needed);
+  if (old === undefined) return t("{0} of {1} required votes", now.counted, now.needed);
   const { counted, needed } = old;
-  return say(
+  return t(
     "{0} of {1} required votes from the new members and {2} of {3} from the old",
     now.counted,
     now.needed,
@@ -274,28 +269,32 @@ function votesText(node: NodePicture, picture: Picture, say: Say): string {
   );
 }
 
-function asidesOf(picture: Picture, leader: NodePicture | undefined, say: Say): readonly string[] {
+function asidesOf(
+  picture: Picture,
+  leader: NodePicture | undefined,
+  t: Translate,
+): readonly string[] {
   const nameOf = nameIn(picture);
   const configuration = configurationOf(picture);
   const learners = picture.members
     .filter(({ id }) => standingIn(configuration, id) === "learner")
     .map(({ id }) => nameOf(id));
-  const lagging = leader === undefined ? [] : laggardsOf(picture, leader, say);
+  const lagging = leader === undefined ? [] : laggardsOf(picture, leader, t);
   return [
     ...(learners.length === 0
       ? []
       : [
           learners.length === 1
-            ? say("{0} is a learner", learners[0] ?? "")
-            : say("{0} are learners", joined(learners, say)),
+            ? t("{0} is a learner", learners[0] ?? "")
+            : t("{0} are learners", joined(learners, t)),
         ]),
-    ...(lagging.length > 3 ? [say("{0} nodes lag behind", lagging.length)] : lagging),
-    ...deafnessOf(picture, leader, say),
+    ...(lagging.length > 3 ? [t("{0} nodes lag behind", lagging.length)] : lagging),
+    ...deafnessOf(picture, leader, t),
   ];
 }
 
 /** Names the nodes that lack committed entries. */
-function laggardsOf(picture: Picture, leader: NodePicture, say: Say): readonly string[] {
+function laggardsOf(picture: Picture, leader: NodePicture, t: Translate): readonly string[] {
   const nameOf = nameIn(picture);
   // After a partition, it is clear that the nodes on the other side lag. So they are not named.
   const side = sidesOf(picture).find(({ nodes }) => nodes.includes(leader.id));
@@ -305,13 +304,13 @@ function laggardsOf(picture: Picture, leader: NodePicture, say: Say): readonly s
     const isUnheard = picture.cutLinks.some(({ from, to }) => from === node.id && to === leader.id);
     return [
       isUnheard
-        ? say(
+        ? t(
             "{0} is {1} entries behind and cannot reach {2}",
             nameOf(node.id),
             behind,
             nameOf(leader.id),
           )
-        : say("{0} is {1} entries behind", nameOf(node.id), behind),
+        : t("{0} is {1} entries behind", nameOf(node.id), behind),
     ];
   });
 }

@@ -1,4 +1,4 @@
-import type { Say } from "../../wording/index.ts";
+import type { Translate } from "../../wording/index.ts";
 import { filteredEvents, withEvent } from "./event-filter.ts";
 import type { EventLine, FoldedPrints, Picture, PrintLine } from "../protocol/protocol.ts";
 
@@ -23,6 +23,6 @@ export function printPlace({ file, line }: Pick<PrintLine, "file" | "line">): st
 }
 
 /** The tester cannot stop the goroutines of a node that it crashes, so they may go on printing. */
-export function leftOverText(say: Say): string {
-  return say("(old goroutine)");
+export function leftOverText(t: Translate): string {
+  return t("(old goroutine)");
 }

@@ -1,4 +1,4 @@
-import type { Say } from "../../wording/index.ts";
+import type { Translate } from "../../wording/index.ts";
 import type { FigureRule } from "../../../trace/index.ts";
 
 export interface RuleWords {
@@ -14,110 +14,110 @@ export interface RuleGroup {
 }
 
 /** The rules of Figure 2 in our own words, grouped and ordered as in the figure. */
-export function ruleGroups(say: Say): readonly RuleGroup[] {
+export function ruleGroups(t: Translate): readonly RuleGroup[] {
   return [
     {
-      title: say("Receivers of RequestVote"),
+      title: t("Receivers of RequestVote"),
       rules: [
-        of("refuse-old-candidate", "§5.1", say("Reject a candidate from an older term.")),
+        of("refuse-old-candidate", "§5.1", t("Reject a candidate from an older term.")),
         of(
           "vote-once-and-up-to-date",
           "§5.2, §5.4",
-          say("Vote once per term, and only for a candidate whose log is at least as up-to-date."),
+          t("Vote once per term, and only for a candidate whose log is at least as up-to-date."),
         ),
       ],
     },
     {
-      title: say("Receivers of AppendEntries"),
+      title: t("Receivers of AppendEntries"),
       rules: [
-        of("refuse-old-leader", "§5.1", say("Reject a leader from an older term.")),
+        of("refuse-old-leader", "§5.1", t("Reject a leader from an older term.")),
         of(
           "previous-entry-matches",
           "§5.3",
-          say("Reject new entries unless the preceding entry matches in index and term."),
+          t("Reject new entries unless the preceding entry matches in index and term."),
         ),
         of(
           "remove-conflicts",
           "§5.3",
-          say("Delete an entry that conflicts with the leader's, and all that follow it."),
+          t("Delete an entry that conflicts with the leader's, and all that follow it."),
         ),
-        of("append-missing", "§5.3", say("Append any entries that are not in the log yet.")),
+        of("append-missing", "§5.3", t("Append any entries that are not in the log yet.")),
         of(
           "follow-commit",
           "§5.3",
-          say("Advance commitIndex to the leader's, but not past the last new entry."),
+          t("Advance commitIndex to the leader's, but not past the last new entry."),
         ),
       ],
     },
     {
-      title: say("All nodes"),
+      title: t("All nodes"),
       rules: [
-        of("apply-committed", "§5.3", say("Apply entries once they are committed.")),
+        of("apply-committed", "§5.3", t("Apply entries once they are committed.")),
         of(
           "adopt-newer-term",
           "§5.1",
-          say("On seeing a newer term, adopt it and become a follower."),
+          t("On seeing a newer term, adopt it and become a follower."),
         ),
       ],
     },
     {
-      title: say("Followers"),
+      title: t("Followers"),
       rules: [
-        of("answer-requests", "§5.2", say("Respond to candidates and leaders.")),
+        of("answer-requests", "§5.2", t("Respond to candidates and leaders.")),
         of(
           "stand-on-timeout",
           "§5.2",
-          say(
+          t(
             "Become a candidate if the election timeout elapses without hearing from a leader or granting a vote.",
           ),
         ),
       ],
     },
     {
-      title: say("Candidates"),
+      title: t("Candidates"),
       rules: [
         of(
           "begin-election",
           "§5.2",
-          say("Start a new term, vote for self, and request votes from all other nodes."),
+          t("Start a new term, vote for self, and request votes from all other nodes."),
         ),
-        of("win-by-majority", "§5.2", say("Become leader on receiving votes from a majority.")),
-        of("give-way-to-leader", "§5.2", say("Become a follower on hearing from the new leader.")),
-        of("stand-again", "§5.2", say("Start a new election if the election timeout elapses.")),
+        of("win-by-majority", "§5.2", t("Become leader on receiving votes from a majority.")),
+        of("give-way-to-leader", "§5.2", t("Become a follower on hearing from the new leader.")),
+        of("stand-again", "§5.2", t("Start a new election if the election timeout elapses.")),
       ],
     },
     {
-      title: say("Leaders"),
+      title: t("Leaders"),
       rules: [
         of(
           "send-heartbeats",
           "§5.2",
-          say("Send heartbeats, so that no other node starts an election."),
+          t("Send heartbeats, so that no other node starts an election."),
         ),
         of(
           "take-commands",
           "§5.3",
-          say("Append each client command, and respond once it is applied."),
+          t("Append each client command, and respond once it is applied."),
         ),
         of(
           "send-from-next-index",
           "§5.3",
-          say("Send each follower the entries starting at its nextIndex."),
+          t("Send each follower the entries starting at its nextIndex."),
         ),
         of(
           "note-agreement",
           "§5.3",
-          say("Update a follower's nextIndex and matchIndex when it accepts entries."),
+          t("Update a follower's nextIndex and matchIndex when it accepts entries."),
         ),
         of(
           "go-back-on-refusal",
           "§5.3",
-          say("Decrease nextIndex and retry when a follower rejects entries."),
+          t("Decrease nextIndex and retry when a follower rejects entries."),
         ),
         of(
           "commit-own-term",
           "§5.3, §5.4",
-          say("Commit an entry from the current term once a majority has stored it."),
+          t("Commit an entry from the current term once a majority has stored it."),
         ),
       ],
     },

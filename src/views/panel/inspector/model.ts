@@ -11,7 +11,7 @@ import {
   type NodePicture,
   type Picture,
 } from "../protocol/protocol.ts";
-import type { Say } from "../../wording/index.ts";
+import type { Translate } from "../../wording/index.ts";
 import { shownLeaderIn } from "../cluster/voting.ts";
 
 export type InspectorTab = "node" | "entry" | "message" | "findings" | "rules";
@@ -60,22 +60,26 @@ export function isWithFiles(source: Picture["source"]): boolean {
  * The buttons for a node; its menu has the other actions. There are none if the user can only watch, as in
  * a scenario, a saved run, or a run that has failed.
  */
-export function nodeActions(node: NodePicture, picture: Picture, say: Say): readonly PanelAction[] {
+export function nodeActions(
+  node: NodePicture,
+  picture: Picture,
+  t: Translate,
+): readonly PanelAction[] {
   const { source } = picture;
   if (isOnlyWatched(source) || hasDiagnosis(source)) return [];
   const canAct = isLive(source);
   const isUp = canAct && node.life === "running";
   const life: PanelAction =
     node.life === "running"
-      ? { command: "crashNode", icon: "zap", text: say("Crash"), isEnabled: canAct }
-      : { command: "restartNode", icon: "debug-restart", text: say("Restart"), isEnabled: canAct };
+      ? { command: "crashNode", icon: "zap", text: t("Crash"), isEnabled: canAct }
+      : { command: "restartNode", icon: "debug-restart", text: t("Restart"), isEnabled: canAct };
   return offeredBy<PanelAction>(source, [
     life,
-    { command: "submitEntryToNode", icon: "add", text: say("Submit Here"), isEnabled: isUp },
+    { command: "submitEntryToNode", icon: "add", text: t("Submit Here"), isEnabled: isUp },
     {
       command: "isolateNode",
       icon: "circle-slash",
-      text: say("Isolate"),
+      text: t("Isolate"),
       key: "I",
       isEnabled: canAct && picture.members.length > 1,
     },
@@ -100,31 +104,31 @@ export function tabAfter(tab: InspectorTab, key: string): InspectorTab | undefin
 }
 
 /** What became of a message, in a few words. */
-export function flightStanding(flight: FlightPicture, time: number, say: Say): string {
+export function flightStanding(flight: FlightPicture, time: number, t: Translate): string {
   const { sent, arrival, end } = flight;
   if (end !== null && end.time <= time) {
-    return endText(flight, end, say);
+    return endText(flight, end, t);
   }
-  if (time < sent) return say("not sent yet");
-  if (arrival === null) return say("in flight");
+  if (time < sent) return t("not sent yet");
+  if (arrival === null) return t("in flight");
   const left = Math.max(0, Math.round(arrival - time));
-  return left === 0 ? say("about to arrive") : say("in flight, {0} ms left", left);
+  return left === 0 ? t("about to arrive") : t("in flight, {0} ms left", left);
 }
 
-function endText({ sent }: FlightPicture, { time, how }: FlightEnd, say: Say): string {
+function endText({ sent }: FlightPicture, { time, how }: FlightEnd, t: Translate): string {
   switch (how) {
     case "received":
-      return say("received after {0} ms", Math.round(time - sent));
+      return t("received after {0} ms", Math.round(time - sent));
     case "lost":
-      return say("lost in the network");
+      return t("lost in the network");
     case "cut":
-      return say("lost: the link is cut");
+      return t("lost: the link is cut");
     case "down":
-      return say("lost: the receiver is down");
+      return t("lost: the receiver is down");
     case "disconnected":
-      return say("lost: the connection broke");
+      return t("lost: the connection broke");
     case "byHand":
-      return say("dropped by hand");
+      return t("dropped by hand");
     default:
       return unreachable(how);
   }

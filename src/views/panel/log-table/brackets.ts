@@ -1,5 +1,5 @@
 import type { Term } from "../../../raft/index.ts";
-import type { Say } from "../../wording/index.ts";
+import type { Translate } from "../../wording/index.ts";
 import type { LogTableColumn, LogTableModel } from "./model.ts";
 
 /** A line along some neighbouring columns, with a text about them. */
@@ -17,35 +17,35 @@ interface BracketLabel {
 }
 
 /** The terms, above their entries. */
-export function termBrackets({ columns }: LogTableModel, say: Say): readonly Bracket[] {
+export function termBrackets({ columns }: LogTableModel, t: Translate): readonly Bracket[] {
   return joinEqual(
     columns.map(({ term }) =>
-      term === null ? null : { kind: "term", term, texts: [say("term {0}", term), `t${term}`] },
+      term === null ? null : { kind: "term", term, texts: [t("term {0}", term), `t${term}`] },
     ),
   );
 }
 
 /** Says below the entries which are committed, and how many copies the others have. */
-export function commitBrackets(model: LogTableModel, say: Say): readonly Bracket[] {
+export function commitBrackets(model: LogTableModel, t: Translate): readonly Bracket[] {
   // From here on, a plain "committed" would stand below an entry that is not.
   const firstConflict = model.columns.findIndex((_, at) =>
     model.rows.some(({ cells }) => cells[at]?.kind === "conflicting"),
   );
   const labels = model.columns.map((column, at): BracketLabel | null => {
     if (column.isBroken) {
-      return { kind: "broken", texts: [say("a committed entry was lost"), say("lost")] };
+      return { kind: "broken", texts: [t("a committed entry was lost"), t("lost")] };
     }
-    if (column.isDisputed) return { kind: "contested", texts: [say("logs differ"), "≠"] };
+    if (column.isDisputed) return { kind: "contested", texts: [t("logs differ"), "≠"] };
     if (!column.isCommitted) {
-      return column.term === null ? null : { kind: "open", texts: copiesTexts(column, model, say) };
+      return column.term === null ? null : { kind: "open", texts: copiesTexts(column, model, t) };
     }
     if (firstConflict === -1 || at < firstConflict) {
-      return { kind: "committed", texts: [say("committed"), "✓"] };
+      return { kind: "committed", texts: [t("committed"), "✓"] };
     }
     const texts = [
-      say("only filled ones are committed"),
-      say("committed if filled"),
-      say("logs differ"),
+      t("only filled ones are committed"),
+      t("committed if filled"),
+      t("logs differ"),
       "≠",
     ];
     return { kind: "contested", texts };
@@ -56,11 +56,11 @@ export function commitBrackets(model: LogTableModel, say: Say): readonly Bracket
 function copiesTexts(
   { copies, isWaiting }: LogTableColumn,
   { count, isLogged }: LogTableModel,
-  say: Say,
+  t: Translate,
 ): readonly string[] {
-  if (isLogged) return [say("seen on {0}", copies)];
-  const texts = [say("{0} of {1}", copies, count), `${copies}/${count}`];
-  return isWaiting ? [say("{0} of {1}, but of an old term", copies, count), ...texts] : texts;
+  if (isLogged) return [t("seen on {0}", copies)];
+  const texts = [t("{0} of {1}", copies, count), `${copies}/${count}`];
+  return isWaiting ? [t("{0} of {1}, but of an old term", copies, count), ...texts] : texts;
 }
 
 function joinEqual(labels: readonly (BracketLabel | null)[]): readonly Bracket[] {

@@ -1,5 +1,5 @@
 import type { NodeId } from "../../../raft/index.ts";
-import type { Say } from "../../wording/index.ts";
+import type { Translate } from "../../wording/index.ts";
 import { isWithFiles } from "../inspector/model.ts";
 import { offeredBy, wayToStart } from "../cluster/offered.ts";
 import {
@@ -39,188 +39,188 @@ export interface Tools {
 }
 
 /** `node` is the selected node. */
-export function toolsOf(picture: Picture, node: NodePicture | undefined, say: Say): Tools {
+export function toolsOf(picture: Picture, node: NodePicture | undefined, t: Translate): Tools {
   const { source } = picture;
   // Nobody can act on the nodes of a scenario, a recording or a saved run.
   const hasCluster = !isOnlyWatched(source);
   return {
-    cluster: offeredBy(source, hasCluster ? clusterTools(picture, node, say) : []),
-    time: offeredBy(source, timeTools(picture, say)),
-    bookmarks: offeredBy(source, bookmarkTools(picture, say)),
+    cluster: offeredBy(source, hasCluster ? clusterTools(picture, node, t) : []),
+    time: offeredBy(source, timeTools(picture, t)),
+    bookmarks: offeredBy(source, bookmarkTools(picture, t)),
     files: offeredBy(source, [
-      ...(canBeDebugged(source) ? [debug(picture, say)] : []),
-      ...(isWithFiles(source) ? fileTools(node, say) : []),
-      ...(isPlayedLog(source) ? [] : [nodeOutput(say)]),
-      report(picture, say),
+      ...(canBeDebugged(source) ? [debug(picture, t)] : []),
+      ...(isWithFiles(source) ? fileTools(node, t) : []),
+      ...(isPlayedLog(source) ? [] : [nodeOutput(t)]),
+      report(picture, t),
     ]),
     run: offeredBy(source, [
-      tool("checkCluster", "checklist", say("Check Cluster Now"), {
+      tool("checkCluster", "checklist", t("Check Cluster Now"), {
         key: "K",
         isEnabled: isLive(source),
       }),
-      tool("saveRun", "save", say("Save Run…")),
-      tool("exportPicture", "file-media", say("Export Picture…")),
-      tool("stopCluster", "debug-stop", say("Stop the Cluster"), { isEnabled: isLive(source) }),
+      tool("saveRun", "save", t("Save Run…")),
+      tool("exportPicture", "file-media", t("Export Picture…")),
+      tool("stopCluster", "debug-stop", t("Stop the Cluster"), { isEnabled: isLive(source) }),
     ]),
   };
 }
 
-function timeTools({ clock, source }: Picture, say: Say): readonly Tool[] {
+function timeTools({ clock, source }: Picture, t: Translate): readonly Tool[] {
   const isPast = clock.position === "past";
   const isPlayed = isOnlyWatched(source);
   const hasPast = clock.seq > 0;
-  const { icon, title, label } = playing({ clock, source }, say);
+  const { icon, title, label } = playing({ clock, source }, t);
   // The clocks of another program cannot be stopped or slowed down. Only its past is played.
   const hasClock = isPlayed || (source.isObserved ? isPast : isLive(source));
   return [
-    tool("previousEvent", "debug-reverse-continue", say("Go to the Previous Major Event"), {
+    tool("previousEvent", "debug-reverse-continue", t("Go to the Previous Major Event"), {
       key: "Shift+E",
       isEnabled: hasPast,
-      label: say("Previous"),
+      label: t("Previous"),
     }),
     // A run that the user only watches is read step by step, and its toolbar has room for that.
-    tool("stepBack", "debug-step-back", say("Step Back"), {
+    tool("stepBack", "debug-step-back", t("Step Back"), {
       key: ",",
       isEnabled: hasPast,
-      ...(isPlayed && { label: say("Step Back") }),
+      ...(isPlayed && { label: t("Step Back") }),
     }),
-    tool("stepForward", "debug-step-over", say("Step Forward"), {
+    tool("stepForward", "debug-step-over", t("Step Forward"), {
       key: ".",
       isEnabled: isPast,
-      ...(isPlayed && { label: say("Step") }),
+      ...(isPlayed && { label: t("Step") }),
     }),
-    tool("nextEvent", "debug-continue", say("Go to the Next Major Event"), {
+    tool("nextEvent", "debug-continue", t("Go to the Next Major Event"), {
       key: "E",
       isEnabled: isPast,
-      label: say("Next"),
+      label: t("Next"),
     }),
     // We cannot run the nodes of a recording, so a recording has no branches.
-    tool("goOnFromHere", "git-branch", say("Branch From Here"), {
+    tool("goOnFromHere", "git-branch", t("Branch From Here"), {
       key: "H",
       isEnabled: !source.isObserved,
-      ...(!source.isObserved && { label: say("Branch") }),
+      ...(!source.isObserved && { label: t("Branch") }),
     }),
     tool("playOrPause", icon, title, { key: "Space", isEnabled: isPast || hasClock, label }),
-    tool("setSpeed", "dashboard", say("Set Speed…"), {
+    tool("setSpeed", "dashboard", t("Set Speed…"), {
       key: "S",
       isEnabled: hasClock,
       label: `${Number(clock.speed.toPrecision(2))}×`,
     }),
-    tool("goLive", "broadcast", isGoingOn(source) ? say("Return to Live") : say("Go to the End"), {
+    tool("goLive", "broadcast", isGoingOn(source) ? t("Return to Live") : t("Go to the End"), {
       key: "L",
       isEnabled: isPast,
     }),
-    tool("runUntil", "target", say("Run Until…"), { key: "U" }),
+    tool("runUntil", "target", t("Run Until…"), { key: "U" }),
   ];
 }
 
-function playing({ clock, source }: Pick<Picture, "clock" | "source">, say: Say) {
-  const play = { icon: "play", label: say("Play"), title: say("Play") };
-  const pause = { icon: "debug-pause", label: say("Pause"), title: say("Pause") };
+function playing({ clock, source }: Pick<Picture, "clock" | "source">, t: Translate) {
+  const play = { icon: "play", label: t("Play"), title: t("Play") };
+  const pause = { icon: "debug-pause", label: t("Pause"), title: t("Pause") };
   if (clock.position === "past" || isOnlyWatched(source)) return clock.runs ? pause : play;
   if (source.isObserved) return play;
   return source.state === "paused"
-    ? { ...play, label: say("Resume"), title: say("Resume the Cluster") }
-    : { ...pause, title: say("Pause the Cluster") };
+    ? { ...play, label: t("Resume"), title: t("Resume the Cluster") }
+    : { ...pause, title: t("Pause the Cluster") };
 }
 
-function bookmarkTools({ bookmarks }: Picture, say: Say): readonly Tool[] {
-  const add = tool("addBookmark", "bookmark", say("Set Bookmark…"), { key: "M" });
+function bookmarkTools({ bookmarks }: Picture, t: Translate): readonly Tool[] {
+  const add = tool("addBookmark", "bookmark", t("Set Bookmark…"), { key: "M" });
   if (bookmarks.length === 0) return [add];
   return [
     add,
-    tool("nextBookmark", "arrow-right", say("Go to the Next Bookmark"), { key: "J" }),
-    tool("previousBookmark", "arrow-left", say("Go to the Previous Bookmark"), { key: "Shift+J" }),
-    tool("goToBookmark", "list-unordered", say("Go to Bookmark…")),
+    tool("nextBookmark", "arrow-right", t("Go to the Next Bookmark"), { key: "J" }),
+    tool("previousBookmark", "arrow-left", t("Go to the Previous Bookmark"), { key: "Shift+J" }),
+    tool("goToBookmark", "list-unordered", t("Go to Bookmark…")),
   ];
 }
 
 function clusterTools(
   { source, nodes }: Picture,
   node: NodePicture | undefined,
-  say: Say,
+  t: Translate,
 ): readonly Tool[] {
   const canAct = isLive(source);
   const hasUp = canAct && nodes.some(({ life }) => life === "running");
   const isUp = node?.life === "running";
-  const submit = tool("submitEntry", "add", say("Submit Entry"), {
+  const submit = tool("submitEntry", "add", t("Submit Entry"), {
     key: "C",
     isEnabled: hasUp,
-    label: say("Submit"),
+    label: t("Submit"),
   });
   return [
-    canAct ? submit : start(source, say),
-    tool("crashNode", "zap", say("Crash Node"), {
+    canAct ? submit : start(source, t),
+    tool("crashNode", "zap", t("Crash Node"), {
       key: "X",
       isEnabled: hasUp,
       ...of(isUp ? node : undefined),
-      label: say("Crash"),
+      label: t("Crash"),
     }),
-    tool("restartNode", "debug-restart", say("Restart Node"), {
+    tool("restartNode", "debug-restart", t("Restart Node"), {
       key: "X",
       isEnabled: canAct && nodes.some(({ life }) => life !== "running"),
       ...of(isUp ? undefined : node),
-      label: say("Restart"),
+      label: t("Restart"),
     }),
-    tool("partition", "split-horizontal", say("Partition Network…"), {
+    tool("partition", "split-horizontal", t("Partition Network…"), {
       key: "P",
       isEnabled: canAct && nodes.length > 1,
-      label: say("Partition"),
+      label: t("Partition"),
     }),
-    ...(isOfOwnNodes(source) ? [faultSeries(canAct, say)] : []),
-    tool("timeOutNode", "bell", say("Force Election Timeout"), {
+    ...(isOfOwnNodes(source) ? [faultSeries(canAct, t)] : []),
+    tool("timeOutNode", "bell", t("Force Election Timeout"), {
       key: "T",
       isEnabled: hasUp,
       ...of(node),
     }),
-    tool("readValue", "eye", say("Read Value…"), { isEnabled: hasUp, ...of(node) }),
-    tool("addNode", "server-environment", say("Add Node"), { isEnabled: hasUp }),
+    tool("readValue", "eye", t("Read Value…"), { isEnabled: hasUp, ...of(node) }),
+    tool("addNode", "server-environment", t("Add Node"), { isEnabled: hasUp }),
   ];
 }
 
-function faultSeries(isEnabled: boolean, say: Say): Tool {
-  const label = say("Test with Faults");
+function faultSeries(isEnabled: boolean, t: Translate): Tool {
+  const label = t("Test with Faults");
   return tool("runFaultSeries", "beaker", label, { isEnabled, label });
 }
 
-function nodeOutput(say: Say): Tool {
-  return tool("followAccounts", "output", say("Show Node Output"), {
+function nodeOutput(t: Translate): Tool {
+  return tool("followAccounts", "output", t("Show Node Output"), {
     key: "F",
-    label: say("Node Output"),
+    label: t("Node Output"),
   });
 }
 
-function debug({ clock }: Picture, say: Say): Tool {
-  return tool("debugMoment", "debug-alt", say("Debug the Moment That Is Shown"), {
+function debug({ clock }: Picture, t: Translate): Tool {
+  return tool("debugMoment", "debug-alt", t("Debug the Moment That Is Shown"), {
     isEnabled: clock.seq > 0,
-    label: say("Debug"),
+    label: t("Debug"),
   });
 }
 
 /** Below a diagnosis, the way back to its moment needs the room of this button. */
-function report({ source }: Picture, say: Say): Tool {
-  const button = hasDiagnosis(source) ? {} : { label: say("Report") };
-  return tool("writeReport", "notebook", say("Write Lab Report"), button);
+function report({ source }: Picture, t: Translate): Tool {
+  const button = hasDiagnosis(source) ? {} : { label: t("Report") };
+  return tool("writeReport", "notebook", t("Write Lab Report"), button);
 }
 
-function fileTools(node: NodePicture | undefined, say: Say): readonly Tool[] {
+function fileTools(node: NodePicture | undefined, t: Translate): readonly Tool[] {
   return [
-    tool("openReplicatedLog", "list-ordered", say("Open Log Files"), {
+    tool("openReplicatedLog", "list-ordered", t("Open Log Files"), {
       key: "G",
-      label: say("Log Files"),
+      label: t("Log Files"),
     }),
-    tool("openNodeAccount", "note", say("Open Node Output as a File"), { key: "A", ...of(node) }),
+    tool("openNodeAccount", "note", t("Open Node Output as a File"), { key: "A", ...of(node) }),
   ];
 }
 
-function start(source: Picture["source"], say: Say): Tool {
+function start(source: Picture["source"], t: Translate): Tool {
   if (isOfOwnNodes(source)) {
-    return tool("startOwnNodes", "debug-start", say("Start My Own Nodes Again"), {
+    return tool("startOwnNodes", "debug-start", t("Start My Own Nodes Again"), {
       isAgain: true,
-      label: say("Start Again"),
+      label: t("Start Again"),
     });
   }
-  const { command, title } = wayToStart(source, say);
+  const { command, title } = wayToStart(source, t);
   return tool(command, "debug-start", title, { label: title });
 }
 

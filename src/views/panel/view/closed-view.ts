@@ -3,7 +3,7 @@ import { html as template, render, type TemplateResult } from "lit";
 import type { PanelModel } from "../model.ts";
 import { wayToStart } from "../cluster/offered.ts";
 import { hostHas, type ClosedBecause, type PanelCommand } from "../protocol/protocol.ts";
-import { sayIn, type Say } from "../../wording/index.ts";
+import { createTranslator, type Translate } from "../../wording/index.ts";
 import { html } from "../drawing/view/html.ts";
 import { circle } from "../drawing/view/shapes.ts";
 import { svg } from "../drawing/view/svg.ts";
@@ -25,15 +25,14 @@ export class ClosedView implements View {
   draw(model: PanelModel): void {
     if (model === this.#drawn) return;
     this.#drawn = model;
-    const say = sayIn(model.strings);
+    const t = createTranslator(model.strings);
     const why = model.closedBecause;
-    render(why === null ? null : this.#content(why, model, say), this.element);
+    render(why === null ? null : this.#content(why, model, t), this.element);
   }
 
-  #content(why: ClosedBecause, model: PanelModel, say: Say): TemplateResult {
+  #content(why: ClosedBecause, model: PanelModel, t: Translate): TemplateResult {
     const { refusal } = model;
-    const words =
-      why === "untrusted" ? this.#untrusted(model, say) : this.#trusted(why, model, say);
+    const words = why === "untrusted" ? this.#untrusted(model, t) : this.#trusted(why, model, t);
     return template`
       <div class="closed-picture">${emptyRing()}</div>
       <div class="closed-words">
@@ -42,65 +41,65 @@ export class ClosedView implements View {
       </div>`;
   }
 
-  #trusted(why: WhyTrusted, model: PanelModel, say: Say): TemplateResult {
+  #trusted(why: WhyTrusted, model: PanelModel, t: Translate): TemplateResult {
     const isIdle = why === "noCluster";
     const isOwn = isIdle && model.hadOwnNodes;
     const start = isOwn
-      ? ({ command: "startOwnNodes", title: say("Start My Own Nodes") } as const)
-      : wayToStart(model, say);
+      ? ({ command: "startOwnNodes", title: t("Start My Own Nodes") } as const)
+      : wayToStart(model, t);
     const isReal = start.command !== "startSimulation";
     // A simulation leaves no files behind.
     const hadCluster = model.hadCluster && isReal;
     const [title, text] = isOwn
       ? [
-          say("Your nodes are not running in this window"),
-          say("Their last run is kept for the report. If you start them again, a new run begins."),
+          t("Your nodes are not running in this window"),
+          t("Their last run is kept for the report. If you start them again, a new run begins."),
         ]
-      : [titleOf(why, hadCluster, say), textOf(why, hadCluster, isReal, say)];
+      : [titleOf(why, hadCluster, t), textOf(why, hadCluster, isReal, t)];
     // Where a real cluster can run, the list Your Lab leads, and offers the tour.
     return template`
       <h1>${title}</h1>
       <p class="muted">${text}</p>
       <div class="buttons" ?hidden=${!isIdle}>
         ${this.#button(start.command, "play", start.title, !isReal)}
-        ${isReal ? null : this.#lessons(model, say)}
-        ${this.#lastRun(model, say)}
+        ${isReal ? null : this.#lessons(model, t)}
+        ${this.#lastRun(model, t)}
       </div>`;
   }
 
   /** The first button asks for the start. The host opens Manage Workspace Trust, and starts after the grant. */
-  #untrusted(model: PanelModel, say: Say): TemplateResult {
+  #untrusted(model: PanelModel, t: Translate): TemplateResult {
     const [start, text] = model.hadOwnNodes
       ? ([
           "startOwnNodes",
-          say("Your nodes run code from this workspace, so you must trust it first."),
+          t("Your nodes run code from this workspace, so you must trust it first."),
         ] as const)
       : ([
           "startCluster",
-          say("A cluster writes files and opens sockets, so it only runs in a trusted workspace."),
+          t("A cluster writes files and opens sockets, so it only runs in a trusted workspace."),
         ] as const);
     return template`
-      <h1>${say("This workspace is not trusted yet")}</h1>
+      <h1>${t("This workspace is not trusted yet")}</h1>
       <p class="muted">${text}</p>
-      <div class="buttons">${this.#button(start, "shield", say("Manage Workspace Trust"), true)}</div>
-      <p class="muted closed-others">${say("These need no trust:")}</p>
+      <div class="buttons">${this.#button(start, "shield", t("Manage Workspace Trust"), true)}</div>
+      <p class="muted closed-others">${t("These need no trust:")}</p>
       <div class="buttons">
-        ${this.#lessons(model, say)}
-        ${this.#button("startSimulation", "play", say("Start Simulation"))}
-        ${this.#button("playLogs", "output", say("Play Logs"))}
-        ${this.#lastRun(model, say)}
+        ${this.#lessons(model, t)}
+        ${this.#button("startSimulation", "play", t("Start Simulation"))}
+        ${this.#button("playLogs", "output", t("Play Logs"))}
+        ${this.#lastRun(model, t)}
       </div>`;
   }
 
-  #lessons(model: PanelModel, say: Say): TemplateResult {
+  #lessons(model: PanelModel, t: Translate): TemplateResult {
     return template`
-      ${this.#button("startTour", "mortar-board", say("Take the Guided Tour"))}
-      ${hostHas(model, "playScenario") ? this.#button("playScenario", "beaker", say("Play a Lesson")) : null}`;
+      ${this.#button("startTour", "mortar-board", t("Take the Guided Tour"))}
+      ${hostHas(model, "playScenario") ? this.#button("playScenario", "beaker", t("Play a Lesson")) : null}`;
   }
 
-  #lastRun(model: PanelModel, say: Say): TemplateResult | null {
+  #lastRun(model: PanelModel, t: Translate): TemplateResult | null {
     if (!model.hasLastRun || !hostHas(model, "openLastRun")) return null;
-    return this.#button("openLastRun", "history", say("Open the Last Run"));
+    return this.#button("openLastRun", "history", t("Open the Last Run"));
   }
 
   #button(command: PanelCommand, icon: string, title: string, isPrimary = false): TemplateResult {
@@ -113,35 +112,35 @@ export class ClosedView implements View {
 
 type WhyTrusted = Exclude<ClosedBecause, "untrusted">;
 
-function titleOf(why: WhyTrusted, hadCluster: boolean, say: Say): string {
+function titleOf(why: WhyTrusted, hadCluster: boolean, t: Translate): string {
   switch (why) {
     case "noCluster":
       return hadCluster
-        ? say("Your cluster is not running in this window")
-        : say("No cluster in this window yet");
+        ? t("Your cluster is not running in this window")
+        : t("No cluster in this window yet");
     case "starting":
-      return say("The cluster is starting");
+      return t("The cluster is starting");
     case "stopping":
-      return say("The cluster is stopping");
+      return t("The cluster is stopping");
     default:
       return unreachable(why);
   }
 }
 
-function textOf(why: WhyTrusted, hadCluster: boolean, isReal: boolean, say: Say): string {
+function textOf(why: WhyTrusted, hadCluster: boolean, isReal: boolean, t: Translate): string {
   switch (why) {
     case "noCluster":
       return hadCluster
-        ? say(
+        ? t(
             "The nodes' files are still there. Start the cluster again, and the nodes continue where they left off.",
           )
         : isReal
-          ? say("The list Your Lab in the side bar guides you through the lab.")
-          : say("Start one, or take the guided tour first.");
+          ? t("The list Your Lab in the side bar guides you through the lab.")
+          : t("Start one, or take the guided tour first.");
     case "starting":
-      return say("The nodes are reading their files and opening their sockets.");
+      return t("The nodes are reading their files and opening their sockets.");
     case "stopping":
-      return say("The nodes are saving their state and closing their sockets.");
+      return t("The nodes are saving their state and closing their sockets.");
     default:
       return unreachable(why);
   }

@@ -1,7 +1,7 @@
 // What other code needs to draw the panel outside its page. A `document` must exist before this
 // file is loaded.
 export { momentTime } from "../cluster/moment-time.ts";
-export { sayIn, timeText, type Say } from "../../wording/index.ts";
+export { createTranslator, timeText, type Translate } from "../../wording/index.ts";
 export { characterWidth, commandSize } from "../log-table/columns.ts";
 export { loading, modelAfter, type PanelModel } from "../model.ts";
 export { isPlayedLog, messagesAround } from "../protocol/protocol.ts";

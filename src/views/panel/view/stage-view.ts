@@ -9,7 +9,7 @@ import { LogTableView } from "../log-table/view/log-table-view.ts";
 import { LegendView } from "../ring/view/legend-view.ts";
 import { RingView } from "../ring/view/ring-view.ts";
 import { setText } from "../drawing/view/svg.ts";
-import { sayIn } from "../../wording/index.ts";
+import { createTranslator } from "../../wording/index.ts";
 import { StatusView } from "../toolbar/view/status-view.ts";
 import { loadOf, timelineShape } from "../timeline/view/shape.ts";
 import { TimelineView } from "../timeline/view/timeline-view.ts";
@@ -109,7 +109,7 @@ export class StageView implements View {
     if (picture === null) return;
     if (model !== this.#model) {
       this.#model = model;
-      setText(this.#heading, sayIn(model.strings)("Raft cluster"));
+      setText(this.#heading, createTranslator(model.strings)("Raft cluster"));
       const focus = picture.beat?.focus ?? null;
       for (const [name, region] of Object.entries(this.#regions)) {
         region.classList.toggle("is-pointed-at", name === focus);

@@ -1,5 +1,11 @@
 import { unreachable } from "../../../raft/index.ts";
-import { loading, maxNodesInRing, modelAfter, nodeLabel, sayIn } from "../../panel/view/index.ts";
+import {
+  createTranslator,
+  loading,
+  maxNodesInRing,
+  modelAfter,
+  nodeLabel,
+} from "../../panel/view/index.ts";
 import type { Drawing, PictureRequest } from "../drawing.ts";
 import { PageElement } from "../page.ts";
 import { svgText } from "../svg-text.ts";
@@ -19,7 +25,9 @@ export const drawPicture: Drawing["draw"] = (request) => {
 
 function nodesOf({ opened }: PictureRequest): string {
   const { picture, strings } = opened;
-  return picture.nodes.map((node) => nodeLabel(node, picture, sayIn(strings))).join(". ");
+  return picture.nodes
+    .map((node) => nodeLabel(node, picture, createTranslator(strings)))
+    .join(". ");
 }
 
 function sheetOf({ kind, opened, width, span }: PictureRequest): PictureSheet {
@@ -35,7 +43,7 @@ function sheetOf({ kind, opened, width, span }: PictureRequest): PictureSheet {
     case "logs":
       return logsPicture(model, width);
     case "time":
-      return timePicture(still, sayIn(strings), width, span);
+      return timePicture(still, createTranslator(strings), width, span);
     default:
       return unreachable(kind);
   }

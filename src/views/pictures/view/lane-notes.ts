@@ -3,15 +3,15 @@ import {
   crown,
   downSignText,
   isPlayedLog,
-  laneY,
   lanePieces,
-  timelineMessagesOf,
+  laneY,
   svg,
   termColour,
   textWidth,
+  timelineMessagesOf,
   type LanePiece,
   type LanesScene,
-  type Say,
+  type Translate,
 } from "../../panel/view/index.ts";
 
 const size = 10.5;
@@ -33,14 +33,14 @@ interface Note {
  * a candidate gets. In the panel, users see this when they point at a lane. Nobody can point at a
  * picture.
  */
-export function laneNotes(scene: LanesScene, say: Say): SVGElement {
+export function laneNotes(scene: LanesScene, t: Translate): SVGElement {
   const element = svg("g", {});
   const { picture, shape, window } = scene;
   const known = { from: window.from, to: Math.min(window.to, picture.timeline.end + 1) };
   for (const [place, { id }] of picture.nodes.entries()) {
     const pieces = lanePieces(picture.timeline.lanes[id] ?? [], known);
     const y = laneY(shape, place);
-    const notes = notesOf(pieces, scene, say);
+    const notes = notesOf(pieces, scene, t);
     for (const [at, { x, above, texts }] of notes.entries()) {
       const room = (notes[at + 1]?.x ?? shape.right + 10) - x - 4;
       const text = texts.find((each) => textWidth(each, `${size}px`) <= room) ?? "";
@@ -71,7 +71,7 @@ export function laneNotes(scene: LanesScene, say: Say): SVGElement {
 function notesOf(
   pieces: readonly LanePiece[],
   { scale, picture }: LanesScene,
-  say: Say,
+  t: Translate,
 ): readonly Note[] {
   const notes: Note[] = [];
   let known = 0;
@@ -86,10 +86,10 @@ function notesOf(
       notes.push({
         x: hasStart ? x + 8 : x,
         above: near,
-        texts: [downSignText(picture.source, say)],
+        texts: [downSignText(picture.source, t)],
       });
     } else if (what === "leader" || what === "candidate") {
-      const texts = [`${what === "leader" ? say("leader") : say("candidate")} ${short}`, short];
+      const texts = [`${what === "leader" ? t("leader") : t("candidate")} ${short}`, short];
       notes.push({ x, above: aboveVotes, texts });
     } else if (isNewTerm) notes.push({ x, above: near, texts: [short] });
   }

@@ -5,10 +5,10 @@ import {
   timeText,
   type LanesScene,
   type PanelModel,
-  type Say,
   type Scale,
-  type TimeSpan,
   type TimelineShape,
+  type TimeSpan,
+  type Translate,
 } from "../../panel/view/index.ts";
 
 // After a leader has crashed, nothing happens until another node's timeout ends. This quiet time
@@ -94,7 +94,7 @@ export function ticksAround(
 export function cutMark(
   { scale, shape, picture }: LanesScene,
   quiet: TimeSpan,
-  say: Say,
+  t: Translate,
 ): SVGElement {
   const middle = (scale.at(quiet.from) + scale.at(quiet.to)) / 2;
   const strokes = picture.nodes.map((_, place) => {
@@ -108,7 +108,7 @@ export function cutMark(
     const y = laneY(shape, place);
     return `M${middle - 7} ${y + 9}L${middle - 1} ${y - 9}L${middle + 7} ${y - 9}L${middle + 1} ${y + 9}Z`;
   });
-  const text = say("{0} later", timeText(quiet.to - quiet.from, 100));
+  const text = t("{0} later", timeText(quiet.to - quiet.from, 100));
   return svg(
     "g",
     {},

@@ -2,23 +2,23 @@ import {
   BallotMark,
   firstZoom,
   hatchPatterns,
-  scaleOf,
-  spanOf,
   MessageLayer,
   messagesAround,
-  timelineMessagesOf,
+  momentTime,
+  scaleOf,
+  spanOf,
   svg,
+  termColour,
   timelineHatch,
   TimelineLanes,
-  termColour,
-  momentTime,
+  timelineMessagesOf,
   zoomAfter,
   type LanesScene,
   type PanelModel,
-  type Say,
-  type TimeSpan,
   type TimelineMessage,
   type TimelineShape,
+  type TimeSpan,
+  type Translate,
 } from "../../panel/view/index.ts";
 import { stoppedSource } from "../../panel/index.ts";
 import type { PictureRequest } from "../drawing.ts";
@@ -41,7 +41,7 @@ const maxDescribed = 40;
 /** What each node was in a part of the run, and the messages between them. */
 export function timePicture(
   picture: Picture,
-  say: Say,
+  t: Translate,
   width: number,
   span: PictureRequest["span"],
 ): PictureSheet {
@@ -76,9 +76,9 @@ export function timePicture(
     sign: [],
     signWidth: 0,
     signHeight: 18,
-    text: say("Messages are not shown."),
+    text: t("Messages are not shown."),
   };
-  const items = [...(hasMessages ? [] : [without]), ...itemsOf(scene, last, say)];
+  const items = [...(hasMessages ? [] : [without]), ...itemsOf(scene, last, t)];
   const legend = legendRows([items], { top: height, width });
   const element = svg(
     "svg",
@@ -86,8 +86,8 @@ export function timePicture(
     hatchPatterns(timelineHatch, 2.4),
     svg("defs", {}, svg("clipPath", { id: "timeline-clip" }, clip)),
     lanes.element,
-    ...(quiet ? [cutMark(scene, quiet, say)] : []),
-    laneNotes(scene, say),
+    ...(quiet ? [cutMark(scene, quiet, t)] : []),
+    laneNotes(scene, t),
     legend.element,
   );
   return { element, height: height + legend.height, description: toldOf(picture, window) };
@@ -132,13 +132,13 @@ function shapeOf({ nodes }: Picture, width: number): TimelineShape {
 }
 
 /** The legend: only the kinds of messages that appear in this part of the run. */
-function itemsOf(scene: LanesScene, last: number, say: Say): readonly LegendItem[] {
+function itemsOf(scene: LanesScene, last: number, t: Translate): readonly LegendItem[] {
   const messages = timelineMessagesOf(scene).filter(({ start }) => start.x < last - 1);
   const texts = {
-    entries: say("AppendEntries"),
-    heartbeat: say("heartbeat"),
-    request: say("RequestVote"),
-    reply: say("reply"),
+    entries: t("AppendEntries"),
+    heartbeat: t("heartbeat"),
+    request: t("RequestVote"),
+    reply: t("reply"),
   };
   const found = Object.entries(texts).flatMap(([look, text]) => {
     const message = messages.find((each) => each.look === look && !each.isLost);
@@ -150,16 +150,16 @@ function itemsOf(scene: LanesScene, last: number, say: Say): readonly LegendItem
   const refused = votes.find(({ flight }) => flight.success === false);
   return [
     ...found,
-    ...(lost === undefined ? [] : [messageItem(lost, say("lost message"))]),
-    ...(granted === undefined ? [] : [ballotItem(granted, say("vote"))]),
-    ...(refused === undefined ? [] : [ballotItem(refused, say("vote refused"))]),
-    ...rulesOf(scene, say),
+    ...(lost === undefined ? [] : [messageItem(lost, t("lost message"))]),
+    ...(granted === undefined ? [] : [ballotItem(granted, t("vote"))]),
+    ...(refused === undefined ? [] : [ballotItem(refused, t("vote refused"))]),
+    ...rulesOf(scene, t),
   ];
 }
 
 /** The legend of the lines through all lanes. These lines mark events that concern all nodes. */
-function rulesOf({ picture, window }: LanesScene, say: Say): readonly LegendItem[] {
-  const texts = { cut: say("links cut"), heal: say("links healed"), finding: say("finding") };
+function rulesOf({ picture, window }: LanesScene, t: Translate): readonly LegendItem[] {
+  const texts = { cut: t("links cut"), heal: t("links healed"), finding: t("finding") };
   return Object.entries(texts).flatMap(([rule, text]): readonly LegendItem[] => {
     const isShown = picture.timeline.marks.some(
       ({ kind, time }) => kind === rule && time > window.from && time < window.to,

@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { isMotionReduced } from "../../panel/view/index.ts";
-import type { Say, CitedSentence } from "../../wording/index.ts";
+import type { CitedSentence, Translate } from "../../wording/index.ts";
 import type { Spot } from "../board.ts";
 import type { MoveOffer, OfferKind, PracticeScreen } from "../protocol.ts";
 import { spotKey } from "../spots.ts";
@@ -42,19 +42,19 @@ export function pageButton(look: ButtonLook, press: () => void): TemplateResult 
 export function nextButton(
   { next, offersDownload }: PracticeScreen,
   isPrimary: boolean,
-  { say, send }: Desk,
+  { t, send }: Desk,
 ): TemplateResult | typeof nothing {
   if (offersDownload) {
-    const label = say("Download My Answers");
+    const label = t("Download My Answers");
     const download = { name: "download", label, icon: "desktop-download", isPrimary: true };
     return html`<p class="hand-in">
-      <b>${say("Your task is done.")}</b>${pageButton(download, () => send({ kind: "download" }))}
+      <b>${t("Your task is done.")}</b>${pageButton(download, () => send({ kind: "download" }))}
     </p>`;
   }
   if (next === null) return nothing;
   const look = {
     name: "next",
-    label: say("Next: {0}", next),
+    label: t("Next: {0}", next),
     tip: next,
     icon: "arrow-right",
     isPrimary,
@@ -62,8 +62,8 @@ export function nextButton(
   return pageButton(look, () => send({ kind: "next" }));
 }
 
-export function anotherButton(isPrimary: boolean, { say, send }: Desk): TemplateResult {
-  const look = { name: "another", label: say("Another Question"), icon: "refresh", isPrimary };
+export function anotherButton(isPrimary: boolean, { t, send }: Desk): TemplateResult {
+  const look = { name: "another", label: t("Another Question"), icon: "refresh", isPrimary };
   return pageButton(look, () => send({ kind: "another" }));
 }
 
@@ -117,15 +117,15 @@ export function iconView(name: string): TemplateResult {
   return html`<i class=${`codicon codicon-${name}`} aria-hidden="true"></i>`;
 }
 
-export function sentenceView({ text, section }: CitedSentence, say: Say): TemplateResult {
-  return html`${text}${section === "" ? nothing : html`&nbsp;<span class="section" title=${say("{0} of the Raft paper", section)}>${section}</span>`}`;
+export function sentenceView({ text, section }: CitedSentence, t: Translate): TemplateResult {
+  return html`${text}${section === "" ? nothing : html`&nbsp;<span class="section" title=${t("{0} of the Raft paper", section)}>${section}</span>`}`;
 }
 
 export function paragraphsView(
   sentences: readonly CitedSentence[],
-  say: Say,
+  t: Translate,
 ): readonly TemplateResult[] {
-  return sentences.map((sentence) => html`<p>${sentenceView(sentence, say)}</p>`);
+  return sentences.map((sentence) => html`<p>${sentenceView(sentence, t)}</p>`);
 }
 
 const glideMillis = 260;

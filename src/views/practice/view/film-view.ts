@@ -8,11 +8,11 @@ import type { Desk } from "./desk.ts";
 import { playView } from "./play-view.ts";
 
 export function filmView(film: Film, screen: PracticeScreen, desk: Desk): TemplateResult {
-  const { say, send, state } = desk;
+  const { t, send, state } = desk;
   const frame = film.frames[state.frame];
   const isOver = state.frame >= film.frames.length - 1;
   const label =
-    screen.exercise.kind === "puzzle" ? say("Back to the Puzzle") : say("Back to the Question");
+    screen.exercise.kind === "puzzle" ? t("Back to the Puzzle") : t("Back to the Question");
   const back = { name: "back", label, icon: "arrow-left", shortcut: "Escape" };
   const numbers = numbersInFilm(film, state.frame);
   return html`
@@ -25,7 +25,7 @@ export function filmView(film: Film, screen: PracticeScreen, desk: Desk): Templa
   `;
 }
 
-function playerView(film: Film, isOver: boolean, { say, state, change }: Desk): TemplateResult {
+function playerView(film: Film, isOver: boolean, { t, state, change }: Desk): TemplateResult {
   const { frames } = film;
   const { frame, isPlaying } = state;
   const last = frames.length - 1;
@@ -34,7 +34,7 @@ function playerView(film: Film, isOver: boolean, { say, state, change }: Desk): 
   const earlier = {
     ...step,
     name: "earlier",
-    label: say("Previous Move"),
+    label: t("Previous Move"),
     icon: "chevron-left",
     shortcut: "ArrowLeft",
     isOff: frame === 0,
@@ -42,24 +42,24 @@ function playerView(film: Film, isOver: boolean, { say, state, change }: Desk): 
   const later = {
     ...step,
     name: "later",
-    label: say("Next Move"),
+    label: t("Next Move"),
     icon: "chevron-right",
     shortcut: "ArrowRight",
     isOff: isOver,
   };
   const play = isOver
-    ? { label: say("Play Again"), icon: "debug-restart" }
+    ? { label: t("Play Again"), icon: "debug-restart" }
     : isPlaying
-      ? { label: say("Pause"), icon: "debug-pause" }
-      : { label: say("Play"), icon: "play" };
+      ? { label: t("Pause"), icon: "debug-pause" }
+      : { label: t("Play"), icon: "play" };
   const stop = nextStopIn(film, frame);
   const skip = {
     name: "skip",
-    label: stop < last ? say("Skip to the Rule") : say("Skip to the End"),
+    label: stop < last ? t("Skip to the Rule") : t("Skip to the End"),
     icon: "debug-continue",
     isOff: isOver,
   };
-  const place = filmPlaceText(frame, frames.length, say);
+  const place = filmPlaceText(frame, frames.length, t);
   return html`<div class="player">
     ${pageButton({ ...earlier, tip: earlier.label }, () => go(frame - 1))}
     ${pageButton({ ...play, name: "play" }, () => change(isOver ? playingFrom(film, 0) : { isPlaying: !isPlaying }))}
@@ -70,7 +70,7 @@ function playerView(film: Film, isOver: boolean, { say, state, change }: Desk): 
       min="0"
       max=${last}
       .value=${String(frame)}
-      aria-label=${say("Position in the run")}
+      aria-label=${t("Position in the run")}
       aria-valuetext=${place}
       @input=${({ target }: Event) => target instanceof HTMLInputElement && go(target.valueAsNumber)}
     />
@@ -85,21 +85,19 @@ function stopView(
   screen: PracticeScreen,
   desk: Desk,
 ): TemplateResult | typeof nothing {
-  const { say, state, change } = desk;
+  const { t, state, change } = desk;
   const words = wordsAtStop(film, state.frame);
   if (words.length === 0) return nothing;
-  const playOn = { name: "playOn", label: say("Play On"), icon: "play", isPrimary: true };
+  const playOn = { name: "playOn", label: t("Play On"), icon: "play", isPrimary: true };
   const onward = isOver
     ? onwardButtons(screen, desk)
     : pageButton(playOn, () => change(playingFrom(film, state.frame + 1), "play"));
   return html`<section class="ending" aria-labelledby="conclusion">
     <div class="ending-head">
-      <h2 id="conclusion">
-        ${isOver ? say("What this shows") : say("Here the rule takes effect")}
-      </h2>
+      <h2 id="conclusion">${isOver ? t("What this shows") : t("Here the rule takes effect")}</h2>
       <div class="buttons">${onward}</div>
     </div>
-    <div class="ending-words" tabindex="0">${paragraphsView(words, say)}</div>
+    <div class="ending-words" tabindex="0">${paragraphsView(words, t)}</div>
   </section>`;
 }
 

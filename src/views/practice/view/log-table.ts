@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { characterWidth, commandSize } from "../../panel/view/index.ts";
-import type { Say } from "../../wording/index.ts";
+import type { Translate } from "../../wording/index.ts";
 import type { Board, BoardFrame, BoardNode, Spot } from "../board.ts";
 import { roleWord, standingWords, votersWords, voteWords } from "../node-words.ts";
 import { hasSpot, spotKey } from "../spots.ts";
@@ -23,7 +23,7 @@ export interface LogTable {
 }
 
 /** The logs as rows, with the entries of one index in one column. */
-export function logTable(table: LogTable, say: Say): TemplateResult {
+export function logTable(table: LogTable, t: Translate): TemplateResult {
   const { board, marked, moves, wrap = (_, content) => content } = table;
   const last = Math.max(1, ...table.indexes, ...board.nodes.map(({ log }) => log.length));
   const first = Math.min(1, ...table.indexes);
@@ -33,14 +33,14 @@ export function logTable(table: LogTable, say: Say): TemplateResult {
   const head = (index: number) => {
     const spot: Spot = { kind: "index", index };
     return html`<div class=${`slot${mark(spot)}`} role="columnheader">
-      ${wrap(spot, html`<span class="visually-hidden">${say("index")} </span>${index}`)}
+      ${wrap(spot, html`<span class="visually-hidden">${t("index")} </span>${index}`)}
     </div>`;
   };
   const cell = (node: BoardNode, index: number) => {
     const spot: Spot = { kind: "entry", node: node.id, index };
     const classes = `slot${mark(spot)}${hasSpot(marked, { kind: "index", index }) ? " is-in-marked" : ""}${node.isUp && node.commitIndex === index ? " is-commit" : ""}`;
     return html`<div class=${classes} role="cell">
-      ${wrap(spot, entryView(node, index, widthAt(index), say))}
+      ${wrap(spot, entryView(node, index, widthAt(index), t))}
     </div>`;
   };
   const row = (node: BoardNode) => {
@@ -54,7 +54,7 @@ export function logTable(table: LogTable, say: Say): TemplateResult {
       tabindex="-1"
     >
       <div class=${`owner${mark(spot)}`} role="rowheader">
-        ${wrap(spot, ownerView(node, table, say))}
+        ${wrap(spot, ownerView(node, table, t))}
       </div>
       ${indexes.map((index) => cell(node, index))}
       <div class="rest" role="cell">
@@ -71,15 +71,15 @@ export function logTable(table: LogTable, say: Say): TemplateResult {
     data-group
     data-name="logs"
     tabindex="-1"
-    aria-label=${say("Nodes and their logs")}
+    aria-label=${t("Nodes and their logs")}
   >
     <div class="log-row log-head" role="row" data-line tabindex="-1">
-      <div class="owner" role="columnheader">${say("log index")}</div>
+      <div class="owner" role="columnheader">${t("log index")}</div>
       ${indexes.map(head)}
       <div class="rest" role="columnheader">
-        <span class="visually-hidden">${say("Remarks")}</span>
+        <span class="visually-hidden">${t("Remarks")}</span>
       </div>
-      ${moves === undefined ? nothing : html`<div role="columnheader"><span class="visually-hidden">${say("Moves")}</span></div>`}
+      ${moves === undefined ? nothing : html`<div role="columnheader"><span class="visually-hidden">${t("Moves")}</span></div>`}
     </div>
     ${board.nodes.map(row)}
   </div>`;
@@ -89,7 +89,7 @@ export function logTable(table: LogTable, say: Say): TemplateResult {
 export function logKey(
   { board: { nodes }, marked }: Pick<BoardFrame, "board" | "marked">,
   markText: string,
-  say: Say,
+  t: Translate,
 ): TemplateResult {
   const size = { width: 26, height: 18, hasCommand: false };
   const looks = new Set(
@@ -103,8 +103,8 @@ export function logKey(
         >`
       : nothing;
   return html`<p class="log-key" aria-hidden="true">
-    <span>${looks.size === 0 ? say("The logs are empty.") : say("An entry shows its term.")}</span>
-    ${item(true, say("committed up to here"))}${item(false, say("not known to be committed"))}
+    <span>${looks.size === 0 ? t("The logs are empty.") : t("An entry shows its term.")}</span>
+    ${item(true, t("committed up to here"))}${item(false, t("not known to be committed"))}
     ${marked.every(({ kind }) => kind === "message") ? nothing : html`<span><i class="mark-sign"></i>${markText}</span>`}
   </p>`;
 }
@@ -131,29 +131,29 @@ function columnsOf({ board, width, height }: LogTable, indexes: readonly number[
   };
 }
 
-function ownerView(node: BoardNode, { board, tellsState }: LogTable, say: Say): TemplateResult {
+function ownerView(node: BoardNode, { board, tellsState }: LogTable, t: Translate): TemplateResult {
   const hasSign = node.role !== null || !node.isUp;
-  const role = roleWord(node, say);
-  const voters = votersWords(node, board, say);
+  const role = roleWord(node, t);
+  const voters = votersWords(node, board, t);
   return html`${hasSign ? nodeSignView(node) : nothing}
     <span class="owner-words">
       <span
         ><b>${node.name}</b>
-        ${tellsState ? html`<span class="standing">${role}<span class="in-term">${standingWords(node, say).slice(role.length)}</span></span>` : nothing}</span
+        ${tellsState ? html`<span class="standing">${role}<span class="in-term">${standingWords(node, t).slice(role.length)}</span></span>` : nothing}</span
       >
-      ${tellsState ? html`<span class="vote" title=${voters}>${voteWords(node, board, say)} <span class="visually-hidden">${voters}</span></span>` : nothing}
+      ${tellsState ? html`<span class="vote" title=${voters}>${voteWords(node, board, t)} <span class="visually-hidden">${voters}</span></span>` : nothing}
     </span>`;
 }
 
-function entryView(node: BoardNode, index: number, width: number, say: Say): TemplateResult {
+function entryView(node: BoardNode, index: number, width: number, t: Translate): TemplateResult {
   const entry = node.log[index - 1];
   if (entry === undefined)
     return html`<span class="no-entry"
-      ><span class="visually-hidden">${say("no entry")}</span></span
+      ><span class="visually-hidden">${t("no entry")}</span></span
     >`;
   const size = { width, height: designed, hasCommand: width > 44 };
   const isCommitted = isCommittedOn(node, index);
-  const words = [say("term {0}", entry.term), entry.text, isCommitted ? say("committed") : ""]
+  const words = [t("term {0}", entry.term), entry.text, isCommitted ? t("committed") : ""]
     .filter((part) => part !== "")
     .join(", ");
   return html`<span class="entry" role="img" aria-label=${words}

@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
-import type { Say } from "../../wording/index.ts";
+import type { Translate } from "../../wording/index.ts";
 import type { Board, BoardMessage, Spot } from "../board.ts";
 import { nameOnBoard } from "../node-words.ts";
 import { spotKey } from "../spots.ts";
@@ -11,7 +11,7 @@ import { termStyle } from "./signs.ts";
 
 /** The waiting messages, and then those that can arrive again. Each has the number that it has in the picture. */
 export function messageList(play: Play, desk: Desk): TemplateResult {
-  const { say, hidden } = desk;
+  const { t, hidden } = desk;
   const numberOf = ({ key }: BoardMessage) => play.numbers.get(key)?.number ?? 0;
   const messages = play.frame.board.messages.toSorted(
     (one, other) => numberOf(one) - numberOf(other),
@@ -32,20 +32,20 @@ export function messageList(play: Play, desk: Desk): TemplateResult {
     aria-labelledby="network"
   >
     <div class="network-head">
-      <h2 id="network">${say("Messages on their way")} <span class="count">${waiting}</span></h2>
-      ${hidden.above === 0 ? nothing : moreView(-1, say("{0} more", hidden.above))}
+      <h2 id="network">${t("Messages on their way")} <span class="count">${waiting}</span></h2>
+      ${hidden.above === 0 ? nothing : moreView(-1, t("{0} more", hidden.above))}
     </div>
     <ul
       class="letters"
       tabindex=${canAct || messages.length === 0 ? nothing : 0}
       aria-labelledby="network"
     >
-      ${waiting === 0 ? html`<li class="advice">${say("None at the moment.")}</li>` : nothing}
+      ${waiting === 0 ? html`<li class="advice">${t("None at the moment.")}</li>` : nothing}
       ${rows(false)}
-      ${waiting === messages.length ? nothing : html`<li class="advice">${say("Arrived already, and can arrive again")}</li>`}
+      ${waiting === messages.length ? nothing : html`<li class="advice">${t("Arrived already, and can arrive again")}</li>`}
       ${rows(true)}
     </ul>
-    ${hidden.below === 0 ? nothing : moreView(1, say("{0} more below", hidden.below))}
+    ${hidden.below === 0 ? nothing : moreView(1, t("{0} more below", hidden.below))}
   </section>`;
 }
 
@@ -61,7 +61,7 @@ function moreView(direction: 1 | -1, text: string): TemplateResult {
 }
 
 function letterView(message: BoardMessage, number: number, play: Play, desk: Desk): TemplateResult {
-  const { say } = desk;
+  const { t } = desk;
   const spot: Spot = { kind: "message", key: message.key };
   const fields = message.fields.map(([name, value]) => `${name}: ${value}`);
   return html`<li
@@ -72,11 +72,11 @@ function letterView(message: BoardMessage, number: number, play: Play, desk: Des
     data-spot=${spotKey(spot)}
     tabindex="-1"
   >
-    <span class="tag" title=${say("Message {0}, sent in term {1}", number, message.term)}>
+    <span class="tag" title=${t("Message {0}, sent in term {1}", number, message.term)}>
       <span class="number">${number}</span><span class="mono">t${message.term}</span>
     </span>
     <div class="letter-words">
-      ${routeView(message, play.frame.board, say)}
+      ${routeView(message, play.frame.board, t)}
       <p class="says" title=${[message.kind, ...fields].join("\n")}>
         ${message.success === null ? nothing : iconView(message.success ? "check" : "close")}${message.says}
       </p>
@@ -85,10 +85,10 @@ function letterView(message: BoardMessage, number: number, play: Play, desk: Des
   </li>`;
 }
 
-export function routeView(message: BoardMessage, board: Board, say: Say): TemplateResult {
+export function routeView(message: BoardMessage, board: Board, t: Translate): TemplateResult {
   const [from, to] = [nameOnBoard(board, message.from), nameOnBoard(board, message.to)];
   return html`<span class="route">
-    <span class="visually-hidden">${say("From {0} to {1}:", from, to)}</span>
+    <span class="visually-hidden">${t("From {0} to {1}:", from, to)}</span>
     <span aria-hidden="true">${from} → ${to}</span>
   </span>`;
 }

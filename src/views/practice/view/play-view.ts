@@ -1,5 +1,5 @@
 import { html, nothing, type TemplateResult } from "lit";
-import type { Say } from "../../wording/index.ts";
+import type { Translate } from "../../wording/index.ts";
 import type { BoardNode, BoardRequest } from "../board.ts";
 import type { MoveOffer } from "../protocol.ts";
 import type { Beside } from "../ring-plan.ts";
@@ -12,7 +12,7 @@ import { ringPicture } from "./ring-picture.ts";
 
 /** The board of a puzzle or of a film. */
 export function playView(play: Play, desk: Desk): TemplateResult {
-  const { page, say } = desk;
+  const { page, t } = desk;
   const { board, marked } = play.frame;
   const offersOf = ({ id }: BoardNode) => offersAt(play.offers, { kind: "node", node: id });
   const { layout, beside } = arrangementOf(play, board.nodes.map(offersOf), desk);
@@ -31,14 +31,14 @@ export function playView(play: Play, desk: Desk): TemplateResult {
       ? { moves: (node: BoardNode) => moveButtons(play, { kind: "node", node: node.id }, desk) }
       : {}),
   };
-  const caption = captionView(play, say);
-  const markMeans = play.isFilm || play.isWon === true ? say("look here") : say("just changed");
+  const caption = captionView(play, t);
+  const markMeans = play.isFilm || play.isWon === true ? t("look here") : t("just changed");
   return html`<div class=${`table ${layoutClasses[layout]}`}>
     ${ringPicture(play, beside, desk)}
-    <div class="log-room">${logTable(logs, say)}</div>
-    ${logKey(play.frame, markMeans, say)}
+    <div class="log-room">${logTable(logs, t)}</div>
+    ${logKey(play.frame, markMeans, t)}
     <div class="side">
-      ${messageList(play, desk)}${clientsView(board.requests, say)}${isRoomy ? caption : nothing}
+      ${messageList(play, desk)}${clientsView(board.requests, t)}${isRoomy ? caption : nothing}
     </div>
     ${isRoomy ? nothing : caption}
   </div>`;
@@ -88,38 +88,41 @@ function isPhone({ width, height }: Desk["page"]): boolean {
   return (width < 600 || height < 400) && matchMedia("(pointer: coarse)").matches;
 }
 
-function captionView(play: Play, say: Say): TemplateResult {
+function captionView(play: Play, t: Translate): TemplateResult {
   const { move, effects } = play.frame;
   const step =
-    play.moves > 0 ? say("Move {0}", play.moves) : play.isFilm ? say("Start") : say("Your move");
-  return html`<section class="last-move" tabindex="0" aria-label=${say("The last move")}>
+    play.moves > 0 ? t("Move {0}", play.moves) : play.isFilm ? t("Start") : t("Your move");
+  return html`<section class="last-move" tabindex="0" aria-label=${t("The last move")}>
     <p>
       <span class="step">${step}</span>
-      ${move === "" ? adviceText(play, say) : html`<b>${move}</b>`}
+      ${move === "" ? adviceText(play, t) : html`<b>${move}</b>`}
     </p>
-    ${effects.map((effect) => html`<p>${sentenceView(effect, say)}</p> `)}
+    ${effects.map((effect) => html`<p>${sentenceView(effect, t)}</p> `)}
   </section>`;
 }
 
-function adviceText(play: Play, say: Say): string {
+function adviceText(play: Play, t: Translate): string {
   if (play.offers.length === 0) return "";
   const invited = invitedMove(play);
   return invited === undefined
-    ? say("Click a button at a node or at a message. A message waits until you deliver it.")
-    : say("Click {0} to begin. Nothing happens between your moves.", invited.label);
+    ? t("Click a button at a node or at a message. A message waits until you deliver it.")
+    : t("Click {0} to begin. Nothing happens between your moves.", invited.label);
 }
 
-function clientsView(requests: readonly BoardRequest[], say: Say): TemplateResult | typeof nothing {
+function clientsView(
+  requests: readonly BoardRequest[],
+  t: Translate,
+): TemplateResult | typeof nothing {
   if (requests.length === 0) return nothing;
   const line = ({ asked, told }: BoardRequest) =>
     html`<li>
       ${iconView("account")}
       <span
         >${asked}:
-        ${told === null ? html`<span class="muted">${say("no reply yet")}</span>` : html`<b>${told}</b>`}</span
+        ${told === null ? html`<span class="muted">${t("no reply yet")}</span>` : html`<b>${told}</b>`}</span
       >
     </li>`;
-  return html`<section class="clients" tabindex="0" aria-label=${say("Clients")}>
+  return html`<section class="clients" tabindex="0" aria-label=${t("Clients")}>
     <ul>
       ${requests.map(line)}
     </ul>

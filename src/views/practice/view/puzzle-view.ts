@@ -23,11 +23,11 @@ export function puzzleView(
 
 function briefView(puzzle: PuzzleScreen, desk: Desk): TemplateResult {
   const { goal, without, deadEnd } = puzzle;
-  const { say } = desk;
+  const { t } = desk;
   const task = html`<div class="task">
-    <p class="goal">${say("Goal: {0}", goal)}</p>
+    <p class="goal">${t("Goal: {0}", goal)}</p>
     <p class="rule">
-      ${without === null ? say("The nodes follow every rule.") : html`<b>${say("A rule is left out.")}</b> ${sentenceView(without, say)}`}
+      ${without === null ? t("The nodes follow every rule.") : html`<b>${t("A rule is left out.")}</b> ${sentenceView(without, t)}`}
     </p>
   </div>`;
   return html`<div class="brief">
@@ -35,11 +35,11 @@ function briefView(puzzle: PuzzleScreen, desk: Desk): TemplateResult {
   </div>`;
 }
 
-function deadEndView(text: string, { say, send }: Desk): TemplateResult {
-  const undo = { name: "undoDeadEnd", label: say("Undo"), icon: "discard", isPrimary: true };
+function deadEndView(text: string, { t, send }: Desk): TemplateResult {
+  const undo = { name: "undoDeadEnd", label: t("Undo"), icon: "discard", isPrimary: true };
   return html`<div class="task dead-end">
     <p class="goal">
-      ${iconView("warning")}${say("Dead end")} ${pageButton(undo, () => send({ kind: "undo" }))}
+      ${iconView("warning")}${t("Dead end")} ${pageButton(undo, () => send({ kind: "undo" }))}
     </p>
     <p class="rule">${text}</p>
   </div>`;
@@ -47,28 +47,28 @@ function deadEndView(text: string, { say, send }: Desk): TemplateResult {
 
 function toolsView(
   { made, hints, hintsLeft, win }: PuzzleScreen,
-  { say, send }: Desk,
+  { t, send }: Desk,
 ): TemplateResult {
   const isOff = made.length === 0;
   const undo = {
     name: "undo",
-    label: say("Undo"),
+    label: t("Undo"),
     icon: "discard",
     shortcut: "Control+Z",
     isOff,
     repeats: true,
   };
-  const startOver = { name: "startOver", label: say("Start Over"), icon: "debug-restart", isOff };
+  const startOver = { name: "startOver", label: t("Start Over"), icon: "debug-restart", isOff };
   const hint = {
     name: "hint",
-    label: say("Hint"),
-    tip: say("Hints left: {0}", hintsLeft),
+    label: t("Hint"),
+    tip: t("Hints left: {0}", hintsLeft),
     icon: "lightbulb",
     isOff: hintsLeft === 0 || win !== null,
   };
   return html`<div class="buttons">
     <span class="tally" title=${made.join("\n")}
-      >${made.length === 1 ? say("1 move") : say("{0} moves", made.length)}</span
+      >${made.length === 1 ? t("1 move") : t("{0} moves", made.length)}</span
     >
     ${pageButton(undo, () => send({ kind: "undo" }))}
     ${pageButton(startOver, () => send({ kind: "startOver" }))}
@@ -77,7 +77,7 @@ function toolsView(
 }
 
 /** The story and the hints share one place, so that the board keeps its room. */
-function storyView({ story, hints }: PuzzleScreen, { say, state, change }: Desk): TemplateResult {
+function storyView({ story, hints }: PuzzleScreen, { t, state, change }: Desk): TemplateResult {
   const texts = [story, ...hints];
   const tab = (at: number) =>
     html`<button
@@ -87,7 +87,7 @@ function storyView({ story, hints }: PuzzleScreen, { say, state, change }: Desk)
       aria-pressed=${String(at === state.hint)}
       @click=${() => change({ hint: at })}
     >
-      ${at === 0 ? say("Story") : say("Hint {0}", at)}
+      ${at === 0 ? t("Story") : t("Hint {0}", at)}
     </button>`;
   return html`<div class="story">
     ${hints.length === 0 ? nothing : html`<div class="tabs" data-group>${texts.map((_, at) => tab(at))}</div>`}
@@ -103,22 +103,20 @@ function winView(
   screen: PracticeScreen,
   desk: Desk,
 ): TemplateResult {
-  const { say, send } = desk;
+  const { t, send } = desk;
   const ruleBack = {
     name: "ruleBack",
-    label: say("Replay with the Rule Back In"),
+    label: t("Replay with the Rule Back In"),
     icon: "play",
     isPrimary: !screen.offersDownload,
   };
-  const solution = { name: "solution", label: say("Our Solution"), icon: "play" };
+  const solution = { name: "solution", label: t("Our Solution"), icon: "play" };
   return html`<section class="ending is-win" aria-labelledby="win">
     <div class="ending-head">
-      <h2 id="win" data-name="win" tabindex="-1">
-        ${iconView("pass-filled")}${say("Goal reached")}
-      </h2>
-      ${shortest === 0 ? nothing : html`<p class="muted">${say("Your moves: {0}. Our shortest: {1}.", made.length, shortest)}</p>`}
+      <h2 id="win" data-name="win" tabindex="-1">${iconView("pass-filled")}${t("Goal reached")}</h2>
+      ${shortest === 0 ? nothing : html`<p class="muted">${t("Your moves: {0}. Our shortest: {1}.", made.length, shortest)}</p>`}
     </div>
-    <div class="ending-words">${paragraphsView(win, say)}</div>
+    <div class="ending-words">${paragraphsView(win, t)}</div>
     <div class="buttons">
       ${without === null ? nothing : pageButton(ruleBack, () => send({ kind: "play", film: "ruleBack" }))}
       ${shortest === 0 ? nothing : pageButton(solution, () => send({ kind: "play", film: "solution" }))}

@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { unreachable } from "../../../raft/index.ts";
-import type { Say } from "../../wording/index.ts";
+import type { Translate } from "../../wording/index.ts";
 import { verdictText } from "../announcement.ts";
 import type { Board, BoardMessage, Spot } from "../board.ts";
 import { optionState, picksAfter, type OptionState } from "../picks.ts";
@@ -28,14 +28,14 @@ export function questionView(
   return html`
     <div class="title">
       <h1 data-name="title" tabindex="-1">${title}</h1>
-      ${progressView(progress, desk.say)}
+      ${progressView(progress, desk.t)}
     </div>
     <p class="situation">${situation}</p>
     <div class=${`quiz${isSideBySide(board, desk) ? " is-wide" : ""}`}>
       ${boardView(board, current, desk)}
       <div class="parts">
-        ${shown.slice(0, -1).map((part, at) => earlierPartView(part, at, desk.say))}
-        ${current === undefined ? nothing : partView(current, partCount === null || partCount === 1 ? "" : desk.say("Part {0} of {1}", shown.length, partCount), desk)}
+        ${shown.slice(0, -1).map((part, at) => earlierPartView(part, at, desk.t))}
+        ${current === undefined ? nothing : partView(current, partCount === null || partCount === 1 ? "" : desk.t("Part {0} of {1}", shown.length, partCount), desk)}
         <div class="buttons onward">${onwardButtons(question, screen, desk)}</div>
       </div>
     </div>
@@ -50,22 +50,25 @@ function isSideBySide({ nodes }: Board, { page }: Desk): boolean {
 /** A task may ask for more right answers than a row of dots can show. */
 const maxDots = 10;
 
-function progressView({ earned, needed }: QuestionScreen["progress"], say: Say): TemplateResult {
+function progressView(
+  { earned, needed }: QuestionScreen["progress"],
+  t: Translate,
+): TemplateResult {
   const left = needed - earned;
   const dots = Array.from({ length: needed > maxDots ? 0 : needed }, (_, at) =>
     iconView(at < earned ? "pass-filled" : "circle-large-outline"),
   );
   const text =
     left <= 0
-      ? say("Done")
+      ? t("Done")
       : left === 1
-        ? say("1 right answer to go")
-        : say("{0} right answers to go", left);
+        ? t("1 right answer to go")
+        : t("{0} right answers to go", left);
   return html`<p class="progress">${dots}<span>${text}</span></p>`;
 }
 
 function boardView(board: Board, part: ShownPart | undefined, desk: Desk): TemplateResult {
-  const { page, say } = desk;
+  const { page, t } = desk;
   const spots = part?.options.flatMap(({ at }) => at ?? []) ?? [];
   const marked = part?.marked ?? [];
   const optionAt = (spot: Spot) =>
@@ -104,20 +107,20 @@ function boardView(board: Board, part: ShownPart | undefined, desk: Desk): Templ
   const letter = (message: BoardMessage) => {
     const spot: Spot = { kind: "message", key: message.key };
     return html`<div class=${`open-letter${hasSpot(marked, spot) ? " is-marked" : ""}`}>
-      ${wrap(spot, fieldsView(message, board, say))}
+      ${wrap(spot, fieldsView(message, board, t))}
     </div>`;
   };
   return html`<div class="exhibit">
     <div class="log-room">
-      ${logTable(logs, say)}${logKey({ board, marked }, say("asked about"), say)}
+      ${logTable(logs, t)}${logKey({ board, marked }, t("asked about"), t)}
     </div>
     ${board.messages.map(letter)}
   </div>`;
 }
 
-function fieldsView(message: BoardMessage, board: Board, say: Say): TemplateResult {
+function fieldsView(message: BoardMessage, board: Board, t: Translate): TemplateResult {
   return html`<span class="letter-head"
-      >${iconView("mail")}${routeView(message, board, say)} <b>${message.kind}</b></span
+      >${iconView("mail")}${routeView(message, board, t)} <b>${message.kind}</b></span
     >
     <span class="fields">
       ${message.fields.map(([name, value]) => html`<span class="field"><span class="muted">${name}</span> <b>${value}</b></span>`)}
@@ -125,19 +128,23 @@ function fieldsView(message: BoardMessage, board: Board, say: Say): TemplateResu
 }
 
 /** A part that is done shows what was picked, and its right answer, on which the later parts may build. */
-function earlierPartView(part: ShownPart, at: number, say: Say): TemplateResult | typeof nothing {
+function earlierPartView(
+  part: ShownPart,
+  at: number,
+  t: Translate,
+): TemplateResult | typeof nothing {
   const { prompt, outcome } = part;
   if (outcome === null) return nothing;
   const { isRight, picked, right, why } = outcome;
   return html`<details class="earlier">
     <summary>
       <b class=${isRight ? "is-right" : "is-wrong"}
-        >${isRight ? say("Part {0} was right.", at + 1) : say("Part {0} was not right.", at + 1)}</b
+        >${isRight ? t("Part {0} was right.", at + 1) : t("Part {0} was not right.", at + 1)}</b
       >
-      ${prompt} ${say("You picked:")} <b>${labelsOf(part, picked)}.</b>
-      ${isRight ? nothing : html`${say("Right answer:")} <b>${labelsOf(part, right)}.</b>`}
+      ${prompt} ${t("You picked:")} <b>${labelsOf(part, picked)}.</b>
+      ${isRight ? nothing : html`${t("Right answer:")} <b>${labelsOf(part, right)}.</b>`}
     </summary>
-    <div class="why">${paragraphsView(why, say)}</div>
+    <div class="why">${paragraphsView(why, t)}</div>
   </details>`;
 }
 
@@ -154,7 +161,7 @@ function partView(part: ShownPart, place: string, desk: Desk): TemplateResult {
     </h2>
     ${
       outcome === null
-        ? html`<p class="muted">${howToPick(part, desk.say)}</p>
+        ? html`<p class="muted">${howToPick(part, desk.t)}</p>
             <div class="worded" data-group>
               ${worded.map((option) => optionView(option, part, html`${option.label}`, desk))}
             </div>`
@@ -163,14 +170,12 @@ function partView(part: ShownPart, place: string, desk: Desk): TemplateResult {
   </section>`;
 }
 
-function howToPick({ picks, options }: ShownPart, say: Say): string {
+function howToPick({ picks, options }: ShownPart, t: Translate): string {
   if (options.every(({ at }) => at === null)) return "";
-  return picks === "one"
-    ? say("Click one in the table.")
-    : say("Click all that apply in the table.");
+  return picks === "one" ? t("Click one in the table.") : t("Click all that apply in the table.");
 }
 
-function outcomeView(part: ShownPart, outcome: PartOutcome, { say }: Desk): TemplateResult {
+function outcomeView(part: ShownPart, outcome: PartOutcome, { t }: Desk): TemplateResult {
   const { isRight, picked, right, why } = outcome;
   const chip = ({ id, label }: Option) => {
     const state = optionState(part, [], id);
@@ -185,11 +190,11 @@ function outcomeView(part: ShownPart, outcome: PartOutcome, { say }: Desk): Temp
     </div>`;
   return html`<div class="outcome">
       <p class=${`verdict ${isRight ? "is-right" : "is-wrong"}`} data-name="verdict" tabindex="-1">
-        ${verdictText(isRight, say)}
+        ${verdictText(isRight, t)}
       </p>
-      ${line(say("You picked:"), picked)} ${isRight ? nothing : line(say("Right answer:"), right)}
+      ${line(t("You picked:"), picked)} ${isRight ? nothing : line(t("Right answer:"), right)}
     </div>
-    <div class="why">${paragraphsView(why, say)}</div>`;
+    <div class="why">${paragraphsView(why, t)}</div>`;
 }
 
 function optionView(
@@ -203,7 +208,7 @@ function optionView(
   if (part.outcome !== null) {
     return html`<span class=${classes}
       >${badgeView(state)}${content}<span class="visually-hidden"
-        >${stateWords(state, part, desk.say)}</span
+        >${stateWords(state, part, desk.t)}</span
       ></span
     >`;
   }
@@ -229,14 +234,14 @@ function badgeView(state: OptionState): TemplateResult {
   return html`<span class="badge">${icon === null ? nothing : iconView(icon)}</span>`;
 }
 
-function stateWords(state: OptionState, { picks }: ShownPart, say: Say): string {
+function stateWords(state: OptionState, { picks }: ShownPart, t: Translate): string {
   switch (state) {
     case "right":
-      return say("(right)");
+      return t("(right)");
     case "wrong":
-      return say("(wrong)");
+      return t("(wrong)");
     case "missed":
-      return picks === "one" ? say("(the right answer)") : say("(right, but not picked)");
+      return picks === "one" ? t("(the right answer)") : t("(right, but not picked)");
     case "open":
     case "picked":
     case "left":
@@ -251,11 +256,11 @@ function onwardButtons(
   screen: PracticeScreen,
   desk: Desk,
 ): TemplateResult {
-  const { say, send, change, state } = desk;
+  const { t, send, change, state } = desk;
   if (state.part < parts.length - 1) {
     const part = state.part + 1;
     return pageButton(
-      { name: "continue", label: say("Continue to Part {0}", part + 1), isPrimary: true },
+      { name: "continue", label: t("Continue to Part {0}", part + 1), isPrimary: true },
       () => change({ part }, "prompt"),
     );
   }
@@ -263,16 +268,16 @@ function onwardButtons(
     const { picked } = state;
     const check = {
       name: "check",
-      label: say("Check"),
+      label: t("Check"),
       isPrimary: true,
       isOff: picked.length === 0,
     };
     return pageButton(check, () => send({ kind: "answer", picked }));
   }
-  const proof = { name: "proof", label: say("Show Me"), icon: "play", isPrimary: !isRight };
+  const proof = { name: "proof", label: t("Show Me"), icon: "play", isPrimary: !isRight };
   const isDone = progress.earned >= progress.needed;
   const isSpoiled = !isRight && parts.at(-1)?.outcome?.isRight === true;
-  return html`${isSpoiled ? html`<p class="muted">${say("A question counts only if all its parts are right.")}</p>` : nothing}
+  return html`${isSpoiled ? html`<p class="muted">${t("A question counts only if all its parts are right.")}</p>` : nothing}
   ${pageButton(proof, () => send({ kind: "play", film: "proof" }))}
   ${anotherButton(isRight && !isDone, desk)} ${nextButton(screen, isRight && isDone, desk)}`;
 }

@@ -18,7 +18,7 @@ import { lookOfNode, termStyle } from "./signs.ts";
  * messages say the same in words, so screen readers skip the picture.
  */
 export function ringPicture(play: Play, beside: Beside, desk: Desk): TemplateResult {
-  const { say } = desk;
+  const { t } = desk;
   const { board } = play.frame;
   const weightOf = ({ key, isDelivered }: BoardMessage) =>
     hasSpot(play.frame.marked, { kind: "message", key }) ? 2 : isDelivered ? 0 : 1;
@@ -46,7 +46,7 @@ export function ringPicture(play: Play, beside: Beside, desk: Desk): TemplateRes
     </svg>
     ${
       beside !== "nothing"
-        ? html`<ul data-group data-name="nodes" tabindex="-1" aria-label=${say("Nodes")}>
+        ? html`<ul data-group data-name="nodes" tabindex="-1" aria-label=${t("Nodes")}>
             ${board.nodes.map((node) => besideView(node, play, plan, beside, desk))}
           </ul>`
         : nothing
@@ -74,14 +74,14 @@ function besideView(
   beside: Beside,
   desk: Desk,
 ): TemplateResult {
-  const { say } = desk;
+  const { t } = desk;
   const { frame } = play;
   const spot: Spot = { kind: "node", node: node.id };
   const { side, style } = placeBeside(node, plan, desk.ring.width);
-  const voters = votersWords(node, frame.board, say);
-  const state = html`<p class="standing" aria-hidden="true">${roleWord(node, say)}</p>
+  const voters = votersWords(node, frame.board, t);
+  const state = html`<p class="standing" aria-hidden="true">${roleWord(node, t)}</p>
     <p class="vote" title=${voters}>
-      ${voteWords(node, frame.board, say) || (play.isFilm ? "" : say("has not voted"))}
+      ${voteWords(node, frame.board, t) || (play.isFilm ? "" : t("has not voted"))}
       <span class="visually-hidden">${voters}</span>
     </p>`;
   return html`<li
@@ -92,7 +92,7 @@ function besideView(
     data-spot=${spotKey(spot)}
     tabindex="-1"
   >
-    <span class="visually-hidden">${node.name}: ${standingWords(node, say)}</span>
+    <span class="visually-hidden">${node.name}: ${standingWords(node, t)}</span>
     ${beside === "stateAndMoves" ? state : nothing} ${moveButtons(play, spot, desk)}
   </li>`;
 }
@@ -147,7 +147,7 @@ function tokenView(
   const capsule = (name: string, radius: number) =>
     svg`<rect class=${name} x=${-half - radius} y=${-radius} width=${2 * (half + radius)} height=${2 * radius} rx=${radius} />`;
   const others =
-    token.others === 0 ? [] : [desk.say("The list has {0} more on this link.", token.others)];
+    token.others === 0 ? [] : [desk.t("The list has {0} more on this link.", token.others)];
   return svg`<g
     class=${`token ${messageClasses(message, play)}${delivery === undefined ? "" : " is-offered"}`}
     data-spot=${spotKey(spot)}

@@ -8,18 +8,18 @@ import { questionView } from "./question-view.ts";
 
 export function screenView(screen: PracticeScreen, desk: Desk): TemplateResult {
   const { place, lesson, warning, exercise, film } = screen;
-  const { say, send } = desk;
+  const { t, send } = desk;
   return html`
     <div class="place">
       <span class="where">${place}</span>
       <span class="keys"
-        >${film === null ? say("Tab: next group · Arrow keys: within a group · Enter: press") : say("← →: previous or next move · Escape: back")}</span
+        >${film === null ? t("Tab: next group · Arrow keys: within a group · Enter: press") : t("← →: previous or next move · Escape: back")}</span
       >
       ${
         lesson === null
           ? nothing
           : html`<button class="link" data-name="lesson" @click=${() => send({ kind: "lesson" })}>
-              ${iconView("book")}<span>${say("Lesson: {0}", lesson)}</span>
+              ${iconView("book")}<span>${t("Lesson: {0}", lesson)}</span>
             </button>`
       }
     </div>

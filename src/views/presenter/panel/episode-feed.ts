@@ -126,9 +126,9 @@ export class EpisodeFeed {
 
   /** An entry that comes after the shown moment must not look committed. */
   #withoutOutcome(row: FormattedEpisode): FormattedEpisode {
-    const { say } = this.#options.words;
+    const { t } = this.#options.words;
     if (row.entry === undefined) return row;
-    return { ...row, entry: { ...row.entry, isCommitted: false }, text: say("is submitted") };
+    return { ...row, entry: { ...row.entry, isCommitted: false }, text: t("is submitted") };
   }
 
   #formatted({ list, view }: Episodes, seq: number): readonly FormattedEpisode[] {

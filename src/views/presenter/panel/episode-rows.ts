@@ -25,7 +25,7 @@ import {
   type TraceEvent,
 } from "../../../trace/index.ts";
 import type { EpisodeRow } from "../../panel/index.ts";
-import { namesOrCount, type Say } from "../../wording/index.ts";
+import { namesOrCount, type Translate } from "../../wording/index.ts";
 import { entryText, type Words } from "../../wording/sentences/index.ts";
 import { eventLineText } from "./event-line.ts";
 import { isOfLinks } from "./link-lines.ts";
@@ -74,14 +74,14 @@ function row({ seq, time, moments }: EventGroup, text: string, section: string):
   return { seq, time, moments, text, section };
 }
 
-function named(nodes: readonly NodeId[], { nameOf, say }: Words): string {
-  return namesOrCount(nodes.map(nameOf), say);
+function named(nodes: readonly NodeId[], { nameOf, t }: Words): string {
+  return namesOrCount(nodes.map(nameOf), t);
 }
 
 /** The words after the chip of the first entry. */
 function entriesText(episode: EntriesEpisode, context: EpisodeContext): string {
   const { view, words } = context;
-  const { say } = words;
+  const { t } = words;
   const { first, last, entry, committed } = episode;
   const pending = pendingIn(episode, view);
   if (last > first) return burstText(episode, pending, words);
@@ -92,8 +92,8 @@ function entriesText(episode: EntriesEpisode, context: EpisodeContext): string {
     holdsCommitted(log, { index: first, term: entry.term }),
   ).length;
   return copies === nodes.length
-    ? say("is committed, and now on all nodes")
-    : say("is committed, and now on {0} of {1} nodes", copies, nodes.length);
+    ? t("is committed, and now on all nodes")
+    : t("is committed, and now on {0} of {1} nodes", copies, nodes.length);
 }
 
 function pendingText(
@@ -101,30 +101,30 @@ function pendingText(
   { entry }: EntriesEpisode,
   { view, words }: EpisodeContext,
 ): string {
-  const { say } = words;
+  const { t } = words;
   const where = named(holders, words);
-  if (isStuck) return say("is stuck on {0}", where);
+  if (isStuck) return t("is stuck on {0}", where);
   const leader = leaderIn(view);
   // Copies commit only an entry of the leader's own term (§5.4.2).
   if (leader?.currentTerm === entry.term && !isJoint(leader.configuration)) {
     const { voters } = leader.configuration;
     const missing = majorityOf(voters.length) - holders.filter((id) => voters.includes(id)).length;
-    if (missing === 1) return say("is on {0}, and needs 1 more copy", where);
-    if (missing > 1) return say("is on {0}, and needs {1} more copies", where, missing);
+    if (missing === 1) return t("is on {0}, and needs 1 more copy", where);
+    if (missing > 1) return t("is on {0}, and needs {1} more copies", where, missing);
   }
-  return say("is on {0}, not committed yet", where);
+  return t("is on {0}, not committed yet", where);
 }
 
 function goneText(
   { first, entry: { term } }: EntriesEpisode,
-  { replacements, words: { say } }: EpisodeContext,
+  { replacements, words: { t } }: EpisodeContext,
 ): string {
   const replacement = replacements.findLast(({ commands }) =>
     commands.some(({ index, entry }) => index === first && entry.term === term),
   );
-  if (replacement?.fate === "neverCommitted") return say("is lost: it was never committed");
-  if (replacement?.fate === "resubmitted") return say("was resent to a newer leader");
-  return say("of term {0} is in no log", term);
+  if (replacement?.fate === "neverCommitted") return t("is lost: it was never committed");
+  if (replacement?.fate === "resubmitted") return t("was resent to a newer leader");
+  return t("of term {0} is in no log", term);
 }
 
 function burstText(
@@ -132,31 +132,31 @@ function burstText(
   pending: PendingEntries | undefined,
   words: Words,
 ): string {
-  const { say } = words;
+  const { t } = words;
   const { first, last, committed } = episode;
-  if (uncommittedIn(episode) === 0) return say("and {0} more are committed", last - first);
+  if (uncommittedIn(episode) === 0) return t("and {0} more are committed", last - first);
   const gone = uncommittedIn(episode) - (pending?.count ?? 0);
-  const counts = committed === 0 ? [] : [say("{0} committed", committed)];
+  const counts = committed === 0 ? [] : [t("{0} committed", committed)];
   if (pending?.isStuck === true)
-    counts.push(say("{0} stuck on {1}", pending.count, named(pending.holders, words)));
-  if (pending?.isStuck === false) counts.push(say("{0} waiting", pending.count));
-  if (gone > 0) counts.push(say("{0} deleted", gone));
-  return say("and {0} more: {1}", last - first, counts.join(", "));
+    counts.push(t("{0} stuck on {1}", pending.count, named(pending.holders, words)));
+  if (pending?.isStuck === false) counts.push(t("{0} waiting", pending.count));
+  if (gone > 0) counts.push(t("{0} deleted", gone));
+  return t("and {0} more: {1}", last - first, counts.join(", "));
 }
 
-function wonText({ winner, term, votes }: WonElection, { say, nameOf }: Words): string {
+function wonText({ winner, term, votes }: WonElection, { t, nameOf }: Words): string {
   const count = [...votes.values()].filter((candidate) => candidate === winner).length;
   // Without the winner's own vote, the run began in the middle of the election.
   return count > 1 && votes.has(winner)
-    ? say("{0} wins term {1} with {2} votes", nameOf(winner), term, count)
-    : say("{0} wins term {1}", nameOf(winner), term);
+    ? t("{0} wins term {1} with {2} votes", nameOf(winner), term, count)
+    : t("{0} wins term {1}", nameOf(winner), term);
 }
 
 function seriesRows(
   series: ElectionSeries,
   { view, words }: EpisodeContext,
 ): readonly FormattedEpisode[] {
-  const { say } = words;
+  const { t } = words;
   const open = series.newest.filter((election) => candidatesLeft(election, view).length > 0);
   const failed = series.newest.filter((election) => !open.includes(election));
   const start = series.earlier > 0 ? series : failed[0];
@@ -179,16 +179,16 @@ function seriesRows(
   const text =
     count === 1 && failed[0] !== undefined
       ? failedText(failed[0], words)
-      : say("{0} elections fail", count);
-  return [row({ ...start, moments }, withObstacle(text, shared, say), "§5.2"), ...rows];
+      : t("{0} elections fail", count);
+  return [row({ ...start, moments }, withObstacle(text, shared, t), "§5.2"), ...rows];
 }
 
 /** Names the candidates, because another node may still win their term. */
 function failedText({ candidates, term }: TermElection, words: Words): string {
   const who = named(candidates, words);
   return candidates.length === 1
-    ? words.say("{0} fails to win term {1}", who, term)
-    : words.say("{0} fail to win term {1}", who, term);
+    ? words.t("{0} fails to win term {1}", who, term)
+    : words.t("{0} fail to win term {1}", who, term);
 }
 
 function candidatesLeft(
@@ -202,41 +202,37 @@ function candidatesLeft(
 }
 
 function openText(election: TermElection, view: ClusterView, words: Words): string {
-  const { say } = words;
+  const { t } = words;
   const candidates = candidatesLeft(election, view);
   const who = named(candidates, words);
   const text =
     candidates.length === 1
-      ? say("{0} asks for votes in term {1}", who, election.term)
-      : say("{0} ask for votes in term {1}", who, election.term);
-  return withObstacle(text, electionObstacle(election, view), say);
+      ? t("{0} asks for votes in term {1}", who, election.term)
+      : t("{0} ask for votes in term {1}", who, election.term);
+  return withObstacle(text, electionObstacle(election, view), t);
 }
 
-function withObstacle(text: string, obstacle: ElectionObstacle | null, say: Say): string {
+function withObstacle(text: string, obstacle: ElectionObstacle | null, t: Translate): string {
   switch (obstacle) {
     case null:
       return text;
     case "noMajorityUp":
-      return say("{0}: no majority is up", text);
+      return t("{0}: no majority is up", text);
     case "noMajorityReached":
-      return say("{0}: no majority in reach", text);
+      return t("{0}: no majority in reach", text);
     case "splitVote":
-      return say("{0}: split vote", text);
+      return t("{0}: split vote", text);
     default:
       return unreachable(obstacle);
   }
 }
 
-function restartText(
-  { node, log, target, isOver }: RestartEpisode,
-  { say, nameOf }: Words,
-): string {
+function restartText({ node, log, target, isOver }: RestartEpisode, { t, nameOf }: Words): string {
   const name = nameOf(node);
-  if (log === "caughtUp")
-    return say("{0} restarts, and catches up to index {1}", name, target.index);
+  if (log === "caughtUp") return t("{0} restarts, and catches up to index {1}", name, target.index);
   return log === "behind" && !isOver
-    ? say("{0} restarts, and is behind", name)
-    : say("{0} restarts", name);
+    ? t("{0} restarts, and is behind", name)
+    : t("{0} restarts", name);
 }
 
 function simpleText(
@@ -244,37 +240,35 @@ function simpleText(
   others: readonly TraceEvent[],
   { history, words }: EpisodeContext,
 ): string {
-  const { say, nameOf } = words;
+  const { t, nameOf } = words;
   if (event.kind === "started") {
     return others.length === 0
-      ? say("{0} starts", nameOf(event.node))
-      : say("{0} nodes start", others.length + 1);
+      ? t("{0} starts", nameOf(event.node))
+      : t("{0} nodes start", others.length + 1);
   }
   if (event.kind === "crashed" && event.action === scriptEndAction)
-    return say("{0} finishes its script", nameOf(event.node));
+    return t("{0} finishes its script", nameOf(event.node));
   if (event.kind === "crashed" && event.midWrite !== true)
-    return say("{0} crashes", nameOf(event.node));
+    return t("{0} crashes", nameOf(event.node));
   if (event.kind === "answered" && event.answer.kind === "notLeader" && others.length === 0)
-    return say("{0} tells a client that it is not the leader", nameOf(event.node));
-  if (event.kind === "roleChanged") return say("{0} steps down as leader", nameOf(event.node));
+    return t("{0} tells a client that it is not the leader", nameOf(event.node));
+  if (event.kind === "roleChanged") return t("{0} steps down as leader", nameOf(event.node));
   if (event.kind === "partitioned" && event.groups.length === 2) {
     const [few = [], many = []] = event.groups.toSorted((one, other) => one.length - other.length);
-    return say("A partition cuts {0} off from {1}", named(few, words), named(many, words));
+    return t("A partition cuts {0} off from {1}", named(few, words), named(many, words));
   }
   const links = bothWayLinks([event, ...others]);
   const isCut = event.kind === "linkCut";
   if (links.length > 1)
-    return isCut
-      ? say("{0} links are cut", links.length)
-      : say("{0} links are healed", links.length);
+    return isCut ? t("{0} links are cut", links.length) : t("{0} links are healed", links.length);
   if (links[0] !== undefined) {
     const ends = named(links[0], words);
     return isCut
-      ? say("The link between {0} is cut", ends)
-      : say("The link between {0} is healed", ends);
+      ? t("The link between {0} is cut", ends)
+      : t("The link between {0} is healed", ends);
   }
   const text = eventLineText(event, (id) => history.journey(id)?.message, words);
-  return others.length === 0 ? text : say("{0} (and {1} more)", text, others.length);
+  return others.length === 0 ? text : t("{0} (and {1} more)", text, others.length);
 }
 
 /** The ends of each link that these events cut or heal. Empty unless they do so in both directions. */

@@ -32,7 +32,7 @@ export function eventLineText(event: TraceEvent, messageOf: MessageOf, words: Wo
     case "dropped": {
       const message = messageOf(event.id);
       if (message === undefined) return eventText(event, words);
-      return words.say(
+      return words.t(
         "{2} from {0} to {1} ({3}) is lost: {4}",
         ...messageParts(message, words),
         dropText(causeOfLoss(event), words),
@@ -41,12 +41,12 @@ export function eventLineText(event: TraceEvent, messageOf: MessageOf, words: Wo
     case "received": {
       const message = messageOf(event.id);
       if (message === undefined) return eventText(event, words);
-      return words.say("{1} receives {2} from {0}: {3}", ...messageParts(message, words));
+      return words.t("{1} receives {2} from {0}: {3}", ...messageParts(message, words));
     }
     case "requested": {
       const [request] = event.requests;
       if (event.requests.length !== 1 || request === undefined) return eventText(event, words);
-      return words.say(
+      return words.t(
         "{0} receives the command {1}",
         words.nameOf(event.node),
         commandText(request.command),
@@ -58,23 +58,23 @@ export function eventLineText(event: TraceEvent, messageOf: MessageOf, words: Wo
       const { node, first } = event;
       const last = first + event.entries.length - 1;
       if (last > first)
-        return words.say("{0} appends entries {1} to {2}", words.nameOf(node), first, last);
+        return words.t("{0} appends entries {1} to {2}", words.nameOf(node), first, last);
       if (entry.kind === "noOp") {
-        return words.say(
+        return words.t(
           "{0} appends an empty entry (no-op) at index {1}",
           words.nameOf(node),
           first,
         );
       }
       if (isStartEntry(entry, first)) {
-        return words.say(
+        return words.t(
           "{0} appends entry {1}, from term {2}",
           words.nameOf(node),
           first,
           entry.term,
         );
       }
-      return words.say(
+      return words.t(
         "{0} appends {1} at index {2}",
         words.nameOf(node),
         entryText(entry, words),
@@ -86,7 +86,7 @@ export function eventLineText(event: TraceEvent, messageOf: MessageOf, words: Wo
       if (entry === undefined) return eventText(event, words);
       const last = event.first + event.entries.length - 1;
       if (last > event.first) {
-        return words.say(
+        return words.t(
           "{0} applies entries {1} to {2}",
           words.nameOf(event.node),
           event.first,
@@ -94,9 +94,9 @@ export function eventLineText(event: TraceEvent, messageOf: MessageOf, words: Wo
         );
       }
       if (isStartEntry(entry, event.first)) {
-        return words.say("{0} applies entry {1}", words.nameOf(event.node), event.first);
+        return words.t("{0} applies entry {1}", words.nameOf(event.node), event.first);
       }
-      return words.say(
+      return words.t(
         "{0} applies entry {1}: {2}",
         words.nameOf(event.node),
         event.first,
@@ -109,7 +109,7 @@ export function eventLineText(event: TraceEvent, messageOf: MessageOf, words: Wo
       const [[name, value] = ["", null], ...others] = event.changes;
       if (value === null || others.length > 0) return eventText(event, words);
       const node = words.nameOf(event.node);
-      return words.say("{0} sets {1} to {2}", node, name, shortened(value, quotedLength));
+      return words.t("{0} sets {1} to {2}", node, name, shortened(value, quotedLength));
     }
     default:
       return eventText(event, words);
@@ -117,7 +117,7 @@ export function eventLineText(event: TraceEvent, messageOf: MessageOf, words: Wo
 }
 
 function messageLine(message: Message, words: Words): string {
-  return words.say("{0} → {1} {2}: {3}", ...messageParts(message, words));
+  return words.t("{0} → {1} {2}: {3}", ...messageParts(message, words));
 }
 
 /** The sender, the receiver, the kind and the content of a message. */

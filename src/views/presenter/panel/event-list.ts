@@ -151,8 +151,8 @@ export class EventList {
 
   #textOf(event: TraceEvent): string {
     if (event.kind === "roleChanged" && this.#isHopeless(event)) {
-      const { say, nameOf } = this.#words;
-      return say(
+      const { t, nameOf } = this.#words;
+      return t(
         "{0} becomes candidate in term {1}, but no majority is up",
         nameOf(event.node),
         event.term,

@@ -125,7 +125,7 @@ function entryIn(message: Message, words: Words): Pick<FlightPicture, "entry"> {
   const { entries, prevLogIndex, leaderCommit } = message;
   const entry = entries.findLast(({ kind }) => kind === "command") ?? entries.at(-1);
   if (entry === undefined) return {};
-  const text = entry.kind === "noOp" ? words.say("no-op") : entryText(entry, words);
+  const text = entry.kind === "noOp" ? words.t("no-op") : entryText(entry, words);
   const isCommitted = prevLogIndex + 1 + entries.lastIndexOf(entry) <= leaderCommit;
   return { entry: { text: shortened(text, maxEntryLength), term: entry.term, isCommitted } };
 }

@@ -37,6 +37,6 @@ export function linksText(links: readonly LinkEvent[], words: Words): string {
   }
   const names = nodes.toSorted().map(words.nameOf).join(", ");
   return first?.kind === "linkCut"
-    ? words.say("The links to and from {0} are cut", names)
-    : words.say("The links to and from {0} are healed", names);
+    ? words.t("The links to and from {0} are cut", names)
+    : words.t("The links to and from {0} are healed", names);
 }

@@ -36,7 +36,7 @@ export function logTablePicture(
    * Compares the terms first. Two entries with the same index and the same term differ only if Raft
    * is broken.
    */
-  const saysTheSame = (one: Entry, other: Entry | undefined) => {
+  const isSameEntry = (one: Entry, other: Entry | undefined) => {
     if (one === other) return true;
     if (one.term !== other?.term || one.kind !== other.kind) return false;
     if (one.kind === "command") return other.kind === "command" && one.command === other.command;
@@ -52,7 +52,7 @@ export function logTablePicture(
     const terms = counted.slice(0, Math.max(0, end - first + 1)).map((counting, at) => {
       const entry = node && entryHeldBy(node, first + at, counting);
       if (entry === undefined) return null;
-      if (!saysTheSame(entry, counting)) {
+      if (!isSameEntry(entry, counting)) {
         others.push({ node: id, index: first + at, command: commandOf(entry, first + at) });
       }
       return entry.term;

@@ -6,23 +6,23 @@ import { logLengthText, roleText } from "../../wording/index.ts";
 /** The values of Figure 2 for a node, as lines of text that the user can paste into a report. */
 export function nodeText(node: NodePicture, words: Words): string {
   if (node.logged !== undefined) {
-    const values = loggedValues(node, node.logged, words.nameOf, words.say);
+    const values = loggedValues(node, node.logged, words.nameOf, words.t);
     return [
-      words.say("{0}: {1}", words.nameOf(node.id), loggedRoleText(node, node.logged, words.say)),
-      ...values.map(([name, value]) => `${name.padEnd(12)} ${value ?? words.say("unknown")}`),
+      words.t("{0}: {1}", words.nameOf(node.id), loggedRoleText(node, node.logged, words.t)),
+      ...values.map(([name, value]) => `${name.padEnd(12)} ${value ?? words.t("unknown")}`),
     ].join("\n");
   }
-  const name = (id: NodeId | null) => (id === null ? words.say("nobody") : words.nameOf(id));
-  const what = node.life === "running" ? roleText(node.role, words.say) : words.say("down");
-  const entries = logLengthText(node.lastLogIndex, node.submitted?.held ?? null, words.say);
+  const name = (id: NodeId | null) => (id === null ? words.t("nobody") : words.nameOf(id));
+  const what = node.life === "running" ? roleText(node.role, words.t) : words.t("down");
+  const entries = logLengthText(node.lastLogIndex, node.submitted?.held ?? null, words.t);
   const peers = Object.entries(node.peers ?? {});
   // A node that goes down loses what it keeps in memory.
-  const inMemory = (index: number) => (node.life === "running" ? index : words.say("lost"));
+  const inMemory = (index: number) => (node.life === "running" ? index : words.t("lost"));
   return [
-    words.say("{0}: {1}", words.nameOf(node.id), what),
+    words.t("{0}: {1}", words.nameOf(node.id), what),
     `currentTerm  ${node.currentTerm}`,
     `votedFor     ${name(node.votedFor)}`,
-    `log[]        ${words.say("{0}, the last from term {1}", entries, node.lastLogTerm)}`,
+    `log[]        ${words.t("{0}, the last from term {1}", entries, node.lastLogTerm)}`,
     `commitIndex  ${inMemory(node.commitIndex)}`,
     `lastApplied  ${inMemory(node.lastApplied)}`,
     ...peers.map(([id, { nextIndex, matchIndex }]) => {

@@ -66,7 +66,7 @@ export interface SessionOptions {
   /** The current time of a running cluster. No new event will have an earlier time. */
   readonly now?: () => Millis;
   /** Translates texts. If it is left out, they are in English. */
-  readonly say?: Words["say"];
+  readonly t?: Words["t"];
   /** Translations of the panel's own texts. */
   readonly strings?: Strings;
   /** Changes what the run's own beats show. The tour, for example, counts the beats of all its runs. */
@@ -139,10 +139,10 @@ export class PanelSession {
   #findingCount = 0;
 
   constructor(options: SessionOptions) {
-    const { history, members, say = inEnglish } = options;
+    const { history, members, t = inEnglish } = options;
     this.#options = options;
     const isOwnProgram = () => isOfOwnNodes(options.source());
-    this.#words = { say, nameOf: namesOf(members, history), isOwnProgram };
+    this.#words = { t, nameOf: namesOf(members, history), isOwnProgram };
     this.#playhead = new Playhead(options);
     this.#flights = new FlightFeed(history, this.#words);
     this.#timeline = new TimelineFeed(history, this.#words);
@@ -246,8 +246,8 @@ export class PanelSession {
   request(raw: unknown): PanelUpdate | RunCommand | ShowRun | undefined {
     const request = decodePanelRequest(raw);
     if (request === undefined) {
-      const { say } = this.#words;
-      return { kind: "refused", text: say("This panel is out of date. Reopen it.") };
+      const { t } = this.#words;
+      return { kind: "refused", text: t("This panel is out of date. Reopen it.") };
     }
     switch (request.kind) {
       case "ready":
@@ -558,9 +558,7 @@ export class PanelSession {
       variable: this.#variable,
     });
     if (detail?.kind !== "entry" || !this.isAsking) return detail;
-    const text = this.#words.say(
-      "Answer or skip the question first. The reason would give it away.",
-    );
+    const text = this.#words.t("Answer or skip the question first. The reason would give it away.");
     return { ...detail, why: [{ text, section: "" }] };
   }
 }

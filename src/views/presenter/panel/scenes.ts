@@ -20,7 +20,7 @@ import {
   type TraceEvent,
 } from "../../../trace/index.ts";
 import type { SceneClient, SceneMessage, ScenePicture } from "../../panel/index.ts";
-import type { Say } from "../../wording/index.ts";
+import type { Translate } from "../../wording/index.ts";
 import { commandText, type Words } from "../../wording/sentences/index.ts";
 
 /** A simulated client reaches a node at once. The picture lets its messages take as long as those of the nodes. */
@@ -43,17 +43,17 @@ interface Call extends Place {
 export class Scenes {
   readonly #beats: readonly Beat[];
   readonly #history: History;
-  readonly #say: Say;
+  readonly #t: Translate;
   readonly #calls = new Map<string, Call>();
   /** The replies with which followers first confirm a command. */
   readonly #receipts = new Set<MessageId>();
   /** The names that commands set. If there is only one, the picture leaves it out. */
   readonly #names = new Set<string>();
 
-  constructor(beats: readonly Beat[], history: History, { say }: Words) {
+  constructor(beats: readonly Beat[], history: History, { t }: Words) {
     this.#beats = beats;
     this.#history = history;
-    this.#say = say;
+    this.#t = t;
     // Earlier commands only set the scene.
     const firstCall = beats.find(({ drawn }) => drawn?.includes("clients"))?.seq ?? Infinity;
     const unconfirmed = new Set<NodeId>();
@@ -154,7 +154,7 @@ export class Scenes {
       const first = name === (names[0] ?? "") ? (own[0]?.node ?? "n1") : null;
       return {
         id: clientId(name),
-        name: name === "" ? this.#say("client") : this.#say("client {0}", name),
+        name: name === "" ? this.#t("client") : this.#t("client {0}", name),
         node: (isFree ? leader : undefined) ?? call?.node ?? first,
         state,
       };
@@ -179,7 +179,7 @@ export class Scenes {
         text,
       };
       if (end === undefined) return [asked];
-      const answer = end.isConfirmed ? this.#say("OK") : this.#say("failed");
+      const answer = end.isConfirmed ? this.#t("OK") : this.#t("failed");
       return [asked, { ...way(`from ${id}`, end.time), from: node, to: client, text: answer }];
     });
     return messages.filter(({ sent }) => sent < time && time < sent + 2 * clientWayMillis);
@@ -200,8 +200,8 @@ export class Scenes {
         (end?.seq ?? Infinity) > seq;
       if (commands.length > 0) return isNeedless ? undefined : this.#commandsText(commands);
     }
-    if (this.#receipts.has(id) && parts.includes("logs")) return this.#say("stored");
-    return roleMessageText(message, parts, this.#say);
+    if (this.#receipts.has(id) && parts.includes("logs")) return this.#t("stored");
+    return roleMessageText(message, parts, this.#t);
   }
 
   #logOf({ log, commitIndex }: NodeView): ScenePicture["logs"][NodeId] {
@@ -223,9 +223,9 @@ export class Scenes {
   }
 
   #commandsText([first = "", ...more]: readonly string[]): string {
-    if (more.length > 0) return this.#say("{0} entries", more.length + 1);
+    if (more.length > 0) return this.#t("{0} entries", more.length + 1);
     const [value = ""] = membersOfCommand(first).values();
-    return this.#names.size > 1 ? commandText(first) : this.#say("set {0}", value);
+    return this.#names.size > 1 ? commandText(first) : this.#t("set {0}", value);
   }
 }
 
@@ -272,13 +272,13 @@ export function sceneMessages(
 export function roleMessageText(
   message: Message,
   parts: readonly DrawnPart[],
-  say: Say,
+  t: Translate,
 ): string | undefined {
   if (message.kind === "AppendEntries") return parts.includes("heartbeats") ? "" : undefined;
   if (!parts.includes("roles")) return undefined;
-  if (message.kind === "RequestVote") return say("vote?");
+  if (message.kind === "RequestVote") return t("vote?");
   if (message.kind !== "RequestVoteReply") return undefined;
-  return message.voteGranted ? say("yes") : say("no");
+  return message.voteGranted ? t("yes") : t("no");
 }
 
 function commandsIn(entries: readonly Entry[]): readonly string[] {

@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { unreachable } from "../../../raft/index.ts";
-import { sayIn, type Say } from "../../wording/index.ts";
+import { createTranslator, type Translate } from "../../wording/index.ts";
 import type { ReportAction, ShownReport } from "../protocol.ts";
 
 /** Whether the file has what was typed. */
@@ -18,29 +18,29 @@ export interface Bar {
 
 /** The buttons above the report, and what the student still has to do. */
 export function barView({ report, saving, answers, press, goToQuestion }: Bar): TemplateResult {
-  const say = sayIn(report.strings);
+  const t = createTranslator(report.strings);
   const buttons = report.actions.map((action) => {
-    const [icon, label, tip] = buttonOf(action, say);
+    const [icon, label, tip] = buttonOf(action, t);
     return html`<button class="button" title=${tip} @click=${() => press(action)}>
       <span class="codicon codicon-${icon}" aria-hidden="true"></span>${label}
     </button>`;
   });
   return html`<div class="tools">
-      <button class="button primary" title=${say("Go to the questions")} @click=${goToQuestion}>
+      <button class="button primary" title=${t("Go to the questions")} @click=${goToQuestion}>
         <span
           class="codicon codicon-${answers.done === answers.all ? "check" : "edit"}"
           aria-hidden="true"
         ></span>
-        ${say("Answers: {0} of {1}", answers.done, answers.all)}
+        ${t("Answers: {0} of {1}", answers.done, answers.all)}
       </button>
       ${buttons}
-      <span class="saving" role="status">${savingText(saving, report, say)}</span>
+      <span class="saving" role="status">${savingText(saving, report, t)}</span>
     </div>
     ${saving.kind === "failed" ? html`<p class="failure" role="alert">${saving.text}</p>` : nothing}
     ${
       report.carries && !report.isReadOnly
         ? html`<p class="advice">
-            ${say(
+            ${t(
               "Hand in this HTML file: it contains your work, so it can be marked automatically. A PDF is marked by hand.",
             )}
           </p>`
@@ -48,44 +48,40 @@ export function barView({ report, saving, answers, press, goToQuestion }: Bar): 
     }`;
 }
 
-function savingText({ kind }: Saving, { isReadOnly }: ShownReport, say: Say): string {
-  if (isReadOnly) return say("Read-only");
-  if (kind === "saving") return say("Saving…");
-  return kind === "saved" ? say("Saved") : "";
+function savingText({ kind }: Saving, { isReadOnly }: ShownReport, t: Translate): string {
+  if (isReadOnly) return t("Read-only");
+  if (kind === "saving") return t("Saving…");
+  return kind === "saved" ? t("Saved") : "";
 }
 
 function buttonOf(
   action: ReportAction,
-  say: Say,
+  t: Translate,
 ): readonly [icon: string, label: string, tip: string] {
-  const noBrowser = say(
+  const noBrowser = t(
     "Chrome, Edge or Chromium was not found. Print the page in your own browser.",
   );
   switch (action) {
     case "pdf":
-      return ["file-pdf", say("Save as PDF"), say("Save a PDF beside this file")];
+      return ["file-pdf", t("Save as PDF"), t("Save a PDF beside this file")];
     case "openPage":
-      return ["link-external", say("Open in Browser to Print"), noBrowser];
+      return ["link-external", t("Open in Browser to Print"), noBrowser];
     case "downloadPage":
-      return ["file-pdf", say("Download to Print"), noBrowser];
+      return ["file-pdf", t("Download to Print"), noBrowser];
     case "anew":
       return [
         "refresh",
-        say("Update"),
-        say("Write the report again from your latest run. Your name and answers are kept."),
+        t("Update"),
+        t("Write the report again from your latest run. Your name and answers are kept."),
       ];
     case "run":
-      return ["play", say("Open Run"), say("Show this report's run on the cluster panel")];
+      return ["play", t("Open Run"), t("Show this report's run on the cluster panel")];
     case "showFile":
-      return ["folder-opened", say("Show File"), say("Show this file in its folder")];
+      return ["folder-opened", t("Show File"), t("Show this file in its folder")];
     case "downloadFile":
-      return ["desktop-download", say("Download"), say("Download this file to your computer")];
+      return ["desktop-download", t("Download"), t("Download this file to your computer")];
     case "other":
-      return [
-        "ellipsis",
-        say("Other Report"),
-        say("Write Markdown, or a report about another run"),
-      ];
+      return ["ellipsis", t("Other Report"), t("Write Markdown, or a report about another run")];
     default:
       return unreachable(action);
   }

@@ -9,7 +9,7 @@ import {
   type TestAnswer,
   type WayCount,
 } from "../../../rules/lab-check/index.ts";
-import type { Say } from "../say.ts";
+import type { Translate } from "../translate.ts";
 import { answerSentence, partName } from "./answer-sentence.ts";
 import { formatFixVerdict, type FormattedFixVerdict } from "./fix-verdict-texts.ts";
 import { wordedBugs, type WordedBug } from "./worded-bugs.ts";
@@ -38,167 +38,160 @@ export interface WordedPart extends Pick<PartAnswer, "name" | "state"> {
   readonly tests: readonly (Pick<TestAnswer, "name" | "state"> & { readonly text: string })[];
 }
 
-export function wordedAnswer(answer: LabAnswer, say: Say): WordedAnswer {
+export function wordedAnswer(answer: LabAnswer, t: Translate): WordedAnswer {
   const parts = answer.parts.map((part) => ({
-    name: partName(part, answer.parts, say),
+    name: partName(part, answer.parts, t),
     state: part.state,
-    text: partText(part, say),
+    text: partText(part, t),
     tests: part.tests.map((test) => {
-      return { name: test.name, state: test.state, text: testText(test, answer, say) };
+      return { name: test.name, state: test.state, text: testText(test, answer, t) };
     }),
   }));
   return {
-    sentence: answerSentence(answer, say),
+    sentence: answerSentence(answer, t),
     parts,
-    short: answer.short && wordedShortTest(answer.short, say),
-    bugs: wordedBugs(answer, say),
-    verdicts: answer.verdicts.map((verdict) => formatFixVerdict(verdict, say)),
+    short: answer.short && wordedShortTest(answer.short, t),
+    bugs: wordedBugs(answer, t),
+    verdicts: answer.verdicts.map((verdict) => formatFixVerdict(verdict, t)),
     warnings: [
-      ...(answer.short === null ? [] : shortTestWarnings(answer.short, say)),
+      ...(answer.short === null ? [] : shortTestWarnings(answer.short, t)),
       ...answer.notes,
     ],
-    summary: summaryOf(answer, say),
-    limits: wordedLimits(answer, say),
-    last: lastText(answer, say),
+    summary: summaryOf(answer, t),
+    limits: wordedLimits(answer, t),
+    last: lastText(answer, t),
   };
 }
 
-function summaryOf({ parts, short, unjudged }: LabAnswer, say: Say): string {
+function summaryOf({ parts, short, unjudged }: LabAnswer, t: Translate): string {
   const count = gradedCountOf(parts.flatMap(({ tests }) => tests));
   const ofCourse = [
     count.runs === 0
-      ? say("no result yet")
-      : say("{0} of {1} runs passed", passedRunsIn(count), count.runs),
-    ...excusedTexts(count, say),
+      ? t("no result yet")
+      : t("{0} of {1} runs passed", passedRunsIn(count), count.runs),
+    ...excusedTexts(count, t),
     ...parts
       .filter(({ state }) => state === "unwritten")
       .slice(0, 1)
-      .map((part) => `${part.name} ${stateText(part, say)}`),
+      .map((part) => `${part.name} ${stateText(part, t)}`),
   ];
   return [
-    ...(parts.length > 0 ? [say("The course's tests: {0}.", ofCourse.join("; "))] : []),
-    ...(short === null ? [] : [say("Short tests: {0}.", wordedShortTest(short, say).text)]),
-    ...(unjudged.length > 0 ? [say("Some rules were not always checked.")] : []),
+    ...(parts.length > 0 ? [t("The course's tests: {0}.", ofCourse.join("; "))] : []),
+    ...(short === null ? [] : [t("Short tests: {0}.", wordedShortTest(short, t).text)]),
+    ...(unjudged.length > 0 ? [t("Some rules were not always checked.")] : []),
   ].join(" ");
 }
 
-function partText(part: PartAnswer, say: Say): string {
+function partText(part: PartAnswer, t: Translate): string {
   const open = openTestsOf({ parts: [part] }).length;
   const isPartlyOpen = open > 0 && (part.state !== "notTried" || open < part.tests.length);
-  const openText = open === 1 ? say("1 test has no result") : say("{0} tests have no result", open);
+  const openText = open === 1 ? t("1 test has no result") : t("{0} tests have no result", open);
   return [
-    stateText(part, say),
+    stateText(part, t),
     ...(isPartlyOpen ? [openText] : []),
-    ...excusedTexts(gradedCountOf(part.tests), say),
-    ...harshTexts(sumOfCounts(part.tests.map(({ harsh }) => harsh)), say),
+    ...excusedTexts(gradedCountOf(part.tests), t),
+    ...harshTexts(sumOfCounts(part.tests.map(({ harsh }) => harsh)), t),
   ].join("; ");
 }
 
-function stateText({ state, tests, unwritten }: PartAnswer, say: Say): string {
+function stateText({ state, tests, unwritten }: PartAnswer, t: Translate): string {
   const having = (wanted: TestAnswer["state"]) =>
     tests.filter((each) => each.state === wanted).length;
   const runs = passedRunsIn(gradedCountOf(tests));
   switch (state) {
     case "holds":
-      return runs === 1 ? say("passes: 1 run passed") : say("passes: {0} runs passed", runs);
+      return runs === 1 ? t("passes: 1 run passed") : t("passes: {0} runs passed", runs);
     case "fails":
       return tests.length === 1
-        ? say("fails its test")
-        : say("fails {0} of {1} tests", having("fails"), tests.length);
+        ? t("fails its test")
+        : t("fails {0} of {1} tests", having("fails"), tests.length);
     case "breaksRule":
       if (tests.some(({ hasResult }) => !hasResult)) {
-        return say("breaks a rule in {0} of {1} tests", having("breaksRule"), tests.length);
+        return t("breaks a rule in {0} of {1} tests", having("breaksRule"), tests.length);
       }
       return tests.length === 1
-        ? say("passes, but breaks a rule")
-        : say("passes, but breaks a rule in {0} of {1} tests", having("breaksRule"), tests.length);
+        ? t("passes, but breaks a rule")
+        : t("passes, but breaks a rule in {0} of {1} tests", having("breaksRule"), tests.length);
     case "unwritten":
       return unwritten?.function
-        ? say("not written yet: {0} does nothing", unwritten.function)
-        : say("not written yet: your service takes no snapshot");
+        ? t("not written yet: {0} does nothing", unwritten.function)
+        : t("not written yet: your service takes no snapshot");
     case "waits":
-      return say("not tried, because it needs {0}", unwritten?.part ?? "");
+      return t("not tried, because it needs {0}", unwritten?.part ?? "");
     case "notTried":
       return having("passed") === 0
-        ? say("no result yet")
-        : say("{0} of {1} tests passed so far", having("passed"), tests.length);
+        ? t("no result yet")
+        : t("{0} of {1} tests passed so far", having("passed"), tests.length);
     default:
       return unreachable(state);
   }
 }
 
-function testText(test: TestAnswer, { unread }: LabAnswer, say: Say): string {
+function testText(test: TestAnswer, { unread }: LabAnswer, t: Translate): string {
   const seeds = unread.filter((each) => each.test === test.name);
-  const texts = seeds.map(({ seed }) => say("seed {0} failed, and is not diagnosed yet", seed));
-  return [testResultText(test, say), ...texts].join("; ");
+  const texts = seeds.map(({ seed }) => t("seed {0} failed, and is not diagnosed yet", seed));
+  return [testResultText(test, t), ...texts].join("; ");
 }
 
 /** Such as "fails in 2 of 40 seeds; in real time: passed". */
-export function testResultText({ own, harsh, race, real }: TestAnswer, say: Say): string {
+export function testResultText({ own, harsh, race, real }: TestAnswer, t: Translate): string {
   const texts = [
-    ...(own.runs === 0 ? [] : [seedsText(own, say), ...excusedTexts(own, say)]),
-    ...harshTexts(harsh, say),
+    ...(own.runs === 0 ? [] : [seedsText(own, t), ...excusedTexts(own, t)]),
+    ...harshTexts(harsh, t),
     ...(race.runs === 0
       ? []
-      : [say("with -race: {0}", seedsText(race, say)), ...excusedTexts(race, say)]),
-    ...(real.runs === 0 ? [] : [say("in real time: {0}", realText(real, say))]),
+      : [t("with -race: {0}", seedsText(race, t)), ...excusedTexts(race, t)]),
+    ...(real.runs === 0 ? [] : [t("in real time: {0}", realText(real, t))]),
   ];
-  return texts.length === 0 ? say("no result yet") : texts.join("; ");
+  return texts.length === 0 ? t("no result yet") : texts.join("; ");
 }
 
-function seedsText({ runs, judged, failed, broken, doubtful }: WayCount, say: Say): string {
+function seedsText({ runs, judged, failed, broken, doubtful }: WayCount, t: Translate): string {
   if (runs === 1 && failed + broken > 0)
-    return failed > 0 ? say("failed its first seed") : say("passed 1 seed, but broke a rule");
-  if (failed > 0) return say("fails in {0} of {1} seeds", failed, runs);
-  if (broken > 0 && doubtful > 0) return say("breaks a rule in {0} of {1} seeds", broken, runs);
+    return failed > 0 ? t("failed its first seed") : t("passed 1 seed, but broke a rule");
+  if (failed > 0) return t("fails in {0} of {1} seeds", failed, runs);
+  if (broken > 0 && doubtful > 0) return t("breaks a rule in {0} of {1} seeds", broken, runs);
   if (broken > 0) {
     return judged === runs
-      ? say("passes, but breaks a rule in {0} of {1} seeds", broken, runs)
-      : say(
-          "passes {0} seeds, but breaks a rule in {1} of {2} that were read",
-          runs,
-          broken,
-          judged,
-        );
+      ? t("passes, but breaks a rule in {0} of {1} seeds", broken, runs)
+      : t("passes {0} seeds, but breaks a rule in {1} of {2} that were read", runs, broken, judged);
   }
-  if (doubtful > 0) return say("passed {0} of {1} seeds", runs - doubtful, runs);
-  return runs === 1 ? say("passed 1 seed") : say("passed {0} seeds", runs);
+  if (doubtful > 0) return t("passed {0} of {1} seeds", runs - doubtful, runs);
+  return runs === 1 ? t("passed 1 seed") : t("passed {0} seeds", runs);
 }
 
-function realText({ runs, failed, broken }: WayCount, say: Say): string {
-  if (failed > 0) return runs === 1 ? say("failed") : say("fails in {0} of {1} runs", failed, runs);
-  return broken > 0 ? say("passes, but breaks a rule") : say("passed");
+function realText({ runs, failed, broken }: WayCount, t: Translate): string {
+  if (failed > 0) return runs === 1 ? t("failed") : t("fails in {0} of {1} runs", failed, runs);
+  return broken > 0 ? t("passes, but breaks a rule") : t("passed");
 }
 
-function harshTexts({ runs, failed, broken }: WayCount, say: Say): readonly string[] {
+function harshTexts({ runs, failed, broken }: WayCount, t: Translate): readonly string[] {
   const wrong = failed + broken;
-  return wrong === 0 ? [] : [say("unsafe in {0} of {1} harsh seeds", wrong, runs)];
+  return wrong === 0 ? [] : [t("unsafe in {0} of {1} harsh seeds", wrong, runs)];
 }
 
-function excusedTexts({ doubtful }: WayCount, say: Say): readonly string[] {
+function excusedTexts({ doubtful }: WayCount, t: Translate): readonly string[] {
   if (doubtful === 0) return [];
   return [
-    doubtful === 1
-      ? say("1 failed seed is excused")
-      : say("{0} failed seeds are excused", doubtful),
+    doubtful === 1 ? t("1 failed seed is excused") : t("{0} failed seeds are excused", doubtful),
   ];
 }
 
-function lastText({ parts, lastSteps, isReplayOnly }: LabAnswer, say: Say): string {
-  if (isReplayOnly) return say("Only the earlier failures were replayed with this code.");
+function lastText({ parts, lastSteps, isReplayOnly }: LabAnswer, t: Translate): string {
+  if (isReplayOnly) return t("Only the earlier failures were replayed with this code.");
   const [open, ...others] = openTestsOf({ parts });
   if (open !== undefined) {
     return others.length === 0
-      ? say("{0} has no result yet. Run more seeds, or run it in real time.", open.name)
-      : say(
+      ? t("{0} has no result yet. Run more seeds, or run it in real time.", open.name)
+      : t(
           "{0} tests have no result yet. Run more seeds: these tests come first.",
           others.length + 1,
         );
   }
   if (parts.length === 0 || parts.some(({ state }) => state !== "holds")) return "";
   const [race, real] = [lastSteps.includes("race"), lastSteps.includes("real")];
-  if (race && real) return say("Before you hand in, check with -race, and once in real time.");
-  if (race) return say("Before you hand in, check with -race.");
-  if (real) return say("Before you hand in, run the tests once in real time.");
-  return say("Each test has also passed with -race, and in real time.");
+  if (race && real) return t("Before you hand in, check with -race, and once in real time.");
+  if (race) return t("Before you hand in, check with -race.");
+  if (real) return t("Before you hand in, run the tests once in real time.");
+  return t("Each test has also passed with -race, and in real time.");
 }

@@ -22,7 +22,7 @@ import {
   type FormattedCounterexample,
 } from "../harm-words.ts";
 import { joined } from "../joined.ts";
-import type { Say } from "../say.ts";
+import type { Translate } from "../translate.ts";
 import { wordedService, type WordedService } from "./worded-service.ts";
 
 type Bug = LabAnswer["bugs"][number];
@@ -60,72 +60,75 @@ export interface WordedBug extends WordedService {
   readonly seed: string | null;
 }
 
-export function wordedBugs({ bugs }: LabAnswer, say: Say): readonly WordedBug[] {
+export function wordedBugs({ bugs }: LabAnswer, t: Translate): readonly WordedBug[] {
   return bugs.map((bug) => {
     const { key, reach, cause, tests, failure, isNew } = bug;
-    const [fact = "", ...reasons] = textsOf(bug, say);
+    const [fact = "", ...reasons] = textsOf(bug, t);
     const harm = harmOfBug(bug);
     const place = cause?.places[0];
     return {
       key,
       causeKey: cause === null ? key : causeKeyOf(cause),
-      heading: headingOf(bug, say),
-      title: bugTitle(bug, say),
-      age: isNew === null ? "" : isNew ? say("new") : say("still fails"),
+      heading: headingOf(bug, t),
+      title: bugTitle(bug, t),
+      age: isNew === null ? "" : isNew ? t("new") : t("still fails"),
       reach,
-      harm: harm === undefined ? null : formatCounterexample(harm, say),
+      harm: harm === undefined ? null : formatCounterexample(harm, t),
       isMarked: isMarkedIn(harm, cause),
-      fact: harm === undefined ? fact : factBehindHarm(bug, fact, say),
-      risk: riskText(bug, say),
+      fact: harm === undefined ? fact : factBehindHarm(bug, fact, t),
+      risk: riskText(bug, t),
       reasons,
-      place: place === undefined ? null : { ...place, text: placeText(place, say) },
-      often: oftenText(bug, say),
-      doubt: doubtText(bug, say),
-      earlier: earlierText(bug, say),
+      place: place === undefined ? null : { ...place, text: placeText(place, t) },
+      often: oftenText(bug, t),
+      doubt: doubtText(bug, t),
+      earlier: earlierText(bug, t),
       tests,
       seed: failure.seed,
-      ...wordedService(bug, say),
+      ...wordedService(bug, t),
     };
   });
 }
 
 /** One sentence that names a failure. */
-export function bugTitle(bug: BugExample, say: Say): string {
+export function bugTitle(bug: BugExample, t: Translate): string {
   const harm = harmOfBug(bug);
-  return harm === undefined ? (textsOf(bug, say)[0] ?? "") : harmTitle(harm, say);
+  return harm === undefined ? (textsOf(bug, t)[0] ?? "") : harmTitle(harm, t);
 }
 
-function doubtText(bug: Bug, say: Say): string {
+function doubtText(bug: Bug, t: Translate): string {
   if (bug.kind === "short" && bug.failure.stage === "seen" && bug.cause === null)
-    return say("This run is not shortened or diagnosed yet.");
-  if (!hasFact(bug.cause)) return say("The cause is not known.");
-  return bug.cause?.isHint === true ? say("The suggested cause is not certain.") : "";
+    return t("This run is not shortened or diagnosed yet.");
+  if (!hasFact(bug.cause)) return t("The cause is not known.");
+  return bug.cause?.isHint === true ? t("The suggested cause is not certain.") : "";
 }
 
 /** In a test of the course, a certain earlier mistake has a row of its own. */
-function earlierText({ kind, failure, isEarlier }: Bug, say: Say): string {
+function earlierText({ kind, failure, isEarlier }: Bug, t: Translate): string {
   const { earlier } = failure.diagnosis;
   if (earlier === undefined || isEarlier || (kind === "course" && !earlier.isHint)) return "";
   if (isMarkedIn(failure.diagnosis.harm, earlier)) return "";
-  const [fact = ""] = causeTexts(earlier, say);
-  const places = earlier.places.slice(0, 1).map((place) => `(${placeText(place, say)})`);
-  return [earlierLabel(earlier, say), fact, ...places].join(" ");
+  const [fact = ""] = causeTexts(earlier, t);
+  const places = earlier.places.slice(0, 1).map((place) => `(${placeText(place, t)})`);
+  return [earlierLabel(earlier, t), fact, ...places].join(" ");
 }
 
-function textsOf({ failure: { diagnosis }, isEarlier }: BugExample, say: Say): readonly string[] {
+function textsOf(
+  { failure: { diagnosis }, isEarlier }: BugExample,
+  t: Translate,
+): readonly string[] {
   return isEarlier && diagnosis.earlier !== undefined
-    ? causeTexts({ ...diagnosis.earlier, repeats: 0 }, say)
+    ? causeTexts({ ...diagnosis.earlier, repeats: 0 }, t)
     : diagnosisTexts(
         { ...diagnosis, cause: diagnosis.cause && { ...diagnosis.cause, repeats: 0 } },
-        say,
+        t,
       );
 }
 
-function factBehindHarm({ cause }: Bug, fact: string, say: Say): string {
-  return hasFact(cause) ? say("In this run, {0}", fact) : "";
+function factBehindHarm({ cause }: Bug, fact: string, t: Translate): string {
+  return hasFact(cause) ? t("In this run, {0}", fact) : "";
 }
 
-function riskText(bug: Bug, say: Say): string {
+function riskText(bug: Bug, t: Translate): string {
   const { cause, reach, isEarlier } = bug;
   const hasDoneHarm =
     reach === "fails" ||
@@ -134,19 +137,19 @@ function riskText(bug: Bug, say: Say): string {
   const rule = cause === null || hasDoneHarm ? null : ruleOfExported(cause);
   return rule === null
     ? ""
-    : say("No failure was traced to it. Why the rule matters: {0}", book[rule].otherwise);
+    : t("No failure was traced to it. Why the rule matters: {0}", book[rule].otherwise);
 }
 
-function headingOf({ kind, reach, tests }: Bug, say: Say): string {
-  if (kind === "short" && reach !== "fails") return say("Found by the short tests");
+function headingOf({ kind, reach, tests }: Bug, t: Translate): string {
+  if (kind === "short" && reach !== "fails") return t("Found by the short tests");
   const parts = [...new Set(tests.map(partOf))].filter((part) => part !== "");
   switch (reach) {
     case "fails":
-      return parts.length === 0 ? say("Fails a test") : say("Fails {0}", joined(parts, say));
+      return parts.length === 0 ? t("Fails a test") : t("Fails {0}", joined(parts, t));
     case "hidden":
-      return say("Breaks a rule, which the tester does not notice");
+      return t("Breaks a rule, which the tester does not notice");
     case "harsh":
-      return say("Appears only under harsh faults, which the course does not grade");
+      return t("Appears only under harsh faults, which the course does not grade");
     default:
       return unreachable(reach);
   }
@@ -154,25 +157,25 @@ function headingOf({ kind, reach, tests }: Bug, say: Say): string {
 
 const maxNamed = 3;
 
-function oftenText(bug: Bug, say: Say): string {
+function oftenText(bug: Bug, t: Translate): string {
   const { shown, runs, failure } = bug;
   const tests = bug.tests.filter((test) => test !== shortTest);
   const names =
     tests.length > maxNamed
-      ? [...tests.slice(0, maxNamed - 1), say("{0} more tests", tests.length - maxNamed + 1)]
+      ? [...tests.slice(0, maxNamed - 1), t("{0} more tests", tests.length - maxNamed + 1)]
       : tests;
   if (bug.kind === "short") {
     return tests.length === 0
-      ? say("In {0} of {1} short runs. Seed: {2}", shown, runs, bug.failure.seed)
-      : say(
+      ? t("In {0} of {1} short runs. Seed: {2}", shown, runs, bug.failure.seed)
+      : t(
           "In {0} of {1} short runs, and in {2}. Seed: {3}",
           shown,
           runs,
-          joined(names, say),
+          joined(names, t),
           bug.failure.seed,
         );
   }
-  const often = say("In {0} of {1} runs of {2}.", shown, runs, joined(names, say));
-  if (failure.seed === null) return `${often} ${say("It has appeared only in real time.")}`;
-  return `${often} ${say("Shortest seed: {0} ({1}\u00A0s).", failure.seed, failure.seconds.toFixed(1))}`;
+  const often = t("In {0} of {1} runs of {2}.", shown, runs, joined(names, t));
+  if (failure.seed === null) return `${often} ${t("It has appeared only in real time.")}`;
+  return `${often} ${t("Shortest seed: {0} ({1}\u00A0s).", failure.seed, failure.seconds.toFixed(1))}`;
 }

@@ -2,7 +2,7 @@ import { unreachable } from "../../../raft/index.ts";
 import type { ServiceDiagnosis } from "../../../rules/index.ts";
 import { serviceOfBug, type BugExample } from "../../../rules/lab-check/index.ts";
 import { serviceHeading, symptomTexts } from "../diagnosis-words.ts";
-import type { Say } from "../say.ts";
+import type { Translate } from "../translate.ts";
 
 /** What the replay of a bug's run says in a lab on top of Raft. */
 export interface WordedService {
@@ -16,27 +16,27 @@ export interface WordedService {
   } | null;
 }
 
-export function wordedService(bug: BugExample, say: Say): WordedService {
+export function wordedService(bug: BugExample, t: Translate): WordedService {
   const service = serviceOfBug(bug);
   if (service === undefined) return { whose: "", calls: null };
   const { diagnosis } = bug.failure;
-  const notes = [...symptomTexts(diagnosis, say), ...service.notes];
-  const calls = { heading: serviceHeading(diagnosis, say), stories: service.requests, notes };
-  return { whose: whoseText(service, say), calls };
+  const notes = [...symptomTexts(diagnosis, t), ...service.notes];
+  const calls = { heading: serviceHeading(diagnosis, t), stories: service.requests, notes };
+  return { whose: whoseText(service, t), calls };
 }
 
-function whoseText({ raft }: ServiceDiagnosis, say: Say): string {
+function whoseText({ raft }: ServiceDiagnosis, t: Translate): string {
   switch (raft) {
     case "held":
-      return say("No rule of Raft was broken in this run.");
+      return t("No rule of Raft was broken in this run.");
     case "partlyJudged":
-      return say("No rule of Raft is known to be broken in this run.");
+      return t("No rule of Raft is known to be broken in this run.");
     case "suspect":
-      return say("The bug may be in your Raft:");
+      return t("The bug may be in your Raft:");
     case "broken":
-      return say("Look at your Raft first:");
+      return t("Look at your Raft first:");
     case "brokenToo":
-      return say("Your Raft broke a rule, too, but this bug is in the service:");
+      return t("Your Raft broke a rule, too, but this bug is in the service:");
     default:
       return unreachable(raft);
   }

@@ -6,34 +6,34 @@ import type { Words } from "./words.ts";
 export function answerText(answer: Answer, words: Words): string {
   switch (answer.kind) {
     case "committed":
-      return words.say("Entry {0} is committed in term {1}.", answer.index, answer.term);
+      return words.t("Entry {0} is committed in term {1}.", answer.index, answer.term);
     case "superseded":
-      return words.say(
+      return words.t(
         "The command was not applied: another leader's entry {0} was committed instead. Submit it again.",
         answer.index,
       );
     case "notLeader":
       return answer.leaderId === null
-        ? words.say("It is not the leader, and does not know who is.")
-        : words.say("It is not the leader; {0} is.", words.nameOf(answer.leaderId));
+        ? words.t("It is not the leader, and does not know who is.")
+        : words.t("It is not the leader; {0} is.", words.nameOf(answer.leaderId));
     case "sessionExpired":
-      return words.say(
+      return words.t(
         "This command is too old: the cluster no longer remembers whether it was applied.",
       );
     case "busy":
-      return words.say("The leader is not accepting entries right now. Try again in a moment.");
+      return words.t("The leader is not accepting entries right now. Try again in a moment.");
     case "read":
-      return words.say("The value was read as of entry {0}.", answer.index);
+      return words.t("The value was read as of entry {0}.", answer.index);
     case "confirmed":
       return answer.value === undefined
-        ? words.say("The node confirmed the write.")
-        : words.say("The node has answered the read.");
+        ? words.t("The node confirmed the write.")
+        : words.t("The node has answered the read.");
     case "readRefused":
       return answer.leaderId === null
-        ? words.say(
+        ? words.t(
             "The read failed: the node knows of no leader that could confirm the latest value.",
           )
-        : words.say(
+        : words.t(
             "The read failed: {0} did not confirm the latest value in time.",
             words.nameOf(answer.leaderId),
           );
@@ -46,23 +46,23 @@ export function answerText(answer: Answer, words: Words): string {
 export function transferText(outcome: TransferOutcome, words: Words): string {
   switch (outcome.kind) {
     case "steppedDown":
-      return words.say(
+      return words.t(
         "{0} was asked to start an election, and a new term has begun.",
         words.nameOf(outcome.to),
       );
     case "timedOut":
-      return words.say(
+      return words.t(
         "{0} did not start an election in time, so the leader stays in office.",
         words.nameOf(outcome.to),
       );
     case "replaced":
-      return words.say("A newer leadership transfer replaced this one.");
+      return words.t("A newer leadership transfer replaced this one.");
     case "notLeader":
       return outcome.leaderId === null
-        ? words.say("It is not the leader, and does not know who is.")
-        : words.say("It is not the leader; {0} is.", words.nameOf(outcome.leaderId));
+        ? words.t("It is not the leader, and does not know who is.")
+        : words.t("It is not the leader; {0} is.", words.nameOf(outcome.leaderId));
     case "noPeer":
-      return words.say("{0} is already the leader.", words.nameOf(outcome.to));
+      return words.t("{0} is already the leader.", words.nameOf(outcome.to));
     default:
       return unreachable(outcome);
   }
@@ -72,21 +72,21 @@ export function transferText(outcome: TransferOutcome, words: Words): string {
 export function membershipText(outcome: MembershipOutcome, words: Words): string {
   switch (outcome.kind) {
     case "done":
-      return words.say("The new configuration is committed.");
+      return words.t("The new configuration is committed.");
     case "steppedDown":
-      return words.say(
+      return words.t(
         "The leader changed in the meantime. The new leader may still finish the change. Look at the nodes, then try again.",
       );
     case "timedOut":
-      return words.say("{0} did not respond, so it was not added.", words.nameOf(outcome.node));
+      return words.t("{0} did not respond, so it was not added.", words.nameOf(outcome.node));
     case "busy":
-      return words.say("Another change is in progress. Try again when it has finished.");
+      return words.t("Another change is in progress. Try again when it has finished.");
     case "noVoters":
-      return words.say("No voter would be left.");
+      return words.t("No voter would be left.");
     case "notLeader":
       return outcome.leaderId === null
-        ? words.say("It is not the leader, and does not know who is.")
-        : words.say("It is not the leader; {0} is.", words.nameOf(outcome.leaderId));
+        ? words.t("It is not the leader, and does not know who is.")
+        : words.t("It is not the leader; {0} is.", words.nameOf(outcome.leaderId));
     default:
       return unreachable(outcome);
   }

@@ -15,9 +15,9 @@ const entryTextLength = 200;
  * has two names: the editor's and the paper's.
  */
 export function entryText(entry: Entry, words: Words): string {
-  if (entry.kind === "noOp") return words.say("empty (no-op)");
+  if (entry.kind === "noOp") return words.t("empty (no-op)");
   if (entry.kind === "configuration") {
-    return words.say("members {0}", configurationText(entry.configuration, words));
+    return words.t("members {0}", configurationText(entry.configuration, words));
   }
   let text = shown.texts.get(entry);
   if (text === undefined) {
@@ -46,5 +46,5 @@ export function configurationText(
 }
 
 export function entriesText(count: number, words: Words): string {
-  return count === 1 ? words.say("1 entry") : words.say("{0} entries", count);
+  return count === 1 ? words.t("1 entry") : words.t("{0} entries", count);
 }

@@ -5,48 +5,48 @@ import type { Words } from "./words.ts";
 /** What a line of a played log says about a node, and who says it. */
 export function mentionText({ node, fact, by }: EventOf<"mentioned">, words: Words): string {
   const text = factText(fact, words.nameOf(node), words);
-  return by === undefined ? text : words.say("{0}, according to {1}", text, words.nameOf(by));
+  return by === undefined ? text : words.t("{0}, according to {1}", text, words.nameOf(by));
 }
 
-function factText(fact: LoggedFact, node: string, { say, nameOf }: Words): string {
+function factText(fact: LoggedFact, node: string, { t, nameOf }: Words): string {
   const inTerm = (text: string, term: Term | null) =>
-    term === null ? text : say("{0} in term {1}", text, term);
+    term === null ? text : t("{0} in term {1}", text, term);
   switch (fact.kind) {
     case "term":
-      return say("{0} is in term {1}", node, fact.term);
+      return t("{0} is in term {1}", node, fact.term);
     case "role":
-      return inTerm(hasRoleText(node, fact.role, say), fact.term);
+      return inTerm(hasRoleText(node, fact.role, t), fact.term);
     case "roleUnknown":
-      return say("The role of {0} is unknown from here on", node);
+      return t("The role of {0} is unknown from here on", node);
     case "vote": {
       const candidate = nameOf(fact.candidate);
       const text =
         candidate === node
-          ? say("{0} has voted for itself", node)
-          : say("{0} has voted for {1}", node, candidate);
+          ? t("{0} has voted for itself", node)
+          : t("{0} has voted for {1}", node, candidate);
       return inTerm(text, fact.term);
     }
     case "logEnd":
-      if (fact.index === 0) return say("{0}'s log is empty", node);
+      if (fact.index === 0) return t("{0}'s log is empty", node);
       return fact.term === null
-        ? say("{0}'s log ends at index {1}", node, fact.index)
-        : say("{0}'s log ends at index {1}, from term {2}", node, fact.index, fact.term);
+        ? t("{0}'s log ends at index {1}", node, fact.index)
+        : t("{0}'s log ends at index {1}, from term {2}", node, fact.index, fact.term);
     case "commitIndex":
-      return say("{0}'s commit index is {1}", node, fact.index);
+      return t("{0}'s commit index is {1}", node, fact.index);
     case "lastApplied":
-      return say("{0} has applied up to index {1}", node, fact.index);
+      return t("{0} has applied up to index {1}", node, fact.index);
     case "starts":
-      return say("{0} starts", node);
+      return t("{0} starts", node);
     case "stops":
-      return say("{0} stops", node);
+      return t("{0} stops", node);
     case "runs":
-      return say("{0} runs again", node);
+      return t("{0} runs again", node);
     default:
       return unreachable(fact);
   }
 }
 
-function hasRoleText(node: string, role: Role["kind"], say: Words["say"]): string {
-  if (role === "leader") return say("{0} is the leader", node);
-  return role === "candidate" ? say("{0} is a candidate", node) : say("{0} is a follower", node);
+function hasRoleText(node: string, role: Role["kind"], t: Words["t"]): string {
+  if (role === "leader") return t("{0} is the leader", node);
+  return role === "candidate" ? t("{0} is a candidate", node) : t("{0} is a follower", node);
 }

@@ -5,7 +5,7 @@ import type { Words } from "./words.ts";
 
 export function messageText(message: Message, id: number, words: Words): string {
   const [from, to] = [words.nameOf(message.from), words.nameOf(message.to)];
-  return words.say(
+  return words.t(
     "{0} → {1}, message {2} in term {3}: {4}",
     from,
     to,
@@ -19,33 +19,31 @@ export function messageText(message: Message, id: number, words: Words): string 
 function gist(message: Message, words: Words): string {
   switch (message.kind) {
     case "RequestVote":
-      return words.say(
+      return words.t(
         "asks for a vote; its log ends at index {0}, term {1}",
         message.lastLogIndex,
         message.lastLogTerm,
       );
     case "RequestVoteReply":
-      return message.voteGranted ? words.say("grants its vote") : words.say("denies its vote");
+      return message.voteGranted ? words.t("grants its vote") : words.t("denies its vote");
     case "PreVote":
-      return words.say(
+      return words.t(
         "asks whether it would get a vote; its log ends at index {0}, term {1}",
         message.lastLogIndex,
         message.lastLogTerm,
       );
     case "PreVoteReply":
-      return message.voteGranted
-        ? words.say("would vote for it")
-        : words.say("would not vote for it");
+      return message.voteGranted ? words.t("would vote for it") : words.t("would not vote for it");
     case "TimeoutNow":
-      return words.say("transfers leadership");
+      return words.t("transfers leadership");
     case "InstallSnapshot":
       return message.done
-        ? words.say("the last chunk of a snapshot up to entry {0}", message.lastIncludedIndex)
-        : words.say("a chunk of a snapshot up to entry {0}", message.lastIncludedIndex);
+        ? words.t("the last chunk of a snapshot up to entry {0}", message.lastIncludedIndex)
+        : words.t("a chunk of a snapshot up to entry {0}", message.lastIncludedIndex);
     case "InstallSnapshotReply":
       return message.outcome.kind === "installed"
-        ? words.say("has the snapshot up to entry {0}", message.lastIncludedIndex)
-        : words.say(
+        ? words.t("has the snapshot up to entry {0}", message.lastIncludedIndex)
+        : words.t(
             "needs the snapshot up to entry {0} from character {1} on",
             message.lastIncludedIndex,
             message.outcome.offset,
@@ -53,8 +51,8 @@ function gist(message: Message, words: Words): string {
     case "AppendEntries": {
       const { entries, prevLogIndex, leaderCommit } = message;
       return entries.length === 0
-        ? words.say("a heartbeat; the commit index is {0}", leaderCommit)
-        : words.say(
+        ? words.t("a heartbeat; the commit index is {0}", leaderCommit)
+        : words.t(
             "{0} to append after entry {1}",
             entriesText(entries.length, words),
             prevLogIndex,
@@ -63,15 +61,15 @@ function gist(message: Message, words: Words): string {
     case "AppendEntriesReply": {
       const { outcome } = message;
       return outcome.success
-        ? words.say("the logs match up to index {0}", outcome.matchIndex)
-        : words.say("rejects the request at index {0}", outcome.prevLogIndex);
+        ? words.t("the logs match up to index {0}", outcome.matchIndex)
+        : words.t("rejects the request at index {0}", outcome.prevLogIndex);
     }
     case "ReadIndex":
-      return words.say("asks which entries it must apply before it reads");
+      return words.t("asks which entries it must apply before it reads");
     case "ReadIndexReply":
       return message.index === null
-        ? words.say("is not the leader, so it cannot confirm the read")
-        : words.say("allows the read once entry {0} is applied", message.index);
+        ? words.t("is not the leader, so it cannot confirm the read")
+        : words.t("allows the read once entry {0} is applied", message.index);
     default:
       return unreachable(message);
   }
@@ -81,41 +79,41 @@ function gist(message: Message, words: Words): string {
 export function messageLabel(message: Message, words: Words): string {
   switch (message.kind) {
     case "RequestVote":
-      return words.say("last {0}/t{1}", message.lastLogIndex, message.lastLogTerm);
+      return words.t("last {0}/t{1}", message.lastLogIndex, message.lastLogTerm);
     case "RequestVoteReply":
-      return message.voteGranted ? words.say("vote granted") : words.say("vote refused");
+      return message.voteGranted ? words.t("vote granted") : words.t("vote refused");
     case "PreVote":
-      return words.say("last {0}/t{1}", message.lastLogIndex, message.lastLogTerm);
+      return words.t("last {0}/t{1}", message.lastLogIndex, message.lastLogTerm);
     case "PreVoteReply":
-      return message.voteGranted ? words.say("would vote") : words.say("would not vote");
+      return message.voteGranted ? words.t("would vote") : words.t("would not vote");
     case "TimeoutNow":
-      return words.say("time out now");
+      return words.t("time out now");
     case "InstallSnapshot":
-      return words.say("snapshot up to {0}", message.lastIncludedIndex);
+      return words.t("snapshot up to {0}", message.lastIncludedIndex);
     case "InstallSnapshotReply":
       return message.outcome.kind === "installed"
-        ? words.say("match {0}", message.lastIncludedIndex)
-        : words.say("needs offset {0}", message.outcome.offset);
+        ? words.t("match {0}", message.lastIncludedIndex)
+        : words.t("needs offset {0}", message.outcome.offset);
     case "AppendEntries": {
       const { prevLogIndex, entries } = message;
       const first = prevLogIndex + 1;
-      if (entries.length === 0) return words.say("heartbeat");
+      if (entries.length === 0) return words.t("heartbeat");
       return entries.length === 1
-        ? words.say("entry {0}", first)
-        : words.say("entries {0} to {1}", first, prevLogIndex + entries.length);
+        ? words.t("entry {0}", first)
+        : words.t("entries {0} to {1}", first, prevLogIndex + entries.length);
     }
     case "AppendEntriesReply": {
       const { outcome } = message;
       return outcome.success
-        ? words.say("match {0}", outcome.matchIndex)
-        : words.say("rejected at {0}", outcome.prevLogIndex);
+        ? words.t("match {0}", outcome.matchIndex)
+        : words.t("rejected at {0}", outcome.prevLogIndex);
     }
     case "ReadIndex":
-      return words.say("read?");
+      return words.t("read?");
     case "ReadIndexReply":
       return message.index === null
-        ? words.say("read refused")
-        : words.say("read at {0}", message.index);
+        ? words.t("read refused")
+        : words.t("read at {0}", message.index);
     default:
       return unreachable(message);
   }
@@ -192,15 +190,15 @@ function fields(
 export function dropText(reason: LossCause, words: Words): string {
   switch (reason) {
     case "lost":
-      return words.say("the network dropped it");
+      return words.t("the network dropped it");
     case "cut":
-      return words.say("the link is cut");
+      return words.t("the link is cut");
     case "down":
-      return words.say("the receiver is down");
+      return words.t("the receiver is down");
     case "disconnected":
-      return words.say("the connection broke");
+      return words.t("the connection broke");
     case "byHand":
-      return words.say("dropped by hand");
+      return words.t("dropped by hand");
     default:
       return unreachable(reason);
   }

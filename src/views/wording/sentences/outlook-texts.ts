@@ -9,15 +9,15 @@ export function outlookTexts(coming: readonly Coming[], words: Words): readonly 
 }
 
 function textsOf(coming: Coming, words: Words): readonly Outlook[] {
-  const { say, nameOf } = words;
+  const { t, nameOf } = words;
   switch (coming.kind) {
     case "down":
-      return [line("§5.5", say("{0} stays down until it is restarted.", nameOf(coming.node)))];
+      return [line("§5.5", t("{0} stays down until it is restarted.", nameOf(coming.node)))];
     case "arrives":
       return [arrivalText(coming, words)];
     case "renewed": {
       const { node, arrival } = coming;
-      const text = say(
+      const text = t(
         "{0} hears from {1} and resets its election timer.",
         nameOf(node),
         nameOf(arrival.from),
@@ -27,8 +27,8 @@ function textsOf(coming: Coming, words: Words): readonly Outlook[] {
     case "stands": {
       const { node, term, at, asks } = coming;
       const text = asks
-        ? say("{0} asks who would vote for it, unless it hears from a leader first.", nameOf(node))
-        : say(
+        ? t("{0} asks who would vote for it, unless it hears from a leader first.", nameOf(node))
+        : t(
             "{0} becomes a candidate in term {1}, unless it hears from a leader first.",
             nameOf(node),
             term,
@@ -36,13 +36,11 @@ function textsOf(coming: Coming, words: Words): readonly Outlook[] {
       return [line(asks ? "dissertation §9.6" : "§5.2", text, at)];
     }
     case "learns":
-      return [
-        line("§6", say("{0} never becomes a candidate: it has no vote.", nameOf(coming.node))),
-      ];
+      return [line("§6", t("{0} never becomes a candidate: it has no vote.", nameOf(coming.node)))];
     case "needsVotes":
       return [line("§5.2", votesText(coming.node, coming.missing, words))];
     case "cannotWin": {
-      const text = say(
+      const text = t(
         "{0} can no longer win term {1}: too few nodes can still vote for it.",
         nameOf(coming.node),
         coming.term,
@@ -53,7 +51,7 @@ function textsOf(coming: Coming, words: Words): readonly Outlook[] {
       return copiesTexts(coming, words);
     case "needsOwnEntry": {
       const { leader, first, term } = coming;
-      const text = say(
+      const text = t(
         "Entry {0} is from an earlier term, so it commits only with the first entry that {1} appends in term {2}.",
         first,
         nameOf(leader),
@@ -64,7 +62,7 @@ function textsOf(coming: Coming, words: Words): readonly Outlook[] {
     case "cutOff":
       return cutOffTexts(coming, words);
     case "outdated": {
-      const text = say(
+      const text = t(
         "{0} stays leader until it learns that another node is in term {1}.",
         nameOf(coming.leader),
         coming.term,
@@ -72,17 +70,15 @@ function textsOf(coming: Coming, words: Words): readonly Outlook[] {
       return [line("§5.1", text)];
     }
     case "idle":
-      return [
-        line("§5.3", say("Nothing, until a client sends a request or a node or link fails.")),
-      ];
+      return [line("§5.3", t("Nothing, until a client sends a request or a node or link fails."))];
     case "needsNodes":
       return [line("§5.1", namesOrCount(coming.count, words))];
     case "apart":
-      return [line("§5.1", say("Nothing: no node can reach a majority until links are healed."))];
+      return [line("§5.1", t("Nothing: no node can reach a majority until links are healed."))];
     case "final":
       return finalTexts(coming.index, coming.unaware, words);
     case "replaced": {
-      const text = say(
+      const text = t(
         "It will be replaced once {0} replicates its own entry {1}.",
         nameOf(coming.leader),
         coming.index,
@@ -96,51 +92,41 @@ function textsOf(coming: Coming, words: Words): readonly Outlook[] {
 
 function arrivalText(
   { node, was, arrival }: Extract<Coming, { readonly kind: "arrives" }>,
-  { say, nameOf }: Words,
+  { t, nameOf }: Words,
 ): Outlook {
   const [name, from] = [nameOf(node), nameOf(arrival.from)];
   const { at, role, term, commitIndex } = arrival;
   if (role === "leader" && was.role !== "leader") {
-    return line("§5.2", say("{0} wins term {1} when {2}'s vote arrives.", name, term, from), at);
+    return line("§5.2", t("{0} wins term {1} when {2}'s vote arrives.", name, term, from), at);
   }
   if (role === "candidate" && was.role !== "candidate") {
-    const text = say(
-      "{0} becomes a candidate in term {1} when it hears from {2}.",
-      name,
-      term,
-      from,
-    );
+    const text = t("{0} becomes a candidate in term {1} when it hears from {2}.", name, term, from);
     return line("§5.2", text, at);
   }
   if (role === "follower" && was.role !== "follower") {
-    const text = say(
-      "{0} becomes a follower in term {1} when it hears from {2}.",
-      name,
-      term,
-      from,
-    );
+    const text = t("{0} becomes a follower in term {1} when it hears from {2}.", name, term, from);
     return line("§5.1", text, at);
   }
   if (term > was.term) {
-    return line("§5.1", say("{0} moves to term {1} when it hears from {2}.", name, term, from), at);
+    return line("§5.1", t("{0} moves to term {1} when it hears from {2}.", name, term, from), at);
   }
   const text =
     role === "leader"
-      ? say("{0} commits up to entry {1} when {2} acknowledges it.", name, commitIndex, from)
-      : say("{0} learns from {2} that entries up to {1} are committed.", name, commitIndex, from);
+      ? t("{0} commits up to entry {1} when {2} acknowledges it.", name, commitIndex, from)
+      : t("{0} learns from {2} that entries up to {1} are committed.", name, commitIndex, from);
   return line("§5.3", text, at);
 }
 
 function votesText(node: NodeId, { count, of }: Missing, words: Words): string {
-  const { say, nameOf } = words;
+  const { t, nameOf } = words;
   const [name, names] = [nameOf(node), listed(of, words)];
   if (count === null) {
-    return say("{0} wins once majorities of both the old and the new members vote for it.", name);
+    return t("{0} wins once majorities of both the old and the new members vote for it.", name);
   }
-  if (count === of.length) return say("{0} wins as soon as it gets a vote from {1}.", name, names);
+  if (count === of.length) return t("{0} wins as soon as it gets a vote from {1}.", name, names);
   return count === 1
-    ? say("{0} wins with one more vote, from any of {1}.", name, names)
-    : say("{0} wins with {1} more votes, from any of {2}.", name, count, names);
+    ? t("{0} wins with one more vote, from any of {1}.", name, names)
+    : t("{0} wins with {1} more votes, from any of {2}.", name, count, names);
 }
 
 function copiesTexts(
@@ -149,23 +135,23 @@ function copiesTexts(
 ): readonly Outlook[] {
   const copies = line("§5.3", copiesText(index, words.nameOf(leader), missing, words));
   if (first === index) return [copies];
-  const text = words.say("This also commits the earlier entries, starting at entry {0}.", first);
+  const text = words.t("This also commits the earlier entries, starting at entry {0}.", first);
   return [copies, line("§5.4.2", text)];
 }
 
 /** A copy counts only after the leader has heard of it. */
 function copiesText(index: number, leader: string, { count, of }: Missing, words: Words): string {
-  const { say } = words;
+  const { t } = words;
   const names = listed(of, words);
   if (count === null) {
-    return say(
+    return t(
       "Entry {0} is committed as soon as {1} learns that majorities of both the old and the new members have stored it.",
       index,
       leader,
     );
   }
   if (count === of.length) {
-    return say(
+    return t(
       "Entry {0} is committed as soon as {1} learns that it is also stored on {2}.",
       index,
       leader,
@@ -173,13 +159,13 @@ function copiesText(index: number, leader: string, { count, of }: Missing, words
     );
   }
   return count === 1
-    ? say(
+    ? t(
         "Entry {0} is committed as soon as {1} learns that one of {2} has also stored it.",
         index,
         leader,
         names,
       )
-    : say(
+    : t(
         "Entry {0} is committed as soon as {1} learns that {2} of {3} have also stored it.",
         index,
         leader,
@@ -190,15 +176,15 @@ function copiesText(index: number, leader: string, { count, of }: Missing, words
 
 function cutOffTexts(
   { leader, by, stepsDown }: Extract<Coming, { readonly kind: "cutOff" }>,
-  { say, nameOf }: Words,
+  { t, nameOf }: Words,
 ): readonly Outlook[] {
   const name = nameOf(leader);
   const text =
     by === "links"
-      ? say("{0} cannot commit until it can reach a majority again.", name)
-      : say("{0} cannot commit until more nodes are up.", name);
+      ? t("{0} cannot commit until it can reach a majority again.", name)
+      : t("{0} cannot commit until more nodes are up.", name);
   if (!stepsDown) return [line("§5.3", text)];
-  const then = say(
+  const then = t(
     "{0} steps down if it does not hear from a majority within an election timeout.",
     name,
   );
@@ -207,15 +193,15 @@ function cutOffTexts(
 
 function namesOrCount(
   count: Extract<Coming, { readonly kind: "needsNodes" }>["count"],
-  { say }: Words,
+  { t }: Words,
 ): string {
   if (count === null) {
-    return say("Nothing, until majorities of both the old and the new members are up.");
+    return t("Nothing, until majorities of both the old and the new members are up.");
   }
   const { up, of, needed } = count;
   return needed - up === 1
-    ? say("Nothing, until one more node is up ({0} of {1} now; a majority is {2}).", up, of, needed)
-    : say(
+    ? t("Nothing, until one more node is up ({0} of {1} now; a majority is {2}).", up, of, needed)
+    : t(
         "Nothing, until {3} more nodes are up ({0} of {1} now; a majority is {2}).",
         up,
         of,
@@ -225,18 +211,18 @@ function namesOrCount(
 }
 
 function finalTexts(index: number, unaware: readonly NodeId[], words: Words): readonly Outlook[] {
-  const { say } = words;
-  const stays = line("§5.4.1", say("Nothing: entry {0} is committed, so it is permanent.", index));
+  const { t } = words;
+  const stays = line("§5.4.1", t("Nothing: entry {0} is committed, so it is permanent.", index));
   if (unaware.length === 0) return [stays];
   const names = listed(unaware, words);
   return [
     stays,
-    line("§5.3", say("{0} will learn of the commit from the leader's next message.", names)),
+    line("§5.3", t("{0} will learn of the commit from the leader's next message.", names)),
   ];
 }
 
-function listed(nodes: readonly NodeId[], { nameOf, say }: Words): string {
-  return joined(nodes.map(nameOf), say);
+function listed(nodes: readonly NodeId[], { nameOf, t }: Words): string {
+  return joined(nodes.map(nameOf), t);
 }
 
 function line(section: string, text: string, at: number | null = null): Outlook {

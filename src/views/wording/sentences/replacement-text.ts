@@ -9,31 +9,27 @@ const commandLength = 40;
 
 /** What became of commands that vanished from a node's log, as a sentence. */
 export function replacementText({ node, fate, commands }: Replacement, words: Words): string {
-  const { say } = words;
+  const { t } = words;
   const named = commands.length > maxNamed ? commands.slice(0, maxNamed - 1) : commands;
   const texts = named.map(({ entry }) => commandText(entry.command, commandLength));
   const others = commands.length - named.length;
-  const what = joined(others === 0 ? texts : [...texts, say("{0} more commands", others)], say);
+  const what = joined(others === 0 ? texts : [...texts, t("{0} more commands", others)], t);
   const [name, isOne] = [words.nameOf(node), commands.length === 1];
   switch (fate) {
     case "neverCommitted":
       return isOne
-        ? say("{0} was never committed, and was replaced on {1}.", what, name)
-        : say("{0} were never committed, and were replaced on {1}.", what, name);
+        ? t("{0} was never committed, and was replaced on {1}.", what, name)
+        : t("{0} were never committed, and were replaced on {1}.", what, name);
     case "resubmitted":
       return isOne
-        ? say(
-            "{0} was replaced on {1}, but the client had resent it to a newer leader.",
-            what,
-            name,
-          )
-        : say("{0} were replaced on {1}, but had been resent to a newer leader.", what, name);
+        ? t("{0} was replaced on {1}, but the client had resent it to a newer leader.", what, name)
+        : t("{0} were replaced on {1}, but had been resent to a newer leader.", what, name);
     case "committed":
       return isOne
-        ? say("{0} was committed, but {1} deleted it from its log.", what, name)
-        : say("{0} were committed, but {1} deleted them from its log.", what, name);
+        ? t("{0} was committed, but {1} deleted it from its log.", what, name)
+        : t("{0} were committed, but {1} deleted them from its log.", what, name);
     case "unknown":
-      return say("{1} deleted {0} from its log.", what, name);
+      return t("{1} deleted {0} from its log.", what, name);
     default:
       return unreachable(fate);
   }

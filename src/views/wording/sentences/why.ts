@@ -27,9 +27,9 @@ function observedTexts(
   { index, entry, copies, verdict }: EntryStanding,
   words: Words,
 ): readonly CitedSentence[] {
-  if (entry === null) return [{ text: words.say("No log has an entry {0}.", index), section: "" }];
+  if (entry === null) return [{ text: words.t("No log has an entry {0}.", index), section: "" }];
   const holders = copies.filter(({ what }) => what.kind === "saved" || what.kind === "saving");
-  const where = words.say(
+  const where = words.t(
     "Entry {0} of term {1} is in {2} of {3} logs: {4}.",
     index,
     entry.term,
@@ -42,8 +42,8 @@ function observedTexts(
   );
   const commit =
     verdict.kind === "committed"
-      ? words.say("Nodes that know it is committed: {0}.", listed(verdict.knownBy, words))
-      : words.say("The recording does not show that the entry is committed.");
+      ? words.t("Nodes that know it is committed: {0}.", listed(verdict.knownBy, words))
+      : words.t("The recording does not show that the entry is committed.");
   const others = copies.filter(({ what }) => what.kind === "lacks" || what.kind === "conflicts");
   return [
     { text: where, section: "§5.3" },
@@ -61,7 +61,7 @@ function whereTexts(standing: EntryStanding, words: Words): readonly CitedSenten
   if (count === 0) {
     return [
       {
-        text: words.say("Entry {0} of term {1} is not on any disk yet.", index, entry.term),
+        text: words.t("Entry {0} of term {1} is not on any disk yet.", index, entry.term),
         section: "§5.3",
       },
     ];
@@ -69,7 +69,7 @@ function whereTexts(standing: EntryStanding, words: Words): readonly CitedSenten
   if (joint !== null) return [jointText(index, entry.term, joint, names, words)];
   const text =
     count >= needed
-      ? words.say(
+      ? words.t(
           "Entry {0} of term {1} is stored on {2} of {3} nodes, a majority: {4}.",
           index,
           entry.term,
@@ -77,7 +77,7 @@ function whereTexts(standing: EntryStanding, words: Words): readonly CitedSenten
           all,
           names,
         )
-      : words.say(
+      : words.t(
           "Entry {0} of term {1} is stored on {2} of {3} nodes: {5}. A majority is {4}.",
           index,
           entry.term,
@@ -97,7 +97,7 @@ function jointText(
   names: string,
   words: Words,
 ): CitedSentence {
-  const text = words.say(
+  const text = words.t(
     "Entry {0} of term {1} is stored on {2} of {3} new members ({4} needed) and on {5} of {6} old members ({7} needed): {8}.",
     index,
     term,
@@ -114,7 +114,7 @@ function jointText(
 
 /** What the leader of a joint configuration still waits for. */
 function jointVerdict(leader: NodeId, words: Words): readonly CitedSentence[] {
-  const text = words.say(
+  const text = words.t(
     "It is not committed yet: the leader, {0}, needs majorities of both the new and the old members.",
     words.nameOf(leader),
   );
@@ -133,7 +133,7 @@ function verdictTexts(
       if (standing.joint !== null) return jointVerdict(verdict.leader, words);
       return [
         {
-          text: words.say(
+          text: words.t(
             "It is not committed: the leader, {0}, has counted {1} of the {2} copies it needs and keeps replicating it.",
             words.nameOf(verdict.leader),
             verdict.acknowledged.length,
@@ -146,7 +146,7 @@ function verdictTexts(
       if (standing.joint !== null) return jointVerdict(verdict.leader, words);
       return [
         {
-          text: words.say(
+          text: words.t(
             "It is not committed yet: the leader, {0}, has acknowledgements for {1} of the {2} copies it needs.",
             words.nameOf(verdict.leader),
             verdict.acknowledged.length,
@@ -165,7 +165,7 @@ function verdictTexts(
     case "leaderLacks":
       return [
         {
-          text: words.say(
+          text: words.t(
             "The leader, {0}, has no entry {1}. The entry that other nodes have there is not committed, and the leader's next entries can replace it.",
             words.nameOf(verdict.leader),
             standing.index,
@@ -176,14 +176,14 @@ function verdictTexts(
     case "noLeader":
       return [
         {
-          text: words.say(
+          text: words.t(
             "There is no leader to commit it. The next leader may keep it or replace it.",
           ),
           section: "§5.2",
         },
       ];
     case "nowhere":
-      return [{ text: words.say("No log has an entry {0}.", standing.index), section: "" }];
+      return [{ text: words.t("No log has an entry {0}.", standing.index), section: "" }];
     default:
       return unreachable(verdict);
   }
@@ -195,12 +195,12 @@ function committedTexts(
   words: Words,
 ): readonly CitedSentence[] {
   const known = {
-    text: words.say("Nodes that know it is committed: {0}.", listed(knownBy, words)),
+    text: words.t("Nodes that know it is committed: {0}.", listed(knownBy, words)),
     section: "§5.3",
   };
   const lasting = {
     // Not every leader after the entry's own term: one may have been elected before the commit (Figure 8).
-    text: words.say(
+    text: words.t(
       "Every future leader will have it: a candidate without it cannot win a majority.",
     ),
     section: "§5.4.1",
@@ -211,7 +211,7 @@ function committedTexts(
 function howText({ kind, by, term, index }: HowCommitted, words: Words): CitedSentence {
   return kind === "counted"
     ? {
-        text: words.say(
+        text: words.t(
           "It is committed: {0} created it as leader of term {1} and replicated it on a majority.",
           words.nameOf(by),
           term,
@@ -219,7 +219,7 @@ function howText({ kind, by, term, index }: HowCommitted, words: Words): CitedSe
         section: "§5.3",
       }
     : {
-        text: words.say(
+        text: words.t(
           "It is committed: {0}, leader of term {1}, replicated its own entry {2} on a majority, which also commits all earlier entries.",
           words.nameOf(by),
           term,
@@ -236,7 +236,7 @@ function olderTermTexts(
   term: Term,
   words: Words,
 ): readonly CitedSentence[] {
-  const rule = words.say(
+  const rule = words.t(
     "It is not committed: it is from term {0}, and {1} is the leader of term {2}. A leader counts copies only for entries from its own term.",
     term,
     leader,
@@ -244,11 +244,11 @@ function olderTermTexts(
   );
   const remedy =
     ownEntry === null
-      ? words.say(
+      ? words.t(
           "{0} has no entry from its own term yet. Committing the first one will commit this entry too.",
           leader,
         )
-      : words.say(
+      : words.t(
           "It is committed as soon as a majority has entry {0}, the first from term {1}.",
           ownEntry,
           leaderTerm,
@@ -274,20 +274,20 @@ function copiesTexts(copies: readonly Copy[], words: Words): readonly CitedSente
     if (reason === null || alike.length === 1) return copyTexts(copy, words);
     if (alike[0] !== copy) return [];
     const names = alike.map(({ node }) => words.nameOf(node));
-    return [commonText(reason, joined(names, words.say), words)];
+    return [commonText(reason, joined(names, words.t), words)];
   });
 }
 
 function commonText(reason: CommonReason, names: string, words: Words): CitedSentence {
   switch (reason) {
     case "down":
-      return { text: words.say("{0} are down and do not have it.", names), section: "§5.5" };
+      return { text: words.t("{0} are down and do not have it.", names), section: "§5.5" };
     case "cut": {
-      const text = words.say("{0} do not have it: their links from the leader are cut.", names);
+      const text = words.t("{0} do not have it: their links from the leader are cut.", names);
       return { text, section: "§5.3" };
     }
     case "coming":
-      return { text: words.say("It is on its way to {0}.", names), section: "§5.3" };
+      return { text: words.t("It is on its way to {0}.", names), section: "§5.3" };
     default:
       return unreachable(reason);
   }
@@ -302,32 +302,32 @@ function copyTexts({ node, isUp, what }: Copy, words: Words): readonly CitedSent
       return [
         {
           text: isUp
-            ? words.say("{0} is still saving it, so its copy does not count yet.", name)
-            : words.say("{0} went down before saving it.", name),
+            ? words.t("{0} is still saving it, so its copy does not count yet.", name)
+            : words.t("{0} went down before saving it.", name),
           section: "§5.3",
         },
       ];
     case "conflicts":
       return [
         {
-          text: words.say("{0} has a different entry there, from term {1}.", name, what.term),
+          text: words.t("{0} has a different entry there, from term {1}.", name, what.term),
           section: "§5.3",
         },
       ];
     case "lacks": {
       const { isCut, isComing, nextIndex } = what;
       if (!isUp)
-        return [{ text: words.say("{0} is down and does not have it.", name), section: "§5.5" }];
+        return [{ text: words.t("{0} is down and does not have it.", name), section: "§5.5" }];
       if (isCut) {
-        const text = words.say("{0} does not have it: its link from the leader is cut.", name);
+        const text = words.t("{0} does not have it: its link from the leader is cut.", name);
         return [{ text, section: "§5.3" }];
       }
-      if (isComing) return [{ text: words.say("It is on its way to {0}.", name), section: "§5.3" }];
+      if (isComing) return [{ text: words.t("It is on its way to {0}.", name), section: "§5.3" }];
       if (nextIndex === null)
-        return [{ text: words.say("{0} does not have it.", name), section: "§5.3" }];
+        return [{ text: words.t("{0} does not have it.", name), section: "§5.3" }];
       return [
         {
-          text: words.say("{0} does not have it yet; its nextIndex is {1}.", name, nextIndex),
+          text: words.t("{0} does not have it yet; its nextIndex is {1}.", name, nextIndex),
           section: "§5.3",
         },
       ];

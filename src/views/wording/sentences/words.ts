@@ -1,13 +1,13 @@
 import type { Member } from "../../../cluster/index.ts";
 import type { NodeId } from "../../../raft/index.ts";
-import { sayIn, type Say } from "../index.ts";
+import { createTranslator, type Translate } from "../index.ts";
 
 /** Finds the name that users know for a node. */
 export type NameOf = (id: NodeId) => string;
 
 /** How to write texts about a run: the language, and the names of its nodes. */
 export interface Words {
-  readonly say: Say;
+  readonly t: Translate;
   readonly nameOf: NameOf;
   /** True for a student's own nodes, of which only the messages are known. */
   readonly isOwnProgram?: () => boolean;
@@ -33,4 +33,4 @@ export function inNames(text: string, { nameOf }: Words): string {
 }
 
 /** Writes a text as it is in the source, which is English. */
-export const inEnglish = sayIn({});
+export const inEnglish = createTranslator({});

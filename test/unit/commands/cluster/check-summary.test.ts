@@ -9,7 +9,7 @@ import { differenceText } from "../../../../src/commands/cluster/difference-text
 import type { Difference } from "../../../../src/sources/live/index.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 
-const words = { say: inEnglish, nameOf: (id: string) => id.replace("n", "node") };
+const words = { t: inEnglish, nameOf: (id: string) => id.replace("n", "node") };
 
 /** A difference in a file of the second node. */
 function told(ending: string, difference: Difference, firstEntry = 1): WordedDifference {

@@ -10,7 +10,7 @@ async function choosing(preferred: number, ...labels: string[]) {
   const chosen = await pickSize(
     { title: "", placeholder: "", preferred },
     {
-      say: inEnglish,
+      t: inEnglish,
       pickOne({ items, active }) {
         const wanted = labels[lists.push(items) - 1];
         return Promise.resolve(items.find(({ label }) => label === wanted) ?? active);

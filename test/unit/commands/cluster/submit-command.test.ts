@@ -23,7 +23,7 @@ test("an entry that was submitted to a cut-off leader is said to be replaced aft
     watch,
     history,
     cluster: { members, known: members },
-    words: { say: inEnglish, nameOf: namesOf(members) },
+    words: { t: inEnglish, nameOf: namesOf(members) },
     sessions: new ClientSessions(
       () => "client",
       () => 0,

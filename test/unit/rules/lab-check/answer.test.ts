@@ -9,7 +9,7 @@ import {
   type EndedRun,
   type LabCheck,
 } from "../../../../src/rules/lab-check/index.ts";
-import { sayIn, wordedAnswer } from "../../../../src/views/wording/index.ts";
+import { createTranslator, wordedAnswer } from "../../../../src/views/wording/index.ts";
 import { causeIn, checkOf, failing, passing } from "./checks.ts";
 
 const [a, b, c, c2, d] = ["TestA3A", "TestB3B", "TestC3C", "TestFigure3C", "TestD3D"] as const;
@@ -22,7 +22,7 @@ function checked(runs: readonly EndedRun[], more: Partial<LabCheck> = {}): LabCh
 }
 
 function worded(check: LabCheck) {
-  return wordedAnswer(labAnswerOf(check), sayIn({}));
+  return wordedAnswer(labAnswerOf(check), createTranslator({}));
 }
 
 const unsaved = causeIn("RequestVote", "vote-is-saved");

@@ -8,14 +8,14 @@ import {
   partOf,
   type EndedRun,
 } from "../../../../src/rules/lab-check/index.ts";
-import { sayIn, wordedAnswer } from "../../../../src/views/wording/index.ts";
+import { createTranslator, wordedAnswer } from "../../../../src/views/wording/index.ts";
 import { checkOf } from "./checks.ts";
 import { drawnTests, randomRuns } from "./random-runs.ts";
 
 function answersTo(runs: readonly EndedRun[], stopped: readonly string[]) {
   const unread = stopped.map((name) => ({ test: name, way: "own", seed: "1" }) as const);
   const answer = labAnswerOf(checkOf(drawnTests, runs, { unread }));
-  return { runs, stopped, answer, worded: wordedAnswer(answer, sayIn({})) };
+  return { runs, stopped, answer, worded: wordedAnswer(answer, createTranslator({})) };
 }
 
 function always(holds: (drawn: ReturnType<typeof answersTo>) => void): void {

@@ -475,7 +475,7 @@ test("an opened recording has the same events, findings and field names as the s
   assert.deepEqual([read.about?.run, read.problem], [recording, null]);
 });
 
-test("a check that needs events which a recording lacks says that it cannot judge the recording", async (context) => {
+test("a check that needs events which a recording lacks reports the recording as not checked", async (context) => {
   const path = join(await folderOf(context), "recorded.rafttrace");
   const observer = new Observer();
   for (const name of ["TestOne", "TestTwo"]) {

@@ -4,7 +4,7 @@ import { rules } from "../../../../src/raft/index.ts";
 import { Game } from "../../../../src/sources/scenario/index.ts";
 import { Chance } from "../../../../src/sources/simulator/index.ts";
 import { boardFrameOf, offersOf, playFrame, winOf } from "../../../../src/teaching/board/index.ts";
-import { inEnglish as say } from "../../../../src/views/wording/sentences/index.ts";
+import { inEnglish as t } from "../../../../src/views/wording/sentences/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 import {
   calm,
@@ -23,7 +23,7 @@ function effectsAfter(scene: string, moves: string): readonly string[] {
   const game = gameAfter([all, scene, never].filter((part) => part !== "").join("; "), moves, {
     isQuick: true,
   });
-  return boardFrameOf(game, say).effects.map((each) => `${each.text} ${each.section}`.trim());
+  return boardFrameOf(game, t).effects.map((each) => `${each.text} ${each.section}`.trim());
 }
 
 const submit = 'submit "x=1" to n1 as alice 1';
@@ -174,7 +174,7 @@ for (const [scene, moves, says] of refusals) {
     const game = gameAfter([all, scene, never].filter((part) => part !== "").join("; "), moves, {
       isQuick: true,
     });
-    assert.equal(boardFrameOf(game, say).board.messages.at(-1)?.says, says);
+    assert.equal(boardFrameOf(game, t).board.messages.at(-1)?.says, says);
   });
 }
 
@@ -200,11 +200,11 @@ const won: Record<keyof typeof wins, string> = {
 
 test("a win says what is true, and a game that is not won says nothing", () => {
   const said = Object.entries(wins).map(([name, [puzzle, moves]]) => {
-    const sentences = winOf(gameAfter(puzzle, moves, { isQuick: true }), say) ?? [];
+    const sentences = winOf(gameAfter(puzzle, moves, { isQuick: true }), t) ?? [];
     return [name, sentences.map((each) => each.text).join(" ")];
   });
   assert.deepEqual(Object.fromEntries(said), won);
-  assert.equal(winOf(gameAfter(wins.oneTerm[0]), say), null);
+  assert.equal(winOf(gameAfter(wins.oneTerm[0]), t), null);
 });
 
 test("the board shows the disk of a node that is down, unsaved votes, messages and clients", () => {
@@ -212,7 +212,7 @@ test("the board shows the disk of a node that is down, unsaved votes, messages a
     `${all} sync n3; node n1 log 1; elect n1 by n2; talk n1 n2; ${never}`,
     `${submit}; crash n1; deliver n1 to n3 number 1`,
   );
-  const { nodes, messages, requests } = boardFrameOf(game, say).board;
+  const { nodes, messages, requests } = boardFrameOf(game, t).board;
   const log = [
     { term: 1, text: "" },
     { term: 2, text: "no-op" },
@@ -243,13 +243,13 @@ test("the board shows the disk of a node that is down, unsaved votes, messages a
 test("a frame says why timers have stopped when the network is full", () => {
   const game = gameAfter(`allow wake lose; ${never}`);
   while (game.play("wake n1") === undefined);
-  assert.match(boardFrameOf(game, say).effects.at(-1)?.text ?? "", /fewer than 40 messages/);
+  assert.match(boardFrameOf(game, t).effects.at(-1)?.text ?? "", /fewer than 40 messages/);
 });
 
 test("a film groups steps into one frame, and can show entries by their terms alone", () => {
   const game = new Game(scenarioIn(text("by hand\nlose all to all")));
   const shown = ["wake n1", { lines: ["talk n1 n2", "lose all to all"], caption: "An election" }];
-  const frames = shown.map((frame) => playFrame(game, frame, say, { isTermsOnly: true }));
+  const frames = shown.map((frame) => playFrame(game, frame, t, { isTermsOnly: true }));
   assert.deepEqual(
     frames.map(({ move }) => move),
     ["Let node1's election timer run out", "An election"],
@@ -265,7 +265,7 @@ test("a film groups steps into one frame, and can show entries by their terms al
   );
   assert.deepEqual([last.board.nodes[1]?.log, last.board.messages], [[{ term: 1, text: "" }], []]);
   assert.deepEqual(last.marked.at(-1), { kind: "entry", node: "n2", index: 1 });
-  assert.throws(() => playFrame(game, "restart n1", say), /restart n1/);
+  assert.throws(() => playFrame(game, "restart n1", t), /restart n1/);
 });
 
 longTest(
@@ -278,8 +278,8 @@ longTest(
       const chance = new Chance(seed);
       const game = new Game(scenario, { ignoring, isQuick: true });
       for (let count = 0; count < 50; count++) {
-        const offers = offersOf(game, say);
-        const keys = boardFrameOf(game, say).board.messages.map(({ key }) => key);
+        const offers = offersOf(game, t);
+        const keys = boardFrameOf(game, t).board.messages.map(({ key }) => key);
         assert(
           offers.every(
             ({ at }) => at.kind === "node" || (at.kind === "message" && keys.includes(at.key)),
@@ -288,7 +288,7 @@ longTest(
         const newest = offers.filter(({ kind }) => kind === "deliver").slice(-3);
         const offer = chance.pick(newest.length > 0 && chance.happens(0.7) ? newest : offers);
         assert.equal(game.play(offer?.line ?? ""), undefined);
-        const frame = boardFrameOf(game, say);
+        const frame = boardFrameOf(game, t);
         const said = frame.effects.map((each) => each.text).join(" ");
         assert.equal(frame.move, offer?.description);
         assert(said !== "" && !/\{\d\}|\bn\d|undefined/.test(said), `${offer?.line}: ${said}`);

@@ -10,7 +10,7 @@ import { defaultTask, markSubmission } from "../../../../src/teaching/marking/in
 import { labQuestions, saveAnswers, writeReport } from "../../../../src/teaching/report/index.ts";
 import type { Checklist } from "../../../../src/views/checklist/index.ts";
 import { ListState } from "../../../../src/views/checklist/list-state.ts";
-import { sayIn } from "../../../../src/views/wording/index.ts";
+import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { fileOf } from "../../../marking/practice-class.ts";
 import { playedLab } from "../../../support/played-lab.ts";
 import { longTest } from "../../../support/long-test.ts";
@@ -45,7 +45,7 @@ test("in Restricted Mode, one button asks for trust in place of all that need it
 
   const progress = await judgeLab(one.places);
   const movesWith = (...projects: NonNullable<WindowSituation["projects"]>) => [
-    ...checklistOf(progress, { ...now, projects }, sayIn({})).moves.values(),
+    ...checklistOf(progress, { ...now, projects }, createTranslator({})).moves.values(),
   ];
   const others = [{ kind: "startSimulation" }, { kind: "takeTour" }];
   const after = (start: object | null) => [{ kind: "manageTrust", start }, ...others];
@@ -65,7 +65,7 @@ test("a student who skips the tour is led on all the same", async () => {
   ]);
 });
 
-const asked = labQuestions(sayIn({}));
+const asked = labQuestions(createTranslator({}));
 
 function openedBy(list: Checklist, state = new ListState([])): string | undefined {
   state.take(list, false);
@@ -103,7 +103,11 @@ test("a step that is done stays open until its question is answered or passed", 
   assert.equal(state.openIn(list)?.id, "entries");
 
   // After a reload, the page knows only the draft of the report.
-  await saveAnswers(one.places.report, new Map([[asked["leader"] ?? "", "node1"]]), sayIn({}));
+  await saveAnswers(
+    one.places.report,
+    new Map([[asked["leader"] ?? "", "node1"]]),
+    createTranslator({}),
+  );
   const reloaded = await one.list();
   assert.deepEqual(reloaded.items[1]?.question, { text: asked["leader"], answer: "node1" });
   assert.equal(openedBy(reloaded), "crash");
@@ -344,7 +348,11 @@ test("a student with their own nodes is led by their run, and never to our clust
     const progress = await judgeLab({ ...one.places, isOwnProgram: true });
     const cluster = isStopped ? "none" : clusterNow(history.view, (node) => node);
     const situation = { isTourTaken: true, isOwnProgram: true, cluster } as const;
-    const { items } = checklistOf(withOneCrash(progress), situation, sayIn({})).checklist;
+    const { items } = checklistOf(
+      withOneCrash(progress),
+      situation,
+      createTranslator({}),
+    ).checklist;
     return items.find(({ button }) => button?.isPrimary === true)?.button?.label;
   };
   assert.equal(await sees({ entries: 0, isSilent: true }, true), "Start My Own Nodes");
@@ -365,7 +373,7 @@ test("with raftos, nobody is asked to submit, and the kept files are compared", 
     const progress = await judgeLab({ ...one.places, isOwnProgram: true, hasOwnFiles: true });
     const cluster = { ...clusterNow(history.view, (node) => node), down: [] };
     const now = { isTourTaken: true, isOwnProgram: true, scripts: { tasks: [] }, cluster };
-    return JSON.stringify(checklistOf(progress, now, sayIn({})).checklist);
+    return JSON.stringify(checklistOf(progress, now, createTranslator({})).checklist);
   };
   assert.doesNotMatch(await stepsWith(), /submit/i);
   assert.match(await stepsWith(1, 1, 2), /Open 127\.0\.0\.1_8002\.log/);

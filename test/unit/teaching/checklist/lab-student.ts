@@ -13,7 +13,7 @@ import {
 import { judgeLab } from "../../../../src/teaching/checklist/node/index.ts";
 import { defaultTask } from "../../../../src/teaching/marking/index.ts";
 import { writeReport } from "../../../../src/teaching/report/index.ts";
-import { sayIn } from "../../../../src/views/wording/index.ts";
+import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { finishedRun } from "../../../support/finished-run.ts";
 import { playedLab } from "../../../support/played-lab.ts";
 
@@ -53,13 +53,13 @@ export async function labStudent(
     },
     async list() {
       const now = { isTourTaken: true, cluster };
-      return checklistOf(narrowed(await judgeLab(places)), now, sayIn({})).checklist;
+      return checklistOf(narrowed(await judgeLab(places)), now, createTranslator({})).checklist;
     },
     /** The note, and each step that says or offers something. The button that leads on has a `!`. */
     async sees(situation: Partial<WindowSituation> = {}) {
       const progress = narrowed(await judgeLab(places));
       const now = { isTourTaken: true, cluster, seenLogs: progress.logs, ...situation };
-      const { lead, note, items } = checklistOf(progress, now, sayIn({})).checklist;
+      const { lead, note, items } = checklistOf(progress, now, createTranslator({})).checklist;
       const offers = (lead?.projects ?? []).flatMap(({ title: id, text, buttons }) =>
         (buttons.length === 0 ? [null] : buttons).map((button) => {
           return { id, state: "", text: button === null ? text : "", button };

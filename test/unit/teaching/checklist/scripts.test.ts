@@ -5,7 +5,7 @@ import { raftosExcuse } from "../../../../src/rules/index.ts";
 import { aboutOf, saveRun } from "../../../../src/sources/saved/index.ts";
 import { checklistOf, type WindowSituation } from "../../../../src/teaching/checklist/index.ts";
 import { judgeLab } from "../../../../src/teaching/checklist/node/index.ts";
-import { sayIn } from "../../../../src/views/wording/index.ts";
+import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { savedOwnRun, type OwnRunPlan } from "../../../support/saved-own-run.ts";
 import { labStudent, withOneCrash } from "./lab-student.ts";
 
@@ -28,7 +28,7 @@ async function listAfter(plans: readonly OwnRunPlan[], more: Partial<WindowSitua
     cluster: "none",
     ...more,
   } as const;
-  const { lead, items } = checklistOf(progress, now, sayIn({})).checklist;
+  const { lead, items } = checklistOf(progress, now, createTranslator({})).checklist;
   const [offer = assert.fail()] = lead?.projects ?? [];
   return { offer, items, step: (wanted: string) => items.find(({ id }) => id === wanted) };
 }

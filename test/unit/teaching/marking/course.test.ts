@@ -18,19 +18,19 @@ import {
   saveAnswers,
 } from "../../../../src/teaching/report/index.ts";
 import { fieldHtml, questionHtml } from "../../../../src/teaching/report/page/fields.ts";
-import { sayIn } from "../../../../src/views/wording/index.ts";
+import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { folderWith, fullMarks, prefixed, reportWith } from "../../../marking/class-with.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { playedLab } from "../../../support/played-lab.ts";
 import { labStudent } from "../checklist/lab-student.ts";
 
-const say = sayIn({});
+const t = createTranslator({});
 const read = (path: string) => readFile(join(import.meta.dirname, "../../../..", path), "utf8");
 const taskText = await read("samples/course/lab.jsonc");
 
 test("the recipe has the task that we ship, and every question of the lab", async () => {
   const recipe = await read("docs/marking.md");
-  for (const text of [taskText, ...Object.values(labQuestions(say))])
+  for (const text of [taskText, ...Object.values(labQuestions(t))])
     assert(recipe.includes(text), text);
 });
 
@@ -60,8 +60,8 @@ function pageWith(number: string, answers: Readonly<Record<string, string>>): st
   return `${head}<ol class="questions">${items.join("")}</ol>`;
 }
 
-test("the exported answers stand under their questions, and each cell stays text", async (t) => {
-  const folder = await folderWith(t, {
+test("the exported answers stand under their questions, and each cell stays text", async (context) => {
+  const folder = await folderWith(context, {
     "blue.html": pageWith("007", { "Why?": '=HYPERLINK("x")', "How?": "One,\ntwo" }),
     "green.pdf": "%PDF",
     "red.html": pageWith("1234", { "How?": "2/3", "@Own?": "Größe <b>" }),
@@ -75,9 +75,9 @@ test("the exported answers stand under their questions, and each cell stays text
   ]);
 });
 
-test("the exported answers end with the points, the first leader and the time of its replacement", async (t) => {
+test("the exported answers end with the points, the first leader and the time of its replacement", async (context) => {
   const report = await read("test/released/6086e86/3-class/class/student-a/lab-report.html");
-  const marked = await markClass(await folderWith(t, { "a.html": report }), defaultTask);
+  const marked = await markClass(await folderWith(context, { "a.html": report }), defaultTask);
   assert.match(
     answersCsvText(marked),
     /,10,10,"node3 wins the first election\. .* node2 takes over 2\.02 s later\..*"\r\n$/,
@@ -85,12 +85,12 @@ test("the exported answers end with the points, the first leader and the time of
   assert.deepEqual(marked.submissions[0]?.remarks, []);
 });
 
-test("reports with the same name, number or long answers are named together, and no others", async (t) => {
+test("reports with the same name, number or long answers are named together, and no others", async (context) => {
   const long =
     "Its election timeout ended first, and then a second node voted for it in the same term.";
   const page = (name: string, number: string, answer: string) =>
     pageWith(number, { "Why?": answer }).replace("Team", name);
-  const folder = await folderWith(t, {
+  const folder = await folderWith(context, {
     "a.html": page("Ann Berg", "1", long),
     "b.html": page("ann berg", "1", long.replace(" ", "\n")),
     "c.html": page("", "", "By chance."),
@@ -107,9 +107,11 @@ test("reports with the same name, number or long answers are named together, and
   ]);
 });
 
-test("an answer that is not shown whole says so", async (t) => {
+test("an answer that is not shown whole says so", async (context) => {
   const page = pageWith("", { "Why?": "x".repeat(20_001), "How?": "PICTURE" });
-  const folder = await folderWith(t, { "a.html": page.replace("PICTURE", '<img src="a.png">') });
+  const folder = await folderWith(context, {
+    "a.html": page.replace("PICTURE", '<img src="a.png">'),
+  });
   const { reports } = await markSubmission(folder, defaultTask);
   assert.deepEqual(
     reports[0]?.answers.map(({ answer }) => answer.split("\n").at(-1)),
@@ -122,8 +124,8 @@ longTest(
   async () => {
     const one = await labStudent();
     const { report } = one.places;
-    await saveAnswers(report, new Map(), say);
-    const file = new ReportFile(report, say, () => {});
+    await saveAnswers(report, new Map(), t);
+    const file = new ReportFile(report, t, () => {});
     file.type({ kind: "studentNumber", label: "Student number", repeats: 0 }, "007");
     assert.match(
       safeBody(await file.save()),
@@ -143,8 +145,8 @@ longTest(
   },
 );
 
-test("a student's workspace is one submission, whose report is listed first", async (t) => {
-  const root = await folderWith(t, {
+test("a student's workspace is one submission, whose report is listed first", async (context) => {
+  const root = await folderWith(context, {
     "lab-report.html": await reportWith(fullMarks),
     ...prefixed("raft-lab/", fullMarks),
     ...prefixed("raft-lab-runs/1/", fullMarks),
@@ -158,15 +160,18 @@ test("a student's workspace is one submission, whose report is listed first", as
   assert.equal(first, "lab-report.html");
 });
 
-longTest("a run that most of the class has gets a note, unless it was handed out", async (t) => {
-  const report = await reportWith(Object.fromEntries(playedLab("crash n1", "restart n1").files));
-  const folder = await folderWith(
-    t,
-    Object.fromEntries([1, 2, 3, 4, 5].map((at) => [`${at}.html`, report])),
-  );
-  assert.match(
-    (await markClass(folder, defaultTask)).notes.join(),
-    /^5 of 5 submissions contain the same run/,
-  );
-  assert.deepEqual((await markClass(folder, { ...defaultTask, handout: ["1.html"] })).notes, []);
-});
+longTest(
+  "a run that most of the class has gets a note, unless it was handed out",
+  async (context) => {
+    const report = await reportWith(Object.fromEntries(playedLab("crash n1", "restart n1").files));
+    const folder = await folderWith(
+      context,
+      Object.fromEntries([1, 2, 3, 4, 5].map((at) => [`${at}.html`, report])),
+    );
+    assert.match(
+      (await markClass(folder, defaultTask)).notes.join(),
+      /^5 of 5 submissions contain the same run/,
+    );
+    assert.deepEqual((await markClass(folder, { ...defaultTask, handout: ["1.html"] })).notes, []);
+  },
+);

@@ -11,7 +11,7 @@ import {
 import { lessonTitle } from "../../../../src/teaching/practice/lessons.ts";
 import { levelOf, puzzleIds } from "../../../../src/teaching/puzzles/index.ts";
 import { questionKinds } from "../../../../src/teaching/questions/index.ts";
-import { sayIn } from "../../../../src/views/wording/index.ts";
+import { createTranslator } from "../../../../src/views/wording/index.ts";
 
 const items = courseChapters.flatMap((chapter) => chapter.items);
 const idsOf = (kind: string) => items.filter((item) => item.kind === kind).map(({ id }) => id);
@@ -49,6 +49,6 @@ test("the title of a lesson is that of its file, up to a colon", () => {
     if (item.kind !== "lesson" || item.id === "tour") continue;
     const file = join(import.meta.dirname, "../../../../scenarios", `${item.id}.raft`);
     const [, title] = /^title +([^:\r\n]+)/m.exec(readFileSync(file, "utf8")) ?? [];
-    assert.equal(lessonTitle(item.id, sayIn({})), title);
+    assert.equal(lessonTitle(item.id, createTranslator({})), title);
   }
 });

@@ -17,10 +17,10 @@ import {
 import { readLevel } from "../../../../src/teaching/puzzles/index.ts";
 import { questionOf } from "../../../../src/teaching/questions/index.ts";
 import type { PracticeScreen, PracticeAction } from "../../../../src/views/practice/index.ts";
-import { sayIn } from "../../../../src/views/wording/index.ts";
+import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { Shelf } from "./shelf.ts";
 
-const say = sayIn({});
+const t = createTranslator({});
 const first: CourseExercise = { kind: "puzzle", id: "second-vote" };
 const second: CourseExercise = { kind: "puzzle", id: "two-leaders" };
 const elections: CourseExercise = { kind: "questions", id: "election" };
@@ -59,7 +59,7 @@ class Student {
     [this.task, this.own, this.file] = [task, own, file];
     const keeper = file.keeper();
     this.session = new PracticeSession({
-      say,
+      t,
       ownKeeper: own.keeper(),
       look: () => {
         const { task: now, mistake } = this;
@@ -108,7 +108,7 @@ class Student {
 
   /** Answers the open parts of the election with this number, or only some of them. */
   async answer(name: string, number: number, how: "right" | "wrong", count = Infinity) {
-    const { parts } = questionOf("election", questionSeed(name, "election", number), say);
+    const { parts } = questionOf("election", questionSeed(name, "election", number), t);
     const from = this.question.parts.length - 1;
     for (const { right, options } of parts.slice(from, from + count)) {
       const wrong = options.filter(({ id }) => !right.includes(id)).map(({ id }) => id);
@@ -118,7 +118,7 @@ class Student {
 
   /** The rows of the tree whose first row has this label, each as a line. */
   async rows(label: string): Promise<readonly string[]> {
-    const group = courseOutlineOf(await this.session.refresh(), say).find(
+    const group = courseOutlineOf(await this.session.refresh(), t).find(
       (row) => row.label === label,
     );
     assert(group !== undefined, label);
@@ -277,7 +277,7 @@ test("the task stands first, with its points, the teacher's own puzzle and the n
   await student.session.store((answers) => withStudentName(answers, "Ann"));
   await student.play(student.session.upNext, ownWin);
   assert.equal(student.screen.place, "Your Task · Puzzle");
-  assert.equal(courseOutlineOf(await student.session.refresh(), say)[0]?.label, "Your Task");
+  assert.equal(courseOutlineOf(await student.session.refresh(), t)[0]?.label, "Your Task");
   assert.deepEqual(await student.rows("Your Task"), [
     "Your Task: 3 of 6 points",
     "✓ 3/3 · Elect n1: puzzle",

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readAnswers, type PracticeAnswers } from "../../../../src/teaching/answers/index.ts";
 import { AnswerKeeper } from "../../../../src/teaching/practice/index.ts";
-import { sayIn } from "../../../../src/views/wording/index.ts";
+import { createTranslator } from "../../../../src/views/wording/index.ts";
 
 /** A file with answers in memory, and what VS Code keeps beside it. */
 export class Shelf {
@@ -37,6 +37,6 @@ export class Shelf {
       read: () => this.unsaved,
       write: (text: string | undefined) => Promise.resolve(void (this.unsaved = text)),
     };
-    return new AnswerKeeper(place, spare, sayIn({}));
+    return new AnswerKeeper(place, spare, createTranslator({}));
   }
 }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { Attempt, readLevel, type Level } from "../../../../src/teaching/puzzles/index.ts";
 import type { Film, Spot } from "../../../../src/views/practice/index.ts";
-import { sayIn } from "../../../../src/views/wording/index.ts";
+import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { linesOf, puzzleText } from "../../sources/scenario/puzzles.ts";
 
 /** A teacher's puzzle with these lines, which are separated by semicolons. */
@@ -17,7 +17,7 @@ export function solutionOf({ puzzle }: Level): readonly string[] {
 
 /** All of the moves must be possible. */
 export function attemptAfter(level: Level, moves: string | readonly string[] = []): Attempt {
-  const attempt = new Attempt(level, sayIn({}));
+  const attempt = new Attempt(level, createTranslator({}));
   for (const line of typeof moves === "string" ? linesOf(moves) : moves) {
     assert(attempt.move(line), line);
   }

@@ -6,7 +6,7 @@ import {
   type Question,
 } from "../../../../src/teaching/questions/index.ts";
 import type { Option } from "../../../../src/views/practice/index.ts";
-import { sayIn } from "../../../../src/views/wording/index.ts";
+import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { secondOpinions } from "./second-opinion.ts";
 
@@ -33,7 +33,9 @@ const maxAdvantage = 0.15;
 for (const kind of questionKinds) {
   let made: readonly Question[] | undefined;
   const questions = () =>
-    (made ??= Array.from({ length: seeds }, (_, seed) => questionOf(kind, seed, sayIn({}))));
+    (made ??= Array.from({ length: seeds }, (_, seed) =>
+      questionOf(kind, seed, createTranslator({})),
+    ));
 
   longTest(`${kind}: a plain search gives the same answer, and no other, for 1,000 seeds`, () => {
     for (const [seed, { board, parts }] of questions().entries()) {

@@ -7,7 +7,7 @@ import {
   type Question,
 } from "../../../../src/teaching/questions/index.ts";
 import type { Board, BoardNode, Option, Spot } from "../../../../src/views/practice/index.ts";
-import { sayIn } from "../../../../src/views/wording/index.ts";
+import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { drawn } from "../../../support/drawn.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { wholeProof } from "./whole-proof.ts";
@@ -21,7 +21,7 @@ const made: Record<Kind, Question[]> = { election: [], reply: [], repair: [] };
 
 function questions(kind: Kind, count = 1000): readonly Question[] {
   const known = made[kind];
-  while (known.length < count) known.push(questionOf(kind, known.length, sayIn({})));
+  while (known.length < count) known.push(questionOf(kind, known.length, createTranslator({})));
   return known.slice(0, count);
 }
 

@@ -10,7 +10,7 @@ async function reportOf(plan: OwnRunPlan) {
   const { missing = [] } = opened.run.description;
   const run = { ...opened, missing, files: null, problem: null };
   return reportOfRun(run, {
-    say: inEnglish,
+    t: inEnglish,
     draw: ({ width }) => ({ svg: "<svg/>", width, height: 100 }),
   });
 }

@@ -23,7 +23,7 @@ function reportOn(set: string): Report {
     assert.equal(opened.picture.logTable.values, undefined, "logs do not say what was applied");
     return { svg: "<svg/>", width, height: 100 };
   };
-  return reportOfFiles(lab, { say: inEnglish, draw });
+  return reportOfFiles(lab, { t: inEnglish, draw });
 }
 
 test("files of raftos give logs, node outputs and files, and say what they cannot tell", () => {

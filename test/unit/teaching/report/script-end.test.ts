@@ -21,7 +21,7 @@ test("no sentence or picture of a report calls the end of a script a crash", asy
   const drawing = await loadDrawing();
   const report = reportOfRun(
     { ...opened, files: null, problem: null },
-    { say: inEnglish, questions: ["Why?"], draw: (picture) => drawing.draw(picture) },
+    { t: inEnglish, questions: ["Why?"], draw: (picture) => drawing.draw(picture) },
   );
   assert.match(report.summary, /node1 finishes its script as leader, and node2 takes over/);
   assert.match(JSON.stringify(report), />script ended</);

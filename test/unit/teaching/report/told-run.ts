@@ -72,7 +72,7 @@ export class ToldRun {
     const run = { history, members, about, verdicts, files: null, problem: null, ...changes };
     return reportOfRun(run, {
       ...options,
-      say: inEnglish,
+      t: inEnglish,
       draw: ({ kind, title, width }) => {
         drawn.push(`${kind}: ${title}`);
         return { svg: `<svg xmlns="http://www.w3.org/2000/svg"/>`, width, height: 100 };

@@ -11,7 +11,7 @@ import {
   type RecordedTour,
   type StopId,
 } from "../../../../src/teaching/tour/record-paper-tour.ts";
-import type { Say } from "../../../../src/views/wording/index.ts";
+import type { Translate } from "../../../../src/views/wording/index.ts";
 
 function recorded(): RecordedTour {
   const steps = recordTour();
@@ -27,12 +27,12 @@ const history = new History();
 for (const event of events) history.take(event);
 
 /** Fills in values as VS Code does. Checks that every place has a value and every value a place. */
-const say: Say = (text, ...values) => {
+const t: Translate = (text, ...values) => {
   const places = new Set([...text.matchAll(/\{(\d+)\}/g)].map(([, index]) => Number(index)));
   assert.equal(places.size, new Set(values.keys()).size, text);
   return text.replace(/\{(\d+)\}/g, (_, index: string) => String(values[Number(index)]));
 };
-const stops = stopsOf(tour, (id) => id, say);
+const stops = stopsOf(tour, (id) => id, t);
 
 function at(id: StopId): Moment {
   return history.moment(seqs[id]);
@@ -288,7 +288,7 @@ test("there are two elections, each with one candidate", () => {
 
 /** The right choice of the question at a stop. The next stop must show it. */
 function answerAt(id: StopId): string | undefined {
-  const beats = paperBeats(tour, (name) => name, say, true);
+  const beats = paperBeats(tour, (name) => name, t, true);
   const asked = beats.find(({ seq }) => seq === seqs[id])?.question;
   assert(asked, id);
   const answer = beats.find(({ seq, isAnswer }) => isAnswer && seq > seqs[id]);

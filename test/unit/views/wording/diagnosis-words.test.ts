@@ -3,14 +3,18 @@ import { test } from "node:test";
 import type { CauseParts } from "../../../../src/rules/index.ts";
 import { wordedCause } from "../../../../src/rules/observed/index.ts";
 import { diagnosisIn } from "../../../../src/trace/index.ts";
-import { diagnosisTexts, headlineOf, sayIn } from "../../../../src/views/wording/index.ts";
+import {
+  createTranslator,
+  diagnosisTexts,
+  headlineOf,
+} from "../../../../src/views/wording/index.ts";
 import { diagnosis } from "../../../support/diagnoses.ts";
 
 /** The lines of a saved diagnosis. Earlier releases have saved no `parts`. */
 function partsOf(text: string, fact?: string, parts?: CauseParts): readonly string[] {
   const cause = { ...diagnosis.cause, text, fact, parts, repeats: 0 };
   const read = diagnosisIn(JSON.stringify({ ...diagnosis, cause })) ?? assert.fail();
-  return diagnosisTexts(read, sayIn({}));
+  return diagnosisTexts(read, createTranslator({}));
 }
 
 test("each part of a cause has its line, whatever punctuation is in it", () => {
@@ -81,5 +85,5 @@ test("in an old diagnosis, only a long fact loses its details, and never a part 
 
 test("without a cause, the first line is the tester's complaint", () => {
   const complaint = "The test ended with: expected one leader";
-  assert.equal(headlineOf({ ...diagnosis, cause: null }, sayIn({})), complaint);
+  assert.equal(headlineOf({ ...diagnosis, cause: null }, createTranslator({})), complaint);
 });

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { noCoverage } from "../../../../src/rules/observed/index.ts";
-import { ownNodesSummary, sayIn } from "../../../../src/views/wording/index.ts";
+import { createTranslator, ownNodesSummary } from "../../../../src/views/wording/index.ts";
 import type { SummedNodes } from "../../../../src/views/wording/summed-nodes.ts";
 
-const say = sayIn({});
+const t = createTranslator({});
 const exercised = { ...noCoverage.exercised, elections: 2, entries: 9, commits: 8 };
 const noClients = {
   writes: 0,
@@ -71,7 +71,7 @@ function summaryOf(result: Partial<SummedNodes["result"]>, more: Partial<SummedN
     },
     ...more,
   };
-  return ownNodesSummary(nodes, say);
+  return ownNodesSummary(nodes, t);
 }
 
 function linesOf(...changes: Parameters<typeof summaryOf>) {

@@ -15,7 +15,7 @@ import { checkMinutes } from "../../../../sources/go-tests/index.ts";
 import type { AnswerRequest } from "../../../../views/lab-answer/index.ts";
 import type { LabChecked } from "../../ui/api.ts";
 import type { CommandId } from "../../ui/manifest.ts";
-import { refuse, sayWhile, type Refused } from "../../ui/notifications.ts";
+import { refuse, showStatusWhile, type Refused } from "../../ui/notifications.ts";
 import { Throttle } from "../../ui/throttle.ts";
 import type { Parts } from "../../window/parts.ts";
 import type { StudentLab } from "../labs.ts";
@@ -120,7 +120,7 @@ export class CheckCommands implements Disposable {
     // The editor has the progress and the button that stops. A notification would only cover it.
     const running = this.#checked.run(lab, { ...mode, go: ready.go.path }, stopping.signal);
     this.#panel.show(lab.uri.toString());
-    sayWhile(l10n.t("Checking {0}", lab.name), running);
+    showStatusWhile(l10n.t("Checking {0}", lab.name), running);
     await running.finally(() => listening?.dispose());
     return this.#answerAbout(lab);
   }

@@ -1,6 +1,6 @@
 import { labAnswerOf, type LabAnswer, type LabCheck } from "../../../../rules/lab-check/index.ts";
 import { wordedAnswer, type WordedAnswer } from "../../../../views/wording/index.ts";
-import { say } from "../../ui/say.ts";
+import { t } from "../../ui/translate.ts";
 import type { StudentLab } from "../labs.ts";
 
 /** What a window knows about the check of one lab. */
@@ -26,5 +26,5 @@ export interface LabResult {
 
 export function resultOfCheck(check: LabCheck): LabResult {
   const answer = labAnswerOf(check);
-  return { check, answer, worded: wordedAnswer(answer, say) };
+  return { check, answer, worded: wordedAnswer(answer, t) };
 }

@@ -2,7 +2,7 @@ import { l10n, TestMessage, type TestRun } from "vscode";
 import type { EndedRun } from "../../../../rules/lab-check/index.ts";
 import { endedRunIn, seedText, type TestsResult } from "../../../../sources/go-tests/index.ts";
 import { testResultText } from "../../../../views/wording/index.ts";
-import { say } from "../../ui/say.ts";
+import { t } from "../../ui/translate.ts";
 import { locationOf } from "../place-location.ts";
 import type { LabTest } from "../test-tree.ts";
 import type { TestMode } from "../way-choice.ts";
@@ -18,7 +18,7 @@ export async function complaintAbout(
   const bugs = worded.bugs.filter(({ tests, reach }) => reach !== "harsh" && tests.includes(name));
   const lines = [
     ...bugs.map(({ fact }) => fact),
-    l10n.t("{0}, in all runs of this code: {1}.", name, testResultText(test, say)),
+    l10n.t("{0}, in all runs of this code: {1}.", name, testResultText(test, t)),
   ];
   const message = new TestMessage(lines.join("\n"));
   const place = bugs[0]?.place;

@@ -10,9 +10,9 @@ import {
 export type DebugWord = DapMessage | "listening";
 
 export const debugJob: Job<DebugLaunch, DebugWord, void> = async (launch, link) => {
-  const adapter = startDebugAdapter(launch, (message) => link.say(message));
+  const adapter = startDebugAdapter(launch, (message) => link.send(message));
   link.onOrder((message: unknown) => adapter.take(message));
-  link.say("listening");
+  link.send("listening");
   await stopped(link.signal);
   await adapter.close();
 };

@@ -1,5 +1,5 @@
 import { html, nothing, render, type TemplateResult } from "lit";
-import { sayIn, type Say } from "../../../wording/index.ts";
+import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
 import { html as element } from "../../drawing/view/html.ts";
 import { keepForButton, used } from "../../drawing/view/rove.ts";
@@ -58,7 +58,7 @@ export class BeatView {
     setHidden(this.head, beat === null || !hasHead(beat));
     if (picture === null || beat === null) return;
     if (end === null) this.#scene.draw(model, time);
-    this.#drawWords(beat, picture, sayIn(strings));
+    this.#drawWords(beat, picture, createTranslator(strings));
     // A choice or a part of the picture has gone with its beat. The keys must still reach the page.
     if (hadFocus && document.activeElement === document.body)
       this.foot.focus({ preventScroll: true });
@@ -68,36 +68,36 @@ export class BeatView {
     this.#scene.drawMessages(model, time);
   }
 
-  #drawWords(beat: BeatPicture, picture: Picture, say: Say): void {
+  #drawWords(beat: BeatPicture, picture: Picture, t: Translate): void {
     const key = JSON.stringify({ ...beat, scene: beat.scene !== null });
     if (key === this.#drawn) return;
     this.#drawn = key;
     const { about } = picture.source;
-    const title = about?.kind === "scenario" ? about.name : say("The same in the paper's words");
-    this.#heading.textContent = beat.of === "door" ? say("Raft cluster") : title;
-    this.foot.ariaLabel = beat.of === "tour" ? say("Guided tour") : say("Explanation");
+    const title = about?.kind === "scenario" ? about.name : t("The same in the paper's words");
+    this.#heading.textContent = beat.of === "door" ? t("Raft cluster") : title;
+    this.foot.ariaLabel = beat.of === "tour" ? t("Guided tour") : t("Explanation");
     this.foot.className = `beat-foot of-${beat.of}${this.hasPicture ? " under-picture" : ""}`;
     const send = this.#send;
-    render(this.#chapters(beat, title, say), this.head);
-    render(beat.end && endPage(beat.text, beat.end, picture.source, say, send), this.#end);
+    render(this.#chapters(beat, title, t), this.head);
+    render(beat.end && endPage(beat.text, beat.end, picture.source, t, send), this.#end);
     render(
-      [beatWords(beat, say, send), beat.of === "door" ? nothing : this.#buttons(beat, say)],
+      [beatWords(beat, t, send), beat.of === "door" ? nothing : this.#buttons(beat, t)],
       this.#shown,
     );
-    if (beat.isThere) this.#speak(beat, picture, say);
+    if (beat.isThere) this.#speak(beat, picture, t);
   }
 
   /** A screen reader gets the sentence, and what has changed in the picture since the last beat. */
-  #speak(beat: BeatPicture, picture: Picture, say: Say): void {
+  #speak(beat: BeatPicture, picture: Picture, t: Translate): void {
     const lines =
-      beat.scene === null || beat.end !== null ? [] : sceneLines(beat.scene, picture, say);
+      beat.scene === null || beat.end !== null ? [] : sceneLines(beat.scene, picture, t);
     const changedLines = lines
       .filter((line) => !this.#lines.includes(line))
       .map((line) => `${line}.`);
     this.#lines = lines;
     const choices = beat.choices.map(({ text }) => text).join(", ");
     const told = [
-      guessText(beat, say),
+      guessText(beat, t),
       beat.text.replaceAll("**", ""),
       choices,
       ...beat.paragraphs,
@@ -106,7 +106,7 @@ export class BeatView {
     this.#spoken.textContent = told.filter((text) => text !== "").join(" ");
   }
 
-  #chapters({ chapters, at, count, of }: BeatPicture, title: string, say: Say): TemplateResult {
+  #chapters({ chapters, at, count, of }: BeatPicture, title: string, t: Translate): TemplateResult {
     const items = chapters.map(({ title: name, first }, place) => {
       const next = chapters[place + 1]?.first ?? count;
       const done = Math.max(0, Math.min(1, (at + 1 - first) / (next - first)));
@@ -118,8 +118,8 @@ export class BeatView {
         <span>${name}</span>
       </button>`;
     });
-    const close = of === "tour" ? say("Close the Tour") : say("Close the Lesson");
-    return html`${items.length === 0 ? html`<b>${title}</b>` : html`<nav aria-label=${say("Chapters")}>${items}</nav>`}
+    const close = of === "tour" ? t("Close the Tour") : t("Close the Lesson");
+    return html`${items.length === 0 ? html`<b>${title}</b>` : html`<nav aria-label=${t("Chapters")}>${items}</nav>`}
     ${this.hasPicture || of === "paper" ? closeButton(close, this.#run(of === "lesson" ? "closeScenario" : "endTour")) : nothing}`;
   }
 
@@ -129,7 +129,7 @@ export class BeatView {
     this.foot.focus({ preventScroll: true });
   }
 
-  #buttons({ at, count, isThere, end, choices }: BeatPicture, say: Say): TemplateResult {
+  #buttons({ at, count, isThere, end, choices }: BeatPicture, t: Translate): TemplateResult {
     // After a click on Next or Back, the space bar must still go on or pause.
     const space = (event: KeyboardEvent) => {
       if (event.key !== " ") return;
@@ -143,10 +143,10 @@ export class BeatView {
           this.hasPicture && end === null
             ? html`<button
                 class="link-button beat-try"
-                title=${say("Opens this moment on the whole panel (H)")}
+                title=${t("Opens this moment on the whole panel (H)")}
                 @click=${this.#run("goOnFromHere")}
               >
-                ${say("Try it yourself")}
+                ${t("Try it yourself")}
               </button>`
             : nothing
         }
@@ -157,18 +157,18 @@ export class BeatView {
           aria-disabled=${at < (isThere ? 1 : 0)}
           @click=${this.#run("tourBack")}
         >
-          <i class="codicon codicon-arrow-left" aria-hidden="true"></i>${say("Back")}
+          <i class="codicon codicon-arrow-left" aria-hidden="true"></i>${t("Back")}
         </button>
         <button
           class="button beat-next ${choices.length > 0 || isLast ? "" : "primary"}"
           aria-disabled=${isLast}
           @click=${this.#run("tourNext")}
         >
-          ${say("Next")}<i class="codicon codicon-arrow-right" aria-hidden="true"></i>
+          ${t("Next")}<i class="codicon codicon-arrow-right" aria-hidden="true"></i>
         </button>
       </div>
       <div>
-        <span class="beat-count">${at < 0 ? "" : say("{0} of {1}", at + 1, count)}</span>
+        <span class="beat-count">${at < 0 ? "" : t("{0} of {1}", at + 1, count)}</span>
       </div>
     </div>`;
   }

@@ -1,5 +1,5 @@
 import { html, nothing, type TemplateResult } from "lit";
-import type { Say } from "../../../wording/index.ts";
+import type { Translate } from "../../../wording/index.ts";
 import { sectionMark } from "../../drawing/view/section-mark.ts";
 import type { Send } from "../../drawing/view/view.ts";
 import type { BeatPicture } from "../../protocol/protocol.ts";
@@ -10,12 +10,12 @@ const longText = 112;
 /** The large sentence, with the choices of a question or the verdict on a guess. */
 export function beatWords(
   beat: BeatPicture,
-  say: Say,
+  t: Translate,
   send: Send,
 ): TemplateResult | typeof nothing {
   const { text, isThere, paragraphs, section, choices, guess, end } = beat;
   if (end !== null) return nothing;
-  const words = text === "" ? say("Watch closely.") : text;
+  const words = text === "" ? t("Watch closely.") : text;
   const pieces = words
     .split("**")
     .map((piece, place) => (place % 2 === 1 ? html`<b>${piece}</b>` : piece));
@@ -32,7 +32,7 @@ export function beatWords(
         guess === null
           ? nothing
           : html`<p class="beat-guess ${isRight ? "is-right" : ""}">
-              ${isRight ? html`<i class="codicon codicon-pass-filled" aria-hidden="true"></i>` : nothing}${guessText(beat, say)}
+              ${isRight ? html`<i class="codicon codicon-pass-filled" aria-hidden="true"></i>` : nothing}${guessText(beat, t)}
             </p>`
       }
     </div>
@@ -40,11 +40,11 @@ export function beatWords(
   </div>`;
 }
 
-export function guessText({ guess }: BeatPicture, say: Say): string {
+export function guessText({ guess }: BeatPicture, t: Translate): string {
   if (guess === null) return "";
   const { chosen, answer } = guess;
-  if (answer === null) return say("You guessed “{0}”. Let us see.", chosen ?? "");
-  if (chosen === answer) return say("You were right: “{0}”.", answer);
-  const told = say("The answer is “{0}”.", answer);
-  return chosen === null ? told : `${say("You guessed “{0}”.", chosen)} ${told}`;
+  if (answer === null) return t("You guessed “{0}”. Let us see.", chosen ?? "");
+  if (chosen === answer) return t("You were right: “{0}”.", answer);
+  const told = t("The answer is “{0}”.", answer);
+  return chosen === null ? told : `${t("You guessed “{0}”.", chosen)} ${told}`;
 }

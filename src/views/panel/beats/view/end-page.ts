@@ -1,5 +1,5 @@
 import { html, type TemplateResult } from "lit";
-import type { Say } from "../../../wording/index.ts";
+import type { Translate } from "../../../wording/index.ts";
 import { wayToStart } from "../../cluster/offered.ts";
 import type { Send } from "../../drawing/view/view.ts";
 import {
@@ -15,10 +15,10 @@ export function endPage(
   title: string,
   { points, guesses }: EndPicture,
   limits: HostLimits,
-  say: Say,
+  t: Translate,
   send: Send,
 ): TemplateResult {
-  const start = wayToStart(limits, say);
+  const start = wayToStart(limits, t);
   const way = (label: string, command: PanelCommand, more = {}) =>
     hostHas(limits, command)
       ? html`<button
@@ -33,7 +33,7 @@ export function endPage(
     <h2><i class="codicon codicon-pass-filled" aria-hidden="true"></i>${title}</h2>
     <div class="end-columns">
       <section>
-        <h3>${say("You now know")}</h3>
+        <h3>${t("You now know")}</h3>
         <ul>
           ${points.map((point) => html`<li>${point}</li>`)}
         </ul>
@@ -42,27 +42,27 @@ export function endPage(
         guesses.length === 0
           ? null
           : html`<section>
-              <h3>${say("Your guesses: {0} of {1} right", right, guesses.length)}</h3>
+              <h3>${t("Your guesses: {0} of {1} right", right, guesses.length)}</h3>
               <ul class="end-guesses">
-                ${guesses.map((guess) => guessItem(guess, say))}
+                ${guesses.map((guess) => guessItem(guess, t))}
               </ul>
             </section>`
       }
     </div>
     <div class="buttons">
-      ${way(start.title, start.command)} ${way(say("Solve a Puzzle"), "practise")}
-      ${way(say("See the Details"), "startTour", { inPapersWords: true })}
+      ${way(start.title, start.command)} ${way(t("Solve a Puzzle"), "practise")}
+      ${way(t("See the Details"), "startTour", { inPapersWords: true })}
     </div>
   </div>`;
 }
 
-function guessItem({ question, chosen, answer }: ReaderGuess, say: Say): TemplateResult {
+function guessItem({ question, chosen, answer }: ReaderGuess, t: Translate): TemplateResult {
   const isRight = chosen === answer;
   return html`<li class=${isRight ? "is-right" : ""}>
     <i
       class="codicon codicon-${isRight ? "check" : "close"}"
       role="img"
-      aria-label=${isRight ? say("right") : say("wrong")}
+      aria-label=${isRight ? t("right") : t("wrong")}
     ></i>
     <span>${question} ${isRight ? null : html`<s>${chosen}</s>`} <b>${answer}</b></span>
   </li>`;

@@ -1,5 +1,5 @@
 import { html, nothing, render, svg, type TemplateResult } from "lit";
-import { sayIn, type Say } from "../../../wording/index.ts";
+import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { timerOf } from "../../cluster/node-look.ts";
 import { sidesOf } from "../../cluster/partition.ts";
 import { html as element } from "../../drawing/view/html.ts";
@@ -34,7 +34,7 @@ interface Drawing extends MessageScene {
   readonly scene: ScenePicture;
   readonly layout: SceneLayout;
   readonly places: ReadonlyMap<string, ScenePlace>;
-  readonly say: Say;
+  readonly t: Translate;
   readonly send: Send;
 }
 
@@ -84,12 +84,12 @@ export class SceneView implements View {
       places,
       wall,
       colourOf,
-      say: sayIn(strings),
+      t: createTranslator(strings),
       send: this.#send,
     };
     this.#drawn = drawing;
     render(
-      html`<svg viewBox=${viewBoxOf(layout)} role="group" aria-label=${drawing.say("Cluster")}>
+      html`<svg viewBox=${viewBoxOf(layout)} role="group" aria-label=${drawing.t("Cluster")}>
         <path class="scene-links" d=${linksOf(drawing)} />
         ${scene.marks.map((mark) => markView(mark, drawing))} ${wallView(drawing)}
         ${scene.clients.map((client) => clientView(client, drawing))}
@@ -153,14 +153,14 @@ function markView({ nodes, label }: ScenePicture["marks"][number], { places }: D
     <text class="scene-mark-label" x=${x} y=${y + below + 6}>${label}</text>`;
 }
 
-function wallView({ wall, layout: { width, height }, scene, picture, say, send }: Drawing) {
+function wallView({ wall, layout: { width, height }, scene, picture, t, send }: Drawing) {
   if (wall === undefined) return nothing;
   const isUpright = wall.axis === "x";
   const d = isUpright ? `M${wall.at} 16V${height - 16}` : `M8 ${wall.at}H${width - 8}`;
   const middle = isUpright ? `${wall.at} ${height - 110}` : `${width * 0.7} ${wall.at}`;
   const isInvited = scene.invited?.kind === "cut";
   const isCut = picture.cutLinks.length > 0;
-  const label = isCut ? say("Repair the network") : say("Cut the network");
+  const label = isCut ? t("Repair the network") : t("Cut the network");
   return clickable(
     isInvited ? { request: goOn, label } : undefined,
     send,
@@ -173,11 +173,11 @@ function wallView({ wall, layout: { width, height }, scene, picture, say, send }
 /** The arrow of a mouse, at the lower right of what the reader is asked to click. */
 const pointer = svg`<path class="scene-pointer" d="M30 30v38l9.5-8.5 6.5 15 7-3-6.5-14.5h13z" />`;
 
-function clientView(client: SceneClient, { places, scene, say, send }: Drawing) {
+function clientView(client: SceneClient, { places, scene, t, send }: Drawing) {
   const place = places.get(client.id);
   if (place === undefined || client.node === null) return nothing;
   const isInvited = scene.invited?.kind === "client" && scene.invited.id === client.id;
-  const word = isInvited ? "" : clientWord(client, say);
+  const word = isInvited ? "" : clientWord(client, t);
   const spoken = word === "" ? client.name : `${client.name}: ${word}`;
   return svg`<g class="scene-client is-${client.state}" transform=${`translate(${place.x} ${place.y})`}>
     ${clickable(
@@ -192,7 +192,7 @@ function clientView(client: SceneClient, { places, scene, say, send }: Drawing) 
 }
 
 function nodeView(node: NodePicture, drawing: Drawing, time: number) {
-  const { picture, scene, places, colourOf, say, send } = drawing;
+  const { picture, scene, places, colourOf, t, send } = drawing;
   const place = places.get(node.id);
   if (place === undefined) return nothing;
   const role = scene.parts.includes("roles") ? node.role : "follower";
@@ -203,7 +203,7 @@ function nodeView(node: NodePicture, drawing: Drawing, time: number) {
     isStale: false,
     term: colourOf(node.currentTerm),
   };
-  const { inside, term, label, spoken } = sceneNodeWords(node, scene, picture, say);
+  const { inside, term, label, spoken } = sceneNodeWords(node, scene, picture, t);
   const timer =
     scene.parts.includes("timers") && role !== "leader" ? timerOf(node, picture, time) : null;
   const ring = sceneSizes.radius + (role === "candidate" ? 14 : 10);

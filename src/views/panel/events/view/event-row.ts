@@ -1,4 +1,4 @@
-import type { Say } from "../../../wording/index.ts";
+import type { Translate } from "../../../wording/index.ts";
 import { bareMomentTime } from "../../cluster/moment-time.ts";
 import { iconOf } from "../event-filter.ts";
 import { leftOverText, printPlace, type ListLine } from "../print-list.ts";
@@ -17,8 +17,8 @@ export interface EventRow {
   readonly extras: readonly HTMLElement[];
 }
 
-export function eventRow(line: ListLine, source: Source, say: Say, send: Send): EventRow {
-  const button = momentButton(line, say);
+export function eventRow(line: ListLine, source: Source, t: Translate, send: Send): EventRow {
+  const button = momentButton(line, t);
   button.prepend(html("span", "event-time", bareMomentTime(source, line.time)));
   const kind = "icon" in line ? "event" : line.kind;
   // A process prints lines, and does not say where in its code.
@@ -26,15 +26,15 @@ export function eventRow(line: ListLine, source: Source, say: Say, send: Send): 
   const hasEditor = hostHas(source, "goToCode");
   const place = hasPlace && !hasEditor ? [html("span", "muted print-place", printPlace(line))] : [];
   const extras = [
-    ...(hasPlace && hasEditor ? [placeLink(line, say, send)] : []),
-    ...(canBeDebugged(source) && kind !== "folded" ? [debugButton(line.seq, say, send)] : []),
+    ...(hasPlace && hasEditor ? [placeLink(line, t, send)] : []),
+    ...(canBeDebugged(source) && kind !== "folded" ? [debugButton(line.seq, t, send)] : []),
   ];
   const after = [...place, ...extras];
   if (after.length === 0) return { element: button, button, extras };
   return { element: html("div", `list-row ${kind}-row`, button, ...after), button, extras };
 }
 
-function momentButton(line: ListLine, say: Say): HTMLElement {
+function momentButton(line: ListLine, t: Translate): HTMLElement {
   if ("icon" in line) {
     const { icon, text, section } = line;
     const button = buttonOf(line, icon, codicon(iconOf(icon)), text);
@@ -43,20 +43,20 @@ function momentButton(line: ListLine, say: Say): HTMLElement {
     return button;
   }
   if (line.kind === "folded") {
-    return buttonOf(line, "folded", codicon("ellipsis"), say("{0} prints", line.count));
+    return buttonOf(line, "folded", codicon("ellipsis"), t("{0} prints", line.count));
   }
   const { by, isLeftOver, text } = line;
-  const who = isLeftOver ? `${by} ${leftOverText(say)}` : by;
+  const who = isLeftOver ? `${by} ${leftOverText(t)}` : by;
   const words = who === null ? [text] : [html("span", "print-by", `${who}: `), text];
   const button = buttonOf(line, "print", codicon("quote"), ...words);
   button.title = text;
   return button;
 }
 
-function placeLink(print: PrintLine, say: Say, send: Send): HTMLElement {
+function placeLink(print: PrintLine, t: Translate, send: Send): HTMLElement {
   const { file, line } = print;
   const link = html("button", "link-button print-place", printPlace(print));
-  link.title = say("Go to Code");
+  link.title = t("Go to Code");
   link.addEventListener("click", () => send({ kind: "run", command: "goToCode", file, line }));
   link.addEventListener("keydown", keepForButton);
   return link;

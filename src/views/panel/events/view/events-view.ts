@@ -3,7 +3,7 @@ import { withoutDetails } from "../event-filter.ts";
 import { episodeItems, itemAt, lineItem, type EventListItem } from "../list-items.ts";
 import { listLines, type ListLine } from "../print-list.ts";
 import { canBeDebugged, isOfOwnNodes, type Picture, type Source } from "../../protocol/protocol.ts";
-import { sayIn, type Say } from "../../../wording/index.ts";
+import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { bareMomentTime } from "../../cluster/moment-time.ts";
 import { drawEpisode, episodeButton } from "./episode-button.ts";
 import { eventRow, type EventRow } from "./event-row.ts";
@@ -128,8 +128,8 @@ export class EventsView implements View {
       before.showsDetails === showsDetails
     )
       return;
-    const say = sayIn(model.strings);
-    this.#drawHead(say);
+    const t = createTranslator(model.strings);
+    this.#drawHead(t);
     this.#head.toggleAttribute("hidden", !hasHead);
     this.#title.classList.toggle("visually-hidden", prints !== null);
     // A hidden list is drawn as soon as it becomes visible.
@@ -149,16 +149,16 @@ export class EventsView implements View {
     const listsAll = (hasHead && this.#wantsAll) || filter !== "";
     const shown = itemsOf(picture, listsAll, filter);
     this.#list.classList.toggle("has-episodes", episodes !== null && !listsAll);
-    this.#drawAllButton(picture, say);
+    this.#drawAllButton(picture, t);
     this.#list.classList.toggle("has-only-prints", prints?.choice.isAlone === true);
     // The rows get their buttons for the debugger when the run has ended.
-    if (before?.hasDebugger !== hasDebugger) this.#drawRows([], picture.source, say);
-    this.#drawRows(shown, picture.source, say);
+    if (before?.hasDebugger !== hasDebugger) this.#drawRows([], picture.source, t);
+    this.#drawRows(shown, picture.source, t);
     this.#drawMoment(shown, seq);
     this.#drawReason(shown, reason);
     this.#revealToggled();
     this.#none.hidden = shown.length > 0;
-    this.#none.textContent = emptyText(picture, filter, say);
+    this.#none.textContent = emptyText(picture, filter, t);
     const hasMoved = before === null || before.seq !== seq;
     const isKept = hasMoved && this.#keepClicked();
     const isOtherList = JSON.stringify(before?.prints?.choice) !== JSON.stringify(prints?.choice);
@@ -196,30 +196,30 @@ export class EventsView implements View {
     this.#list.classList.toggle("is-following", this.#isAtEnd);
   }
 
-  #drawHead(say: Say): void {
+  #drawHead(t: Translate): void {
     if (this.#title.textContent !== "") return;
-    this.#title.textContent = say("Events");
-    this.#title.title = say(
+    this.#title.textContent = t("Events");
+    this.#title.title = t(
       "Heartbeats and other routine events are left out. Click an event to go to its moment.",
     );
-    this.#list.setAttribute("aria-label", say("Events"));
-    this.#all.title = say("One line for each event, in the order of time");
-    this.#filter.placeholder = say("Node or text");
-    this.#filter.setAttribute("aria-label", say("Filter events by node or text"));
-    this.#toggle.title = say("Filter events");
+    this.#list.setAttribute("aria-label", t("Events"));
+    this.#all.title = t("One line for each event, in the order of time");
+    this.#filter.placeholder = t("Node or text");
+    this.#filter.setAttribute("aria-label", t("Filter events by node or text"));
+    this.#toggle.title = t("Filter events");
     this.#toggle.setAttribute("aria-label", this.#toggle.title);
     this.#toggle.setAttribute("aria-expanded", "false");
   }
 
-  #drawAllButton({ events, episodes, prints }: Picture, say: Say): void {
+  #drawAllButton({ events, episodes, prints }: Picture, t: Translate): void {
     const hasMore = episodes !== null || events.some(({ isDetail }) => isDetail);
     this.#all.hidden = !hasMore || prints?.choice.isAlone === true;
-    const text = this.#wantsAll ? say("Show Fewer") : say("Show All");
+    const text = this.#wantsAll ? t("Show Fewer") : t("Show All");
     if (this.#all.textContent !== text) this.#all.textContent = text;
   }
 
   /** Keeps the rows that stay, so that the focus and the place of the list stay too. */
-  #drawRows(shown: readonly EventListItem[], source: Source, say: Say): void {
+  #drawRows(shown: readonly EventListItem[], source: Source, t: Translate): void {
     const wanted = new Map(shown.map((item) => [item.key, item]));
     for (const [key, { element, item }] of this.#rows) {
       if (isSameRow(item, wanted.get(key))) continue;
@@ -228,7 +228,7 @@ export class EventsView implements View {
     }
     let next: HTMLElement | null = null;
     for (const item of shown.toReversed()) {
-      const row = this.#rows.get(item.key) ?? { ...this.#newRow(item, source, say), item };
+      const row = this.#rows.get(item.key) ?? { ...this.#newRow(item, source, t), item };
       this.#rows.set(item.key, row);
       if (!this.#isBefore(row.element, next)) this.#lines.insertBefore(row.element, next);
       if (item.kind === "episode") drawEpisode(row.button, item.episode);
@@ -244,8 +244,8 @@ export class EventsView implements View {
     return row.parentNode !== null && after === next;
   }
 
-  #newRow(item: EventListItem, source: Source, say: Say): EventRow {
-    if (item.kind === "line") return eventRow(item.line, source, say, this.#send);
+  #newRow(item: EventListItem, source: Source, t: Translate): EventRow {
+    if (item.kind === "line") return eventRow(item.line, source, t, this.#send);
     const button = episodeButton(item.episode);
     return { element: button, button, extras: [] };
   }
@@ -381,13 +381,13 @@ function isSameRow(one: EventListItem, other: EventListItem | undefined): boolea
   return other?.kind === "line" && content(one.line) === content(other.line);
 }
 
-function emptyText({ prints, source }: Picture, filter: string, say: Say): string {
+function emptyText({ prints, source }: Picture, filter: string, t: Translate): string {
   if (prints?.choice.isAlone !== true) {
-    return filter === "" ? say("Nothing has happened yet.") : say("No event matches the filter.");
+    return filter === "" ? t("Nothing has happened yet.") : t("No event matches the filter.");
   }
   if (prints.count === 0) {
-    if (isOfOwnNodes(source)) return say("Your nodes have printed nothing.");
-    return say("Nothing was printed. Add a print and run this seed again: the run stays the same.");
+    if (isOfOwnNodes(source)) return t("Your nodes have printed nothing.");
+    return t("Nothing was printed. Add a print and run this seed again: the run stays the same.");
   }
-  return filter === "" ? say("This node printed nothing.") : say("No print matches the filter.");
+  return filter === "" ? t("This node printed nothing.") : t("No print matches the filter.");
 }

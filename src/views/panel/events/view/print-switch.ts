@@ -1,5 +1,5 @@
 import { html as template, nothing, render } from "lit";
-import { sayIn } from "../../../wording/index.ts";
+import { createTranslator } from "../../../wording/index.ts";
 import type { PanelModel } from "../../model.ts";
 import { hasDiagnosis } from "../../protocol/protocol.ts";
 import { nameIn } from "../../cluster/node-look.ts";
@@ -45,14 +45,14 @@ export class PrintSwitch {
     const drawn = `${shown} ${selected} ${count}`;
     if (drawn === this.#drawn) return;
     this.#drawn = drawn;
-    const say = sayIn(strings);
+    const t = createTranslator(strings);
     const button = (each: Shown, text: unknown) =>
       template`<button aria-pressed=${String(each === shown)} @click=${() => this.#choose(each)}>${text}</button>`;
     this.element.hidden = false;
     render(
-      template`${button("events", say("Events"))}
-        ${button("prints", template`${say("Prints")} <span class="print-count">${count}</span>`)}
-        ${selected === null ? nothing : button("node", say("Prints of {0}", nameIn(picture)(selected)))}`,
+      template`${button("events", t("Events"))}
+        ${button("prints", template`${t("Prints")} <span class="print-count">${count}</span>`)}
+        ${selected === null ? nothing : button("node", t("Prints of {0}", nameIn(picture)(selected)))}`,
       this.element,
     );
   }

@@ -57,31 +57,31 @@ type FoldOf = (diagnosis: Diagnosis, scene: DiagnosisScene) => DiagnosisFold | u
 
 const story: FoldOf = ({ harm }, scene) => {
   if (harm === undefined) return undefined;
-  const { say } = scene;
-  const content = counterexampleView(formatCounterexample(harm, say), (place) =>
+  const { t } = scene;
+  const content = counterexampleView(formatCounterexample(harm, t), (place) =>
     codeLink(place, place.text, scene),
   );
-  return { name: "story", title: say("What happened"), content };
+  return { name: "story", title: t("What happened"), content };
 };
 
 const why: FoldOf = ({ cause }, scene) => {
   if (cause === null) return undefined;
   const [first, ...others] = cause.places;
-  const texts = reasonsTexts(cause, scene.say);
+  const texts = reasonsTexts(cause, scene.t);
   if (texts.length + others.length + (first?.related?.length ?? 0) === 0) return undefined;
   const content = html`${paragraphs(texts)} ${first && relatedLines(first, scene)}
   ${others.map((place) => [placeLine(place, scene), relatedLines(place, scene)])}`;
-  return { name: "why", title: scene.say("Why"), content };
+  return { name: "why", title: scene.t("Why"), content };
 };
 
 const calls: FoldOf = (diagnosis, scene) => {
   const { service } = diagnosis;
   if (service === undefined) return undefined;
-  const { say } = scene;
+  const { t } = scene;
   const stepOf = ({ text, seq }: RequestStory["steps"][number]) =>
     html`<li>
       ${text}
-      ${(seq !== undefined && momentLink({ seq, cause: null }, say("Show"), scene)) || nothing}
+      ${(seq !== undefined && momentLink({ seq, cause: null }, t("Show"), scene)) || nothing}
     </li>`;
   const stories = service.requests.map(
     ({ text, steps }) =>
@@ -92,94 +92,94 @@ const calls: FoldOf = (diagnosis, scene) => {
         </ul>
       </div>`,
   );
-  const content = html`${paragraphs(symptomTexts(diagnosis, say))} ${stories}
+  const content = html`${paragraphs(symptomTexts(diagnosis, t))} ${stories}
   ${service.notes.map((text) => html`<p class="muted">${text}</p>`)}`;
-  return { name: "calls", title: serviceHeading(diagnosis, say), content };
+  return { name: "calls", title: serviceHeading(diagnosis, t), content };
 };
 
 const earlierMistake: FoldOf = ({ earlier }, scene) => {
   if (earlier === undefined) return undefined;
-  const { picture, say, send } = scene;
+  const { picture, t, send } = scene;
   const { seq, places } = earlier;
-  const [fact, ...reasons] = causeTexts(earlier, say);
-  const content = html`<p><b>${earlierLabel(earlier, say)}</b> ${fact}</p>
+  const [fact, ...reasons] = causeTexts(earlier, t);
+  const content = html`<p><b>${earlierLabel(earlier, t)}</b> ${fact}</p>
     ${paragraphs(reasons)} ${places.slice(0, 1).map((place) => placeLine(place, scene))}
     <p class="diagnosis-links">
-      ${momentLink({ seq, cause: earlier }, say("Go to That Moment"), scene)}
-      ${canBeDebugged(picture.source) ? debugButton(seq, say, send) : nothing}
+      ${momentLink({ seq, cause: earlier }, t("Go to That Moment"), scene)}
+      ${canBeDebugged(picture.source) ? debugButton(seq, t, send) : nothing}
     </p>`;
-  return { name: "earlier", title: say("Earlier mistake"), icon: "warning", content };
+  return { name: "earlier", title: t("Earlier mistake"), icon: "warning", content };
 };
 
 const ending: FoldOf = (diagnosis, scene) => {
-  const { say } = scene;
+  const { t } = scene;
   const { lastEvents, evidence = [] } = diagnosis;
-  const complaint = laterEndingTexts(diagnosis, say);
+  const complaint = laterEndingTexts(diagnosis, t);
   if (complaint.length + lastEvents.length + evidence.length === 0) return undefined;
   const facts = evidence.map(
-    ({ text, place }) => html`${text} ${place && codeLink(place, placeText(place, say), scene)}`,
+    ({ text, place }) => html`${text} ${place && codeLink(place, placeText(place, t), scene)}`,
   );
-  const content = html`${paragraphs(complaint)} ${list(say("The last events"), lastEvents)}
-  ${list(say("When the test failed"), facts)}`;
-  return { name: "ending", title: say("How it ended"), content };
+  const content = html`${paragraphs(complaint)} ${list(t("The last events"), lastEvents)}
+  ${list(t("When the test failed"), facts)}`;
+  return { name: "ending", title: t("How it ended"), content };
 };
 
 const otherTests: FoldOf = (shown, scene) => {
-  const { picture, say } = scene;
+  const { picture, t } = scene;
   const others = picture.source.diagnoses?.filter((each) => each !== shown) ?? [];
   if (others.length === 0) return undefined;
   const title =
-    others.length === 1 ? say("1 more test failed") : say("{0} more tests failed", others.length);
+    others.length === 1 ? t("1 more test failed") : t("{0} more tests failed", others.length);
   const content = others.map(
     (each) =>
       html`<p>
-        ${diagnosisText(each, say)} ${each.cause === null ? endingText(each, say) : nothing}
-        ${momentLink(each, say("Show {0}", each.test), scene)}
+        ${diagnosisText(each, t)} ${each.cause === null ? endingText(each, t) : nothing}
+        ${momentLink(each, t("Show {0}", each.test), scene)}
       </p>`,
   );
   return { name: "others", title, content };
 };
 
-const warnings: FoldOf = (_, { picture, say }) => {
+const warnings: FoldOf = (_, { picture, t }) => {
   const { warnings: all = [] } = picture.source;
   if (all.length === 0) return undefined;
-  const title = all.length === 1 ? say("1 warning") : say("{0} warnings", all.length);
+  const title = all.length === 1 ? t("1 warning") : t("{0} warnings", all.length);
   return { name: "warnings", title, icon: "warning", content: all.map(warningLines) };
 };
 
-const notJudged: FoldOf = (_, { picture: { source }, say }) => {
+const notJudged: FoldOf = (_, { picture: { source }, t }) => {
   if (source.summary !== undefined) {
-    const content = summaryPart(source.summary, say);
-    return { name: "missing", title: say("What works"), content };
+    const content = summaryPart(source.summary, t);
+    return { name: "missing", title: t("What works"), content };
   }
-  const all = [...(source.missing ?? []), ...(isOfOwnNodes(source) ? [unseenText(say)] : [])];
+  const all = [...(source.missing ?? []), ...(isOfOwnNodes(source) ? [unseenText(t)] : [])];
   if (all.length === 0) return undefined;
-  const title = say("Not checked ({0})", all.length);
+  const title = t("Not checked ({0})", all.length);
   return { name: "missing", title, content: paragraphs([...new Set(all)]) };
 };
 
 const aboutRun: FoldOf = (_, scene) => {
-  const { picture, say } = scene;
+  const { picture, t } = scene;
   const { about, file, remarks = [], guesses = [] } = picture.source;
   const isLiveOwn = about?.kind === "ownNodes" && file === undefined;
   const what = isLiveOwn
-    ? html`${say("Your own nodes")} · ${about.wire} · ${nodesFileLink(picture.source, scene)}`
-    : html`${file === undefined ? say("Recorded test") : savedText(about, file, say)}${seedPart(about, say)}`;
-  const unrecorded = unrecordedText(about, say);
+    ? html`${t("Your own nodes")} · ${about.wire} · ${nodesFileLink(picture.source, scene)}`
+    : html`${file === undefined ? t("Recorded test") : savedText(about, file, t)}${seedPart(about, t)}`;
+  const unrecorded = unrecordedText(about, t);
   const content = html`${paragraphs(remarks)}
     <p class="muted">${what}</p>
     ${unrecorded === undefined ? nothing : html`<p class="muted">${unrecorded}</p>`}
     ${
       guesses.length === 0
         ? nothing
-        : html`<h3>${say("How messages are read")}</h3>
-            ${guessList(guesses, say)}`
+        : html`<h3>${t("How messages are read")}</h3>
+            ${guessList(guesses, t)}`
     }`;
   if (remarks.length > 0) {
-    const title = remarks.length === 1 ? say("1 note") : say("{0} notes", remarks.length);
+    const title = remarks.length === 1 ? t("1 note") : t("{0} notes", remarks.length);
     return { name: "run", title, icon: "info", content };
   }
-  const title = virtualSeedOf(about) === undefined ? say("This run") : say("Seed");
+  const title = virtualSeedOf(about) === undefined ? t("This run") : t("Seed");
   return { name: "run", title, content };
 };
 

@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { Diagnosis } from "../../../../rules/index.ts";
-import { causeHeading, harmTitle, headlineOf, type Say } from "../../../wording/index.ts";
+import { causeHeading, harmTitle, headlineOf, type Translate } from "../../../wording/index.ts";
 import { isMomentKept } from "../../cluster/failure.ts";
 import type { PanelAction } from "../../cluster/panel-action.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
@@ -21,7 +21,7 @@ export function diagnosisHead(
   fold: OpenFold,
   scene: DiagnosisScene,
 ): TemplateResult {
-  const { picture, say, send } = scene;
+  const { picture, t, send } = scene;
   const { source } = picture;
   const { cause } = diagnosis;
   const icon = cause === null ? "question" : cause.isHint ? "warning" : "error";
@@ -29,72 +29,70 @@ export function diagnosisHead(
   const summaryFold = source.summary === undefined ? null : "missing";
   // The calls are the diagnosis of a service, so they are in sight at first.
   const { name = diagnosis.service?.requests.length ? "calls" : summaryFold } = fold;
-  const close = source.file === undefined ? say("Close the Test") : say("Close the Run");
-  return html`<section class="scenario diagnosis" aria-label=${say("Diagnosis")}>
+  const close = source.file === undefined ? t("Close the Test") : t("Close the Run");
+  return html`<section class="scenario diagnosis" aria-label=${t("Diagnosis")}>
     <div class="diagnosis-title">
       <i class=${`codicon codicon-${icon}`} aria-hidden="true"></i>
       <div>
-        <h2>${titleOf(diagnosis, source, say)}</h2>
-        <span class="muted"
-          >${outcomeOf(diagnosis, source, say)} ${causeHeading(diagnosis, say)}</span
-        >
+        <h2>${titleOf(diagnosis, source, t)}</h2>
+        <span class="muted">${outcomeOf(diagnosis, source, t)} ${causeHeading(diagnosis, t)}</span>
       </div>
       ${source.hasControl ? nothing : closeButton(close, () => send({ kind: "run", command: "closeRun" }))}
     </div>
-    <p class="diagnosis-cause">${headlineOf(diagnosis, say)}</p>
+    <p class="diagnosis-cause">${headlineOf(diagnosis, t)}</p>
     ${cause === null ? momentLine(diagnosis, scene) : place && placeLine(place, scene)}
     <div class="diagnosis-buttons">
-      ${mainButton(nextStep(diagnosis, scene), scene)} ${againButton(source, say, scene)}
+      ${mainButton(nextStep(diagnosis, scene), scene)} ${againButton(source, t, scene)}
     </div>
     ${problemLine(source.file)} ${foldsPart(diagnosisFolds(diagnosis, scene), { ...fold, name })}
   </section>`;
 }
 
-function titleOf({ test, harm }: Diagnosis, { file, about, group }: Source, say: Say): string {
-  if (harm !== undefined) return file?.name ?? say("Short test");
-  return file?.name ?? (about?.kind === "ownNodes" ? about.name : testTitle(test, group, say));
+function titleOf({ test, harm }: Diagnosis, { file, about, group }: Source, t: Translate): string {
+  if (harm !== undefined) return file?.name ?? t("Short test");
+  return file?.name ?? (about?.kind === "ownNodes" ? about.name : testTitle(test, group, t));
 }
 
 /** The words after the title. In virtual time, a broken rule has a diagnosis even if the tester passes. */
-function outcomeOf({ test, harm }: Diagnosis, source: Source, say: Say): string {
+function outcomeOf({ test, harm }: Diagnosis, source: Source, t: Translate): string {
   if (isOfOwnNodes(source)) return "·";
-  if (harm !== undefined) return `· ${harmTitle(harm, say)}`;
-  if (source.file !== undefined) return `· ${say("{0} failed.", test)}`;
-  return source.verdict?.outcome === "passed" ? say("passed, but broke a rule.") : say("failed.");
+  if (harm !== undefined) return `· ${harmTitle(harm, t)}`;
+  if (source.file !== undefined) return `· ${t("{0} failed.", test)}`;
+  return source.verdict?.outcome === "passed" ? t("passed, but broke a rule.") : t("failed.");
 }
 
 /** Without a cause there is no line, so the head leads to the moment at which to begin. */
 function momentLine(diagnosis: Diagnosis, scene: DiagnosisScene): TemplateResult {
-  const { picture, say } = scene;
+  const { picture, t } = scene;
   if (!isMomentKept(diagnosis.seq, picture)) {
     return html`<p class="diagnosis-place">
-      ${say("The recording does not have the end of this test.")}
+      ${t("The recording does not have the end of this test.")}
     </p>`;
   }
   const finding = picture.findings.find(({ seq, isHint }) => seq === diagnosis.seq && !isHint);
   const text =
     finding === undefined
-      ? say("Begin at the last message of the test, and step back")
-      : say("Start where the bug first appears: {0}", finding.text);
+      ? t("Begin at the last message of the test, and step back")
+      : t("Start where the bug first appears: {0}", finding.text);
   return html`<p class="diagnosis-place">${momentLink(diagnosis, text, scene)}</p>`;
 }
 
-function nextStep({ test, seq, cause }: Diagnosis, { picture, say }: DiagnosisScene): PanelAction {
+function nextStep({ test, seq, cause }: Diagnosis, { picture, t }: DiagnosisScene): PanelAction {
   const step = (command: PanelAction["command"], icon: string, text: string, target = {}) => {
     return { command, icon, text, target, isEnabled: true };
   };
   if (canBeDebugged(picture.source) && seq > 0) {
-    return step("debugMoment", "debug-alt", say("Debug This Moment"), { diagnosis: test });
+    return step("debugMoment", "debug-alt", t("Debug This Moment"), { diagnosis: test });
   }
   const [place] = cause?.places ?? [];
   if (place !== undefined) {
     const { file, line } = place;
-    return step("goToCode", "go-to-file", say("Go to Code"), { file, line });
+    return step("goToCode", "go-to-file", t("Go to Code"), { file, line });
   }
   // Only a seed has prints, variables and the debugger.
   return isOfOwnNodes(picture.source)
-    ? step("followAccounts", "output", say("Show Node Output"))
-    : step("findFailure", "search", say("Find a Failure in Virtual Time"));
+    ? step("followAccounts", "output", t("Show Node Output"))
+    : step("findFailure", "search", t("Find a Failure in Virtual Time"));
 }
 
 function mainButton(

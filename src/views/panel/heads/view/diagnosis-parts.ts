@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { Cause, SourcePlace, SupportingLine } from "../../../../rules/index.ts";
-import { placeText, relatedText, type Say } from "../../../wording/index.ts";
+import { placeText, relatedText, type Translate } from "../../../wording/index.ts";
 import { isMomentKept, nodeAtFault } from "../../cluster/failure.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 import { hostHas, type Picture } from "../../protocol/protocol.ts";
@@ -8,18 +8,18 @@ import { hostHas, type Picture } from "../../protocol/protocol.ts";
 /** What the parts of a diagnosis need to draw themselves. */
 export interface DiagnosisScene extends ViewContext {
   readonly picture: Picture;
-  readonly say: Say;
+  readonly t: Translate;
 }
 
 /** A place as a link, with its code. */
 export function placeLine(place: SourcePlace, scene: DiagnosisScene): TemplateResult {
   const code = place.precision === "function" ? "" : place.code;
-  return codeLine({ ...place, code }, placeText(place, scene.say), scene);
+  return codeLine({ ...place, code }, placeText(place, scene.t), scene);
 }
 
 /** The condition around a place, and its caller. */
 export function relatedLines({ related = [] }: SourcePlace, scene: DiagnosisScene): unknown {
-  return related.map((each) => codeLine(each, relatedText(each, scene.say), scene));
+  return related.map((each) => codeLine(each, relatedText(each, scene.t), scene));
 }
 
 function codeLine(
@@ -38,12 +38,12 @@ function codeLine(
 export function codeLink(
   { file, line }: Pick<SourcePlace, "file" | "line">,
   text: string,
-  { picture, say, send }: DiagnosisScene,
+  { picture, t, send }: DiagnosisScene,
 ): TemplateResult {
   if (!hostHas(picture.source, "goToCode")) return html`${text}`;
   return html`<button
     class="link-button"
-    title=${say("Go to Code")}
+    title=${t("Go to Code")}
     @click=${() => send({ kind: "run", command: "goToCode", file, line })}
   >
     ${text}

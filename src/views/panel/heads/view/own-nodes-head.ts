@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { OwnNodesSummary } from "../../../../rules/index.ts";
-import { rowStatusText, unseenText, type Say } from "../../../wording/index.ts";
+import { rowStatusText, unseenText, type Translate } from "../../../wording/index.ts";
 import {
   hostHas,
   type GuessPicture,
@@ -13,25 +13,23 @@ import type { ViewContext } from "../../drawing/view/view.ts";
 export function ownNodesHead(
   source: Source,
   { name, wire }: { readonly name: string; readonly wire: string },
-  say: Say,
+  t: Translate,
   surroundings: ViewContext,
 ): TemplateResult {
   const { guesses = [], missing = [], summary, warnings = [] } = source;
   const tested =
     summary === undefined
-      ? missingPart([...missing, unseenText(say)], say)
+      ? missingPart([...missing, unseenText(t)], t)
       : html`<details class="head-fold missing" open>
-          <summary>${say("What works")}</summary>
-          ${summaryPart(summary, say)}
+          <summary>${t("What works")}</summary>
+          ${summaryPart(summary, t)}
         </details>`;
-  return html`<section class="scenario" aria-label=${say("Your Own Nodes")}>
+  return html`<section class="scenario" aria-label=${t("Your Own Nodes")}>
     <div class="scenario-words">
       <h2>${name}</h2>
-      <p class="muted">
-        ${say("Your own nodes")} · ${wire} · ${nodesFileLink(source, surroundings)}
-      </p>
-      ${guesses.length === 0 ? nothing : guessesPart(guesses, say)} ${tested}
-      ${warningsPart(warnings, say)}
+      <p class="muted">${t("Your own nodes")} · ${wire} · ${nodesFileLink(source, surroundings)}</p>
+      ${guesses.length === 0 ? nothing : guessesPart(guesses, t)} ${tested}
+      ${warningsPart(warnings, t)}
     </div>
   </section>`;
 }
@@ -40,10 +38,10 @@ const statusIcons = { yes: "pass", no: "error", notTested: "circle-large" };
 
 export function summaryPart(
   { rows, result, notes, details }: OwnNodesSummary,
-  say: Say,
+  t: Translate,
 ): TemplateResult {
   const unchecked = html`<details class="summary-details">
-    <summary>${say("What was not checked")}</summary>
+    <summary>${t("What was not checked")}</summary>
     ${summaryParagraphs(details)}
   </details>`;
   return html`<table class="summary-rows">
@@ -53,7 +51,7 @@ export function summaryPart(
             <th scope="row">${row.title}</th>
             <td class="summary-status">
               <i class=${`codicon codicon-${statusIcons[row.status]}`} aria-hidden="true"></i>
-              ${rowStatusText(row, say)}
+              ${rowStatusText(row, t)}
             </td>
             <td>${row.text}</td>
           </tr>`,
@@ -79,35 +77,38 @@ export function nodesFileLink(source: Source, { send }: ViewContext): TemplateRe
   return html`<button class="link-button" @click=${open}>raft-nodes.jsonc</button>`;
 }
 
-function guessesPart(guesses: readonly GuessPicture[], say: Say): TemplateResult {
+function guessesPart(guesses: readonly GuessPicture[], t: Translate): TemplateResult {
   return html`<details class="head-fold guesses">
-    <summary>${say("How messages are read")}</summary>
-    ${guessList(guesses, say)}
+    <summary>${t("How messages are read")}</summary>
+    ${guessList(guesses, t)}
   </details>`;
 }
 
-export function guessList(guesses: readonly GuessPicture[], say: Say): TemplateResult {
+export function guessList(guesses: readonly GuessPicture[], t: Translate): TemplateResult {
   return html`<p class="muted">
-      ${say('Raft Lab guesses this from the fields. If a guess is wrong, correct it under "messages" in raft-nodes.jsonc.')}
+      ${t('Raft Lab guesses this from the fields. If a guess is wrong, correct it under "messages" in raft-nodes.jsonc.')}
     </p>
     <dl>
       ${guesses.map(
         ({ name, kind, isCorrected }) =>
           html`<dt class="mono">${name}</dt>
             <dd>
-              <span class="muted">${say("is read as")}</span>
+              <span class="muted">${t("is read as")}</span>
               ${kind}
-              ${isCorrected ? html`<span class="muted">${say("as the file says")}</span>` : nothing}
+              ${isCorrected ? html`<span class="muted">${t("as the file says")}</span>` : nothing}
             </dd>`,
       )}
     </dl>`;
 }
 
 /** What could not be read or judged. Without it, "no findings" would sound like "no faults". */
-export function missingPart(missing: readonly string[], say: Say): TemplateResult | typeof nothing {
+export function missingPart(
+  missing: readonly string[],
+  t: Translate,
+): TemplateResult | typeof nothing {
   if (missing.length === 0) return nothing;
   return html`<details class="head-fold missing">
-    <summary>${say("What is not checked ({0})", missing.length)}</summary>
+    <summary>${t("What is not checked ({0})", missing.length)}</summary>
     <ul>
       ${missing.map((sentence) => html`<li>${sentence}</li>`)}
     </ul>
@@ -117,11 +118,10 @@ export function missingPart(missing: readonly string[], say: Say): TemplateResul
 /** The first warning stays in sight, because later ones often follow from it. */
 function warningsPart(
   [first, ...others]: readonly WarningPicture[],
-  say: Say,
+  t: Translate,
 ): TemplateResult | typeof nothing {
   if (first === undefined) return nothing;
-  const more =
-    others.length === 1 ? say("1 more warning") : say("{0} more warnings", others.length);
+  const more = others.length === 1 ? t("1 more warning") : t("{0} more warnings", others.length);
   return html`<div class="node-warning">
     <i class="codicon codicon-warning" aria-hidden="true"></i>
     <div>
@@ -131,7 +131,7 @@ function warningsPart(
           first.lastLines.length === 0
             ? nothing
             : html`<details class="head-fold">
-                <summary>${say("Its last lines")}</summary>
+                <summary>${t("Its last lines")}</summary>
                 ${linesOf(first)}
               </details>`
         }

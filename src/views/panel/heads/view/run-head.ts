@@ -1,6 +1,6 @@
 import { html, type TemplateResult } from "lit";
 import { unreachable } from "../../../../raft/index.ts";
-import type { Say } from "../../../wording/index.ts";
+import type { Translate } from "../../../wording/index.ts";
 import { seedOf, type About } from "../../../../trace/index.ts";
 import {
   hostHas,
@@ -23,30 +23,27 @@ import type { ViewContext } from "../../drawing/view/view.ts";
 export function runHead(
   source: Source,
   file: FilePicture,
-  say: Say,
+  t: Translate,
   surroundings: ViewContext,
 ): TemplateResult {
   const { about: of, without, isObserved, missing = [], story } = source;
   const { name } = file;
-  const about = savedText(of, file, say);
+  const about = savedText(of, file, t);
   const words = html`
-    ${about === "" ? null : html`<p class="muted">${about}${seedPart(of, say)}</p>`}
-    ${againButton(source, say, surroundings)} ${rulesLeftOut(without, say)}
-    ${isObserved && story === undefined ? unrecorded(say, of) : null}
-    ${story && answerPart(story.answer, source, say, surroundings)} ${missingPart(missing, say)}
+    ${about === "" ? null : html`<p class="muted">${about}${seedPart(of, t)}</p>`}
+    ${againButton(source, t, surroundings)} ${rulesLeftOut(without, t)}
+    ${isObserved && story === undefined ? unrecorded(t, of) : null}
+    ${story && answerPart(story.answer, source, t, surroundings)} ${missingPart(missing, t)}
     ${problemLine(file)}
   `;
-  return headOf(
-    { label: say("Saved Run"), name, words, close: say("Close the Run") },
-    surroundings,
-  );
+  return headOf({ label: t("Saved Run"), name, words, close: t("Close the Run") }, surroundings);
 }
 
 /** Who led in a played log, in the words of `raft-lab leaders`. */
 function answerPart(
   answer: readonly string[],
   { logFiles = [] }: Source,
-  say: Say,
+  t: Translate,
   { send }: ViewContext,
 ): TemplateResult {
   // A button would not break with its line, and would leave the bracket behind it alone on the next one.
@@ -56,7 +53,7 @@ function answerPart(
     return html`<a
       role="link"
       tabindex="0"
-      title=${say("Open this line of the log")}
+      title=${t("Open this line of the log")}
       .textContent=${text}
       @click=${open}
       @keydown=${(event: KeyboardEvent) => {
@@ -65,7 +62,7 @@ function answerPart(
       }}
     ></a>`;
   };
-  return html`<div class="log-answer" role="group" tabindex="0" aria-label=${say("Summary")}>
+  return html`<div class="log-answer" role="group" tabindex="0" aria-label=${t("Summary")}>
     ${answer.map((line) => {
       const end = line.indexOf(":") + 1;
       const parts = quotedParts(line.slice(end), logFiles).map(shown);
@@ -75,8 +72,8 @@ function answerPart(
 }
 
 /** What kind of run a file holds, and when it took place. Empty if the file says neither. */
-export function savedText(of: About | null, { date }: FilePicture, say: Say): string {
-  return [...(of ? [ofText(of, say)] : []), ...(date === null ? [] : [whenText(date)])].join(" · ");
+export function savedText(of: About | null, { date }: FilePicture, t: Translate): string {
+  return [...(of ? [ofText(of, t)] : []), ...(date === null ? [] : [whenText(date)])].join(" · ");
 }
 
 export function problemLine(file: FilePicture | undefined): TemplateResult | null {
@@ -86,27 +83,27 @@ export function problemLine(file: FilePicture | undefined): TemplateResult | nul
   </p>`;
 }
 
-export function testTitle(test: string, group: string | undefined, say: Say): string {
-  return group === undefined ? test : `${test} · ${say("Group {0}", group)}`;
+export function testTitle(test: string, group: string | undefined, t: Translate): string {
+  return group === undefined ? test : `${test} · ${t("Group {0}", group)}`;
 }
 
 /** Shows the name and the result of the recorded test. */
 export function recordingHead(
   source: Source,
   { outcome, complaint }: VerdictPicture,
-  say: Say,
+  t: Translate,
   surroundings: ViewContext,
 ): TemplateResult {
   const { about, group, remarks = [] } = source;
   const name = about?.kind === "recording" ? about.test : "";
   const told = html`${complaint === undefined ? null : html`<p>${complaint}</p>`}
-  ${unrecorded(say, about)}`;
-  const words = html`<p class="muted">${outcomeText(outcome, say)}${seedPart(about, say)}</p>
-    ${outcome === null ? null : againButton(source, say, surroundings)} ${told}
+  ${unrecorded(t, about)}`;
+  const words = html`<p class="muted">${outcomeText(outcome, t)}${seedPart(about, t)}</p>
+    ${outcome === null ? null : againButton(source, t, surroundings)} ${told}
     ${remarks.map(remarkLine)}`;
-  const close = say("Close the Test");
-  const title = testTitle(name, group, say);
-  return headOf({ label: say("Recording"), name: title, words, close }, surroundings);
+  const close = t("Close the Test");
+  const title = testTitle(name, group, t);
+  return headOf({ label: t("Recording"), name: title, words, close }, surroundings);
 }
 
 interface Head {
@@ -127,12 +124,12 @@ function headOf({ label, name, words, close }: Head, { send }: ViewContext): Tem
 }
 
 /** Says that a test ran in virtual time. One click selects the whole seed, so that it is easy to copy. */
-export function seedPart(of: About | null, say: Say): TemplateResult | null {
+export function seedPart(of: About | null, t: Translate): TemplateResult | null {
   const seed = virtualSeedOf(of);
   if (seed === undefined) return null;
-  const why = say("The times are those of a virtual clock. The same seed reproduces the run.");
+  const why = t("The times are those of a virtual clock. The same seed reproduces the run.");
   return html` ·
-    <span title=${why}>${say("virtual time, seed")} <span class="seed mono">${seed}</span></span>`;
+    <span title=${why}>${t("virtual time, seed")} <span class="seed mono">${seed}</span></span>`;
 }
 
 function remarkLine(remark: string): TemplateResult {
@@ -143,64 +140,64 @@ function remarkLine(remark: string): TemplateResult {
 
 export function againButton(
   source: Source,
-  say: Say,
+  t: Translate,
   { send }: ViewContext,
 ): TemplateResult | null {
   if (virtualSeedOf(source.about) === undefined || !hostHas(source, "runSeedAgain")) return null;
   return html`<button
     class="link-button seed-again"
-    title=${say("Saves your files, and reproduces this run with your new prints")}
+    title=${t("Saves your files, and reproduces this run with your new prints")}
     @click=${() => send({ kind: "run", command: "runSeedAgain" })}
   >
-    <i class="codicon codicon-debug-restart" aria-hidden="true"></i>${say("Run This Seed Again")}
+    <i class="codicon codicon-debug-restart" aria-hidden="true"></i>${t("Run This Seed Again")}
   </button>`;
 }
 
-function unrecorded(say: Say, of: About | null): TemplateResult | null {
-  const text = unrecordedText(of, say);
+function unrecorded(t: Translate, of: About | null): TemplateResult | null {
+  const text = unrecordedText(of, t);
   return text === undefined ? null : html`<p class="muted">${text}</p>`;
 }
 
 /** Says which values are missing, so that nobody takes this for a mistake of the program. */
-export function unrecordedText(of: About | null, say: Say): string | undefined {
+export function unrecordedText(of: About | null, t: Translate): string | undefined {
   // Only the timers are missing, and the head needs its room for the seed.
   if (virtualSeedOf(of) !== undefined) return undefined;
   return of?.kind === "logs"
-    ? say("The panel shows only what appears in the logs.")
-    : say("Timers and nextIndex are not shown: they were not recorded.");
+    ? t("The panel shows only what appears in the logs.")
+    : t("Timers and nextIndex are not shown: they were not recorded.");
 }
 
-function outcomeText(outcome: VerdictPicture["outcome"], say: Say): string {
+function outcomeText(outcome: VerdictPicture["outcome"], t: Translate): string {
   switch (outcome) {
     case "passed":
-      return say("Recorded test · passed");
+      return t("Recorded test · passed");
     case "failed":
-      return say("Recorded test · failed");
+      return t("Recorded test · failed");
     case "unfinished":
-      return say("Recorded test · ended without a verdict");
+      return t("Recorded test · ended without a verdict");
     case null:
-      return say("Recorded test · still running");
+      return t("Recorded test · still running");
     default:
       return unreachable(outcome);
   }
 }
 
-function ofText(of: About, say: Say): string {
+function ofText(of: About, t: Translate): string {
   switch (of.kind) {
     case "live":
-      return say("Cluster run");
+      return t("Cluster run");
     case "simulation": {
       const seed = seedOf(of);
-      return seed === null ? say("Simulation") : say("Simulation, seed {0}", seed);
+      return seed === null ? t("Simulation") : t("Simulation, seed {0}", seed);
     }
     case "scenario":
-      return say("Lesson: {0}", of.name);
+      return t("Lesson: {0}", of.name);
     case "recording":
-      return say("Recording of {0}", of.test);
+      return t("Recording of {0}", of.test);
     case "logs":
-      return say("Read from logs");
+      return t("Read from logs");
     case "ownNodes":
-      return say("Your own nodes: {0}", of.name);
+      return t("Your own nodes: {0}", of.name);
     default:
       return unreachable(of);
   }

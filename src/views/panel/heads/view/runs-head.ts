@@ -1,12 +1,12 @@
 import { html, type TemplateResult } from "lit";
 import type { Picture, RunPicture } from "../../protocol/protocol.ts";
-import { timeText, type Say } from "../../../wording/index.ts";
+import { timeText, type Translate } from "../../../wording/index.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 
 /** The runs that can be shown, as a list of buttons; null if there is only one. */
 export function runsHead(
   runs: Picture["runs"],
-  say: Say,
+  t: Translate,
   surroundings: ViewContext,
 ): TemplateResult | null {
   const origin = runs.find(({ isShown }) => isShown)?.from?.id;
@@ -20,14 +20,14 @@ export function runsHead(
       return html`<li class="run-back">
         <button
           class="button primary"
-          title=${say("Closes this branch")}
+          title=${t("Closes this branch")}
           @click=${() => send({ kind: "run", command: "closeSimulation" })}
         >
-          <i class="codicon codicon-arrow-left" aria-hidden="true"></i>${say("Back to the Tour")}
+          <i class="codicon codicon-arrow-left" aria-hidden="true"></i>${t("Back to the Tour")}
         </button>
       </li>`;
     }
-    const since = from === null ? "" : say("from {0}", timeText(from.time, 100));
+    const since = from === null ? "" : t("from {0}", timeText(from.time, 100));
     const icon = from === null ? "pulse" : "git-branch";
     return html`<li>
       <button
@@ -40,18 +40,18 @@ export function runsHead(
       </button>
     </li>`;
   };
-  return html`<nav class="runs" aria-label=${say("Runs")}>
+  return html`<nav class="runs" aria-label=${t("Runs")}>
     <ul>
       ${listed.map(item)}
     </ul>
-    ${isBranch ? null : differenceLine(runs, say, surroundings)}
+    ${isBranch ? null : differenceLine(runs, t, surroundings)}
   </nav>`;
 }
 
 /** Says where the shown run first differs from the run that it continues, or from its newest branch. */
 export function differenceLine(
   runs: Picture["runs"],
-  say: Say,
+  t: Translate,
   { send }: ViewContext,
 ): TemplateResult | null {
   const shown = runs.find(({ isShown }) => isShown);
@@ -62,7 +62,7 @@ export function differenceLine(
   const { seq, time, here, there } = difference;
   return html`<p class="difference">
     <button class="link-button" @click=${() => send({ kind: "seek", seq })}>
-      ${say("Diverges from {0} at {1}", other.name, timeText(time, 1))}</button
-    >: ${say("in this run, {0}; in that one, {1}.", here, there)}
+      ${t("Diverges from {0} at {1}", other.name, timeText(time, 1))}</button
+    >: ${t("in this run, {0}; in that one, {1}.", here, there)}
   </p>`;
 }

@@ -1,6 +1,6 @@
 import { html, type TemplateResult } from "lit";
 import { hostHas, type LessonPicture, type Picture } from "../../protocol/protocol.ts";
-import type { Say, CitedSentence } from "../../../wording/index.ts";
+import type { CitedSentence, Translate } from "../../../wording/index.ts";
 import { sectionMark } from "../../drawing/view/section-mark.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
 import type { Send, ViewContext } from "../../drawing/view/view.ts";
@@ -9,38 +9,38 @@ import type { Send, ViewContext } from "../../drawing/view/view.ts";
 export function scenarioHead(
   { source, beat, clock, findings }: Picture,
   lesson: LessonPicture,
-  say: Say,
+  t: Translate,
   { send }: ViewContext,
 ): TemplateResult {
   const { about, without } = source;
   const { shows, total } = lesson;
-  const close = say("Close the Lesson");
+  const close = t("Close the Lesson");
   // If a line has failed, the user is writing the scenario, and wants to correct it.
   const isOver = clock.seq === clock.count && findings.every(({ check }) => check !== "scenario");
   return html`<section
     class="scenario ${beat === null ? "" : "has-beats"}"
-    aria-label=${say("Lesson")}
+    aria-label=${t("Lesson")}
   >
     <div class="scenario-words">
       <h2>${about?.kind === "scenario" ? about.name : null}</h2>
-      ${beat === null ? html`<p>${shows}</p>` : null} ${rulesLeftOut(without, say)}
+      ${beat === null ? html`<p>${shows}</p>` : null} ${rulesLeftOut(without, t)}
       ${
         total === null
           ? null
-          : html`<p class="muted">${say("Only some of its {0} events are kept.", total)}</p>`
+          : html`<p class="muted">${t("Only some of its {0} events are kept.", total)}</p>`
       }
-      ${isOver && hostHas(source, "practise") ? practiseButton(say, send) : null}
+      ${isOver && hostHas(source, "practise") ? practiseButton(t, send) : null}
     </div>
     ${closeButton(close, () => send({ kind: "run", command: "closeScenario" }))}
   </section>`;
 }
 
-function practiseButton(say: Say, send: Send): TemplateResult {
+function practiseButton(t: Translate, send: Send): TemplateResult {
   return html`<button
     class="link-button scenario-practise"
     @click=${() => send({ kind: "run", command: "practise" })}
   >
-    ${say("Practise with Questions and Puzzles")}
+    ${t("Practise with Questions and Puzzles")}
     <i class="codicon codicon-arrow-right" aria-hidden="true"></i>
   </button>`;
 }
@@ -48,12 +48,12 @@ function practiseButton(say: Say, send: Send): TemplateResult {
 /** The rules of the paper that the nodes ignore. */
 export function rulesLeftOut(
   without: readonly CitedSentence[],
-  say: Say,
+  t: Translate,
 ): readonly TemplateResult[] {
   return without.map(
     ({ text, section }) =>
       html`<p class="scenario-without">
-        <b>${say("Left out:")}</b> <span>${text}</span> ${sectionMark(section)}
+        <b>${t("Left out:")}</b> <span>${text}</span> ${sectionMark(section)}
       </p>`,
   );
 }

@@ -1,6 +1,6 @@
 import { html, type TemplateResult } from "lit";
 import type { Picture, RunPicture, Source } from "../../protocol/protocol.ts";
-import { timeText, type Say } from "../../../wording/index.ts";
+import { timeText, type Translate } from "../../../wording/index.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
 import { differenceLine } from "./runs-head.ts";
 import { rulesLeftOut } from "./scenario-head.ts";
@@ -11,31 +11,31 @@ export function simulationHead(
   { without, advice, state }: Source,
   seed: number,
   runs: Picture["runs"],
-  say: Say,
+  t: Translate,
   surroundings: ViewContext,
 ): TemplateResult {
   const branch = runs.find(({ isShown, from }) => isShown && from !== null);
-  const close = branch === undefined ? say("Close the Simulation") : say("Close the Branch");
+  const close = branch === undefined ? t("Close the Simulation") : t("Close the Branch");
   const isPlain = runs.length < 2 && without.length === 0 && state !== "ended";
   return html`<section
     class=${isPlain ? "scenario is-plain" : "scenario"}
-    aria-label=${branch?.name ?? say("Simulation")}
+    aria-label=${branch?.name ?? t("Simulation")}
   >
     <div class="scenario-words">
       ${
         branch === undefined
-          ? html`<h2>${say("Simulation")}</h2>
+          ? html`<h2>${t("Simulation")}</h2>
               <p>
-                ${say("It uses no files or ports. Seed {0} and the same actions always reproduce this run.", seed)}
+                ${t("It uses no files or ports. Seed {0} and the same actions always reproduce this run.", seed)}
               </p>`
-          : html`<p>${branchText(branch, runs, say)}</p>
-              ${differenceLine(runs, say, surroundings)}`
+          : html`<p>${branchText(branch, runs, t)}</p>
+              ${differenceLine(runs, t, surroundings)}`
       }
-      ${rulesLeftOut(without, say)}
+      ${rulesLeftOut(without, t)}
       ${
         advice === undefined
           ? null
-          : html`<p class="scenario-without"><b>${say("Try this:")}</b> ${advice}</p>`
+          : html`<p class="scenario-without"><b>${t("Try this:")}</b> ${advice}</p>`
       }
     </div>
     ${closeButton(close, () => surroundings.send({ kind: "run", command: "closeSimulation" }))}
@@ -43,15 +43,15 @@ export function simulationHead(
 }
 
 /** Says from which run a branch continues. The name of the branch is on the tab above. */
-function branchText({ from }: RunPicture, runs: Picture["runs"], say: Say): string {
-  const { name: origin = say("another run"), isOfTour } =
+function branchText({ from }: RunPicture, runs: Picture["runs"], t: Translate): string {
+  const { name: origin = t("another run"), isOfTour } =
     runs.find(({ id }) => id === from?.id) ?? {};
   if (isOfTour === true) {
-    return say(
+    return t(
       "This moment of the tour is now yours. Crash a node or submit an entry, and let it run.",
     );
   }
-  return say(
+  return t(
     "A simulation that branched from {0} at {1}. Nothing you do here changes that run.",
     origin,
     timeText(from?.time ?? 0, 1),

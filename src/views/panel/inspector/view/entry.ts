@@ -9,10 +9,10 @@ type EntryDetail = Extract<Detail, { readonly kind: "entry" }>;
 
 /** The entry at one index in all logs: whether it is committed, why, and which nodes hold it. */
 export function entryPart(detail: EntryDetail | null, scene: InspectorScene): TemplateResult {
-  const { say } = scene;
+  const { t } = scene;
   if (detail === null)
     return hint(
-      say("Select a column in the logs to see why its entry is committed, or why it is not."),
+      t("Select a column in the logs to see why its entry is committed, or why it is not."),
     );
   const { index, copies, why } = detail;
   const committed = copies.find(({ isCommitted, entry }) => isCommitted && entry !== null);
@@ -21,12 +21,12 @@ export function entryPart(detail: EntryDetail | null, scene: InspectorScene): Te
   const isLog = isPlayedLog(scene.picture.source);
   const question =
     committed === undefined
-      ? say("Why is entry {0} not committed?", index)
-      : say("Why is entry {0} committed?", index);
+      ? t("Why is entry {0} not committed?", index)
+      : t("Why is entry {0} committed?", index);
   // The first sentence says which nodes hold the entry. The second one says what follows, so it
   // stands out.
   const deciding = why.length > 1 ? 1 : 0;
-  return html`<h2>${isLog ? say("Entry {0}", index) : question}</h2>
+  return html`<h2>${isLog ? t("Entry {0}", index) : question}</h2>
     ${
       shown?.entry == null
         ? nothing
@@ -35,13 +35,13 @@ export function entryPart(detail: EntryDetail | null, scene: InspectorScene): Te
           </p>`
     }
     ${isLog ? nothing : whyList(why, deciding)} ${outlookBox("entry", scene)}
-    <h3>${say("Copies")}</h3>
+    <h3>${t("Copies")}</h3>
     <table class="grid">
       <thead>
         <tr>
-          <th scope="col">${say("node")}</th>
-          <th scope="col">${say("term")}</th>
-          <th scope="col">${say("status")}</th>
+          <th scope="col">${t("node")}</th>
+          <th scope="col">${t("term")}</th>
+          <th scope="col">${t("status")}</th>
         </tr>
       </thead>
       <tbody>
@@ -61,24 +61,24 @@ export function entryPart(detail: EntryDetail | null, scene: InspectorScene): Te
 
 function standingOf(
   { entry, isUp, isSaved, isCommitted, isApplied }: EntryCopy,
-  { picture, say }: InspectorScene,
+  { picture, t }: InspectorScene,
 ): unknown {
   const isLog = isPlayedLog(picture.source);
   if (entry === null)
-    return html`<span class="muted">${isLog ? say("unknown") : say("missing")}</span>`;
+    return html`<span class="muted">${isLog ? t("unknown") : t("missing")}</span>`;
   return [
-    isCommitted ? say("committed") : isLog ? say("no commit seen") : say("not committed"),
-    ...(isApplied ? [say("applied")] : []),
-    ...(isUp || isLog || isOfOwnNodes(picture.source) ? [] : [say("on disk")]),
-    ...(isSaved || !isSavingKnown(picture) ? [] : [say("not durable")]),
+    isCommitted ? t("committed") : isLog ? t("no commit seen") : t("not committed"),
+    ...(isApplied ? [t("applied")] : []),
+    ...(isUp || isLog || isOfOwnNodes(picture.source) ? [] : [t("on disk")]),
+    ...(isSaved || !isSavingKnown(picture) ? [] : [t("not durable")]),
   ].join(", ");
 }
 
 /** An entry before the known part of every log. */
-export function replacedPart(index: LogIndex, { picture, say }: InspectorScene): TemplateResult {
+export function replacedPart(index: LogIndex, { picture, t }: InspectorScene): TemplateResult {
   const text = isOfOwnNodes(picture.source)
-    ? say("No message has shown it. It may be in a snapshot, or from an earlier run.")
-    : say("It is committed. A snapshot has replaced it, so its command is no longer known.");
-  return html`<h2>${say("Entry {0}", index)}</h2>
+    ? t("No message has shown it. It may be in a snapshot, or from an earlier run.")
+    : t("It is committed. A snapshot has replaced it, so its command is no longer known.");
+  return html`<h2>${t("Entry {0}", index)}</h2>
     ${hint(text)}`;
 }

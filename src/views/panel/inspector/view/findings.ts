@@ -6,14 +6,14 @@ import { actionButtons, hint, toCode, type InspectorScene } from "./parts.ts";
 
 /** The findings of the checks, with buttons that lead to the moments that prove them. */
 export function findingsPart(chosen: number | null, scene: InspectorScene): TemplateResult {
-  const { picture, say } = scene;
+  const { picture, t } = scene;
   if (picture.findings.length === 0 && picture.source.isObserved) {
-    return html`<h2>${say("No findings")}</h2>
-      ${hint(say("The recorded events break no rule of the paper. Raft Lab cannot check events that were not recorded."))}`;
+    return html`<h2>${t("No findings")}</h2>
+      ${hint(t("The recorded events break no rule of the paper. Raft Lab cannot check events that were not recorded."))}`;
   }
   if (picture.findings.length === 0) {
-    return html`<h2>${say("No findings")}</h2>
-      ${hint(say("Every event is checked against the rules of Raft, those of Figure 3 first. None has been broken so far."))}`;
+    return html`<h2>${t("No findings")}</h2>
+      ${hint(t("Every event is checked against the rules of Raft, those of Figure 3 first. None has been broken so far."))}`;
   }
   return html`<ul class="findings">
     ${picture.findings.map((finding) => findingItem(finding, finding.seq === chosen, scene))}
@@ -25,7 +25,7 @@ function findingItem(
   isChosen: boolean,
   scene: InspectorScene,
 ): TemplateResult {
-  const { say, send, select } = scene;
+  const { t, send, select } = scene;
   const { check, text, details, section, seq, because, isHint = false, method, place } = finding;
   // Only the handlers of a lab in Go can be looked up.
   const handler =
@@ -40,10 +40,10 @@ function findingItem(
       <i class=${`codicon codicon-${isHint ? "warning" : "error"}`} aria-hidden="true"></i>${text}
     </h2>
     <p class="lead">
-      ${isHint ? html`<b>${say("likely, not certain")}</b>` : nothing}
+      ${isHint ? html`<b>${t("likely, not certain")}</b>` : nothing}
       <span class="mono">${check}</span> ${sectionMark(section)}
     </p>
-    ${place === undefined ? nothing : html`<p>${placeText(place, say)}</p>`}
+    ${place === undefined ? nothing : html`<p>${placeText(place, t)}</p>`}
     ${details === "" ? nothing : html`<p>${details}</p>`}
     ${
       because.length === 0
@@ -65,9 +65,9 @@ function findingItem(
     }
     <div class="buttons">
       <button class="button small" @click=${go}>
-        <i class="codicon codicon-history" aria-hidden="true"></i>${say("Go to That Moment")}
+        <i class="codicon codicon-history" aria-hidden="true"></i>${t("Go to That Moment")}
       </button>
-      ${code === undefined ? nothing : actionButtons([toCode(say)], code, scene)}
+      ${code === undefined ? nothing : actionButtons([toCode(t)], code, scene)}
     </div>
   </li>`;
 }

@@ -6,7 +6,7 @@ import { isReplaced } from "../../log-table/model.ts";
 import type { PanelModel } from "../../model.ts";
 import { isBugHunt, type Picture } from "../../protocol/protocol.ts";
 import { nameIn } from "../../cluster/node-look.ts";
-import { sayIn } from "../../../wording/index.ts";
+import { createTranslator } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
 import { linkPart } from "./link.ts";
 import { nodePart } from "./node.ts";
@@ -73,7 +73,7 @@ export class InspectorView implements View {
       picture,
       time,
       nameOf: nameIn(picture),
-      say: sayIn(model.strings),
+      t: createTranslator(model.strings),
     };
     render(this.#page(model, scene), this.element);
     if (this.#tab === "rules") this.#showFollowed(picture);
@@ -109,19 +109,19 @@ export class InspectorView implements View {
   }
 
   #page(model: PanelModel, scene: InspectorScene): TemplateResult {
-    const { say } = scene;
+    const { t } = scene;
     const tab = this.#tab;
     const close =
       model.selection === null || isBugHunt(scene.picture.source)
         ? nothing
-        : closeButton(say("Close"), () => this.#surroundings.select(null));
+        : closeButton(t("Close"), () => this.#surroundings.select(null));
     if (!model.showsDetails) {
-      return template`${close}<div class="pane" role="group" tabindex="0" aria-label=${say("Inspector")}>
+      return template`${close}<div class="pane" role="group" tabindex="0" aria-label=${t("Inspector")}>
         ${this.#pane(model, scene)}
       </div>`;
     }
     return template`<div class="tabs">
-        <div class="tablist" role="tablist" aria-label=${say("Inspector")} @keydown=${(event: KeyboardEvent) => this.#key(event)}>
+        <div class="tablist" role="tablist" aria-label=${t("Inspector")} @keydown=${(event: KeyboardEvent) => this.#key(event)}>
         ${inspectorTabs.map(
           (each) =>
             template`<button role="tab" id=${`tab-${each}`} class=${`tab${each === tab ? " is-chosen" : ""}`}
@@ -186,21 +186,21 @@ function tabText(
   selection: PanelModel["selection"],
   scene: InspectorScene,
 ): string {
-  const { picture, nameOf, say } = scene;
+  const { picture, nameOf, t } = scene;
   switch (tab) {
     case "node": {
       // Beside the prints, the variables need the room of a heading.
       const node = isBugHunt(picture.source) ? inspectedNode(picture, selection) : undefined;
-      return node === undefined ? say("Node") : nameOf(node.id);
+      return node === undefined ? t("Node") : nameOf(node.id);
     }
     case "entry":
-      return say("Entry");
+      return t("Entry");
     case "message":
-      return selection?.kind === "link" ? say("Link") : say("Message");
+      return selection?.kind === "link" ? t("Link") : t("Message");
     case "findings":
-      return say("Findings");
+      return t("Findings");
     case "rules":
-      return say("Rules");
+      return t("Rules");
     default:
       return unreachable(tab);
   }

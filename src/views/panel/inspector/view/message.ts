@@ -19,31 +19,31 @@ type MessageDetail = Extract<Detail, { readonly kind: "message" }>;
 
 /** A message with its fields as Figure 2 names them. */
 export function messagePart(detail: MessageDetail | null, scene: InspectorScene): TemplateResult {
-  const { say, time, picture } = scene;
-  if (detail === null) return hint(say("Select a message on the ring to see its fields."));
+  const { t, time, picture } = scene;
+  if (detail === null) return hint(t("Select a message on the ring to see its fields."));
   const { flight, fields, original, why } = detail;
   const own = isOfOwnNodes(picture.source) ? original : undefined;
   const paperTitle =
-    own === undefined ? say("Fields, as named in Figure 2") : say("Read as {0}", flight.kind);
+    own === undefined ? t("Fields, as named in Figure 2") : t("Read as {0}", flight.kind);
   return html`<h2>${own?.method ?? flight.kind} ${termChip(flight.term)}</h2>
     <p class="lead">
       ${nodeLink(flight.from, scene)} → ${nodeLink(flight.to, scene)} ·
-      ${flightStanding(flight, time, say)}
+      ${flightStanding(flight, time, t)}
     </p>
-    ${actionButtons(messageFaults(flight, picture, time, say), {}, scene)}
+    ${actionButtons(messageFaults(flight, picture, time, t), {}, scene)}
     ${original === undefined ? nothing : originalPart(original, flight.id, scene)}
-    <h3>${original === undefined ? say("Fields") : paperTitle}</h3>
+    <h3>${original === undefined ? t("Fields") : paperTitle}</h3>
     ${fieldList(fields)}
     ${
       flight.end?.how === "received" && original === undefined
         ? receipt(flight.to, why, scene)
         : nothing
     }
-    <h3>${say("Delivery")}</h3>
+    <h3>${t("Delivery")}</h3>
     ${factList([
-      { name: say("sent"), value: momentTime(picture.source, flight.sent), isCode: false },
+      { name: t("sent"), value: momentTime(picture.source, flight.sent), isCode: false },
       {
-        name: flight.end === null ? say("arrives") : say("ended"),
+        name: flight.end === null ? t("arrives") : t("ended"),
         value:
           flight.end !== null
             ? momentTime(picture.source, flight.end.time)
@@ -61,16 +61,16 @@ function originalPart(
   message: number,
   scene: InspectorScene,
 ): TemplateResult {
-  const { say, picture } = scene;
+  const { t, picture } = scene;
   const debug = { command: "debugMoment", icon: "debug-alt", isEnabled: true } as const;
   const debugging = canBeDebugged(picture.source)
-    ? [{ ...debug, text: say("Debug This Moment") }]
+    ? [{ ...debug, text: t("Debug This Moment") }]
     : [];
   const head = isOfOwnNodes(picture.source)
-    ? html`<h3>${say("Fields")}</h3>`
-    : html`${actionButtons([toCode(say), ...debugging], { message }, scene)}
+    ? html`<h3>${t("Fields")}</h3>`
+    : html`${actionButtons([toCode(t), ...debugging], { message }, scene)}
         <h3 class="mono">${method}</h3>`;
-  return html`${head} ${fields.length === 0 ? hint(say("It has no fields.")) : fieldList(fields)}`;
+  return html`${head} ${fields.length === 0 ? hint(t("It has no fields.")) : fieldList(fields)}`;
 }
 
 function fieldList(fields: MessageDetail["fields"]): TemplateResult {
@@ -83,8 +83,8 @@ function fieldList(fields: MessageDetail["fields"]): TemplateResult {
 function receipt(
   receiver: string,
   why: readonly CitedSentence[],
-  { say, nameOf }: InspectorScene,
+  { t, nameOf }: InspectorScene,
 ): TemplateResult {
-  return html`<h3>${say("What {0} did with it", nameOf(receiver))}</h3>
-    ${why.length > 0 ? whyList(why) : hint(say("Nothing changed: this is a routine message."))}`;
+  return html`<h3>${t("What {0} did with it", nameOf(receiver))}</h3>
+    ${why.length > 0 ? whyList(why) : hint(t("Nothing changed: this is a routine message."))}`;
 }

@@ -37,25 +37,25 @@ export function nodePart(
   scene: InspectorScene,
 ): TemplateResult {
   if (node.logged !== undefined) return loggedPart(node, node.logged, detail, scene);
-  const { picture, nameOf, say } = scene;
+  const { picture, nameOf, t } = scene;
   const member = picture.members.find(({ id }) => id === node.id);
   const isUp = node.life === "running";
   return html`<h2>
-      ${nameOf(node.id)} <span class="lighter">${shownRoleText(node, picture, say)}</span>
+      ${nameOf(node.id)} <span class="lighter">${shownRoleText(node, picture, t)}</span>
       ${member?.address ? html`<span class="lighter">· ${member.address}</span>` : nothing}
     </h2>
     ${detail?.program === undefined ? html`<p class="node-summary">${summary(node, scene)}</p>` : nothing}
-    ${isChosen || detail?.program !== undefined ? nothing : html`<p class="hint muted">${say("Select a node, a link, an entry or a message to see its details.")}</p>`}
+    ${isChosen || detail?.program !== undefined ? nothing : html`<p class="hint muted">${t("Select a node, a link, an entry or a message to see its details.")}</p>`}
     ${node.failure === null ? nothing : html`<p class="failure">${node.failure}</p>`}
-    ${actionButtons(nodeActions(node, picture, say), { node: node.id }, scene, menuButton(node, scene))}
+    ${actionButtons(nodeActions(node, picture, t), { node: node.id }, scene, menuButton(node, scene))}
     ${detail?.program === undefined ? nothing : programPart(node, detail.program, scene)}
     ${outlookBox(isChosen ? "node" : "cluster", scene)}
-    <h3>${isUp ? say("Persistent state") : say("Persistent state, on disk")}</h3>
+    <h3>${isUp ? t("Persistent state") : t("Persistent state, on disk")}</h3>
     ${factList([
       { name: "currentTerm", value: termChip(node.currentTerm) },
       {
         name: "votedFor",
-        value: node.votedFor === null ? none(say("nobody")) : nodeLink(node.votedFor, scene),
+        value: node.votedFor === null ? none(t("nobody")) : nodeLink(node.votedFor, scene),
       },
       { name: "log[ ]", value: logText(node, scene) },
     ])}
@@ -63,18 +63,18 @@ export function nodePart(
 }
 
 /** The node's state in one line, which is in sight however low the inspector is. */
-function summary(node: NodePicture, { nameOf, say }: InspectorScene): string {
+function summary(node: NodePicture, { nameOf, t }: InspectorScene): string {
   const { currentTerm, votedFor, lastLogIndex, commitIndex, life } = node;
   return [
-    say("term {0}", currentTerm),
-    ...(votedFor === null ? [] : [say("voted for {0}", nameOf(votedFor))]),
-    lastLogIndex === 0 ? say("no entries") : say("log up to {0}", lastLogIndex),
-    ...(life === "running" && commitIndex > 0 ? [say("committed up to {0}", commitIndex)] : []),
+    t("term {0}", currentTerm),
+    ...(votedFor === null ? [] : [t("voted for {0}", nameOf(votedFor))]),
+    lastLogIndex === 0 ? t("no entries") : t("log up to {0}", lastLogIndex),
+    ...(life === "running" && commitIndex > 0 ? [t("committed up to {0}", commitIndex)] : []),
   ].join(" · ");
 }
 
 /** Opens the same menu as a right click on the node. */
-function menuButton(node: NodePicture, { say }: InspectorScene): TemplateResult {
+function menuButton(node: NodePicture, { t }: InspectorScene): TemplateResult {
   const open = (event: Event) => {
     const button = event.currentTarget;
     if (!(button instanceof Element)) return;
@@ -88,7 +88,7 @@ function menuButton(node: NodePicture, { say }: InspectorScene): TemplateResult 
     data-vscode-context=${nodeMenuContext(node)}
     @click=${open}
   >
-    ${say("More…")}
+    ${t("More…")}
   </button>`;
 }
 
@@ -99,21 +99,21 @@ function loggedPart(
   detail: NodeDetail | null,
   scene: InspectorScene,
 ): TemplateResult {
-  const { picture, nameOf, say } = scene;
-  const values = loggedValues(node, logged, nameOf, say).map(([name, value]) => ({
+  const { picture, nameOf, t } = scene;
+  const values = loggedValues(node, logged, nameOf, t).map(([name, value]) => ({
     name,
-    value: value ?? none(say("unknown")),
+    value: value ?? none(t("unknown")),
   }));
   const { leaderId } = node;
   const follows =
     leaderId === null || leaderId === node.id
       ? []
-      : [{ name: say("follows"), value: nodeLink(leaderId, scene), isCode: false }];
+      : [{ name: t("follows"), value: nodeLink(leaderId, scene), isCode: false }];
   return html`<h2>
-      ${nameOf(node.id)} <span class="lighter">${shownRoleText(node, picture, say)}</span>
+      ${nameOf(node.id)} <span class="lighter">${shownRoleText(node, picture, t)}</span>
     </h2>
-    ${logged.isHearsay ? hint(say("The log of this node is missing. It is known only from the logs of other nodes.")) : nothing}
-    <h3>${say("As last logged")}</h3>
+    ${logged.isHearsay ? hint(t("The log of this node is missing. It is known only from the logs of other nodes.")) : nothing}
+    <h3>${t("As last logged")}</h3>
     ${factList([...values, ...follows])} ${logTable(detail, scene)}`;
 }
 
@@ -122,47 +122,47 @@ function volatilePart(
   detail: NodeDetail | null,
   scene: InspectorScene,
 ): TemplateResult {
-  const { say } = scene;
+  const { t } = scene;
   // A recording has no state machine. It has nextIndex and matchIndex only if it ran in virtual time.
   const isOurs = !scene.picture.source.isObserved;
   const isShifted = (detail?.program?.indexShift ?? 0) !== 0;
-  return html`<h3>${say("Volatile state")}</h3>
+  return html`<h3>${t("Volatile state")}</h3>
     ${factList([
       { name: "commitIndex", value: node.commitIndex },
       { name: "lastApplied", value: node.lastApplied },
     ])}
     ${
       isOurs || node.peers !== null
-        ? html`<h3>${say("Volatile state on leaders")}</h3>
+        ? html`<h3>${t("Volatile state on leaders")}</h3>
             ${peersTable(node, scene)}
-            ${isShifted ? hint(say("This table counts entries from 1, as the paper does. Your own variables count them differently.")) : nothing}`
+            ${isShifted ? hint(t("This table counts entries from 1, as the paper does. Your own variables count them differently.")) : nothing}`
         : nothing
     }
-    <h3>${say("More about this node")}</h3>
+    <h3>${t("More about this node")}</h3>
     ${factList(besideFigure2(node, scene))} ${isOurs ? stateTable(detail, scene) : nothing}`;
 }
 
 /** A node that goes down loses what it keeps in memory. */
-function lostPart({ say }: InspectorScene): TemplateResult {
-  const lost = none(say("lost"));
-  return html`<h3>${say("Volatile state, lost")}</h3>
+function lostPart({ t }: InspectorScene): TemplateResult {
+  const lost = none(t("lost"));
+  return html`<h3>${t("Volatile state, lost")}</h3>
     ${factList([
       { name: "commitIndex", value: lost },
       { name: "lastApplied", value: lost },
     ])}
-    ${hint(say("These values were only in memory. After a restart they are 0, until the node catches up with the leader."))}`;
+    ${hint(t("These values were only in memory. After a restart they are 0, until the node catches up with the leader."))}`;
 }
 
 function logText(
   { lastLogIndex, savedIndex, submitted }: NodePicture,
-  { picture, say }: InspectorScene,
+  { picture, t }: InspectorScene,
 ): string {
-  if (lastLogIndex === 0) return say("no entries");
-  const entries = logLengthText(lastLogIndex, submitted?.held ?? null, say);
+  if (lastLogIndex === 0) return t("no entries");
+  const entries = logLengthText(lastLogIndex, submitted?.held ?? null, t);
   if (!isSavingKnown(picture)) return entries;
   return savedIndex >= lastLogIndex
-    ? say("{0}, durable", entries)
-    : say("{0}, durable up to {1}", entries, savedIndex);
+    ? t("{0}, durable", entries)
+    : t("{0}, durable up to {1}", entries, savedIndex);
 }
 
 function logTable(
@@ -170,15 +170,15 @@ function logTable(
   scene: InspectorScene,
 ): TemplateResult | typeof nothing {
   if (detail === null || detail.entries.length === 0) return nothing;
-  const { say, select } = scene;
+  const { t, select } = scene;
   const shown = detail.entries.slice(-shownEntries);
   const earlier = detail.earlier + detail.entries.length - shown.length;
   return html`<table class="grid">
     <thead>
       <tr>
-        <th scope="col">${say("index")}</th>
-        <th scope="col">${say("term")}</th>
-        <th scope="col">${say("command")}</th>
+        <th scope="col">${t("index")}</th>
+        <th scope="col">${t("term")}</th>
+        <th scope="col">${t("command")}</th>
       </tr>
     </thead>
     <tbody>
@@ -186,7 +186,7 @@ function logTable(
         earlier === 0
           ? nothing
           : html`<tr>
-              <td colspan="3" class="muted">${say("{0} earlier", earlier)}</td>
+              <td colspan="3" class="muted">${t("{0} earlier", earlier)}</td>
             </tr>`
       }
       ${shown.map(
@@ -206,14 +206,14 @@ function logTable(
 }
 
 function peersTable(node: NodePicture, scene: InspectorScene): TemplateResult {
-  const { picture, say } = scene;
+  const { picture, t } = scene;
   const peers = peersOf(node, picture);
   if (node.peers === null)
-    return html`<p class="hint muted">${say("This node is not the leader.")}</p>`;
+    return html`<p class="hint muted">${t("This node is not the leader.")}</p>`;
   return html`<table class="grid">
     <thead>
       <tr>
-        <th scope="col">${say("peer")}</th>
+        <th scope="col">${t("peer")}</th>
         <th scope="col" class="mono">nextIndex</th>
         <th scope="col" class="mono">matchIndex</th>
       </tr>
@@ -232,34 +232,34 @@ function peersTable(node: NodePicture, scene: InspectorScene): TemplateResult {
 }
 
 function besideFigure2(node: NodePicture, scene: InspectorScene): readonly Fact[] {
-  const { picture, say, time } = scene;
+  const { picture, t, time } = scene;
   const isRunning = node.life === "running";
   const facts: Fact[] = [
-    { name: say("role"), value: shownRoleText(node, picture, say), isCode: false },
+    { name: t("role"), value: shownRoleText(node, picture, t), isCode: false },
   ];
   if (node.leaderId !== null) {
-    facts.push({ name: say("follows"), value: nodeLink(node.leaderId, scene), isCode: false });
+    facts.push({ name: t("follows"), value: nodeLink(node.leaderId, scene), isCode: false });
   }
   if (isRunning && node.electionDeadline !== null) {
     const left = roundedMillis(Math.max(0, node.electionDeadline - time));
-    facts.push({ name: say("election timeout in"), value: left, isCode: false });
+    facts.push({ name: t("election timeout in"), value: left, isCode: false });
   }
   if (isRunning && node.heartbeatDeadline !== null) {
     const left = roundedMillis(Math.max(0, node.heartbeatDeadline - time));
-    facts.push({ name: say("next heartbeats in"), value: left, isCode: false });
+    facts.push({ name: t("next heartbeats in"), value: left, isCode: false });
   }
   if (node.ballots !== null)
-    facts.push({ name: say("votes"), value: ballots(node, scene), isCode: false });
+    facts.push({ name: t("votes"), value: ballots(node, scene), isCode: false });
   return facts;
 }
 
-function ballots(node: NodePicture, { picture, nameOf, say }: InspectorScene): TemplateResult {
+function ballots(node: NodePicture, { picture, nameOf, t }: InspectorScene): TemplateResult {
   const [now, old] = ballotTallies(node, picture);
   const count = !isMajorityKnown(picture)
-    ? say("{0} received", now.counted)
+    ? t("{0} received", now.counted)
     : old === undefined
-      ? say("{0} of {1} needed", now.counted, now.needed)
-      : say(
+      ? t("{0} of {1} needed", now.counted, now.needed)
+      : t(
           "{0} of {1} required votes from the new members and {2} of {3} from the old",
           now.counted,
           now.needed,
@@ -277,18 +277,18 @@ function ballots(node: NodePicture, { picture, nameOf, say }: InspectorScene): T
 
 function stateTable(
   detail: NodeDetail | null,
-  { say }: InspectorScene,
+  { t }: InspectorScene,
 ): TemplateResult | typeof nothing {
   if (detail === null) return nothing;
-  return html`<h3>${say("State machine")}</h3>
+  return html`<h3>${t("State machine")}</h3>
     ${
       detail.state.length === 0
-        ? html`<p class="hint muted">${say("Nothing has been applied yet.")}</p>`
+        ? html`<p class="hint muted">${t("Nothing has been applied yet.")}</p>`
         : html`<table class="grid">
             <thead>
               <tr>
-                <th scope="col">${say("name")}</th>
-                <th scope="col">${say("value")}</th>
+                <th scope="col">${t("name")}</th>
+                <th scope="col">${t("value")}</th>
               </tr>
             </thead>
             <tbody>

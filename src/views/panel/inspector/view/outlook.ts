@@ -13,13 +13,13 @@ export function outlookBox(
   about: OutlookPicture["about"],
   scene: InspectorScene,
 ): TemplateResult | typeof nothing {
-  const { picture, say } = scene;
+  const { picture, t } = scene;
   const { outlook } = picture;
   // Beside a diagnosis, a forecast would read like a second one.
   if (hasDiagnosis(picture.source)) return nothing;
   if (outlook.about !== about || outlook.lines.length === 0) return nothing;
   const title =
-    about === "cluster" ? say("What happens next in the cluster") : say("What happens next");
+    about === "cluster" ? t("What happens next in the cluster") : t("What happens next");
   return html`<section class="outlook" aria-label=${title}>
     <h3>${title}</h3>
     <ul>
@@ -38,15 +38,15 @@ function outlookLine(line: Outlook, scene: InspectorScene): TemplateResult {
  */
 function timeMark(
   { at }: Outlook,
-  { picture, time, say, send }: InspectorScene,
+  { picture, time, t, send }: InspectorScene,
 ): TemplateResult | typeof nothing {
   if (at === null) return nothing;
-  const text = say("In {0}:", roundedMillis(Math.max(0, at - time)));
+  const text = t("In {0}:", roundedMillis(Math.max(0, at - time)));
   const { position, end } = picture.clock;
   if (position === "live" || at > end) return html`<b class="mono">${text}</b>`;
   return html`<button
     class="link-button mono"
-    title=${say("Go to that moment")}
+    title=${t("Go to that moment")}
     @click=${() => send({ kind: "seekTime", time: at })}
   >
     ${text}

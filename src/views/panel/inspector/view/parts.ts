@@ -3,7 +3,7 @@ import { termClass } from "../../../frame/view/index.ts";
 import { offeredBy } from "../../cluster/offered.ts";
 import type { PanelAction } from "../../cluster/panel-action.ts";
 import type { Picture, Target } from "../../protocol/protocol.ts";
-import type { Say, CitedSentence } from "../../../wording/index.ts";
+import type { CitedSentence, Translate } from "../../../wording/index.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 import { sectionMark } from "../../drawing/view/section-mark.ts";
 
@@ -12,7 +12,7 @@ export interface InspectorScene extends ViewContext {
   readonly picture: Picture;
   readonly time: number;
   readonly nameOf: (id: string) => string;
-  readonly say: Say;
+  readonly t: Translate;
 }
 
 /**
@@ -81,8 +81,8 @@ export function actionButtons(
 }
 
 /** The action that opens a method of the student's program. */
-export function toCode(say: Say): PanelAction {
-  return { command: "goToCode", icon: "go-to-file", text: say("Go to Code"), isEnabled: true };
+export function toCode(t: Translate): PanelAction {
+  return { command: "goToCode", icon: "go-to-file", text: t("Go to Code"), isEnabled: true };
 }
 
 /** The name of a node, as a button that selects the node. */

@@ -29,7 +29,7 @@ export function programPart(
       program.prints.length === 0
         ? nothing
         : html`<div class="program-prints">
-            <h3>${scene.say("Last prints")}</h3>
+            <h3>${scene.t("Last prints")}</h3>
             <ul class="last-prints">
               ${program.prints.map((print) => printItem(print, scene))}
             </ul>
@@ -56,19 +56,19 @@ function variablesPart(
   { variables, changed, past }: ProgramDetail,
   scene: InspectorScene,
 ): TemplateResult {
-  const { say, send } = scene;
+  const { t, send } = scene;
   return html`<div class="program-head">
-      <h3>${node.life === "running" ? say("Your variables") : say("Before the crash")}</h3>
+      <h3>${node.life === "running" ? t("Your variables") : t("Before the crash")}</h3>
       ${
         changed === null
           ? nothing
           : html`<button
               class="link-button"
-              title=${say("Go to the last change")}
+              title=${t("Go to the last change")}
               @click=${() => send({ kind: "seek", seq: changed.seq })}
             >
               <span class="last-change-words"
-                >${say("last change at {0}", timeText(changed.time))}</span
+                >${t("last change at {0}", timeText(changed.time))}</span
               >
               <span class="last-change-time"
                 ><i class="codicon codicon-history" aria-hidden="true"></i
@@ -90,7 +90,7 @@ function variableItem(
   past: VariablePast | null,
   scene: InspectorScene,
 ): TemplateResult {
-  const { say, send, select } = scene;
+  const { t, send, select } = scene;
   const choose = () => {
     send({ kind: "chooseVariable", name: past === null ? name : null });
     // Otherwise the inspector would show the leader of the moment to which the user travels.
@@ -100,7 +100,7 @@ function variableItem(
     <button
       class=${`variable mono${before === null ? "" : " is-changed"}`}
       aria-expanded=${String(past !== null)}
-      title=${say("Show when {0} changed", name)}
+      title=${t("Show when {0} changed", name)}
       @click=${choose}
     >
       <i
@@ -110,7 +110,7 @@ function variableItem(
       <span class="variable-name">${name}</span>
       <span class="variable-values">
         <span>${valueText(value, before)}</span>
-        ${before === null ? nothing : html`<span class="variable-before">${say("was {0}", before)}</span>`}
+        ${before === null ? nothing : html`<span class="variable-before">${t("was {0}", before)}</span>`}
       </span>
     </button>
     ${past === null ? nothing : pastPart(past, scene)}
@@ -129,7 +129,7 @@ function pastPart(
   { name, changes, earlier, later }: VariablePast,
   scene: InspectorScene,
 ): TemplateResult {
-  const { picture, say, send } = scene;
+  const { picture, t, send } = scene;
   const { seq: shown } = picture.clock;
   const now = changes.findLast(({ seq }) => seq <= shown);
   // A button without further changes stays, because it may have the focus.
@@ -141,16 +141,16 @@ function pastPart(
     >
       ${text}
     </button>`;
-  return html`<div class="changes" role="group" aria-label=${say("Changes of {0}", name)}>
+  return html`<div class="changes" role="group" aria-label=${t("Changes of {0}", name)}>
     ${
       earlier === null && later === null
         ? nothing
         : html`<div class="changes-more">
-            ${more(earlier, earlier ? say("{0} earlier", earlier.count) : say("none earlier"))}
-            ${more(later, later ? say("{0} later", later.count) : say("none later"))}
+            ${more(earlier, earlier ? t("{0} earlier", earlier.count) : t("none earlier"))}
+            ${more(later, later ? t("{0} later", later.count) : t("none later"))}
           </div>`
     }
-    ${changes.length === 0 ? html`<p class="muted">${say("Its last change is no longer kept.")}</p>` : nothing}
+    ${changes.length === 0 ? html`<p class="muted">${t("Its last change is no longer kept.")}</p>` : nothing}
     ${changes.map((change) => changeRow(change, change === now, scene))}
   </div>`;
 }
@@ -160,7 +160,7 @@ function changeRow(
   isNow: boolean,
   scene: InspectorScene,
 ): TemplateResult {
-  const { picture, say, send } = scene;
+  const { picture, t, send } = scene;
   return html`<div class="change-row">
     <button
       class=${`change mono${seq > picture.clock.seq ? " is-future" : ""}`}
@@ -168,29 +168,29 @@ function changeRow(
       @click=${() => send({ kind: "seek", seq })}
     >
       <span class="change-time">${bareTimeText(time)}</span>
-      <span>${value === null ? say("no value") : valueText(value, before)}</span>
+      <span>${value === null ? t("no value") : valueText(value, before)}</span>
     </button>
     <div class="change-lines">
-      ${lines.map((place) => lineLink(place, "change-line", say("Go to the line that made this change"), scene))}
+      ${lines.map((place) => lineLink(place, "change-line", t("Go to the line that made this change"), scene))}
     </div>
-    ${canBeDebugged(picture.source) ? guard([seq], () => debugButton(seq, say, send)) : nothing}
+    ${canBeDebugged(picture.source) ? guard([seq], () => debugButton(seq, t, send)) : nothing}
   </div>`;
 }
 
 function printItem(print: PrintLine, scene: InspectorScene): TemplateResult {
-  const { say, send } = scene;
+  const { t, send } = scene;
   const { seq, time, text, file, isLeftOver } = print;
   return html`<li>
     <div class="last-print-head">
       <button
         class="link-button mono"
-        title=${say("Go to that moment")}
+        title=${t("Go to that moment")}
         @click=${() => send({ kind: "seek", seq })}
       >
         ${timeText(time)}
       </button>
-      <span class="grow muted">${isLeftOver ? leftOverText(say) : nothing}</span>
-      ${file === "" ? nothing : lineLink(print, "", say("Go to Code"), scene)}
+      <span class="grow muted">${isLeftOver ? leftOverText(t) : nothing}</span>
+      ${file === "" ? nothing : lineLink(print, "", t("Go to Code"), scene)}
     </div>
     <p class="mono">${text}</p>
   </li>`;

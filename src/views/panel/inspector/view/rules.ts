@@ -5,24 +5,24 @@ import { outlookBox } from "./outlook.ts";
 
 /** The rules of Figure 2. The rules that were followed at this moment stand out. */
 export function rulesPart(scene: InspectorScene): TemplateResult {
-  const { say } = scene;
+  const { t } = scene;
   const isKnown = !scene.picture.source.isObserved;
-  return html`<h2>${say("The rules of Figure 2")}</h2>
+  return html`<h2>${t("The rules of Figure 2")}</h2>
     ${
       isKnown
         ? hint(
-            say(
+            t(
               "The highlighted rules apply at this moment. Click a rule to go to the next time it applies.",
             ),
           )
         : hint(
-            say(
+            t(
               "For a recorded program, Raft Lab cannot tell which of these rules apply at this moment.",
             ),
           )
     }
     ${outlookBox("cluster", scene)}
-    ${ruleGroups(say).map(
+    ${ruleGroups(t).map(
       ({ title, rules }) =>
         html`<h3>${title}</h3>
           <ul class="rules" aria-label=${title}>
@@ -39,14 +39,14 @@ function plainRow({ text, section }: RuleWords): TemplateResult {
 }
 
 function ruleRow({ rule, text, section }: RuleWords, scene: InspectorScene): TemplateResult {
-  const { picture, say, send } = scene;
+  const { picture, t, send } = scene;
   const { followed, counts } = picture.rules;
   const isFollowed = followed.includes(rule);
   const count = counts[rule] ?? 0;
   const title =
     count === 0
-      ? say("Not used in this run yet")
-      : say("Uses in this run: {0}. Click to go to the next one", count);
+      ? t("Not used in this run yet")
+      : t("Uses in this run: {0}. Click to go to the next one", count);
   return html`<li>
     <button
       class=${`rule${isFollowed ? " is-followed" : ""}`}

@@ -1,7 +1,7 @@
 import { commitBrackets, termBrackets, type Bracket } from "../brackets.ts";
 import { noOpDot } from "../columns.ts";
 import { isOnlyWatched, isPlayedLog, noOpCommand, type Source } from "../../protocol/protocol.ts";
-import type { Say } from "../../../wording/index.ts";
+import type { Translate } from "../../../wording/index.ts";
 import { firstThatFits, textWidth } from "../../drawing/view/text-size.ts";
 import { Pool, setText, set, show, svg, termColour } from "../../drawing/view/svg.ts";
 import { captionFont, gridMargin, type GridScene } from "./scene.ts";
@@ -33,13 +33,13 @@ export class LogTableFrame {
 
   /** `hasDots`: some cell shows a no-op as a dot. */
   draw(scene: GridScene, hasDots: boolean): void {
-    const { model, shape, left, right, lefts, picture, say } = scene;
+    const { model, shape, left, right, lefts, picture, t } = scene;
     const bottom = shape.top + model.rows.length * shape.row;
-    const empty = model.last === 0 ? emptyText(picture.source, say) : "";
+    const empty = model.last === 0 ? emptyText(picture.source, t) : "";
     const lines = inTwoLines(empty, right - gridMargin);
     for (const [at, line] of this.#empty.entries()) setText(line, lines[at] ?? "");
-    write(this.#index, model.last === 0 ? "" : say("index"), gridMargin, indexLine);
-    const earlier = model.first === 1 ? [] : [say("{0} earlier", model.first - 1), say("earlier")];
+    write(this.#index, model.last === 0 ? "" : t("index"), gridMargin, indexLine);
+    const earlier = model.first === 1 ? [] : [t("{0} earlier", model.first - 1), t("earlier")];
     const pointed = earlier.map((text) => `‹ ${text}`);
     write(
       this.#earlier,
@@ -61,20 +61,20 @@ export class LogTableFrame {
       minX: hasDots ? left : gridMargin,
       maxX: right,
     };
-    this.#terms.draw(termBrackets(model, say).entries(), (mark, each) =>
+    this.#terms.draw(termBrackets(model, t).entries(), (mark, each) =>
       mark.draw(each, above, scene),
     );
-    this.#commits.draw(commitBrackets(model, say).entries(), (mark, each) =>
+    this.#commits.draw(commitBrackets(model, t).entries(), (mark, each) =>
       mark.draw(each, below, scene),
     );
     this.#drawSelection(scene, bottom);
     this.#drawCursor(scene);
   }
 
-  #drawValuesCaption({ model, lefts, right, say }: GridScene): void {
+  #drawValuesCaption({ model, lefts, right, t }: GridScene): void {
     const hasValues = model.last > 0 && model.rows.some(({ values }) => values !== null);
     const room = right - (lefts.at(-1) ?? 0);
-    const [first, second] = inTwoLines(hasValues ? say("state machine") : "", room);
+    const [first, second] = inTwoLines(hasValues ? t("state machine") : "", room);
     write(this.#values[0], first, right, second === "" ? indexLine : indexLine - 13);
     write(this.#values[1], second, right, indexLine);
   }
@@ -143,11 +143,11 @@ class BracketMark {
 /** The font size of this text in the style sheet. */
 const emptySize = "12px";
 
-function emptyText(source: Source, say: Say): string {
-  if (isPlayedLog(source)) return say("Each value is the last one logged up to this moment.");
+function emptyText(source: Source, t: Translate): string {
+  if (isPlayedLog(source)) return t("Each value is the last one logged up to this moment.");
   return isOnlyWatched(source)
-    ? say("The logs are empty.")
-    : say("The logs are empty. Submitted entries appear here.");
+    ? t("The logs are empty.")
+    : t("The logs are empty. Submitted entries appear here.");
 }
 
 /** Breaks a text after the last word that fits into the first line. */

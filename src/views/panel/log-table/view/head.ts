@@ -1,6 +1,6 @@
 import type { LogTableColumn } from "../model.ts";
 import { withCommand } from "../words.ts";
-import type { Say } from "../../../wording/index.ts";
+import type { Translate } from "../../../wording/index.ts";
 import { move, setText, set, svg } from "../../drawing/view/svg.ts";
 import type { GridScene } from "./scene.ts";
 
@@ -44,13 +44,12 @@ export class ColumnHead {
   }
 }
 
-function headLabel(column: LogTableColumn, { model, say }: GridScene): string {
+function headLabel(column: LogTableColumn, { model, t }: GridScene): string {
   const { index, term, copies, command, isCommitted } = column;
-  const standing = standingOf(column, say);
-  if (term === null && isCommitted)
-    return say("index {0}: before the known part of the logs", index);
-  if (term === null) return say("index {0}: not in the most up-to-date log", index);
-  return say(
+  const standing = standingOf(column, t);
+  if (term === null && isCommitted) return t("index {0}: before the known part of the logs", index);
+  if (term === null) return t("index {0}: not in the most up-to-date log", index);
+  return t(
     "index {0}, term {1}. Copies: {2} of {3}, {4}",
     index,
     withCommand(term, command),
@@ -62,12 +61,10 @@ function headLabel(column: LogTableColumn, { model, say }: GridScene): string {
 
 function standingOf(
   { isCommitted, isWaiting, isBroken, isDisputed }: LogTableColumn,
-  say: Say,
+  t: Translate,
 ): string {
-  if (isBroken) return say("a committed entry was lost");
-  if (isDisputed) return say("logs differ");
-  if (isCommitted) return say("committed");
-  return isWaiting
-    ? say("not committed: it is from an earlier term (§5.4.2)")
-    : say("not committed");
+  if (isBroken) return t("a committed entry was lost");
+  if (isDisputed) return t("logs differ");
+  if (isCommitted) return t("committed");
+  return isWaiting ? t("not committed: it is from an earlier term (§5.4.2)") : t("not committed");
 }

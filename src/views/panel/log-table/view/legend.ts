@@ -7,7 +7,7 @@ export class LogTableLegend {
   readonly element = html("div", "log-table-legend");
   #drawn = "";
 
-  draw({ model: { leader, rows }, shape, say }: GridScene): void {
+  draw({ model: { leader, rows }, shape, t }: GridScene): void {
     const term = leader?.currentTerm ?? 0;
     const has = {
       commit: rows.some(({ node, commitIndex }) => node.life === "running" && commitIndex > 0),
@@ -24,7 +24,7 @@ export class LogTableLegend {
       has.commit && item("commit", "commitIndex", "M5 0.5v11"),
       has.match && item("match", "matchIndex", dot(3.2)),
       has.next && item("next", "nextIndex", "M5 2l4 7h-8z"),
-      has.unsaved && item("cell-unsaved", say("not durable"), dot(3)),
+      has.unsaved && item("cell-unsaved", t("not durable"), dot(3)),
     ];
     this.element.replaceChildren(...items.filter((each) => each !== false));
   }

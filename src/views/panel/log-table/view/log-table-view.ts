@@ -6,7 +6,7 @@ import type { PanelModel } from "../../model.ts";
 import { blameOf } from "../../cluster/failure.ts";
 import { isHanging, nameIn } from "../../cluster/node-look.ts";
 import type { Picture } from "../../protocol/protocol.ts";
-import { sayIn } from "../../../wording/index.ts";
+import { createTranslator } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
 import { move, Pool, set, svg } from "../../drawing/view/svg.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
@@ -82,21 +82,21 @@ export class LogTableView implements View {
   }
 
   #sceneOf({ selection, cursor, showsDetails, strings }: PanelModel, picture: Picture): GridScene {
-    const say = sayIn(strings);
+    const t = createTranslator(strings);
     const room = { ...this.#room, showsDetails };
     const model = logTableModel(picture, selection?.kind === "node" ? selection.node : null);
-    const [left, right] = [labelsEnd({ model, picture, room, say }), this.#width - gridMargin];
+    const [left, right] = [labelsEnd({ model, picture, room, t }), this.#width - gridMargin];
     // A picture file shows the first columns of the window if the user has scrolled back.
     const isScrolledPaper =
       room.isPaper === true && model.first + model.columns.length <= model.last;
     const columns = placeColumns(model, {
       left,
-      right: right - tailWidth(model, this.#width, say),
+      right: right - tailWidth(model, this.#width, t),
       first: isScrolledPaper ? model.first : this.#scroll.first,
       measure: textWidth,
     });
     const shape = logTableShape(picture.members.length, room);
-    return { ...columns, picture, selection, cursor, room, shape, left, right, say };
+    return { ...columns, picture, selection, cursor, room, shape, left, right, t };
   }
 
   #drawAll(): void {
@@ -104,9 +104,9 @@ export class LogTableView implements View {
     const before = this.#scene;
     const scene = this.#sceneOf(this.#panel, this.#panel.picture);
     this.#scene = scene;
-    const { model, shape, selection, say } = scene;
+    const { model, shape, selection, t } = scene;
     const height = gridHeight(shape, model.rows.length);
-    set(this.#svg, { width: this.#width, height, "aria-label": say("Logs") });
+    set(this.#svg, { width: this.#width, height, "aria-label": t("Logs") });
     this.#heads.draw(model.columns.entries(), (head, column) => head.draw(column, scene));
     const rows = model.rows.map((row, at) => [row.key, { row, at }] as const);
     this.#rows.draw(rows, (mark, { row, at }) => {
@@ -140,18 +140,18 @@ export class LogTableView implements View {
   #makeReadable(): void {
     this.#isWaiting = false;
     if (this.#scene === null) return;
-    const { model, picture, say } = this.#scene;
+    const { model, picture, t } = this.#scene;
     this.#nameCells(this.#scene);
-    this.#table.draw({ model, picture, nameOf: nameIn(picture), say });
+    this.#table.draw({ model, picture, nameOf: nameIn(picture), t });
   }
 
-  #nameCells({ model, picture, say }: GridScene): void {
+  #nameCells({ model, picture, t }: GridScene): void {
     const nameOf = nameIn(picture);
     for (const row of model.rows) {
       const name = row.nodes.map(({ id }) => nameOf(id)).join(", ");
       const mark = this.#rows.get(row.key);
       for (const at of row.cells.keys()) {
-        mark?.cells.get(at)?.label(cellLabel(model, row, at, { name, say }));
+        mark?.cells.get(at)?.label(cellLabel(model, row, at, { name, t }));
       }
     }
   }

@@ -2,7 +2,7 @@ import { cellWord, valuesTexts } from "../words.ts";
 import { isEmpty, type LogTableCell, type LogTableModel, type LogTableRow } from "../model.ts";
 import { isTermKnown, shownRoleText } from "../../cluster/node-look.ts";
 import { isPlayedLog, type Picture } from "../../protocol/protocol.ts";
-import type { Say } from "../../../wording/index.ts";
+import type { Translate } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
 
 /** The table has columns for only this many of the last indexes. */
@@ -12,7 +12,7 @@ export interface TableScene {
   readonly model: LogTableModel;
   readonly picture: Picture;
   readonly nameOf: (id: string) => string;
-  readonly say: Say;
+  readonly t: Translate;
 }
 
 /** The nodes and their logs as a real table, for users who cannot see the picture. */
@@ -20,28 +20,28 @@ export class ReadableTable {
   readonly element = html("div", "visually-hidden");
   #written = "";
 
-  draw({ model, picture, nameOf, say }: TableScene): void {
+  draw({ model, picture, nameOf, t }: TableScene): void {
     const columns = model.columns.slice(-maxColumns);
     const hasValues = picture.logTable.values !== undefined;
     const heads = [
-      say("Node"),
-      say("Role"),
+      t("Node"),
+      t("Role"),
       "currentTerm",
       "commitIndex",
-      ...columns.map(({ index }) => say("Index {0}", index)),
-      ...(hasValues ? [say("State machine")] : []),
+      ...columns.map(({ index }) => t("Index {0}", index)),
+      ...(hasValues ? [t("State machine")] : []),
     ];
     const rows = model.rows.map((row) => [
       row.nodes.map(({ id }) => nameOf(id)).join(", "),
-      shownRoleText(row.node, picture, say),
-      isTermKnown(row.node) ? String(row.node.currentTerm) : say("unknown"),
-      commitText(row, say),
-      ...row.cells.slice(-maxColumns).map((cell) => cellText(cell, row, say)),
-      ...(hasValues ? [stateText(row, say)] : []),
+      shownRoleText(row.node, picture, t),
+      isTermKnown(row.node) ? String(row.node.currentTerm) : t("unknown"),
+      commitText(row, t),
+      ...row.cells.slice(-maxColumns).map((cell) => cellText(cell, row, t)),
+      ...(hasValues ? [stateText(row, t)] : []),
     ]);
     const isLog = isPlayedLog(picture.source);
     const copies = [
-      isLog ? say("Copies seen") : say("Copies of {0}", model.count),
+      isLog ? t("Copies seen") : t("Copies of {0}", model.count),
       "",
       "",
       isLog ? "" : String(model.commitIndex),
@@ -54,7 +54,7 @@ export class ReadableTable {
     const table = html(
       "table",
       "",
-      html("caption", "", say("The nodes and their logs")),
+      html("caption", "", t("The nodes and their logs")),
       html("thead", "", html("tr", "", ...heads.map((text) => headCell(text, "col")))),
       html("tbody", "", ...[...rows, copies].map(tableRow)),
     );
@@ -72,18 +72,18 @@ function headCell(text: string, scope: "col" | "row"): HTMLTableCellElement {
   return cell;
 }
 
-function commitText({ node, commitIndex }: LogTableRow, say: Say): string {
-  if (node.logged !== undefined) return String(node.logged.commitIndex ?? say("unknown"));
-  return node.life === "running" ? String(commitIndex) : say("lost");
+function commitText({ node, commitIndex }: LogTableRow, t: Translate): string {
+  if (node.logged !== undefined) return String(node.logged.commitIndex ?? t("unknown"));
+  return node.life === "running" ? String(commitIndex) : t("lost");
 }
 
-function stateText({ values }: LogTableRow, say: Say): string {
-  return values === null ? "" : (valuesTexts(values, say)[0] ?? "");
+function stateText({ values }: LogTableRow, t: Translate): string {
+  return values === null ? "" : (valuesTexts(values, t)[0] ?? "");
 }
 
-function cellText(cell: LogTableCell, row: LogTableRow, say: Say): string {
+function cellText(cell: LogTableCell, row: LogTableRow, t: Translate): string {
   const { kind, term, command } = cell;
-  if (isEmpty(cell)) return cellWord(kind, row, say);
-  if (command === "") return say("term {0}, {1}", term, cellWord(kind, row, say));
-  return say("{0}, term {1}, {2}", command, term, cellWord(kind, row, say));
+  if (isEmpty(cell)) return cellWord(kind, row, t);
+  if (command === "") return t("term {0}, {1}", term, cellWord(kind, row, t));
+  return t("{0}, term {1}, {2}", command, term, cellWord(kind, row, t));
 }

@@ -16,7 +16,7 @@ import { setText, set, svg } from "../../drawing/view/svg.ts";
 import { cutToFit, textWidth } from "../../drawing/view/text-size.ts";
 import { captionFont, gridMargin, type GridScene } from "./scene.ts";
 
-type LabelScene = Pick<GridScene, "model" | "picture" | "room" | "say">;
+type LabelScene = Pick<GridScene, "model" | "picture" | "room" | "t">;
 
 /** As in the style sheet. */
 const nameFont = "600 12px";
@@ -80,11 +80,9 @@ export function labelsEnd(scene: LabelScene): number {
 }
 
 /** A long name is cut down to the part that differs, unless there are no entries beside it. */
-function rowName({ node, nodes }: LogTableRow, { model, picture, say }: LabelScene): string {
+function rowName({ node, nodes }: LogTableRow, { model, picture, t }: LabelScene): string {
   if (nodes.length > 1) {
-    return node.life === "running"
-      ? say("{0} followers", nodes.length)
-      : say("{0} down", nodes.length);
+    return node.life === "running" ? t("{0} followers", nodes.length) : t("{0} down", nodes.length);
   }
   const name = nameIn(picture)(node.id);
   if (model.last === 0 || textWidth(name, nameFont) <= maxNameWidth) return name;
@@ -92,34 +90,28 @@ function rowName({ node, nodes }: LogTableRow, { model, picture, say }: LabelSce
   return cutToFit(short.get(name) ?? name, maxNameWidth, nameFont);
 }
 
-function statusText(
-  { node, nodes }: LogTableRow,
-  { model, picture, room, say }: LabelScene,
-): string {
+function statusText({ node, nodes }: LogTableRow, { model, picture, room, t }: LabelScene): string {
   // The ring of a large cluster has no room for words.
   const isOnRing = room.hasRing === true && picture.nodes.length <= maxFullHeightRows;
   if (isOnRing || nodes.some(({ currentTerm }) => currentTerm !== node.currentTerm)) return "";
   if (room.isNarrow && model.last > 0) return shortTermOf(node);
-  const term = isTermKnown(node) ? say("term {0}", node.currentTerm) : shortTermOf(node);
+  const term = isTermKnown(node) ? t("term {0}", node.currentTerm) : shortTermOf(node);
   // A report may be made from files, which do not give the roles.
   if (room.isPaper === true && !model.isLogged) return term;
   // The name of a group has the role, and the note after the entries says that a node is down.
   if (nodes.length > 1 || (node.life !== "running" && !model.isLogged)) return term;
   // The number of votes would push all columns aside in each election.
   const isCandidate = node.role === "candidate" && !model.isLogged;
-  return `${isCandidate ? say("candidate") : shownRoleText(node, picture, say)}, ${term}`;
+  return `${isCandidate ? t("candidate") : shownRoleText(node, picture, t)}, ${term}`;
 }
 
-function labelTitle(
-  { node, nodes, commitIndex }: LogTableRow,
-  { picture, say }: LabelScene,
-): string {
-  if (nodes.length === 1) return nodeLabel(node, picture, say);
+function labelTitle({ node, nodes, commitIndex }: LogTableRow, { picture, t }: LabelScene): string {
+  if (nodes.length === 1) return nodeLabel(node, picture, t);
   const nameOf = nameIn(picture);
-  return say(
+  return t(
     "{0}, {1}, term {2}, log up to {3}, committed up to {4}",
     nodes.map(({ id }) => nameOf(id)).join(", "),
-    shownRoleText(node, picture, say),
+    shownRoleText(node, picture, t),
     node.currentTerm,
     node.lastLogIndex,
     commitIndex,

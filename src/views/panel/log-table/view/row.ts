@@ -1,7 +1,7 @@
 import { cellPrefix } from "../columns.ts";
 import type { LogTableModel, LogTableRow } from "../model.ts";
 import { rowNotes, valuesTexts } from "../words.ts";
-import type { Say } from "../../../wording/index.ts";
+import type { Translate } from "../../../wording/index.ts";
 import { move, Pool, setText, set, svg, termColour } from "../../drawing/view/svg.ts";
 import { cutToFit, firstThatFits, textWidth } from "../../drawing/view/text-size.ts";
 import { CellMark } from "./cell.ts";
@@ -75,11 +75,11 @@ export class RowMark {
   }
 
   /** The note follows the last entry, and the values get the room that it leaves. */
-  #drawTail(row: LogTableRow, { model, shape, lefts, right, say }: GridScene): void {
+  #drawTail(row: LogTableRow, { model, shape, lefts, right, t }: GridScene): void {
     const held = row.cells.findLastIndex(({ kind }) => kind !== "missing") + 1;
     const [x, y] = [(lefts[held] ?? 0) + gap / 2, shape.cell / 2 + 4];
-    const texts = row.values === null || model.last === 0 ? [] : valuesTexts(row.values, say);
-    const notes = rowNotes(row, say);
+    const texts = row.values === null || model.last === 0 ? [] : valuesTexts(row.values, t);
+    const notes = rowNotes(row, t);
     const besideValues = right - x - gap - textWidth(texts.at(-1) ?? "", valuesFont);
     const note =
       firstThatFits(notes, besideValues, captionFont) ??
@@ -128,10 +128,10 @@ export class RowMark {
 }
 
 /** The width that stays free after the last column, for the notes and the values. */
-export function tailWidth({ rows, isLogged }: LogTableModel, width: number, say: Say): number {
+export function tailWidth({ rows, isLogged }: LogTableModel, width: number, t: Translate): number {
   const widths = rows.map((row) => {
-    if (isLogged) return textWidth(rowNotes(row, say).at(-1) ?? "", captionFont);
-    const [values = ""] = row.values === null ? [] : valuesTexts(row.values, say);
+    if (isLogged) return textWidth(rowNotes(row, t).at(-1) ?? "", captionFont);
+    const [values = ""] = row.values === null ? [] : valuesTexts(row.values, t);
     return Math.min(width * maxValuesShare, textWidth(values, valuesFont));
   });
   return gap + Math.ceil(Math.max(minTailWidth, ...widths));

@@ -1,4 +1,4 @@
-import type { Say } from "../../../wording/index.ts";
+import type { Translate } from "../../../wording/index.ts";
 import type { NodeEntry, Picture, Selection } from "../../protocol/protocol.ts";
 import type { LogTableColumns } from "../columns.ts";
 import type { LogTableRoom, LogTableShape } from "../shape.ts";
@@ -13,7 +13,7 @@ export interface GridScene extends LogTableColumns {
   /** Where the first column begins, and where the values end. */
   readonly left: number;
   readonly right: number;
-  readonly say: Say;
+  readonly t: Translate;
 }
 
 /** The empty room at both sides of the table. */

@@ -46,7 +46,7 @@ export class LogTableScroll {
 
   draw(scene: GridScene): void {
     this.#scene = scene;
-    const { model, left, say } = scene;
+    const { model, left, t } = scene;
     const fit = model.columns.length;
     const hasReachedEnd = model.first + fit > model.last && model.first <= (this.#first ?? 0);
     if (hasReachedEnd) this.#first = null;
@@ -60,7 +60,7 @@ export class LogTableScroll {
     this.#jump.disabled = this.#first === null;
     if (this.#jump.childElementCount > 0) return;
     this.#jump.append(codicon("chevron-right"));
-    this.#jump.title = say("Jump to the end of the logs");
+    this.#jump.title = t("Jump to the end of the logs");
     this.#jump.setAttribute("aria-label", this.#jump.title);
   }
 

@@ -3,7 +3,7 @@ import { flightPlace, isLostFlight, steppedPart } from "../flight-place.ts";
 import { nameIn } from "../../cluster/node-look.ts";
 import type { FlightPicture, Picture } from "../../protocol/protocol.ts";
 import { pointOn, type Box, type LinkLane } from "../ring-layout.ts";
-import type { Say } from "../../../wording/index.ts";
+import type { Translate } from "../../../wording/index.ts";
 import { circle, cross, square, tick } from "../../drawing/view/shapes.ts";
 import { move, set, show, svg, termColour } from "../../drawing/view/svg.ts";
 import { entryChip, type EntryChip } from "./entry-chip.ts";
@@ -25,7 +25,7 @@ export interface FlightLook {
   readonly picture: Pick<Picture, "members">;
   /** How long a lost message stays visible. */
   readonly fadeMillis: Millis;
-  readonly say: Say;
+  readonly t: Translate;
 }
 
 /** How far the bar of a lost message stands ahead of its edge, in pixels. */
@@ -72,10 +72,10 @@ export class FlightMark {
   #dress(flight: FlightPicture, look: FlightLook): void {
     this.#dressed = flight;
     this.#look = look;
-    const { isStepped, isSelected, lane, picture, say } = look;
+    const { isStepped, isSelected, lane, picture, t } = look;
     this.#drawBody(flight, look);
     const nameOf = nameIn(picture);
-    const label = say(
+    const label = t(
       "{0} from {1} to {2}, term {3}: {4}",
       flight.kind,
       nameOf(flight.from),
@@ -152,7 +152,7 @@ function isSameLook(look: FlightLook, other: FlightLook | null): boolean {
     look.showsDetails === other.showsDetails &&
     look.isStepped === other.isStepped &&
     look.isSelected === other.isSelected &&
-    look.say === other.say
+    look.t === other.t
   );
 }
 

@@ -1,5 +1,5 @@
 import { html as template, render } from "lit";
-import { sayIn } from "../../../wording/index.ts";
+import { createTranslator } from "../../../wording/index.ts";
 import { canBeParted, groupIn, toggled } from "../group-choice.ts";
 import type { PanelModel } from "../../model.ts";
 import { html } from "../../drawing/view/html.ts";
@@ -35,21 +35,21 @@ export class GroupView implements View {
     this.#model = model;
     const group = this.#group();
     const count = model.picture?.members.length ?? 0;
-    const say = sayIn(model.strings);
+    const t = createTranslator(model.strings);
     for (const node of this.#stage.querySelectorAll("[data-node]")) {
       node.toggleAttribute("data-chosen", group.includes(node.getAttribute("data-node") ?? ""));
     }
     const hadFocus = this.element.contains(document.activeElement);
     const isNew = this.element.hidden && group.length > 0;
     this.element.hidden = group.length === 0;
-    this.element.setAttribute("aria-label", say("Selected nodes"));
+    this.element.setAttribute("aria-label", t("Selected nodes"));
     const isWhole = group.length === count;
     render(
-      template`<span role="status">${say("{0} of {1} nodes", group.length, count)}</span>
-        <button class="button small primary" data-command="partition" title=${`${say("Cut them off from the others")} (Enter)`}
+      template`<span role="status">${t("{0} of {1} nodes", group.length, count)}</span>
+        <button class="button small primary" data-command="partition" title=${`${t("Cut them off from the others")} (Enter)`}
           ?disabled=${isWhole} @click=${() => this.#cutOff()}>
-          <i class="codicon codicon-split-horizontal" aria-hidden="true"></i>${say("Cut Off")}</button>
-        <button class="button small" title=${`${say("Clear the selection")} (Escape)`} @click=${() => this.#choose([])}>${say("Cancel")}</button>`,
+          <i class="codicon codicon-split-horizontal" aria-hidden="true"></i>${t("Cut Off")}</button>
+        <button class="button small" title=${`${t("Clear the selection")} (Escape)`} @click=${() => this.#choose([])}>${t("Cancel")}</button>`,
       this.element,
     );
     // After a lasso, the bar gets the keyboard focus. When the bar disappears, a node gets the

@@ -2,7 +2,7 @@ import { downSignText } from "../../cluster/node-look.ts";
 import type { PanelModel } from "../../model.ts";
 import type { FlightPicture, Picture } from "../../protocol/protocol.ts";
 import { isPlayedLog } from "../../protocol/source.ts";
-import { sayIn, type Say } from "../../../wording/index.ts";
+import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { flightPlace, isLostFlight } from "../flight-place.ts";
 import { FlightMark } from "./flight-mark.ts";
 import { BallotMark } from "./node-mark.ts";
@@ -21,15 +21,15 @@ export class LegendView implements View {
 
   draw({ picture, strings, showsDetails }: PanelModel): void {
     if (picture === null) return;
-    const say = sayIn(strings);
+    const t = createTranslator(strings);
     const term = Math.max(1, ...picture.nodes.map(({ currentTerm }) => currentTerm));
     const signs = [
-      ...messages(picture, term, showsDetails, say),
-      ...ballots(picture, say),
-      ...timer(picture, say),
+      ...messages(picture, term, showsDetails, t),
+      ...ballots(picture, t),
+      ...timer(picture, t),
     ];
     // The roles are written beside the nodes, so they need no legend by default.
-    const rows = showsDetails ? [signs, nodes(picture, term, say)] : [signs];
+    const rows = showsDetails ? [signs, nodes(picture, term, t)] : [signs];
     const key = JSON.stringify([term, rows]);
     if (key === this.#drawn) return;
     this.#drawn = key;
@@ -41,7 +41,7 @@ function messages(
   picture: Picture,
   term: number,
   showsDetails: boolean,
-  say: Say,
+  t: Translate,
 ): readonly Meaning[] {
   const { clock, timing } = picture;
   // While time goes on, a kind stays for a few heartbeats. Otherwise the legend would flicker.
@@ -66,16 +66,16 @@ function messages(
     end: null,
   };
   const kinds: readonly (readonly [string, FlightPicture])[] = [
-    [say("heartbeat"), plain],
-    [showsDetails ? say("AppendEntries") : say("entries"), { ...plain, entries: 1 }],
-    [say("reply"), { ...plain, kind: "AppendEntriesReply", success: true }],
-    [showsDetails ? say("RequestVote") : say("vote request"), { ...plain, kind: "RequestVote" }],
-    [say("vote"), { ...plain, kind: "RequestVoteReply", success: true }],
+    [t("heartbeat"), plain],
+    [showsDetails ? t("AppendEntries") : t("entries"), { ...plain, entries: 1 }],
+    [t("reply"), { ...plain, kind: "AppendEntriesReply", success: true }],
+    [showsDetails ? t("RequestVote") : t("vote request"), { ...plain, kind: "RequestVote" }],
+    [t("vote"), { ...plain, kind: "RequestVoteReply", success: true }],
   ];
   const shown = kinds
     .filter(([, flight]) => seen.has(signOf(flight)))
-    .map(([text, flight]): Meaning => [text, () => flightSign(flight, showsDetails, say)]);
-  return flights.some(isLostFlight) ? [...shown, [say("lost"), () => lostSign(term)]] : shown;
+    .map(([text, flight]): Meaning => [text, () => flightSign(flight, showsDetails, t)]);
+  return flights.some(isLostFlight) ? [...shown, [t("lost"), () => lostSign(term)]] : shown;
 }
 
 function lostSign(term: number): SVGElement {
@@ -93,7 +93,7 @@ function signOf({ kind, entries }: FlightPicture): string {
   return `${kind.replace("PreVote", "RequestVote")} ${entries > 0}`;
 }
 
-function flightSign(flight: FlightPicture, showsDetails: boolean, say: Say): SVGElement {
+function flightSign(flight: FlightPicture, showsDetails: boolean, t: Translate): SVGElement {
   const mark = new FlightMark();
   const middle = { x: 10, y: 9 };
   const degrees = flight.kind.startsWith("RequestVote") ? -90 : 0;
@@ -107,7 +107,7 @@ function flightSign(flight: FlightPicture, showsDetails: boolean, say: Say): SVG
     isSelected: false,
     fadeMillis: 1,
   };
-  mark.draw(flight, { lane, cutAt: null, ...still, picture: { members: [] }, say }, 0);
+  mark.draw(flight, { lane, cutAt: null, ...still, picture: { members: [] }, t }, 0);
   for (const name of ["data-flight", "tabindex", "role", "aria-label"]) {
     mark.element.removeAttribute(name);
   }
@@ -115,23 +115,23 @@ function flightSign(flight: FlightPicture, showsDetails: boolean, say: Say): SVG
   return mark.element;
 }
 
-function nodes({ source, nodes: all }: Picture, term: number, say: Say): readonly Meaning[] {
+function nodes({ source, nodes: all }: Picture, term: number, t: Translate): readonly Meaning[] {
   const up = all.filter(({ life }) => life === "running");
   const has = (role: NodeLook["role"]) =>
     up.some((node) => node.role === role && node.logged?.hasRole !== false);
   const sign = (look: Partial<NodeLook>) => () =>
     nodeSign({ role: "follower", isDown: false, isStale: false, term, ...look });
   const doubt = (isHearsay: boolean) => sign({ logged: { hasRole: isHearsay, isHearsay } });
-  const down = downSignText(source, say);
+  const down = downSignText(source, t);
   const isUnknown = up.some(({ logged }) => logged?.hasRole === false);
   const isHearsay = all.some(({ logged }) => logged?.isHearsay === true);
   const meanings: readonly (readonly [isShown: boolean, ...Meaning])[] = [
-    [has("follower"), say("follower"), sign({})],
-    [has("candidate"), say("candidate"), sign({ role: "candidate" })],
-    [has("leader"), say("leader"), sign({ role: "leader" })],
+    [has("follower"), t("follower"), sign({})],
+    [has("candidate"), t("candidate"), sign({ role: "candidate" })],
+    [has("leader"), t("leader"), sign({ role: "leader" })],
     [up.length < all.length, down, sign({ isDown: true })],
-    [isUnknown, say("role unknown"), doubt(false)],
-    [isHearsay, say("known only from other nodes' lines"), doubt(true)],
+    [isUnknown, t("role unknown"), doubt(false)],
+    [isHearsay, t("known only from other nodes' lines"), doubt(true)],
   ];
   return meanings.filter(([isShown]) => isShown).map(([, ...meaning]) => meaning);
 }
@@ -143,7 +143,7 @@ function nodeSign(look: NodeLook): SVGElement {
   return sign.element;
 }
 
-function ballots({ nodes: all, source }: Picture, say: Say): readonly Meaning[] {
+function ballots({ nodes: all, source }: Picture, t: Translate): readonly Meaning[] {
   const sign = () => {
     const mark = new BallotMark();
     mark.draw("none", 10, 9);
@@ -152,14 +152,14 @@ function ballots({ nodes: all, source }: Picture, say: Say): readonly Meaning[] 
   const isWaiting = all.some(
     (node) => node.life === "running" && Object.values(node.ballots ?? {}).includes("none"),
   );
-  return isWaiting && !isPlayedLog(source) ? [[say("no vote yet"), sign]] : [];
+  return isWaiting && !isPlayedLog(source) ? [[t("no vote yet"), sign]] : [];
 }
 
-function timer({ nodes: all }: Picture, say: Say): readonly Meaning[] {
+function timer({ nodes: all }: Picture, t: Translate): readonly Meaning[] {
   const sign = () =>
     svg("path", { class: "timer", d: arc(6.5, 0.65), transform: "translate(10 9)" });
   const hasTimers = all.some(({ electionDeadline }) => electionDeadline !== null);
-  return hasTimers ? [[say("election timer"), sign]] : [];
+  return hasTimers ? [[t("election timer"), sign]] : [];
 }
 
 function item([text, sign]: Meaning): HTMLElement {

@@ -3,7 +3,7 @@ import { sidesOf, type Side } from "../../cluster/partition.ts";
 import type { Picture, Selection } from "../../protocol/protocol.ts";
 import { laneOf, type Box, type RingLayout } from "../ring-layout.ts";
 import { cutLines } from "../side-layout.ts";
-import type { Say } from "../../../wording/index.ts";
+import type { Translate } from "../../../wording/index.ts";
 import { lookOfWay, wayOf, type Ends } from "../../cluster/link-look.ts";
 import { nameIn } from "../../cluster/node-look.ts";
 import { CutMark, LinkButton, tear, WayMark } from "./link-mark.ts";
@@ -69,7 +69,7 @@ export class LinkLayer {
     return this.#taken;
   }
 
-  draw(picture: Picture, layout: RingLayout, selection: Selection | null, say: Say): void {
+  draw(picture: Picture, layout: RingLayout, selection: Selection | null, t: Translate): void {
     const { cutLinks, disturbances } = picture;
     const leader = shownLeaderIn(picture)?.id ?? null;
     const configuration = configurationOf(picture);
@@ -86,7 +86,7 @@ export class LinkLayer {
     });
     const taken: Box[] = [];
     this.#hulls.draw(sides, (mark, { side, box }) => {
-      taken.push(mark.draw(side, box, ids.length, say));
+      taken.push(mark.draw(side, box, ids.length, t));
     });
     const tears = cutLines(layout).map(([from, to]) => tear(from, to));
     set(this.#tears, { d: tears.join("") });
@@ -115,10 +115,10 @@ export class LinkLayer {
     this.#cuts.draw(
       ways.filter(({ look }) => look === "is-cut").map((way) => [key(way), way] as const),
       // The bar stands on the lane of one direction, so it shows which direction is cut.
-      (mark, way) => taken.push(mark.draw(lane(way, way.aside), say("cut"))),
+      (mark, way) => taken.push(mark.draw(lane(way, way.aside), t("cut"))),
     );
     this.#taken = taken;
-    const scene = { picture, nameOf: nameIn(picture), say };
+    const scene = { picture, nameOf: nameIn(picture), t };
     this.#buttons.draw(
       (layout.kind === "full" ? pairs : []).map((pair) => [key(pair), pair] as const),
       (button, pair) => button.draw(pair, lane(pair), key(pair) === selected, scene),
@@ -158,14 +158,13 @@ class HullMark {
   }
 
   /** Answers the place of the side's name. */
-  draw({ nodes, isMajority }: Side, field: Box, members: number, say: Say): Box {
+  draw({ nodes, isMajority }: Side, field: Box, members: number, t: Translate): Box {
     const long = isMajority
-      ? say("majority: {0} of {1}", nodes.length, members)
-      : say("minority: {0} of {1}", nodes.length, members);
+      ? t("majority: {0} of {1}", nodes.length, members)
+      : t("minority: {0} of {1}", nodes.length, members);
     const widthOf = (text: string) => textWidth(text, "600 11.5px") + 14;
     // The name may reach a little into the gaps beside a narrow field.
-    const text =
-      widthOf(long) <= field.width + 12 ? long : say("{0} of {1}", nodes.length, members);
+    const text = widthOf(long) <= field.width + 12 ? long : t("{0} of {1}", nodes.length, members);
     const kind = isMajority ? " is-majority" : "";
     const { left, top, ...size } = field;
     set(this.#outline, { x: left, y: top, ...size, class: `hull${kind}` });

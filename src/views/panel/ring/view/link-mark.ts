@@ -1,5 +1,5 @@
 import type { NodeId } from "../../../../raft/index.ts";
-import type { Say } from "../../../wording/index.ts";
+import type { Translate } from "../../../wording/index.ts";
 import { cutPart } from "../flight-place.ts";
 import { linkLabel, linkState, type Ends } from "../../cluster/link-look.ts";
 import type { Picture } from "../../protocol/protocol.ts";
@@ -82,7 +82,7 @@ export class CutMark {
 export interface LinkScene {
   readonly picture: Picture;
   readonly nameOf: (id: NodeId) => string;
-  readonly say: Say;
+  readonly t: Translate;
 }
 
 /** The area in which the user can click a link. It is wider than the line. */
@@ -90,12 +90,12 @@ export class LinkButton {
   readonly element = svg("path", { role: "button", tabindex: -1 });
 
   draw(ends: Ends, { from, to }: LinkLane, isSelected: boolean, scene: LinkScene): void {
-    const { picture, nameOf, say } = scene;
+    const { picture, nameOf, t } = scene;
     set(this.element, {
       class: `link-area${isSelected ? " is-selected" : ""}`,
       d: `M${from.x} ${from.y}L${to.x} ${to.y}`,
       "data-link": `${ends.from} ${ends.to}`,
-      "aria-label": linkLabel(picture, ends, nameOf, say),
+      "aria-label": linkLabel(picture, ends, nameOf, t),
       "aria-pressed": String(isSelected),
       "data-vscode-context": JSON.stringify({
         webviewSection: "link",

@@ -19,7 +19,7 @@ import type { NodePicture, Picture } from "../../protocol/protocol.ts";
 import type { Point, RingLayout } from "../ring-layout.ts";
 import type { WordPlace, WordSize } from "../word-places.ts";
 import { shortNames } from "../../cluster/short-names.ts";
-import type { Say } from "../../../wording/index.ts";
+import type { Translate } from "../../../wording/index.ts";
 import {
   arc,
   circle,
@@ -39,7 +39,7 @@ export interface NodeScene {
   readonly isSelected: boolean;
   readonly isFocusable: boolean;
   readonly showsDetails: boolean;
-  readonly say: Say;
+  readonly t: Translate;
 }
 
 /** All that the look of a node depends on. */
@@ -62,7 +62,7 @@ function isSame(drawn: Drawn, before: Drawn | null): boolean {
     drawn.isStale === before.isStale &&
     drawn.blame === before.blame &&
     drawn.role === before.role &&
-    drawn.say === before.say
+    drawn.t === before.t
   );
 }
 
@@ -112,9 +112,9 @@ export class NodeMark {
 
   /** Draws all that does not depend on the time. */
   draw(node: NodePicture, at: Point, scene: NodeScene): void {
-    const { picture, layout, isSelected, isFocusable, showsDetails, say } = scene;
+    const { picture, layout, isSelected, isFocusable, showsDetails, t } = scene;
     const isStale = isStaleLeader(node, picture);
-    const role = shownRoleText(node, picture, say);
+    const role = shownRoleText(node, picture, t);
     const blame = blameOf(node.id, picture);
     const drawn = {
       node,
@@ -125,7 +125,7 @@ export class NodeMark {
       isStale,
       blame,
       role,
-      say,
+      t,
     };
     if (isSame(drawn, this.#drawn)) return;
     this.#drawn = drawn;
@@ -148,7 +148,7 @@ export class NodeMark {
       class: nodeClasses(look) + (hangs ? " is-hanging" : "") + (isSelected ? " is-selected" : ""),
       "data-vscode-context": nodeMenuContext(node),
     });
-    this.#label = nodeLabel(node, picture, say);
+    this.#label = nodeLabel(node, picture, t);
     this.element.style.setProperty("--term", termColour(node.currentTerm));
     move(this.element, at.x, at.y);
     const { outline, inner, mark } = roleShape(look, radius);
@@ -173,12 +173,12 @@ export class NodeMark {
 
   /** Draws what depends only on the time. */
   tick(node: NodePicture, scene: NodeScene, time: number): void {
-    const { picture, layout, showsDetails, say } = scene;
+    const { picture, layout, showsDetails, t } = scene;
     const timer = showsDetails || node.role !== "leader" ? timerOf(node, picture, time) : null;
     // While time goes on, the time left would be wrong before a screen reader has read it. So the
     // label leaves it out.
     const isStill = !picture.clock.runs && timer !== null;
-    const timed = isStill ? say("{0}, {1} left", this.#label, roundedMillis(timer.millis)) : null;
+    const timed = isStill ? t("{0}, {1} left", this.#label, roundedMillis(timer.millis)) : null;
     set(this.#button, { "aria-label": timed ?? this.#label });
     const isLow = timer !== null && timer.part < 0.25 && node.role !== "leader";
     set(this.#timer, {
@@ -186,7 +186,7 @@ export class NodeMark {
       class: `timer${isLow ? " is-low" : ""}`,
     });
     if (showsDetails && layout.kind === "full")
-      setText(this.#sub, timerText(node, picture, time, say));
+      setText(this.#sub, timerText(node, picture, time, t));
   }
 
   /** Puts the text beside the node at its place. Hides the text that found no place. */
@@ -223,7 +223,7 @@ export class NodeMark {
     this.#write(node, scene, Math.min(14, 13 * scale));
     set(this.#name, { y: nameLine });
     const size = Math.min(13, Math.max(9.5, 10.5 * scale));
-    const term = scene.say("term {0}", isTermKnown(node) ? node.currentTerm : "?");
+    const term = scene.t("term {0}", isTermKnown(node) ? node.currentTerm : "?");
     setText(this.#term, textWidth(term, `${size}px`) <= 1.6 * radius ? term : shortTermOf(node));
     set(this.#term, { y: nameLine + 1.2 * size });
     textSize(this.#term, size);
@@ -301,18 +301,18 @@ function sizeIn(room: number, names: readonly string[], wanted: number): number 
 
 /** Measures the text beside a node. */
 export function wordSizeOf(node: NodePicture, scene: NodeScene): WordSize {
-  const { picture, layout, showsDetails, say } = scene;
+  const { picture, layout, showsDetails, t } = scene;
   const isRunning = node.life === "running";
-  const role = shownRoleText(node, picture, say);
+  const role = shownRoleText(node, picture, t);
   const title = textWidth(role, "600 12px");
   // This is the width of the longest text that may come while time goes on. Otherwise the texts
   // would jump about.
   const sub =
     isRunning && node.logged === undefined
       ? node.role === "leader"
-        ? say("heartbeat in {0}", "000 ms")
-        : say("timeout in {0}", "000 ms")
-      : timerText(node, picture, 0, say);
+        ? t("heartbeat in {0}", "000 ms")
+        : t("timeout in {0}", "000 ms")
+      : timerText(node, picture, 0, t);
   const isPlain = isRunning && node.role === "follower" && !isHanging(node, picture);
   const isAsking = isRunning && node.role === "candidate";
   return {

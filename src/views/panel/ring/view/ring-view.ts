@@ -12,7 +12,7 @@ import {
 import { laneOf, overlapsAny, ringLayout, type Box, type RingLayout } from "../ring-layout.ts";
 import { placeWords, type WordPlace } from "../word-places.ts";
 import { cutOn, sideLayout } from "../side-layout.ts";
-import { sayIn, type Say } from "../../../wording/index.ts";
+import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { CaptionLayer } from "./caption-layer.ts";
 import { flightPlace } from "../flight-place.ts";
 import { FlightMark, type FlightLook } from "./flight-mark.ts";
@@ -35,7 +35,7 @@ interface Drawn {
   readonly selection: PanelModel["selection"];
   readonly layout: RingLayout;
   readonly showsDetails: boolean;
-  readonly say: Say;
+  readonly t: Translate;
 }
 
 /** The nodes in a ring, and the messages between them: the part of the page that moves. */
@@ -93,17 +93,17 @@ export class RingView implements View {
       before.picture.disturbances === picture.disturbances &&
       before.picture.source === picture.source &&
       before.selection === selection;
-    const say = isSame ? before.say : sayIn(strings);
-    const scene = { picture, layout, showsDetails, say, isSelected: false, isFocusable: false };
+    const t = isSame ? before.t : createTranslator(strings);
+    const scene = { picture, layout, showsDetails, t, isSelected: false, isFocusable: false };
     if (!isSame) this.#drawStill(scene, selection);
     for (const node of picture.nodes) this.#nodes.get(node.id)?.tick(node, scene, time);
-    this.#drawFlights(model, layout, time, say);
-    this.#drawn = { picture, selection, layout, showsDetails, say };
+    this.#drawFlights(model, layout, time, t);
+    this.#drawn = { picture, selection, layout, showsDetails, t };
   }
 
   /** Moves the messages, and leaves all else as it was drawn last. */
   drawMessages(model: PanelModel, time: number): void {
-    if (this.#drawn !== null) this.#drawFlights(model, this.#drawn.layout, time, this.#drawn.say);
+    if (this.#drawn !== null) this.#drawFlights(model, this.#drawn.layout, time, this.#drawn.t);
   }
 
   #layoutOf(picture: Picture, showsDetails: boolean): RingLayout | null {
@@ -123,9 +123,9 @@ export class RingView implements View {
 
   /** Draws what stands still while time goes on. */
   #drawStill(scene: NodeScene, selection: PanelModel["selection"]): void {
-    const { picture, layout, say } = scene;
-    set(this.#svg, { "aria-label": say("Cluster") });
-    this.#links.draw(picture, layout, selection, say);
+    const { picture, layout, t } = scene;
+    set(this.#svg, { "aria-label": t("Cluster") });
+    this.#links.draw(picture, layout, selection, t);
     const first = picture.nodes[0]?.id;
     const focused = this.#nodes.get(this.#focused ?? "") === undefined ? first : this.#focused;
     const placed = picture.nodes.flatMap((node) => {
@@ -161,7 +161,7 @@ export class RingView implements View {
     { picture, selection, showsDetails }: PanelModel,
     layout: RingLayout,
     time: number,
-    say: Say,
+    t: Translate,
   ): void {
     if (picture === null) return;
     const isSmall = layout.kind === "compact";
@@ -178,7 +178,7 @@ export class RingView implements View {
     const withChip = isSmall ? new Set() : firstWithEntry(flights, time);
     const texts = [...[...this.#words.values()].map(({ box }) => box), ...this.#links.taken];
     const hasTail = showsDetails || !picture.clock.runs;
-    const look = { isSmall, isStepped, hasTail, showsDetails, say, picture, fadeMillis };
+    const look = { isSmall, isStepped, hasTail, showsDetails, t, picture, fadeMillis };
     this.#flights.draw(
       flights.map((flight) => [flight.id, flight] as const),
       (mark, flight) => {

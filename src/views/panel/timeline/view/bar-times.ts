@@ -40,7 +40,7 @@ export class BarTimes {
 
 /** The most important labels come first. */
 function timeLabels(
-  { picture, shape, whole, bands, scale, say }: RunScene,
+  { picture, shape, whole, bands, scale, t }: RunScene,
   time: number,
 ): readonly TimeLabel[] {
   const { source, clock, timeline } = picture;
@@ -58,7 +58,7 @@ function timeLabels(
     picture.episodes === null ? momentTime(source, at, exactness) : minutesText(at);
   const start =
     timeline.forgotten > 0 ? `…${momentTime(source, whole.from, 1000)}` : timeAt(whole.from);
-  const present = source.state === "paused" ? say("paused") : say("live");
+  const present = source.state === "paused" ? t("paused") : t("live");
   const now = momentTime(source, time, clock.runs ? 100 : 10);
   return [
     ...(clock.position === "past" ? [label(now, scale.at(time), 0.5, "timeline-now")] : []),

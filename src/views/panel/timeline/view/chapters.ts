@@ -33,7 +33,7 @@ class ChapterMark {
   readonly #sign = svg("text", { class: "timeline-chapter-sign", "text-anchor": "end" });
   readonly element = svg("g", {}, this.#title, this.#line, this.#name, this.#sign);
 
-  draw({ name, from, end }: Chapter, to: number, { picture, scale, shape, say }: RunScene): void {
+  draw({ name, from, end }: Chapter, to: number, { picture, scale, shape, t }: RunScene): void {
     const [left, right] = [scale.at(from), Math.max(scale.at(from) + 1, scale.at(to) - 1)];
     const y = shape.chapters;
     const outcome = end?.outcome ?? null;
@@ -49,8 +49,8 @@ class ChapterMark {
       outcome === null
         ? name
         : outcome === "passed"
-          ? say("{0}: passed", name)
-          : say("{0}: failed", name);
+          ? t("{0}: passed", name)
+          : t("{0}: failed", name);
     setText(this.#title, `${momentTime(picture.source, from, 1)}: ${verdict}`);
   }
 }

@@ -1,6 +1,6 @@
 import type { BookmarkPicture, Picture, Source } from "../../protocol/protocol.ts";
 import type { Scale } from "../model.ts";
-import type { Say } from "../../../wording/index.ts";
+import type { Translate } from "../../../wording/index.ts";
 import { momentTime } from "../../cluster/moment-time.ts";
 import { html } from "../../drawing/view/html.ts";
 import { rove, used } from "../../drawing/view/rove.ts";
@@ -12,7 +12,7 @@ export interface FlagsScene {
   readonly picture: Picture;
   readonly shape: TimelineShape;
   readonly scale: Scale;
-  readonly say: Say;
+  readonly t: Translate;
 }
 
 /**
@@ -40,16 +40,16 @@ export class TimelineFlags {
     rove(this.element, ".timeline-flag");
   }
 
-  draw({ picture, shape, scale, say }: FlagsScene): void {
+  draw({ picture, shape, scale, t }: FlagsScene): void {
     const { bookmarks, clock } = picture;
-    set(this.element, { "aria-label": say("Bookmarks") });
+    set(this.element, { "aria-label": t("Bookmarks") });
     const all = bookmarks.map((bookmark) => [bookmark.seq, bookmark] as const);
     this.#flags.draw(all, (flag, bookmark) => {
       const isHere = clock.position === "past" && clock.seq === bookmark.seq;
       flag.draw(bookmark, Math.round(scale.at(bookmark.time)), {
         shape,
         isHere,
-        say,
+        t,
         source: picture.source,
       });
     });
@@ -98,12 +98,12 @@ class Flag {
     {
       shape,
       isHere,
-      say,
+      t,
       source,
     }: {
       readonly shape: TimelineShape;
       readonly isHere: boolean;
-      readonly say: Say;
+      readonly t: Translate;
       readonly source: Source;
     },
   ): void {
@@ -122,7 +122,7 @@ class Flag {
     this.#note.replaceChildren(html("b", "mono", at), text === "" ? "" : ` ${text}`);
     element.setAttribute(
       "aria-label",
-      text === "" ? say("Bookmark at {0}", at) : say("Bookmark at {0}: {1}", at, text),
+      text === "" ? t("Bookmark at {0}", at) : t("Bookmark at {0}: {1}", at, text),
     );
   }
 }

@@ -23,13 +23,13 @@ export class TimelineGaps {
   readonly element = svg("g");
   readonly #boxes = new Pool<number, GapMark>(this.element, () => new GapMark());
 
-  draw({ picture, shape, scale, say }: RunScene, lanes: LanesScene | null): void {
+  draw({ picture, shape, scale, t }: RunScene, lanes: LanesScene | null): void {
     const placed = ({ from, to, text }: UnknownSpan, { at }: Scale) => {
       if (at(to) < shape.left || at(from) > shape.right) return [];
       const x = Math.min(Math.max(shape.left, at(from)), shape.right - minWidth);
       return [{ x, width: Math.max(minWidth, Math.min(shape.right, at(to)) - x), text }];
     };
-    const band = { y: shape.band, height: shape.bandHeight, words: [say("unknown"), "?"] };
+    const band = { y: shape.band, height: shape.bandHeight, words: [t("unknown"), "?"] };
     const frame = { y: shape.lanes - 2, height: shape.lanesEnd - shape.lanes + 2, words: [] };
     const boxes = (picture.source.story?.gaps ?? []).flatMap((gap): readonly Box[] => [
       ...placed(gap, scale).map((place) => ({ ...place, ...band })),
@@ -38,7 +38,7 @@ export class TimelineGaps {
     const nameOf = nameIn(picture);
     const ends = (picture.source.story?.ends ?? []).flatMap(({ node, from, to }) => {
       if (from >= to) return [];
-      const text = say("{0} may still lead", nameOf(node));
+      const text = t("{0} may still lead", nameOf(node));
       const words = [text, `${nameOf(node)}?`, "?"];
       return placed({ from, to, text }, scale).map((place) => ({ ...place, ...band, words }));
     });

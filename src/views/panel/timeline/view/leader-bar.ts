@@ -14,7 +14,7 @@ const [padding, seam] = [5, 2];
 /** A time without a leader can be seen at this width, though it has no text. */
 const minGapWidth = 8;
 
-type BarScene = Pick<RunScene, "picture" | "say">;
+type BarScene = Pick<RunScene, "picture" | "t">;
 
 /** Who led when: a band for each leader in the colour of its term, and a grey one for each time without. */
 export class LeaderBar {
@@ -42,15 +42,14 @@ export function bandWidths(scene: BarScene): (span: LeaderSpan) => readonly numb
 }
 
 /** The texts for a band, longest first. */
-function bandTexts({ picture, say }: BarScene): (span: LeaderSpan) => readonly string[] {
+function bandTexts({ picture, t }: BarScene): (span: LeaderSpan) => readonly string[] {
   const names = picture.members.map(({ name }) => name);
   const areLong = names.some((name) => name.length > 10);
   const short = shortNames(areLong ? names : []);
   return ({ leader, term }) => {
     // Another program may have had a leader that no message or line has shown.
-    if (leader === null)
-      return [picture.source.isObserved ? say("no leader seen") : say("no leader")];
-    const withTerm = term === 0 ? [] : [`${leader} · ${say("term {0}", term)}`];
+    if (leader === null) return [picture.source.isObserved ? t("no leader seen") : t("no leader")];
+    const withTerm = term === 0 ? [] : [`${leader} · ${t("term {0}", term)}`];
     return [...withTerm, leader, short.get(leader) ?? leader];
   };
 }
@@ -67,7 +66,7 @@ class BandMark {
   #term = -1;
 
   draw(band: LeaderBand, texts: readonly string[], scene: RunScene): void {
-    const { picture, shape, scale, bands, say } = scene;
+    const { picture, shape, scale, bands, t } = scene;
     const { leader, term, from, to } = band;
     // With whole pixels, a long run changes its bar only now and then.
     const x = Math.round(band.left);
@@ -93,8 +92,8 @@ class BandMark {
     const time = (at: number) => momentTime(picture.source, at, 10);
     const title =
       band === bands.at(-1)
-        ? say("{0}, since {1}", whole, time(from))
-        : say("{0}, from {1} to {2}", whole, time(from), time(to));
+        ? t("{0}, since {1}", whole, time(from))
+        : t("{0}, from {1} to {2}", whole, time(from), time(to));
     setText(this.#title, title);
   }
 }

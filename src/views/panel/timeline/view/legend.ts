@@ -1,4 +1,4 @@
-import { sayIn, type Say } from "../../../wording/index.ts";
+import { createTranslator, type Translate } from "../../../wording/index.ts";
 import type { PanelModel } from "../../model.ts";
 import { isPlayedLog, type MarkPictureKind, type Picture } from "../../protocol/protocol.ts";
 import { isLostFlight } from "../../ring/flight-place.ts";
@@ -28,36 +28,36 @@ export class TimelineLegend implements View {
       timeline.marks === drawn?.marks && runs === drawn.runs && printMarks === drawn.printMarks;
     if (hasSameMarks && hasLost === drawn.hasLost) return;
     this.#drawn = { marks: timeline.marks, runs, printMarks, hasLost };
-    const say = sayIn(strings);
-    const kinds = new Set([...timeline.marks, ...branchMarks(runs, say)].map(({ kind }) => kind));
-    const shown = meanings(isPlayedLog(picture.source), say)
+    const t = createTranslator(strings);
+    const kinds = new Set([...timeline.marks, ...branchMarks(runs, t)].map(({ kind }) => kind));
+    const shown = meanings(isPlayedLog(picture.source), t)
       .filter(([kind]) => kinds.has(kind))
       .map(([kind, text]): Meaning => [markSign(kind), text]);
     if (picture.source.story?.ends?.some(({ from, to }) => from < to) === true)
-      shown.push([{ className: "lane-end", d: "M-5.5 -3h11v6h-11z" }, say("may still lead")]);
+      shown.push([{ className: "lane-end", d: "M-5.5 -3h11v6h-11z" }, t("may still lead")]);
     if (picture.nodes.some(({ logged }) => logged !== undefined))
-      shown.push([{ className: "lane-unknown", d: "M-6 0h12" }, say("role unknown")]);
+      shown.push([{ className: "lane-unknown", d: "M-6 0h12" }, t("role unknown")]);
     if (printMarks !== null)
-      shown.push([{ className: "timeline-print", d: printSign }, say("print")]);
+      shown.push([{ className: "timeline-print", d: printSign }, t("print")]);
     if (hasLost)
-      shown.push([{ className: "message-lost", d: "M-4 -4h8M0 -4v9" }, say("lost message")]);
+      shown.push([{ className: "message-lost", d: "M-4 -4h8M0 -4v9" }, t("lost message")]);
     if (shown.map(([, text]) => text).join("") === this.element.textContent) return;
     this.element.replaceChildren(...shown.map(item));
   }
 }
 
-function meanings(isLog: boolean, say: Say): readonly (readonly [MarkPictureKind, string])[] {
+function meanings(isLog: boolean, t: Translate): readonly (readonly [MarkPictureKind, string])[] {
   return [
-    ["election", say("election")],
-    ["leader", say("new leader")],
-    ["submit", say("submit")],
-    ["commit", say("commit")],
-    ["crash", isLog ? say("stop") : say("crash")],
-    ["restart", isLog ? say("start") : say("restart")],
-    ["cut", say("network fault")],
-    ["heal", say("healed")],
-    ["branch", say("branch")],
-    ["finding", say("finding")],
+    ["election", t("election")],
+    ["leader", t("new leader")],
+    ["submit", t("submit")],
+    ["commit", t("commit")],
+    ["crash", isLog ? t("stop") : t("crash")],
+    ["restart", isLog ? t("start") : t("restart")],
+    ["cut", t("network fault")],
+    ["heal", t("healed")],
+    ["branch", t("branch")],
+    ["finding", t("finding")],
   ];
 }
 

@@ -1,4 +1,4 @@
-import { timeText, type Say } from "../../../wording/index.ts";
+import { timeText, type Translate } from "../../../wording/index.ts";
 import type { PrintMark, PrintMarks } from "../../protocol/protocol.ts";
 import { move, Pool, setText, set, svg } from "../../drawing/view/svg.ts";
 import type { LanesScene, RunScene } from "./scene.ts";
@@ -42,7 +42,7 @@ export class TimelinePrints {
   }
 
   draw(
-    { picture, shape, whole, scale, bands, showsAllMarks, say }: RunScene,
+    { picture, shape, whole, scale, bands, showsAllMarks, t }: RunScene,
     lanes: LanesScene | null,
   ): void {
     const { printMarks, nodes } = picture;
@@ -56,7 +56,7 @@ export class TimelinePrints {
     this.#placed = marks === null || lanes === null || shape.isDense ? [] : placed(marks, lanes);
     this.#signs.draw(
       this.#placed.map((each) => [each.mark.seq, each] as const),
-      (sign, each) => sign.draw(each, say),
+      (sign, each) => sign.draw(each, t),
     );
     if (marks !== null && lanes !== null) this.#ask(lanes);
   }
@@ -86,9 +86,9 @@ class Sign {
     this.element.append(this.#title, svg("rect", area), svg("path", { d: printSign }));
   }
 
-  draw({ mark: { time, text, count }, x, y }: Placed, say: Say): void {
+  draw({ mark: { time, text, count }, x, y }: Placed, t: Translate): void {
     move(this.element, x, y);
-    const all = count === 1 ? text : say("{0} (and {1} more)", text, count - 1);
+    const all = count === 1 ? text : t("{0} (and {1} more)", text, count - 1);
     setText(this.#title, `${timeText(time)}: ${all}`);
   }
 }

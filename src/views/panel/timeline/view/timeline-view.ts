@@ -19,7 +19,7 @@ import {
   type TimeSpan,
   type Zoom,
 } from "../model.ts";
-import { sayIn, type Say } from "../../../wording/index.ts";
+import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { hatchPatterns } from "../../drawing/view/hatch.ts";
 import { codicon, html } from "../../drawing/view/html.ts";
 import { set, show, svg } from "../../drawing/view/svg.ts";
@@ -176,32 +176,32 @@ export class TimelineView implements View {
   #barOf(
     picture: Picture,
     shape: TimelineShape,
-    say: Say,
+    t: Translate,
   ): Pick<RunScene, "whole" | "bands" | "scale"> {
     // The bar must not move under the pointer.
     if (this.#handling.isDragging && this.#drawn !== null) return this.#drawn.run;
     const { left, right, isNarrow } = shape;
     const { timeline, clock } = picture;
     const whole = isNarrow ? elapsedSpan(timeline, clock) : wholeSpan(timeline, picture);
-    const wantedWidths = bandWidths({ picture, say });
+    const wantedWidths = bandWidths({ picture, t });
     const bands = leaderBands(timeline.leaders, whole, { left, right, wantedWidths });
     return { whole, bands, scale: bandScale(bands) };
   }
 
   #drawAll(model: PanelModel, picture: Picture, zoom: Zoom): void {
     const { showsDetails } = model;
-    const say = sayIn(model.strings);
+    const t = createTranslator(model.strings);
     const [width, isNarrow] = [this.#width, this.#isNarrow];
     const shape = timelineShape(loadOf(picture), width, isNarrow);
     const { left, right, pictureHeight: height } = shape;
     const window = spanOf(zoom);
     const run: RunScene = {
-      ...this.#barOf(picture, shape, say),
+      ...this.#barOf(picture, shape, t),
       picture,
       shape,
       window,
       showsAllMarks: showsDetails || !isNarrow,
-      say,
+      t,
     };
     const lanes: LanesScene | null = isNarrow
       ? null
@@ -219,7 +219,7 @@ export class TimelineView implements View {
     set(this.#svg, {
       width,
       height,
-      "aria-label": say("Timeline"),
+      "aria-label": t("Timeline"),
       "aria-orientation": "horizontal",
     });
     set(this.#clip, { x: left, width: Math.max(0, right - left), height });
@@ -235,14 +235,14 @@ export class TimelineView implements View {
     }
     this.#gaps.draw(run, lanes);
     this.#prints.draw(run, lanes);
-    this.#drawLive(picture, shape, say);
+    this.#drawLive(picture, shape, t);
   }
 
-  #drawLive({ clock, source }: Picture, { isNarrow }: TimelineShape, say: Say): void {
+  #drawLive({ clock, source }: Picture, { isNarrow }: TimelineShape, t: Translate): void {
     // On a narrow page, the sentence above has the same button.
     show(this.#live, clock.position === "past" && !isNarrow && isGoingOn(source));
     if (this.#live.childElementCount > 0) return;
-    this.#live.append(codicon("debug-continue"), say("Return to live"));
+    this.#live.append(codicon("debug-continue"), t("Return to live"));
   }
 
   /** Tells screen readers where the playhead is. While time goes on, it does so once a second. */

@@ -76,9 +76,9 @@ export class WholeRun {
   }
 
   draw(scene: RunScene): void {
-    const { shape, window, scale, showsAllMarks, say } = scene;
+    const { shape, window, scale, showsAllMarks, t } = scene;
     const { left, right, band, bandHeight, isNarrow } = shape;
-    setText(this.#caption, isNarrow ? "" : say("leader"));
+    setText(this.#caption, isNarrow ? "" : t("leader"));
     set(this.#caption, { x: left - 8, y: band + 13 });
     this.#drawForgotten(scene);
     this.#chapters.draw(scene);
@@ -107,21 +107,21 @@ export class WholeRun {
     });
   }
 
-  #drawForgotten({ picture, shape, say }: RunScene): void {
+  #drawForgotten({ picture, shape, t }: RunScene): void {
     const { start, forgotten } = picture.timeline;
     show(this.#start, forgotten > 0 && !shape.isNarrow);
     if (forgotten === 0) return;
     setText(this.#start, `…${momentTime(picture.source, start, 1000)}`);
     set(this.#start, { x: shape.left - 8, y: shape.marks, "text-anchor": "end" });
     textSize(this.#start, 10);
-    setText(this.#forgotten, say("The first {0} events are no longer kept.", forgotten));
+    setText(this.#forgotten, t("The first {0} events are no longer kept.", forgotten));
   }
 
   /**
    * It takes time to choose from all marks, so this is done only if the marks or their places have
    * changed.
    */
-  #thin({ picture, shape, scale, whole, say }: RunScene): void {
+  #thin({ picture, shape, scale, whole, t }: RunScene): void {
     const { left, right } = shape;
     const { runs, timeline } = picture;
     const { marks } = timeline;
@@ -130,7 +130,7 @@ export class WholeRun {
     const before = this.#thinnedFrom;
     if (marks === before.marks && runs === before.runs && key === before.key) return;
     this.#thinnedFrom = { marks, runs, key };
-    const all = [...marks, ...branchMarks(runs, say)];
+    const all = [...marks, ...branchMarks(runs, t)];
     this.#thinned = thinned(all, scale.at, { left, right, apart: markGap, bookmarks });
   }
 

@@ -1,5 +1,5 @@
 import type { TemplateResult } from "lit";
-import type { Say } from "../../../wording/index.ts";
+import type { Translate } from "../../../wording/index.ts";
 import { faultsText } from "../../cluster/link-look.ts";
 import { isLive, type Picture } from "../../protocol/protocol.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
@@ -10,19 +10,19 @@ const heal = { command: "healEverything", key: "Shift+H" } as const;
 /** A button that says what is broken in the network now. A click heals all of it. */
 export function faultsChip(
   picture: Picture,
-  say: Say,
+  t: Translate,
   { send }: ViewContext,
 ): readonly TemplateResult[] {
-  const text = faultsText(picture, say);
+  const text = faultsText(picture, t);
   if (text === "" || !isLive(picture.source) || picture.clock.position !== "live") return [];
-  const title = `${say("Heal Everything")} (${heal.key})`;
+  const title = `${t("Heal Everything")} (${heal.key})`;
   return [
     actionChip(
       {
         look: "heal",
         icon: "debug-disconnect",
         state: text,
-        action: say("Heal"),
+        action: t("Heal"),
         title,
         command: heal.command,
       },

@@ -18,7 +18,12 @@ import {
 import { shownDiagnosis } from "../../cluster/failure.ts";
 import { diagnosisHead } from "../../heads/view/diagnosis-head.ts";
 import type { Diagnosis } from "../../../../rules/index.ts";
-import { headlineOf, sayIn, withFullStop, type Say } from "../../../wording/index.ts";
+import {
+  createTranslator,
+  headlineOf,
+  withFullStop,
+  type Translate,
+} from "../../../wording/index.ts";
 import { isWithFiles } from "../../inspector/model.ts";
 import { faultsChip } from "./faults-chip.ts";
 import { fitHeadline } from "./fit-headline.ts";
@@ -89,15 +94,20 @@ export class StatusView implements View {
     if (picture === null) return;
     const diagnosis = shownDiagnosis(picture);
     const warning = refusal ?? picture.source.debugging?.departure ?? null;
-    if (diagnosis === undefined) this.#drawStatus(picture, warning, sayIn(strings));
-    else this.#drawDiagnosis(diagnosis, picture, warning, sayIn(strings));
+    if (diagnosis === undefined) this.#drawStatus(picture, warning, createTranslator(strings));
+    else this.#drawDiagnosis(diagnosis, picture, warning, createTranslator(strings));
   }
 
   /** A sentence about the cluster would name other nodes than the diagnosis, and seem to blame them. */
-  #drawDiagnosis(diagnosis: Diagnosis, picture: Picture, refusal: string | null, say: Say): void {
+  #drawDiagnosis(
+    diagnosis: Diagnosis,
+    picture: Picture,
+    refusal: string | null,
+    t: Translate,
+  ): void {
     const { source, runs, members, findings, clock, event } = picture;
     const isThere = clock.seq === diagnosis.seq || event === null;
-    this.#speak(isThere ? headlineOf(diagnosis, say) : withFullStop(event.text));
+    this.#speak(isThere ? headlineOf(diagnosis, t) : withFullStop(event.text));
     const parts = [source, runs, members, findings.length, refusal];
     const key = JSON.stringify([diagnosis.test, this.#openFold, ...parts]);
     if (key === this.#drawn) return;
@@ -106,24 +116,24 @@ export class StatusView implements View {
       this.#openFold = name;
       if (this.#last !== null) this.#drawModel(this.#last);
     };
-    const scene = { ...this.#surroundings, picture, say };
+    const scene = { ...this.#surroundings, picture, t };
     render(
-      template`${runsHead(runs, say, scene)}
+      template`${runsHead(runs, t, scene)}
         ${diagnosisHead(diagnosis, { name: this.#openFold, open }, scene)} ${refusalLine(refusal)}`,
       this.#shown,
     );
   }
 
-  #drawStatus(picture: Picture, refusal: string | null, say: Say): void {
+  #drawStatus(picture: Picture, refusal: string | null, t: Translate): void {
     const { source, clock, findings, reason, runs, beat } = picture;
     // The sentence about the cluster may answer a lesson's question.
     const isAsking = beat !== null && beat.choices.length > 0 && source.lesson !== undefined;
     const headline: ClusterHeadline = isAsking
-      ? { title: say("The run waits for your guess."), notes: [] }
-      : sentenceOf(picture, say);
+      ? { title: t("The run waits for your guess."), notes: [] }
+      : sentenceOf(picture, t);
     const event = isAsking ? null : happenedNow(picture, headline);
     const why = reason?.why.map(({ text }) => text) ?? [];
-    const faults = faultsText(picture, say);
+    const faults = faultsText(picture, t);
     const parts = [source, clock.position, findings.length, refusal, event, why, runs, faults];
     const seen = [headline, ...parts, clock.seq === clock.count];
     const key = JSON.stringify(seen);
@@ -131,27 +141,27 @@ export class StatusView implements View {
     this.#drawn = key;
     const mayBreakRules = source.isObserved || source.without.length > 0;
     render(
-      template`${runsHead(runs, say, this.#surroundings)} ${this.#head(picture, say)}
+      template`${runsHead(runs, t, this.#surroundings)} ${this.#head(picture, t)}
         <div class="headline" ?data-fixed=${source.hasControl} ?data-tall=${mayBreakRules}>
-          <div class="say">${titleLine(headline, say)} ${notesLine(headline, refusal, event)}</div>
-          <div class="chips">${this.#chips(picture, say)}</div>
+          <div class="say">${titleLine(headline, t)} ${notesLine(headline, refusal, event)}</div>
+          <div class="chips">${this.#chips(picture, t)}</div>
         </div>`,
       this.#shown,
     );
     const happened = event ? [`${event}.`] : [];
-    this.#speak([...happened, sentenceText(headline, say), ...why].join(" "));
+    this.#speak([...happened, sentenceText(headline, t), ...why].join(" "));
   }
 
   /** Describes the run, unless it is the user's own cluster. */
-  #head(picture: Picture, say: Say): TemplateResult | null {
+  #head(picture: Picture, t: Translate): TemplateResult | null {
     const { source, runs } = picture;
     const { about, file, lesson, verdict, hasControl } = source;
-    if (file !== undefined) return runHead(source, file, say, this.#surroundings);
-    if (about?.kind === "ownNodes") return ownNodesHead(source, about, say, this.#surroundings);
-    if (lesson !== undefined) return scenarioHead(picture, lesson, say, this.#surroundings);
-    if (verdict !== undefined) return recordingHead(source, verdict, say, this.#surroundings);
+    if (file !== undefined) return runHead(source, file, t, this.#surroundings);
+    if (about?.kind === "ownNodes") return ownNodesHead(source, about, t, this.#surroundings);
+    if (lesson !== undefined) return scenarioHead(picture, lesson, t, this.#surroundings);
+    if (verdict !== undefined) return recordingHead(source, verdict, t, this.#surroundings);
     const seed = hasControl ? seedOf(source.about) : null;
-    return seed === null ? null : simulationHead(source, seed, runs, say, this.#surroundings);
+    return seed === null ? null : simulationHead(source, seed, runs, t, this.#surroundings);
   }
 
   #speak(text: string): void {
@@ -165,7 +175,7 @@ export class StatusView implements View {
     }, tellMillis);
   }
 
-  #chips(picture: Picture, say: Say): readonly TemplateResult[] {
+  #chips(picture: Picture, t: Translate): readonly TemplateResult[] {
     const { source, clock, findings } = picture;
     const certain = findings.filter(({ isHint }) => isHint !== true);
     const isLikely = certain.length === 0;
@@ -174,30 +184,30 @@ export class StatusView implements View {
     const [first] = counted;
     const isPast = clock.position === "past";
     return [
-      isPast ? this.#pastChip(source, say) : sourceChip(source, say, this.#surroundings),
-      ...faultsChip(picture, say, this.#surroundings),
+      isPast ? this.#pastChip(source, t) : sourceChip(source, t, this.#surroundings),
+      ...faultsChip(picture, t, this.#surroundings),
       first === undefined
-        ? (this.#editedChip(source, say) ?? quietChip(picture, say))
-        : template`<button class="chip has-findings" title=${say("Go to the first finding")} @click=${() => this.#goTo(first)}>
+        ? (this.#editedChip(source, t) ?? quietChip(picture, t))
+        : template`<button class="chip has-findings" title=${t("Go to the first finding")} @click=${() => this.#goTo(first)}>
             ${chipContent(
               "error",
               isLikely
                 ? count === 1
-                  ? say("1 hint")
-                  : say("{0} hints", count)
+                  ? t("1 hint")
+                  : t("{0} hints", count)
                 : count === 1
-                  ? say("1 finding")
-                  : say("{0} findings", count),
+                  ? t("1 finding")
+                  : t("{0} findings", count),
             )}</button>`,
     ];
   }
 
-  #editedChip(source: Picture["source"], say: Say): TemplateResult | undefined {
+  #editedChip(source: Picture["source"], t: Translate): TemplateResult | undefined {
     const count = source.edited?.length ?? 0;
     if (count === 0) return undefined;
-    const text = count === 1 ? say("1 file differs") : say("{0} files differ", count);
+    const text = count === 1 ? t("1 file differs") : t("{0} files differ", count);
     if (!isGoingOn(source)) return chip("warning", text, "chip has-findings");
-    return template`<button class="chip has-findings" title=${say("Check {0}", source.edited?.join(", ") ?? "")}
+    return template`<button class="chip has-findings" title=${t("Check {0}", source.edited?.join(", ") ?? "")}
       @click=${() => this.#surroundings.send({ kind: "run", command: "checkCluster" })}
     >${chipContent("warning", text)}</button>`;
   }
@@ -206,11 +216,11 @@ export class StatusView implements View {
    * Says that the panel shows the past, and leads back to live. A simulation has no present, so it
    * is called simulated.
    */
-  #pastChip(source: Picture["source"], say: Say): TemplateResult {
+  #pastChip(source: Picture["source"], t: Translate): TemplateResult {
     const isSimulated = source.lesson !== undefined || source.isGuided;
     const icon = isSimulated ? "beaker" : "history";
-    const state = isSimulated ? say("Simulated") : say("Past");
-    const action = isGoingOn(source) ? say("Return to live") : say("Go to the end");
+    const state = isSimulated ? t("Simulated") : t("Past");
+    const action = isGoingOn(source) ? t("Return to live") : t("Go to the end");
     return actionChip(
       { look: "past", icon, state, action, command: "goLive" },
       this.#surroundings.send,
@@ -232,49 +242,53 @@ function chip(icon: string, text: string, look = "chip"): TemplateResult {
 }
 
 /** Says that there is no finding. That is no good news while no node is known to have a term. */
-function quietChip({ source, nodes }: Picture, say: Say): TemplateResult {
+function quietChip({ source, nodes }: Picture, t: Translate): TemplateResult {
   if (isOfOwnNodes(source) && nodes.every(({ currentTerm }) => currentTerm === 0)) {
-    return chip("question", say("nothing to check yet"));
+    return chip("question", t("nothing to check yet"));
   }
   // A guessed reading that fails its test shows no node.
-  if (isPlayedLog(source) && nodes.length === 0) return chip("question", say("nothing known"));
+  if (isPlayedLog(source) && nodes.length === 0) return chip("question", t("nothing known"));
   // The run says nothing about the files, which another program may have changed.
-  if (isWithFiles(source)) return chip("check", say("no rule broken"), "chip is-quiet");
+  if (isWithFiles(source)) return chip("check", t("no rule broken"), "chip is-quiet");
   // The answer above may warn of something that breaks no rule.
   return chip(
     "check",
-    isPlayedLog(source) ? say("no broken rule seen") : say("no findings"),
+    isPlayedLog(source) ? t("no broken rule seen") : t("no findings"),
     "chip is-quiet",
   );
 }
 
-function sourceChip(source: Picture["source"], say: Say, { send }: ViewContext): TemplateResult {
-  if (isPlayedLog(source)) return chip("output", say("End of the logs"));
-  if (source.file !== undefined) return chip("archive", say("Saved run"));
+function sourceChip(
+  source: Picture["source"],
+  t: Translate,
+  { send }: ViewContext,
+): TemplateResult {
+  if (isPlayedLog(source)) return chip("output", t("End of the logs"));
+  if (source.file !== undefined) return chip("archive", t("Saved run"));
   if (source.hasControl) {
-    if (source.state === "running") return chip("broadcast", say("Live"), "chip is-quiet");
+    if (source.state === "running") return chip("broadcast", t("Live"), "chip is-quiet");
     return source.state === "paused"
       ? actionChip(
           {
             look: "paused",
             icon: "debug-pause",
-            state: say("Paused"),
-            action: say("Resume"),
+            state: t("Paused"),
+            action: t("Resume"),
             command: "resumeCluster",
           },
           send,
         )
-      : chip("debug-stop", say("Stopped"), "chip strong");
+      : chip("debug-stop", t("Stopped"), "chip strong");
   }
-  if (!source.isObserved) return chip("beaker", say("Simulated"));
-  return isGoingOn(source) ? chip("record", say("Recording")) : chip("archive", say("Recorded"));
+  if (!source.isObserved) return chip("beaker", t("Simulated"));
+  return isGoingOn(source) ? chip("record", t("Recording")) : chip("archive", t("Recorded"));
 }
 
-function titleLine({ title, term }: ClusterHeadline, say: Say): TemplateResult {
+function titleLine({ title, term }: ClusterHeadline, t: Translate): TemplateResult {
   const end =
     term === undefined
       ? null
-      : template`<span class="term-chip ${termClass(term)}">${say("term {0}", term)}</span>`;
+      : template`<span class="term-chip ${termClass(term)}">${t("term {0}", term)}</span>`;
   return template`<div class="say-title">${title} ${end}</div>`;
 }
 

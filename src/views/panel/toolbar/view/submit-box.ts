@@ -1,6 +1,6 @@
 import { commandOf, commandOfObject } from "../../../../cluster/index.ts";
 import { keepTyping } from "../../../frame/view/index.ts";
-import type { Say } from "../../../wording/index.ts";
+import type { Translate } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
 import { set } from "../../drawing/view/svg.ts";
 import type { Send } from "../../drawing/view/view.ts";
@@ -32,9 +32,9 @@ export class SubmitBox {
   }
 
   /** The proposal follows the end of the logs, also while the user looks at earlier entries. */
-  draw({ logTable: { first, last, commands }, clock }: Picture, say: Say): void {
+  draw({ logTable: { first, last, commands }, clock }: Picture, t: Translate): void {
     if (clock.position === "live" && first + commands.length > last) this.#commands = commands;
-    set(this.element, { "aria-label": say("Entry to submit") });
+    set(this.element, { "aria-label": t("Entry to submit") });
     this.#propose();
   }
 

@@ -5,7 +5,7 @@ import type { Picture } from "../../protocol/protocol.ts";
 import { isMomentKept, nodeAtFault, shownDiagnosis } from "../../cluster/failure.ts";
 import { isPrimaryTool, toolbarLayout, type ToolButton } from "../toolbar-layout.ts";
 import { toolsOf, type Tool } from "../toolbar-tools.ts";
-import { sayIn, type Say } from "../../../wording/index.ts";
+import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { momentTime } from "../../cluster/moment-time.ts";
 import { html } from "../../drawing/view/html.ts";
 import { used } from "../../drawing/view/rove.ts";
@@ -59,19 +59,19 @@ export class ToolbarView implements View {
       this.#model = model;
       this.#drawTools();
     }
-    if (hasClock(model)) this.#drawClock(picture, time, sayIn(model.strings));
+    if (hasClock(model)) this.#drawClock(picture, time, createTranslator(model.strings));
   }
 
   #drawTools(): void {
     if (this.#model?.picture == null) return;
     const { picture, selection, strings, showsDetails } = this.#model;
-    const say = sayIn(strings);
+    const t = createTranslator(strings);
     const selected = selection?.kind === "node" ? selection.node : undefined;
     const node = picture.nodes.find(({ id }) => id === selected);
-    this.#submitBox.draw(picture, say);
-    const tools = toolsOf(picture, node, say);
+    this.#submitBox.draw(picture, t);
+    const tools = toolsOf(picture, node, t);
     const hasRules = selection?.kind === "rules";
-    const back = wayBack(picture, say);
+    const back = wayBack(picture, t);
     const key = JSON.stringify([
       tools,
       this.#width,
@@ -82,9 +82,9 @@ export class ToolbarView implements View {
     ]);
     if (key === this.#drawn) return;
     this.#drawn = key;
-    this.element.setAttribute("aria-label", say("Cluster"));
+    this.element.setAttribute("aria-label", t("Cluster"));
     const focused = this.element.querySelector(":focus");
-    const taken = frameWidth + labelWidth(say("Details")) + (back === undefined ? 0 : wayBackWidth);
+    const taken = frameWidth + labelWidth(t("Details")) + (back === undefined ? 0 : wayBackWidth);
     const space = { width: this.#width - taken, showsDetails, textWidth: labelWidth };
     const { left, right, menu } = toolbarLayout(tools, space);
     render(
@@ -93,14 +93,14 @@ export class ToolbarView implements View {
         ${back === undefined ? nothing : this.#backButton(back)}
         ${this.#buttons(right)}
         <button class="tool wordy details" aria-pressed=${String(showsDetails)}
-          title=${say("Show messages, timers and indexes")} @click=${this.#toggleDetails}>${say("Details")}</button>
-        <button class="tool more" title=${say("More Actions…")} aria-label=${say("More Actions…")}
+          title=${t("Show messages, timers and indexes")} @click=${this.#toggleDetails}>${t("Details")}</button>
+        <button class="tool more" title=${t("More Actions…")} aria-label=${t("More Actions…")}
           aria-haspopup="menu" aria-expanded=${String(this.#isMenuOpen)} @click=${() => this.#toggleMenu()}>
           <i class="codicon codicon-ellipsis" aria-hidden="true"></i>
         </button>
-        <div class="menu" role="menu" aria-label=${say("More Actions…")} ?hidden=${!this.#isMenuOpen}>
+        <div class="menu" role="menu" aria-label=${t("More Actions…")} ?hidden=${!this.#isMenuOpen}>
           ${menu.map((group) => template`<div role="group">${repeat(group, commandOf, (tool) => this.#item(tool))}</div>`)}
-          <div role="group">${this.#rulesItem(hasRules, say)}</div>
+          <div role="group">${this.#rulesItem(hasRules, t)}</div>
         </div>`,
       this.element,
     );
@@ -109,9 +109,9 @@ export class ToolbarView implements View {
   }
 
   /** The time, and the number of the event. If time stands still, it is exact to the millisecond. */
-  #drawClock({ source, clock }: Picture, time: number, say: Say): void {
+  #drawClock({ source, clock }: Picture, time: number, t: Translate): void {
     setText(this.#now, momentTime(source, time, clock.runs ? 100 : 1));
-    setText(this.#place, say(" · event {0} of {1}", clock.seq, clock.count));
+    setText(this.#place, t(" · event {0} of {1}", clock.seq, clock.count));
   }
 
   #buttons(buttons: readonly ToolButton[]): TemplateResult {
@@ -150,14 +150,14 @@ export class ToolbarView implements View {
   }
 
   /** Opens the list of rules in the inspector. The page does that without the host. */
-  #rulesItem(isOpen: boolean, say: Say): TemplateResult {
+  #rulesItem(isOpen: boolean, t: Translate): TemplateResult {
     const toggle = () => {
       this.#leaveMenu();
       this.#select(isOpen ? null : { kind: "rules" });
     };
     return template`<button class="item" role="menuitemcheckbox" tabindex="-1" data-rules
       aria-checked=${String(isOpen)} @click=${toggle}
-    ><i class=${`codicon codicon-${isOpen ? "check" : "law"}`} aria-hidden="true"></i>${say("Rules of Figure 2")}</button>`;
+    ><i class=${`codicon codicon-${isOpen ? "check" : "law"}`} aria-hidden="true"></i>${t("Rules of Figure 2")}</button>`;
   }
 
   #run({ command, node, isAgain, isEnabled }: Tool): void {
@@ -231,17 +231,17 @@ interface WayBack {
   readonly isThere: boolean;
 }
 
-function wayBack(picture: Picture, say: Say): WayBack | undefined {
+function wayBack(picture: Picture, t: Translate): WayBack | undefined {
   const diagnosis = shownDiagnosis(picture);
   if (diagnosis === undefined || !isMomentKept(diagnosis.seq, picture)) return undefined;
   const { seq, cause } = diagnosis;
   const isThere = picture.clock.seq === seq;
   const [there, away] =
     cause === null
-      ? [say("At the failure"), say("Back to the failure")]
+      ? [t("At the failure"), t("Back to the failure")]
       : cause.isHint
-        ? [say("At the likely fault"), say("Back to the likely fault")]
-        : [say("At the fault"), say("Back to the fault")];
+        ? [t("At the likely fault"), t("Back to the likely fault")]
+        : [t("At the fault"), t("Back to the fault")];
   return { seq, node: nodeAtFault(cause, picture), text: isThere ? there : away, isThere };
 }
 

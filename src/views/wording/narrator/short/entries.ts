@@ -8,7 +8,7 @@ import {
   type LogIndex,
   type Term,
 } from "../../../../raft/index.ts";
-import type { Say } from "../../index.ts";
+import type { Translate } from "../../index.ts";
 import {
   appendReasonOf,
   senderReasonOf,
@@ -31,14 +31,14 @@ type AppendRequest = MessageOfKind<"AppendEntries">;
 export function followerRemarks(
   step: BoardStep,
   request: AppendRequest,
-  say: Say,
+  t: Translate,
 ): readonly Remark[] {
   const { before } = step;
   const { term } = request;
   const [node, leader] = [nodeName(before.id), nodeName(request.from)];
   const sender = senderReasonOf(step, request);
   if (sender.kind === "refusedAsOld") {
-    const text = say(
+    const text = t(
       "{0} rejects the message: it is from term {1}, and {0} is already in term {2}.",
       node,
       term,
@@ -48,44 +48,41 @@ export function followerRemarks(
   }
   if (sender.kind === "rival") {
     return [
-      remark(
-        say("{0} ignores the message: it is the leader of term {1}, too.", node, term),
-        "§5.2",
-      ),
+      remark(t("{0} ignores the message: it is the leader of term {1}, too.", node, term), "§5.2"),
     ];
   }
   if (sender.kind === "termNotAdopted") return [];
-  const rest = [...logRemarks(step, request, say), ...commitRemarks(step, say)];
+  const rest = [...logRemarks(step, request, t), ...commitRemarks(step, t)];
   if (sender.isOld) {
-    const text = say(
+    const text = t(
       "{0} follows {1}, the leader of term {2}, although it is already in term {3}.",
       node,
       leader,
       term,
       before.currentTerm,
     );
-    return [neglect(text, "old-terms-are-refused", say), ...rest];
+    return [neglect(text, "old-terms-are-refused", t), ...rest];
   }
   if (sender.was === "candidate") {
     return [
-      remark(say("{0} gives up its election: {1} has won term {2}.", node, leader, term), "§5.2"),
+      remark(t("{0} gives up its election: {1} has won term {2}.", node, leader, term), "§5.2"),
       ...rest,
     ];
   }
   if (rest.length > 0) return rest;
   const text =
     sender.was === "sendersFollower"
-      ? say("{0} acknowledges the heartbeat.", node)
-      : say("{0} follows {1}, the leader of term {2}.", node, leader, term);
+      ? t("{0} acknowledges the heartbeat.", node)
+      : t("{0} follows {1}, the leader of term {2}.", node, leader, term);
   return [aside(text, "§5.2")];
 }
 
-function logRemarks(step: BoardStep, request: AppendRequest, say: Say): readonly Remark[] {
+function logRemarks(step: BoardStep, request: AppendRequest, t: Translate): readonly Remark[] {
   const { from, prevLogIndex, prevLogTerm } = request;
   const node = nodeName(step.before.id);
   const reason = appendReasonOf(step, request);
   const difference = (ownTerm: Term) =>
-    say(
+    t(
       "its entry {0} is from term {1}, and {2}'s is from term {3}",
       prevLogIndex,
       ownTerm,
@@ -95,24 +92,19 @@ function logRemarks(step: BoardStep, request: AppendRequest, say: Say): readonly
   switch (reason.kind) {
     case "lacksPrevious":
       return [
-        remark(
-          say("{0} rejects the message: it has no entry {1} yet.", node, prevLogIndex),
-          "§5.3",
-        ),
+        remark(t("{0} rejects the message: it has no entry {1} yet.", node, prevLogIndex), "§5.3"),
       ];
     case "previousDiffers":
-      return [
-        remark(say("{0} rejects the message: {1}.", node, difference(reason.ownTerm)), "§5.3"),
-      ];
+      return [remark(t("{0} rejects the message: {1}.", node, difference(reason.ownTerm)), "§5.3")];
     case "accepted": {
-      const changes = changeRemarks(reason, step, request, say);
+      const changes = changeRemarks(reason, step, request, t);
       if (reason.despiteTerm === undefined) return changes;
-      const text = say(
+      const text = t(
         "{0} accepts the message, although {1}.",
         node,
         difference(reason.despiteTerm),
       );
-      return [neglect(text, "previous-entry-matches", say), ...changes];
+      return [neglect(text, "previous-entry-matches", t), ...changes];
     }
     default:
       return unreachable(reason);
@@ -123,19 +115,19 @@ function changeRemarks(
   { firstNew }: AcceptedEntries,
   step: BoardStep,
   request: AppendRequest,
-  say: Say,
+  t: Translate,
 ): readonly Remark[] {
-  if (firstNew === undefined) return heldRemarks(step, request, say);
+  if (firstNew === undefined) return heldRemarks(step, request, t);
   const { before, after } = step;
   const { index, term, ownTerm } = firstNew;
   const [node, leader] = [nodeName(before.id), nodeName(request.from)];
   const appended = (first: LogIndex): readonly Remark[] => {
     if (first > lastIndexIn(request)) return [];
-    return [remark(say("{0} appends {1}.", node, sentWords(step, request, first, say)), "§5.3")];
+    return [remark(t("{0} appends {1}.", node, sentWords(step, request, first, t)), "§5.3")];
   };
-  if (ownTerm === undefined) return [...mistakenRemarks(step, request, say), ...appended(index)];
+  if (ownTerm === undefined) return [...mistakenRemarks(step, request, t), ...appended(index)];
   if (termAt(after.log, index) === ownTerm) {
-    const text = say(
+    const text = t(
       "{0} keeps its entry {1} from term {2}, although {3}'s is from term {4}.",
       node,
       index,
@@ -143,10 +135,10 @@ function changeRemarks(
       leader,
       term,
     );
-    return [neglect(text, "conflicts-are-replaced", say), ...appended(lastIndex(before.log) + 1)];
+    return [neglect(text, "conflicts-are-replaced", t), ...appended(lastIndex(before.log) + 1)];
   }
-  const deleted = termedRangeWords(index, slice(before.log, index), say);
-  const text = say(
+  const deleted = termedRangeWords(index, slice(before.log, index), t);
+  const text = t(
     "{0} deletes {1}, because {2}'s entry {3} is from term {4}.",
     node,
     deleted,
@@ -157,28 +149,28 @@ function changeRemarks(
   return [
     turningPoint(text, "§5.3"),
     ...appended(index),
-    ...inheritedCommitRemarks(step, index, say),
+    ...inheritedCommitRemarks(step, index, t),
   ];
 }
 
 /** The log has all entries of the request already. */
-function heldRemarks(step: BoardStep, request: AppendRequest, say: Say): readonly Remark[] {
+function heldRemarks(step: BoardStep, request: AppendRequest, t: Translate): readonly Remark[] {
   if (request.entries.length === 0) return [];
   const node = nodeName(step.before.id);
   const [end, last] = [lastIndex(step.before.log), lastIndexIn(request)];
   if (lastIndex(step.after.log) < end) {
-    const text = say(
+    const text = t(
       "{0} deletes {1}, although nothing conflicts.",
       node,
-      rangeWords(last + 1, end, say),
+      rangeWords(last + 1, end, t),
     );
-    return [neglect(text, "only-conflicts-truncate", say)];
+    return [neglect(text, "only-conflicts-truncate", t)];
   }
-  const mistaken = mistakenRemarks(step, request, say);
+  const mistaken = mistakenRemarks(step, request, t);
   if (mistaken.length > 0) return mistaken;
-  const held = sentWords(step, request, request.prevLogIndex + 1, say);
-  if (last === end) return [aside(say("{0} already has {1}.", node, held), "§5.3")];
-  const text = say(
+  const held = sentWords(step, request, request.prevLogIndex + 1, t);
+  if (last === end) return [aside(t("{0} already has {1}.", node, held), "§5.3")];
+  const text = t(
     "{0} already has {1}. Nothing conflicts, so it keeps the rest of its log.",
     node,
     held,
@@ -195,24 +187,24 @@ function sentWords(
   { before, after, logs }: BoardStep,
   request: AppendRequest,
   first: LogIndex,
-  say: Say,
+  t: Translate,
 ): string {
   const written = { log: after.log, others: [before.log, ...logs] };
-  return distinctRangeWords(written, first, lastIndexIn(request), say);
+  return distinctRangeWords(written, first, lastIndexIn(request), t);
 }
 
 /** Only two leaders of one term can make different entries with the same index and term. */
 function mistakenRemarks(
   { after: { id, log } }: BoardStep,
   { prevLogIndex, entries }: AppendRequest,
-  say: Say,
+  t: Translate,
 ): readonly Remark[] {
   return entries
     .flatMap((entry, at) => {
       const index = prevLogIndex + 1 + at;
       const own = entryAt(log, index);
       if (own?.term !== entry.term || sameEntry(own, entry)) return [];
-      const text = say(
+      const text = t(
         "{0} keeps {1} as entry {2}, and does not store {3}. Index and term are the same, so it treats them as one entry.",
         nodeName(id),
         entryWords(own, index),
@@ -228,21 +220,21 @@ function mistakenRemarks(
 function inheritedCommitRemarks(
   { before, after }: BoardStep,
   index: LogIndex,
-  say: Say,
+  t: Translate,
 ): readonly Remark[] {
   const entry = entryAt(after.log, index);
   if (entry === undefined || Math.min(before.commitIndex, after.commitIndex) < index) return [];
-  const text = say(
+  const text = t(
     "A commit index never goes back, so {0} now treats {1} as committed.",
     nodeName(after.id),
-    placedWords({ index, entry }, say),
+    placedWords({ index, entry }, t),
   );
   return [turningPoint(text, "")];
 }
 
-function commitRemarks({ before, after }: BoardStep, say: Say): readonly Remark[] {
+function commitRemarks({ before, after }: BoardStep, t: Translate): readonly Remark[] {
   if (after.commitIndex <= before.commitIndex) return [];
   return [
-    aside(say("{0}'s commit index is now {1}.", nodeName(after.id), after.commitIndex), "§5.3"),
+    aside(t("{0}'s commit index is now {1}.", nodeName(after.id), after.commitIndex), "§5.3"),
   ];
 }

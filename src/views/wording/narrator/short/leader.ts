@@ -10,7 +10,7 @@ import {
   type LogIndex,
   type RaftState,
 } from "../../../../raft/index.ts";
-import { joined, type Say } from "../../index.ts";
+import { joined, type Translate } from "../../index.ts";
 import {
   commitReasonOf,
   confirmationIn,
@@ -27,43 +27,41 @@ import { aside, neglect, remark, turningPoint, type Remark, type BoardStep } fro
 export function appendReplyRemarks(
   step: BoardStep,
   { from, outcome }: MessageOfKind<"AppendEntriesReply">,
-  say: Say,
+  t: Translate,
 ): readonly Remark[] {
   const { before, after } = step;
   const [node, peer] = [nodeName(before.id), nodeName(from)];
   if (before.role.kind !== "leader") {
-    return [aside(say("Nothing changes: {0} is not the leader.", node), "§5.3")];
+    return [aside(t("Nothing changes: {0} is not the leader.", node), "§5.3")];
   }
   const [sent] = entriesSent(step);
-  const range = sent && ownRangeWords(step, sent.first, sent.last, say);
+  const range = sent && ownRangeWords(step, sent.first, sent.last, t);
   if (!outcome.success) {
     return range === undefined
-      ? [aside(say("{0} treats the rejection as outdated, and sends nothing new.", node), "§5.3")]
-      : [remark(say("{0} goes back in its log, and sends {1} to {2}.", node, range, peer), "§5.3")];
+      ? [aside(t("{0} treats the rejection as outdated, and sends nothing new.", node), "§5.3")]
+      : [remark(t("{0} goes back in its log, and sends {1} to {2}.", node, range, peer), "§5.3")];
   }
   const more =
-    range === undefined ? [] : [aside(say("{0} sends {1} to {2}.", node, range, peer), "§5.3")];
-  if (after.commitIndex > before.commitIndex) return [...leaderCommitRemarks(step, say), ...more];
-  if (confirmationIn(step)) return [countRemark(step, outcome.matchIndex, say), ...more];
-  return more.length > 0
-    ? more
-    : [aside(say("{0} hears that {1} follows it.", node, peer), "§5.2")];
+    range === undefined ? [] : [aside(t("{0} sends {1} to {2}.", node, range, peer), "§5.3")];
+  if (after.commitIndex > before.commitIndex) return [...leaderCommitRemarks(step, t), ...more];
+  if (confirmationIn(step)) return [countRemark(step, outcome.matchIndex, t), ...more];
+  return more.length > 0 ? more : [aside(t("{0} hears that {1} follows it.", node, peer), "§5.2")];
 }
 
 /** Why the leader commits nothing, although it has learnt of another copy of this entry. */
-function countRemark(step: BoardStep, index: LogIndex, say: Say): Remark {
+function countRemark(step: BoardStep, index: LogIndex, t: Translate): Remark {
   const { after: leader } = step;
-  const [node, entry] = [nodeName(leader.id), ownRangeWords(step, index, index, say)];
+  const [node, entry] = [nodeName(leader.id), ownRangeWords(step, index, index, t)];
   const copies = copiesCounted(step, index);
   const { count, all } = countsOf(copies);
   if (index <= leader.commitIndex) {
     return aside(
-      say("{0} counts {1} copies of {2}, which is already committed.", node, count, entry),
+      t("{0} counts {1} copies of {2}, which is already committed.", node, count, entry),
       "§5.3",
     );
   }
   if (!copies.isMajority) {
-    const text = say(
+    const text = t(
       "{0} has counted {1} on {2} of {3} nodes. A majority is {4}.",
       node,
       entry,
@@ -73,7 +71,7 @@ function countRemark(step: BoardStep, index: LogIndex, say: Say): Remark {
     );
     return aside(text, "§5.3");
   }
-  const text = say(
+  const text = t(
     "Entry {0} is on {1} of {2} nodes, but {3} does not commit it: it is from term {4}, and {3} leads term {5}.",
     index,
     count,
@@ -85,58 +83,58 @@ function countRemark(step: BoardStep, index: LogIndex, say: Say): Remark {
   return turningPoint(text, "§5.4.2");
 }
 
-function ownRangeWords({ after, logs }: BoardStep, first: LogIndex, last: LogIndex, say: Say) {
-  return distinctRangeWords({ log: after.log, others: logs }, first, last, say);
+function ownRangeWords({ after, logs }: BoardStep, first: LogIndex, last: LogIndex, t: Translate) {
+  return distinctRangeWords({ log: after.log, others: logs }, first, last, t);
 }
 
-export function leaderCommitRemarks(step: BoardStep, say: Say): readonly Remark[] {
+export function leaderCommitRemarks(step: BoardStep, t: Translate): readonly Remark[] {
   const reason = commitReasonOf(step);
   if (reason?.kind !== "committed") return [];
   const { first, copies, hasEarlierTerms } = reason;
   const { index, term } = copies;
   const { after, logs } = step;
   const { id, log, currentTerm } = after;
-  const [node, range] = [nodeName(id), ownRangeWords(step, first, index, say)];
+  const [node, range] = [nodeName(id), ownRangeWords(step, first, index, t)];
   const { count, all } = countsOf(copies);
   if (!copies.isMajority) {
-    const text = say(
+    const text = t(
       "{0} commits {1}, although it has counted only {2} of {3} nodes.",
       node,
       range,
       count,
       all,
     );
-    return [neglect(text, "majority-commits", say)];
+    return [neglect(text, "majority-commits", t)];
   }
   if (term !== currentTerm) {
-    const text = say(
+    const text = t(
       "{0} commits entry {1} by counting its copies, although it is from term {2} and {0} leads term {3}.",
       node,
       index,
       term,
       currentTerm,
     );
-    return [neglect(text, "own-term-commits", say)];
+    return [neglect(text, "own-term-commits", t)];
   }
   const entry = entryAt(log, index);
   const holders = logs
     .flatMap((each) => entryAt(each, index) ?? [])
     .filter((own) => entry && sameEntry(own, entry)).length;
   if (entry !== undefined && holders < count && after.ignoring.length > 0) {
-    const text = say(
+    const text = t(
       "{0} commits {1}. It has counted {2} of {3} nodes, but the entry is on only {4}.",
       node,
-      placedWords({ index, entry }, say),
+      placedWords({ index, entry }, t),
       count,
       all,
       holders,
     );
     return [turningPoint(text, "§5.3")];
   }
-  const newest = ownRangeWords(step, index, index, say);
-  const text = say("{0} commits {1}: it is on {2} of {3} nodes.", node, newest, count, all);
+  const newest = ownRangeWords(step, index, index, t);
+  const text = t("{0} commits {1}: it is on {2} of {3} nodes.", node, newest, count, all);
   if (index === first) return [turningPoint(text, "§5.3")];
-  const withEarlier = say("{0} That commits all entries before it, too.", text);
+  const withEarlier = t("{0} That commits all entries before it, too.", text);
   return [turningPoint(withEarlier, hasEarlierTerms ? "§5.4.2" : "§5.3")];
 }
 
@@ -154,10 +152,10 @@ function entriesSent({ effects }: BoardStep) {
   });
 }
 
-export function heartbeatRemarks(step: BoardStep, say: Say): readonly Remark[] {
+export function heartbeatRemarks(step: BoardStep, t: Translate): readonly Remark[] {
   const { id, currentTerm } = step.before;
   const announced = aside(
-    say("{0} tells the others that it leads term {1}.", nodeName(id), currentTerm),
+    t("{0} tells the others that it leads term {1}.", nodeName(id), currentTerm),
     "§5.2",
   );
   const names = entriesSent(step).map(({ to }) => nodeName(to));
@@ -165,7 +163,7 @@ export function heartbeatRemarks(step: BoardStep, say: Say): readonly Remark[] {
   return [
     announced,
     aside(
-      say("{0} also sends the entries that {1} may lack.", nodeName(id), joined(names, say)),
+      t("{0} also sends the entries that {1} may lack.", nodeName(id), joined(names, t)),
       "§5.3",
     ),
   ];
@@ -174,27 +172,27 @@ export function heartbeatRemarks(step: BoardStep, say: Say): readonly Remark[] {
 export function proposalRemarks(
   { before, after }: BoardStep,
   commands: readonly Command[],
-  say: Say,
+  t: Translate,
 ): readonly Remark[] {
   const node = nodeName(after.id);
   if (after.role.kind !== "leader")
-    return [remark(say("{0} refuses: it is not the leader.", node), "§8")];
-  const range = rangeWords(lastIndex(before.log) + 1, lastIndex(after.log), say);
+    return [remark(t("{0} refuses: it is not the leader.", node), "§8")];
+  const range = rangeWords(lastIndex(before.log) + 1, lastIndex(after.log), t);
   const appended = commands.some((command) => isInLog(command, before))
     ? neglect(
-        say("{0} appends the retry as {1}, although its log has the command already.", node, range),
+        t("{0} appends the retry as {1}, although its log has the command already.", node, range),
         "repeated-once",
-        say,
+        t,
       )
-    : remark(say("{0} appends the command as {1}.", node, range), "§5.3");
+    : remark(t("{0} appends the command as {1}.", node, range), "§5.3");
   const names = after.role.progress
     .filter(({ isProbing }) => isProbing)
     .map(({ peer }) => nodeName(peer));
   if (names.length === 0) return [appended];
-  const text = say(
+  const text = t(
     "{0} has not sent it to {1} yet: it waits for a reply, or for its next heartbeat. This is a choice of our implementation, not a rule of Raft.",
     node,
-    joined(names, say),
+    joined(names, t),
   );
   return [appended, aside(text, "")];
 }
@@ -209,40 +207,34 @@ function isInLog({ session }: Command, { log }: RaftState): boolean {
 /** Says why a leader lets a read wait, or which check it skips. This can follow any input. */
 export function readRemarks(
   { before, input, after, effects }: BoardStep,
-  say: Say,
+  t: Translate,
 ): readonly Remark[] {
   if (after.role.kind !== "leader") return [];
   const { log, commitIndex, currentTerm } = after;
   const node = nodeName(after.id);
   const isInformed = termAt(log, commitIndex) === currentTerm;
   if (effects.some(({ kind }) => kind === "readReady")) {
-    const unasked = say(
-      "{0} answers the read without asking whether it is still the leader.",
-      node,
-    );
-    const early = say(
-      "{0} answers the read before it has committed an entry of its own term.",
-      node,
-    );
-    const confirmed = say("A majority has confirmed that {0} is still the leader.", node);
+    const unasked = t("{0} answers the read without asking whether it is still the leader.", node);
+    const early = t("{0} answers the read before it has committed an entry of its own term.", node);
+    const confirmed = t("A majority has confirmed that {0} is still the leader.", node);
     return [
       ignores(after, "reads-confirm-the-leader")
-        ? neglect(unasked, "reads-confirm-the-leader", say)
+        ? neglect(unasked, "reads-confirm-the-leader", t)
         : remark(confirmed, "§8"),
-      ...(isInformed ? [] : [neglect(early, "reads-wait-for-own-term", say)]),
+      ...(isInformed ? [] : [neglect(early, "reads-wait-for-own-term", t)]),
     ];
   }
   const isUnplaced = ({ role }: RaftState): boolean =>
     role.kind === "leader" && role.reading.pending.some(({ index }) => index === null);
   if (isUnplaced(after)) {
-    const text = say(
+    const text = t(
       "{0} delays the read until it has committed an entry of term {1}.",
       node,
       currentTerm,
     );
     return input.kind === "read" ? [remark(text, "§8")] : [];
   }
-  const text = say(
+  const text = t(
     "Before {0} answers the read, a majority must confirm that it is still the leader.",
     node,
   );

@@ -7,7 +7,7 @@ import {
   type LogIndex,
   type NodeId,
 } from "../../../../raft/index.ts";
-import type { Say } from "../../index.ts";
+import type { Translate } from "../../index.ts";
 
 // The parts of sentences about a board.
 
@@ -31,21 +31,21 @@ export function entryWords(entry: Entry, index: LogIndex): string {
 }
 
 /** `entry 2`, `entries 2 and 3` or `entries 2 to 5` */
-export function rangeWords(first: LogIndex, last: LogIndex, say: Say): string {
-  if (first === last) return say("entry {0}", first);
-  if (first + 1 === last) return say("entries {0} and {1}", first, last);
-  return say("entries {0} to {1}", first, last);
+export function rangeWords(first: LogIndex, last: LogIndex, t: Translate): string {
+  if (first === last) return t("entry {0}", first);
+  if (first + 1 === last) return t("entries {0} and {1}", first, last);
+  return t("entries {0} to {1}", first, last);
 }
 
 /** `entry 2 of term 1`, or `entries 2 to 5 of terms 1 to 3`. There is at least one entry. */
-export function termedRangeWords(first: LogIndex, entries: readonly Entry[], say: Say): string {
-  const range = rangeWords(first, first + entries.length - 1, say);
+export function termedRangeWords(first: LogIndex, entries: readonly Entry[], t: Translate): string {
+  const range = rangeWords(first, first + entries.length - 1, t);
   const terms = entries.map(({ term }) => term);
   const [oldest, newest] = [Math.min(...terms), Math.max(...terms)];
-  if (oldest === newest) return say("{0} of term {1}", range, oldest);
+  if (oldest === newest) return t("{0} of term {1}", range, oldest);
   return new Set(terms).size === 2
-    ? say("{0} of terms {1} and {2}", range, oldest, newest)
-    : say("{0} of terms {1} to {2}", range, oldest, newest);
+    ? t("{0} of terms {1} and {2}", range, oldest, newest)
+    : t("{0} of terms {1} to {2}", range, oldest, newest);
 }
 
 /** Names entries of `log`, with their terms if one of the `others` has another term at such an index. */
@@ -53,27 +53,27 @@ export function distinctRangeWords(
   { log, others }: { readonly log: Log; readonly others: readonly Log[] },
   first: LogIndex,
   last: LogIndex,
-  say: Say,
+  t: Translate,
 ): string {
   const entries = slice(log, first, last);
   const isContested = entries.some(({ term }, at) =>
     others.some((other) => (termAt(other, first + at) ?? term) !== term),
   );
-  return isContested ? termedRangeWords(first, entries, say) : rangeWords(first, last, say);
+  return isContested ? termedRangeWords(first, entries, t) : rangeWords(first, last, t);
 }
 
 /** `entry 2 of term 1 (x=1)`; without the brackets if the entry has no client's command. */
 export function placedWords(
   { index, entry }: { readonly index: LogIndex; readonly entry: Entry },
-  say: Say,
+  t: Translate,
 ): string {
-  const place = termedRangeWords(index, [entry], say);
+  const place = termedRangeWords(index, [entry], t);
   const command = entry.kind === "command" ? entryWords(entry, index) : "";
   return command === "" ? place : `${place} (${command})`;
 }
 
 /** What a read has returned: `x is 1`. */
-export function readWords(name: string, value: string | null, say: Say): string {
-  if (value === null) return say("{0} is not set", name);
-  return say("{0} is {1}", name, valueText(value, maxCommandChars));
+export function readWords(name: string, value: string | null, t: Translate): string {
+  if (value === null) return t("{0} is not set", name);
+  return t("{0} is {1}", name, valueText(value, maxCommandChars));
 }

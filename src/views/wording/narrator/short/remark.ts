@@ -1,5 +1,5 @@
 import type { Effect, Log, RuleId } from "../../../../raft/index.ts";
-import type { Say, CitedSentence } from "../../index.ts";
+import type { CitedSentence, Translate } from "../../index.ts";
 import type { NodeStep } from "../../../../trace/index.ts";
 import { sectionOfRule } from "../section-of-rule.ts";
 
@@ -32,9 +32,9 @@ export function turningPoint(text: string, section: string): Remark {
 }
 
 /** Something that happened only because the nodes leave out this rule. */
-export function neglect(text: string, rule: RuleId, say: Say): Remark {
+export function neglect(text: string, rule: RuleId, t: Translate): Remark {
   return {
-    text: say("{0} Raft forbids this, but the rule is left out.", text),
+    text: t("{0} Raft forbids this, but the rule is left out.", text),
     section: sectionOfRule(rule),
     weight: 3,
     broken: rule,

@@ -7,7 +7,7 @@ import {
   unreachable,
   type RaftState,
 } from "../../../../raft/index.ts";
-import type { Say } from "../../index.ts";
+import type { Translate } from "../../index.ts";
 import {
   voteReasonOf,
   votersLogFor,
@@ -26,24 +26,24 @@ type VoteRequest = MessageOfKind<"RequestVote">;
 export function voteRequestRemarks(
   { before }: BoardStep,
   request: VoteRequest,
-  say: Say,
+  t: Translate,
 ): readonly Remark[] {
   const [node, candidate] = [nodeName(before.id), nodeName(request.from)];
   const reason = voteReasonOf(before, request);
-  const wordsOf = (objection: VoteObjection) => objectionWords(objection, before, request, say);
+  const wordsOf = (objection: VoteObjection) => objectionWords(objection, before, request, t);
   if (reason.kind === "refused") {
     const [first] = reason.objections;
-    return [remark(say("{0} refuses: {1}.", node, wordsOf(first)), sectionOfRule(first.kind))];
+    return [remark(t("{0} refuses: {1}.", node, wordsOf(first)), sectionOfRule(first.kind))];
   }
   if (reason.despite.length > 0) {
     return reason.despite.map((each) => {
-      const text = say("{0} votes for {1}, although {2}.", node, candidate, wordsOf(each));
-      return neglect(text, each.kind, say);
+      const text = t("{0} votes for {1}, although {2}.", node, candidate, wordsOf(each));
+      return neglect(text, each.kind, t);
     });
   }
   const text = reason.isRepeated
-    ? say("{0} repeats its vote for {1} in term {2}.", node, candidate, request.term)
-    : say("{0} votes for {1} in term {2}.", node, candidate, request.term);
+    ? t("{0} repeats its vote for {1} in term {2}.", node, candidate, request.term)
+    : t("{0} votes for {1} in term {2}.", node, candidate, request.term);
   return [remark(text, "§5.2")];
 }
 
@@ -51,37 +51,37 @@ function objectionWords(
   objection: VoteObjection,
   voter: RaftState,
   request: VoteRequest,
-  say: Say,
+  t: Translate,
 ): string {
   const { id, currentTerm } = voter;
   switch (objection.kind) {
     case "old-terms-are-refused":
-      return say(
+      return t(
         "the request is from term {0}, and {1} is already in term {2}",
         request.term,
         nodeName(id),
         currentTerm,
       );
     case "one-vote-per-term": {
-      const rival = objection.rival === id ? say("itself") : nodeName(objection.rival);
-      return say("it has already voted for {0} in term {1}", rival, currentTerm);
+      const rival = objection.rival === id ? t("itself") : nodeName(objection.rival);
+      return t("it has already voted for {0} in term {1}", rival, currentTerm);
     }
     case "up-to-date-log":
-      return aheadWords(voter, request, say);
+      return aheadWords(voter, request, t);
     default:
       return unreachable(objection);
   }
 }
 
 /** Why the voter's log is more up to date than the candidate's. */
-function aheadWords(voter: RaftState, request: VoteRequest, say: Say): string {
+function aheadWords(voter: RaftState, request: VoteRequest, t: Translate): string {
   const [candidate, own] = [nodeName(request.from), lastTerm(voter.log)];
   if (votersLogFor(voter, request) === "longer") {
-    return say("both logs end in term {0}, and its own is longer than {1}'s", own, candidate);
+    return t("both logs end in term {0}, and its own is longer than {1}'s", own, candidate);
   }
   return request.lastLogIndex === 0
-    ? say("its log has entries, and {0}'s is empty", candidate)
-    : say(
+    ? t("its log has entries, and {0}'s is empty", candidate)
+    : t(
         "its log ends in term {0}, and {1}'s only in term {2}",
         own,
         candidate,
@@ -93,53 +93,50 @@ function aheadWords(voter: RaftState, request: VoteRequest, say: Say): string {
 export function voteReplyRemarks(
   step: BoardStep,
   { from, voteGranted }: MessageOfKind<"RequestVoteReply">,
-  say: Say,
+  t: Translate,
 ): readonly Remark[] {
   const { id, role, currentTerm } = step.before;
   const node = nodeName(id);
   if (role.kind === "leader") {
-    return [
-      aside(say("Nothing changes: {0} has already won term {1}.", node, currentTerm), "§5.2"),
-    ];
+    return [aside(t("Nothing changes: {0} has already won term {1}.", node, currentTerm), "§5.2")];
   }
   if (role.kind === "follower") {
-    return [aside(say("Nothing changes: {0} is not a candidate.", node), "§5.2")];
+    return [aside(t("Nothing changes: {0} is not a candidate.", node), "§5.2")];
   }
   if (voteGranted && role.votes.has(from)) {
-    return [aside(say("Nothing changes: {0} has already counted this vote.", node), "§5.2")];
+    return [aside(t("Nothing changes: {0} has already counted this vote.", node), "§5.2")];
   }
-  return tallyRemarks(step, say);
+  return tallyRemarks(step, t);
 }
 
 /** Says how many votes a candidate has after this step, or that it has won. */
-export function tallyRemarks(step: BoardStep, say: Say): readonly Remark[] {
+export function tallyRemarks(step: BoardStep, t: Translate): readonly Remark[] {
   const { after } = step;
   const count = votesAfter(step).size;
   const [node, term] = [nodeName(after.id), after.currentTerm];
   const needed = majorityOf(newestConfiguration(after).voters.length);
   if (after.role.kind !== "leader") {
-    return [aside(say("{0} has {1} of the {2} votes that it needs.", node, count, needed), "§5.2")];
+    return [aside(t("{0} has {1} of the {2} votes that it needs.", node, count, needed), "§5.2")];
   }
   const elected =
     needed === 1
-      ? say("{0} needs only its own vote, and becomes leader of term {1}.", node, term)
-      : say(
+      ? t("{0} needs only its own vote, and becomes leader of term {1}.", node, term)
+      : t(
           "{0} has the {1} votes that it needs, and becomes leader of term {2}.",
           node,
           needed,
           term,
         );
-  const early = say(
+  const early = t(
     "{0} becomes leader of term {1} with only {2} of the {3} votes that it needs.",
     node,
     term,
     count,
     needed,
   );
-  const won =
-    count < needed ? neglect(early, "majority-elects", say) : turningPoint(elected, "§5.2");
+  const won = count < needed ? neglect(early, "majority-elects", t) : turningPoint(elected, "§5.2");
   if (ignores(after, "no-op-first")) return [won];
-  const noOp = say(
+  const noOp = t(
     "{0} begins its term with an empty entry (a no-op) at index {1}.",
     node,
     lastIndex(after.log),

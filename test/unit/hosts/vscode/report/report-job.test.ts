@@ -13,7 +13,7 @@ import { labStudent } from "../../../teaching/checklist/lab-student.ts";
 const kept = join(import.meta.dirname, "../../../../released/225f3d1/1-kept-run");
 const link = {
   signal: new AbortController().signal,
-  say() {},
+  send() {},
   onOrder() {},
   rest: () => undefined,
 };

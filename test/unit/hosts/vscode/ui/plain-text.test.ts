@@ -12,7 +12,7 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
 const vscode = await import("vscode");
-const { choose, notify, refuse, sayDone } =
+const { choose, notify, refuse, showDoneStatus } =
   await import("../../../../../src/hosts/vscode/ui/notifications.ts");
 const { askText, confirmed, pickOne, pickOrType } =
   await import("../../../../../src/hosts/vscode/ui/ask.ts");
@@ -68,7 +68,7 @@ test("whatever shows a text shows it as text", async () => {
     calls.press(0);
     yes(await choose("information", text, [button]));
     assert(await confirmed({ question: text, detail: text, yes: text }));
-    sayDone(text);
+    showDoneStatus(text);
     await withProgress(text, () => Promise.resolve());
     const item = { label: text, description: text, detail: text };
     const asked = { title: "", placeholder: "" };
@@ -91,7 +91,7 @@ test("the status bar shows a name as text", () => {
   const { text } = statusOf({
     view,
     leader: leaderIn(view),
-    words: { say: inEnglish, nameOf: () => "$(zap)" },
+    words: { t: inEnglish, nameOf: () => "$(zap)" },
   });
   assertPlain(text, "$(zap)");
 });

@@ -19,7 +19,7 @@ function busyWindow(context: TestContext) {
   Object.assign(vscode.window, { createTreeView: () => view });
   const [changed, happened] = [new vscode.EventEmitter<void>(), new vscode.EventEmitter<void>()];
   const watch = { view: viewOf() };
-  const words = { say: inEnglish, nameOf: namesOf(members) };
+  const words = { t: inEnglish, nameOf: namesOf(members) };
   // The stand-in has only what the tree uses.
   const lab = {
     state: { kind: "running" },

@@ -14,7 +14,7 @@ const { changedNodes, clusterText, nodeRow } =
 const { statusOf } = await import("../../../../../src/hosts/vscode/window/status.ts");
 const { inEnglish, namesOf } = await import("../../../../../src/views/wording/sentences/index.ts");
 
-const words = { say: inEnglish, nameOf: namesOf(members) };
+const words = { t: inEnglish, nameOf: namesOf(members) };
 
 function rowOf(id: NodeId, view: ClusterView) {
   const member = members.find((each) => each.id === id);

@@ -26,7 +26,7 @@ function labWith(changed: Texts) {
 
 function reportWith(changed: Texts) {
   return reportOfFiles(labWith(changed), {
-    say: inEnglish,
+    t: inEnglish,
     draw: ({ width }) => ({ svg: "<svg/>", width, height: 100 }),
   });
 }

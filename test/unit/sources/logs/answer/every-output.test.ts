@@ -7,7 +7,7 @@ import { runIn } from "../../../../../src/sources/files/logged-run.ts";
 import { findInFolder } from "../../../../../src/sources/files/node/index.ts";
 import type { RunDoubt } from "../../../../../src/sources/logs/answer/run-doubts.ts";
 import { leadersInLogs } from "../../../../../src/teaching/report/file-output.ts";
-import { sayIn } from "../../../../../src/views/wording/index.ts";
+import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { commandOn, vaultLogOf } from "../../../../support/vault-logs.ts";
 import { hovered } from "../../files/lab.ts";
 import { a, b, c, describedWins, wins } from "../operations.ts";
@@ -75,7 +75,7 @@ for (const [kind, inputs] of Object.entries(cases)) {
         assert(shown.includes(doubt.summary), `${output}: ${shown}`);
       assert(run.doubt.includes(doubt.detail), run.doubt);
       assert(hover.includes(doubt.detail), hover);
-      const [table] = leadersInLogs(lab.judgement().view, { say: sayIn({}) });
+      const [table] = leadersInLogs(lab.judgement().view, { t: createTranslator({}) });
       assert(run.leaders.length === 0 || table?.caption.includes(doubt.summary), table?.caption);
     });
   }

@@ -74,7 +74,7 @@ const programs: Readonly<Record<string, readonly [Said, Said, Said, Said]>> = {
 for (const [title, said] of Object.entries(programs)) {
   test(`a program is read that has ${title}`, () => {
     const talk = new Talk();
-    for (const [at, [name, values]] of said.entries()) talk.say(at % 2, 1 - (at % 2), name, values);
+    for (const [at, [name, values]] of said.entries()) talk.t(at % 2, 1 - (at % 2), name, values);
     const kinds = ["RequestVote", "RequestVoteReply", "AppendEntries", "AppendEntriesReply"];
     assert.deepEqual(
       talk.kinds,
@@ -102,13 +102,7 @@ test("a call may have JSON in a text, and a list as its reply", () => {
   const talk = new Talk();
   for (const candidate of [0, 1]) {
     const request = JSON.stringify({ term: 4, last_log_index: -1, last_log_term: -1 });
-    talk.say(
-      2,
-      candidate,
-      "/raft/vote",
-      [true, 4, 2],
-      talk.say(candidate, 2, "/raft/vote", request),
-    );
+    talk.t(2, candidate, "/raft/vote", [true, 4, 2], talk.t(candidate, 2, "/raft/vote", request));
   }
   assert.deepEqual(
     talk.findings.map(({ text }) => text),
@@ -128,7 +122,7 @@ test("one call may serve for both jobs, with all fields in each message", () => 
     success: false,
   };
   for (const type of ["VOTE", "APPEND"]) {
-    talk.say(1, 0, "Step", { term: 1, success: true }, talk.say(0, 1, "Step", { ...all, type }));
+    talk.t(1, 0, "Step", { term: 1, success: true }, talk.t(0, 1, "Step", { ...all, type }));
   }
   assert.deepEqual(talk.kinds, [
     "Step VOTE: RequestVote",
@@ -141,9 +135,9 @@ test("one call may serve for both jobs, with all fields in each message", () => 
 test("a bare heartbeat or commit shows a leader only if its sender has won", () => {
   const talk = new Talk();
   talk.elect(0, 1, 1);
-  talk.say(0, 1, "heartbeat", { term: 1 });
-  talk.say(1, 0, "heartbeat", { term: 1 });
-  talk.say(0, 1, "commit", { term: 1, commit_index: 0 });
+  talk.t(0, 1, "heartbeat", { term: 1 });
+  talk.t(1, 0, "heartbeat", { term: 1 });
+  talk.t(0, 1, "commit", { term: 1, commit_index: 0 });
   assert.deepEqual(talk.kinds.slice(2), [
     "heartbeat: AppendEntries",
     "heartbeat: other",
@@ -170,13 +164,13 @@ test("a heartbeat without an index leaves the logs as they are", () => {
 test("a trial election is no vote, and a lease is no term", () => {
   const talk = new Talk();
   for (const candidate of [0, 1]) {
-    talk.say(candidate, 2, "request_vote", {
+    talk.t(candidate, 2, "request_vote", {
       term: 1,
       lease_term: 9,
       last_log_index: 0,
       pre_vote: true,
     });
-    talk.say(2, candidate, "request_vote_res", { term: 0, vote_granted: true });
+    talk.t(2, candidate, "request_vote_res", { term: 0, vote_granted: true });
   }
   assert.deepEqual(
     [talk.kinds, talk.broken],
@@ -188,7 +182,7 @@ test("what nodes forward for clients is counted, and no rule misses it", () => {
   const talk = new Talk();
   talk.elect(0, 1, 1);
   talk.copy(0, 1, appendOf(1, [0, 0], ["x"]));
-  talk.say(0, 1, "write_ok", {}, talk.say(1, 0, "write", { key: 1, value: 2 }));
+  talk.t(0, 1, "write_ok", {}, talk.t(1, 0, "write", { key: 1, value: 2 }));
   assert.deepEqual([talk.kinds.slice(4), talk.missing], [["write: other", "write_ok: other"], ""]);
 });
 
@@ -196,13 +190,13 @@ test("a forwarded call is known by its path, its name or its key, and an unknown
   const talk = new Talk();
   talk.elect(0, 1, 1);
   talk.copy(0, 1, appendOf(1, [0, 0], ["x"]));
-  talk.say(1, 0, "/kv/{path1}", { path1: 1, value: 2 });
-  talk.say(1, 0, "SubmitCommand", { text: "x" });
-  talk.say(1, 0, "ForwardEntry", { text: "x" });
-  talk.say(1, 0, "store", { key: 1, value: 2 });
-  talk.say(1, 0, "put", { term: 1, key: 1, value: 2 });
+  talk.t(1, 0, "/kv/{path1}", { path1: 1, value: 2 });
+  talk.t(1, 0, "SubmitCommand", { text: "x" });
+  talk.t(1, 0, "ForwardEntry", { text: "x" });
+  talk.t(1, 0, "store", { key: 1, value: 2 });
+  talk.t(1, 0, "put", { term: 1, key: 1, value: 2 });
   assert.equal(talk.missing, "");
-  talk.say(1, 0, "/raft/ping", {});
+  talk.t(1, 0, "/raft/ping", {});
   assert.match(talk.missing, /^1 message was not checked.{1,60} \/raft\/ping is/);
 });
 
@@ -214,8 +208,8 @@ test("the rows of a large table are not opened as wrappers", () => {
 
 function twoVotes(talk: Talk): Talk {
   for (const candidate of [0, 1]) {
-    talk.say(candidate, 2, "pick_me", { round: 1 });
-    talk.say(2, candidate, "sure", { round: 1 });
+    talk.t(candidate, 2, "pick_me", { round: 1 });
+    talk.t(2, candidate, "sure", { round: 1 });
   }
   return talk;
 }
@@ -248,7 +242,7 @@ test("garbage and huge numbers break nothing", () => {
   ];
   for (const request of huge) talk.copy(0, 1, request);
   for (const values of [null, 7, "{", [[]], { term: {} }, { term: 1.5, entries: 3 }])
-    talk.say(0, 1, "append", values);
+    talk.t(0, 1, "append", values);
   talk.reader.end();
   assert.deepEqual([talk.broken, talk.logOf("bob")], [[], []]);
   assert.match(talk.missing, /more than 100,000 entries/);

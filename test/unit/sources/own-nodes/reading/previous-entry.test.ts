@@ -18,15 +18,15 @@ test("a follower that accepts what follows an entry that it has never got gets a
 
 test("a follower may have the previous entry from a request that it has not answered", () => {
   const talk = withTwoEntries();
-  talk.say(0, 2, "append_entries", appendOf(1, [0, 0], ["a", "b"]));
-  const request = talk.say(0, 2, "append_entries", appendOf(1, [2, 1], ["c"]));
-  talk.say(2, 0, "append_entries_res", { term: 1, success: true }, request);
+  talk.t(0, 2, "append_entries", appendOf(1, [0, 0], ["a", "b"]));
+  const request = talk.t(0, 2, "append_entries", appendOf(1, [2, 1], ["c"]));
+  talk.t(2, 0, "append_entries_res", { term: 1, success: true }, request);
   assert.deepEqual(talk.broken, []);
 });
 
 test("a follower may have the previous entry from a message that was not read", () => {
   const talk = withTwoEntries();
-  talk.say(0, 2, "sync_log", { entries: [{ command: "a" }, { command: "b" }] });
+  talk.t(0, 2, "sync_log", { entries: [{ command: "a" }, { command: "b" }] });
   talk.copy(0, 2, appendOf(1, [2, 1], ["c"]));
   assert.deepEqual(talk.broken, []);
 });

@@ -7,8 +7,8 @@ const emptyLog = { last_log_index: 0, last_log_term: 0 };
 /** `cy` says yes to both other nodes in term 1. */
 function twoYeses(talk: Talk, name: string, more = {}): Talk {
   for (const from of [0, 1]) {
-    const id = talk.say(from, 2, name, { term: 1, ...emptyLog, ...more });
-    talk.say(2, from, `${name}_reply`, { term: 0, vote_granted: true }, id);
+    const id = talk.t(from, 2, name, { term: 1, ...emptyLog, ...more });
+    talk.t(2, from, `${name}_reply`, { term: 0, vote_granted: true }, id);
   }
   return talk;
 }
@@ -23,10 +23,10 @@ test("an election that a winner has held before its last one is a trial, whateve
     ["request_vote", { binding: false }],
   ] as const) {
     const talk = twoYeses(new Talk(), name, more);
-    const id = talk.say(0, 2, "request_vote", { term: 1, ...emptyLog, binding: true });
-    talk.say(2, 0, "request_vote_reply", { term: 1, vote_granted: true }, id);
+    const id = talk.t(0, 2, "request_vote", { term: 1, ...emptyLog, binding: true });
+    talk.t(2, 0, "request_vote_reply", { term: 1, vote_granted: true }, id);
     talk.copy(0, 2, appendOf(1, [0, 0], []));
-    talk.say(1, 2, name, { term: 2, ...emptyLog, ...more });
+    talk.t(1, 2, name, { term: 2, ...emptyLog, ...more });
     talk.copy(0, 1, appendOf(1, [0, 0], []));
     talk.reader.end();
     assert.deepEqual([talk.broken, guessesIn(talk)], [[], []], name);
@@ -37,8 +37,8 @@ test("an election that a winner has held before its last one is a trial, whateve
 /** Two nodes get a yes in a trial, `ann` wins the real election, and `bob` tries again in vain. */
 function trialAndReal(trial: object, real: object): Talk {
   const talk = twoYeses(new Talk(), "request_vote", trial);
-  const id = talk.say(0, 2, "request_vote", { term: 1, ...emptyLog, ...real });
-  talk.say(2, 0, "request_vote_reply", { term: 1, vote_granted: true }, id);
+  const id = talk.t(0, 2, "request_vote", { term: 1, ...emptyLog, ...real });
+  talk.t(2, 0, "request_vote_reply", { term: 1, vote_granted: true }, id);
   talk.copy(0, 2, appendOf(1, [0, 0], []));
   talk.lose(1, 2, "request_vote", { term: 2, ...emptyLog, ...trial });
   talk.copy(0, 1, appendOf(1, [0, 0], []));
@@ -92,8 +92,8 @@ test("a double vote under an unknown name is a hint that shows the guess, and an
 test("a flag is read the other way round if that explains the run, and accuses nobody", () => {
   const talk = new Talk();
   for (const to of [1, 2]) {
-    const id = talk.say(0, to, "request_vote", { term: 1, ...emptyLog });
-    talk.say(to, 0, "reply", { term: 1, granted: false }, id);
+    const id = talk.t(0, to, "request_vote", { term: 1, ...emptyLog });
+    talk.t(to, 0, "reply", { term: 1, granted: false }, id);
   }
   talk.copy(0, 1, appendOf(1, [0, 0], []));
   talk.reader.end();
@@ -104,8 +104,8 @@ test("a flag is read the other way round if that explains the run, and accuses n
 test("a flag with an unknown name is a guess until it has said both yes and no", () => {
   const talk = new Talk();
   const ask = (from: number, nope: boolean) => {
-    const id = talk.say(from, 2, "request_vote", { term: 1, ...emptyLog });
-    talk.say(2, from, "reply", { term: 1, nope }, id);
+    const id = talk.t(from, 2, "request_vote", { term: 1, ...emptyLog });
+    talk.t(2, from, "reply", { term: 1, nope }, id);
   };
   ask(0, false);
   assert.deepEqual(guessesIn(talk), ["A reply reply grants the vote if it has nope: false."]);
@@ -125,8 +125,8 @@ test("a shifted index is a guess until a request names an entry where we have pu
 test("a bare message with an unknown name is a heartbeat only if a winner sends it", () => {
   const talk = new Talk();
   talk.elect(0, 1, 1);
-  talk.say(0, 1, "ldr_tick", { term: 1 });
-  talk.say(1, 2, "ldr_tick", { term: 1 });
+  talk.t(0, 1, "ldr_tick", { term: 1 });
+  talk.t(1, 2, "ldr_tick", { term: 1 });
   assert.deepEqual(talk.kinds.slice(2), ["ldr_tick: AppendEntries", "ldr_tick: other"]);
 });
 
@@ -141,7 +141,7 @@ test("an append that cannot be decoded may have brought entries", () => {
   const talk = new Talk();
   talk.elect(0, 1, 1);
   talk.copy(0, 1, appendOf(1, [0, 0], ["a"]));
-  talk.say(0, 2, "append_entries", "(40 bytes)");
+  talk.t(0, 2, "append_entries", "(40 bytes)");
   talk.copy(0, 2, appendOf(1, [1, 1], ["b"]));
   assert.deepEqual(talk.broken, []);
 });
@@ -163,8 +163,8 @@ test("an unread reply to a leader may be the success that makes its majority", (
   const talk = new Talk();
   talk.elect(0, 1, 1);
   talk.copy(0, 1, appendOf(1, [0, 0], []));
-  talk.say(0, 1, "sync", appendOf(1, [0, 0], ["a", "b", "c"]));
-  talk.say(1, 0, "sync_reply", { term: 1, fine: true });
-  talk.say(0, 1, "sync", appendOf(1, [3, 1], [], 3));
+  talk.t(0, 1, "sync", appendOf(1, [0, 0], ["a", "b", "c"]));
+  talk.t(1, 0, "sync_reply", { term: 1, fine: true });
+  talk.t(0, 1, "sync", appendOf(1, [3, 1], [], 3));
   assert.deepEqual(talk.broken, []);
 });

@@ -45,7 +45,7 @@ export class Talk {
   }
 
   /** Sends a message and delivers it. */
-  say(from: number, to: number, name: string, values: unknown, replyTo?: number): number {
+  t(from: number, to: number, name: string, values: unknown, replyTo?: number): number {
     const id = this.send(from, to, name, values, replyTo);
     this.reader.arrived(id);
     return id;
@@ -71,14 +71,14 @@ export class Talk {
   elect(candidate: number, voter: number, term: number, [index, lastTerm] = [0, 0]): void {
     const request = { term, last_log_index: index, last_log_term: lastTerm };
     this.lose(candidate, 3 - candidate - voter, "request_vote", request);
-    this.say(candidate, voter, "request_vote", request);
-    this.say(voter, candidate, "request_vote_res", { term, vote_granted: true });
+    this.t(candidate, voter, "request_vote", request);
+    this.t(voter, candidate, "request_vote_res", { term, vote_granted: true });
   }
 
   /** The follower accepts the request. */
   copy(leader: number, follower: number, request: Values): void {
-    this.say(leader, follower, "append_entries", request);
-    this.say(follower, leader, "append_entries_res", { term: request["term"], success: true });
+    this.t(leader, follower, "append_entries", request);
+    this.t(follower, leader, "append_entries_res", { term: request["term"], success: true });
   }
 
   /** The entries that the trace gives to a node, as `term command`. */

@@ -40,14 +40,14 @@ test("a vote for an older log is the cause, and the replaced entry its effect", 
 
 test("a candidate that names one entry too few gets its vote rightly", () => {
   const talk = withEntries(3);
-  talk.say(0, 2, "append_entries", appendOf(1, [0, 0], ["c0", "c1", "c2"], 3));
+  talk.t(0, 2, "append_entries", appendOf(1, [0, 0], ["c0", "c1", "c2"], 3));
   talk.elect(2, 1, 2, [2, 1]);
   assert.deepEqual(talk.broken, []);
 });
 
 test("a voter has not promised what it has only been given", () => {
   const talk = withEntries(0);
-  talk.say(0, 1, "append_entries", appendOf(1, [0, 0], ["x"]));
+  talk.t(0, 1, "append_entries", appendOf(1, [0, 0], ["x"]));
   talk.elect(2, 1, 2);
   assert.deepEqual(talk.broken, []);
 });
@@ -75,9 +75,9 @@ test("a program that counts its commits one higher is not blamed, but told", () 
 
 test("a follower may accept entries silently, and tell of them in a later reply", () => {
   const talk = withEntries(6);
-  talk.say(0, 1, "append_entries", appendOf(1, [6, 1], ["x"], 6));
-  const heartbeat = talk.say(0, 1, "append_entries", appendOf(1, [6, 1], [], 6));
-  talk.say(1, 0, "append_entries_res", { term: 1, success: true, match_index: 7 }, heartbeat);
+  talk.t(0, 1, "append_entries", appendOf(1, [6, 1], ["x"], 6));
+  const heartbeat = talk.t(0, 1, "append_entries", appendOf(1, [6, 1], [], 6));
+  talk.t(1, 0, "append_entries_res", { term: 1, success: true, match_index: 7 }, heartbeat);
   talk.lose(0, 1, "append_entries", appendOf(1, [7, 1], [], 7));
   assert.deepEqual(talk.broken, []);
 });
@@ -94,14 +94,14 @@ test("a commit of an entry of an older term is found", () => {
 test("a reply without a term that may be for two elections accuses nobody, and counts for both", () => {
   const talk = new Talk();
   const ask = (from: number, term: number) =>
-    talk.say(from, 2, "request_vote", { term, last_log_index: 0 });
+    talk.t(from, 2, "request_vote", { term, last_log_index: 0 });
   talk.lose(0, 1, "request_vote", { term: 1, last_log_index: 0 });
   ask(1, 1);
-  talk.say(2, 1, "vote_reply", { granted: true });
+  talk.t(2, 1, "vote_reply", { granted: true });
   ask(0, 1);
   ask(0, 2);
-  talk.say(2, 0, "vote_reply", { granted: true });
-  talk.say(0, 2, "append_entries", appendOf(2, [0, 0], []));
+  talk.t(2, 0, "vote_reply", { granted: true });
+  talk.t(0, 2, "append_entries", appendOf(2, [0, 0], []));
   assert.deepEqual(talk.broken, []);
   assert.match(talk.missing, /^1 message was not checked. A reply vote_reply could not be matched/);
 });
@@ -109,8 +109,8 @@ test("a reply without a term that may be for two elections accuses nobody, and c
 test("a reply without an answer accuses nobody, since an encoder may leave out false", () => {
   const talk = new Talk();
   for (const candidate of [0, 1]) {
-    talk.say(candidate, 2, "request_vote", { term: 1, last_log_index: 0 });
-    talk.say(2, candidate, "vote_reply", { term: 1 });
+    talk.t(candidate, 2, "request_vote", { term: 1, last_log_index: 0 });
+    talk.t(2, candidate, "vote_reply", { term: 1 });
   }
   assert.deepEqual(talk.broken, []);
   assert.match(talk.missing, /vote_reply has no field that says yes or no/);
@@ -119,9 +119,9 @@ test("a reply without an answer accuses nobody, since an encoder may leave out f
 test("a vote that names another candidate is none for its receiver", () => {
   const talk = new Talk();
   for (const candidate of [0, 1])
-    talk.say(candidate, 2, "request_vote", { term: 1, last_log_index: 0 });
+    talk.t(candidate, 2, "request_vote", { term: 1, last_log_index: 0 });
   for (const to of [0, 1])
-    talk.say(2, to, "vote_reply", { term: 1, granted: true, voted_for: "ann" });
+    talk.t(2, to, "vote_reply", { term: 1, granted: true, voted_for: "ann" });
   assert.deepEqual(talk.broken, []);
 });
 
@@ -129,10 +129,10 @@ test("a leader without a majority is found, unless it has got a message that was
   for (const isUnread of [false, true]) {
     const talk = new Talk();
     talk.elect(1, 2, 1);
-    for (const to of [1, 2]) talk.say(0, to, "request_vote", { term: 2, last_log_index: 0 });
-    talk.say(2, 0, "request_vote_res", { term: 2, vote_granted: false });
-    if (isUnread) talk.say(1, 0, "aye", {});
-    talk.say(0, 1, "append_entries", appendOf(2, [0, 0], []));
+    for (const to of [1, 2]) talk.t(0, to, "request_vote", { term: 2, last_log_index: 0 });
+    talk.t(2, 0, "request_vote_res", { term: 2, vote_granted: false });
+    if (isUnread) talk.t(1, 0, "aye", {});
+    talk.t(0, 1, "append_entries", appendOf(2, [0, 0], []));
     assert.deepEqual(talk.broken, isUnread ? [] : ["leader-elected-by-quorum"]);
     assert.equal(talk.missing.includes("may be a vote that was not read"), isUnread);
   }
@@ -199,7 +199,7 @@ test("a node that keeps its term and loses its log gets an error, unless it may 
     talk.elect(0, 1, 2, [3, 1]);
     talk.copy(0, 1, appendOf(2, [3, 1], ["y"], 3));
     talk.restart(1);
-    if (hasHeard) talk.say(0, 1, "put", { key: "1", value: "2" });
+    if (hasHeard) talk.t(0, 1, "put", { key: "1", value: "2" });
     talk.lose(1, 0, "request_vote", { term: 3, last_log_index: 0, last_log_term: 0 });
     assert.deepEqual(talk.broken, [`log-survives-restart${hasHeard ? "?" : ""}`]);
     assert.deepEqual([talk.reader.hasForgotten, talk.reader.hasLostTerm], [true, false]);
@@ -210,8 +210,8 @@ test("a follower that refuses its own last entry after a late request gets a hin
   for (const success of [true, false]) {
     const talk = withEntries(3);
     talk.copy(0, 1, appendOf(1, [0, 0], ["c0"]));
-    talk.say(0, 1, "append_entries", appendOf(1, [3, 1], ["x"], 3));
-    talk.say(1, 0, "append_entries_res", { term: 1, success });
+    talk.t(0, 1, "append_entries", appendOf(1, [3, 1], ["x"], 3));
+    talk.t(1, 0, "append_entries_res", { term: 1, success });
     assert.deepEqual(talk.broken, success ? [] : ["late-request-keeps-log?"]);
   }
 });
@@ -260,9 +260,9 @@ test("a later leader may send an entry in other words, but not at another index"
 test("a vote that we delivered in time may be read only in the next term", () => {
   const talk = new Talk();
   talk.elect(0, 1, 1);
-  talk.say(0, 2, "request_vote", { term: 2, last_log_index: 0 });
-  talk.say(2, 0, "request_vote_res", { term: 2, vote_granted: false });
-  talk.say(0, 1, "append_entries", appendOf(2, [0, 0], []));
+  talk.t(0, 2, "request_vote", { term: 2, last_log_index: 0 });
+  talk.t(2, 0, "request_vote_res", { term: 2, vote_granted: false });
+  talk.t(0, 1, "append_entries", appendOf(2, [0, 0], []));
   assert.match(talk.findings[0]?.text ?? "", /^node ann leads term 2 .{1,90}1 late vote/);
 });
 
@@ -271,9 +271,9 @@ test("split votes get a hint, but not if a slow machine brings no reply in time"
     const talk = new Talk();
     for (let term = 1; term <= 8; term++) {
       for (const from of [0, 1])
-        talk.say(from, 1 - from, "request_vote", { term, last_log_index: 0 });
+        talk.t(from, 1 - from, "request_vote", { term, last_log_index: 0 });
       for (const from of isSlow ? [] : [0, 1])
-        talk.say(from, 1 - from, "vote_reply", { term, granted: false });
+        talk.t(from, 1 - from, "vote_reply", { term, granted: false });
     }
     talk.reader.end();
     assert.deepEqual(talk.broken, isSlow ? [] : ["elections-are-apart?"]);
@@ -284,10 +284,10 @@ test("voters that refuse while still in an older term are named, and the timeout
   for (const isBehind of [false, true]) {
     const talk = new Talk();
     for (let term = 1; term <= 8; term++) {
-      talk.say(0, 1, "request_vote", { term, last_log_index: 0 });
-      talk.say(1, 0, "vote_reply", { term: isBehind ? term - 1 : term, granted: false });
-      talk.say(1, 0, "request_vote", { term, last_log_index: 0 });
-      talk.say(0, 1, "vote_reply", { term, granted: false });
+      talk.t(0, 1, "request_vote", { term, last_log_index: 0 });
+      talk.t(1, 0, "vote_reply", { term: isBehind ? term - 1 : term, granted: false });
+      talk.t(1, 0, "request_vote", { term, last_log_index: 0 });
+      talk.t(0, 1, "vote_reply", { term, granted: false });
     }
     talk.reader.end();
     const hint = talk.findings.find(({ rule }) => rule === "elections-are-apart");
@@ -304,13 +304,13 @@ test("a leader is not blamed for votes that may have gone past the router", () =
   for (const seen of ["nothing", "empty replies", "the answers of one node"]) {
     const talk = new Talk();
     const ask = (to: number, term: number) =>
-      talk.say(0, to, "/vote", { term, last_log_index: 0, last_log_term: 0 });
+      talk.t(0, to, "/vote", { term, last_log_index: 0, last_log_term: 0 });
     const [toBob, toCy] = [ask(1, 1), ask(2, 1)];
-    if (seen !== "nothing") talk.say(1, 0, "/vote", {}, toBob);
+    if (seen !== "nothing") talk.t(1, 0, "/vote", {}, toBob);
     if (seen === "the answers of one node")
-      talk.say(2, 0, "/vote", { term: 1, granted: false }, toCy);
+      talk.t(2, 0, "/vote", { term: 1, granted: false }, toCy);
     ask(1, 2);
-    talk.say(0, 1, "/append", appendOf(2, [0, 0], []));
+    talk.t(0, 1, "/append", appendOf(2, [0, 0], []));
     assert.deepEqual(talk.broken, [], seen);
     assert.match(talk.missing, /Replies to vote requests were not seen/);
   }
@@ -319,8 +319,8 @@ test("a leader is not blamed for votes that may have gone past the router", () =
 test("a leader is not blamed for copies if no answer to an append is seen", () => {
   const talk = new Talk();
   talk.elect(0, 1, 1);
-  talk.say(0, 1, "append_entries", appendOf(1, [0, 0], ["a", "b", "c"]));
-  talk.say(0, 1, "append_entries", appendOf(1, [3, 1], [], 3));
+  talk.t(0, 1, "append_entries", appendOf(1, [0, 0], ["a", "b", "c"]));
+  talk.t(0, 1, "append_entries", appendOf(1, [3, 1], [], 3));
   assert.deepEqual(talk.broken, []);
   assert.match(talk.missing, /Replies to appends were not seen/);
 });
@@ -358,10 +358,10 @@ test("commits are not compared with entries whose places are unknown", () => {
 
 test("a node that gets its first message late is not said to have got none", () => {
   const talk = new Talk();
-  talk.say(0, 1, "request_vote", { term: 1, last_log_index: 0 });
-  talk.say(1, 0, "vote_reply", { term: 1, granted: false });
-  talk.say(0, 1, "append_entries", appendOf(1, [0, 0], []));
-  talk.say(0, 2, "append_entries", appendOf(1, [0, 0], []));
+  talk.t(0, 1, "request_vote", { term: 1, last_log_index: 0 });
+  talk.t(1, 0, "vote_reply", { term: 1, granted: false });
+  talk.t(0, 1, "append_entries", appendOf(1, [0, 0], []));
+  talk.t(0, 2, "append_entries", appendOf(1, [0, 0], []));
   assert.deepEqual(talk.broken, []);
   assert.match(talk.missing, /not checked while no node had sent anything to cy/);
 });
@@ -371,8 +371,8 @@ test("pings of term 0 make no leader, but the steady heartbeats of one node do",
     const talk = new Talk();
     for (let round = 0; round < 5; round++) {
       for (const from of senders) {
-        const id = talk.say(from, 2, "append_entries", appendOf(0, [0, 0], []));
-        talk.say(2, from, "append_entries", { term: 0, success: true }, id);
+        const id = talk.t(from, 2, "append_entries", appendOf(0, [0, 0], []));
+        talk.t(2, from, "append_entries", { term: 0, success: true }, id);
       }
     }
     const leaders = talk.events.filter((each) => "role" in each && each.role === "leader");
@@ -446,7 +446,7 @@ test("a committed entry that is replaced goes back to the vote that allowed it",
 test("a candidate does not hold the entries that an older leader still sends to it", () => {
   const talk = withEntries(3);
   talk.lose(2, 1, "request_vote", { term: 2, last_log_index: 0, last_log_term: 0 });
-  talk.say(0, 2, "append_entries", appendOf(1, [0, 0], ["c0", "c1", "c2"], 3));
+  talk.t(0, 2, "append_entries", appendOf(1, [0, 0], ["c0", "c1", "c2"], 3));
   talk.elect(2, 1, 3);
   assert.deepEqual(talk.broken, ["vote-for-up-to-date-log"]);
 });
@@ -454,8 +454,8 @@ test("a candidate does not hold the entries that an older leader still sends to 
 test("an early commit is the cause of what a client was told just before, and no refusal is blamed", () => {
   const talk = withEntries(6);
   const at = talk.events.at(-1) ?? assert.fail();
-  talk.say(0, 2, "append_entries", appendOf(1, [6, 1], ["x"], 6));
-  talk.say(2, 0, "append_entries_res", { term: 1, success: false });
+  talk.t(0, 2, "append_entries", appendOf(1, [6, 1], ["x"], 6));
+  talk.t(2, 0, "append_entries_res", { term: 1, success: false });
   talk.lose(0, 1, "append_entries", appendOf(1, [6, 1], ["x"], 7));
   assert.doesNotMatch(talk.findings.map(({ text }) => text).join(), /refusal/);
   const told = { ...cite("clients", "answers-are-linearizable"), text: "", at, because: [] };
@@ -475,8 +475,8 @@ test("candidates that never try again get a hint, unless their timeout may be th
     talk.wait(firstTimeout);
     for (const from of [0, 1, 2]) {
       for (const to of [(from + 1) % 3, (from + 2) % 3]) {
-        const id = talk.say(from, to, "request_vote", { term: 1, last_log_index: 0 });
-        talk.say(to, from, "vote_reply", { term: 1, granted: false }, id);
+        const id = talk.t(from, to, "request_vote", { term: 1, last_log_index: 0 });
+        talk.t(to, from, "vote_reply", { term: 1, granted: false }, id);
       }
     }
     talk.wait(10_000);

@@ -18,10 +18,10 @@ const everything = { term: 1, prev: 0, prev_term: 0, entries: [], commit: 0, suc
 
 test("if all messages have the same fields, the name decides, and the rules judge", () => {
   const talk = new Talk();
-  for (const candidate of [0, 1]) talk.say(candidate, 2, "ask_vote", everything);
-  talk.say(2, 0, "vote_yes", everything);
-  talk.say(0, 2, "append", everything);
-  talk.say(2, 0, "hello", everything);
+  for (const candidate of [0, 1]) talk.t(candidate, 2, "ask_vote", everything);
+  talk.t(2, 0, "vote_yes", everything);
+  talk.t(0, 2, "append", everything);
+  talk.t(2, 0, "hello", everything);
   assert.deepEqual(talk.kinds, [
     "ask_vote: RequestVote",
     "vote_yes: RequestVoteReply",
@@ -29,7 +29,7 @@ test("if all messages have the same fields, the name decides, and the rules judg
     "hello: other",
   ]);
   assert.deepEqual([leadersIn(talk), talk.broken], [["ann"], []]);
-  talk.say(2, 1, "vote_yes", everything);
+  talk.t(2, 1, "vote_yes", everything);
   assert.deepEqual(talk.broken, ["one-vote-per-term"]);
 });
 
@@ -37,8 +37,8 @@ test("no rule accuses while a name and its fields contradict each other", () => 
   const talks = [new Talk(), corrected({ election: { is: "RequestVote" } })] as const;
   for (const talk of talks) {
     for (const candidate of [0, 1]) {
-      talk.say(candidate, 2, "election", appendOf(1, [0, 0], []));
-      talk.say(2, candidate, "election_res", { term: 1, granted: true });
+      talk.t(candidate, 2, "election", appendOf(1, [0, 0], []));
+      talk.t(2, candidate, "election_res", { term: 1, granted: true });
     }
   }
   assert.deepEqual([talks[0].broken, talks[1].broken], [[], ["one-vote-per-term"]]);
@@ -50,8 +50,8 @@ test("a correction for a name that replies carry too leaves them replies", () =>
   for (const reply of replies) {
     const talk = corrected({ push: { is: "AppendEntries", request: { entries: "load" } } });
     talk.elect(0, 1, 1);
-    talk.say(0, 1, "push", { term: 1, load: null });
-    talk.say(1, 0, "push", { term: 1, ...reply });
+    talk.t(0, 1, "push", { term: 1, load: null });
+    talk.t(1, 0, "push", { term: 1, ...reply });
     assert.deepEqual(talk.kinds.slice(2), ["push: AppendEntries", "push: AppendEntriesReply"]);
     assert.deepEqual([leadersIn(talk), talk.broken], [["ann"], []]);
   }
@@ -60,19 +60,19 @@ test("a correction for a name that replies carry too leaves them replies", () =>
 test("a correction for a request leaves the reply that names it a reply", () => {
   const talk = corrected({ push: { is: "AppendEntries" } });
   talk.elect(0, 1, 1);
-  talk.say(1, 0, "done", { term: 1, success: true }, talk.say(0, 1, "push", { term: 1 }));
+  talk.t(1, 0, "done", { term: 1, success: true }, talk.t(0, 1, "push", { term: 1 }));
   assert.deepEqual(talk.kinds.slice(2), ["push: AppendEntries", "done: AppendEntriesReply"]);
 });
 
 test("a request that a node passes on shows no leader and no candidate", () => {
   const talk = new Talk();
   const asking = { term: 1, candidate_id: "host:1", last_log_index: 0, last_log_term: 0 };
-  talk.say(0, 1, "request_vote", asking);
-  talk.say(1, 2, "request_vote", asking);
-  talk.say(1, 0, "request_vote_res", { term: 1, vote_granted: true });
+  talk.t(0, 1, "request_vote", asking);
+  talk.t(1, 2, "request_vote", asking);
+  talk.t(1, 0, "request_vote_res", { term: 1, vote_granted: true });
   const request = { ...appendOf(1, [0, 0], ["x"]), leader_id: "host:1" };
-  talk.say(0, 1, "append_entries", request);
-  talk.say(1, 2, "append_entries", request);
+  talk.t(0, 1, "append_entries", request);
+  talk.t(1, 2, "append_entries", request);
   assert.deepEqual([leadersIn(talk), talk.broken], [["ann"], []]);
   assert.match(talk.missing, /pass on request_vote[^]{1,200}pass on append_entries/);
 });
@@ -82,7 +82,7 @@ test("a second leader that has never asked for votes is our mistake, and any oth
   wrong.elect(1, 2, 1);
   for (const talk of [misread, wrong]) {
     talk.elect(0, 2, 2);
-    for (const leader of [0, 1]) talk.say(leader, 2, "append_entries", appendOf(2, [0, 0], []));
+    for (const leader of [0, 1]) talk.t(leader, 2, "append_entries", appendOf(2, [0, 0], []));
   }
   assert.deepEqual(misread.broken, []);
   assert.match(misread.missing, /has never asked for votes sends append_entries/);
@@ -95,8 +95,8 @@ test("a repeated vote is no vote in the next term", () => {
   const talk = new Talk();
   talk.elect(0, 2, 1);
   talk.elect(1, 2, 2);
-  talk.say(0, 2, "request_vote", askFor(2));
-  talk.say(2, 0, "request_vote_res", { term: 1, vote_granted: true });
+  talk.t(0, 2, "request_vote", askFor(2));
+  talk.t(2, 0, "request_vote_res", { term: 1, vote_granted: true });
   assert.deepEqual(talk.broken, []);
 });
 
@@ -104,10 +104,10 @@ test("a vote with an old term is not tied to a request that was dropped long bef
   const talk = new Talk();
   talk.elect(0, 2, 1);
   talk.elect(1, 2, 2);
-  talk.say(0, 2, "request_vote", askFor(2));
+  talk.t(0, 2, "request_vote", askFor(2));
   talk.wait(2000);
-  talk.say(0, 2, "request_vote", askFor(3));
-  talk.say(2, 0, "request_vote_res", { term: 2, vote_granted: true });
+  talk.t(0, 2, "request_vote", askFor(3));
+  talk.t(2, 0, "request_vote_res", { term: 2, vote_granted: true });
   assert.deepEqual(talk.broken, []);
   assert.match(
     talk.missing,

@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import { after, test, type TestContext } from "node:test";
 import { printPdf } from "../../../../../src/teaching/report/index.ts";
 import { placesOfBrowsers } from "../../../../../src/teaching/report/node/find-browser.ts";
-import { inEnglish as say } from "../../../../../src/views/wording/sentences/index.ts";
+import { inEnglish as t } from "../../../../../src/views/wording/sentences/index.ts";
 import { replaceSpawn } from "../../../../support/replace-spawn.ts";
 import { releasedReport } from "../../../../support/sample-reports.ts";
 import { until } from "../../../../support/until.ts";
@@ -56,7 +56,7 @@ test("a browser that fails or hangs gives a sentence, and no file", async (conte
     [await browserThat("hangs", hang), 50, "hangs did not finish within 0.05 seconds."],
   ] as const;
   for (const [browser, limitMillis, reason] of cases) {
-    const printed = await printPdf(releasedReport, out, { browser, say, limitMillis });
+    const printed = await printPdf(releasedReport, out, { browser, t, limitMillis });
     assert.deepEqual(printed, { kind: "notPrinted", reason });
   }
   assert(!existsSync(out));
@@ -76,7 +76,7 @@ test(
       "untidy",
       'fs.writeFileSync(__filename + ".made", fs.mkdtempSync(require("node:os").tmpdir() + "/"))',
     );
-    await printPdf(releasedReport, out, { browser, say });
+    await printPdf(releasedReport, out, { browser, t });
     const made = (await readFile(`${browser}.made`, "utf8")).trim();
     assert(made !== "" && !existsSync(made), made);
   },
@@ -86,7 +86,7 @@ test("cancelling ends the browser, and removes its profile", async (context) => 
   runBrowsersWithNode(context);
   const browser = await browserThat("slow", hang);
   const cancelling = new AbortController();
-  const printing = printPdf(releasedReport, out, { browser, say, signal: cancelling.signal });
+  const printing = printPdf(releasedReport, out, { browser, t, signal: cancelling.signal });
   const profile = await until("the browser to start", async () => {
     const words = await readFile(`${browser}.words`, "utf8").catch(() => "");
     return /^--user-data-dir=(.+)\n/m.exec(words)?.[1];
@@ -108,6 +108,6 @@ test("Edge does not start itself again in a compatibility layer of Windows", asy
     const pdf = process.argv.find((word) => word.startsWith("--print-to-pdf=")).slice(15);
     fs.writeFileSync(pdf, "%%EOF");`,
   );
-  const printed = await printPdf(releasedReport, join(folder, "edge.pdf"), { browser, say });
+  const printed = await printPdf(releasedReport, join(folder, "edge.pdf"), { browser, t });
   assert.deepEqual(printed, { kind: "printed", keptAs: null });
 });

@@ -7,12 +7,12 @@ import {
 } from "../../../../../src/views/panel/cluster/link-look.ts";
 import type { NodePicture, Picture } from "../../../../../src/views/panel/protocol/protocol.ts";
 import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
-import { sayIn } from "../../../../../src/views/wording/index.ts";
+import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { holding, picture } from "../pictures.ts";
 
 // Tests the sentence at the top for a network that a user has cut or disturbed.
 
-const say = sayIn({});
+const t = createTranslator({});
 const leading = { role: "leader", currentTerm: 4 } as const;
 const ids = ["n1", "n2", "n3", "n4", "n5"];
 
@@ -43,7 +43,7 @@ function apart(...groups: readonly (readonly string[])[]): Picture["cutLinks"] {
   );
 }
 
-const sentence = (shown: Picture) => sentenceText(sentenceOf(shown, say), say);
+const sentence = (shown: Picture) => sentenceText(sentenceOf(shown, t), t);
 
 test("a leader that is cut off with one other commits nothing, and the others can elect another", () => {
   const cutLinks = apart(["n1", "n2"], ["n3", "n4", "n5"]);
@@ -126,7 +126,7 @@ test("late and lost messages are told by where they are", () => {
 test("a link says how it is, each way where the two differ", () => {
   const shown = picture(nodes(), { cutLinks: cuts("n1-n2", "n3>n4") });
   const label = (from: string, to: string) => {
-    return linkLabel(shown, { from, to }, (id) => id.replace("n", "node"), say);
+    return linkLabel(shown, { from, to }, (id) => id.replace("n", "node"), t);
   };
   assert.equal(label("n1", "n2"), "Link between node1 and node2: cut: no messages get through");
   assert.equal(
@@ -143,7 +143,7 @@ test("a link says how it is, each way where the two differ", () => {
 });
 
 test("a few words say what there is to heal", () => {
-  const words = (more: Partial<Picture>) => faultsText(picture(nodes(), more), say);
+  const words = (more: Partial<Picture>) => faultsText(picture(nodes(), more), t);
   assert.equal(words({}), "");
   assert.equal(words({ cutLinks: apart(["n1", "n2"], ["n3", "n4", "n5"]) }), "Partitioned");
   assert.equal(words({ cutLinks: cuts("n1-n2") }), "1 link cut");

@@ -3,17 +3,17 @@ import { test } from "node:test";
 import { nodeActions } from "../../../../../src/views/panel/inspector/model.ts";
 import type { Picture, Source } from "../../../../../src/views/panel/protocol/protocol.ts";
 import { toolsOf } from "../../../../../src/views/panel/toolbar/toolbar-tools.ts";
-import { sayIn } from "../../../../../src/views/wording/index.ts";
+import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { liveSource } from "../../../../support/sources.ts";
 import { node, picture } from "../pictures.ts";
 
-const say = sayIn({});
+const t = createTranslator({});
 const about = { kind: "ownNodes", name: "raft", wire: "grpc" } as const;
 const source: Source = { ...liveSource, about, isObserved: true };
 const live = picture([node("n1"), node("n2", { life: "crashed" })], { source });
 
 function tools(shown: Picture): readonly string[] {
-  const all = Object.values({ ...toolsOf(shown, undefined, say) }).flat();
+  const all = Object.values({ ...toolsOf(shown, undefined, t) }).flat();
   return all.filter(({ isEnabled }) => isEnabled).map(({ command }) => command);
 }
 
@@ -23,7 +23,7 @@ test("a student's own nodes have the tools that work with them, and no pause", (
   const offered = [...wanted, ...unwanted].filter((command) => tools(live).includes(command));
   assert.deepEqual(offered, wanted);
   assert.deepEqual(
-    nodeActions(node("n1"), live, say).map(({ text }) => text),
+    nodeActions(node("n1"), live, t).map(({ text }) => text),
     ["Crash", "Submit Here", "Isolate"],
   );
 });

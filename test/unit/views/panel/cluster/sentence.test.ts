@@ -13,14 +13,13 @@ import {
   sentenceOf,
   sentenceText,
 } from "../../../../../src/views/panel/cluster/sentence.ts";
-import { sayIn } from "../../../../../src/views/wording/index.ts";
+import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { diagnosis } from "../../../../support/diagnoses.ts";
 import { stoppedSource } from "../../../../support/sources.ts";
 import { holding, node, picture } from "../pictures.ts";
 
-const say = sayIn({});
-const sentence = (nodes: readonly NodePicture[]) =>
-  sentenceText(sentenceOf(picture(nodes), say), say);
+const t = createTranslator({});
+const sentence = (nodes: readonly NodePicture[]) => sentenceText(sentenceOf(picture(nodes), t), t);
 const leading = { role: "leader", currentTerm: 4 } as const;
 
 test("it says who leads, what is committed and what can still be lost", () => {
@@ -70,7 +69,7 @@ test("the smaller side of a partition is no reserve", () => {
     { from: "n3", to: id },
   ]);
   assert.equal(
-    sentenceText(sentenceOf(picture(nodes, { cutLinks }), say), say),
+    sentenceText(sentenceOf(picture(nodes, { cutLinks }), t), t),
     "node1 leads term 4. 3 entries committed. One crash can stop all commits.",
   );
 });
@@ -79,7 +78,7 @@ test("what is still on its way is no lag, and a cut link is named as its reason"
   const nodes = [holding("n1", 14, 12, leading), holding("n2", 12, 11), holding("n3", 8, 8)];
   const cutLinks = [{ from: "n3", to: "n1" }];
   assert.equal(
-    sentenceText(sentenceOf(picture(nodes, { cutLinks }), say), say),
+    sentenceText(sentenceOf(picture(nodes, { cutLinks }), t), t),
     "node1 leads term 4. 12 entries committed, 2 waiting. One crash can stop all commits. node3 is 6 entries behind and cannot reach node1.",
   );
 });
@@ -97,7 +96,7 @@ test("a finding comes first, once it has happened, and of several the one that s
   const at = (seq: number) => {
     const shown = picture([node("n1")], { findings: [finding, failed] });
     const clock = { ...shown.clock, seq };
-    return sentenceText(sentenceOf({ ...shown, clock }, say), say);
+    return sentenceText(sentenceOf({ ...shown, clock }, t), t);
   };
   assert.match(
     at(7),
@@ -116,7 +115,7 @@ test("the sentence about a student's program names no rule by its id", () => {
   const shown = picture([node("n1")], { findings: [finding] });
   const observed = { ...shown, source: { ...shown.source, isObserved: true } };
   assert.match(
-    sentenceText(sentenceOf(observed, say), say),
+    sentenceText(sentenceOf(observed, t), t),
     /^A rule of Raft is broken\. node 2 votes twice\./,
   );
 });
@@ -129,7 +128,7 @@ test("an event is told beside the sentence, unless that is what the sentence tel
     const shown = { ...picture([node("n1")]), event };
     const at = (seq: number) => {
       const moment = { ...shown, findings: [finding], clock: { ...shown.clock, seq } };
-      return happenedNow(moment, sentenceOf(moment, say));
+      return happenedNow(moment, sentenceOf(moment, t));
     };
     assert.equal(at(5), text);
     assert.equal(at(6), null);
@@ -139,8 +138,8 @@ test("an event is told beside the sentence, unless that is what the sentence tel
 test("of a cluster that has stopped it says so, but not of its past", () => {
   const shown = picture([node("n1")], { source: stoppedSource });
   const past = { ...shown, clock: { ...shown.clock, position: "past" } } as const;
-  assert.match(sentenceText(sentenceOf(shown, say), say), /^The cluster has stopped\./);
-  assert.match(sentenceText(sentenceOf(past, say), say), /^No leader\./);
+  assert.match(sentenceText(sentenceOf(shown, t), t), /^The cluster has stopped\./);
+  assert.match(sentenceText(sentenceOf(past, t), t), /^No leader\./);
 });
 
 test("in an election it counts the votes of the newest term", () => {
@@ -189,7 +188,7 @@ test("a leader of an older term is told to be stale", () => {
     holding("n3", 2, 1, { currentTerm: 4 }),
   ];
   assert.match(sentence(nodes), /node1 is a stale leader of term 3\./);
-  assert.equal(shownRoleText(nodes[0] ?? node("n1"), picture(nodes), say), "leader (stale)");
+  assert.equal(shownRoleText(nodes[0] ?? node("n1"), picture(nodes), t), "leader (stale)");
 });
 
 test("a leader with a majority is not stale, though a node that was cut off is in a newer term", () => {
@@ -199,23 +198,23 @@ test("a leader with a majority is not stale, though a node that was cut off is i
     holding("n3", 2, 1, { role: "candidate", currentTerm: 30 }),
   ];
   const [first = node("n1")] = nodes;
-  assert.equal(shownRoleText(first, picture(nodes), say), "leader");
+  assert.equal(shownRoleText(first, picture(nodes), t), "leader");
   const later = nodes.map((each) => (each.id === "n2" ? { ...each, currentTerm: 30 } : each));
-  assert.equal(shownRoleText(first, picture(later), say), "leader (stale)");
+  assert.equal(shownRoleText(first, picture(later), t), "leader (stale)");
 });
 
 test("a translation takes the place of the English text; places are filled in", () => {
-  const german = sayIn({ "{0} leads": "{0} führt" });
+  const german = createTranslator({ "{0} leads": "{0} führt" });
   assert.equal(german("{0} leads", "n1"), "n1 führt");
   assert.equal(german("Other {0}", 3), "Other 3");
   assert.equal(german("{0} and {1}", "a"), "a and {1}");
-  assert.equal(sayIn({ toString: "x" })("constructor"), "constructor");
+  assert.equal(createTranslator({ toString: "x" })("constructor"), "constructor");
 });
 
 test("the same translations give the same function, by which views know that nothing changed", () => {
   const strings = {};
-  assert.equal(sayIn(strings), sayIn(strings));
-  assert.notEqual(sayIn(strings), sayIn({}));
+  assert.equal(createTranslator(strings), createTranslator(strings));
+  assert.notEqual(createTranslator(strings), createTranslator({}));
 });
 
 test("a timer is a part of the longest timeout, a leader's of its heartbeat", () => {
@@ -238,7 +237,7 @@ test("a timer is a part of the longest timeout, a leader's of its heartbeat", ()
 test("a screen reader hears what a node is", () => {
   const nodes = [holding("n1", 14, 12, leading)];
   assert.equal(
-    nodeLabel(nodes[0] ?? node("n1"), picture(nodes), say),
+    nodeLabel(nodes[0] ?? node("n1"), picture(nodes), t),
     "node1, leader, term 4, log up to 14, committed up to 12",
   );
 });
@@ -260,7 +259,7 @@ test("§6: what can be lost is counted by the configuration, and learners are to
     "node1 leads term 4. 3 entries committed. The cluster can survive 1 crash. node4 and node5 are learners.",
   );
   const whole = picture(nodes);
-  const roles = nodes.map((each) => shownRoleText(each, whole, say));
+  const roles = nodes.map((each) => shownRoleText(each, whole, t));
   assert.deepEqual(roles, ["leader", "follower", "follower", "learner", "learner"]);
 });
 
@@ -296,9 +295,9 @@ test("§6: the votes of a candidate are counted by its own configuration, of bot
   const candidate = node("n1", { role: "candidate", currentTerm: 4, ballots, configuration });
   const others = ["n2", "n3", "n4", "n5"].map((id) => node(id, { configuration }));
   const whole = picture([candidate, ...others]);
-  assert.equal(shownRoleText(candidate, whole, say), "candidate · 1/2 and 2/2 votes");
+  assert.equal(shownRoleText(candidate, whole, t), "candidate · 1/2 and 2/2 votes");
   assert.match(
-    sentenceText(sentenceOf(whole, say), say),
+    sentenceText(sentenceOf(whole, t), t),
     /with 1 of 2 required votes from the new members and 2 of 2 from the old\./,
   );
 });
@@ -314,20 +313,17 @@ test("a node that nobody has taken in is no member, and counts for nothing", () 
     "node1 leads term 4. 3 entries committed. The cluster can survive 1 crash.",
   );
   const [, , , late = node("n4")] = nodes;
-  assert.equal(shownRoleText(late, picture(nodes), say), "not a member");
+  assert.equal(shownRoleText(late, picture(nodes), t), "not a member");
 });
 
 test("what a node kept in memory is lost with it, what is on its disk is told as that", () => {
   const nodes = [holding("n1", 1, 1, { life: "crashed", currentTerm: 4 })];
   const [down] = nodes;
   assert(down !== undefined);
+  assert.equal(nodeLabel(down, picture(nodes), t), "node1, crashed, on disk: term 4, log up to 1");
+  assert.equal(timerText(down, picture(nodes), 0, t), "keeps log up to 1");
   assert.equal(
-    nodeLabel(down, picture(nodes), say),
-    "node1, crashed, on disk: term 4, log up to 1",
-  );
-  assert.equal(timerText(down, picture(nodes), 0, say), "keeps log up to 1");
-  assert.equal(
-    timerText(holding("n1", 2, 2, { life: "crashed" }), picture(nodes), 0, say),
+    timerText(holding("n1", 2, 2, { life: "crashed" }), picture(nodes), 0, t),
     "keeps log up to 2",
   );
 });

@@ -8,7 +8,7 @@ import {
   tabOf,
 } from "../../../../../src/views/panel/inspector/model.ts";
 import type { EventLine, Picture } from "../../../../../src/views/panel/protocol/protocol.ts";
-import { sayIn } from "../../../../../src/views/wording/index.ts";
+import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import type { Member } from "../../../../../src/cluster/index.ts";
 import { liveSource, stoppedSource } from "../../../../support/sources.ts";
 import { flight, holding, picture } from "../pictures.ts";
@@ -73,13 +73,13 @@ test("arrows go round the tabs, Home and End to the first and the last", () => {
 });
 
 test("a message says how long it still takes, and how it ended once that time has come", () => {
-  const say = sayIn({});
-  assert.equal(flightStanding(sent, 150, say), "in flight, 50 ms left");
-  assert.equal(flightStanding(sent, 199.8, say), "about to arrive");
+  const t = createTranslator({});
+  assert.equal(flightStanding(sent, 150, t), "in flight, 50 ms left");
+  assert.equal(flightStanding(sent, 199.8, t), "about to arrive");
   const ended = { ...sent, end: { time: 190, how: "cut" } } as const;
-  assert.equal(flightStanding(ended, 150, say), "in flight, 50 ms left");
-  assert.equal(flightStanding(ended, 190, say), "lost: the link is cut");
-  assert.equal(flightStanding(sent, 50, say), "not sent yet");
+  assert.equal(flightStanding(ended, 150, t), "in flight, 50 ms left");
+  assert.equal(flightStanding(ended, 190, t), "lost: the link is cut");
+  assert.equal(flightStanding(sent, 50, t), "not sent yet");
 });
 
 function line(text: string, section = ""): EventLine {
@@ -98,7 +98,7 @@ test("a node has three buttons, which are enabled as far as they can act", () =>
   ];
   const offered = (id: string, source: Picture["source"]) => {
     const node = nodes.find((each) => each.id === id) ?? assert.fail();
-    return nodeActions(node, picture(nodes, { source }), sayIn({}))
+    return nodeActions(node, picture(nodes, { source }), createTranslator({}))
       .filter(({ isEnabled }) => isEnabled)
       .map(({ command }) => command)
       .join(" ");

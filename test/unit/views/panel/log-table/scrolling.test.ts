@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { firstAfter, placeAfter } from "../../../../../src/views/panel/log-table/scrolling.ts";
 import { cellLabel } from "../../../../../src/views/panel/log-table/words.ts";
 import { logTableModel } from "../../../../../src/views/panel/log-table/model.ts";
-import { sayIn } from "../../../../../src/views/wording/index.ts";
+import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { holding, picture } from "../pictures.ts";
 
 const state = { first: null, last: 100, fit: 20 };
@@ -66,8 +66,8 @@ test("a cell is named by index, term, node and standing", () => {
   const model = logTableModel(picture(nodes, { logTable }));
   const [row, other] = model.rows;
   assert(row !== undefined && other !== undefined);
-  const say = sayIn({});
-  const told = cellLabel(model, row, 0, { name: "n1", say });
+  const t = createTranslator({});
+  const told = cellLabel(model, row, 0, { name: "n1", t });
   assert.equal(told, "index 13, x=1, term 3, on n1: uncommitted, not durable");
-  assert.equal(cellLabel(model, other, 1, { name: "n2", say }), "index 14, on n2: missing");
+  assert.equal(cellLabel(model, other, 1, { name: "n2", t }), "index 14, on n2: missing");
 });

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { Picture } from "../../../../../src/views/panel/protocol/protocol.ts";
 import { toolbarLayout } from "../../../../../src/views/panel/toolbar/toolbar-layout.ts";
 import { toolsOf } from "../../../../../src/views/panel/toolbar/toolbar-tools.ts";
-import { sayIn } from "../../../../../src/views/wording/index.ts";
+import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { node, picture } from "../pictures.ts";
 
 const live = picture([node("n1"), node("n2")]);
@@ -11,7 +11,7 @@ const widths = [230, 300, 420, 600, 900, 1300];
 
 function layoutOf(shown: Picture, width: number, showsDetails = false) {
   const space = { width, showsDetails, textWidth: (text: string) => 7 * text.length };
-  return toolbarLayout(toolsOf(shown, undefined, sayIn({})), space);
+  return toolbarLayout(toolsOf(shown, undefined, createTranslator({})), space);
 }
 
 test("by default, the toolbar has the buttons of the lab, and the menu has the rest", () => {

@@ -154,7 +154,7 @@ longTest("where logs conflict, each node's row has the command of its own entry"
           const said = own?.command ?? logTable.commands[at];
           assert.equal(
             said,
-            entry.kind === "noOp" ? "no-op" : entryText(entry, { say: inEnglish, nameOf: String }),
+            entry.kind === "noOp" ? "no-op" : entryText(entry, { t: inEnglish, nameOf: String }),
             `seed ${seed}: ${index} on ${id} at ${seq}`,
           );
         }

@@ -17,13 +17,13 @@ import { logTableModel } from "../../../../../src/views/panel/log-table/model.ts
 import { roundTicks } from "../../../../../src/views/panel/timeline/ticks.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
 import { sessionOptionsOf } from "../../../../../src/views/presenter/panel/session-options.ts";
-import { sayIn } from "../../../../../src/views/wording/index.ts";
+import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { lab } from "../../../sources/files/lab.ts";
 import { formsOfPlayedWins } from "../../../sources/logs/operations.ts";
 
 // Tests what the panel says while it plays the log of another program.
 
-const say = sayIn({});
+const t = createTranslator({});
 const tests = join(import.meta.dirname, "../../../..");
 
 const played = (...lines: readonly string[]) => playedWith(formsOfPlayedWins, lines);
@@ -56,11 +56,11 @@ function endOf(run: Run): Picture {
 }
 
 function sentenceIn(picture: Picture): string {
-  return sentenceText(sentenceOf(picture, say), say);
+  return sentenceText(sentenceOf(picture, t), t);
 }
 
 function labelsIn(picture: Picture): readonly string[] {
-  return picture.nodes.map((node) => nodeLabel(node, picture, say));
+  return picture.nodes.map((node) => nodeLabel(node, picture, t));
 }
 
 /** Everything that the panel says about the cluster and its nodes, moment by moment. */

@@ -53,7 +53,7 @@ function outputOf(history: History, node: NodeId): readonly string[] {
 }
 
 function allIn(history: History): readonly string[] {
-  const words = { say: inEnglish, nameOf: (id: NodeId) => id };
+  const words = { t: inEnglish, nameOf: (id: NodeId) => id };
   return history.replacedBetween(0, history.count).map((each) => replacementText(each, words));
 }
 

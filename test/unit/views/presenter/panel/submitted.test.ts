@@ -10,7 +10,7 @@ import {
 import { timerText } from "../../../../../src/views/panel/cluster/node-look.ts";
 import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
 import type { Picture } from "../../../../../src/views/panel/index.ts";
-import { inEnglish as say } from "../../../../../src/views/wording/sentences/index.ts";
+import { inEnglish as t } from "../../../../../src/views/wording/sentences/index.ts";
 import { SampleCluster } from "../../../../support/sample-pictures.ts";
 
 function pictureOf(cluster: SampleCluster): Picture {
@@ -24,8 +24,8 @@ function textOf(cluster: SampleCluster): string {
   const picture = pictureOf(cluster);
   const labels = picture.nodes
     .filter(({ life }) => life !== "running")
-    .map((node) => timerText(node, picture, 0, say));
-  return [sentenceText(sentenceOf(picture, say), say), ...labels].join(" ");
+    .map((node) => timerText(node, picture, 0, t));
+  return [sentenceText(sentenceOf(picture, t), t), ...labels].join(" ");
 }
 
 /** Two leaders append an empty and a submitted entry each. The first leader is down. */

@@ -4,7 +4,7 @@ import { shortened } from "../../../../../src/cluster/index.ts";
 import { entryText } from "../../../../../src/views/wording/sentences/entry-text.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/words.ts";
 
-const words = { say: inEnglish, nameOf: (id: string) => id };
+const words = { t: inEnglish, nameOf: (id: string) => id };
 
 test("an entry says what was typed", () => {
   const said = (command: string) => entryText({ kind: "command", term: 1, command }, words);

@@ -4,7 +4,7 @@ import type { Message } from "../../../../../src/raft/index.ts";
 import { messageFields } from "../../../../../src/views/wording/sentences/message-text.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/words.ts";
 
-const words = { say: inEnglish, nameOf: (id: string) => id };
+const words = { t: inEnglish, nameOf: (id: string) => id };
 
 test("the fields of a message are those of Figure 2", () => {
   const envelope = { from: "n1", to: "n2", term: 3 };

@@ -6,7 +6,7 @@ import { inEnglish } from "../../../../../src/views/wording/sentences/words.ts";
 
 // Tests the sentences about what must happen next.
 
-const words = { say: inEnglish, nameOf: (id: string) => id };
+const words = { t: inEnglish, nameOf: (id: string) => id };
 const was = { term: 4, role: "follower", commitIndex: 6 } as const;
 const hears = { from: "n1", message: "AppendEntries", at: 340, ...was } as const;
 

@@ -4,7 +4,7 @@ import type { Copy, EntryStanding, CommitVerdict } from "../../../../../src/run/
 import { whyTexts } from "../../../../../src/views/wording/sentences/why.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/words.ts";
 
-const words = { say: inEnglish, nameOf: (id: string) => id };
+const words = { t: inEnglish, nameOf: (id: string) => id };
 const holding: Copy = { node: "n1", isUp: true, what: { kind: "saved" } };
 
 function standing(verdict: CommitVerdict, copies: readonly Copy[] = [holding]): EntryStanding {

@@ -2,24 +2,24 @@
 export type Strings = Readonly<Record<string, string>>;
 
 /** Translates a text into the user's language, and fills in `{0}`, `{1}` … */
-export type Say = (text: string, ...values: readonly (string | number)[]) => string;
+export type Translate = (text: string, ...values: readonly (string | number)[]) => string;
 
-export function sayIn(strings: Strings): Say {
+export function createTranslator(strings: Strings): Translate {
   const known = sayings.get(strings);
   if (known !== undefined) return known;
-  const say: Say = (text, ...values) => {
+  const t: Translate = (text, ...values) => {
     const found = Object.hasOwn(strings, text) ? strings[text] : undefined;
     return (found ?? text).replace(/\{(\d)\}/g, (place, index: string) => {
       const value = values[Number(index)];
       return value === undefined ? place : String(value);
     });
   };
-  sayings.set(strings, say);
-  return say;
+  sayings.set(strings, t);
+  return t;
 }
 
 /**
  * The function for each set of translations. It must stay the same one, so that a view can see that
  * nothing has changed.
  */
-const sayings = new WeakMap<Strings, Say>();
+const sayings = new WeakMap<Strings, Translate>();

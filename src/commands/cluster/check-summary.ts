@@ -5,7 +5,7 @@ import { outputOffer, type CommandOffer } from "../host/host.ts";
 import { nodesText } from "./sizes.ts";
 
 /** A difference that the comparison of the files has found, in words. */
-export interface WordedDifference {
+export interface FormattedDifference {
   readonly node: NodeId;
   readonly file: string;
   readonly text: string;
@@ -18,7 +18,7 @@ export interface WordedDifference {
 export interface CheckResult {
   /** What the checks have found, as sentences. */
   readonly findings: readonly string[];
-  readonly differences: readonly WordedDifference[];
+  readonly differences: readonly FormattedDifference[];
   readonly events: number;
   /** How many nodes have files. Those of a simulation have none. */
   readonly nodes: number;
@@ -64,12 +64,12 @@ export function checkSummary(
 }
 
 /** True for the files that a node reads when it starts. The node writes all other files anew from them. */
-function isTruth({ file }: WordedDifference): boolean {
+function isTruth({ file }: FormattedDifference): boolean {
   return file.endsWith(".wal") || file.endsWith(".snapshot");
 }
 
 /** A sentence that names the node and the file. */
-export function fileText({ node, file, text }: WordedDifference, words: Words): string {
+export function fileText({ node, file, text }: FormattedDifference, words: Words): string {
   return words.t("{0}: {1} {2}", words.nameOf(node), file, text);
 }
 
@@ -80,7 +80,7 @@ export function lineOf(difference: Difference): number | null {
 
 /** A button that opens the log at the line. */
 function openingOf(
-  { node, file, line, firstEntry }: WordedDifference,
+  { node, file, line, firstEntry }: FormattedDifference,
   words: Words,
 ): readonly CommandOffer[] {
   if (line === null || !file.endsWith(".log")) return [];

@@ -3,7 +3,9 @@ import type { Finding, FindingParts, Premise } from "../finding.ts";
 import type { ObservedFinding } from "./model/detector.ts";
 
 /** The text of a finding, its parts, and the clues of the fact and of each possible cause. */
-export function wordedFinding(found: ObservedFinding): Pick<Finding, "text" | "parts" | "clues"> {
+export function formatObservedFinding(
+  found: ObservedFinding,
+): Pick<Finding, "text" | "parts" | "clues"> {
   const { text: fact, details, cause, possibleCauses, advice, guess, remarks } = found;
   const parts = { fact, details, cause, possibleCauses, advice, guess, remarks };
   const hasClues = found.clues !== undefined || possibleCauses !== undefined;
@@ -35,7 +37,7 @@ export function withRemark(finding: Finding, remark: string): Finding {
 }
 
 /** The words of a finding, as a diagnosis keeps them: without clues, and without the parts that it lacks. */
-export function wordedCause(parts: FindingParts): Pick<Cause, "text" | "fact" | "parts"> {
+export function formatCauseParts(parts: FindingParts): Pick<Cause, "text" | "fact" | "parts"> {
   const { fact, details = [], cause, possibleCauses = [], advice, guess, remarks = [] } = parts;
   const lists = { details, possibleCauses: possibleCauses.map(({ text }) => text), remarks };
   const sentences = { ...(cause && { cause }), ...(advice && { advice }), ...(guess && { guess }) };

@@ -24,11 +24,11 @@ export type {
 } from "./model/readings.ts";
 export { joinCoverage, noCoverage } from "./coverage.ts";
 export {
+  formatCauseParts,
   rewordedFinding,
   withoutExcludedCauses,
   withParts,
   withRemark,
-  wordedCause,
 } from "./finding-parts.ts";
 export {
   endingFault,

@@ -18,7 +18,7 @@ import {
   voteForUpToDateLog,
   voteIsSaved,
 } from "./elections/votes.ts";
-import { withRemark, wordedFinding } from "./finding-parts.ts";
+import { formatObservedFinding, withRemark } from "./finding-parts.ts";
 import type { ObservedDetector, ObservedFinding } from "./model/detector.ts";
 import { ExerciseCounter } from "./model/exercise-counter.ts";
 import type { ClusterFact } from "./model/facts.ts";
@@ -367,6 +367,6 @@ function findingOf({ id }: ObservedDetector, seen: ObservedFinding, at: TraceEve
   const proof = because.filter((event) => event !== undefined).filter((event) => event !== at);
   const method = call === null ? {} : { method: call.method };
   const blame = { because: proof, ...method, ...(node !== undefined && { node }) };
-  const words = { ...wordedFinding(seen), ...(panic !== undefined && { panic }) };
+  const words = { ...formatObservedFinding(seen), ...(panic !== undefined && { panic }) };
   return { ...cite("observed", id), certainty, ...words, at, ...blame };
 }

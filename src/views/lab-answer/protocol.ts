@@ -1,12 +1,12 @@
-import type { WordedAnswer } from "../wording/index.ts";
+import type { FormattedLabResult } from "../wording/index.ts";
 
-/** All that the page shows. The host has worded it. */
+/** All that the page shows. The host has formatted it. */
 export interface AnswerUpdate {
   /** The URI of the lab's folder. The page keeps it, so that it shows the same lab after a reload. */
   readonly folder: string;
   readonly name: string;
   /** Null until the first check has built the tests. */
-  readonly answer: WordedAnswer | null;
+  readonly answer: FormattedLabResult | null;
   readonly isOld: boolean;
   /** Says that the answer is old, or how far the check is; empty if there is nothing to say. */
   readonly status: string;

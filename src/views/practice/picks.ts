@@ -1,6 +1,6 @@
 import type { Option, Part, ShownPart } from "./protocol.ts";
 
-/** The picks after a click on an option. A worded option, such as "None", is picked alone. */
+/** The picks after a click on an option. A text option, such as "None", is picked alone. */
 export function picksAfter(
   part: Part,
   picked: readonly string[],

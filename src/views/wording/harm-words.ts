@@ -3,7 +3,7 @@ import type { Cause, Diagnosis, Harm, SourcePlace } from "../../rules/index.ts";
 import { aligned } from "./aligned.ts";
 import { placeText } from "./diagnosis-words.ts";
 import type { Translate } from "./translate.ts";
-import { formatLogs, type FormattedLogs } from "./worded-logs.ts";
+import { formatLogs, type FormattedLogs } from "./format-logs.ts";
 
 /** The steps to a failure of a short test, as every host shows them. */
 export interface FormattedCounterexample {

@@ -44,11 +44,11 @@ export {
   symptomTexts,
 } from "./diagnosis-words.ts";
 export {
+  formatLabResult,
   testResultText,
-  wordedAnswer,
-  type WordedAnswer,
-  type WordedPart,
-} from "./lab-answer/worded-answer.ts";
+  type FormattedLabPart,
+  type FormattedLabResult,
+} from "./lab-answer/format-lab-result.ts";
 export { aligned } from "./aligned.ts";
 export {
   counterexampleLines,
@@ -59,8 +59,8 @@ export {
   type FormattedCounterexample,
   type FormattedStep,
 } from "./harm-words.ts";
-export type { FormattedLogs } from "./worded-logs.ts";
-export type { WordedBug } from "./lab-answer/worded-bugs.ts";
+export type { FormattedLogs } from "./format-logs.ts";
+export type { FormattedBug } from "./lab-answer/format-bugs.ts";
 export { ownNodesSummary, rowStatusText } from "./own-nodes-summary.ts";
 export { privatePartsText } from "./private-parts.ts";
 export { recordingSummary } from "./recording-summary.ts";

@@ -1,7 +1,7 @@
 import { grouped } from "../../../src/platform/index.ts";
 import type { Cause, SourcePlace } from "../../../src/rules/index.ts";
 import { labAnswerOf, type EndedRun, type LabAnswer } from "../../../src/rules/lab-check/index.ts";
-import { wordedAnswer } from "../../../src/views/wording/index.ts";
+import { formatLabResult } from "../../../src/views/wording/index.ts";
 import { inEnglish } from "../../../src/views/wording/sentences/index.ts";
 import { checkOf } from "../../unit/rules/lab-check/checks.ts";
 import type { LineMistake } from "./line-mistakes.ts";
@@ -112,7 +112,7 @@ function answerOf(tests: readonly string[], runs: readonly EndedRun[]): LabAnswe
 
 /** Compares the words that a student reads with what the tester alone has said. */
 function hasFalseRow(answer: LabAnswer, { verdicts }: PlantedResult): boolean {
-  const rows = wordedAnswer(answer, inEnglish).parts;
+  const rows = formatLabResult(answer, inEnglish).parts;
   return answer.parts.some(({ tests }, at) => {
     const [text, own] = [rows[at]?.text ?? "", tests.map(({ name }) => verdicts[name])];
     if (text.startsWith("fails")) return !own.includes("failed");

@@ -14,10 +14,10 @@ import { oneLine } from "../../../sources/files/node/index.ts";
 import {
   aligned,
   counterexampleLines,
-  wordedAnswer,
-  type WordedAnswer,
-  type WordedBug,
-  type WordedPart,
+  formatLabResult,
+  type FormattedBug,
+  type FormattedLabPart,
+  type FormattedLabResult,
 } from "../../../views/wording/index.ts";
 import { inEnglish } from "../../../views/wording/sentences/index.ts";
 import { shellWord } from "./virtual-report.ts";
@@ -44,8 +44,8 @@ const oldSentence =
 /** The result of `raft-lab record --check`, as text. `folder` is as the user has typed it. */
 export function labAnswerText(check: LabCheck, folder: string, call: CheckCall = {}): string {
   const answer = chosenAnswerOf(check, call);
-  const worded = wordedAnswer(answer, inEnglish);
-  const { sentence, parts, short, bugs, warnings, summary, limits, last } = worded;
+  const formatted = formatLabResult(answer, inEnglish);
+  const { sentence, parts, short, bugs, warnings, summary, limits, last } = formatted;
   const command = (...words: readonly string[]) =>
     `raft-lab record ${[folder, ...words].map(shellWord).join(" ")}`;
   const seed = bugs.find((each) => each.seed !== null)?.seed;
@@ -57,7 +57,7 @@ export function labAnswerText(check: LabCheck, folder: string, call: CheckCall =
       : [flags === undefined ? last : `${last} Next: ${command("--check", ...flags)}`];
   const table = [...parts.flatMap(partLines), ...(short === null ? [] : [rowLine(short)])];
   const results = [
-    verdictLines(worded),
+    verdictLines(formatted),
     ...bugs.map(bugLines),
     warnings,
     ...(call.isVerbose === true ? [table, limits] : []),
@@ -94,7 +94,7 @@ function chosenAnswerOf(check: LabCheck, { chosen }: CheckCall): LabAnswer {
   return { ...answer, parts, short: answer.short && whole.short };
 }
 
-function verdictLines({ verdicts }: Pick<WordedAnswer, "verdicts">): readonly string[] {
+function verdictLines({ verdicts }: Pick<FormattedLabResult, "verdicts">): readonly string[] {
   return verdicts.flatMap(({ text, fact }) => [text, `    Before your edit: ${fact}`]);
 }
 
@@ -110,7 +110,7 @@ function nextFlags(answer: LabAnswer): readonly string[] | undefined {
 /** A part whose tests are wrong names this many of them. JSON has all. */
 const maxTests = 4;
 
-function partLines({ name, text, tests }: WordedPart): readonly string[] {
+function partLines({ name, text, tests }: FormattedLabPart): readonly string[] {
   const wrong = ["fails", "breaksRule"].flatMap((state) => {
     return tests.filter((each) => each.state === state);
   });
@@ -120,7 +120,7 @@ function partLines({ name, text, tests }: WordedPart): readonly string[] {
   return [rowLine({ name, text }), ...rows.map((row) => `      ${row}`)];
 }
 
-function bugLines(bug: WordedBug) {
+function bugLines(bug: FormattedBug) {
   const { heading, age, whose, harm, fact, risk, reasons, place, calls, often, doubt } = bug;
   const code = place?.precision === "function" ? "" : (place?.code.replaceAll("\t", " ") ?? "");
   const lines = [
@@ -144,7 +144,7 @@ function bugLines(bug: WordedBug) {
   return [age === "" ? heading : `${heading} (${age})`, ...lines.map((line) => `    ${line}`)];
 }
 
-function rowLine({ name, text }: Pick<WordedPart, "name" | "text">): string {
+function rowLine({ name, text }: Pick<FormattedLabPart, "name" | "text">): string {
   return `${name}  ${text}`;
 }
 
@@ -153,7 +153,7 @@ const maxResultLines = 12;
 
 /** What is shown while the check runs. `resultLines` has the verdicts and the failures so far. */
 export function checkProgress(check: LabCheck, millis: number, call: CheckCall) {
-  const { sentence, summary, bugs, verdicts } = wordedAnswer(
+  const { sentence, summary, bugs, verdicts } = formatLabResult(
     chosenAnswerOf(check, call),
     inEnglish,
   );
@@ -172,7 +172,7 @@ export function checkProgress(check: LabCheck, millis: number, call: CheckCall) 
 export function labAnswerJson(check: LabCheck, call: CheckCall = {}): object {
   const { isOld = false, chosen } = call;
   const answer = labAnswerOf(check);
-  const { sentence, bugs, verdicts, warnings, limits } = wordedAnswer(answer, inEnglish);
+  const { sentence, bugs, verdicts, warnings, limits } = formatLabResult(answer, inEnglish);
   return {
     sentence: isOld ? oldSentence : sentence,
     isBuilt: true,

@@ -42,7 +42,7 @@ function commandsForLab(
     ),
     arguments: [{ folder }],
   };
-  const sentence = checked?.result?.worded.sentence;
+  const sentence = checked?.result?.formatted.sentence;
   if (sentence === undefined) return [check];
   const title = checked?.isOld === true ? l10n.t("Before your edit: {0}", sentence) : sentence;
   const tooltip = l10n.t("Shows the full result");

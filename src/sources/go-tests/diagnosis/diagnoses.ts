@@ -10,6 +10,7 @@ import {
 import {
   answersForHarm,
   firstCause,
+  formatCauseParts,
   isOnlyEffect,
   isPanicOnIndex,
   leadsToPanic,
@@ -18,7 +19,6 @@ import {
   withoutExcludedCauses,
   withParts,
   withRemark,
-  wordedCause,
 } from "../../../rules/observed/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { answeringPlaces } from "./answering-places.ts";
@@ -270,7 +270,7 @@ function causeOf(finding: Finding, { began, findings, quotes }: FollowedTest): C
     quote === undefined ? finding : withRemark(finding, quote);
   return {
     ...exportedFinding(finding),
-    ...wordedCause(parts),
+    ...formatCauseParts(parts),
     node: finding.node ?? (at.kind === "sent" ? nodeNumberOf(at.node) : null),
     seconds: (at.time - began.time) / 1000,
     repeats: repeatsIn([finding, ...alike])[0]?.repeats ?? 0,

@@ -8,9 +8,9 @@ import {
 } from "../../../rules/index.ts";
 import {
   endingFault,
+  formatCauseParts,
   isAboutSafety,
   isOnlyEffect,
-  wordedCause,
   type Coverage,
 } from "../../../rules/observed/index.ts";
 import {
@@ -164,7 +164,7 @@ function causeOf(explanation: ServiceExplanation, evidence: ServiceEvidence): Ca
   const time = tried?.reply?.time ?? tried?.time ?? requests[0]?.time ?? 0;
   return {
     check: rule,
-    ...wordedCause({ ...explanation, possibleCauses }),
+    ...formatCauseParts({ ...explanation, possibleCauses }),
     isHint: waitsForRaft,
     section: book[rule].section,
     method: null,

@@ -9,20 +9,20 @@ import {
 } from "../../../rules/index.ts";
 import {
   firstCause,
+  formatCauseParts,
   messageDetectors,
   ObservedChecker,
   repeatsIn,
   rewordedFinding,
   withRemark,
-  wordedCause,
   type Call,
   type ClusterReading,
   type Coverage,
   type EvidenceGap,
-  type ReadingFact,
-  type UntimedFact,
   type LogOf,
   type NodeNumber,
+  type ReadingFact,
+  type UntimedFact,
 } from "../../../rules/observed/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { setupName } from "../setup/index.ts";
@@ -345,7 +345,7 @@ export class MessageVerdicts {
     const alike = all.filter((each) => each.code === code && each !== finding);
     const cause = {
       ...exportedFinding(finding),
-      ...wordedCause(finding.parts ?? { fact: finding.text }),
+      ...formatCauseParts(finding.parts ?? { fact: finding.text }),
       node: finding.node ?? null,
       seconds: at.time / 1000,
       repeats: repeatsIn([finding, ...alike])[0]?.repeats ?? 0,

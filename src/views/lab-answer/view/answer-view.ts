@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { counterexampleView } from "../../counterexample/view/index.ts";
-import type { WordedAnswer, WordedBug, WordedPart } from "../../wording/index.ts";
+import type { FormattedBug, FormattedLabPart, FormattedLabResult } from "../../wording/index.ts";
 import type { AnswerRequest } from "../decode-request.ts";
 import type { AnswerUpdate } from "../protocol.ts";
 
@@ -54,7 +54,7 @@ export function labAnswerView(update: AnswerUpdate, send: Send): TemplateResult 
     ${answer && resultsView(answer, update, send)}`;
 }
 
-function resultsView(answer: WordedAnswer, update: AnswerUpdate, send: Send) {
+function resultsView(answer: FormattedLabResult, update: AnswerUpdate, send: Send) {
   const { verdicts, bugs, warnings, summary, parts, short, limits } = answer;
   return html`<div class="results ${update.isOld ? "is-old" : ""}">
     ${verdicts.map((verdict) => verdictView(verdict, update))}
@@ -75,7 +75,7 @@ function resultsView(answer: WordedAnswer, update: AnswerUpdate, send: Send) {
 }
 
 function verdictView(
-  { kind, text, fact }: WordedAnswer["verdicts"][number],
+  { kind, text, fact }: FormattedLabResult["verdicts"][number],
   { labels }: AnswerUpdate,
 ) {
   return html`<div class="verdict is-${kind}">
@@ -87,7 +87,7 @@ function verdictView(
   </div>`;
 }
 
-function partView({ name, state, text, tests }: WordedPart) {
+function partView({ name, state, text, tests }: FormattedLabPart) {
   return html`<details class="part">
     <summary class="is-${state}">
       ${iconView("chevron-right")}${iconView(icons[state])}<b>${name}</b><span>${text}</span>
@@ -104,7 +104,7 @@ function partView({ name, state, text, tests }: WordedPart) {
   </details>`;
 }
 
-function shortTestView({ name, state, text, about }: NonNullable<WordedAnswer["short"]>) {
+function shortTestView({ name, state, text, about }: NonNullable<FormattedLabResult["short"]>) {
   return html`<details class="part">
     <summary class="is-${state}">
       ${iconView("chevron-right")}${iconView(icons[state])}<b>${name}</b><span>${text}</span>
@@ -113,7 +113,7 @@ function shortTestView({ name, state, text, about }: NonNullable<WordedAnswer["s
   </details>`;
 }
 
-function bugView(bug: WordedBug, { labels, isOld }: AnswerUpdate, send: Send) {
+function bugView(bug: FormattedBug, { labels, isOld }: AnswerUpdate, send: Send) {
   const { key, heading, age, reach, whose, reasons, calls, often, doubt, seed } = bug;
   const { fact, place } = bug.isMarked ? { fact: "", place: null } : bug;
   const link = (kind: "debug" | "open" | "openMistake" | "show", label: string) =>
@@ -144,12 +144,12 @@ function bugView(bug: WordedBug, { labels, isOld }: AnswerUpdate, send: Send) {
   </section>`;
 }
 
-function harmView(harm: NonNullable<WordedBug["harm"]>, link: (label: string) => unknown) {
+function harmView(harm: NonNullable<FormattedBug["harm"]>, link: (label: string) => unknown) {
   return html`<p class="fact"><b>${harm.title}</b></p>
     ${counterexampleView(harm, ({ text }) => link(text))}`;
 }
 
-function callsView({ heading, stories, notes }: NonNullable<WordedBug["calls"]>) {
+function callsView({ heading, stories, notes }: NonNullable<FormattedBug["calls"]>) {
   return html`<details>
     <summary>${iconView("chevron-right")}${heading}</summary>
     ${stories.map(

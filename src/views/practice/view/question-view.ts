@@ -154,7 +154,7 @@ function labelsOf({ options }: ShownPart, ids: readonly string[]): string {
 
 function partView(part: ShownPart, place: string, desk: Desk): TemplateResult {
   const { prompt, options, outcome } = part;
-  const worded = options.filter((option) => option.at === null);
+  const textOptions = options.filter((option) => option.at === null);
   return html`<section class="part">
     <h2 data-name="prompt" tabindex="-1">
       ${place === "" ? nothing : html`<span class="step">${place}</span> `}${prompt}
@@ -163,7 +163,7 @@ function partView(part: ShownPart, place: string, desk: Desk): TemplateResult {
       outcome === null
         ? html`<p class="muted">${howToPick(part, desk.t)}</p>
             <div class="worded" data-group>
-              ${worded.map((option) => optionView(option, part, html`${option.label}`, desk))}
+              ${textOptions.map((option) => optionView(option, part, html`${option.label}`, desk))}
             </div>`
         : outcomeView(part, outcome, desk)
     }

@@ -2,7 +2,7 @@ import { grouped } from "../../../platform/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { FixVerdict } from "../../../rules/lab-check/index.ts";
 import type { Translate } from "../translate.ts";
-import { bugTitle } from "./worded-bugs.ts";
+import { bugTitle } from "./format-bugs.ts";
 
 export interface FormattedFixVerdict {
   readonly kind: FixVerdict["kind"];

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import {
   checkSummary,
   lineOf,
-  type WordedDifference,
+  type FormattedDifference,
 } from "../../../../src/commands/cluster/check-summary.ts";
 import { differenceText } from "../../../../src/commands/cluster/difference-text.ts";
 import type { Difference } from "../../../../src/sources/live/index.ts";
@@ -12,13 +12,13 @@ import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 const words = { t: inEnglish, nameOf: (id: string) => id.replace("n", "node") };
 
 /** A difference in a file of the second node. */
-function told(ending: string, difference: Difference, firstEntry = 1): WordedDifference {
+function told(ending: string, difference: Difference, firstEntry = 1): FormattedDifference {
   const text = differenceText(difference, words);
   const file = `127.0.0.1_8001.${ending}`;
   return { node: "n2", file, text, line: lineOf(difference), firstEntry };
 }
 
-function summary(findings: readonly string[], ...differences: readonly WordedDifference[]) {
+function summary(findings: readonly string[], ...differences: readonly FormattedDifference[]) {
   const { severity, text, offers } = checkSummary(
     { findings, differences, events: 451, nodes: 3 },
     words,

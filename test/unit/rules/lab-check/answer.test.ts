@@ -9,7 +9,7 @@ import {
   type EndedRun,
   type LabCheck,
 } from "../../../../src/rules/lab-check/index.ts";
-import { createTranslator, wordedAnswer } from "../../../../src/views/wording/index.ts";
+import { createTranslator, formatLabResult } from "../../../../src/views/wording/index.ts";
 import { causeIn, checkOf, failing, passing } from "./checks.ts";
 
 const [a, b, c, c2, d] = ["TestA3A", "TestB3B", "TestC3C", "TestFigure3C", "TestD3D"] as const;
@@ -21,8 +21,8 @@ function checked(runs: readonly EndedRun[], more: Partial<LabCheck> = {}): LabCh
   return checkOf(tests, [...runs, ...others.flatMap((name) => passing(name, 30))], more);
 }
 
-function worded(check: LabCheck) {
-  return wordedAnswer(labAnswerOf(check), createTranslator({}));
+function formatted(check: LabCheck) {
+  return formatLabResult(labAnswerOf(check), createTranslator({}));
 }
 
 const unsaved = causeIn("RequestVote", "vote-is-saved");
@@ -36,7 +36,7 @@ test("a part is the end of a test's name", () => {
 test("one sentence says whether a bug was found, which parts pass, which fail, and which are not written", () => {
   const runs = [...passing(a, 3), ...passing(b, 3), failing(c, unsaved), failing(c2, cutLog)];
   const unwritten = [{ part: "3D", function: "Snapshot" }];
-  const { sentence, parts } = worded(checkOf(tests, runs, { unwritten }));
+  const { sentence, parts } = formatted(checkOf(tests, runs, { unwritten }));
   assert.equal(sentence, "A bug was found. 3A and 3B pass. 3C fails. 3D is not written yet.");
   assert.deepEqual(
     parts.map(({ text }) => text),
@@ -51,7 +51,7 @@ test("one sentence says whether a bug was found, which parts pass, which fail, a
 
 test("a part does not hold until each of its tests has run, and then nothing is left but the last steps", () => {
   const partly = checkOf([c, c2], passing(c, 9));
-  assert.equal(worded(partly).sentence, "3C is not checked yet.");
+  assert.equal(formatted(partly).sentence, "3C is not checked yet.");
   assert.deepEqual([labAnswerOf(partly).lastSteps, isLabSound(labAnswerOf(partly))], [[], false]);
   assert.deepEqual(labAnswerOf(checked([])).lastSteps, ["race", "real"]);
   assert(isLabSound(labAnswerOf(checked([]))));
@@ -61,24 +61,27 @@ test("a part does not hold until each of its tests has run, and then nothing is 
 
 test("a part after an unwritten one waits for it", () => {
   const check = checkOf([c, d], [], { unwritten: [{ part: "3C", function: "persist" }] });
-  assert.equal(worded(check).sentence, "3C is not written yet. 3D needs an earlier part first.");
+  assert.equal(formatted(check).sentence, "3C is not written yet. 3D needs an earlier part first.");
 });
 
 test("with no failure, the answer says what so many seeds do not show", () => {
-  assert.match(worded(checked([])).limits[0] ?? "", /about 30 runs.*once in 10 runs, but may miss/);
-  assert.match(worded(checkOf([a], passing(a, 2))).limits[0] ?? "", /even a frequent bug/);
+  assert.match(
+    formatted(checked([])).limits[0] ?? "",
+    /about 30 runs.*once in 10 runs, but may miss/,
+  );
+  assert.match(formatted(checkOf([a], passing(a, 2))).limits[0] ?? "", /even a frequent bug/);
 });
 
 test("an answer without a bug says what no rule looks at", () => {
   const blindSpot = /Not known: .*your timers are right/;
-  assert.match(worded(checked([])).limits.join(), blindSpot);
-  assert.doesNotMatch(worded(checked([failing(c, unsaved)])).limits.join(), blindSpot);
+  assert.match(formatted(checked([])).limits.join(), blindSpot);
+  assert.doesNotMatch(formatted(checked([failing(c, unsaved)])).limits.join(), blindSpot);
 });
 
 test("failures with the same cause in the same function are one bug, with its tests and its shortest seed", () => {
   const moved = causeIn("RequestVote", "vote-is-saved", {}, 14);
   const short = failing(d, moved, { seconds: 2, seed: "9-k3f9-D3D" });
-  const { sentence, bugs } = worded(checked([failing(c, unsaved), ...passing(c, 8), short]));
+  const { sentence, bugs } = formatted(checked([failing(c, unsaved), ...passing(c, 8), short]));
   assert.equal(sentence, "A bug was found. 3A and 3B pass. 3C fails sometimes. 3D fails.");
   assert.deepEqual(
     bugs.map(({ heading, often }) => [heading, often]),
@@ -107,7 +110,7 @@ test("bugs that fail a test come first, the earliest part before later ones, and
 
 test("a failure under harsh faults is doubtful apart, and its part holds", () => {
   const check = checked([...passing(b, 5), failing(b, cutLog, { way: "harsh" })]);
-  const { sentence, parts } = worded(check);
+  const { sentence, parts } = formatted(check);
   assert.equal(sentence, "A bug was found. 3A, 3B, 3C and 3D pass.");
   assert.equal(parts[1]?.text, "passes: 5 runs passed; unsafe in 1 of 1 harsh seeds");
   assert(!isLabSound(labAnswerOf(check)));
@@ -116,20 +119,23 @@ test("a failure under harsh faults is doubtful apart, and its part holds", () =>
 test("a later run with a known symptom counts, although it has no diagnosis", () => {
   const first = failing(b, cutLog, { isRefused: false });
   const again = { ...first, failure: first.failure && { ...first.failure, diagnosis: null } };
-  const { parts } = worded(checked([first, again, ...passing(b, 3)]));
+  const { parts } = formatted(checked([first, again, ...passing(b, 3)]));
   assert.equal(parts[1]?.tests[0]?.text, "passes, but breaks a rule in 2 of 5 seeds");
 });
 
 test("a run that only the tester has judged says nothing about a hidden bug", () => {
   const unread = passing(b, 40).map((run) => ({ ...run, isJudged: false }));
   const check = checked([failing(b, cutLog, { isRefused: false }), ...passing(b, 1), ...unread]);
-  assert.match(worded(check).parts[1]?.tests[0]?.text ?? "", /42 seeds, .* 1 of 2 that were read/);
+  assert.match(
+    formatted(check).parts[1]?.tests[0]?.text ?? "",
+    /42 seeds, .* 1 of 2 that were read/,
+  );
   const { verdicts } = labAnswerOf(checked(unread, failuresToReplay(check)));
   assert.equal(verdicts[0]?.kind, "unsure");
 });
 
 test("a failure with only a hint, or without a cause, comes after those with a certain cause", () => {
-  const { bugs } = worded(checked([failing(b, stall), failing(c, null), failing(d, cutLog)]));
+  const { bugs } = formatted(checked([failing(b, stall), failing(c, null), failing(d, cutLog)]));
   assert.deepEqual(
     bugs.map(({ heading, doubt }) => `${heading}. ${doubt}`),
     [
@@ -142,7 +148,7 @@ test("a failure with only a hint, or without a cause, comes after those with a c
 
 test("one rule in two functions has two rows, and without a place it joins the other", () => {
   const rowsWith = (other: Cause) =>
-    worded(checked([failing(c, unsaved), failing(c2, other)])).bugs.length;
+    formatted(checked([failing(c, unsaved), failing(c2, other)])).bugs.length;
   assert.equal(rowsWith(causeIn("persist", "vote-is-saved")), 2);
   assert.equal(rowsWith({ ...unsaved, places: [] }), 1);
 });
@@ -153,7 +159,7 @@ test("a hang is one bug if one run shows its line, and another only its function
     return causeIn("Start", "no-deadlock", { places: [place] });
   };
   const runs = [failing(c, at("function", 1)), failing(c2, at("exact", 5))];
-  assert.equal(worded(checked(runs)).bugs.length, 1);
+  assert.equal(formatted(checked(runs)).bugs.length, 1);
 });
 
 test("two failures may have one fix, so no sentence counts the bugs", () => {
@@ -167,7 +173,7 @@ test("two failures may have one fix, so no sentence counts the bugs", () => {
     causeIn("elect", "election-safety"),
   ];
   for (const other of others) {
-    const { sentence, bugs } = worded(checked([failing(c, cutLog), failing(c2, other)]));
+    const { sentence, bugs } = formatted(checked([failing(c, cutLog), failing(c2, other)]));
     assert.equal(sentence, "A bug was found. 3A, 3B and 3D pass. 3C fails.");
     assert.deepEqual(
       bugs.map(({ heading }) => heading),
@@ -177,13 +183,13 @@ test("two failures may have one fix, so no sentence counts the bugs", () => {
 });
 
 test("an earlier hint is shown with the failure of its run", () => {
-  const [bug] = worded(checked([failing(c, cutLog, { earlier: stall })])).bugs;
+  const [bug] = formatted(checked([failing(c, cutLog, { earlier: stall })])).bugs;
   assert.match(bug?.earlier ?? "", /^An earlier hint: next-index-finds-match in send\./);
 });
 
 test("a panic belongs to its origin, also in a shorter run that does not show the origin", () => {
   const [panic, earlier] = [causeIn("apply", "no-panic"), { ...cutLog, isOrigin: true }];
-  const { bugs } = worded(
+  const { bugs } = formatted(
     checked([failing(b, panic, { seconds: 1 }), failing(c, panic, { earlier })]),
   );
   assert.deepEqual(
@@ -216,27 +222,30 @@ test("a doubtful failure in a few seeds accuses nobody, but in most seeds or in 
   assert.equal(stateAfter(doubtful), "notTried");
   assert.equal(stateAfter(doubtful, ...passing(b, 2)), "notTried");
   assert.equal(stateAfter(doubtful, ...passing(b, 2), ...passing(b, 1, "real")), "holds");
-  assert.match(worded(checked([doubtful])).limits[0] ?? "", /failed 1 of 1 seeds of TestB3B, but/);
+  assert.match(
+    formatted(checked([doubtful])).limits[0] ?? "",
+    /failed 1 of 1 seeds of TestB3B, but/,
+  );
   assert.equal(stateAfter(doubtful, doubtful, ...passing(b, 1)), "fails");
   assert.equal(stateAfter(failing(b, null, { isDoubtful: true, way: "real" })), "fails");
 });
 
 test("an excused failure stays in its row, and is not counted as passed", () => {
   const runs = [failing(b, null, { isDoubtful: true }), ...passing(b, 4)];
-  assert.equal(worded(checked(runs)).sentence, "3A, 3C and 3D pass. 3B is not decided yet.");
-  const { parts, limits } = worded(checked([...runs, ...passing(b, 1, "real")]));
+  assert.equal(formatted(checked(runs)).sentence, "3A, 3C and 3D pass. 3B is not decided yet.");
+  const { parts, limits } = formatted(checked([...runs, ...passing(b, 1, "real")]));
   assert.equal(parts[1]?.text, "passes: 5 runs passed; 1 failed seed is excused");
   assert.match(limits[0] ?? "", /passed it in real time/);
 });
 
 test("a part that breaks a rule does not pass while a test is too long to end, and the answer says what to do", () => {
-  const { sentence, parts, last } = worded(
+  const { sentence, parts, last } = formatted(
     checkOf([c, c2], [failing(c, unsaved, { isRefused: false })]),
   );
   assert.equal(sentence, "A bug was found. 3C breaks a rule.");
   assert.equal(parts[0]?.text, "breaks a rule in 1 of 2 tests; 1 test has no result");
   assert.equal(last, "TestFigure3C has no result yet. Run more seeds, or run it in real time.");
-  const [failed] = worded(checkOf([c, c2], [failing(c, unsaved)])).parts;
+  const [failed] = formatted(checkOf([c, c2], [failing(c, unsaved)])).parts;
   assert.equal(failed?.text, "fails 1 of 2 tests; 1 test has no result");
 });
 
@@ -249,7 +258,7 @@ const old = checked([
 test("after an edit, a bug no longer fails, still fails, or is new", () => {
   const moved = causeIn("RequestVote", "vote-is-saved", {}, 99);
   const runs = [failing(c, moved), failing(d, causeIn("Snapshot", "save-keeps-snapshot"))];
-  const { bugs, verdicts } = worded(checked(runs, failuresToReplay(old)));
+  const { bugs, verdicts } = formatted(checked(runs, failuresToReplay(old)));
   assert.deepEqual(
     bugs.map(({ age }) => age),
     ["still fails", "new"],

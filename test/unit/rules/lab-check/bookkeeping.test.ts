@@ -8,14 +8,14 @@ import {
   partOf,
   type EndedRun,
 } from "../../../../src/rules/lab-check/index.ts";
-import { createTranslator, wordedAnswer } from "../../../../src/views/wording/index.ts";
+import { createTranslator, formatLabResult } from "../../../../src/views/wording/index.ts";
 import { checkOf } from "./checks.ts";
 import { drawnTests, randomRuns } from "./random-runs.ts";
 
 function answersTo(runs: readonly EndedRun[], stopped: readonly string[]) {
   const unread = stopped.map((name) => ({ test: name, way: "own", seed: "1" }) as const);
   const answer = labAnswerOf(checkOf(drawnTests, runs, { unread }));
-  return { runs, stopped, answer, worded: wordedAnswer(answer, createTranslator({})) };
+  return { runs, stopped, answer, formatted: formatLabResult(answer, createTranslator({})) };
 }
 
 function always(holds: (drawn: ReturnType<typeof answersTo>) => void): void {
@@ -33,7 +33,7 @@ function numberIn(text: string, pattern: RegExp): number {
 }
 
 test("a part passes only if each test has run, and each failure is excused by a run in real time", () => {
-  always(({ runs, stopped, worded: { sentence, parts } }) => {
+  always(({ runs, stopped, formatted: { sentence, parts } }) => {
     for (const { name, text, tests } of parts) {
       const said = sentence.split(". ").find((each) => each.includes(name)) ?? assert.fail(name);
       if (!/hold|pass/.test(said) && !/^(?:holds|passes)/.test(text)) continue;
@@ -49,8 +49,8 @@ test("a part passes only if each test has run, and each failure is excused by a 
 });
 
 test("a part is accused only of what a run has shown, and holds if all its tests have only passed", () => {
-  always(({ runs, stopped, worded }) => {
-    for (const { name, state, tests } of worded.parts) {
+  always(({ runs, stopped, formatted }) => {
+    for (const { name, state, tests } of formatted.parts) {
       const own = gradedIn(runs, name);
       const failures = own.flatMap(({ failure }) => failure ?? []);
       const isTried = tests.every((each) => {
@@ -69,8 +69,8 @@ test("a part is accused only of what a run has shown, and holds if all its tests
 });
 
 test("a row counts the passed runs, the excused ones, and the tests that have not run", () => {
-  always(({ runs, worded }) => {
-    for (const { name, state, text, tests } of worded.parts) {
+  always(({ runs, formatted }) => {
+    for (const { name, state, text, tests } of formatted.parts) {
       const own = gradedIn(runs, name);
       const untried = tests.length - new Set(own.map((run) => run.test)).size;
       assert(text.startsWith("no result") || numberIn(text, /(\d+) tests? ha\w+ no/) >= untried);
@@ -83,9 +83,9 @@ test("a row counts the passed runs, the excused ones, and the tests that have no
 });
 
 test("the runs add up", () => {
-  always(({ runs, answer, worded }) => {
+  always(({ runs, answer, formatted }) => {
     const [, total = "0", shares = ""] =
-      /tester checked (\d+) runs?: ([^.]*)/.exec(worded.limits.join(" ")) ?? [];
+      /tester checked (\d+) runs?: ([^.]*)/.exec(formatted.limits.join(" ")) ?? [];
     const sum = [...shares.matchAll(/\d+/g)].reduce((all, [share]) => all + Number(share), 0);
     assert.deepEqual([Number(total), sum], [runs.length, runs.length]);
     const passed = runs.filter(({ way, failure }) => way !== "harsh" && failure === null);
@@ -95,8 +95,8 @@ test("the runs add up", () => {
 });
 
 test("each rule that could not judge is named", () => {
-  always(({ runs, worded }) => {
-    const limits = worded.limits.join(" ");
+  always(({ runs, formatted }) => {
+    const limits = formatted.limits.join(" ");
     const gaps = runs.filter(({ isJudged }) => isJudged).flatMap(({ unjudged = [] }) => unjudged);
     for (const rule of gaps.flatMap(({ rules }) => rules)) assert(limits.includes(rule));
     if (gaps.length > 0) assert.doesNotMatch(limits, /rules of Raft checked/);
@@ -104,9 +104,9 @@ test("each rule that could not judge is named", () => {
 });
 
 test("no all-clear is given after a failure without an excuse", () => {
-  always(({ runs, stopped, answer, worded }) => {
+  always(({ runs, stopped, answer, formatted }) => {
     if (stopped.length === 0 && !runs.some(({ failure }) => failure?.isDoubtful === false)) return;
     assert(!isLabSound(answer));
-    assert.doesNotMatch(worded.sentence, /No bug/);
+    assert.doesNotMatch(formatted.sentence, /No bug/);
   });
 });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CauseParts } from "../../../../src/rules/index.ts";
-import { wordedCause } from "../../../../src/rules/observed/index.ts";
+import { formatCauseParts } from "../../../../src/rules/observed/index.ts";
 import { diagnosisIn } from "../../../../src/trace/index.ts";
 import {
   createTranslator,
@@ -19,7 +19,7 @@ function partsOf(text: string, fact?: string, parts?: CauseParts): readonly stri
 
 test("each part of a cause has its line, whatever punctuation is in it", () => {
   const fact = `it applies a; b. Then ${"c".repeat(140)}`;
-  const { text, parts } = wordedCause({
+  const { text, parts } = formatCauseParts({
     fact,
     details: ["its log is empty"],
     cause: "it reads x. y",

@@ -93,7 +93,7 @@ function answerUpdateOf(shown: CheckedLab, canReplay: boolean): AnswerUpdate {
   return {
     folder: lab.uri.toString(),
     name: lab.name,
-    answer: result?.worded ?? null,
+    answer: result?.formatted ?? null,
     isOld,
     status: statusOf(shown, canReplay),
     isRunning: progress !== null,

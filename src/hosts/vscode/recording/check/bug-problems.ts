@@ -5,7 +5,7 @@ import {
   l10n,
   Location,
 } from "vscode";
-import type { WordedBug } from "../../../../views/wording/index.ts";
+import type { FormattedBug } from "../../../../views/wording/index.ts";
 import { locationOf, movedLocationOf } from "../place-location.ts";
 import type { BugProblem } from "../problems.ts";
 import type { LabTest } from "../test-tree.ts";
@@ -13,7 +13,7 @@ import type { LabTest } from "../test-tree.ts";
 /** One problem for each bug. A bug of an old answer stays as long as its line does. */
 export async function bugProblems(
   tests: readonly LabTest[],
-  bugs: readonly WordedBug[],
+  bugs: readonly FormattedBug[],
   isOld: boolean,
 ): Promise<readonly BugProblem[]> {
   const problems = bugs.map(async (bug): Promise<readonly BugProblem[]> => {

@@ -137,7 +137,7 @@ export class CheckCommands implements Disposable {
     const { result, isOld = false } = this.#checked.of(lab.uri.toString()) ?? {};
     if (!result) return { sentence: null, isSound: false, isOld };
     return {
-      sentence: result.worded.sentence,
+      sentence: result.formatted.sentence,
       isSound: !isOld && isLabSound(result.answer),
       isOld,
     };
@@ -146,7 +146,7 @@ export class CheckCommands implements Disposable {
   async #spread({ lab, result, isOld }: CheckedLab): Promise<void> {
     if (result === null) return;
     const tests = this.#testsOf(lab);
-    await this.#problems.showBugs(lab, bugProblems(tests, result.worded.bugs, isOld));
+    await this.#problems.showBugs(lab, bugProblems(tests, result.formatted.bugs, isOld));
     const states = result.answer.parts.flatMap((part) => part.tests.map(({ state }) => state));
     const isRunning = this.#checked.isRunning(lab);
     // Each marking is a run in VS Code's list of results, so the states are marked when the check has ended.

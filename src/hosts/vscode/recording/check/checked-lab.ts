@@ -1,5 +1,5 @@
 import { labAnswerOf, type LabAnswer, type LabCheck } from "../../../../rules/lab-check/index.ts";
-import { wordedAnswer, type WordedAnswer } from "../../../../views/wording/index.ts";
+import { formatLabResult, type FormattedLabResult } from "../../../../views/wording/index.ts";
 import { t } from "../../ui/translate.ts";
 import type { StudentLab } from "../labs.ts";
 
@@ -21,10 +21,10 @@ export interface CheckedLab {
 export interface LabResult {
   readonly check: LabCheck;
   readonly answer: LabAnswer;
-  readonly worded: WordedAnswer;
+  readonly formatted: FormattedLabResult;
 }
 
 export function resultOfCheck(check: LabCheck): LabResult {
   const answer = labAnswerOf(check);
-  return { check, answer, worded: wordedAnswer(answer, t) };
+  return { check, answer, formatted: formatLabResult(answer, t) };
 }

@@ -11,11 +11,13 @@ import type { LabResult } from "./checked-lab.ts";
 /** What the answer holds against a test; undefined if it has passed, or has not run. */
 export async function complaintAbout(
   { name, lab }: LabTest,
-  { answer, worded }: LabResult,
+  { answer, formatted }: LabResult,
 ): Promise<TestMessage | undefined> {
   const test = answer.parts.flatMap(({ tests }) => tests).find((each) => each.name === name);
   if (test?.state !== "fails" && test?.state !== "breaksRule") return undefined;
-  const bugs = worded.bugs.filter(({ tests, reach }) => reach !== "harsh" && tests.includes(name));
+  const bugs = formatted.bugs.filter(
+    ({ tests, reach }) => reach !== "harsh" && tests.includes(name),
+  );
   const lines = [
     ...bugs.map(({ fact }) => fact),
     l10n.t("{0}, in all runs of this code: {1}.", name, testResultText(test, t)),

@@ -9,7 +9,7 @@ import { joined } from "../joined.ts";
 import type { Translate } from "../translate.ts";
 
 /** What the runs of a check do and do not show. */
-export function wordedLimits(answer: LabAnswer, t: Translate): readonly string[] {
+export function formatLimitations(answer: LabAnswer, t: Translate): readonly string[] {
   const { parts, short, bugs, unread, unjudged } = answer;
   const tests = parts.flatMap((part) => part.tests);
   return [

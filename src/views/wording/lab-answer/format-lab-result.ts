@@ -12,16 +12,20 @@ import {
 import type { Translate } from "../translate.ts";
 import { answerSentence, partName } from "./answer-sentence.ts";
 import { formatFixVerdict, type FormattedFixVerdict } from "./fix-verdict-texts.ts";
-import { wordedBugs, type WordedBug } from "./worded-bugs.ts";
-import { wordedLimits } from "./worded-limits.ts";
-import { shortTestWarnings, wordedShortTest, type WordedShortTest } from "./worded-short-test.ts";
+import { formatBugs, type FormattedBug } from "./format-bugs.ts";
+import { formatLimitations } from "./format-limitations.ts";
+import {
+  formatShortTest,
+  shortTestWarnings,
+  type FormattedShortTest,
+} from "./format-short-test.ts";
 
 /** The answer of Check My Lab in the words that the terminal and VS Code both show. */
-export interface WordedAnswer {
+export interface FormattedLabResult {
   readonly sentence: string;
-  readonly parts: readonly WordedPart[];
-  readonly short: WordedShortTest | null;
-  readonly bugs: readonly WordedBug[];
+  readonly parts: readonly FormattedLabPart[];
+  readonly short: FormattedShortTest | null;
+  readonly bugs: readonly FormattedBug[];
   readonly verdicts: readonly FormattedFixVerdict[];
   /** Hints, and what has kept the check from running as it should. Most checks have none. */
   readonly warnings: readonly string[];
@@ -33,12 +37,12 @@ export interface WordedAnswer {
   readonly last: string;
 }
 
-export interface WordedPart extends Pick<PartAnswer, "name" | "state"> {
+export interface FormattedLabPart extends Pick<PartAnswer, "name" | "state"> {
   readonly text: string;
   readonly tests: readonly (Pick<TestAnswer, "name" | "state"> & { readonly text: string })[];
 }
 
-export function wordedAnswer(answer: LabAnswer, t: Translate): WordedAnswer {
+export function formatLabResult(answer: LabAnswer, t: Translate): FormattedLabResult {
   const parts = answer.parts.map((part) => ({
     name: partName(part, answer.parts, t),
     state: part.state,
@@ -50,15 +54,15 @@ export function wordedAnswer(answer: LabAnswer, t: Translate): WordedAnswer {
   return {
     sentence: answerSentence(answer, t),
     parts,
-    short: answer.short && wordedShortTest(answer.short, t),
-    bugs: wordedBugs(answer, t),
+    short: answer.short && formatShortTest(answer.short, t),
+    bugs: formatBugs(answer, t),
     verdicts: answer.verdicts.map((verdict) => formatFixVerdict(verdict, t)),
     warnings: [
       ...(answer.short === null ? [] : shortTestWarnings(answer.short, t)),
       ...answer.notes,
     ],
     summary: summaryOf(answer, t),
-    limits: wordedLimits(answer, t),
+    limits: formatLimitations(answer, t),
     last: lastText(answer, t),
   };
 }
@@ -77,7 +81,7 @@ function summaryOf({ parts, short, unjudged }: LabAnswer, t: Translate): string 
   ];
   return [
     ...(parts.length > 0 ? [t("The course's tests: {0}.", ofCourse.join("; "))] : []),
-    ...(short === null ? [] : [t("Short tests: {0}.", wordedShortTest(short, t).text)]),
+    ...(short === null ? [] : [t("Short tests: {0}.", formatShortTest(short, t).text)]),
     ...(unjudged.length > 0 ? [t("Some rules were not always checked.")] : []),
   ].join(" ");
 }

@@ -2,14 +2,14 @@ import type { PartAnswer, ShortAnswer } from "../../../rules/lab-check/index.ts"
 import type { Translate } from "../translate.ts";
 
 /** The row of our own short test, below the parts of the course. */
-export interface WordedShortTest {
+export interface FormattedShortTest {
   readonly name: string;
   readonly state: Extract<PartAnswer["state"], "holds" | "breaksRule" | "notTried">;
   readonly text: string;
   readonly about: string;
 }
 
-export function wordedShortTest(short: ShortAnswer, t: Translate): WordedShortTest {
+export function formatShortTest(short: ShortAnswer, t: Translate): FormattedShortTest {
   const { misfit, runs, failed, broken } = short;
   const isWrong = failed + broken > 0;
   return {

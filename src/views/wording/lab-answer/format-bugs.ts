@@ -23,11 +23,14 @@ import {
 } from "../harm-words.ts";
 import { joined } from "../joined.ts";
 import type { Translate } from "../translate.ts";
-import { wordedService, type WordedService } from "./worded-service.ts";
+import {
+  formatServiceDiagnosis,
+  type FormattedServiceDiagnosis,
+} from "./format-service-diagnosis.ts";
 
 type Bug = LabAnswer["bugs"][number];
 
-export interface WordedBug extends WordedService {
+export interface FormattedBug extends FormattedServiceDiagnosis {
   readonly key: string;
   /** Is the same for a problem that a recording shows in the same place. */
   readonly causeKey: string;
@@ -60,7 +63,7 @@ export interface WordedBug extends WordedService {
   readonly seed: string | null;
 }
 
-export function wordedBugs({ bugs }: LabAnswer, t: Translate): readonly WordedBug[] {
+export function formatBugs({ bugs }: LabAnswer, t: Translate): readonly FormattedBug[] {
   return bugs.map((bug) => {
     const { key, reach, cause, tests, failure, isNew } = bug;
     const [fact = "", ...reasons] = textsOf(bug, t);
@@ -84,7 +87,7 @@ export function wordedBugs({ bugs }: LabAnswer, t: Translate): readonly WordedBu
       earlier: earlierText(bug, t),
       tests,
       seed: failure.seed,
-      ...wordedService(bug, t),
+      ...formatServiceDiagnosis(bug, t),
     };
   });
 }

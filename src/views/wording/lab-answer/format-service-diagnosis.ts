@@ -5,7 +5,7 @@ import { serviceHeading, symptomTexts } from "../diagnosis-words.ts";
 import type { Translate } from "../translate.ts";
 
 /** What the replay of a bug's run says in a lab on top of Raft. */
-export interface WordedService {
+export interface FormattedServiceDiagnosis {
   /** Whether to look at the Raft or at the service; empty in the Raft lab itself. */
   readonly whose: string;
   /** The calls that show the bug, each with its tries, and what was judged. */
@@ -16,7 +16,7 @@ export interface WordedService {
   } | null;
 }
 
-export function wordedService(bug: BugExample, t: Translate): WordedService {
+export function formatServiceDiagnosis(bug: BugExample, t: Translate): FormattedServiceDiagnosis {
   const service = serviceOfBug(bug);
   if (service === undefined) return { whose: "", calls: null };
   const { diagnosis } = bug.failure;

@@ -48,8 +48,8 @@ const electionSeeds = 4000;
  * printed.
  */
 const goalRest = 1;
-/** The goal for judging a history of 1,000 operations. If it is missed, this is only printed. */
-const goalJudgedMillis = 500;
+/** The goal for checking a history of 1,000 operations. If it is missed, this is only printed. */
+const goalCheckMillis = 500;
 /**
  * The goals for opening a saved run of 100,000 events, and for seeking in it. If one is missed,
  * this is only printed.
@@ -61,7 +61,7 @@ const recordingSizes = [165, 1650];
 /** The long recording may take this many times the memory of the short one. */
 const maxRecordingMemoryRatio = 1.5;
 /**
- * How many times slower a history of 10,000 operations may be judged than one of 1,000, for the
+ * How many times slower a history of 10,000 operations may be checked than one of 1,000, for the
  * same length of text.
  */
 const maxHistorySlowdown = 4;
@@ -244,15 +244,15 @@ async function liveElections(): Promise<void> {
 async function linearizability(): Promise<void> {
   console.log("milliseconds of CPU time to check the replies to ten clients for one key");
   const measured = measureLinearizability();
-  for (const { name, operations, millis, misjudged } of measured) {
+  for (const { name, operations, millis, wrongVerdicts } of measured) {
     tell(`linearizability_${name}_${operations}`, millis);
-    if (misjudged > 0) broken.push(`${name}: ${misjudged} of the histories were misjudged`);
+    if (wrongVerdicts > 0) broken.push(`${name}: ${wrongVerdicts} of the histories were misjudged`);
   }
   const [short, long] = historyLengths.map((length) => {
     return measured.filter(({ operations }) => operations === length);
   });
   for (const [i, { name, millis, characters }] of (short ?? []).entries()) {
-    if (millis > goalJudgedMillis) console.log(`MISSED: ${name}, goal ${goalJudgedMillis} ms`);
+    if (millis > goalCheckMillis) console.log(`MISSED: ${name}, goal ${goalCheckMillis} ms`);
     const other = long?.[i];
     const ratio =
       ((other?.millis ?? Number.NaN) / millis) * (characters / (other?.characters ?? 1));

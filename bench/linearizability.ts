@@ -1,11 +1,11 @@
 /**
- * Measures how long it takes to judge the history of ten clients that all use a single key.
+ * Measures how long it takes to check the history of ten clients that all use a single key.
  *
  * One key is the hardest case: with many keys, each has few operations. The histories come from a
  * single copy of the data, so they are right. Some of them get one more read that is certainly
- * stale, and the judge must find it.
+ * stale, and the checker must find it.
  */
-import { judgeHistory, type Operation } from "../src/rules/linearizability/index.ts";
+import { checkHistory, type Operation } from "../src/rules/linearizability/index.ts";
 import { encodeOperation } from "../tools/hunt/index.ts";
 import { useSingleCopy, type Load } from "../test/support/single-copy.ts";
 import { median } from "./median.ts";
@@ -20,7 +20,7 @@ export interface LinearizabilityFigure {
    */
   readonly characters: number;
   /** How many verdicts were wrong. */
-  readonly misjudged: number;
+  readonly wrongVerdicts: number;
 }
 
 interface Case extends Pick<Load, "ops" | "unknown" | "values"> {
@@ -49,7 +49,7 @@ const budget = { steps: 1_000_000 };
 export function measureLinearizability(): readonly LinearizabilityFigure[] {
   const measured = cases.flatMap((each) =>
     historyLengths.map((operations) => {
-      return { each, operations, times: [] as number[], characters: 0, misjudged: 0 };
+      return { each, operations, times: [] as number[], characters: 0, wrongVerdicts: 0 };
     }),
   );
   for (let round = 0; round <= rounds; round++) {
@@ -59,12 +59,12 @@ export function measureLinearizability(): readonly LinearizabilityFigure[] {
       const sound = useSingleCopy({ ...load, seed: round, clients: 10, keys: 1, operations });
       const history = isStale === true ? withStaleRead(sound) : sound;
       const start = process.cpuUsage();
-      const { kind } = judgeHistory(history, budget);
+      const { kind } = checkHistory(history, budget);
       const { user, system } = process.cpuUsage(start);
       // The first round does not count, because Node still compiles the code then.
       if (round > 0) figure.times.push((user + system) / 1000);
       else figure.characters = lengthOf(history);
-      if (kind !== (isStale === true ? "violation" : "linearizable")) figure.misjudged++;
+      if (kind !== (isStale === true ? "violation" : "linearizable")) figure.wrongVerdicts++;
     }
   }
   return measured.map(({ each: { name }, times, ...figure }) => {

@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- router [MINUTES]`: measures the router between real processes on the wire `udp`, while
- * every message is read and judged, and a `Run` keeps its past. Exits with code 1 if a goal is missed.
+ * every message is read and checked, and a `Run` keeps its past. Exits with code 1 if a goal is missed.
  */
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";

@@ -13,7 +13,7 @@ const rounds = 7;
 const seedsOfRound = 60;
 
 /**
- * Measures how fast storms are simulated, with clients and the judges of their answers. Rounds with
+ * Measures how fast storms are simulated, with clients and the checkers of their responses. Rounds with
  * and without checks take turns, and the medians count.
  */
 export function measureSimulation(): SimulationFigures {

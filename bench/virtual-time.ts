@@ -94,9 +94,9 @@ async function compare(solutions: readonly Solution[]): Promise<void> {
     for (const { name, outcomes, seconds: spent } of [search, ...beside]) {
       const ratio = (plain * outcomes.length) / spent;
       addToGroup(ratios, name, ratio);
-      const judged = outcomes.filter(({ isJudged }) => isJudged).length;
+      const checked = outcomes.filter(({ isJudged }) => isJudged).length;
       const failed = outcomes.filter(({ hasFailed }) => hasFailed).length;
-      const counts = `${outcomes.length} seeds in ${spent.toFixed(1)} s, ${judged} checked by the rules, ${failed} failed`;
+      const counts = `${outcomes.length} seeds in ${spent.toFixed(1)} s, ${checked} checked by the rules, ${failed} failed`;
       console.log(`  ${name.padEnd(14)}${ratio.toFixed(1).padStart(5)} times: ${counts}`);
     }
   }

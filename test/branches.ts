@@ -1,6 +1,6 @@
 /**
  * `npm run trial -- branches N [--moments M]`: runs N seeds. From M random moments of each run, a branch goes on
- * in another way, and every check judges the whole branch. The exit code is 1 if there is a finding.
+ * in another way, and every check runs over the whole branch. The exit code is 1 if there is a finding.
  */
 import { parseArgs } from "node:util";
 import { branchSeed } from "./support/branch.ts";

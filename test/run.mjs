@@ -15,14 +15,14 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { bootstrap } from "../tools/bootstrap.mjs";
 import { execute } from "./runner/execute.mjs";
-import { countsIn, failuresIn, judged } from "./runner/judge.mjs";
+import { countsIn, failuresIn, stageVerdict } from "./runner/stage-verdict.mjs";
 import { obstacleTo, programNames, programOf } from "./runner/needs.mjs";
 import { schedule } from "./runner/schedule.mjs";
 import { chosenStages, notCovered, reports, setNamed } from "./runner/stages.mjs";
 import { summaryOf, timesFile } from "./runner/summary.mjs";
 
 /** @typedef {import("./runner/stages.mjs").Stage} Stage */
-/** @typedef {import("./runner/judge.mjs").Verdict} Verdict */
+/** @typedef {import("./runner/stage-verdict.mjs").Verdict} Verdict */
 
 const start = performance.now();
 /** @type {Map<string, import("./runner/summary.mjs").Outcome>} */
@@ -115,7 +115,7 @@ async function run(stage, node) {
   const code = await execute(stage, node);
   const text = existsSync(file) ? await readFile(file, "utf8") : "";
   failures.push(...failuresIn(text).map((failure) => `── failed in ${stage.name}\n${failure}`));
-  return judged(countsIn(text), code);
+  return stageVerdict(countsIn(text), code);
 }
 
 /** The seconds since the start, to a tenth. */

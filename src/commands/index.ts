@@ -56,8 +56,8 @@ export type {
   PickOptions,
   PickOrTypeOptions,
   TextAnswer,
-  TextJudgement,
   TextOptions,
+  TextValidation,
 } from "./host/questions.ts";
 export { announce } from "./lab/announce.ts";
 export type { CommandHandler, CommandParts } from "./lab/command.ts";

@@ -183,11 +183,11 @@ export class Driver {
     const isLeading = this.#node.state.role.kind === "leader";
     const isForgetful = ignores(this.#node.state, "repeated-once");
     const standing = { isLeading, isReady, isForgetful, now: this.#world.now() };
-    const judged = asked.map((each) => this.#repeats.judge(each, standing));
-    const requests = judged.map(({ request }) => request);
+    const decisions = asked.map((each) => this.#repeats.decide(each, standing));
+    const requests = decisions.map(({ request }) => request);
     this.#world.record({ kind: "requested", requests });
     this.#proposals.ask(requests);
-    for (const { request, answer, at } of judged) {
+    for (const { request, answer, at } of decisions) {
       if (at !== undefined) this.#proposals.accept([request], at.index, at.term);
       if (answer === undefined) continue;
       this.#proposals.forget([request]);

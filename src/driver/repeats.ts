@@ -94,7 +94,7 @@ export class Repeats {
    * leader checks the others. A leader that is still restoring a snapshot (`isReady` is false) does not know
    * the sessions yet, so it is busy.
    */
-  judge(
+  decide(
     { id, command, session }: Asked,
     { isLeading, isReady, isForgetful, now }: ReceiverState,
   ): RepeatDecision {

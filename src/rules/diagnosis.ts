@@ -27,14 +27,14 @@ export interface Diagnosis {
 /** Whose bug it is, and what has become of the requests that show it. */
 export interface ServiceDiagnosis {
   /**
-   * `partlyJudged`: no rule is surely broken, but some could not judge or gave a hint. `suspect`: the cause is a
+   * `partlyJudged`: no rule is surely broken, but some could not be checked or gave a hint. `suspect`: the cause is a
    * hint about Raft. `brokenToo`: a rule is broken, but the cause is in the service.
    */
   readonly raft: "held" | "partlyJudged" | "suspect" | "broken" | "brokenToo";
   /** What the clients saw, if the cause is something else. */
   readonly symptom?: string | undefined;
   readonly requests: readonly RequestStory[];
-  /** Sentences about the groups that have served the key, and about what the rules have judged. */
+  /** Sentences about the groups that have served the key, and about what the rules have checked. */
   readonly notes: readonly string[];
   /** Only in virtual time: where the wrong answer was given, and the number of that statement. */
   readonly answer?: { readonly statement: number; readonly place: SourcePlace } | undefined;

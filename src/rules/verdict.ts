@@ -18,7 +18,7 @@ export interface StatedReading<Name extends string = string> {
  */
 export type ReadingStrength = "given" | "confirmed" | "guessed" | "missing";
 
-/** Why a rule has not judged. */
+/** Why a rule was not checked. */
 export type Hindrance = Pick<StatedReading, "text" | "advice" | "about"> & {
   /** Set if it holds only from a restart on. */
   readonly since?: "restart";
@@ -31,7 +31,7 @@ export type Ruling =
   | { readonly kind: "notJudged"; readonly hindrance: Hindrance };
 
 /**
- * `readings` are those that the rule needs. `unread` is what could not be read in the span that it judges, and
+ * `readings` are those that the rule needs. `unread` is what could not be read in the span that it checks, and
  * may excuse what it has seen.
  */
 export function decide(readings: readonly StatedReading[], unread: readonly Hindrance[]): Ruling {

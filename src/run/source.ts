@@ -16,7 +16,7 @@ export interface RunSource<Result = void> {
   readonly members?: readonly Member[];
   /** Missing if the user can only watch. */
   readonly control?: Control;
-  /** True if the source judges its events itself. Otherwise the checks run over them. */
+  /** True if the source checks its events itself. Otherwise the checks run over them. */
   readonly bringsFindings?: boolean;
   /**
    * Resolves when the run has ended. `signal` ends a run that would go on for ever; any other source then
@@ -39,7 +39,7 @@ export interface Description {
   readonly recorded: Recorded;
   /** The only actions that the control takes. If missing, it takes all. */
   readonly offered?: readonly Action["kind"][];
-  /** Sentences about what could not be read or judged. Without them, no finding would look like no fault. */
+  /** Sentences about what could not be read or checked. Without them, no finding would look like no fault. */
   readonly missing?: readonly string[];
   /** The result of an ended run of a student's own nodes. It includes `missing`, and is not saved. */
   readonly summary?: OwnNodesSummary;

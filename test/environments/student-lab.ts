@@ -8,7 +8,7 @@ import { NodeOutput } from "../../src/run/node-output/index.ts";
 import { openLiveSource, type LiveCluster } from "../../src/sources/live/index.ts";
 import { StoryKeeper } from "../../src/sources/saved/index.ts";
 import { checklistOf, needsSecondLook } from "../../src/teaching/checklist/index.ts";
-import { judgeLab, type LabPlaces } from "../../src/teaching/checklist/node/index.ts";
+import { checkLabProgress, type LabPlaces } from "../../src/teaching/checklist/node/index.ts";
 import type { ClusterView, TraceEvent } from "../../src/trace/index.ts";
 import { createTranslator } from "../../src/views/wording/index.ts";
 
@@ -163,7 +163,7 @@ export class StudentLab {
     const cluster = running ? clusterNow(running.watch.view, running.words.nameOf) : "none";
     try {
       await Promise.all([this.cluster?.settled(), this.#started?.keeper.keep()]);
-      const progress = await judgeLab(this.places);
+      const progress = await checkLabProgress(this.places);
       if (this.truth !== truth || this.#isBusy) return;
       if (this.#refresher.isAsked && needsSecondLook(progress, false)) return;
       const { items } = checklistOf(

@@ -23,7 +23,7 @@ export interface DisguiseVerdict {
  * The logs answer only for their own time and terms: from their first line to their last one, and from their
  * lowest term to their highest one.
  */
-export function judgeDisguise(logs: DisguisedLogs): DisguiseVerdict {
+export function checkDisguise(logs: DisguisedLogs): DisguiseVerdict {
   const folder = new LabFolder();
   for (const [file, lines] of logs.files) folder.set(file, textOfLines(lines), "labLog");
   const accounts = folder.accounts();

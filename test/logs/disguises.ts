@@ -8,7 +8,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { judgeDisguise } from "./disguise-oracle.ts";
+import { checkDisguise } from "./disguise-oracle.ts";
 import { disguisedLogs, textOfLines } from "./disguise.ts";
 
 const { values, positionals } = parseArgs({
@@ -26,7 +26,7 @@ const whole = { all: 0, withGap: 0 };
 const kinds = new Map<string, number>();
 for (let seed = first; seed < first + count; seed++) {
   const logs = disguisedLogs(seed);
-  const { falsehoods, answer } = judgeDisguise(logs);
+  const { falsehoods, answer } = checkDisguise(logs);
   answers[falsehoods.length > 0 ? "false" : answer]++;
   if (logs.harm === "whole") whole.all++;
   if (logs.harm === "whole" && answer === "gap") whole.withGap++;

@@ -1,7 +1,7 @@
 import { checkFound } from "../../src/hosts/cli/check/check-folder.ts";
 import { textReport } from "../../src/hosts/cli/check/check-report.ts";
 import type { LabFolder } from "../../src/sources/files/index.ts";
-import { defaultTask, judgeEvidence } from "../../src/teaching/marking/index.ts";
+import { checkSubmission, defaultTask } from "../../src/teaching/marking/index.ts";
 import { contradictionsSection } from "../../src/teaching/report/report-of-files.ts";
 import { inEnglish } from "../../src/views/wording/sentences/index.ts";
 
@@ -29,7 +29,7 @@ function firstOfReport(lab: LabFolder): string | undefined {
 
 /** The reason for lost points of `agree` or `rules`, or else the first problem that costs none. */
 function firstOfMarks(lab: LabFolder): string | undefined {
-  const { requirements, uncounted } = judgeEvidence({ lab, folder: "", run: null }, defaultTask);
+  const { requirements, uncounted } = checkSubmission({ lab, folder: "", run: null }, defaultTask);
   const { place } =
     requirements.find(
       ({ id, verdict }) => (id === "agree" || id === "rules") && verdict === "missed",

@@ -19,8 +19,8 @@ import {
   correctFoldersIn,
   isAtChange,
   problemsOf,
-} from "./judge-change.ts";
-import { toldText } from "./judge-files.ts";
+} from "./check-change.ts";
+import { toldText } from "./check-files.ts";
 import type { Files } from "./written-cluster.ts";
 import { writeRun } from "./written-runs.ts";
 

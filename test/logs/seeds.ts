@@ -1,6 +1,6 @@
 /**
  * `npm run trial -- logs:seeds [N] [--seed S] [--json FILE]`: writes the files of the nodes in N simulated runs,
- * and the log language judges them.
+ * and the log language checks them.
  *
  * All nodes are correct, so the exit code is 1 if the files have an error or a warning at the end of a run,
  * or an error in the middle of it. In the middle, a warning is right, because logs may still differ. Files
@@ -11,14 +11,14 @@ import { parseArgs } from "node:util";
 import { figuresLine } from "../../tools/hunt/figures.ts";
 import type { TokenKind } from "../../src/sources/text/index.ts";
 import {
+  checkFiles,
   codeOf,
   isAboveInformation,
-  judgeFiles,
   standingsIn,
   toldText,
   type Standing,
   type Told,
-} from "./judge-files.ts";
+} from "./check-files.ts";
 import type { Files } from "./written-cluster.ts";
 import { writeRun } from "./written-runs.ts";
 
@@ -35,23 +35,23 @@ const codes = { end: new Map(), middle: new Map(), torn: new Map() } satisfies R
 const standings = new Map<TokenKind, { entries: number; stayed: number }>();
 const folders = { end: 0, middle: 0, torn: 0 };
 let characters = 0;
-let judging = 0;
+let checking = 0;
 let wrong = 0;
 const shown = new Set<string>();
 
 for (let seed = first; seed < first + seeds; seed++) {
   const { end, middles, torn } = writeRun(seed);
   if (end === null) throw new Error(`seed ${seed} does not end`);
-  for (const told of judged("end", end))
+  for (const told of checked("end", end))
     if (isAboveInformation(told)) tell(seed, "at its end", told);
   for (const files of middles) {
     for (const standing of standingsIn(files, end)) tally(standing, seed);
-    for (const told of judged("middle", files)) {
+    for (const told of checked("middle", files)) {
       if (told.problem.severity === "error") tell(seed, "in the middle", told);
     }
   }
   for (const { file, files } of torn) {
-    for (const told of judged("torn", files)) {
+    for (const told of checked("torn", files)) {
       if (told.problem.severity === "error" && !isOfTearing(file, told)) {
         tell(seed, `with ${file} cut off`, told);
       }
@@ -72,7 +72,7 @@ const figures = {
   folders: folders.end + folders.middle + folders.torn,
   megabytes: (characters / 1e6).toFixed(1),
   wrong,
-  judgingSeconds: (judging / 1000).toFixed(1),
+  judgingSeconds: (checking / 1000).toFixed(1),
   seconds: ((performance.now() - started) / 1000).toFixed(1),
 };
 if (json !== undefined) {
@@ -82,12 +82,12 @@ if (json !== undefined) {
 console.log(figuresLine(figures));
 process.exitCode = wrong === 0 ? 0 : 1;
 
-function judged(moment: (typeof moments)[number], files: Files): readonly Told[] {
+function checked(moment: (typeof moments)[number], files: Files): readonly Told[] {
   folders[moment]++;
   for (const text of files.values()) characters += text.length;
   const begin = performance.now();
-  const told = judgeFiles(files);
-  judging += performance.now() - begin;
+  const told = checkFiles(files);
+  checking += performance.now() - begin;
   for (const each of told) {
     const counts: Map<string, number> = codes[moment];
     counts.set(codeOf(each), (counts.get(codeOf(each)) ?? 0) + 1);

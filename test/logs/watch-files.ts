@@ -6,7 +6,7 @@
  * Plays the scenarios first. Then runs at least `atLeast` seeds, and goes on until there is an error, but
  * runs at most LIMIT seeds. Prints one line of JSON: see Seen in sabotage.ts.
  */
-import { isAboveInformation, judgeFiles, type Told } from "./judge-files.ts";
+import { checkFiles, isAboveInformation, type Told } from "./check-files.ts";
 import { momentsOf, scenarioByHand } from "./scenarios-by-hand.ts";
 import type { Files } from "./written-cluster.ts";
 import { writeRun } from "./written-runs.ts";
@@ -32,7 +32,7 @@ while (seed < Number(limit) && (seed < atLeast || Object.keys(errors).length ===
 console.log(JSON.stringify({ errors, warnings, examples, seeds: seed }));
 
 /**
- * Judges the files after every event of a scenario. A scenario is short, and all of it is meant to be
+ * Checks the files after every event of a scenario. A scenario is short, and all of it is meant to be
  * looked at.
  */
 function play(name: string): void {
@@ -42,7 +42,7 @@ function play(name: string): void {
 }
 
 function take(files: Files, at: number, isEnd: boolean): void {
-  for (const told of judgeFiles(files)) {
+  for (const told of checkFiles(files)) {
     const { severity, code } = told.problem;
     if (severity === "error") errors[code] ??= note(told, at);
     else if (isEnd && isAboveInformation(told)) warnings[code] ??= note(told, at);

@@ -19,7 +19,7 @@ export interface Torn {
 }
 
 /**
- * How many moments of a run are judged: `times` at random times, `turns` right after an important event.
+ * How many moments of a run are checked: `times` at random times, `turns` right after an important event.
  */
 const times = 4;
 const turns = 8;
@@ -63,7 +63,7 @@ function run(seed: number, take: (event: TraceEvent) => void): boolean {
 }
 
 /**
- * Chooses the moments of a storm at which the files are judged. Half of the possible problems exist only
+ * Chooses the moments of a storm at which the files are checked. Half of the possible problems exist only
  * for a few milliseconds, while files change. Random times alone would miss them.
  */
 class Moments {
@@ -79,7 +79,7 @@ class Moments {
     );
   }
 
-  /** True if the files must be judged just before this event. */
+  /** True if the files must be checked just before this event. */
   isBefore({ kind, time }: TraceEvent): boolean {
     const [next] = this.#times;
     const isTime = next !== undefined && time >= next;

@@ -25,7 +25,7 @@ export interface Student {
   readonly name: string;
   /** The files of the folder by path, or the bytes of the zip. */
   readonly content: Buffer | ReadonlyMap<string, string | Buffer>;
-  /** The requirements that are not met, or the reason why nothing can be judged. Empty for full marks. */
+  /** The requirements that are not met, or the reason why nothing can be checked. Empty for full marks. */
   readonly wrong: readonly string[] | RegExp;
 }
 

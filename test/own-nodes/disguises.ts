@@ -1,7 +1,7 @@
 /**
  * `npm run trial -- own-nodes:disguises N` reads a correct Raft and one with a bug in each of N disguises, on two
  * wires. The exit code is 1 if the correct one gets an error. `--first SEED` begins at another seed, and `--gaps`
- * says why a disguise was not judged.
+ * says why a disguise was not checked.
  */
 import { parseArgs } from "node:util";
 import { Disguise } from "../support/disguise.ts";
@@ -15,7 +15,7 @@ const { positionals, values } = parseArgs({
 const [first, count] = [Number(values.first), Number(positionals[0] ?? 200)];
 
 for (const wire of disguisedWires) {
-  const total = { errors: 0, hints: 0, unjudged: 0, seen: 0, proved: 0 };
+  const total = { errors: 0, hints: 0, unchecked: 0, seen: 0, proved: 0 };
   for (let seed = first; seed < first + count; seed++) {
     const disguise = new Disguise(seed);
     const t = (text: string) => console.log(`${wire}, ${disguise.toString()}: ${text}`);
@@ -30,12 +30,12 @@ for (const wire of disguisedWires) {
     if (values.gaps === true && !isSeen && found.gaps.length === 0) t(`misses ${bug}`);
     total.errors += Number(errors.length > 0);
     total.hints += Number(hints.length > 0);
-    total.unjudged += Number(gaps.length > 0);
+    total.unchecked += Number(gaps.length > 0);
     total.seen += Number(isSeen);
     total.proved += Number(isProved);
   }
   console.log(
-    `${count} disguises of ${wire}. Correct Raft: ${total.errors} with an error, ${total.hints} with a hint, ${total.unjudged} not checked in full. Planted bug: ${total.seen} seen, ${total.proved} as an error.`,
+    `${count} disguises of ${wire}. Correct Raft: ${total.errors} with an error, ${total.hints} with a hint, ${total.unchecked} not checked in full. Planted bug: ${total.seen} seen, ${total.proved} as an error.`,
   );
   if (total.errors > 0) process.exitCode = 1;
 }

@@ -7,7 +7,7 @@ import { runNodes, setupOf, type Ended } from "./running-nodes.ts";
 import { grpcClient, smallRaft, testedWires } from "./small-rafts.ts";
 import { runStandardSeries } from "./standard-series.ts";
 
-/** No finding counts only if the rules had something to judge. */
+/** No finding counts only if the rules had something to check. */
 function assertReadAndRight({ events, findings, messages, warnings }: Ended): void {
   assert.deepEqual(
     findings.map(({ code, text }) => `${code}: ${text}`),

@@ -24,7 +24,7 @@ export async function faultsOf(page: Page, theme: string): Promise<readonly stri
   return violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`);
 }
 
-/** The faults of a page together with its frames. With `isColourOnly`, only the contrast of texts is judged. */
+/** The faults of a page together with its frames. With `isColourOnly`, only the contrast of texts is checked. */
 export async function faultsAcrossFrames(
   page: Page,
   isColourOnly: boolean,

@@ -33,7 +33,7 @@ after(async () => {
   await rm(root, { recursive: true, force: true });
 });
 
-/** The codes of the findings, and what the result says that it could not judge. */
+/** The codes of the findings, and what the result says that it could not check. */
 async function record(style: string, run: string, broken = "") {
   const environment = { RAFT_STYLE: style, RAFT_BREAK: broken };
   const recorded = await recordTests({ folder, run, go, environment }, builds);
@@ -59,7 +59,7 @@ describe("conventions", { concurrency: 3 }, () => {
     });
   }
 
-  test("a log with unused places has no finding, and the result says what was not judged", async () => {
+  test("a log with unused places has no finding, and the result says what was not checked", async () => {
     const { findings, missing } = await record("allocated-log", agreeing);
     assert.equal(findings, "");
     assert.match(missing, /^The saved log has 100 places/);

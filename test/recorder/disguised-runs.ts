@@ -83,8 +83,8 @@ export async function recordLabRuns(): Promise<{ right: LabRun[]; wrong: LabRun[
 }
 
 /**
- * `gaps` is empty only if all rules of safety have judged the whole run and could have given an error: none is
- * listed as not judged, no reading is left a guess, and no sentence says that a rule cannot judge.
+ * `gaps` is empty only if all rules of safety have checked the whole run and could have given an error: none is
+ * listed as not checked, no reading is left a guess, and no sentence says that a rule cannot be checked.
  */
 export function verdictOn(run: LabRun, disguise?: Disguise) {
   const findings: Finding[] = [];

@@ -29,15 +29,15 @@ const understood: readonly Partial<Ways>[] = [
 
 for (const ways of understood) {
   const disguise = new Disguise(0, ways);
-  test(`${disguise.toString()} is judged in full, and has a finding only if it has a bug`, () => {
+  test(`${disguise.toString()} is checked in full, and has a finding only if it has a bug`, () => {
     assert.deepEqual(verdictOn(runFor(0, right), disguise), { errors: [], hints: [], gaps: [] });
     const planted = wrong.find(({ bug }) => bug === "entries-are-saved") ?? assert.fail();
     assert.equal(verdictOn(planted, disguise).errors[0]?.code, planted.bug);
   });
 }
 
-test("a correct Raft gets no error in any disguise, and many are judged in full", () => {
-  const judged = seeds.filter((seed) => {
+test("a correct Raft gets no error in any disguise, and many are checked in full", () => {
+  const checked = seeds.filter((seed) => {
     const disguise = new Disguise(seed);
     const { errors, gaps } = verdictOn(runFor(seed, right), disguise);
     assert.deepEqual(
@@ -47,7 +47,7 @@ test("a correct Raft gets no error in any disguise, and many are judged in full"
     );
     return gaps.length === 0;
   });
-  assert(judged.length > 0.6 * seeds.length, `only ${judged.length} are judged`);
+  assert(checked.length > 0.6 * seeds.length, `only ${checked.length} are judged`);
 });
 
 // A few seeds say little about a share. So these bounds are loose, and the long series measures the goals.

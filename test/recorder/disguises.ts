@@ -1,7 +1,7 @@
 /**
  * `npm run trial -- recorder:disguises N` reads a correct Raft and one with a bug in each of N disguises. The exit code
  * is 1 if the correct one gets an error. `--first SEED` begins at another seed, and `--gaps` says why a disguise
- * was not judged.
+ * was not checked.
  */
 import { parseArgs } from "node:util";
 import { Disguise } from "../support/disguise.ts";

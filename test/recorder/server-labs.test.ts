@@ -45,7 +45,7 @@ after(async () => {
 
 const eventsOf = ({ history }: typeof plain) => history.events(0, history.count);
 
-test("a seed gives one run, and the rules judge each group", async () => {
+test("a seed gives one run, and the rules check each group", async () => {
   assert.deepEqual([plain.exitCode, plain.findings], [0, []]);
   assert.match(plain.missing.join(), /These groups were checked: 1, 2\./);
   assert.deepEqual(eventsOf(await recordedSeed(launch, builds)), eventsOf(plain));

@@ -103,7 +103,7 @@ test("entries that are not saved are found, although clients repeat their comman
   );
 });
 
-test("a saved log that cannot be read is said not to be judged", async () => {
+test("a saved log that cannot be read is said not to be checked", async () => {
   const { findings, coverage } = await record(undefined, "saves-in-its-own-way", "TestPut");
   assert.deepEqual(findings, []);
   const reasons = coverage.unjudged.map(({ text }) => text);

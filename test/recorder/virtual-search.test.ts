@@ -157,7 +157,7 @@ const seedsOfTests = {
   Snapshot: 10,
 };
 
-test("the right Raft passes the seeds of each test, and the rules judge them all", async () => {
+test("the right Raft passes the seeds of each test, and the rules check them all", async () => {
   for (const [name, seeds] of Object.entries(seedsOfTests)) {
     const { recorded, virtual } = await ran(name, "", searchOf(drawn(seeds)));
     assert.deepEqual([virtual.seed, recorded.exitCode, recorded.missing], [null, 0, []]);

@@ -1,4 +1,4 @@
-/** A pattern that may stay, though the tool finds a fault in it or cannot judge it. */
+/** A pattern that may stay, though the tool finds a fault in it or cannot check it. */
 export interface Allowed {
   /** The path of the file from the root of the project. */
   readonly file: string;

@@ -1,17 +1,17 @@
 /**
- * `npm run trial -- regexes`: a tool judges every regular expression of ours. It searches for texts that would
+ * `npm run trial -- regexes`: a tool checks every regular expression of ours. It searches for texts that would
  * make the expression run for ever.
  *
- * The exit code is 1 if an expression is unsafe, or cannot be read or judged, and `allowed.ts` does not
+ * The exit code is 1 if an expression is unsafe, or cannot be read or checked, and `allowed.ts` does not
  * list it. It is also 1 if `allowed.ts` lists an expression without need.
  *
- * It passes over the expressions that `judged.txt` lists as safe, unless it gets `--all`. With `UPDATE=1` it
+ * It passes over the expressions that `known-safe.txt` lists as safe, unless it gets `--all`. With `UPDATE=1` it
  * writes that list anew.
  */
 import { parseArgs } from "node:util";
 import { allowed } from "./allowed.ts";
-import { judge } from "./judge.ts";
-import { markOf, readJudged, writeJudged } from "./judged.ts";
+import { checkPattern } from "./check-pattern.ts";
+import { markOf, readSafeHashes, writeSafeHashes } from "./known-safe.ts";
 import { ourPatterns } from "./ours.ts";
 import type { Pattern } from "./pattern.ts";
 
@@ -22,14 +22,14 @@ const faults = unreadable.map((where) => `${where}: what it is made of cannot be
 const needed = new Set<string>();
 const safe = new Set<string>();
 
-// The same pattern may stand in several places, but is judged only once.
+// The same pattern may stand in several places, but is checked only once.
 const bySource = new Map<string, Pattern[]>();
 for (const pattern of patterns) {
   const mark = markOf(pattern);
   bySource.set(mark, [...(bySource.get(mark) ?? []), pattern]);
 }
-const judged = values.all ? new Set() : await readJudged();
-for (const mark of bySource.keys()) if (judged.has(mark)) safe.add(mark);
+const knownSafe = values.all ? new Set() : await readSafeHashes();
+for (const mark of bySource.keys()) if (knownSafe.has(mark)) safe.add(mark);
 const listed = safe.size;
 const queue = [...bySource].filter(([mark]) => !safe.has(mark)).map(([, same]) => same);
 await Promise.all(
@@ -42,7 +42,7 @@ for (const { file, source } of allowed) {
     faults.push(`${file}: /${source}/ needs no exception any more`);
 }
 
-if (process.env["UPDATE"] === "1") await writeJudged(safe);
+if (process.env["UPDATE"] === "1") await writeSafeHashes(safe);
 console.log(faults.map((fault) => `${fault}\n`).join(""));
 console.log(
   `patterns=${bySource.size} safe=${safe.size} judged-before=${listed} allowed=${needed.size} faults=${faults.length}`,
@@ -52,15 +52,15 @@ process.exitCode = faults.length === 0 && patterns.length > 0 ? 0 : 1;
 async function look(same: readonly Pattern[]): Promise<void> {
   const [first] = same;
   if (first === undefined) return;
-  const judgement = await judge(first);
-  if (judgement.kind === "safe") {
+  const verdict = await checkPattern(first);
+  if (verdict.kind === "safe") {
     safe.add(markOf(first));
     return;
   }
   const what =
-    judgement.kind === "unknown"
-      ? `cannot be checked (${judgement.why})`
-      : `${judgement.complexity}, with ${judgement.attack}`;
+    verdict.kind === "unknown"
+      ? `cannot be checked (${verdict.why})`
+      : `${verdict.complexity}, with ${verdict.attack}`;
   for (const { where, source } of same) {
     const file = where.split(/[: ]/, 1)[0] ?? where;
     const leave = allowed.find((each) => each.file === file && each.source === source);

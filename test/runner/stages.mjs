@@ -67,7 +67,7 @@ const forTest = [
   seeds("seeds", 150),
 
   build,
-  // The tool that judges the expressions has a time limit.
+  // The tool that checks the expressions has a time limit.
   { name: "regexes", kind: "timed", parameters: ["test/regexes/check-regexes.ts"] },
   // These tests spend much of their time waiting, so many run at once.
   nodeTests("unit:runtime", "timed", ["--test-concurrency=6", ...unit.runtime]),

@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { reports } from "./stages.mjs";
 
 /**
- * @typedef {import("./judge.mjs").Verdict & { name: string, began: number, seconds: number }} Outcome
+ * @typedef {import("./stage-verdict.mjs").Verdict & { name: string, began: number, seconds: number }} Outcome
  *   `began` is in seconds since the start of the whole run
  *
  * @typedef {object} WholeRun

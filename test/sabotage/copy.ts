@@ -77,7 +77,7 @@ export class Copy {
   /**
    * Runs one unit test in the copy. Its name is a sentence: `true` if the test passes, `false` if it fails.
    */
-  async judge(file: string, name: string): Promise<"true" | "false" | "not there"> {
+  async runTest(file: string, name: string): Promise<"true" | "false" | "not there"> {
     const pattern = `^${name.replace(/[.*+?^${}()|[\]\\]/g, "\\$&")}$`;
     const options = ["--test", "--test-reporter=tap", `--test-name-pattern=${pattern}`];
     const { printed } = await this.#node([...options, join("test/unit", file)]);
@@ -88,8 +88,8 @@ export class Copy {
   }
 
   /** Whether a scenario of scenarios/ passes in the copy. */
-  judgeFile(name: string): Promise<"true" | "false" | "not there"> {
-    return this.judge(scenarioTests, `the scenario ${name}.raft passes`);
+  runScenarioFile(name: string): Promise<"true" | "false" | "not there"> {
+    return this.runTest(scenarioTests, `the scenario ${name}.raft passes`);
   }
 
   /** Runs a program of the copy, and answers what it prints. Throws if the exit code is not 0. */

@@ -69,11 +69,11 @@ async function runControl(): Promise<readonly string[]> {
     return Object.entries(first).map(([check, seed]) => `seed ${seed}: ${check}`);
   };
   const sentence = async (file: string, name: string): Promise<readonly string[]> => {
-    const answer = await copy.judge(file, name);
+    const answer = await copy.runTest(file, name);
     return answer === "true" ? [] : [`"${name}" is ${answer}`];
   };
   const file = async (name: string): Promise<readonly string[]> => {
-    const answer = await copy.judgeFile(name);
+    const answer = await copy.runScenarioFile(name);
     return answer === "true" ? [] : [`that ${name}.raft passes is ${answer}`];
   };
   const tasks = [
@@ -112,7 +112,7 @@ async function runBug(bug: Bug): Promise<readonly Outcome[]> {
 type Result = Pick<Outcome, "caught" | "note">;
 
 /**
- * Runs one test on the bug. If the bug breaks the program before the test can judge it, the bug counts as
+ * Runs one test on the bug. If the bug breaks the program before the test can check it, the bug counts as
  * missed.
  */
 async function attempt(copy: Copy, bug: Bug, catcher: Catcher, plant: boolean): Promise<Result> {
@@ -131,11 +131,11 @@ async function lookFor(copy: Copy, catcher: Catcher): Promise<Result> {
       return resultOf(watched, catcher.check, `by seed ${watched.seeds}`);
     }
     case "file": {
-      const answer = await copy.judgeFile(catcher.name);
+      const answer = await copy.runScenarioFile(catcher.name);
       return { caught: answer === "false", note: `that it passes is ${answer}` };
     }
     case "sentence": {
-      const answer = await copy.judge(catcher.file, catcher.name);
+      const answer = await copy.runTest(catcher.file, catcher.name);
       return { caught: answer === "false", note: `the sentence is ${answer}` };
     }
     default:

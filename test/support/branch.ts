@@ -31,7 +31,7 @@ export interface Source {
 }
 
 /**
- * Runs a seed. From some of its moments, branches go on in other ways, and the checks judge each branch
+ * Runs a seed. From some of its moments, branches go on in other ways, and the checks run over each branch
  * together with its past.
  */
 export function branchSeed(seed: number, moments: number): Branches {
@@ -85,7 +85,7 @@ class Branch {
     const past = pastOf(history, at, { members, known: [...first, ...newcomers] });
     this.#simulator = new Simulator(recipeFrom(past, { ...options, seed: chance.seed() }).options);
     this.#next = at;
-    for (const event of before) this.#judge(event);
+    for (const event of before) this.#check(event);
     this.#simulator.subscribe((event) => this.#take(event));
   }
 
@@ -135,7 +135,7 @@ class Branch {
   #take(event: TraceEvent): void {
     if (event.seq !== this.#next) this.#failure ??= `event ${event.seq} came after ${this.#next}`;
     this.#next = event.seq + 1;
-    this.#judge(event);
+    this.#check(event);
     if (event.kind === "answered" && event.answer.kind === "committed") this.#hasCommitted = true;
     if (event.kind === "failed") {
       const { failure } = event;
@@ -143,7 +143,7 @@ class Branch {
     }
   }
 
-  #judge(event: TraceEvent): void {
+  #check(event: TraceEvent): void {
     const sent = event.kind === "sent" ? event.id : event.kind === "duplicated" ? event.copy : null;
     if (sent !== null) {
       if (this.#messages.has(sent)) this.#failure ??= `there are two messages ${sent}`;

@@ -18,8 +18,8 @@ export const disguisedWires = ["messages", "calls"] as const;
 type DisguisedWire = (typeof disguisedWires)[number];
 
 /**
- * `gaps` is empty only if all rules of safety have judged the whole run and could have given an error: none is
- * listed as not judged, and no reading is left a guess.
+ * `gaps` is empty only if all rules of safety have checked the whole run and could have given an error: none is
+ * listed as not checked, and no assumption is left a guess.
  */
 export function verdictOnTalk(steps: readonly CallStep[], wire: DisguisedWire, disguise: Disguise) {
   const talk = new Talk();

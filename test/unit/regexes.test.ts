@@ -3,14 +3,14 @@ import { test } from "node:test";
 import { createVirtualFileSystem } from "typescript/unstable/fs";
 import { allowed } from "../regexes/allowed.ts";
 import { jsonKindOf, jsonPatterns } from "../regexes/json-patterns.ts";
-import { judge } from "../regexes/judge.ts";
+import { checkPattern } from "../regexes/check-pattern.ts";
 import { asJavaScript } from "../regexes/oniguruma.ts";
 import { ourPatterns } from "../regexes/ours.ts";
 import type { Pattern } from "../regexes/pattern.ts";
 import { sourcePatterns } from "../regexes/source-patterns.ts";
 import { longTest } from "../support/long-test.ts";
 
-// `npm run trial -- regexes` judges every regular expression. These tests make sure that it really
+// `npm run trial -- regexes` checks every regular expression. These tests make sure that it really
 // finds bad ones.
 
 const planted = String.raw`(\w+\s?)*$`;
@@ -120,25 +120,25 @@ test("what a grammar may say that JavaScript says otherwise is translated", () =
   assert.equal(asJavaScript("\\\\G"), "\\\\G");
 });
 
-test("what only Oniguruma has is not judged as if it were something else", async () => {
+test("what only Oniguruma has is not checked as if it were something else", async () => {
   const sources = ["a++", "[^x]*+y", "a{2}+", "(?>a)", "(?i)a", "(?i:a)", "[[:alpha:]]", "[a&&b]"];
   for (const source of [...sources, "(a)\\1", "\\R", "\\x{41}", "(?#a)"]) {
     assert.equal(asJavaScript(source), undefined, source);
   }
-  assert.equal((await judge(pattern("a++", "Oniguruma"))).kind, "unknown");
+  assert.equal((await checkPattern(pattern("a++", "Oniguruma"))).kind, "unknown");
 });
 
 test("the tool tells what would run for ever from what does not", async () => {
   for (const engine of ["JavaScript", "Oniguruma"] as const) {
-    const judgement = await judge(pattern(planted, engine));
-    assert(judgement.kind === "vulnerable" && judgement.complexity === "exponential");
-    assert.equal((await judge(pattern("^(?:\\w+ )?$", engine))).kind, "safe");
+    const verdict = await checkPattern(pattern(planted, engine));
+    assert(verdict.kind === "vulnerable" && verdict.complexity === "exponential");
+    assert.equal((await checkPattern(pattern("^(?:\\w+ )?$", engine))).kind, "safe");
   }
 });
 
 test("what takes the square of the length is found, too", async () => {
-  const judgement = await judge(pattern('"(?:[^"\\\\]|\\\\.)*"'));
-  assert(judgement.kind === "vulnerable" && judgement.complexity.startsWith("2nd degree"));
+  const verdict = await checkPattern(pattern('"(?:[^"\\\\]|\\\\.)*"'));
+  assert(verdict.kind === "vulnerable" && verdict.complexity.startsWith("2nd degree"));
 });
 
 test("whatever has leave to stay says why", () => {

@@ -2,7 +2,7 @@ import { memberTextsOf, membersOfState, StateMachine } from "../../src/cluster/i
 import { slice, type NodeId, type Persistent } from "../../src/raft/index.ts";
 import type { ActionId, Answer, ClientRequest, TraceEvent } from "../../src/trace/index.ts";
 import {
-  judgeHistory,
+  checkHistory,
   type HistoryVerdict,
   type Operation,
 } from "../../src/rules/linearizability/index.ts";
@@ -130,7 +130,7 @@ export class ClientHistory {
 
   #get(client: string, { name, call }: Read, { value }: ReadAnswer, ret: number): void {
     const all = name === null ? membersOfState(value ?? "") : undefined;
-    // The answer may also have names that nobody has set. These are wrong, so they must be judged,
+    // The response may also have names that nobody has set. These are wrong, so they must be checked,
     // too.
     const names = name === null ? new Set([...this.#names, ...(all?.keys() ?? [])]) : [name];
     for (const key of names) {
@@ -157,7 +157,7 @@ export class ClientHistory {
 /** The maximum number of search steps for one name. The clients of a usual seed need a few hundred. */
 const steps = 100_000;
 
-/** Judges whether a single copy of the data could have given the clients the same answers. */
-export function judgeClients(history: ClientHistory): HistoryVerdict {
-  return judgeHistory(history.operations(), { steps });
+/** Checks whether a single copy of the data could have given the clients the same responses. */
+export function checkClientHistory(history: ClientHistory): HistoryVerdict {
+  return checkHistory(history.operations(), { steps });
 }

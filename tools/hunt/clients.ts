@@ -3,8 +3,8 @@ import type { LogIndex, NodeId } from "../../src/raft/index.ts";
 import type { Chance, Simulator } from "../../src/sources/simulator/index.ts";
 import type { ActionId, TraceEvent } from "../../src/trace/index.ts";
 import type { Operation } from "../../src/rules/linearizability/index.ts";
-import { ClientHistory, judgeClients } from "./client-history.ts";
-import { ReadJudge } from "./read-judge.ts";
+import { checkClientHistory, ClientHistory } from "./client-history.ts";
+import { ReadChecker } from "./read-checker.ts";
 import { StormClients } from "./storm-clients.ts";
 
 export interface ClientsOptions {
@@ -18,14 +18,14 @@ export interface ClientsOptions {
  */
 const calmReads = { times: 5, millis: 400 };
 
-/** The clients of a cluster. Sends their commands and reads, and judges the answers. */
+/** The clients of a cluster. Sends their commands and reads, and checks the responses. */
 export class Clients {
   readonly #simulator: Simulator;
   readonly #chance: Chance;
   readonly #act: (action: Action) => ActionId;
   /** Repeats each command until it is committed. Null if the clients of this run ask only once. */
   readonly #patient: StormClients | null;
-  readonly #reads = new ReadJudge();
+  readonly #reads = new ReadChecker();
   readonly #history = new ClientHistory();
   /** The command of each action. */
   readonly #commands = new Map<ActionId, string>();
@@ -50,12 +50,12 @@ export class Clients {
   }
 
   /** The wrong answers to clients. `isJudged` is false if the search for them took too long. */
-  judge(): { readonly failures: readonly string[]; readonly isJudged: boolean } {
-    const verdict = judgeClients(this.#history);
+  check(): { readonly failures: readonly string[]; readonly isChecked: boolean } {
+    const verdict = checkClientHistory(this.#history);
     const wrong = verdict.kind === "violation" ? [`linearizability: ${verdict.text}`] : [];
     return {
       failures: [...this.#reads.failures, ...wrong],
-      isJudged: verdict.kind !== "unknown",
+      isChecked: verdict.kind !== "unknown",
     };
   }
 

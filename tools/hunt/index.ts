@@ -1,4 +1,4 @@
-export { ClientHistory, judgeClients } from "./client-history.ts";
+export { checkClientHistory, ClientHistory } from "./client-history.ts";
 export { drawClimate, profiles, type Climate, type Profile, type Storm } from "./climate.ts";
 export { FaultCounter, faultNames, noFaults, type FaultCounts } from "./fault-counts.ts";
 export { figuresLine, type Figures } from "./figures.ts";

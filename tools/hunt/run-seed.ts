@@ -29,7 +29,7 @@ export interface SeedReport {
   readonly findings: readonly Finding[];
   /** What the cluster failed to do after the storm, and the wrong answers to clients. */
   readonly failures: readonly string[];
-  /** 1 if it takes too long to judge whether the clients' history is linearizable; otherwise 0. */
+  /** 1 if it takes too long to check whether the clients' history is linearizable; otherwise 0. */
   readonly unknown: number;
   readonly history: readonly Operation[];
 }
@@ -45,7 +45,7 @@ export interface SeedOptions {
   readonly isFixed?: boolean;
   /** The rules that all nodes ignore. */
   readonly ignoring?: readonly RuleId[];
-  /** The checks that judge the run; all checks if left out. */
+  /** The checks to run; all checks if left out. */
   readonly checks?: readonly Check[];
 }
 
@@ -143,7 +143,7 @@ class Run {
     for (const node of members) this.#act({ kind: "compact", node });
     simulator.runUntil(simulator.now + 1000);
     if (!this.#isSettled()) this.#failures.push("no agreement in fair weather");
-    for (const id of this.#troubles.partOfIt()) this.#judge(id);
+    for (const id of this.#troubles.partOfIt()) this.#check(id);
   }
 
   #comeToRest(begin: Millis): void {
@@ -170,7 +170,7 @@ class Run {
   }
 
   report(): SeedReport {
-    const { failures, isJudged } = this.#clients.judge();
+    const { failures, isChecked } = this.#clients.check();
     return {
       seed: this.#seed,
       size: this.#simulator.members.length,
@@ -179,7 +179,7 @@ class Run {
       partitions: this.#troubles.partitions,
       findings: this.#checker.findings,
       failures: [...this.#failures, ...failures],
-      unknown: isJudged ? 0 : 1,
+      unknown: isChecked ? 0 : 1,
       history: this.#clients.operations(),
     };
   }
@@ -197,14 +197,14 @@ class Run {
     return index !== undefined && states.every((state) => (state?.commitIndex ?? 0) >= index);
   }
 
-  #judge(id: NodeId): void {
+  #check(id: NodeId): void {
     const state = this.#simulator.stateOf(id);
     if (state === undefined) {
       this.#failures.push(`${id} is down after everything was mended`);
       return;
     }
     for (const [command, index] of this.#clients.acknowledged) {
-      // A snapshot has replaced this entry. The checks judge whether the snapshot is right.
+      // A snapshot has replaced this entry. The checks decide whether the snapshot is right.
       if (index <= state.log.start) continue;
       const entry = index <= lastIndex(state.log) ? entryAt(state.log, index) : undefined;
       if (entry?.kind !== "command" || entry.command !== command) {

@@ -3,7 +3,7 @@
  * [--json FILE]`: runs N seeds, from S on, of one profile or of each.
  *
  * Prints how often each fault happened, and every finding with the command that repeats it. Exits
- * with code 1 if there was a finding, if a history could not be judged, or if a fault never
+ * with code 1 if there was a finding, if a history could not be checked, or if a fault never
  * happened in many seeds: the checks were then not tested against that fault.
  *
  * Writes the trace and the clients' history of each seed into FOLDER, where other checkers can read

@@ -8,7 +8,7 @@ export interface Totals {
   readonly events: number;
   readonly faults: FaultCounts;
   readonly partitions: Readonly<Record<Shape, number>>;
-  /** How many clients' histories could not be judged within the allowed steps. */
+  /** How many clients' histories could not be checked within the allowed steps. */
   readonly unknown: number;
   /** One text for each seed with problems, which says what was wrong. */
   readonly troubled: readonly string[];

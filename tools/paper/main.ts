@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { figuresLine, type Figures } from "../hunt/index.ts";
 import { allLines, measureFigure16 } from "./figure-16.ts";
-import { judge } from "./judge.ts";
+import { checkClaims } from "./check-claims.ts";
 import { longest, mean, median, type Series } from "./measure.ts";
 import { pageOf, type Report } from "./page.ts";
 import { pictureOf } from "./picture.ts";
@@ -33,7 +33,7 @@ for (const line of lines) {
 const report: Report = {
   series,
   figure,
-  judgements: judge(figure),
+  verdicts: checkClaims(figure),
   variations: measureVariations(series),
   jitter: measureJitter(series),
   longestOf200: measureLongest(series),
@@ -43,16 +43,16 @@ await mkdir(out, { recursive: true });
 await writeFile(join(out, pictureName), pictureOf(figure));
 await writeFile(join(out, "README.md"), pageOf(report, pictureName));
 
-const broken = report.judgements.filter(({ holds }) => !holds);
+const broken = report.verdicts.filter(({ holds }) => !holds);
 for (const { about, text, value, min, max } of broken) {
   console.log(`DOES NOT HOLD: ${about}: ${text(value)}, not ${text(min)} to ${text(max)}`);
 }
 console.log(`${out} written after ${((performance.now() - started) / 1000).toFixed(1)} s`);
 const figures: Figures = {
   ...series,
-  held: report.judgements.length - broken.length,
+  held: report.verdicts.length - broken.length,
   broken: broken.length,
-  ...Object.fromEntries(report.judgements.map(({ name, value }) => [name, rounded(value)])),
+  ...Object.fromEntries(report.verdicts.map(({ name, value }) => [name, rounded(value)])),
 };
 if (json !== undefined) {
   const measured = lines.map((line) => {

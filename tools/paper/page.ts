@@ -1,6 +1,6 @@
 import type { Millis } from "../../src/raft/index.ts";
 import { allLines, lineOf, told, type Figure16 } from "./figure-16.ts";
-import type { Judgement } from "./judge.ts";
+import type { ClaimVerdict } from "./check-claims.ts";
 import { longest, median, partOver, type Measured, type Series } from "./measure.ts";
 import { percentText, thousands, timeText } from "./text.ts";
 import { maxTrialMillis } from "./trial.ts";
@@ -10,7 +10,7 @@ import type { Variation } from "./variations.ts";
 export interface Report {
   readonly series: Series;
   readonly figure: Figure16;
-  readonly judgements: readonly Judgement[];
+  readonly verdicts: readonly ClaimVerdict[];
   readonly variations: readonly Variation[];
   readonly jitter: Measured;
   readonly longestOf200: readonly Millis[];
@@ -21,7 +21,7 @@ export interface Report {
  * of date.
  */
 export function pageOf(report: Report, picture: string): string {
-  const { series, figure, judgements, variations } = report;
+  const { series, figure, verdicts, variations } = report;
   const { trials: fewer } = lineOf(figure, 150, 150);
   return `# Figure 16, measured again
 
@@ -35,7 +35,7 @@ Each row is based on ${thousands(series.trials)} trials, except the first, which
 
 ## Claims in the paper's text
 
-${judgementTable(judgements)}
+${verdictTable(verdicts)}
 
 The command fails if a result is outside these limits. The limits tolerate random variation, but catch bugs such as fixed timeouts, too large a quorum, votes for outdated logs, or votes that do not restart the timer.
 
@@ -81,10 +81,10 @@ function lineTable(figure: Figure16): string {
   );
 }
 
-function judgementTable(judgements: readonly Judgement[]): string {
+function verdictTable(verdicts: readonly ClaimVerdict[]): string {
   return table(
     ["", "here", "in the paper", "must be"],
-    judgements.map(({ about, value, paper, min, max, text }) => {
+    verdicts.map(({ about, value, paper, min, max, text }) => {
       return [about, text(value), paper, `${text(min)} to ${text(max)}`];
     }),
   );

@@ -3,7 +3,7 @@ import { speedRange } from "../../cluster/index.ts";
 import type { Refused, SpeedSet } from "../host/answers.ts";
 import { speedArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
-import type { TextJudgement } from "../host/questions.ts";
+import type { TextValidation } from "../host/questions.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
 import { performAction } from "./perform-action.ts";
 import { pickSpeed } from "./speed-choice.ts";
@@ -50,13 +50,13 @@ async function askSpeed(running: RunningCluster, host: Host): Promise<number | u
     prompt: host.t("A factor from {0} to {1}, where 1 is normal speed.", slowest, fastest),
     placeholder: "0.5",
     value: "",
-    judge: (text) => judgementOf(text, running),
+    validate: (text) => validate(text, running),
     button: null,
   });
   return answer === undefined ? undefined : numberIn(answer.text);
 }
 
-function judgementOf(text: string, { words }: RunningCluster): TextJudgement {
+function validate(text: string, { words }: RunningCluster): TextValidation {
   const { slowest, fastest } = speedRange;
   const speed = numberIn(text);
   if (speed >= slowest && speed <= fastest) return { isAcceptable: true, message: undefined };

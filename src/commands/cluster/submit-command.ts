@@ -6,7 +6,7 @@ import { submit, type Submitted } from "../../run/index.ts";
 import type { Confirmed, Refused, Stored } from "../host/answers.ts";
 import { nodeArgument, submitArgument } from "../host/arguments.ts";
 import type { CommandOffer, Host } from "../host/host.ts";
-import type { TextJudgement } from "../host/questions.ts";
+import type { TextValidation } from "../host/questions.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
 import { crashedNodes, nodeNamed, pickNode, runningNodes } from "./node-choice.ts";
 
@@ -145,7 +145,7 @@ async function askEntry(
       prompt: host.t("An entry sets a key to a value: x=1, city=Bern or {0}.", objectExample),
       placeholder: "x=1",
       value,
-      judge: (text) => judgementOf(text, host),
+      validate: (text) => validate(text, host),
       button: {
         icon: "server",
         tooltip: host.t("Choose the Node to Submit To"),
@@ -166,7 +166,7 @@ function titleOf(node: NodeId | null, { words }: RunningCluster, { t }: Host): s
 }
 
 /** Shows what would be stored, while the user types. */
-function judgementOf(text: string, host: Host): TextJudgement {
+function validate(text: string, host: Host): TextValidation {
   const read = commandIn(typedInBox(text));
   switch (read.kind) {
     case "command": {

@@ -2,7 +2,7 @@ import { longestDelay } from "../../cluster/index.ts";
 import { paperTiming } from "../../raft/index.ts";
 import { refusalText } from "../../views/wording/sentences/index.ts";
 import type { Host } from "../host/host.ts";
-import type { PickItem, TextJudgement } from "../host/questions.ts";
+import type { PickItem, TextValidation } from "../host/questions.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
 import type { Trouble } from "./fault-arguments.ts";
 
@@ -78,9 +78,9 @@ async function askTrouble(
     prompt: host.t("The extra delay in milliseconds: one number, or a range such as 200-800."),
     placeholder: "200-800",
     value: "",
-    judge: (text) => {
+    validate: (text) => {
       const reason = { kind: "badDelay", longest: longestDelay } as const;
-      return judgementOf(text, delayIn(text) !== undefined, refusalText(reason, running.words));
+      return validate(text, delayIn(text) !== undefined, refusalText(reason, running.words));
     },
     button: null,
   });
@@ -91,15 +91,15 @@ async function askTrouble(
     prompt: host.t("The percentage of messages that are lost."),
     placeholder: "20",
     value: "0",
-    judge: (text) =>
-      judgementOf(text, lossIn(text) !== undefined, host.t("The number must be from 0 to 100.")),
+    validate: (text) =>
+      validate(text, lossIn(text) !== undefined, host.t("The number must be from 0 to 100.")),
     button: null,
   });
   const lost = loss && lossIn(loss.text);
   return lost === undefined ? undefined : { delay: longer, loss: lost };
 }
 
-function judgementOf(text: string, isAcceptable: boolean, message: string): TextJudgement {
+function validate(text: string, isAcceptable: boolean, message: string): TextValidation {
   if (isAcceptable || text.trim() === "") return { isAcceptable, message: undefined };
   return { isAcceptable, message: { message, severity: "error" } };
 }

@@ -32,13 +32,13 @@ export interface TextOptions {
   readonly prompt: string;
   readonly placeholder: string;
   readonly value: string;
-  /** Judges the text while the user types. Enter works only if the text is acceptable. */
-  readonly judge: (text: string) => TextJudgement;
+  /** Validates the text while the user types. Enter works only if the text is acceptable. */
+  readonly validate: (text: string) => TextValidation;
   /** A button beside the title, with the name of a codicon; or null. */
   readonly button: { readonly icon: string; readonly tooltip: string } | null;
 }
 
-export interface TextJudgement {
+export interface TextValidation {
   readonly isAcceptable: boolean;
   readonly message:
     | { readonly message: string; readonly severity: "information" | "error" }

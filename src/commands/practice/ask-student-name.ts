@@ -1,6 +1,6 @@
 import { answerLimits, nameKey } from "../../teaching/answers/index.ts";
 import type { Host } from "../host/host.ts";
-import type { TextJudgement } from "../host/questions.ts";
+import type { TextValidation } from "../host/questions.ts";
 
 /** Asks for the name. `known` is the one that the student wants to correct, or empty. `why` replaces the prompt. */
 export async function askStudentName(
@@ -18,13 +18,13 @@ export async function askStudentName(
         : t("Use the same name as on your other work. Your answers so far are kept.")),
     placeholder: t("First name and last name"),
     value: known,
-    judge: (name) => judgeName(name, host),
+    validate: (name) => validateName(name, host),
     button: null,
   });
   return answer?.text;
 }
 
-function judgeName(name: string, { t }: Host): TextJudgement {
+function validateName(name: string, { t }: Host): TextValidation {
   if (name.length > answerLimits.name) {
     const message = t("A name can have at most {0} characters.", answerLimits.name);
     return { isAcceptable: false, message: { message, severity: "error" } };

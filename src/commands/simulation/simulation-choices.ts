@@ -108,7 +108,7 @@ async function askMore(
     prompt: host.t("The same seed and the same actions reproduce the run."),
     placeholder: host.t("A whole number"),
     value: String(drawnSeed()),
-    judge: (text) => ({ isAcceptable: isSeed(numberIn(text)), message: undefined }),
+    validate: (text) => ({ isAcceptable: isSeed(numberIn(text)), message: undefined }),
     button: null,
   });
   if (seed === undefined) return undefined;

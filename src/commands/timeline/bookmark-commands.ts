@@ -112,7 +112,7 @@ async function askNote(
     prompt: host.t("An optional note for the bookmark at {0}.", timeOf(seq, session)),
     placeholder: host.t("Note"),
     value: session.bookmarks.at(seq)?.text ?? "",
-    judge: () => ({ isAcceptable: true, message: undefined }),
+    validate: () => ({ isAcceptable: true, message: undefined }),
     button: null,
   });
   return answer?.text;

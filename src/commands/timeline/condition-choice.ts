@@ -123,7 +123,7 @@ async function askTerm(next: Term, host: Host): Promise<WaitCondition | undefine
     prompt: host.t("Which term? The next one is {0}.", next),
     placeholder: String(next),
     value: String(next),
-    judge: (text) => ({ isAcceptable: isTerm(text), message: undefined }),
+    validate: (text) => ({ isAcceptable: isTerm(text), message: undefined }),
     button: null,
   });
   return answer && { kind: "term", term: Number(answer.text) };

@@ -2,7 +2,7 @@ import { fileURLToPath } from "node:url";
 
 /** The folder of a document, and the document's file name in that folder. */
 export interface Address {
-  /** The folder's URI, without a slash at its end. Documents with the same folder are judged together. */
+  /** The folder's URI, without a slash at its end. Documents with the same folder are checked together. */
   readonly folder: string;
   readonly file: string;
 }

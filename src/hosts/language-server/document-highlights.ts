@@ -24,12 +24,12 @@ export async function documentHighlights(
   // Half-read files would take the marks away for a moment.
   await lab.reading;
   await lab.ready();
-  const judgement = lab.folder.judgementOf(file);
+  const analysis = lab.folder.analysisOf(file);
   const highlights = intervals.flatMap(({ from, to }) => {
     const lines = linesOf(document, from, Math.min(to, from + maxLines));
-    return highlightsIn({ file, kind: kind ?? kindOf(file), from, lines }, judgement);
+    return highlightsIn({ file, kind: kind ?? kindOf(file), from, lines }, analysis);
   });
-  const footer = logFooterOf(file, judgement);
+  const footer = logFooterOf(file, analysis);
   // The status is that of the file on disk, and would be read as that of the edited text.
   const isEdited = footer !== null && lab.freshnessOf(file) === "conflict";
   return {
@@ -46,13 +46,13 @@ function appendedTo(
   folder: LabFolder,
 ): Highlights["appended"] {
   const shown = document.getText();
-  const onDisk = folder.judgementOf(file).view.logs.find((log) => log.file === file)?.text ?? "";
+  const onDisk = folder.analysisOf(file).view.logs.find((log) => log.file === file)?.text ?? "";
   const text = onDisk.slice(shown.length);
   if (text === "" || text.length > maxAppendedCharacters || !onDisk.startsWith(shown)) return null;
   const from = document.lineCount - 1;
   const lines = highlightsIn(
     { file, kind: "log", from, lines: split(text) },
-    folder.judgementOf(file),
+    folder.analysisOf(file),
   );
   return { from, text, lines };
 }

@@ -36,9 +36,9 @@ import { shownProblems } from "./shown-problems.ts";
 
 /** All times are in milliseconds. */
 export interface LabTiming {
-  /** Files are judged again when nothing has changed for this long. */
+  /** Files are checked again when nothing has changed for this long. */
   readonly quiet: number;
-  /** If changes never stop, files are judged after this time anyway. */
+  /** If changes never stop, files are checked after this time anyway. */
   readonly maxDelayMillis: number;
   /** If a file disappears or its text becomes shorter, this counts only after this time. */
   readonly settleMillis: number;
@@ -68,9 +68,9 @@ export interface LabListener {
   /** The folder's `raft-lines.json` was read. */
   learned(lines: FoundLines): void;
   /** Reports the problems of one file, and the notice about it. A deleted file has neither. */
-  judged(file: string, problems: readonly Problem[], notice: FileNotice | null): void;
-  /** All files were judged. A change in one file can also change the highlighting in the others. */
-  judgedAll(): void;
+  checked(file: string, problems: readonly Problem[], notice: FileNotice | null): void;
+  /** All files were checked. A change in one file can also change the highlighting in the others. */
+  checkedAll(): void;
   /** Files were read. Their highlights are known, but their problems may still be held back. */
   highlightsChanged(): void;
   /** An open document without unsaved edits lags behind its file. The editor should load it again. */
@@ -80,7 +80,7 @@ export interface LabListener {
 
 /**
  * Follows the files of one folder. Unsaved edits count as the editor has them, everything else as it is on
- * disk. When a file has changed and is complete, all files are judged together.
+ * disk. When a file has changed and is complete, all files are checked together.
  */
 export class FollowedLab {
   readonly folder = new LabFolder();
@@ -111,7 +111,7 @@ export class FollowedLab {
   /** Files that look unfinished on disk. Their earlier text counts until they are complete. */
   readonly #unfinished = new Set<string>();
   readonly #applying = new Map<string, Promise<void>>();
-  #judging: Promise<void> | undefined;
+  #checking: Promise<void> | undefined;
   #told = new Set<string>();
   /** Counts the changes to `folder`, so that `ready` notices a change that comes while it works. */
   #edition = 0;
@@ -184,7 +184,7 @@ export class FollowedLab {
     this.#looks.ask(this.#timing.quiet);
   }
 
-  /** Reads and judges all files again, and shows all their problems from now on. */
+  /** Reads and checks all files again, and shows all their problems from now on. */
   async check(): Promise<void> {
     this.#isChecked = true;
     this.#closedLogs?.readAnew();
@@ -211,8 +211,8 @@ export class FollowedLab {
     await this.#looks.run();
   }
 
-  /** Judges the files now, without waiting for further changes. */
-  judgeNow(): Promise<void> {
+  /** Checks the files now, without waiting for further changes. */
+  checkNow(): Promise<void> {
     return this.#looks.run();
   }
 
@@ -221,16 +221,16 @@ export class FollowedLab {
     return this.#reading;
   }
 
-  /** Resolves when `folder` has the current text of every document and has judged all files. */
+  /** Resolves when `folder` has the current text of every document and has checked all files. */
   async ready(): Promise<void> {
     let edition: number;
     do {
       edition = this.#edition;
       await Promise.all(this.#applying.values());
-      this.#judging ??= inSlices(this.folder.judgeInSteps()).finally(() => {
-        this.#judging = undefined;
+      this.#checking ??= inSlices(this.folder.checkInSteps()).finally(() => {
+        this.#checking = undefined;
       });
-      await this.#judging;
+      await this.#checking;
     } while (edition !== this.#edition && !this.#isClosed);
   }
 
@@ -351,7 +351,7 @@ export class FollowedLab {
       // If no file has changed since the first scan, the texts are those of one moment.
       await this.#scan();
       if (this.#changed.size > 0) this.#looks.ask(this.#timing.quiet);
-      await this.#judge();
+      await this.#runChecks();
     } catch (error) {
       this.#listener.failed(error);
     }
@@ -520,7 +520,7 @@ export class FollowedLab {
     return Math.max(0, ...Array.from(this.#documents.values(), (each) => each.unfinishedMillis));
   }
 
-  async #judge(): Promise<void> {
+  async #runChecks(): Promise<void> {
     const waiting = this.#waiting;
     if (waiting > 0) return this.#looks.repeatAfter(waiting);
     await this.ready();
@@ -541,7 +541,7 @@ export class FollowedLab {
     const logs = view.labLogs.filter(({ statements }) => statements.length > 0);
     const open = logs.find(({ file }) => this.#documents.has(file));
     const isOpen = (file: string): boolean => this.#documents.has(file);
-    const judged = this.#isChecked ? problems : shownProblems(problems, view, isOpen);
+    const checked = this.#isChecked ? problems : shownProblems(problems, view, isOpen);
     const notices = new Map([...this.#notices, ...(this.#closedLogs?.notices ?? [])]);
     const notice = this.#closedLogs?.notice ?? null;
     const log = open ?? logs[0];
@@ -550,14 +550,14 @@ export class FollowedLab {
       (file) => this.freshnessOf(file) === "conflict",
     );
     for (const file of conflicts) notices.set(file, { kind: "changedOnDisk" });
-    const told = new Set([...judged.keys(), ...notices.keys()]);
+    const told = new Set([...checked.keys(), ...notices.keys()]);
     for (const file of new Set([...told, ...this.#told])) {
       // The problems of the text on disk would underline the wrong lines of an edited text.
-      const found = conflicts.includes(file) ? [] : (judged.get(file) ?? []);
-      this.#listener.judged(file, found, notices.get(file) ?? null);
+      const found = conflicts.includes(file) ? [] : (checked.get(file) ?? []);
+      this.#listener.checked(file, found, notices.get(file) ?? null);
     }
     this.#told = told;
-    this.#listener.judgedAll();
+    this.#listener.checkedAll();
     this.#listener.highlightsChanged();
     this.#closedLogs?.compareWith(open?.file ?? (this.#isChecked ? "" : null));
   }

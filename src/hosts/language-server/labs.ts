@@ -16,8 +16,8 @@ export interface Editor {
   publish(uri: string, diagnostics: Diagnostic[]): void;
   /** Asks the editor to report file changes in this folder. Call the returned function to end this. */
   watch(folder: string): () => void;
-  /** All files of a folder were judged, so the highlighting in open files may be out of date. */
-  judgedAll(): void;
+  /** All files of a folder were checked, so the highlighting in open files may be out of date. */
+  checkedAll(): void;
   highlightsChanged(): void;
   /** Asks the editor to load an open document again, because its file has changed. */
   reload(uri: string): void;
@@ -95,7 +95,7 @@ export class Labs {
       for (const { lab } of this.#held.values()) lab.learnAnew();
     }
     this.#held.get(folder)?.lab.changedOnDisk(file);
-    if (!this.#isJudgedAbove(folder, file)) return;
+    if (!this.#isCheckedAbove(folder, file)) return;
     const above = addressOfDocument(folder);
     this.#held.get(above.folder)?.lab.changedOnDisk(`${above.file}/${file}`);
   }
@@ -108,7 +108,7 @@ export class Labs {
     return { lab: held.lab, uri, file, uriOf: held.uriOf };
   }
 
-  /** Judges a folder now, and follows it from now on. */
+  /** Checks a folder now, and follows it from now on. */
   async check(uri: string): Promise<FolderChecked> {
     const folder = folderUri(uri);
     const others = this.#checked.filter((each) => each !== folder);
@@ -122,7 +122,7 @@ export class Labs {
     return {
       ...(read.logs + read.ofTester > 0 && { read }),
       ...(skipped.length > 0 && { skipped }),
-      files: lab.folder.judged.length,
+      files: lab.folder.checked.length,
       errors: problems.filter(({ severity }) => severity === "error").length,
       warnings: problems.filter(({ severity }) => severity === "warning").length,
     };
@@ -145,13 +145,13 @@ export class Labs {
         const above = folder.split("/").slice(0, folder.split("/").length - up);
         this.#editor.learned(uriIn(above.join("/"), linesFileName), problems);
       },
-      judged: (file, problems, notice) => {
+      checked: (file, problems, notice) => {
         const diagnostics = problems.map((problem) => toDiagnostic(problem, uriOf));
         if (notice !== null) diagnostics.push(noticeToDiagnostic(notice));
-        if (this.#isJudgedAbove(folder, file)) return;
+        if (this.#isCheckedAbove(folder, file)) return;
         this.#editor.publish(uriOf(file), diagnostics);
       },
-      judgedAll: () => this.#editor.judgedAll(),
+      checkedAll: () => this.#editor.checkedAll(),
       highlightsChanged: () => this.#editor.highlightsChanged(),
       stale: (file) => this.#editor.reload(uriOf(file)),
       failed: (error) => this.#editor.failed(error),
@@ -184,12 +184,12 @@ export class Labs {
     this.#held.delete(folder);
     held.unwatch();
     for (const file of held.lab.close()) {
-      if (!this.#isJudgedAbove(folder, file)) this.#editor.publish(held.uriOf(file), []);
+      if (!this.#isCheckedAbove(folder, file)) this.#editor.publish(held.uriOf(file), []);
     }
   }
 
-  /** A log in the folder of its node may be judged with those of the other nodes. These problems stay shown. */
-  #isJudgedAbove(folder: string, file: string): boolean {
+  /** A log in the folder of its node may be checked with those of the other nodes. These problems stay shown. */
+  #isCheckedAbove(folder: string, file: string): boolean {
     const { folder: above, file: name } = addressOfDocument(folder);
     return this.#held.get(above)?.lab.folder.files.includes(`${name}/${file}`) === true;
   }

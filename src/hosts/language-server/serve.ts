@@ -96,7 +96,7 @@ function followDocuments(
     if (look === undefined || documents.get(look.uri) !== undefined) return;
     if (look.text === null) return labs.hide(look.uri);
     labs.show(look.uri, look.text, kinds[look.languageId]);
-    await labs.find(look.uri)?.lab.judgeNow();
+    await labs.find(look.uri)?.lab.checkNow();
   });
   connection.onNotification(dirtyStateNotification, (raw: unknown) => {
     const state = dirtyStateIn(raw);
@@ -183,9 +183,7 @@ function answerQuestions({ connection, labs, documents, abilities }: Server): vo
   });
   connection.onCodeLens(({ textDocument: { uri } }, cancelled) =>
     about(uri, cancelled, ({ lab, file, uriOf }) =>
-      logCaptionsOf(file, lab.folder.judgementOf(file)).map((caption) =>
-        toCodeLens(caption, uriOf),
-      ),
+      logCaptionsOf(file, lab.folder.analysisOf(file)).map((caption) => toCodeLens(caption, uriOf)),
     ),
   );
   /** Finds the call in the user's Go source that printed this line of a log. */
@@ -299,7 +297,7 @@ function editorBehind(connection: Connection, abilities: () => Abilities): Edito
     },
     highlightsChanged: () =>
       void connection.sendNotification(highlightsChangedNotification).catch(ignoreGone),
-    judgedAll() {
+    checkedAll() {
       const { refreshesTokens, refreshesLenses } = abilities();
       if (refreshesTokens) void connection.languages.semanticTokens.refresh().catch(ignoreGone);
       if (refreshesLenses)

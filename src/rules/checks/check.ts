@@ -15,7 +15,7 @@ export interface Check {
   readonly needs: readonly EventKind[];
   /**
    * True if the check needs data that no single moment contains, such as earlier votes, or what disks have
-   * confirmed. It then cannot judge a trace that begins after event 0.
+   * confirmed. It then cannot run on a trace that begins after event 0.
    */
   readonly needsBeginning?: boolean;
   /** Starts to check one trace. `seen` is the state of the cluster after the current event. */
@@ -88,7 +88,7 @@ export class Checker {
   readonly #first: number;
   /** For each check, by its id, the kinds of events that it needs and the trace lacks. */
   readonly #missing: ReadonlyMap<string, readonly EventKind[]>;
-  readonly #judged: readonly Check[];
+  readonly #activeChecks: readonly Check[];
   #watchers: readonly Watcher[];
   readonly #calls = new Map<EventKind, Call>();
   readonly #onFinding: (finding: Finding) => void;
@@ -111,12 +111,12 @@ export class Checker {
     this.#leftOut = new Set([...from.states.values()].flatMap(({ ignoring }) => ignoring));
     this.#onFinding = onFinding;
     this.#missing = new Map(checks.map((check) => [check.id, missingIn(recorded, from, check)]));
-    this.#judged = checks.filter(({ id }) => this.#missing.get(id)?.length === 0);
+    this.#activeChecks = checks.filter(({ id }) => this.#missing.get(id)?.length === 0);
     this.#watchers = this.#watching();
   }
 
   #watching(): readonly Watcher[] {
-    return this.#judged.map((check) => {
+    return this.#activeChecks.map((check) => {
       const about = new Set<string | number>();
       const found = (finding: CheckFinding) => this.#note(check, finding, about);
       return { handlers: check.watch(this.#seen), found };

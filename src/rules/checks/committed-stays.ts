@@ -45,7 +45,7 @@ export const committedStays: Check = {
         const { durable: saved } = now;
         const { log } = before.durable;
         // The oldest committed entries are forgotten. If this log had others in their place, it cannot be
-        // judged.
+        // checked.
         if (seen.forgotten > 0 && !agreesAt(log, seen.committed)) return;
         const held = lastAgreement(log, seen.committed);
         if (!hasLost(saved.log, log, held)) return;

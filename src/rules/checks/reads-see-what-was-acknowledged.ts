@@ -19,7 +19,7 @@ interface Read {
  * §8: reads are linearizable. A client may learn that a command is committed, or see the result of a read.
  * Every read that is asked for after that must see at least the same state.
  *
- * The order of the events in the trace counts as their order in time. A read cannot be judged if the trace
+ * The order of the events in the trace counts as their order in time. A read cannot be checked if the trace
  * does not contain its beginning.
  */
 export const readsSeeWhatWasAcknowledged: Check = {

@@ -182,7 +182,7 @@ function changed(
       return { ...node, log: truncateFrom(node.log, event.from), logSince: event };
     case "appended": {
       const log = written(node.log, event.first, event.entries);
-      // Events are missing before this one. We forget the node, because we would judge later events by a
+      // Events are missing before this one. We forget the node, because we would check later events against a
       // wrong log.
       return log === undefined ? undefined : { ...node, log, logSince: event };
     }

@@ -13,7 +13,7 @@ export const snapshotIsCommitted: Check = {
       compacted(event, found) {
         const { node, index, term } = event;
         const { committed } = seen;
-        // Entries that were committed before the trace began cannot be judged.
+        // Entries that were committed before the trace began cannot be checked.
         if (index < committed.start || termAt(committed, index) === term) return;
         const commit = seen.commitOf(Math.min(index, lastIndex(committed)));
         const what =

@@ -56,7 +56,7 @@ export interface TestAnswer extends Readonly<Record<RunWay, WayCount>> {
 
 export interface WayCount {
   readonly runs: number;
-  /** The rules have read this many. The tester alone has judged the others. */
+  /** The rules have read this many. The tester alone has checked the others. */
   readonly judged: number;
   /** The tester has failed this many. */
   readonly failed: number;

@@ -12,7 +12,7 @@ export interface LabCheck {
   readonly failures: readonly CheckedFailure[];
   /** They count as runs only when they have their diagnosis. */
   readonly unread: readonly UnreadSeed[];
-  readonly unjudged: readonly (UnjudgedRules & { readonly runs: number })[];
+  readonly unjudged: readonly (UncheckedRules & { readonly runs: number })[];
   readonly unwritten: readonly UnwrittenPart[];
   /** Null unless a check has built the short test. */
   readonly short: ShortRecord | null;
@@ -68,8 +68,8 @@ export interface UnreadSeed {
   readonly seed: string;
 }
 
-/** Rules that could not judge a run that was read. */
-export interface UnjudgedRules {
+/** Rules that could not be checked in a run that was read. */
+export interface UncheckedRules {
   /** Empty if it is not known which ones. */
   readonly rules: readonly string[];
   /** Why, in whole sentences. */
@@ -117,8 +117,8 @@ export interface EndedRun {
   readonly test: string;
   readonly way: RunWay;
   readonly isJudged: boolean;
-  readonly unjudged?: readonly UnjudgedRules[];
-  /** Nothing was recorded, so the rules have not judged even a failure. */
+  readonly unjudged?: readonly UncheckedRules[];
+  /** Nothing was recorded, so the rules have not checked even a failure. */
   readonly isPlain?: true;
   readonly failure:
     | (Omit<CheckedFailure, "count" | "diagnosis" | "test" | "way"> & {
@@ -148,19 +148,19 @@ export function unwrittenFor(test: string, { unwritten }: LabCheck): UnwrittenPa
 
 export function withRun(check: LabCheck, run: EndedRun): LabCheck {
   const { test, way, failure } = run;
-  const isJudged = run.isJudged || (failure !== null && run.isPlain !== true);
+  const isChecked = run.isJudged || (failure !== null && run.isPlain !== true);
   const tests = check.tests.map((each) => {
     if (each.name !== test) return each;
     const runs = { ...each.runs, [way]: each.runs[way] + 1 };
-    const judged = { ...each.judged, [way]: each.judged[way] + Number(isJudged) };
-    return { ...each, runs, judged };
+    const checked = { ...each.judged, [way]: each.judged[way] + Number(isChecked) };
+    return { ...each, runs, judged: checked };
   });
   return {
     ...check,
     tests,
     failures: withFailure(check.failures, run),
     unread: check.unread.filter(({ seed }) => seed !== failure?.seed),
-    unjudged: (isJudged ? (run.unjudged ?? []) : []).reduce(withUnjudged, check.unjudged),
+    unjudged: (isChecked ? (run.unjudged ?? []) : []).reduce(withUncheckedRules, check.unjudged),
   };
 }
 
@@ -168,7 +168,10 @@ export function withNotes(check: LabCheck, notes: readonly string[]): LabCheck {
   return { ...check, notes: [...new Set([...check.notes, ...notes])] };
 }
 
-export function withUnjudged(all: LabCheck["unjudged"], next: UnjudgedRules): LabCheck["unjudged"] {
+export function withUncheckedRules(
+  all: LabCheck["unjudged"],
+  next: UncheckedRules,
+): LabCheck["unjudged"] {
   const same = all.find(({ text }) => text === next.text);
   if (same === undefined) return [...all, { ...next, runs: 1 }];
   const rules = [...new Set([...same.rules, ...next.rules])];

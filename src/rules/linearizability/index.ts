@@ -1,5 +1,5 @@
-export { ClientJudge, type ClientsSummary } from "./client-judge.ts";
-export { judgeHistory, type HistoryVerdict } from "./judge-history.ts";
+export { ClientHistoryChecker, type ClientsSummary } from "./client-history-checker.ts";
+export { checkHistory, type HistoryVerdict } from "./check-history.ts";
 export { LoneWrites } from "./lone-writes.ts";
 export type { Operation } from "./operation.ts";
 export { versionedViolation, type VersionedOperation } from "./versioned.ts";

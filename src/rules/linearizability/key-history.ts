@@ -47,7 +47,7 @@ export function valueWritten({ question }: Exchange): string | null {
 }
 
 /**
- * The operations on one key that are safe to judge. Each doubt is decided in favour of the program:
+ * The operations on one key that are safe to check. Each doubt is decided in favour of the program:
  *
  * - The key may have a value from an earlier run, so reads count only after the first confirmed write.
  * - A refused write may still happen: a deposed leader often refuses a command that is in its log. So it has

@@ -23,7 +23,7 @@ const minLaterRequests = 12;
 
 /**
  * Finds a leader that confirms a write although no other node can hold it (§5.3). This needs no read, so it
- * also judges a program that has none.
+ * also checks a program that has none.
  */
 export class LoneWrites {
   readonly #nameOf: (node: number) => string;
@@ -40,7 +40,7 @@ export class LoneWrites {
     this.#onFinding = onFinding;
   }
 
-  /** As `ClientJudge.asked`. */
+  /** As `ClientHistoryChecker.asked`. */
   asked(
     node: number,
     question: ClientQuestion,

@@ -1,5 +1,5 @@
 import { grouped } from "../../platform/index.ts";
-import { judgeHistory, type SearchBudget } from "./judge-history.ts";
+import { checkHistory, type SearchBudget } from "./check-history.ts";
 import type { Operation } from "./operation.ts";
 
 /**
@@ -66,7 +66,7 @@ function olderVersionIn(operations: Part): Part | undefined {
 /** With the values set aside, a put is a compare-and-set of the version. */
 function wrongOrderIn(history: Part, budget: SearchBudget): Part | undefined {
   const origins = new Map(history.map((each) => [onVersions(each), each]));
-  const verdict = judgeHistory([...origins.keys()], budget);
+  const verdict = checkHistory([...origins.keys()], budget);
   if (verdict.kind !== "violation") return undefined;
   return verdict.operations.flatMap((operation) => origins.get(operation) ?? []);
 }

@@ -14,7 +14,7 @@ const listedLimit = 6;
 
 /**
  * Says which read was wrong, and why. `part` has a few exchanges that no order explains, and `all` has all that
- * were judged with them.
+ * were checked with them.
  */
 export function wrongReadOf(
   part: readonly Exchange[],

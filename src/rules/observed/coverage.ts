@@ -11,7 +11,7 @@ export const noCoverage: Coverage = {
   guesses: [],
 };
 
-/** The coverage of several tests or runs together. A rule that could not judge in one of them is not judged. */
+/** The coverage of several tests or runs together. A rule that could not be checked in one of them counts as not checked. */
 export function joinCoverage(parts: readonly Coverage[]): Coverage {
   const listed = new Set<BookRuleId>();
   const unlisted = (rules: readonly BookRuleId[]) => {
@@ -19,7 +19,7 @@ export function joinCoverage(parts: readonly Coverage[]): Coverage {
     for (const rule of fresh) listed.add(rule);
     return fresh;
   };
-  const unjudged = merged(
+  const unchecked = merged(
     parts
       .flatMap((part) => part.unjudged)
       .map((each) => ({ ...each, rules: unlisted(each.rules) }))
@@ -27,7 +27,7 @@ export function joinCoverage(parts: readonly Coverage[]): Coverage {
     ({ text }) => text,
     (first, next) => ({ ...first, rules: [...first.rules, ...next.rules] }),
   );
-  const judged = unlisted(parts.flatMap((part) => part.judged));
+  const checked = unlisted(parts.flatMap((part) => part.judged));
   const idle = unlisted(parts.flatMap((part) => part.idle));
   const unread = merged(
     parts.flatMap((part) => part.unread),
@@ -40,7 +40,7 @@ export function joinCoverage(parts: readonly Coverage[]): Coverage {
     (first) => first,
   );
   const exercised = parts.map((part) => part.exercised).reduce(sum, nothingExercised);
-  return { exercised, judged, idle, unjudged, unread, guesses };
+  return { exercised, judged: checked, idle, unjudged: unchecked, unread, guesses };
 }
 
 function merged<Item>(

@@ -192,7 +192,7 @@ interface Suspicion {
 
 /**
  * Checks the facts of each test against all rules. It alone decides whether what a detector has found is an
- * error, a hint that shows a guess, or not judged.
+ * error, a hint that shows a guess, or not checked.
  */
 export class ObservedChecker {
   readonly #onFinding: (finding: Finding) => void;
@@ -222,7 +222,7 @@ export class ObservedChecker {
     this.#watchers = this.#watch();
   }
 
-  /** What the rules have judged in all tests so far. */
+  /** What the rules have checked in all tests so far. */
   get coverage(): Coverage {
     const all = joinCoverage([this.#earlierTests, this.#coverageOfTest()]);
     return { ...all, guesses: this.#footing.guesses };

@@ -77,7 +77,7 @@ export function isAboutSafety({ rule }: Pick<Finding, "rule">): boolean {
   return rule !== null && isSafetyRule[rule] === true;
 }
 
-/** Why the other rules do not judge. */
+/** Why the other rules are not checked. */
 export const harshFaults: Hindrance = {
   text: "The rules about progress are not checked for a seed with harsh faults.",
 };

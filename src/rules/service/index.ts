@@ -1,5 +1,5 @@
 // Explains why the tester has rejected a service on top of Raft. The tester's verdict decides: nothing here
-// judges a test that has passed.
+// checks a test that has passed.
 
 export type { ServiceExplanation } from "./explanation.ts";
 export { entryFateOf } from "./fate.ts";

@@ -1,5 +1,5 @@
 import {
-  judgeHistory,
+  checkHistory,
   versionedViolation,
   type Operation,
   type VersionedOperation,
@@ -31,7 +31,7 @@ function plainPart(requests: readonly ServiceRequest[]) {
   const empty = [...new Set(requests.map((request) => spanOf(request).key))].map((key) => {
     return { op: "put", client: "", key, call: -2, ret: -1, value: "", result: null } as const;
   });
-  const verdict = judgeHistory([...empty, ...origins.keys()], budget);
+  const verdict = checkHistory([...empty, ...origins.keys()], budget);
   if (verdict.kind !== "violation") return undefined;
   return verdict.operations.flatMap((operation) => origins.get(operation) ?? []);
 }

@@ -135,7 +135,7 @@ function repetitionOf(write: ServiceRequest, reader: RequestTry | undefined): Pa
     return { perhaps, job: "apply" };
   }
   const became = `that one ${write.method} became ${entriesText(entries)}`;
-  // The groups differ only if the key has moved, and we do not judge how it moves.
+  // The groups differ only if the key has moved, and we do not check how it moves.
   if (entries.some(({ tried }) => tried.group !== first.tried.group)) return { cause: became };
   if (entries.some(({ tried }) => tried.fields() !== first.tried.fields())) {
     const advice =

@@ -35,7 +35,7 @@ export interface InThreadOptions<Message> extends Pick<ThreadOptions<Message>, "
 
 /**
  * A source that works in a thread of its own, because it makes more events than the editor could wait for.
- * The job must come from `sourceJob`. Such a source judges its events itself. It has no control, but its
+ * The job must come from `createSourceJob`. Such a source checks its events itself. It has no control, but its
  * caller can send orders to the job.
  */
 export function inThread<Message, Result>(

@@ -32,7 +32,7 @@ import {
 import { addressOfFile, type FolderView } from "./documents/folder-view.ts";
 import { foldsOf } from "./editor/folds.ts";
 import { hoverAt } from "./editor/hover.ts";
-import { judge, type Judgement } from "./rules/judgement.ts";
+import { analyseFolder, type FolderAnalysis } from "./rules/folder-analysis.ts";
 import { committedPrefixOf } from "./rules/standing.ts";
 import { logIn } from "./documents/log-in.ts";
 import { isMembersFile } from "./documents/members-file.ts";
@@ -49,7 +49,7 @@ export interface StoredLog {
 }
 
 /**
- * The files of one folder, judged together. Files are named by their base names.
+ * The files of one folder, checked together. Files are named by their base names.
  *
  * Any text may be given: no method throws or hangs. For an unknown file the answer is empty. Give
  * `cluster.json`, too: it tells which name and which address are the same node. A log whose name tells
@@ -63,10 +63,10 @@ export class LabFolder {
   readonly #turns = new Map<string, number>();
   /** True if a file was added or removed, or a copy was read, since the last search for copies. */
   #hasOtherFiles = false;
-  /** What all files show; undefined after a change until the files are judged again. */
-  #judgement: Judgement | undefined;
-  /** The last judgement before the change. The next judgement uses parts of it again. */
-  #before: Judgement | undefined;
+  /** What all files show; undefined after a change until the files are checked again. */
+  #analysis: FolderAnalysis | undefined;
+  /** The last analysis before the change. The next analysis uses parts of it again. */
+  #before: FolderAnalysis | undefined;
 
   /**
    * Takes the new text of a file. Of a log only the changed lines are read again.
@@ -136,11 +136,11 @@ export class LabFolder {
   }
 
   /**
-   * The files that Raft Lab can judge. Node outputs and logs of other programs count only if it can read
+   * The files that Raft Lab can check. Node outputs and logs of other programs count only if it can read
    * lines in them.
    */
-  get judged(): readonly string[] {
-    return [...this.#documents.values()].filter(isJudged).map(({ file }) => file);
+  get checked(): readonly string[] {
+    return [...this.#documents.values()].filter(isCheckable).map(({ file }) => file);
   }
 
   /**
@@ -148,60 +148,60 @@ export class LabFolder {
    * files.
    */
   problems(file: string): readonly Problem[] {
-    return this.#judged().problems.get(file) ?? [];
+    return this.#currentAnalysis().problems.get(file) ?? [];
   }
 
   allProblems(): ReadonlyMap<string, readonly Problem[]> {
-    return this.#judged().problems;
+    return this.#currentAnalysis().problems;
   }
 
   /** All that the files show. It stays the same when a file changes later. */
-  judgement(): Judgement {
-    return this.#judged();
+  analysis(): FolderAnalysis {
+    return this.#currentAnalysis();
   }
 
   /** The same for the run that has this file. */
-  judgementOf(file: string): Judgement {
-    const whole = this.#judged();
+  analysisOf(file: string): FolderAnalysis {
+    const whole = this.#currentAnalysis();
     const other = whole.twoRuns?.other;
     return other?.problems.has(file) === true ? other : whole;
   }
 
   /** How much of the printed logs is understood. */
   whatWasRead(): WhatWasRead {
-    const { logs, clusters } = this.#judged().labLogs;
+    const { logs, clusters } = this.#currentAnalysis().labLogs;
     return whatWasRead(logs, clusters);
   }
 
   /** The leaders of each run and Raft group in the printed logs. `pathOf` names a file for the user. */
   accounts(pathOf?: (file: string) => string): readonly ClusterAccount[] {
-    return accountsOf(this.#judged().labLogs.clusters, pathOf);
+    return accountsOf(this.#currentAnalysis().labLogs.clusters, pathOf);
   }
 
-  /** The files sorted by kind, for code that judges them in its own way. */
+  /** The files sorted by kind, for code that checks them in its own way. */
   view(): FolderView {
-    return this.#judged().view;
+    return this.#currentAnalysis().view;
   }
 
   /** Tells which nodes knew which entries to be committed. */
   witnesses(): readonly CommitEvidence[] {
-    return this.#judged().commitment.witnesses;
+    return this.#currentAnalysis().commitment.witnesses;
   }
 
   /**
-   * Judges the files in steps of some milliseconds, so that later questions are answered at once. Without it
-   * the first question waits for the whole judgement. If a file changes meanwhile, the judging stops without
+   * Checks the files in steps of some milliseconds, so that later questions are answered at once. Without it
+   * the first question waits for the whole analysis. If a file changes meanwhile, the checking stops without
    * a result.
    */
-  *judgeInSteps(): Generator<void, void> {
-    if (this.#judgement !== undefined) return;
+  *checkInSteps(): Generator<void, void> {
+    if (this.#analysis !== undefined) return;
     this.#nameCopies();
     const documents = [...this.#documents.values()];
-    const judging = judge(documents, this.#before);
+    const checking = analyseFolder(documents, this.#before);
     for (;;) {
-      const step = judging.next();
+      const step = checking.next();
       if (step.done === true) {
-        if (this.#isNow(documents)) this.#judgement = step.value;
+        if (this.#isNow(documents)) this.#analysis = step.value;
         return;
       }
       yield;
@@ -211,23 +211,23 @@ export class LabFolder {
 
   /** The log of each node, and the last entry that the files show to be committed; 0 if they show none. */
   logs(): readonly StoredLog[] {
-    const judgement = this.#judged();
-    const { view } = judgement;
+    const analysis = this.#currentAnalysis();
+    const { view } = analysis;
     return view.logs.map((document) => {
       const name = view.names.get(addressOfFile(document));
-      const committed = committedPrefixOf(document, judgement);
+      const committed = committedPrefixOf(document, analysis);
       return { node: name ?? addressOfFile(document), log: logIn(document), committed };
     });
   }
 
   hover(file: string, place: Position): Hover | null {
     const document = this.#documents.get(file);
-    return document === undefined ? null : hoverAt(document, place, this.judgementOf(file));
+    return document === undefined ? null : hoverAt(document, place, this.analysisOf(file));
   }
 
   outline(file: string): readonly OutlineItem[] {
     const document = this.#documents.get(file);
-    return document === undefined ? [] : outlineOf(document, () => this.#judged().labLogs);
+    return document === undefined ? [] : outlineOf(document, () => this.#currentAnalysis().labLogs);
   }
 
   folds(file: string): readonly Fold[] {
@@ -241,24 +241,26 @@ export class LabFolder {
    */
   sameEntry(file: string, place: Position): TextPlace | null {
     const document = this.#documents.get(file);
-    return document === undefined ? null : nextPlace(document, place, this.judgementOf(file));
+    return document === undefined ? null : nextPlace(document, place, this.analysisOf(file));
   }
 
   /** The entry at the same index in the log of every node. */
   allPlaces(file: string, place: Position): readonly TextPlace[] {
     const document = this.#documents.get(file);
-    return document === undefined ? [] : placesOf(document, place, this.judgementOf(file));
+    return document === undefined ? [] : placesOf(document, place, this.analysisOf(file));
   }
 
   /** The tokens of the lines from `from` up to `to`, without line `to` itself. */
   tokens(file: string, from: number, to: number): readonly Token[] {
     const document = this.#documents.get(file);
-    return document === undefined ? [] : tokensIn(document, from, to, this.judgementOf(file));
+    return document === undefined ? [] : tokensIn(document, from, to, this.analysisOf(file));
   }
 
-  #judged(): Judgement {
+  #currentAnalysis(): FolderAnalysis {
     this.#nameCopies();
-    return (this.#judgement ??= resultOf(judge([...this.#documents.values()], this.#before)));
+    return (this.#analysis ??= resultOf(
+      analyseFolder([...this.#documents.values()], this.#before),
+    ));
   }
 
   #change(): void {
@@ -271,8 +273,8 @@ export class LabFolder {
       );
       if (placed !== document) this.#documents.set(document.file, placed);
     }
-    this.#before = this.#judgement ?? this.#before;
-    this.#judgement = undefined;
+    this.#before = this.#analysis ?? this.#before;
+    this.#analysis = undefined;
   }
 
   /** A node has only one log. So a copy that lies beside its original counts as the file of another node. */
@@ -311,7 +313,7 @@ function kindIn(file: string, text: string, forms: readonly LineForm[]): FileKin
   return !isOurs && tellsOfRaft(text, forms) ? "labLog" : kind;
 }
 
-function isJudged(document: Document): boolean {
+function isCheckable(document: Document): boolean {
   switch (document.kind) {
     case "log":
     case "storage":

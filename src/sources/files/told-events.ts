@@ -49,7 +49,7 @@ const aboutTheEnd: ReadonlySet<BookRuleId> = new Set<BookRuleId>([
  * Turns the files into events. A node's output tells what a node did, and the log file shows the result. So the
  * nodes first run as their output say, one node after the other. Then each node starts again with the
  * entries of its log file. The files do not show the order of events on different nodes, but the checks that
- * can judge files do not need it.
+ * can run on files do not need it.
  *
  * A node's output does not contain the entries themselves. So the log of a node counts as empty until that last
  * start.
@@ -102,7 +102,7 @@ function appliedIn(log: LogDocument, witnesses: readonly CommitEvidence[]): LogI
 }
 
 /** A check of a trace, and what it says about the files. */
-export interface JudgedCheck extends Pick<BookRule, "claim" | "section"> {
+export interface TraceCheckResult extends Pick<BookRule, "claim" | "section"> {
   readonly id: Check["id"];
   readonly verdict: RuleVerdict;
 }
@@ -111,19 +111,19 @@ export interface JudgedCheck extends Pick<BookRule, "claim" | "section"> {
  * What each check of a trace says about the files. Most checks need more events than files contain, and their
  * verdicts say so.
  */
-export function checksOn(lab: LabFolder): readonly JudgedCheck[] {
+export function checksOn(lab: LabFolder): readonly TraceCheckResult[] {
   const { events, recorded, ended } = toldEvents(lab.view(), lab.witnesses());
-  const judge = (some: readonly Check[], kinds: ReadonlySet<EventKind>) => {
+  const runChecks = (some: readonly Check[], kinds: ReadonlySet<EventKind>) => {
     const checker = new Checker(some, undefined, kinds);
     for (const event of events) checker.take(event);
     return checker.verdicts;
   };
   const [atTheEnd, onTheWay] = [
-    judge(
+    runChecks(
       checks.filter(({ id }) => aboutTheEnd.has(id)),
       ended,
     ),
-    judge(
+    runChecks(
       checks.filter(({ id }) => !aboutTheEnd.has(id)),
       recorded,
     ),

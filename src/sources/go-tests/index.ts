@@ -6,7 +6,7 @@
 // 2. `records/interpreter.ts` turns the recorder's bytes into facts: calls, replies, saved states.
 //    `sources/translation` finds the paper's names for the student's fields, and writes the trace. `faults/` adds
 //    hangs, panics, races and the end of a failed test. `output/` reads why the tester failed the test.
-// 3. The detectors in `rules/observed` judge the facts. They know no source code, so a finding has clues, such
+// 3. The detectors in `rules/observed` check the facts. They know no source code, so a finding has clues, such
 //    as "the handler of RequestVote". Those in `rules/observed/variables` also get the variables of
 //    Figure 2, if the run has recorded them. Their clue is the write itself.
 // 4. `diagnosis/witnessed-places.ts` finds the line that was seen to do it (`witnesses.ts`), or else the lines that

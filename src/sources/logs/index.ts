@@ -64,7 +64,7 @@ export {
 } from "./programs/line-form.ts";
 export { readStatement, tellingWords, unreadProgram } from "./programs/read-line.ts";
 export { readWording } from "./programs/student-words.ts";
-export { judgeLabLogs } from "./rules/judge.ts";
+export { checkLabLogs } from "./rules/check-lab-logs.ts";
 export { clustersIn, clustersInSteps } from "./runs/clusters.ts";
 export {
   isLogOfRaft,

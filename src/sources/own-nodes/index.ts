@@ -1,5 +1,5 @@
 // The router delivers a message first, and reads it later. If reading falls too far behind, no later message is
-// judged, and the run says so (`router/backlog.ts`).
+// checked, and the run says so (`router/backlog.ts`).
 
 export type {
   OwnNodesControl,

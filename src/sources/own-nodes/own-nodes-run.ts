@@ -33,7 +33,7 @@ export interface OwnNodesControl extends Control {
   isUp(node: NodeId): boolean;
   /** What the names of the messages so far are taken to mean. */
   guesses(): readonly MessageGuess[];
-  /** Whether a node was seen to lack its term or its log after a restart. No rule judges from there. */
+  /** Whether a node was seen to lack its term or its log after a restart. No rule is checked from there on. */
   hasForgotten(): boolean;
   /** Gives `listener` each event from now on, until the result is called. */
   listen(listener: (event: TraceEvent) => void): () => void;
@@ -45,7 +45,7 @@ export interface OwnNodesControl extends Control {
   /** Does what `act` does, and answers the outcome. Never rejects. */
   perform(action: Action): Promise<ActionOutcome>;
   /**
-   * Asks a node as a client, and follows its redirects. The question and the answer are judged with the run.
+   * Asks a node as a client, and follows its redirects. The request and the response are checked with the run.
    * The outcome is `unknown` if `signal` aborts first. Never rejects.
    */
   ask(node: NodeId, operation: ClientOperation, signal: AbortSignal): Promise<ClientOutcome>;
@@ -94,7 +94,7 @@ export interface OwnNodesResult {
   /** How many messages the nodes have sent to each other. */
   readonly messages: number;
   readonly warnings: readonly OwnNodesWarning[];
-  /** Sentences about what could not be read or judged. */
+  /** Sentences about what could not be read or checked. */
   readonly missing: readonly string[];
   /** Those of `missing` that only say that no leader or no entry was seen. */
   readonly idle: readonly string[];

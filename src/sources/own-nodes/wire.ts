@@ -127,7 +127,7 @@ export interface WireClient {
   readonly learning?: ClientLearning;
 }
 
-/** Finds out by trial calls how a client asks, and what the replies mean. No judge sees these calls. */
+/** Finds out by trial calls how a client asks, and what the replies mean. No checker sees these calls. */
 export interface ClientLearning {
   /** True until it is known which operations there are. `perform` waits for that. */
   readonly isPending: boolean;

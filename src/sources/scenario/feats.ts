@@ -8,7 +8,7 @@ import {
   type Deletion,
   type SecondApplication,
 } from "./game-chronicle.ts";
-import { claimOf } from "./judge.ts";
+import { claimOf } from "./expectation-check.ts";
 import type { WinCondition, WinExpectation } from "./scenario.ts";
 import type { Stage } from "./stage.ts";
 

@@ -122,7 +122,7 @@ export class Game {
     this.#chronicle = new GameChronicle(this.#stage, scenario.size);
     this.#ids = this.#stage.members;
     const failures = this.#playSteps(scenario.steps);
-    this.#judge();
+    this.#checkWin();
     this.sceneFailures = failures.length > 0 ? failures : this.#flawsOfScene();
   }
 
@@ -411,10 +411,10 @@ export class Game {
         this.#behindDisk.set(id, [...(this.#behindDisk.get(id) ?? []), ...own]);
       }
     }
-    this.#judge();
+    this.#checkWin();
   }
 
-  #judge(): void {
+  #checkWin(): void {
     this.#feats = this.#conditions.map((each) => featOf(each, this.#stage, this.#chronicle));
   }
 }

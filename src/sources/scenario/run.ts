@@ -2,7 +2,7 @@ import { ClientSessions, type ClientAnswer, type ClientSession } from "../../clu
 import { unreachable, type Millis, type NodeId } from "../../raft/index.ts";
 import type { Finding } from "../../rules/index.ts";
 import { playByHand } from "./play-by-hand.ts";
-import { claimOf } from "./judge.ts";
+import { claimOf } from "./expectation-check.ts";
 import { shownLog } from "./shown.ts";
 import type {
   ScenarioCommands,

@@ -21,7 +21,7 @@ interface Origin {
  * A value in a user's file, with its key and its place. A key that the file lacks has a setting too: it is not
  * given, and has the place of the object that lacks it.
  *
- * valibot judges the values, but not the objects around them. Its objects tell only the first unknown key,
+ * valibot checks the values, but not the objects around them. Its objects tell only the first unknown key,
  * accept a list, and cannot see that a key is written twice.
  */
 export class Setting {

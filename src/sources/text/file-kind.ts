@@ -6,7 +6,7 @@ import { isHidden, originalName } from "./original-name.ts";
  */
 export type FileKind = "log" | "storage" | "stateMachine" | "nodeOutput" | "wire" | "labLog";
 
-/** What a file holds, judged by its base name; null if Raft Lab does not know names of this form. */
+/** What a file holds, going by its base name; null if Raft Lab does not know names of this form. */
 export function kindOf(fileName: string): FileKind | null {
   if (isHidden(fileName)) return null;
   const name = originalName(fileName);
@@ -52,7 +52,7 @@ export function addressOf(node: string): string {
 }
 
 /**
- * Judges a file by its first lines, for files whose names tell nothing. More than half of the lines must be
+ * Classifies a file by its first lines, for files whose names tell nothing. More than half of the lines must be
  * of one kind, because other programs log JSON, too. Null if no kind has that many.
  */
 export function looksLike(text: string): "log" | "nodeOutput" | null {

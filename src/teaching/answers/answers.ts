@@ -67,7 +67,7 @@ export function nextQuestionNumber({ questions }: PracticeAnswers, kind: Questio
   return (questions.get(kind)?.at(-1)?.number ?? 0) + 1;
 }
 
-/** Makes the question again from the name, the kind and the number, and judges the picks. */
+/** Makes the question again from the name, the kind and the number, and checks the picks. */
 export function isAnsweredRight(kind: QuestionKind, { name, number, picks }: GivenAnswer): boolean {
   if (verdicts.size > 2 * answerLimits.answers * questionKinds.length) verdicts.clear();
   return getOrInsert(verdicts, JSON.stringify([kind, name, number, picks]), () =>

@@ -20,7 +20,7 @@ export function isFindingInFiles(requirement: MarkedRequirement): boolean {
 }
 
 /**
- * The step in which the student compares the files. Undefined if there are none to look at, and the judge's
+ * The step in which the student compares the files. Undefined if there are none to look at, and the checker's
  * verdict says everything.
  */
 export function filesStanding(

@@ -3,7 +3,7 @@ import type { MarkedRequirement, Task } from "../marking/index.ts";
 import type { WindowSituation } from "./progress.ts";
 
 /**
- * Says to the student what a requirement still lacks. The judge's reason is a verdict for the teacher on a
+ * Says to the student what a requirement still lacks. The checker's reason is a verdict for the teacher on a
  * lab that is over. Beside the panel of a running cluster, it can seem false.
  */
 export function missingText(
@@ -24,7 +24,7 @@ export function missingText(
   // Half of a single point is rounded down to none, so there the points do not show a first try.
   const isUntried = verdict === "missed" && points === 0 && most > 1;
   if (id === "crash" && isUntried) return t("You have not crashed a leader yet.");
-  // After a reload, the judge's reason would read as if the student's cluster had failed.
+  // After a reload, the checker's reason would read as if the student's cluster had failed.
   if (id === "crash" && cluster === "none" && situation.isOwnProgram !== true)
     return t("Your cluster has stopped. Start it again, and choose Continue.");
   if (id === "partition" && isUntried) return t("You have not partitioned the network yet.");
@@ -47,7 +47,7 @@ function majorityText(
     : t("Too few nodes are left. Watch the next election…");
 }
 
-/** The panel counts the submitted entries that are committed. The judge counts only those on every node. */
+/** The panel counts the submitted entries that are committed. The checker counts only those on every node. */
 function entriesText(
   requirement: MarkedRequirement,
   { nodes, entries }: Task,

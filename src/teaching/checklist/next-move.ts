@@ -78,7 +78,7 @@ export function moveToStart(scripts: LabScripts | undefined): Move {
 }
 
 function moveOnOwnNodes(requirement: MarkedRequirement, cluster: ClusterNow): Move | null {
-  // While the messages show no entry, the judge does not say what is missing.
+  // While the messages show no entry, the checker does not say what is missing.
   const [node] = cluster.down;
   const likely =
     node === undefined ? ({ kind: "fewSubmitted" } as const) : ({ kind: "down", node } as const);

@@ -5,7 +5,7 @@ import {
   type Task,
 } from "../marking/index.ts";
 
-/** How far a student has come, by the judge of `raft-lab mark`. */
+/** How far a student has come, according to the checker of `raft-lab mark`. */
 export interface LabProgress {
   readonly task: Task;
   /** Null if the workspace has no task file. If the file has a problem, `task` is the default one. */

@@ -122,7 +122,7 @@ function isPack({ name, kind }: Part): boolean {
   return kind === "folder" || (kind === "file" && isZip(name));
 }
 
-/** Uploads that can be judged come first. */
+/** Uploads that can be checked come first. */
 function rankOf(part: Part): number {
   const { name, site } = part;
   if (site?.site === "Moodle" && !name.includes("_assignsubmission_file")) return 3;

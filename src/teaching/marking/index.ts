@@ -12,8 +12,8 @@ export { pathOnDisk, pathsIn, readFileIn } from "./reading/browse.ts";
 export type { StoredSubmission } from "./reading/listing.ts";
 export { UnreadableSubmission } from "./reading/held-file.ts";
 export { markReport } from "./mark-one.ts";
-export { judgePractice } from "./mark-practice.ts";
-export { judgeEvidence } from "./judge.ts";
+export { checkPracticeAnswers } from "./mark-practice.ts";
+export { checkSubmission } from "./check-submission.ts";
 export {
   defaultTask,
   exampleTask,

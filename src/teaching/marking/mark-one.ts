@@ -1,6 +1,6 @@
 import type { LineForm } from "../../sources/logs/index.ts";
 import type { HandIn } from "./hand-ins.ts";
-import { judgeEvidence, type Evidence, type JudgedSubmission } from "./judge.ts";
+import { checkSubmission, type CheckedSubmission, type Evidence } from "./check-submission.ts";
 import { traitsOf, type Traits } from "./likeness.ts";
 import {
   hasPractice,
@@ -145,15 +145,15 @@ function withPractice(
   const ofCluster =
     problem === null
       ? row.requirements
-      : judgeEvidence({ lab: null, folder: "", run: null }, task).requirements.map((each) => {
+      : checkSubmission({ lab: null, folder: "", run: null }, task).requirements.map((each) => {
           return { ...each, reason: problem };
         });
   const requirements = [...ofCluster, requirement];
   return { ...row, problem: null, points: row.points + points, requirements, remarks };
 }
 
-/** One way to judge a submission: by its files, or by one of its reports. */
-interface Candidate extends JudgedSubmission {
+/** One way to check a submission: by its files, or by one of its reports. */
+interface Candidate extends CheckedSubmission {
   /** The path of the report; null for the files. */
   readonly report: string | null;
   readonly remarks: readonly string[];
@@ -161,7 +161,7 @@ interface Candidate extends JudgedSubmission {
 }
 
 /**
- * Judges the files, and then each report by itself, because a report may be about another run. The best of
+ * Checks the files, and then each report by itself, because a report may be about another run. The best of
  * them counts. So nobody loses points by handing in both.
  */
 async function markCluster(
@@ -172,8 +172,8 @@ async function markCluster(
   const { files, budget } = listing;
   const problems = [...listing.problems, ...linkProblems(listing)];
   const candidates: Candidate[] = [];
-  const isEnough = (judged: JudgedSubmission) => !readsAll && judged.requirements.every(isMet);
-  const needsRun = (evidence: Evidence) => !isEnough(judgeEvidence(evidence, task));
+  const isEnough = (checked: CheckedSubmission) => !readsAll && checked.requirements.every(isMet);
+  const needsRun = (evidence: Evidence) => !isEnough(checkSubmission(evidence, task));
   const consider = async (page: HeldFile | null, loose = files): Promise<void> => {
     try {
       const held = page === null ? loose : await filesOfReport(page, budget);
@@ -217,48 +217,52 @@ function rowOf(
 }
 
 function candidateOf(read: ReadFiles, page: HeldFile | null, task: Task): Candidate {
-  const judged = judgeEvidence(read, task);
+  const checked = checkSubmission(read, task);
   return {
-    ...judged,
+    ...checked,
     report: page?.path ?? null,
-    remarks: [...read.remarks, ...ownLinesRemarks(read, judged, task)],
+    remarks: [...read.remarks, ...ownLinesRemarks(read, checked, task)],
     traits: traitsOf(read.lab, read.run?.opened),
   };
 }
 
 /** A student's own forms can hide a line, such as that of a second leader. So we say what they change. */
-function ownLinesRemarks(read: ReadFiles, judged: JudgedSubmission, task: Task): readonly string[] {
+function ownLinesRemarks(
+  read: ReadFiles,
+  checked: CheckedSubmission,
+  task: Task,
+): readonly string[] {
   if (read.ownLines === null) return [];
   const own = `the submission's own ${read.ownLines.file}`;
   const lab = read.ownLines.without();
   if (lab === null) return read.lab === null ? [] : [`The logs can be read only with ${own}.`];
-  const changed = judgeEvidence({ ...read, lab }, task).requirements.filter((each, at) => {
-    const { verdict, points } = judged.requirements[at] ?? each;
+  const changed = checkSubmission({ ...read, lab }, task).requirements.filter((each, at) => {
+    const { verdict, points } = checked.requirements[at] ?? each;
     return verdict !== each.verdict || points !== each.points;
   });
   const shown = changed.find(isFinding) ?? changed[0];
   return shown === undefined ? [] : [`The marks depend on ${own}. Without it: ${shown.reason}`];
 }
 
-/** Tells the teacher about a finding that costs no points, because something else was judged. */
+/** Tells the teacher about a finding that costs no points, because something else was checked. */
 function hiddenBy(best: Candidate, candidates: readonly Candidate[]): readonly string[] {
   const isHidden = (each: MarkedRequirement) =>
     isFinding(each) && !best.requirements.some((own) => own.id === each.id && isFinding(own));
   const [hidden] = candidates.flatMap(({ requirements }) => requirements.filter(isHidden));
   if (hidden === undefined) return [];
-  const judged = best.report ?? "the files outside the report";
-  return [`The points are for ${judged}. The rest shows a problem: ${hidden.reason}`];
+  const checked = best.report ?? "the files outside the report";
+  return [`The points are for ${checked}. The rest shows a problem: ${hidden.reason}`];
 }
 
 function isMet({ verdict }: MarkedRequirement): boolean {
   return verdict === "met";
 }
 
-function metIn({ requirements }: JudgedSubmission): number {
+function metIn({ requirements }: CheckedSubmission): number {
   return requirements.filter(isMet).length;
 }
 
-function pointsOf({ requirements }: JudgedSubmission): number {
+function pointsOf({ requirements }: CheckedSubmission): number {
   return requirements.reduce((sum, { points }) => sum + points, 0);
 }
 

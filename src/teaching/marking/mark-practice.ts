@@ -19,7 +19,7 @@ export interface PracticeOfSubmission {
   readonly requirement: MarkedRequirement;
   /** Whether the submission has a file with answers at all, and whether one could be read. */
   readonly file: "none" | "unreadable" | "read";
-  /** What is damaged in the file that was judged, and why other files could not be read. */
+  /** What is damaged in the file that was checked, and why other files could not be read. */
   readonly problems: readonly string[];
 }
 
@@ -29,7 +29,7 @@ const maxFiles = 5;
 /** So many files with other names are opened, to see whether they hold answers. */
 const maxRenamed = 20;
 
-/** Judges each file with answers by itself, also those that reports carry. The best of them counts. */
+/** Checks each file with answers by itself, also those that reports carry. The best of them counts. */
 export async function markPractice(
   listing: Listing,
   task: PracticeTask,
@@ -52,7 +52,7 @@ export async function markPractice(
       continue;
     }
     const { problems } = read;
-    const requirement = judgePractice(read, task, file.path);
+    const requirement = checkPracticeAnswers(read, task, file.path);
     if (requirement.verdict === "met") return { requirement, file: "read", problems };
     if (requirement.points > (best?.requirement.points ?? -1)) best = { requirement, problems };
   }
@@ -62,8 +62,8 @@ export async function markPractice(
   return { requirement: practiceNotShown(reason, task), file, problems };
 }
 
-/** Judges one file with answers. `file` is its path inside the submission. */
-export function judgePractice(
+/** Checks one file with answers. `file` is its path inside the submission. */
+export function checkPracticeAnswers(
   read: ReadAnswers,
   task: PracticeTask,
   file: string = answersFileName,

@@ -69,13 +69,13 @@ export interface MarkedSubmission {
   readonly uploads: readonly Upload[];
   readonly points: number;
   readonly most: number;
-  /** Empty if the submission could not be read. Of one to be marked by hand, only `practice` may be judged. */
+  /** Empty if the submission could not be read. Of one to be marked by hand, only `practice` may be checked. */
   readonly requirements: readonly MarkedRequirement[];
   /** Why the submission could not be read; null if it could. */
   readonly problem: string | null;
   /** True if it holds only what a person must read, such as a PDF. Then `points` means nothing. */
   readonly byHand: boolean;
-  /** Notes for the teacher on how the submission was read, such as which of several folders was judged. */
+  /** Notes for the teacher on how the submission was read, such as which of several folders was checked. */
   readonly remarks: readonly string[];
   /** Problems in the files that cost no points. */
   readonly uncounted: readonly string[];

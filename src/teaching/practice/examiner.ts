@@ -10,7 +10,7 @@ import { questionKinds, type QuestionKind } from "../questions/index.ts";
 import { rightAnswersNeeded, CourseStanding, type PracticeSetting } from "./standing.ts";
 
 /**
- * Finds out what answers reach, as marking does. It remembers its last results, so after a click it judges only
+ * Finds out what answers reach, as marking does. It remembers its last results, so after a click it checks only
  * what is new.
  */
 export class Examiner {
@@ -23,11 +23,11 @@ export class Examiner {
     const verdicts = new Map<string, boolean>();
     const holds = async (
       claim: unknown,
-      judge: () => boolean | Promise<boolean>,
+      check: () => boolean | Promise<boolean>,
     ): Promise<boolean> => {
       if (pace.isOver) await pace.rest();
       const key = JSON.stringify(claim);
-      const verdict = this.#verdicts.get(key) ?? (await judge());
+      const verdict = this.#verdicts.get(key) ?? (await check());
       verdicts.set(key, verdict);
       return verdict;
     };

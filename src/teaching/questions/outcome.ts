@@ -1,7 +1,7 @@
 import type { PartOutcome } from "../../views/practice/index.ts";
 import type { AskedPart, Question } from "./question.ts";
 
-/** Judges the ids that were picked for a part. Their order does not matter. */
+/** Checks the ids that were picked for a part. Their order does not matter. */
 export function outcomeOf(part: AskedPart, picked: readonly string[]): PartOutcome {
   const isRight = isSamePick(picked, part.right);
   const mistake = isRight

@@ -86,11 +86,13 @@ function questionBlocks(
   const heading = { kind: "heading", text: questionTitleOf(kind, t) } as const;
   const given = answers.questions.get(kind) ?? [];
   if (given.length === 0) return [heading, paragraph(t("No question is answered yet."))];
-  const judged = given.map((answer) => {
+  const checked = given.map((answer) => {
     const question = questionOf(kind, questionSeed(answer.name, kind, answer.number), t);
     return { isRight: isRightAnswer(question, answer.picks), rows: rowsOf(question, answer, t) };
   });
-  const garbled = given.find(({ name }, at) => isGarbledName(name) && judged[at]?.isRight !== true);
+  const garbled = given.find(
+    ({ name }, at) => isGarbledName(name) && checked[at]?.isRight !== true,
+  );
   if (garbled !== undefined) {
     const text = t(
       "The name “{0}” seems damaged, so these answers cannot be marked. The questions are generated from the name: correct it in {1}.",
@@ -99,7 +101,7 @@ function questionBlocks(
     );
     return [heading, paragraph(text)];
   }
-  const right = judged.filter(({ isRight }) => isRight).length;
+  const right = checked.filter(({ isRight }) => isRight).length;
   const tally = t("{0} right of {1} answered", right, given.length);
   const columns = [
     { title: t("Number"), looks: "number" },
@@ -108,7 +110,7 @@ function questionBlocks(
     { title: t("Result") },
   ] as const;
   const caption = given.length > maxShown ? t("{0}; the last {1}", tally, maxShown) : tally;
-  const rows = judged.slice(-maxShown).flatMap((each) => each.rows);
+  const rows = checked.slice(-maxShown).flatMap((each) => each.rows);
   return [heading, { kind: "table", caption, columns, rows }];
 }
 

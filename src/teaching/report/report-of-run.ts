@@ -43,7 +43,7 @@ export interface RunToReport {
   readonly files: FolderView | null;
   /** A sentence that says what is wrong with the run's file; null if all of it could be read. */
   readonly problem: string | null;
-  /** Sentences about what the source of the run could not read or judge. */
+  /** Sentences about what the source of the run could not read or check. */
   readonly missing?: readonly string[];
   /** What a comparison of the files has found. */
   readonly contradictions?: readonly Section[];

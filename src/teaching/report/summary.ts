@@ -15,7 +15,7 @@ import {
   type Story,
 } from "./story.ts";
 
-/** A summary of the run, for teachers who read many reports. `missing` says what was not judged. */
+/** A summary of the run, for teachers who read many reports. `missing` says what was not checked. */
 export function summaryOf(
   story: Story,
   about: About | null,

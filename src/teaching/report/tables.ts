@@ -251,9 +251,9 @@ export function findingsBlocks(
 ): readonly Block[] {
   const { t } = words;
   const inTest = findingsOf(story);
-  const judged = [...verdicts.values()];
-  const holding = judged.filter(({ kind }) => kind === "holds").length;
-  const unknown = judged.filter(({ kind }) => kind === "notJudged").length;
+  const checked = [...verdicts.values()];
+  const holding = checked.filter(({ kind }) => kind === "holds").length;
+  const unknown = checked.filter(({ kind }) => kind === "notJudged").length;
   const texts = [
     inTest.length === 0
       ? holding === 0

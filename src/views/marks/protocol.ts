@@ -58,7 +58,7 @@ export interface MarkedRow {
   readonly folder: string;
   readonly points: number;
   readonly most: number;
-  /** Why the submission could not be judged; null if it could. */
+  /** Why the submission could not be checked; null if it could. */
   readonly problem: string | null;
   /** True if a person must mark it. Then it has no points yet. */
   readonly byHand: boolean;

@@ -51,7 +51,7 @@ export function symptomTexts({ service }: Diagnosis, t: Translate): readonly str
   return symptom === undefined ? [] : [withFullStop(t("What the clients saw: {0}", symptom))];
 }
 
-/** The requests that show a failure of a service, each with its tries below it, and what was judged. */
+/** The requests that show a failure of a service, each with its tries below it, and what was checked. */
 export function serviceTexts({ service }: Diagnosis): readonly string[] {
   const { requests = [], notes = [] } = service ?? {};
   const stories = requests.flatMap(({ text, steps }) => [

@@ -105,11 +105,11 @@ function searchResult(search: SummedSearch, t: Translate): string {
     tests.length > 1
       ? t("No failure in {0} of {1} tests ({2} s).", all, tests.length, seconds)
       : t("No failure in {0} ({1} s).", all, seconds);
-  return `${result} ${judgesText(search, t)}`;
+  return `${result} ${checkersText(search, t)}`;
 }
 
-/** What has judged how many seeds. */
-function judgesText({ seeds, judged, withVariables }: SummedSearch, t: Translate): string {
+/** What has checked how many seeds. */
+function checkersText({ seeds, judged, withVariables }: SummedSearch, t: Translate): string {
   return withVariables === 0
     ? t("The tester checked {0}, and the rules {1}.", seeds, judged)
     : t(

@@ -12,7 +12,7 @@ export interface VerdictSummary {
   readonly notes: readonly string[];
 }
 
-/** Something that was not read or not judged, or that was only guessed. */
+/** Something that was not read or not checked, or that was only guessed. */
 export interface VerdictGap {
   /** What and how much, such as `Not read: 3 messages of Sync.` */
   readonly head: string;
@@ -76,7 +76,7 @@ export function findingCounts(errors: number, hints: number, t: Translate): stri
   ].join(", ");
 }
 
-/** What the nodes have done. Zeros are named, because the rules about them had nothing to judge. */
+/** What the nodes have done. Zeros are named, because the rules about them had nothing to check. */
 export function exercisedIn({ exercised }: Coverage, t: Translate): readonly string[] {
   const { elections, commits, restarts, snapshots } = exercised;
   return [
@@ -87,7 +87,7 @@ export function exercisedIn({ exercised }: Coverage, t: Translate): readonly str
   ];
 }
 
-/** The unread messages with one example, then the rules that could not judge, then the guesses. */
+/** The unread messages with one example, then the rules that could not be checked, then the guesses. */
 export function verdictGapsIn(
   { unread, unjudged, guesses }: Coverage,
   t: Translate,

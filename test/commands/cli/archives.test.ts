@@ -171,7 +171,7 @@ for (const [form, entries] of Object.entries(rareForms)) {
   });
 }
 
-test("two clusters in one archive are never judged together", async (t) => {
+test("two clusters in one archive are never checked together", async (t) => {
   const files = { "b.zip": zipOf([...inFolder("monday"), ...inFolder("tuesday")]) };
   assert.match((await commandOn(t, files, "leaders", "b.zip")).printed, /Read 6 logs: 2 runs/);
   assert.match(

@@ -74,7 +74,7 @@ test("a cluster.json with a comma too many is told, with what it hides", async (
   assert.equal(code, 0);
 });
 
-test("files in which no line is known are named, and are not counted as judged", async () => {
+test("files in which no line is known are named, and are not counted as checked", async () => {
   const { code, findings, summary, err } = await checked("unknown-lines");
   assert.deepEqual(findings, [
     "node1.log:1 information unknown-lines",

@@ -125,7 +125,7 @@ for (const set of visibleNamesIn(fixtures).filter((name) => !name.endsWith(".txt
   });
 }
 
-test("files of one folder are judged together, those of folders below only when asked", async (t) => {
+test("files of one folder are checked together, those of folders below only when asked", async (t) => {
   const folder = await folderWith(t, {
     "127.0.0.1_1.log": good,
     "127.0.0.1_2.log": good,
@@ -199,7 +199,7 @@ test(
   },
 );
 
-test("of each check it is said whether it holds, is broken, or cannot be judged", async (t) => {
+test("of each check it is said whether it holds, is broken, or cannot be decided", async (t) => {
   const files = { "127.0.0.1_1.log": good, "127.0.0.1_2.log": good };
   const { out, err, code } = await run("checks", await folderWith(t, files));
   assert.match(out, /^holds +log-matching +If two logs .* \(Raft §5\.3\)$/m);
@@ -226,7 +226,7 @@ const etcd = (node: string, term: number) =>
   `{"ts":"2025-03-02T10:00:01Z","msg":"${node} received MsgVoteResp from a3a3a3a3a3a3a3a3 at term ${term}"}\n` +
   `{"ts":"2025-03-02T10:00:01Z","msg":"${node} became leader at term ${term}"}\n`;
 
-test("files in several folders are judged together, and named by their paths", async (t) => {
+test("files in several folders are checked together, and named by their paths", async (t) => {
   const folder = await folderWith(t, {
     "one/etcd.log": etcd("a1a1a1a1a1a1a1a1", 3),
     "two/etcd.log": etcd("a2a2a2a2a2a2a2a2", 3),

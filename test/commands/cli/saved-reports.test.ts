@@ -97,7 +97,7 @@ test("no command reads a report as a log", async (t) => {
   assert.match(said, /It has only the text of a report/);
   const inEditor = new LabFolder();
   inEditor.set("c.txt", text, "labLog");
-  assert.deepEqual(inEditor.judged, []);
+  assert.deepEqual(inEditor.checked, []);
 });
 
 test("every reader refuses a report that packs too many lines", async (t) => {

@@ -4,7 +4,7 @@ import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { judgeHistory } from "../../../src/rules/linearizability/index.ts";
+import { checkHistory } from "../../../src/rules/linearizability/index.ts";
 import { decodeHistory } from "../../../tools/hunt/index.ts";
 import { decodeTrace } from "../../../src/trace/index.ts";
 
@@ -45,7 +45,7 @@ test("traces and histories are written so that others can read them, by any numb
   assert(trace.events.length > 1000);
   const history = decodeHistory(await readFile(join(out, "replays-5.history.jsonl"), "utf8"));
   assert.deepEqual(history.problems, []);
-  assert.equal(judgeHistory(history.operations, { steps: 100_000 }).kind, "linearizable");
+  assert.equal(checkHistory(history.operations, { steps: 100_000 }).kind, "linearizable");
 
   const alone = await run(...wanted, "--threads", "1");
   const [one, other] = [told, alone.out].map((text) => /digest=\w+/.exec(text)?.[0]);

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Millis } from "../../../src/raft/index.ts";
 import { realNodeNames } from "./real-nodes.ts";
 
-/** The folder of a run. It is read without the product, which must not be its own judge. */
+/** The folder of a run. It is read without the product, which must not check itself. */
 export interface KeptRun {
   /** The lines of truth.txt, without their times. */
   readonly truth: readonly TimedText[];

@@ -6,8 +6,8 @@
  *   --seed N          decides the order and the times of the faults; 1 by default
  *   --timeout MILLIS  etcd's election timeout; 1000 by default
  *   --keep FOLDER     keeps n1.log … n3.log and truth.txt in this new folder
- *   --judge FOLDER    runs nothing, and judges a kept run of any program, or all runs in the folder; may be repeated
- *   --form NAME       judges only the forms whose names begin so, such as `files` or `loki`; may be repeated
+ *   --judge FOLDER    runs nothing, and checks a saved run of any program, or all runs in the folder; may be repeated
+ *   --form NAME       checks only the forms whose names begin so, such as `files` or `loki`; may be repeated
  *   --write FOLDER    keeps the files of each form, in this new folder
  *
  * The exit code is 1 if a statement is false, a span is too wide, or a form gets no certain answer. A form that lacks

@@ -2,26 +2,26 @@ import { mkdirSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { aligned } from "../../../src/views/wording/index.ts";
 import { grouped } from "../../../src/platform/index.ts";
-import { judgeRun, type JudgedEnd, type RunVerdict } from "./judge-run.ts";
+import { checkRun, type CheckedEnd, type RunVerdict } from "./check-run.ts";
 import { readKeptRun } from "./kept-run.ts";
 import type { OperatorForm } from "./operator-forms.ts";
 import { toldAbout } from "./told-about-run.ts";
 import { disagreementsWithApi, trueRunOf } from "./true-run.ts";
 
-interface Judged extends RunVerdict {
+interface CheckedRun extends RunVerdict {
   readonly program: string;
   readonly form: string;
   /** True if a form with all lines gets no certain answer. */
   readonly lacksAnswer: boolean;
 }
 
-/** Judges each run in each form, and prints the result. Returns true if nothing is wrong, doubted or unanswered. */
+/** Checks each run in each form, and prints the result. Returns true if nothing is wrong, doubted or unanswered. */
 export async function reportOnRuns(
   folders: readonly string[],
   forms: readonly OperatorForm[],
   written: string,
 ): Promise<boolean> {
-  const all: Judged[] = [];
+  const all: CheckedRun[] = [];
   let hasTruth = true;
   for (const [index, folder] of folders.entries()) {
     const run = readKeptRun(folder);
@@ -34,7 +34,7 @@ export async function reportOnRuns(
       hasTruth = false;
       continue;
     }
-    const judged: Judged[] = [];
+    const checked: CheckedRun[] = [];
     for (const form of forms) {
       const place = join(written, `${index + 1}-${name}`, form.name);
       mkdirSync(place, { recursive: true });
@@ -42,14 +42,14 @@ export async function reportOnRuns(
         console.log(`  ${form.name}: ${String(error)}`);
         return { accounts: [], printed: "" };
       });
-      const verdict = judgeRun(truth, told, { ...form, window: form.windowOf?.(run) });
+      const verdict = checkRun(truth, told, { ...form, window: form.windowOf?.(run) });
       const lacksAnswer =
         verdict.answer !== "given" && (form.isLossy !== true || told.printed === "");
-      judged.push({ ...verdict, program: truth.program, form: form.name, lacksAnswer });
+      checked.push({ ...verdict, program: truth.program, form: form.name, lacksAnswer });
     }
-    console.log(`  ${judged[0]?.form}: ${judged[0]?.longest}`);
-    for (const line of problemLines(judged)) console.log(`  ${line}`);
-    all.push(...judged);
+    console.log(`  ${checked[0]?.form}: ${checked[0]?.longest}`);
+    for (const line of problemLines(checked)) console.log(`  ${line}`);
+    all.push(...checked);
   }
   const first = forms[0]?.name;
   console.log(`\nWidths of the times without a leader, and stated kinds, in the form "${first}":`);
@@ -61,8 +61,8 @@ export async function reportOnRuns(
 }
 
 /** Each problem once, with the forms that have it. The numbers are those of the first such form. */
-function problemLines(judged: readonly Judged[]): readonly string[] {
-  const problems = judged.flatMap(({ form, answer, lacksAnswer, mistakes }) => [
+function problemLines(checked: readonly CheckedRun[]): readonly string[] {
+  const problems = checked.flatMap(({ form, answer, lacksAnswer, mistakes }) => [
     ...(answer === "given" || !lacksAnswer
       ? []
       : [{ form, key: answer, text: answerTexts[answer] }]),
@@ -74,7 +74,7 @@ function problemLines(judged: readonly Judged[]): readonly string[] {
   return [...grouped(problems, ({ key }) => key).values()].map((all) => {
     const text = all[0]?.text;
     const forms = [...new Set(all.map(({ form }) => form))];
-    const others = judged.map(({ form }) => form).filter((form) => !forms.includes(form));
+    const others = checked.map(({ form }) => form).filter((form) => !forms.includes(form));
     if (others.length === 0) return `${text} [all forms]`;
     return `${text} [${others.length < forms.length ? `all but ${others.join(" ")}` : forms.join(" ")}]`;
   });
@@ -82,8 +82,8 @@ function problemLines(judged: readonly Judged[]): readonly string[] {
 
 const answerTexts = { none: "no answer", doubted: "read without certainty" };
 
-function widthTable(judged: readonly Judged[]): readonly string[] {
-  const ends = judged.flatMap(({ program, ends: all }) => all.map((end) => ({ ...end, program })));
+function widthTable(checked: readonly CheckedRun[]): readonly string[] {
+  const ends = checked.flatMap(({ program, ends: all }) => all.map((end) => ({ ...end, program })));
   const rows = [...grouped(ends, ({ program, fault }) => `${program} ${fault}`)].map(
     ([name, all]) => {
       const kinds = [...grouped(all, ({ kind }) => kind)].map(
@@ -96,8 +96,8 @@ function widthTable(judged: readonly Judged[]): readonly string[] {
   return aligned([["program and fault", ...widthHeads, "told as"], ...sorted]);
 }
 
-function formTable(judged: readonly Judged[]): readonly string[] {
-  const rowOf = (name: string, all: readonly Judged[]) => {
+function formTable(checked: readonly CheckedRun[]): readonly string[] {
+  const rowOf = (name: string, all: readonly CheckedRun[]) => {
     const mistakes = all.flatMap((each) => each.mistakes);
     const wide = mistakes.filter(({ kind }) => kind === "wide").length;
     const ends = all.flatMap((each) => each.ends);
@@ -113,20 +113,20 @@ function formTable(judged: readonly Judged[]): readonly string[] {
   };
   return aligned([
     ["form", "runs", "no answer", "doubted", "false", "too wide", "kind unknown", ...widthHeads],
-    ...[...grouped(judged, ({ form }) => form.replace(/-n?\d+$/, ""))].map(([form, all]) =>
+    ...[...grouped(checked, ({ form }) => form.replace(/-n?\d+$/, ""))].map(([form, all]) =>
       rowOf(form, all),
     ),
-    rowOf("all", judged),
+    rowOf("all", checked),
   ]);
 }
 
 const widthHeads = ["ends", "no time", "open-ended", "median", "widest"];
 
-function widthCells(ends: readonly JudgedEnd[]): readonly string[] {
+function widthCells(ends: readonly CheckedEnd[]): readonly string[] {
   const widths = ends
     .flatMap(({ width }) => (typeof width === "number" ? width : []))
     .toSorted((one, other) => one - other);
-  const count = (which: JudgedEnd["width"]) => ends.filter(({ width }) => width === which).length;
+  const count = (which: CheckedEnd["width"]) => ends.filter(({ width }) => width === which).length;
   const times = [widths[Math.floor(widths.length / 2)], widths.at(-1)];
   return [
     ...[ends.length, count("none"), count("open")].map(String),

@@ -3,7 +3,7 @@
  * against recordings of the same runs.
  *
  * Each LAB is the folder with the Raft tests of a solution of MIT's lab. A copy of it is run, so read its code first.
- * Its logs and recordings are kept in a folder below STORE, and are made only once. All logs in STORE are judged.
+ * Its logs and recordings are kept in a folder below STORE, and are made only once. All logs in STORE are checked.
  *
  * The exit code is 1 if `check` gives a false error, or if more than 1 of 100 answers has a false statement.
  */
@@ -11,7 +11,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { aligned } from "../../../src/views/wording/index.ts";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
-import { judgeLog } from "./judge-log.ts";
+import { checkLog } from "./check-log.ts";
 import { hasPrints, recordLogs } from "./record-logs.ts";
 import { trueTestsIn } from "./true-tests.ts";
 
@@ -31,8 +31,8 @@ for (const lab of labs.map((each) => resolve(each))) {
     recordLogs(lab, kept, join(import.meta.dirname, "../../../dist/raft-lab.cjs"));
 }
 
-type Judged = ReturnType<typeof judgeLog> & { readonly solution: string };
-const judged: Judged[] = [];
+type CheckedLog = ReturnType<typeof checkLog> & { readonly solution: string };
+const checked: CheckedLog[] = [];
 for (const { parentPath: solution, name } of readdirSync(store, {
   recursive: true,
   withFileTypes: true,
@@ -47,24 +47,24 @@ for (const { parentPath: solution, name } of readdirSync(store, {
   else if (!hasPrints(printed)) console.log(`${log}: left out, no prints`);
   else {
     const findings = JSON.parse((await jsonOf("check", log)) || "[]");
-    const verdict = judgeLog(
+    const verdict = checkLog(
       { ...JSON.parse(await jsonOf("leaders", log)), findings },
       printed,
       tests,
     );
     for (const text of verdict.falsehoods) console.log(`${log}: ${text}`);
     for (const code of verdict.falseErrors) console.log(`${log}: false error ${code}`);
-    judged.push({ ...verdict, solution });
+    checked.push({ ...verdict, solution });
   }
 }
 
-const sum = (of: (each: Judged) => number | boolean) =>
-  judged.reduce((all, each) => all + Number(of(each)), 0);
+const sum = (of: (each: CheckedLog) => number | boolean) =>
+  checked.reduce((all, each) => all + Number(of(each)), 0);
 const wrong = sum(({ falsehoods }) => falsehoods.length > 0);
 const accused = sum(({ falseErrors }) => falseErrors.length > 0);
 const figures = {
-  solutions: new Set(judged.map(({ solution }) => solution)).size,
-  logs: judged.length,
+  solutions: new Set(checked.map(({ solution }) => solution)).size,
+  logs: checked.length,
   "… with a failed test": sum(({ hasPassed }) => !hasPassed),
   "… silently wrong": wrong,
   "… with a false error": accused,
@@ -83,7 +83,7 @@ const figures = {
 console.log(
   aligned(Object.entries(figures).map(([name, count]) => [name, String(count)])).join("\n"),
 );
-if (judged.length === 0 || accused > 0 || 100 * wrong > judged.length) process.exitCode = 1;
+if (checked.length === 0 || accused > 0 || 100 * wrong > checked.length) process.exitCode = 1;
 
 async function jsonOf(command: string, log: string): Promise<string> {
   let printed = "";

@@ -7,7 +7,7 @@
  *   --run TESTS   the tests, as for `go test -run`; by default, seven short ones
  *   --out FILE    appends each result to this file, as a line of JSON
  *   --again FILE  plants the failing mistakes of that file again
- *   --judge FILE  judges the results of that file, and runs nothing
+ *   --judge FILE  evaluates the results of that file, and runs nothing
  *
  * The exit code is 1 if no mistake has failed, or if a table of parts is false.
  */

@@ -21,7 +21,7 @@ export interface PlantedResult {
   readonly mistake: LineMistake;
   /** By the name of the test. */
   readonly verdicts: Readonly<Record<string, TesterVerdict>>;
-  /** The runs that Check My Lab has judged; none if no test has failed. */
+  /** The runs that Check My Lab has checked; none if no test has failed. */
   readonly runs: readonly EndedRun[];
 }
 
@@ -57,7 +57,7 @@ export async function plantMistakes(folder: string, planting: Planting): Promise
   });
 }
 
-/** Plants the failing mistakes of an earlier trial again, and judges the same runs with today's code. */
+/** Plants the failing mistakes of an earlier trial again, and checks the same runs with today's code. */
 export async function plantAgain(
   earlier: readonly PlantedResult[],
   { go, keep }: Pick<Planting, "go" | "keep">,

@@ -98,7 +98,7 @@ export function answersTable(results: readonly PlantedResult[]) {
   };
 }
 
-/** As in a check, the tester alone has judged some of the runs that pass. */
+/** As in a check, the tester alone has checked some of the runs that pass. */
 function withUnreadRuns({ verdicts, runs }: PlantedResult): readonly EndedRun[] {
   const unread = Object.keys(verdicts)
     .filter((test) => verdicts[test] === "passed" && !runs.some((run) => run.test === test))

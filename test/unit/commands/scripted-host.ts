@@ -75,11 +75,11 @@ export class ScriptedHost implements Host {
     return this.pickOne(options);
   }
 
-  askText({ title, judge }: TextOptions): Promise<TextAnswer | undefined> {
+  askText({ title, validate }: TextOptions): Promise<TextAnswer | undefined> {
     this.shown.push({ kind: "input", text: title, choices: [] });
     const text = this.#typed;
     return Promise.resolve(
-      text !== null && judge(text).isAcceptable ? { kind: "text", text } : undefined,
+      text !== null && validate(text).isAcceptable ? { kind: "text", text } : undefined,
     );
   }
 

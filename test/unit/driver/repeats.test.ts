@@ -41,7 +41,7 @@ function repeats(saved: Persistent = nothingSaved) {
       const [client = "", sequence] = written.split(".");
       const session = { client, sequence: Number(sequence), opened };
       const standing = { isLeading: leads, isReady: ready, isForgetful: false, now: at };
-      return known.judge({ id: "r", command: "{}", session }, standing);
+      return known.decide({ id: "r", command: "{}", session }, standing);
     },
   };
 }
@@ -129,7 +129,7 @@ test("the time of the log goes on from what stands in it", () => {
   assert.equal(node.ask("b.1", { at: 5 }).request.session?.time, 75);
 });
 
-test("what one client asks for twice is judged one after the other", () => {
+test("what one client asks for twice is decided one after the other", () => {
   const ask = (client: string) => ({
     id: "r",
     command: "{}",

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ClientHistory, judgeClients, runSeed } from "../../../tools/hunt/index.ts";
+import { checkClientHistory, ClientHistory, runSeed } from "../../../tools/hunt/index.ts";
 import { logOf, paperTiming } from "../../../src/raft/index.ts";
 import { longTest } from "../../support/long-test.ts";
 import { n1, n2, trace, type Line } from "../rules/checks/traces.ts";
@@ -133,7 +133,7 @@ test("what nodes have from before the trace may be committed, and is there once"
     "n1 had that from the trace",
   );
   const history = historyOf(...lines, reads("r", "x"), readsAs("r", "2"));
-  assert.equal(judgeClients(history).kind, "linearizable");
+  assert.equal(checkClientHistory(history).kind, "linearizable");
 });
 
 test("what a snapshot from before the trace tells may be there", () => {
@@ -156,7 +156,7 @@ test("a stale read is told with who wrote what", () => {
     reads("r", "x"),
     readsAs("r", "1"),
   );
-  const verdict = judgeClients(history);
+  const verdict = checkClientHistory(history);
   assert(verdict.kind === "violation");
   assert.equal(
     verdict.text,
@@ -164,7 +164,7 @@ test("a stale read is told with who wrote what", () => {
   );
 });
 
-longTest("the storms of seeds have reads enough to judge, and what they tell is judged", () => {
+longTest("the storms of seeds have reads enough to check, and what they tell is checked", () => {
   const history = new ClientHistory();
   const { failures } = runSeed(7, (event) => history.take(event));
   assert.deepEqual(failures, []);

@@ -2,12 +2,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import type { ClusterAccount, Ending, Leadership } from "../../../src/sources/logs/index.ts";
-import { judgeRun } from "../../logs/real-cluster/judge-run.ts";
+import { checkRun } from "../../logs/real-cluster/check-run.ts";
 import { readKeptRun, withClockAhead } from "../../logs/real-cluster/kept-run.ts";
 import { toldAbout } from "../../logs/real-cluster/told-about-run.ts";
 import { disagreementsWithApi, trueRunOf } from "../../logs/real-cluster/true-run.ts";
 
-// `npm run trial -- logs:etcd` makes such a run, and judges it in all forms.
+// `npm run trial -- logs:etcd` makes such a run, and checks it in all forms.
 const folder = fileURLToPath(new URL("../../fixtures/real-clusters/etcd", import.meta.url));
 const run = readKeptRun(folder);
 const truth = trueRunOf(run);
@@ -16,7 +16,7 @@ const [killed, paused, stopped, alone] = [0, 1, 2, 3];
 const at = (time: string) => Date.parse(`2026-12-28T${time}Z`);
 
 function mistakesWith(change: (account: ClusterAccount) => ClusterAccount, printed = told.printed) {
-  return judgeRun(truth, { accounts: told.accounts.map(change), printed }).mistakes.map(
+  return checkRun(truth, { accounts: told.accounts.map(change), printed }).mistakes.map(
     ({ kind }) => kind,
   );
 }
@@ -83,7 +83,7 @@ test("all that is said about a real etcd is true", () => {
   );
 });
 
-test("the judge allows a span to miss the truth by 50 ms, and no more", () => {
+test("the checker allows a span to miss the truth by 50 ms, and no more", () => {
   assert.deepEqual(withLength(killed, 1400, 1500), []);
   assert.deepEqual(withLength(killed, 1401, 1500), ["span"]);
   assert.deepEqual(withLength(killed, 0, 10), ["span"]);
@@ -130,7 +130,7 @@ test("a kind of end must be right or unknown", () => {
   assert.deepEqual(withEnding(killed, { isHandover: true }), ["kind"]);
 });
 
-test("the judge finds a leadership that is missing, invented, or given to another node", () => {
+test("the checker finds a leadership that is missing, invented, or given to another node", () => {
   assert.deepEqual(
     withRows((rows) => rows.slice(0, -1)),
     ["missing"],

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { gunzipSync } from "node:zlib";
 import { visibleNamesIn } from "../../support/visible-names.ts";
-import { judgeRun } from "../../logs/real-cluster/judge-run.ts";
+import { checkRun } from "../../logs/real-cluster/check-run.ts";
 import { readKeptRun } from "../../logs/real-cluster/kept-run.ts";
 import { operatorForms } from "../../logs/real-cluster/operator-forms.ts";
 import { toldAbout } from "../../logs/real-cluster/told-about-run.ts";
@@ -43,7 +43,7 @@ for (const [program, [kinds, longest]] of Object.entries(runs)) {
   test(`each span contains the truth about a real cluster of ${program}, and each kind of end is right`, async (t) => {
     const folder = unpacked(t, program);
     const told = await toldAbout(folder);
-    const verdict = judgeRun(trueRunOf(readKeptRun(folder)), told);
+    const verdict = checkRun(trueRunOf(readKeptRun(folder)), told);
     assert.deepEqual(verdict.mistakes, []);
     const endings = told.accounts.flatMap((account) =>
       account.endings.flatMap((each) => each ?? []),
@@ -78,7 +78,7 @@ for (const [program, name, what] of lossyCases) {
     const run = readKeptRun(folder);
     const form = operatorForms.find((each) => each.name === name) ?? assert.fail(name);
     const told = await toldAbout(form.write(run, mkdtempSync(join(folder, "form-"))));
-    const { answer, mistakes } = judgeRun(trueRunOf(run), told, {
+    const { answer, mistakes } = checkRun(trueRunOf(run), told, {
       ...form,
       window: form.windowOf?.(run),
     });

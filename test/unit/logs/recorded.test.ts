@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { judgeLog, type ToldAboutLog } from "../../logs/recorded/judge-log.ts";
+import { checkLog, type ToldAboutLog } from "../../logs/recorded/check-log.ts";
 import type { TrueTest } from "../../logs/recorded/true-tests.ts";
 
-// The judge of `npm run trial -- logs:recorded` must notice each kind of false statement.
+// The checker of `npm run trial -- logs:recorded` must notice each kind of false statement.
 
 const leaders = [1, 2, 0].map((node, at) => ({
   node,
@@ -13,7 +13,7 @@ const leaders = [1, 2, 0].map((node, at) => ({
 }));
 
 /** `S1@1 S2@2 | S0@3` is two runs. */
-function judged(
+function check(
   told: string,
   findings: ToldAboutLog["findings"] = [],
   prints: TrueTest["prints"] = [],
@@ -27,29 +27,29 @@ function judged(
       line: at + 1,
     })),
   }));
-  return judgeLog({ answer: [], runs, findings }, "10:00:00 a win", [
+  return checkLog({ answer: [], runs, findings }, "10:00:00 a win", [
     { hasPassed: true, leaders, prints },
   ]);
 }
 
 test("a list may leave out leaders and terms", () => {
-  const { falsehoods, trueRows } = judged("S1@1 S0@?");
+  const { falsehoods, trueRows } = check("S1@1 S0@?");
   assert.deepEqual([falsehoods, trueRows], [[], 2]);
 });
 
 test("a wrong node, term, order or border is false, and so is a row that comes twice", () => {
   for (const told of ["S2@1", "S1@4", "S0@? S1@?", "S1@1 | S2@2", "S1@1 S1@1"]) {
-    assert.equal(judged(told).falsehoods.length, 1, told);
+    assert.equal(check(told).falsehoods.length, 1, told);
   }
 });
 
 test("a row without a term is false if its node leads only later", () => {
-  const falseAt = (time: number) => judged("S2@?", [], [{ text: "a win", time }]).falsehoods.length;
+  const falseAt = (time: number) => check("S2@?", [], [{ text: "a win", time }]).falsehoods.length;
   assert.deepEqual([falseAt(0), falseAt(1000)], [1, 0]);
 });
 
 test("an error about two leaders is false if each term has one", () => {
-  assert.deepEqual(judged("S1@1", [{ severity: "error", code: "election-safety" }]).falseErrors, [
+  assert.deepEqual(check("S1@1", [{ severity: "error", code: "election-safety" }]).falseErrors, [
     "election-safety",
   ]);
 });

@@ -4,12 +4,12 @@ import { paperTiming } from "../../../src/raft/index.ts";
 import { fairWeather, Simulator } from "../../../src/sources/simulator/index.ts";
 import { bugs } from "../../sabotage/bugs.ts";
 import {
+  checkFiles,
   codeOf,
   isAboveInformation,
-  judgeFiles,
   standingsIn,
   toldText,
-} from "../../logs/judge-files.ts";
+} from "../../logs/check-files.ts";
 import { momentsOf, scenarioByHand } from "../../logs/scenarios-by-hand.ts";
 import { unseen } from "../../logs/unseen.ts";
 import { WrittenCluster, type Files } from "../../logs/written-cluster.ts";
@@ -29,7 +29,7 @@ function ended(run: (typeof runs)[number]): Files {
 
 longTest("of a run that ended well nothing is told above information", () => {
   for (const run of runs) {
-    const told = judgeFiles(ended(run)).filter(isAboveInformation).map(toldText);
+    const told = checkFiles(ended(run)).filter(isAboveInformation).map(toldText);
     assert.deepEqual(told, [], `npm run trial -- logs:seeds 1 --seed ${run.seed}`);
   }
 });
@@ -37,7 +37,7 @@ longTest("of a run that ended well nothing is told above information", () => {
 longTest("in the middle of a run nothing is told but that logs differ", () => {
   const codes = new Set<string>();
   for (const { seed, middles } of runs) {
-    for (const told of middles.flatMap(judgeFiles).filter(isAboveInformation)) {
+    for (const told of middles.flatMap(checkFiles).filter(isAboveInformation)) {
       codes.add(codeOf(told));
       assert.equal(codeOf(told), "logs-diverge (warning)", `seed ${seed}: ${toldText(told)}`);
     }
@@ -64,7 +64,7 @@ longTest("a file that is cut off is told of, and nothing else is blamed for it",
   for (const { seed, torn } of runs) {
     for (const { file, files } of torn) {
       const stem = file.replace(/\.[a-z_]+$/, "");
-      for (const told of judgeFiles(files).filter(({ problem }) => problem.severity === "error")) {
+      for (const told of checkFiles(files).filter(({ problem }) => problem.severity === "error")) {
         codes.add(codeOf(told));
         assert(told.file.startsWith(stem), `seed ${seed}, ${file} cut off: ${toldText(told)}`);
       }
@@ -138,7 +138,7 @@ test("files with entries replaced or votes given twice are not called clean", ()
   const edited = (file: string, from: RegExp, to: string): readonly string[] => {
     const text = ended(run).get(file) ?? "";
     assert(from.test(text), `${file} has nothing like ${from.source}`);
-    return judgeFiles(new Map([...ended(run), [file, text.replace(from, to)]])).map(codeOf);
+    return checkFiles(new Map([...ended(run), [file, text.replace(from, to)]])).map(codeOf);
   };
   const log = "127.0.0.1_8001.log";
   assert(edited(log, /"x": \d+/, '"x": 99999').includes("log-matching"));
@@ -163,7 +163,7 @@ longTest("no moment of a scenario that is played by hand is told of without a bu
   assert(played.length > 3);
   for (const scenario of new Set(played)) {
     for (const files of momentsOf(scenario)) {
-      const errors = judgeFiles(files).filter(({ problem }) => problem.severity === "error");
+      const errors = checkFiles(files).filter(({ problem }) => problem.severity === "error");
       assert.deepEqual(errors.map(toldText), [], scenario.title);
     }
   }

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { measureFigure16, nameOf, type Figure16 } from "../../../tools/paper/figure-16.ts";
-import { judge } from "../../../tools/paper/judge.ts";
+import { checkClaims } from "../../../tools/paper/check-claims.ts";
 import { measure, type Measured } from "../../../tools/paper/measure.ts";
 import { assumed } from "../../../tools/paper/variations.ts";
 import { drawn } from "../../support/drawn.ts";
@@ -27,7 +27,7 @@ longTest("a time without leader that is too short to be true does not hold eithe
 });
 
 function broken(figure: Figure16): readonly string[] {
-  return judge(figure).flatMap(({ name, holds }) => (holds ? [] : [name]));
+  return checkClaims(figure).flatMap(({ name, holds }) => (holds ? [] : [name]));
 }
 
 /** The figure with other results for one of its lines. */

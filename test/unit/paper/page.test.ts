@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { longTest } from "../../support/long-test.ts";
 import { measureFigure16 } from "../../../tools/paper/figure-16.ts";
-import { judge } from "../../../tools/paper/judge.ts";
+import { checkClaims } from "../../../tools/paper/check-claims.ts";
 import { pageOf, table } from "../../../tools/paper/page.ts";
 import { pictureOf } from "../../../tools/paper/picture.ts";
 import { assumed } from "../../../tools/paper/variations.ts";
@@ -20,7 +20,7 @@ longTest("page and picture tell every line of what was measured", () => {
     {
       series,
       figure,
-      judgements: judge(figure),
+      verdicts: checkClaims(figure),
       variations: [
         { name: "other disks", median155: 1, longest200: 22, mean24: 333, longest24: 44_444 },
       ],

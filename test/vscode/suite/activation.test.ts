@@ -13,7 +13,7 @@ suite("activation", () => {
     assert(commands.includes("raftLab.startCluster"));
   });
 
-  // Other work slows down this machine, so the test does not judge the time. `npm run bench` does that.
+  // Other work slows down this machine, so the test does not check the time. `npm run bench` does that.
   test("VS Code tells how long the activation took", async function () {
     if (!hasWindow) this.skip();
     // VS Code creates only the rows that fit into the window, so the window must be high.

@@ -134,7 +134,7 @@ suite("logs of other programs", () => {
     assert.deepEqual(places.map((place) => place.uri.fsPath).toSorted(), [other, one]);
   });
 
-  test("a long log is judged, and an edit of it is, too", async function () {
+  test("a long log is checked, and an edit of it is, too", async function () {
     this.timeout(60_000);
     const folder = await mkdtemp(join(tmpdir(), "raft-lab-long-"));
     const file = join(folder, "output.log");

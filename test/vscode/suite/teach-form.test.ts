@@ -21,7 +21,7 @@ suite("the form of the user's own logs", () => {
     await vscode.commands.executeCommand("notifications.clearAll");
   });
 
-  test("is taken from the Go source; then the log is judged and played, and leads to its print", async function () {
+  test("is taken from the Go source; then the log is checked and played, and leads to its print", async function () {
     this.timeout(60_000);
     const folder = await mkdtemp(join(tmpdir(), "raft-lab-teach-"));
     const [code, log] = [join(folder, "raft.go"), join(folder, "output.log")];

@@ -55,7 +55,7 @@ async function openStep(name: string): Promise<void> {
   await texts(`${step(name)}.expanded .monaco-button`);
 }
 
-/** Waits until VS Code has marked a step as done. On a busy computer, the list rests long between two judgements. */
+/** Waits until VS Code has marked a step as done. On a busy computer, the list rests long between two checks. */
 async function isDone(name: string): Promise<void> {
   const tick = `[data-done-step-id$="raftLab.start.${name}"][aria-checked="true"]`;
   await until(`the tick at ${name}`, () => texts(tick).catch(() => undefined), 60);

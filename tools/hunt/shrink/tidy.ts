@@ -2,7 +2,7 @@ import type { NodeId } from "../../../src/raft/index.ts";
 import { joined, union, type Line } from "./line.ts";
 
 /** Whether a scenario with these lines still fails in the same way. */
-export type Judge = (lines: readonly Line[]) => boolean;
+export type FailurePredicate = (lines: readonly Line[]) => boolean;
 
 type Lines = readonly Line[];
 
@@ -15,7 +15,7 @@ const maxReplacedLines = 24;
 const rewritings: readonly Rewriting[] = [leftOut, elections, plain, together, conversations];
 
 /** Rewrites a scenario with fewer and simpler lines, as long as it still fails in the same way. */
-export function tidy(lines: Lines, isTrue: Judge): Lines {
+export function tidy(lines: Lines, isTrue: FailurePredicate): Lines {
   let best = lines;
   for (let before: Lines = []; before !== best;) {
     before = best;
@@ -24,7 +24,7 @@ export function tidy(lines: Lines, isTrue: Judge): Lines {
   return best;
 }
 
-function rewritten(lines: Lines, rewriting: Rewriting, isTrue: Judge): Lines {
+function rewritten(lines: Lines, rewriting: Rewriting, isTrue: FailurePredicate): Lines {
   let best = lines;
   for (let at = 0; at < best.length;) {
     const next = [...rewriting(best, at)].find(isTrue);

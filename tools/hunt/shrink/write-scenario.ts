@@ -1,5 +1,5 @@
 import type { Finding } from "../../../src/rules/index.ts";
-import { isAsTold, shownBy } from "./judge.ts";
+import { isAsTold, shownBy } from "./check-scenario.ts";
 import type { Line } from "./line.ts";
 import { linesOf } from "./lines-of.ts";
 import { scenarioText } from "./scenario-text.ts";

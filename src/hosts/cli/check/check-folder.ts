@@ -3,8 +3,8 @@ import {
   causesIn,
   checksOn,
   isSerious,
-  type JudgedCheck,
   type LabFolder,
+  type TraceCheckResult,
 } from "../../../sources/files/index.ts";
 import type { ClusterAccount } from "../../../sources/logs/index.ts";
 import type { Problem, Severity } from "../../../sources/text/index.ts";
@@ -40,7 +40,7 @@ export interface RelatedLine {
 }
 
 export interface CheckedFolder extends LogsRead {
-  /** The number of judged files. A file counts only if Raft Lab can read at least one of its lines. */
+  /** The number of checked files. A file counts only if Raft Lab can read at least one of its lines. */
   readonly files: number;
   /** Sorted by file, line and character. */
   readonly findings: readonly PrintedFinding[];
@@ -70,7 +70,7 @@ export function checkFound(
   const findings = lab.files.flatMap((file) => lab.problems(file).map(printed));
   const read = lab.whatWasRead();
   return {
-    files: lab.judged.length - read.dropped,
+    files: lab.checked.length - read.dropped,
     findings: [...readingFindings(found, linesFolder), ...findings].toSorted(inOrder),
     causes: causesToPrint(lab).map(printed),
     accountsIn: (folder) => lab.accounts((file) => join(folder, named(file))),
@@ -96,11 +96,11 @@ function locationsOf(problems: readonly Problem[]): string {
 
 /**
  * Tells for each check of a running cluster whether it holds by the files in this folder, is broken, or
- * cannot be judged by them.
+ * cannot be decided from them.
  *
  * @throws the system's error if the folder cannot be read
  */
-export async function checksOnFolder(folder: string): Promise<readonly JudgedCheck[]> {
+export async function checksOnFolder(folder: string): Promise<readonly TraceCheckResult[]> {
   return checksOn((await findInFolder(folder)).toLab());
 }
 

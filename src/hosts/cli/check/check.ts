@@ -94,9 +94,9 @@ export const checksSubcommand = subcommand({
     const problem = await whyNoFolder(folder);
     if (problem !== undefined) return fail(terminal, problem);
     try {
-      const judged = await checksOnFolder(folder);
-      terminal.out(checksReport(judged));
-      return judged.some(({ verdict }) => verdict.kind === "broken") ? 1 : 0;
+      const outcome = await checksOnFolder(folder);
+      terminal.out(checksReport(outcome));
+      return outcome.some(({ verdict }) => verdict.kind === "broken") ? 1 : 0;
     } catch (error) {
       return fail(terminal, unreadText(folder, errorName(error)));
     }
@@ -197,7 +197,7 @@ async function checkFolders(
   for (const each of unreadable) failed(each.folder, each.error);
   if (budget.isExceeded) failures.push(tooManyLinesText);
   else if (isRefused && files === 0) failures.push(pastLimitText);
-  const judged = {
+  const outcome = {
     ...logs,
     accounts: accounts.flat(),
     causes: causes.flat(),
@@ -205,32 +205,32 @@ async function checkFolders(
     files,
     folders: folders.length,
   };
-  print(judged, folder, form, terminal);
+  print(outcome, folder, form, terminal);
   if (failures.length > 0) return fail(terminal, ...failures);
-  return exitCodeOf(judged, files > 0 || recursive ? [] : await labFoldersBelow(folder), terminal);
+  return exitCodeOf(outcome, files > 0 || recursive ? [] : await labFoldersBelow(folder), terminal);
 }
 
 /** The JSON is a list of findings, so what was read goes to the standard error. */
 function print(
-  judged: CheckReport,
+  outcome: CheckReport,
   folder: string,
   form: ReportForm,
   { out, err }: Terminal,
 ): void {
-  out(form === "json" ? jsonReport(judged) : textReport(judged, folder, form === "whole"));
-  if (form === "json") err(readingText(judged));
+  out(form === "json" ? jsonReport(outcome) : textReport(outcome, folder, form === "whole"));
+  if (form === "json") err(readingText(outcome));
 }
 
-function exitCodeOf(judged: CheckReport, below: readonly string[], { err }: Terminal): number {
-  if (judged.files > 0) return countOf(judged.findings, "error") > 0 ? 1 : 0;
-  err(`raft-lab: ${nothingJudged(judged, below)}\n`);
+function exitCodeOf(outcome: CheckReport, below: readonly string[], { err }: Terminal): number {
+  if (outcome.files > 0) return countOf(outcome.findings, "error") > 0 ? 1 : 0;
+  err(`raft-lab: ${nothingChecked(outcome, below)}\n`);
   return 3;
 }
 
 /** Why nothing was checked, and what to do about it. */
-function nothingJudged(judged: CheckReport, below: readonly string[]): string {
-  const { findings, skipped } = judged;
-  const isTold = readingText(judged) !== "";
+function nothingChecked(outcome: CheckReport, below: readonly string[]): string {
+  const { findings, skipped } = outcome;
+  const isTold = readingText(outcome) !== "";
   const sentences = [
     isTold || findings.length > 0
       ? "nothing was checked, for the reasons above."

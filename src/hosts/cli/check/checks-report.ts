@@ -1,16 +1,16 @@
-import type { JudgedCheck } from "../../../sources/files/index.ts";
+import type { TraceCheckResult } from "../../../sources/files/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 
 const words = { holds: "holds", broken: "broken", notJudged: "cannot be checked" } as const;
 
 /**
  * Prints a line for each check: first the broken ones, then those that hold, then those that cannot be
- * judged. The last line counts them.
+ * decided. The last line counts them.
  */
-export function checksReport(judged: readonly JudgedCheck[]): string {
-  const width = Math.max(0, ...judged.map(({ id }) => id.length));
-  const of = (kind: JudgedCheck["verdict"]["kind"]) =>
-    judged.filter(({ verdict }) => verdict.kind === kind);
+export function checksReport(results: readonly TraceCheckResult[]): string {
+  const width = Math.max(0, ...results.map(({ id }) => id.length));
+  const of = (kind: TraceCheckResult["verdict"]["kind"]) =>
+    results.filter(({ verdict }) => verdict.kind === kind);
   const lines = [...of("broken"), ...of("holds"), ...of("notJudged")].map((each) => {
     const word = words[each.verdict.kind].padEnd(words.notJudged.length);
     return `${word}  ${each.id.padEnd(width)}  ${oneLine(reasonOf(each))}`;
@@ -21,7 +21,7 @@ export function checksReport(judged: readonly JudgedCheck[]): string {
   return [...lines, `${counts.join(", ")}.`, ""].join("\n");
 }
 
-function reasonOf({ claim, section, verdict }: JudgedCheck): string {
+function reasonOf({ claim, section, verdict }: TraceCheckResult): string {
   if (verdict.kind === "broken") return `${verdict.finding.text} (Raft ${section})`;
   if (verdict.kind === "holds") return `${claim} (Raft ${section})`;
   return `It needs events that these files do not record: ${verdict.missing.join(", ")}.`;

@@ -10,7 +10,7 @@ import { listed } from "../../../sources/text/index.ts";
 import { guessedRunText } from "./guessed-run-text.ts";
 import { leaderHistoryText } from "./leader-history-text.ts";
 
-/** The runs and Raft groups of logs that are judged together. */
+/** The runs and Raft groups of logs that are checked together. */
 export interface AccountsOfLogs {
   /** Empty if there are no other logs, so that these need no heading. */
   readonly files: readonly string[];

@@ -141,7 +141,7 @@ async function leaders(
 
 /** What was found so far, beside the logs that the user named. All files are named by their paths. */
 interface Gathered {
-  /** The logs below the named folders. Each group is judged by itself. */
+  /** The logs below the named folders. Each group is checked by itself. */
   readonly groups: (readonly LabLog[])[];
   /** Lines about files that were not read whole, and about mistakes in `raft-lines.json`. */
   readonly remarks: Set<string>;

@@ -23,7 +23,7 @@ export function isBroken({ findings }: EndedNodes): boolean {
 }
 
 /** Most rules are about what a leader does, so they say nothing about a run without one. */
-export function isUnjudged({ leaders }: EndedNodes): boolean {
+export function isRunUnchecked({ leaders }: EndedNodes): boolean {
   return leaders.length === 0;
 }
 
@@ -39,7 +39,7 @@ export function ownNodesText(ended: EndedNodes, isVerbose = false): string {
     printable(notes),
     learnedLines(ended),
     // A wrong guess may be why no leader was seen.
-    isVerbose || isUnjudged(ended) ? guessLines(ended) : [],
+    isVerbose || isRunUnchecked(ended) ? guessLines(ended) : [],
     isVerbose ? printable(details) : pointer,
   ];
   const texts = parts.filter(({ length }) => length > 0).map((part) => part.join("\n"));
@@ -89,7 +89,7 @@ function section(heading: string, lines: readonly string[]): readonly string[] {
 function guessLines(ended: EndedNodes): readonly string[] {
   const { guesses, coverage } = ended.result;
   const isInDoubt = (name: string) =>
-    isUnjudged(ended) ||
+    isRunUnchecked(ended) ||
     coverage.unread.some((each) => each.name === name) ||
     coverage.guesses.some((each) => each.name === "message" && each.subject?.startsWith(name)) ||
     coverage.unjudged.some(({ about }) => about === name);
@@ -145,7 +145,7 @@ function findingParts({ run, findings }: EndedNodes): readonly (readonly string[
 
 function summaryOf(ended: EndedNodes): OwnNodesSummary {
   const { setup, run } = ended;
-  const hasLed = !isUnjudged(ended);
+  const hasLed = !isRunUnchecked(ended);
   return ownNodesSummary({ ...ended, wire: setup.wire, members: run.members, hasLed }, inEnglish);
 }
 

@@ -21,7 +21,7 @@ import { UsageError, wrongExitCode } from "../failure.ts";
 import { subcommand } from "../subcommand.ts";
 import { readRunArguments, runOptions, type OwnNodesAsked } from "./run-arguments.ts";
 import { feedOwnNodes } from "./own-nodes-feed.ts";
-import { isBroken, isUnjudged, ownNodesJson, ownNodesText } from "./own-nodes-report.ts";
+import { isBroken, isRunUnchecked, ownNodesJson, ownNodesText } from "./own-nodes-report.ts";
 import { refuseUnwritable } from "../out-file.ts";
 import { saveOut } from "../save-out.ts";
 import type { Terminal } from "../terminal.ts";
@@ -64,7 +64,7 @@ seen to lead. It is 130 if you stop the command; it then ends all nodes, and sti
 and saves.
 `;
 
-const exitCodes = { fine: 0, broken: 1, wrong: wrongExitCode, unjudged: 3, stopped: 130 } as const;
+const exitCodes = { fine: 0, broken: 1, wrong: wrongExitCode, unchecked: 3, stopped: 130 } as const;
 
 export const runSubcommand = subcommand({
   name: "run",
@@ -111,7 +111,7 @@ async function runOwnNodes(asked: OwnNodesAsked, terminal: Terminal): Promise<nu
   }
   if (signal.aborted) return exitCodes.stopped;
   if (isBroken(ended)) return exitCodes.broken;
-  return isUnjudged(ended) ? exitCodes.unjudged : exitCodes.fine;
+  return isRunUnchecked(ended) ? exitCodes.unchecked : exitCodes.fine;
 }
 
 /** Reads the setup of the current folder. Without one, it says why, and returns the exit code. */

@@ -46,7 +46,7 @@ import { labScripts, placesOfOwnNodes } from "./own-lab.ts";
 import { Refresher } from "./refresher.ts";
 import { SeenLogs } from "./seen-logs.ts";
 
-/** Only these events can change the list. So a cluster at rest is not judged again and again. */
+/** Only these events can change the list. So a cluster at rest is not checked again and again. */
 const tellingEvents: ReadonlySet<TraceEvent["kind"]> = new Set([
   "started",
   "appeared",
@@ -66,7 +66,7 @@ const tellingEvents: ReadonlySet<TraceEvent["kind"]> = new Set([
   "nodeRemoved",
 ] as const);
 
-interface JudgedLab {
+interface CheckedLab {
   readonly progress: LabProgress;
   readonly situation: WindowSituation;
   readonly places: LabPlaces;
@@ -79,7 +79,7 @@ interface Walkthrough {
 }
 
 /**
- * The lab as a list that ticks itself off, in the side bar. It ticks the walkthrough, too. The lab is judged
+ * The lab as a list that ticks itself off, in the side bar. It ticks the walkthrough, too. The lab is checked
  * only while one of the two is visible.
  */
 export class ChecklistView implements Disposable {
@@ -92,7 +92,7 @@ export class ChecklistView implements Disposable {
   readonly #refresher = new Refresher((signal) => this.#refresh(signal));
   #view: WebviewView | undefined;
   #listening: Disposable | undefined;
-  #shown: (LabChecklist & JudgedLab) | undefined;
+  #shown: (LabChecklist & CheckedLab) | undefined;
   #hasSubmitted = false;
   #hasNewAnswers = false;
   #isDisposed = false;
@@ -258,19 +258,19 @@ export class ChecklistView implements Disposable {
     }
   }
 
-  #show(judged: JudgedLab): void {
-    const { progress, situation, places } = judged;
+  #show(checked: CheckedLab): void {
+    const { progress, situation, places } = checked;
     const editorError = editorErrorIn(places.folder);
     const seenLogs = areLogsWorthSeeing(progress)
       ? this.#seenLogs.among(places.folder, progress.logs)
       : [];
     const now = { ...situation, editorError, seenLogs, isUntrusted: !workspace.isTrusted };
-    this.#shown = { ...judged, situation: now, ...checklistOf(progress, now, t) };
+    this.#shown = { ...checked, situation: now, ...checklistOf(progress, now, t) };
     this.#post(this.#shown.checklist);
     this.#walkthrough.tick(doneIn(this.#shown.checklist));
   }
 
-  /** Judging can take seconds. Meanwhile the list must not ask for trust that it has, or say that the files agree beside an error. */
+  /** Checking can take seconds. Meanwhile the list must not ask for trust that it has, or say that the files agree beside an error. */
   #showAgain(): void {
     if (this.#shown !== undefined && this.#view?.visible === true) this.#show(this.#shown);
     this.refresh();

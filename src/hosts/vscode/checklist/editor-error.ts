@@ -3,7 +3,7 @@ import type { FileError } from "../../../teaching/checklist/index.ts";
 import { diagnosticSource } from "../ui/manifest.ts";
 import { fileNameOf } from "../ui/uri-of.ts";
 
-/** The first error that the editor shows in the nodes' folder. Unlike the judge, it also reads unsaved text. */
+/** The first error that the editor shows in the nodes' folder. Unlike the checker, it also reads unsaved text. */
 export function editorErrorIn(folder: string): FileError | undefined {
   const { fsPath } = Uri.file(folder);
   for (const [uri, diagnostics] of languages.getDiagnostics()) {

@@ -55,7 +55,7 @@ export class LanguageClient implements Disposable {
     await this.#start();
   }
 
-  /** Judges the files of this folder and shows what is found. */
+  /** Checks the files of this folder and shows what is found. */
   async checkFolder(uri: string): Promise<FolderChecked> {
     const server = await this.#start();
     return server.checkFolder(uri);

@@ -105,7 +105,7 @@ export class LogDetection implements Disposable {
   }
 
   async #take(document: TextDocument, language: string): Promise<void> {
-    // The user may have closed the file while its text was judged, or before they answered.
+    // The user may have closed the file while its text was checked, or before they answered.
     if (document.isClosed) return;
     await languages.setTextDocumentLanguage(document, language);
     this.#taken.add(document.uri.toString());

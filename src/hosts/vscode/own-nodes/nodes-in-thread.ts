@@ -32,13 +32,13 @@ export interface NodesListener {
 /** The nodes could not start. The message says why. */
 export class NodesNotStarted extends Error {}
 
-/** How long the thread may take to end the processes and to judge the run. */
+/** How long the thread may take to end the processes and to check the run. */
 const stopTimeoutMillis = 15_000;
 
 /** The panel lists this many warnings. The output has all. */
 const maxWarnings = 20;
 
-/** A student's own nodes as the extension host sees them. Their router and their judge work in a thread. */
+/** A student's own nodes as the extension host sees them. Their router and their checker work in a thread. */
 export class NodesInThread implements RunSource, HostedCluster {
   readonly bringsFindings = true;
   readonly control = this;

@@ -103,7 +103,7 @@ async function chosenPython(
     prompt: l10n.t("The full path of the program. It is saved in {0}.", setupName),
     placeholder: "/home/me/raftos-env/bin/python",
     value: "",
-    judge: (text) => ({ isAcceptable: text.trim() !== "", message: undefined }),
+    validate: (text) => ({ isAcceptable: text.trim() !== "", message: undefined }),
     button: null,
   });
   return typed?.text.trim();

@@ -32,7 +32,7 @@ export async function runFaultSeries(
       showDoneStatus(l10n.t("The test is cancelled. All links are healed."));
     return undefined;
   }
-  // Only the end of the run judges all that the clients were told, and finds the first cause.
+  // Only the end of the run checks all that the clients were told, and finds the first cause.
   if (lab.latestStarted === running) await lab.stopStarted();
   const { findings } = running.history;
   const [diagnosis] = running.run.description.diagnoses ?? [];

@@ -43,7 +43,7 @@ export class TestReport {
     this.#tests = tests;
     this.#files = files;
     this.#isOnce = isOnce;
-    // A search judges at most one test. VS Code would wipe the results of the others if they were queued.
+    // A search gives a verdict on at most one test. VS Code would wipe the results of the others if they were queued.
     if (isOnce) for (const { item } of tests) run.enqueued(item);
   }
 
@@ -96,7 +96,7 @@ export class TestReport {
     this.#current = undefined;
     for (const test of this.#tests) {
       if (result === null) this.#stop(test);
-      else if (isJudged(test.name, result)) await this.#judge(test, result, known);
+      else if (isChecked(test.name, result)) await this.#reportVerdict(test, result, known);
       else await this.#leave(test, known);
     }
   }
@@ -124,13 +124,13 @@ export class TestReport {
     else if (ending === undefined && this.#isOnce) this.#run.skipped(item);
   }
 
-  /** A test that this run has not judged keeps its verdict. */
+  /** A test that this run has not checked keeps its verdict. */
   async #leave(test: LabTest, known: KnownComplaint): Promise<void> {
     const complaint = await known(test);
     if (complaint !== undefined) this.#run.failed(test.item, complaint);
   }
 
-  async #judge(test: LabTest, result: TestsResult, known: KnownComplaint): Promise<void> {
+  async #reportVerdict(test: LabTest, result: TestsResult, known: KnownComplaint): Promise<void> {
     const { item, name, lab } = test;
     const told = result.tests.find((each) => each.name === name);
     const ending = this.#endings.get(name);
@@ -201,7 +201,7 @@ export class TestReport {
  * In virtual time, only the test of the recorded seed gets a mark: a search that finds nothing proves
  * nothing. Nor does a tester that complains of no progress under harsh faults.
  */
-function isJudged(test: string, result: TestsResult): boolean {
+function isChecked(test: string, result: TestsResult): boolean {
   if (!isVirtual(result)) return true;
   const outcome = result.tests.find(({ name }) => name === test)?.outcome;
   return result.virtual.seed?.test === test && (outcome === "passed" || !hasSeedPassed(result));

@@ -195,7 +195,7 @@ export interface TestRecorded {
   readonly messages: number;
   /** The things that could not be recorded: one sentence for each, with the reason. */
   readonly missing: readonly string[];
-  /** What the nodes have done, and what the rules could not read or judge. */
+  /** What the nodes have done, and what the rules could not read or check. */
   readonly coverage: Coverage;
   readonly findings: readonly {
     readonly check: string;
@@ -253,7 +253,7 @@ export interface ClassMarked {
     readonly folder: string;
     readonly points: number;
     readonly most: number;
-    /** Why the submission could not be judged; null if it could. */
+    /** Why the submission could not be checked; null if it could. */
     readonly problem: string | null;
   }[];
   /** The folders of the submissions that a person must mark, such as a PDF. Their `points` mean nothing. */

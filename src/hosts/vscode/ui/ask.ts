@@ -121,25 +121,25 @@ export function askText(options: TextOptions): Promise<TextAnswer | undefined> {
   const { button } = options;
   if (button !== null)
     box.buttons = [{ iconPath: new ThemeIcon(button.icon), tooltip: button.tooltip }];
-  const judge = () => {
-    const judgement = options.judge(box.value);
-    const { message: remark } = judgement;
+  const validate = () => {
+    const validation = options.validate(box.value);
+    const { message: remark } = validation;
     box.validationMessage = remark && {
       message: plainText(remark.message),
       severity: InputBoxValidationSeverity[remark.severity === "error" ? "Error" : "Info"],
     };
-    return judgement;
+    return validation;
   };
-  judge();
+  validate();
   return new Promise((resolve) => {
     const answer = (kind: TextAnswer["kind"]) => {
       resolve({ kind, text: box.value });
       box.hide();
     };
-    box.onDidChangeValue(judge);
+    box.onDidChangeValue(validate);
     box.onDidTriggerButton(() => answer("button"));
     box.onDidAccept(() => {
-      const { isAcceptable, refusal } = judge();
+      const { isAcceptable, refusal } = validate();
       if (isAcceptable) answer("text");
       else if (refusal !== undefined) box.validationMessage = plainText(refusal);
     });

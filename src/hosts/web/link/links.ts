@@ -87,7 +87,7 @@ async function copyLink(
       ),
       placeholder: "",
       value: whole,
-      judge: () => ({ isAcceptable: true, message: undefined }),
+      validate: () => ({ isAcceptable: true, message: undefined }),
       button: null,
     });
     return;

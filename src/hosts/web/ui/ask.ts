@@ -108,10 +108,10 @@ export function chooseSome<Item extends PickItem>(
 }
 
 export function enterText(options: TextOptions): Promise<TextAnswer | undefined> {
-  const { title, prompt, placeholder, value, judge, button } = options;
+  const { title, prompt, placeholder, value, validate, button } = options;
   let [text, wasRefused] = [value, false];
   const answered = showDialog<TextAnswer>(title, (answer, draw) => {
-    const { isAcceptable, message, refusal } = judge(text);
+    const { isAcceptable, message, refusal } = validate(text);
     const change = (next: string) => {
       [text, wasRefused] = [next, false];
       draw();

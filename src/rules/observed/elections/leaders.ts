@@ -118,7 +118,7 @@ function electedByQuorum(unchecked: string): ObservedDetector {
 }
 
 /**
- * The same rule for the variable that holds the role. Only the step to leader is judged: in some programs a
+ * The same rule for the variable that holds the role. Only the step to leader is checked: in some programs a
  * leader takes over a newer term first, and another goroutine changes its role a moment later.
  */
 export const roleFollowsVotes: ObservedDetector = {

@@ -72,7 +72,7 @@ export class Footing {
     return this.#cut !== undefined && all.length > 0 ? [...gaps, this.#cut] : gaps;
   }
 
-  /** A gap that has kept values from the rule. The rule has judged the rest. */
+  /** A gap that has kept values from the rule. The rule has checked the rest. */
   leftOut({ readings }: Needs): Hindrance | undefined {
     return [...this.#gaps.values()].find((gap) => {
       return gap.readings?.some((name) => readings.includes(name));

@@ -1,18 +1,18 @@
 import type { ClusterFact, TesterComplaint } from "./facts.ts";
-import type { JudgedVariable } from "./node-variables.ts";
+import type { CheckedVariable } from "./node-variables.ts";
 import type { ObservedCluster } from "./observed-cluster.ts";
 import type { Exercised, FactSubject, ReadingName } from "./readings.ts";
 import { complains } from "./test-end.ts";
 
-/** What the findings of a detector rest on, and when it has something to judge. */
+/** What the findings of a detector rest on, and when it has something to check. */
 export interface Needs {
   readonly readings: readonly ReadingName[];
   /** It must have seen all of these since the test began, because one more could excuse a node. */
   readonly all: readonly FactSubject[];
-  /** It has nothing to judge unless all of these happen in a test. */
+  /** It has nothing to check unless all of these happen in a test. */
   readonly occasions: readonly (keyof Exercised)[];
-  /** For a detector of the program's variables: it judges only if all of these are surely recognised. */
-  readonly variables?: readonly JudgedVariable[];
+  /** For a detector of the program's variables: it runs only if all of these are surely recognised. */
+  readonly variables?: readonly CheckedVariable[];
   /** For a detector that speaks only at the end of some tests: whether this end is one of them. */
   readonly ending?: (end: ClusterFact, cluster: ObservedCluster) => boolean;
 }

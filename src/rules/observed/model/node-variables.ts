@@ -4,7 +4,7 @@ import type { Clue } from "../../finding.ts";
 import type { ClusterFact, NodeNumber, ReadVariables } from "./facts.ts";
 import { remembered } from "./remembered.ts";
 
-export type JudgedVariable = "role" | "currentTerm" | "votedFor" | "commitIndex" | "matchIndex";
+export type CheckedVariable = "role" | "currentTerm" | "votedFor" | "commitIndex" | "matchIndex";
 
 /** The variables of a node at two readings in a row, in one life. */
 export interface VariableStep {
@@ -53,10 +53,10 @@ export class NodeVariables {
   /** The value of commitIndex while nothing was committed. */
   #firstCommit: number | undefined;
   #indexShift: number | undefined;
-  readonly #sure = new Set<JudgedVariable>();
+  readonly #sure = new Set<CheckedVariable>();
 
   /** Whether the variable was surely recognised in this test, and its indexes can be read. */
-  knows(variable: JudgedVariable): boolean {
+  knows(variable: CheckedVariable): boolean {
     return this.#sure.has(variable);
   }
 

@@ -44,7 +44,7 @@ export type ReadingFact =
 export interface EvidenceGap extends Hindrance {
   /** What it may hide. A rule that needs all of that accuses nobody from then on. */
   readonly mayBe: readonly FactSubject[];
-  /** The values that some facts lack. A rule that needs them still judges the other facts. */
+  /** The values that some facts lack. A rule that needs them still checks the other facts. */
   readonly readings?: readonly ReadingName[];
 }
 
@@ -96,16 +96,16 @@ export interface Exercised {
 }
 
 /**
- * What the rules have judged, as plain data. Each rule is in exactly one of `judged`, `idle` and `unjudged`. A rule
+ * What the rules have checked, as plain data. Each rule is in exactly one of `judged`, `idle` and `unjudged`. A rule
  * about variables is in none unless these were recorded and recognised.
  */
 export interface Coverage {
   readonly exercised: Exercised;
-  /** These rules had something to judge, and have judged all of it. */
+  /** These rules had something to check, and have checked all of it. */
   readonly judged: readonly BookRuleId[];
   /** Nothing happened that these rules are about. */
   readonly idle: readonly BookRuleId[];
-  /** These rules could not judge all that happened. A rule is listed with its first hindrance. */
+  /** These rules could not check all that happened. A rule is listed with its first hindrance. */
   readonly unjudged: readonly (Hindrance & { readonly rules: readonly BookRuleId[] })[];
   /** The messages that were not read, by name, each with its first example. */
   readonly unread: readonly (Hindrance & {

@@ -14,7 +14,7 @@ import { Acknowledgements } from "./acknowledgements.ts";
 const variables = ["currentTerm", "commitIndex"] as const;
 
 /**
- * The fact, if its node is the first to call an entry committed. A lower index is not judged: a node may learn
+ * The fact, if its node is the first to call an entry committed. A lower index is not checked: a node may learn
  * it from any message, or from its disk.
  */
 function newCommitIn(fact: ClusterFact, cluster: ObservedCluster) {

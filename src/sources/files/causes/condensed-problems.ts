@@ -1,7 +1,7 @@
 import { resultOf } from "../../../cluster/index.ts";
 import { byStart, type Problem } from "../../text/index.ts";
 import type { LabFolder } from "../lab-folder.ts";
-import type { Judgement } from "../rules/judgement.ts";
+import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 import { problemsOfBoth } from "../rules/two-runs.ts";
 import { isError, isSerious } from "./cause.ts";
 import { withForks } from "./forks.ts";
@@ -34,24 +34,24 @@ export function condensedProblems(folder: LabFolder): ProblemsByFile {
 
 /** Does the same in steps of some milliseconds. The answer is about the files as they were at the first step. */
 export function* condenseInSteps(folder: LabFolder): Generator<void, ProblemsByFile> {
-  const judgement = folder.judgement();
-  if (judgement.twoRuns === undefined) return yield* condenseRun(judgement);
-  const { main, other, note } = judgement.twoRuns;
+  const analysis = folder.analysis();
+  if (analysis.twoRuns === undefined) return yield* condenseRun(analysis);
+  const { main, other, note } = analysis.twoRuns;
   return problemsOfBoth({ main: yield* condenseRun(main), other: yield* condenseRun(other), note });
 }
 
-function* condenseRun(judgement: Judgement): Generator<void, ProblemsByFile> {
-  const printed = new Set(judgement.view.labLogs.map(({ file }) => file));
-  const files = [...judgement.problems.keys()].filter((file) => !printed.has(file));
-  const found = files.flatMap((file) => judgement.problems.get(file) ?? []);
-  if (!found.some(isSerious)) return judgement.problems;
+function* condenseRun(analysis: FolderAnalysis): Generator<void, ProblemsByFile> {
+  const printed = new Set(analysis.view.labLogs.map(({ file }) => file));
+  const files = [...analysis.problems.keys()].filter((file) => !printed.has(file));
+  const found = files.flatMap((file) => analysis.problems.get(file) ?? []);
+  if (!found.some(isSerious)) return analysis.problems;
 
-  const condensed = yield* withOddLogLines(found, judgement, function* (left, view) {
+  const condensed = yield* withOddLogLines(found, analysis, function* (left, view) {
     const ofLogs = withOddStates(yield* withForks(left, view), view);
     return withOddVotes(yield* withOddOutputLines(ofLogs, view), view);
   });
   const inOrder = condensed.toSorted((one, other) => byStart(one.at.range, other.at.range));
-  const byFile = new Map(judgement.problems);
+  const byFile = new Map(analysis.problems);
   for (const file of files) {
     byFile.set(
       file,

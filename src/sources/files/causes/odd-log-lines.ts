@@ -6,7 +6,7 @@ import { readDocument, type Document, type LogDocument } from "../documents/docu
 import type { FolderView } from "../documents/folder-view.ts";
 import { logMovedAfter } from "../documents/log-begins.ts";
 import { isSameStoredEntry } from "../documents/log-line.ts";
-import { judge, type Judgement } from "../rules/judgement.ts";
+import { analyseFolder, type FolderAnalysis } from "../rules/folder-analysis.ts";
 import { wholeLine } from "../rules/log-lines-rule.ts";
 import { alignLogs, entryAfter, type Deviation } from "./align-logs.ts";
 import {
@@ -33,15 +33,15 @@ type Condense = (
 
 /**
  * Gives one error to each line in which a log stands alone. To find its consequences, it corrects these lines in a
- * copy and judges the copy. A problem that remains has another cause, and goes to `condenseRest`.
+ * copy and checks the copy. A problem that remains has another cause, and goes to `condenseRest`.
  */
 export function* withOddLogLines(
   found: readonly Problem[],
-  judgement: Judgement,
+  analysis: FolderAnalysis,
   condenseRest: Condense,
 ): Generator<void, readonly Problem[]> {
-  const { view } = judgement;
-  const { deviations, corrected } = yield* correct(judgement, doubtfulIn(judgement));
+  const { view } = analysis;
+  const { deviations, corrected } = yield* correct(analysis, doubtfulIn(analysis));
   if (deviations.length === 0) return yield* condenseRest(found, view);
 
   const left = [...corrected.problems.values()].flat().filter((each) => !isAboutForm(each));
@@ -64,28 +64,34 @@ export function* withOddLogLines(
 
 interface Corrected {
   readonly deviations: readonly Deviation[];
-  readonly corrected: Judgement;
+  readonly corrected: FolderAnalysis;
 }
 
 /**
  * Against only one other log, a deviation counts if it is the log's only one, and if its correction ends the doubt.
  * Otherwise the doubt may come from a second mistake, and says nothing about this line.
  */
-function* correct(judgement: Judgement, doubtful: ReadonlySet<string>): Generator<void, Corrected> {
-  const deviations = yield* alignLogs(judgement.comparison.logs, doubtful);
-  if (deviations.length === 0) return { deviations, corrected: judgement };
-  const corrected = yield* judge(yield* correctedFiles(judgement.view, deviations), judgement);
+function* correct(
+  analysis: FolderAnalysis,
+  doubtful: ReadonlySet<string>,
+): Generator<void, Corrected> {
+  const deviations = yield* alignLogs(analysis.comparison.logs, doubtful);
+  if (deviations.length === 0) return { deviations, corrected: analysis };
+  const corrected = yield* analyseFolder(
+    yield* correctedFiles(analysis.view, deviations),
+    analysis,
+  );
   const stillDoubtful = doubtfulIn(corrected);
   const isUnfounded = ({ log, others }: Deviation) => {
     const hasSeveral = deviations.filter((each) => each.log === log).length > 1;
     return others.length === 1 && (hasSeveral || stillDoubtful.has(log.file));
   };
   return deviations.some(isUnfounded)
-    ? yield* correct(judgement, new Set())
+    ? yield* correct(analysis, new Set())
     : { deviations, corrected };
 }
 
-function doubtfulIn({ view, problems }: Judgement): ReadonlySet<string> {
+function doubtfulIn({ view, problems }: FolderAnalysis): ReadonlySet<string> {
   const all = [...problems.values()].flat();
   const logs = view.logs.filter((log) => all.some((each) => isWithinNode(each, log, view)));
   return new Set(logs.map(({ file }) => file));

@@ -3,8 +3,8 @@ import type { NodeOutputDocument } from "../documents/documents.ts";
 import { addressText, type FolderView } from "../documents/folder-view.ts";
 import { factsOf } from "../node-output/output-facts.ts";
 import { readOutputLine } from "../node-output/output-line.ts";
-import { judgeCommitted } from "../rules/committed-rule.ts";
-import { judgeNodeOutput, outputLineRange } from "../rules/node-output-rule.ts";
+import { checkCommittedEntries } from "../rules/committed-rule.ts";
+import { checkNodeOutput, outputLineRange } from "../rules/node-output-rule.ts";
 import {
   changedOrBroken,
   isError,
@@ -92,8 +92,8 @@ function errorsWithout({ output, line }: OutputLine, view: FolderView): Readonly
   const facts = factsOf(lines.with(line, neutral).slice(0, isEnded ? undefined : -1));
   const nodeOutputs = view.nodeOutputs.map((each) => (each === output ? { ...each, facts } : each));
   const found = new Findings();
-  judgeNodeOutput({ ...view, nodeOutputs }, found);
-  judgeCommitted({ ...view, nodeOutputs }, { witnesses: [], known: new Map() }, found);
+  checkNodeOutput({ ...view, nodeOutputs }, found);
+  checkCommittedEntries({ ...view, nodeOutputs }, { witnesses: [], known: new Map() }, found);
   return new Set(nodeOutputs.flatMap(({ file }) => found.of(file).filter(isError).map(problemKey)));
 }
 

@@ -1,7 +1,7 @@
 import type { LogDocument } from "../documents/documents.ts";
 import { isSameStoredEntry } from "../documents/log-line.ts";
 import { entryOf } from "../documents/log-shape.ts";
-import type { Judgement } from "../rules/judgement.ts";
+import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 import { storedStandingOf } from "../rules/standing.ts";
 
 /** The sign before an entry. It is `open` if the files do not show that the entry is committed. */
@@ -10,7 +10,7 @@ export const entryMarks = { committed: "✓", open: "?", differs: "≠" } as con
 export type EntryMark = keyof typeof entryMarks;
 
 /** The words after an entry; mostly none. They must fit beside it in a narrow editor. */
-export function entryNoteOf(log: LogDocument, index: number, judgement: Judgement): string {
+export function entryNoteOf(log: LogDocument, index: number, analysis: FolderAnalysis): string {
   const entry = entryOf(log.shape, index);
   if (entry?.writes.length === 0) {
     if (index === 1) return "no-op (new leader)";
@@ -18,15 +18,15 @@ export function entryNoteOf(log: LogDocument, index: number, judgement: Judgemen
     // A change of the members has no command either, but it never begins a term.
     return before !== undefined && before.term !== entry.term ? "no-op" : "no command";
   }
-  if (entryMarkOf(log, index, judgement) !== "open") return "";
-  const { logs } = judgement.comparison;
+  if (entryMarkOf(log, index, analysis) !== "open") return "";
+  const { logs } = analysis.comparison;
   const canCount = logs.every(({ shape }) => shape.isWhole && shape.firstIndex <= index);
   const copies = logs.filter(({ shape }) => isSameStoredEntry(entry, entryOf(shape, index))).length;
   return canCount && copies < logs.length ? `${copies} of ${logs.length} logs` : "";
 }
 
-export function entryMarkOf(log: LogDocument, index: number, judgement: Judgement): EntryMark {
-  const standing = storedStandingOf(log, index, judgement);
+export function entryMarkOf(log: LogDocument, index: number, analysis: FolderAnalysis): EntryMark {
+  const standing = storedStandingOf(log, index, analysis);
   if (standing === "uncommitted" || standing === "unknown") return "open";
   return standing === "committed" ? "committed" : "differs";
 }

@@ -18,7 +18,7 @@ export function firstLookAt({ lineCount, textOf }: LongDocument): string | null 
   const beginning = textOf(0, linesAtStart);
   const from = lineCount - linesAtEnd;
   const end = textOf(from, lineCount);
-  // A part of a log can be judged alone only if it begins with a new test.
+  // A part of a log can be checked alone only if it begins with a new test.
   const test = Math.max(end.lastIndexOf("\nTest ("), end.lastIndexOf("\n=== RUN"));
   if (test === -1) return beginning;
   const left = from + (end.slice(0, test + 1).match(/\n/g)?.length ?? 0) - linesAtStart;

@@ -3,7 +3,7 @@ import type { LogDocument } from "../documents/documents.ts";
 import { isSameStoredEntry, LogLineReader, type StoredEntryLine } from "../documents/log-line.ts";
 import { readObjectFile, storageIn } from "../documents/object-file.ts";
 import { readOutputLine, type ColumnSpan } from "../node-output/output-line.ts";
-import type { Judgement } from "../rules/judgement.ts";
+import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 import { entryMarkOf, entryNoteOf, type EntryMark } from "./entry-notes.ts";
 
 /** How the editor draws one line that has a term. */
@@ -33,17 +33,20 @@ export interface EditorLines {
   readonly lines: readonly string[];
 }
 
-export function highlightsIn(shown: EditorLines, judgement: Judgement): readonly LineHighlight[] {
-  if (shown.kind === "log") return logHighlights(shown, judgement);
+export function highlightsIn(
+  shown: EditorLines,
+  analysis: FolderAnalysis,
+): readonly LineHighlight[] {
+  if (shown.kind === "log") return logHighlights(shown, analysis);
   if (shown.kind === "nodeOutput") return outputHighlights(shown);
   return shown.kind === "storage" ? storageHighlights(shown) : [];
 }
 
 function logHighlights(
   { file, from, lines }: EditorLines,
-  judgement: Judgement,
+  analysis: FolderAnalysis,
 ): readonly LineHighlight[] {
-  const log = judgement.view.logs.find((each) => each.file === file);
+  const log = analysis.view.logs.find((each) => each.file === file);
   const reader = new LogLineReader();
   return lines.flatMap((text, offset) => {
     const entry = reader.read(text, 0, text.length);
@@ -56,7 +59,7 @@ function logHighlights(
       line,
       term,
       termAt,
-      entry: { commandAt, length, ...statusOf(entry, line, log, judgement) },
+      entry: { commandAt, length, ...statusOf(entry, line, log, analysis) },
     };
   });
 }
@@ -66,13 +69,13 @@ function statusOf(
   entry: StoredEntryLine,
   line: number,
   log: LogDocument | undefined,
-  judgement: Judgement,
+  analysis: FolderAnalysis,
 ): Pick<EntryHighlight, "mark" | "note"> {
   if (log === undefined || !isSameStoredEntry(entry, log.shape.entries[line])) {
     return { mark: "open", note: "" };
   }
   const index = log.shape.firstIndex + line;
-  return { mark: entryMarkOf(log, index, judgement), note: entryNoteOf(log, index, judgement) };
+  return { mark: entryMarkOf(log, index, analysis), note: entryNoteOf(log, index, analysis) };
 }
 
 function outputHighlights({ from, lines }: EditorLines): readonly LineHighlight[] {

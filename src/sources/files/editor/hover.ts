@@ -11,7 +11,7 @@ import type {
   StorageDocument,
 } from "../documents/documents.ts";
 import { addressText, nodeOfFileText, ownerOf, type FolderView } from "../documents/folder-view.ts";
-import type { Judgement } from "../rules/judgement.ts";
+import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 import { entryOf } from "../documents/log-shape.ts";
 import { wholeLine } from "../rules/log-lines-rule.ts";
 import { offsetAt, rangeIn } from "../documents/object-file.ts";
@@ -21,18 +21,22 @@ import { isDisputed, storedStandingOf } from "../rules/standing.ts";
 type Line = readonly HoverPart[];
 
 /** The hover for a place in a file; null if there is nothing to tell. */
-export function hoverAt(document: Document, place: Position, judgement: Judgement): Hover | null {
+export function hoverAt(
+  document: Document,
+  place: Position,
+  analysis: FolderAnalysis,
+): Hover | null {
   switch (document.kind) {
     case "log":
-      return entryHover(document, place.line, judgement);
+      return entryHover(document, place.line, analysis);
     case "nodeOutput":
-      return nodeOutputHover(document, place.line, judgement);
+      return nodeOutputHover(document, place.line, analysis);
     case "storage":
-      return storageHover(document, place, judgement.view);
+      return storageHover(document, place, analysis.view);
     case "stateMachine":
-      return stateHover(document, place, judgement);
+      return stateHover(document, place, analysis);
     case "labLog":
-      return hoverOfLabLog(document, place.line, judgement.labLogs);
+      return hoverOfLabLog(document, place.line, analysis.labLogs);
     case "members":
     case "other":
       return null;
@@ -41,13 +45,13 @@ export function hoverAt(document: Document, place: Position, judgement: Judgemen
   }
 }
 
-function entryHover(document: LogDocument, line: number, judgement: Judgement): Hover | null {
+function entryHover(document: LogDocument, line: number, analysis: FolderAnalysis): Hover | null {
   const entry = document.shape.entries[line];
   if (entry === undefined) return null;
   const index = document.shape.firstIndex + line;
   const command = shownText(commandInLine(document, line), 200);
   const isNoOp = entry.writes.length === 0;
-  const owner = ownerOf(judgement.view, document);
+  const owner = ownerOf(analysis.view, document);
   return {
     range: wholeLine(document, line),
     lines: [
@@ -64,8 +68,8 @@ function entryHover(document: LogDocument, line: number, judgement: Judgement): 
             section("8"),
           ]
         : [text("Sets "), { kind: "code", text: command }],
-      ...whereElse(document, index, judgement).map((each) => [text(each)]),
-      standingLine(document, index, judgement),
+      ...whereElse(document, index, analysis).map((each) => [text(each)]),
+      standingLine(document, index, analysis),
     ],
   };
 }
@@ -76,7 +80,7 @@ function entryHover(document: LogDocument, line: number, judgement: Judgement): 
 function whereElse(
   log: LogDocument,
   index: number,
-  { comparison, view }: Judgement,
+  { comparison, view }: FolderAnalysis,
 ): readonly string[] {
   const entry = entryOf(log.shape, index);
   const others = comparison.logs.filter((other) => other !== log);
@@ -99,22 +103,22 @@ function whereElse(
   ].filter((each) => each !== "");
 }
 
-function standingLine(log: LogDocument, index: number, judgement: Judgement): Line {
-  if (isDisputed(log, index, judgement)) {
+function standingLine(log: LogDocument, index: number, analysis: FolderAnalysis): Line {
+  if (isDisputed(log, index, analysis)) {
     return [
       text("Raft never lets logs differ in this way. Was one of these lines changed? "),
       section("5.3"),
     ];
   }
-  const known = judgement.commitment.known.get(log);
-  const standing = storedStandingOf(log, index, judgement);
+  const known = analysis.commitment.known.get(log);
+  const standing = storedStandingOf(log, index, analysis);
   switch (standing) {
     case "committed": {
       const { witness } = known ?? {};
       const how =
         witness === undefined
           ? ""
-          : `, as ${nodeOfFileText(judgement.view, witness.log)} shows: ${howText(witness)}. `;
+          : `, as ${nodeOfFileText(analysis.view, witness.log)} shows: ${howText(witness)}. `;
       return [text(`Committed${how}`), section("5.3")];
     }
     case "stale":
@@ -131,7 +135,7 @@ function standingLine(log: LogDocument, index: number, judgement: Judgement): Li
       ];
     case "uncommitted":
     case "unknown":
-      return [text(copiesText(log, index, judgement)), section("5.4.2")];
+      return [text(copiesText(log, index, analysis)), section("5.4.2")];
     default:
       return unreachable(standing);
   }
@@ -141,7 +145,7 @@ function standingLine(log: LogDocument, index: number, judgement: Judgement): Li
  * Tells how many nodes hold the entry. An entry can stand on a majority of the nodes and still not be
  * committed.
  */
-function copiesText(log: LogDocument, index: number, { comparison }: Judgement): string {
+function copiesText(log: LogDocument, index: number, { comparison }: FolderAnalysis): string {
   const entry = entryOf(log.shape, index);
   const { logs } = comparison;
   const count = logs.filter(({ shape }) => {
@@ -197,16 +201,20 @@ function storageHover(document: StorageDocument, place: Position, view: FolderVi
   };
 }
 
-function stateHover(document: StateDocument, place: Position, judgement: Judgement): Hover | null {
+function stateHover(
+  document: StateDocument,
+  place: Position,
+  analysis: FolderAnalysis,
+): Hover | null {
   const { file, node, text: content, object } = document;
   if (object.kind !== "object") return null;
   const offset = offsetAt(content, place);
   const found = [...object.members].find(
     ([, { keyStart, valueEnd }]) => offset >= keyStart && offset <= valueEnd,
   );
-  const explained = judgement.explanations.get(file);
-  const log = judgement.view.logOf.get(node);
-  const owner = ownerOf(judgement.view, document);
+  const explained = analysis.explanations.get(file);
+  const log = analysis.view.logOf.get(node);
+  const owner = ownerOf(analysis.view, document);
   const lines: Line[] = owner === undefined ? [] : [[text(`This is ${owner}'s state machine.`)]];
   if (explained !== undefined && log !== undefined) {
     const { min, max } = explained;

@@ -7,7 +7,7 @@ import {
 } from "../documents/folder-view.ts";
 import { endIndexOf } from "../documents/log-shape.ts";
 import { commonEnd } from "../rules/comparison.ts";
-import type { Judgement } from "../rules/judgement.ts";
+import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 import { entryMarkOf, entryMarks } from "./entry-notes.ts";
 
 /** A text above a replicated log. With a file, it is a link. */
@@ -20,12 +20,12 @@ export interface LogCaption {
 const entriesInSight = 12;
 
 /** The row above a log links to the node's other files. If the log's end is out of sight, it has the status, too. */
-export function logCaptionsOf(file: string, judgement: Judgement): readonly LogCaption[] {
-  const log = judgement.view.logs.find((each) => each.file === file);
+export function logCaptionsOf(file: string, analysis: FolderAnalysis): readonly LogCaption[] {
+  const log = analysis.view.logs.find((each) => each.file === file);
   if (log === undefined) return [];
-  const links = linksOf(log, judgement.view);
+  const links = linksOf(log, analysis.view);
   if (log.lines.lines.length <= entriesInSight) return links;
-  return [...links, ...behind(log, judgement), ...committed(log, judgement)];
+  return [...links, ...behind(log, analysis), ...committed(log, analysis)];
 }
 
 /** The line at the end of a replicated log. */
@@ -35,23 +35,23 @@ export interface LogFooter {
 }
 
 /** A narrow editor has room for one fact: that the log differs, that it is behind, or how far it is committed. */
-export function logFooterOf(file: string, judgement: Judgement): LogFooter | null {
-  const log = judgement.view.logs.find((each) => each.file === file);
+export function logFooterOf(file: string, analysis: FolderAnalysis): LogFooter | null {
+  const log = analysis.view.logs.find((each) => each.file === file);
   if (log === undefined) return null;
-  const states = committed(log, judgement);
+  const states = committed(log, analysis);
   const difference = states.filter(({ text }) => text.startsWith(entryMarks.differs));
-  const [status] = [...difference, ...behind(log, judgement), ...states];
-  return { node: nodeOfFileText(judgement.view, log), status: status?.text ?? "" };
+  const [status] = [...difference, ...behind(log, analysis), ...states];
+  return { node: nodeOfFileText(analysis.view, log), status: status?.text ?? "" };
 }
 
-function committed(log: LogDocument, judgement: Judgement): readonly LogCaption[] {
+function committed(log: LogDocument, analysis: FolderAnalysis): readonly LogCaption[] {
   const { entries, firstIndex } = log.shape;
   if (entries.length === 0) return log.text === "" ? [{ text: "no entries" }] : [];
   const last = endIndexOf(log.shape) - 1;
-  const differing = judgement.comparison.differences.find(({ index }) => {
-    return index >= firstIndex && index <= last && entryMarkOf(log, index, judgement) === "differs";
+  const differing = analysis.comparison.differences.find(({ index }) => {
+    return index >= firstIndex && index <= last && entryMarkOf(log, index, analysis) === "differs";
   })?.index;
-  const known = judgement.commitment.known.get(log)?.index ?? 0;
+  const known = analysis.commitment.known.get(log)?.index ?? 0;
   const upTo = Math.min(known, differing === undefined ? last : differing - 1);
   const { committed: sure, differs, open } = entryMarks;
   if (upTo === last && log.shape.isWhole) return [{ text: `${sure} committed` }];
@@ -62,14 +62,14 @@ function committed(log: LogDocument, judgement: Judgement): readonly LogCaption[
 }
 
 /** A log is behind another one if it is the beginning of that one. Of several, the one with most committed entries counts. */
-function behind(log: LogDocument, judgement: Judgement): readonly LogCaption[] {
+function behind(log: LogDocument, analysis: FolderAnalysis): readonly LogCaption[] {
   const end = endIndexOf(log.shape);
   const isAhead = (other: LogDocument) => {
     const last = endIndexOf(other.shape) - 1;
     return last >= end && commonEnd(log, other) >= end;
   };
-  const committedOn = (other: LogDocument) => judgement.commitment.known.get(other)?.index ?? 0;
-  const [ahead] = judgement.comparison.logs
+  const committedOn = (other: LogDocument) => analysis.commitment.known.get(other)?.index ?? 0;
+  const [ahead] = analysis.comparison.logs
     .filter(isAhead)
     .toSorted(
       (one, other) =>
@@ -77,7 +77,7 @@ function behind(log: LogDocument, judgement: Judgement): readonly LogCaption[] {
     );
   if (ahead === undefined || !log.shape.isWhole) return [];
   const entries = endIndexOf(ahead.shape) - end;
-  return [{ text: `${entries} behind ${nodeOfFileText(judgement.view, ahead)}` }];
+  return [{ text: `${entries} behind ${nodeOfFileText(analysis.view, ahead)}` }];
 }
 
 function linksOf(log: LogDocument, view: FolderView): readonly LogCaption[] {

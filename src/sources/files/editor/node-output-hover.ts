@@ -2,7 +2,7 @@ import { unreachable } from "../../../raft/index.ts";
 import type { OutputLineContent } from "../node-output/output-line.ts";
 import { type Hover, type HoverPart, rangeInLine, shownText } from "../../text/index.ts";
 import type { NodeOutputDocument } from "../documents/documents.ts";
-import type { Judgement } from "../rules/judgement.ts";
+import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 
 type Line = readonly HoverPart[];
 
@@ -10,7 +10,7 @@ type Line = readonly HoverPart[];
 export function nodeOutputHover(
   { node, lines }: NodeOutputDocument,
   line: number,
-  { view }: Judgement,
+  { view }: FolderAnalysis,
 ): Hover | null {
   const told = lines.lines[line];
   if (told === undefined) return null;

@@ -5,7 +5,7 @@ import type { LogFooter } from "./log-captions.ts";
 // Messages between the extension and its language server that the protocol does not have. Each side checks the
 // data that it receives.
 
-/** Judges all files of a folder, also those that are not open. From then on their problems are shown. */
+/** Checks all files of a folder, also those that are not open. From then on their problems are shown. */
 export const checkFolderRequest = "raftLab/checkFolder";
 
 export interface CheckFolderParameters {
@@ -15,7 +15,7 @@ export interface CheckFolderParameters {
 
 /** The answer to `checkFolderRequest`. */
 export interface FolderChecked {
-  /** The number of files that Raft Lab can judge. */
+  /** The number of files that Raft Lab can check. */
   readonly files: number;
   readonly errors: number;
   readonly warnings: number;
@@ -25,7 +25,7 @@ export interface FolderChecked {
   readonly skipped?: readonly string[];
 }
 
-/** Judges the beginning and the last test of a long log, before the editor sends the whole log. */
+/** Checks the beginning and the last test of a long log, before the editor sends the whole log. */
 export const firstLookRequest = "raftLab/firstLook";
 
 export interface FirstLook {

@@ -1,7 +1,7 @@
 import { unreachable } from "../../../raft/index.ts";
 import { placeIn, receivesOf, sendOf } from "../../logs/index.ts";
 import type { Document } from "../documents/documents.ts";
-import type { Judgement } from "../rules/judgement.ts";
+import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 import { entryOf } from "../documents/log-shape.ts";
 import { wholeLine } from "../rules/log-lines-rule.ts";
 import { rangeAt } from "../rules/logs-rule.ts";
@@ -14,7 +14,7 @@ import type { TextPlace, Position } from "../../text/index.ts";
 export function placesOf(
   document: Document,
   place: Position,
-  { comparison, labLogs }: Judgement,
+  { comparison, labLogs }: FolderAnalysis,
 ): readonly TextPlace[] {
   if (document.kind === "labLog") {
     const at = { log: document, line: place.line };
@@ -36,13 +36,13 @@ export function placesOf(
 export function nextPlace(
   document: Document,
   place: Position,
-  judgement: Judgement,
+  analysis: FolderAnalysis,
 ): TextPlace | null {
   if (document.kind === "labLog") {
-    const send = sendOf({ log: document, line: place.line }, judgement.labLogs);
+    const send = sendOf({ log: document, line: place.line }, analysis.labLogs);
     return send && placeIn(send);
   }
-  const places = placesOf(document, place, judgement);
+  const places = placesOf(document, place, analysis);
   const own = places.findIndex(({ file }) => file === document.file);
   const next = places[(own + 1) % Math.max(1, places.length)];
   return next === undefined || next.file === document.file ? null : next;

@@ -11,7 +11,7 @@ import type {
   LogDocument,
   StorageDocument,
 } from "../documents/documents.ts";
-import type { Judgement } from "../rules/judgement.ts";
+import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 import { storedStandingOf, type StoredEntryStanding } from "../rules/standing.ts";
 
 /**
@@ -22,12 +22,12 @@ export function tokensIn(
   document: Document,
   from: number,
   to: number,
-  judgement: Judgement,
+  analysis: FolderAnalysis,
 ): readonly Token[] {
   switch (document.kind) {
     case "log":
       return linesIn(document.lines.lines.length, from, to).flatMap((line) =>
-        entryTokens(document, line, judgement),
+        entryTokens(document, line, analysis),
       );
     case "nodeOutput":
       return linesIn(document.lines.lines.length, from, to).flatMap((line) =>
@@ -51,7 +51,11 @@ function linesIn(count: number, from: number, to: number): readonly number[] {
   return Array.from({ length }, (_, at) => first + at);
 }
 
-function entryTokens(document: LogDocument, line: number, judgement: Judgement): readonly Token[] {
+function entryTokens(
+  document: LogDocument,
+  line: number,
+  analysis: FolderAnalysis,
+): readonly Token[] {
   const entry = document.lines.lines[line];
   if (entry?.kind !== "entry") return [];
   const column = firstColumn(document.text, line);
@@ -59,7 +63,7 @@ function entryTokens(document: LogDocument, line: number, judgement: Judgement):
   const command = { start: column + entry.commandStart, end: column + entry.commandEnd };
   const isSure = document.shape.entries[line] !== undefined;
   const kind = isSure
-    ? kindOfStanding(storedStandingOf(document, document.shape.firstIndex + line, judgement))
+    ? kindOfStanding(storedStandingOf(document, document.shape.firstIndex + line, analysis))
     : undefined;
   const tokens = [token(line, term, "term")];
   if (kind !== undefined) tokens.push(token(line, command, kind));

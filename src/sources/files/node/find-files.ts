@@ -50,7 +50,7 @@ import { taughtLines } from "./taught-lines.ts";
 import { readWalEnd } from "./wal-end.ts";
 import type { WalEnd } from "../documents/documents.ts";
 
-/** Files that are judged together, and all that the user must know about reading them. */
+/** Files that are checked together, and all that the user must know about reading them. */
 export class FoundFiles {
   /** The texts of the files that our own nodes, or those of raftos, have written; by file name. */
   readonly texts = new Map<string, string>();
@@ -77,7 +77,7 @@ export class FoundFiles {
     this.lines = lines;
   }
 
-  /** Makes a folder of the files, which judges them. */
+  /** Makes a folder of the files, which checks them. */
   toLab(): LabFolder {
     const lab = new LabFolder();
     lab.forms = this.lines?.forms ?? [];

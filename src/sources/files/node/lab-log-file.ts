@@ -370,7 +370,7 @@ class Reading implements ReadSoFar {
     return ((isLong ? "" : this.#before) + text.slice(done, end)).slice(-charactersLookedBack);
   }
 
-  /** Returns null if there is nothing to judge. */
+  /** Returns null if there is nothing to check. */
   result(file: string, damage: FileNotice | null): ReadLog | null {
     const { unread } = this;
     const statements = this.#kept.all();

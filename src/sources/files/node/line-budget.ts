@@ -1,6 +1,6 @@
 import { getHeapStatistics } from "node:v8";
 
-/** Counts the lines about Raft that are kept of all logs of one input, so that judging them fits into the heap. */
+/** Counts the lines about Raft that are kept of all logs of one input, so that checking them fits into the heap. */
 export class LineBudget {
   readonly limit: number;
   #kept = 0;

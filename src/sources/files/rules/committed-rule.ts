@@ -15,19 +15,23 @@ const falling: ProblemKind = { rule: "commit-never-goes-back", severity: "error"
  * Only two cases break the rule: the other node knew its own entry to be committed, or a leader of a later
  * term made the other entry. A leader of a later term must have had the committed entry.
  */
-export function judgeCommitted(view: FolderView, commitment: Commitment, found: Findings): void {
+export function checkCommittedEntries(
+  view: FolderView,
+  commitment: Commitment,
+  found: Findings,
+): void {
   for (const nodeOutput of view.nodeOutputs) {
-    judgeDrops(nodeOutput, found);
-    judgeFalls(nodeOutput, found);
+    checkTruncations(nodeOutput, found);
+    checkCommitMonotonic(nodeOutput, found);
   }
   for (const witness of commitment.witnesses) {
     for (const log of view.logs) {
-      if (log !== witness.log) judgeLog(witness, log, { view, commitment }, found);
+      if (log !== witness.log) checkLog(witness, log, { view, commitment }, found);
     }
   }
 }
 
-function judgeDrops({ file, lines, facts }: NodeOutputDocument, found: Findings): void {
+function checkTruncations({ file, lines, facts }: NodeOutputDocument, found: Findings): void {
   for (const { line, committedLine } of facts.droppedCommitted) {
     const rangeOf = (at: number) => rangeInLine(at, 0, lines.lines[at]?.length ?? 0);
     found.add(file, lost, () => ({
@@ -43,7 +47,7 @@ function judgeDrops({ file, lines, facts }: NodeOutputDocument, found: Findings)
 }
 
 /** Figure 2: the commit index never decreases while a node runs. */
-function judgeFalls({ file, lines, facts }: NodeOutputDocument, found: Findings): void {
+function checkCommitMonotonic({ file, lines, facts }: NodeOutputDocument, found: Findings): void {
   for (const { line, before } of facts.commitFalls) {
     const rangeOf = (at: number) => rangeInLine(at, 0, lines.lines[at]?.length ?? 0);
     found.add(file, falling, () => ({
@@ -62,7 +66,7 @@ function judgeFalls({ file, lines, facts }: NodeOutputDocument, found: Findings)
   }
 }
 
-function judgeLog(
+function checkLog(
   witness: CommitEvidence,
   log: LogDocument,
   { view, commitment }: { readonly view: FolderView; readonly commitment: Commitment },

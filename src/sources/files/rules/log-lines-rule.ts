@@ -23,7 +23,7 @@ const kinds = {
 } as const satisfies Record<string, ProblemKind>;
 
 /** Reports what is wrong in a `.log` by itself. A log may skip terms, because elections may fail. */
-export function judgeLines(document: LogDocument, view: FolderView, found: Findings): void {
+export function checkLogLines(document: LogDocument, view: FolderView, found: Findings): void {
   const { file, lines, shape } = document;
   if (shape.isPacked) {
     found.add(file, kinds.packed, () => ({ range: wholeLine(document, 0), ...packedTexts }));
@@ -52,7 +52,7 @@ export function judgeLines(document: LogDocument, view: FolderView, found: Findi
       break;
     }
     if (read.kind !== "entry") {
-      judgeBroken(document, { line, read, isOfRaftos }, found);
+      reportBrokenLine(document, { line, read, isOfRaftos }, found);
       continue;
     }
     if (!read.isStrict) {
@@ -63,7 +63,7 @@ export function judgeLines(document: LogDocument, view: FolderView, found: Findi
           "Python writes these, but they are not valid JSON, so other programs cannot read the line. Submit an ordinary number or a string instead.",
       }));
     }
-    if (before !== undefined) judgePair(document, { line, entry: read, before }, found);
+    if (before !== undefined) checkAdjacentEntries(document, { line, entry: read, before }, found);
     before = { line, entry: read };
   }
   const last = lines.lines.length - 1;
@@ -99,7 +99,11 @@ interface Pair {
   readonly before: { readonly line: number; readonly entry: StoredEntryLine };
 }
 
-function judgePair(document: LogDocument, { line, entry, before }: Pair, found: Findings): void {
+function checkAdjacentEntries(
+  document: LogDocument,
+  { line, entry, before }: Pair,
+  found: Findings,
+): void {
   const { file } = document;
   const termFell = entry.term < before.entry.term;
   const isGap =
@@ -137,7 +141,7 @@ interface UnreadLine {
   readonly isOfRaftos: boolean;
 }
 
-function judgeBroken(
+function reportBrokenLine(
   document: LogDocument,
   { line, read, isOfRaftos }: UnreadLine,
   found: Findings,

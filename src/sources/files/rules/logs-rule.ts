@@ -23,7 +23,7 @@ interface Known {
 }
 
 /** Reports where the logs of a folder contradict each other. Each log that takes part gets the problem. */
-export function* judgeLogs(
+export function* checkLogsAgree(
   comparison: Comparison,
   known: Known,
   found: Findings,
@@ -32,11 +32,11 @@ export function* judgeLogs(
     if (at % differencesInStep === differencesInStep - 1) yield;
     for (const version of difference.versions) {
       for (const log of version.logs) {
-        judgeEntry({ difference, version, log }, known, found);
+        checkEntry({ difference, version, log }, known, found);
       }
     }
   }
-  for (const reunion of comparison.reunions) judgeReunion(reunion, known.view, found);
+  for (const reunion of comparison.reunions) checkReconvergence(reunion, known.view, found);
 }
 
 const differencesInStep = 500;
@@ -47,7 +47,7 @@ interface Held {
   readonly log: LogDocument;
 }
 
-function judgeEntry(held: Held, { view, commitment }: Known, found: Findings): void {
+function checkEntry(held: Held, { view, commitment }: Known, found: Findings): void {
   const { difference, version, log } = held;
   const { index, versions } = difference;
   const sameTerm = versions.filter((each) => each !== version && each.term === version.term);
@@ -70,7 +70,7 @@ function judgeEntry(held: Held, { view, commitment }: Known, found: Findings): v
   }
 }
 
-function judgeReunion(
+function checkReconvergence(
   { index, term, logs, differAt }: Reunion,
   view: FolderView,
   found: Findings,

@@ -9,7 +9,7 @@ const unreadable: ProblemKind = { rule: "malformed-file", severity: "warning" };
  * Reports a `cluster.json` that is not JSON: without it, node outputs cannot be matched with logs and storages.
  * If the folder has nothing to match, the file may belong to another program and is not reported.
  */
-export function judgeMembers(view: FolderView, found: Findings): void {
+export function checkMembersFile(view: FolderView, found: Findings): void {
   const { members, nodeOutputs, logs, storages } = view;
   if (members === undefined || nodeOutputs.length === 0 || logs.length + storages.length === 0)
     return;

@@ -25,13 +25,13 @@ const kinds = {
  * A node's output proves more than the log of another program (`sources/logs`): every line has the node's true term,
  * and every restart is told. So a falling term is an error here, unless a restart explains it.
  */
-export function judgeNodeOutput(view: FolderView, found: Findings): void {
-  judgeLeaders(view, found);
-  judgeBeliefs(view, found);
+export function checkNodeOutput(view: FolderView, found: Findings): void {
+  checkElectionSafety(view, found);
+  checkFollowedLeaders(view, found);
   for (const nodeOutput of view.nodeOutputs) {
     if (isUnknown(nodeOutput)) tellUnknown(nodeOutput, found);
-    judgeTerms(nodeOutput, found);
-    judgeVotes(nodeOutput, view, found);
+    checkTerms(nodeOutput, found);
+    checkVotes(nodeOutput, view, found);
   }
 }
 
@@ -54,7 +54,7 @@ function tellUnknown(nodeOutput: NodeOutputDocument, found: Findings): void {
 }
 
 /** §5.2: at most one node leads in a term. Reports two nodes that both say that they led in the same term. */
-function judgeLeaders({ nodeOutputs }: FolderView, found: Findings): void {
+function checkElectionSafety({ nodeOutputs }: FolderView, found: Findings): void {
   const leaders = new TermLeaders<readonly [nodeOutput: NodeOutputDocument, line: number]>();
   for (const nodeOutput of nodeOutputs) {
     for (const [term, line] of nodeOutput.facts.ledAt) {
@@ -94,7 +94,7 @@ function tellLeaders(
  * A follower names the node that sent it AppendEntries in this term. If followers name two leaders in one
  * term, that term had two leaders (§5.2).
  */
-function judgeBeliefs(view: FolderView, found: Findings): void {
+function checkFollowedLeaders(view: FolderView, found: Findings): void {
   interface Believed {
     readonly nodeOutput: NodeOutputDocument;
     readonly address: string;
@@ -122,7 +122,7 @@ function judgeBeliefs(view: FolderView, found: Findings): void {
   }
 }
 
-function judgeTerms(nodeOutput: NodeOutputDocument, found: Findings): void {
+function checkTerms(nodeOutput: NodeOutputDocument, found: Findings): void {
   for (const { line, from } of nodeOutput.facts.termFalls) {
     const told = nodeOutput.lines.lines[line];
     found.add(nodeOutput.file, kinds.falling, () => ({
@@ -135,7 +135,7 @@ function judgeTerms(nodeOutput: NodeOutputDocument, found: Findings): void {
 }
 
 /** §5.2: a node votes for at most one candidate in a term. */
-function judgeVotes(nodeOutput: NodeOutputDocument, view: FolderView, found: Findings): void {
+function checkVotes(nodeOutput: NodeOutputDocument, view: FolderView, found: Findings): void {
   const votes = new TermVotes<Vote>();
   const lastOf = new Map<number, Vote>();
   for (const vote of nodeOutput.facts.votes) {

@@ -1,6 +1,6 @@
 import type { LogDocument } from "../documents/documents.ts";
 import type { Version } from "./comparison.ts";
-import type { Judgement } from "./judgement.ts";
+import type { FolderAnalysis } from "./folder-analysis.ts";
 import { entryOf } from "../documents/log-shape.ts";
 
 /**
@@ -18,17 +18,17 @@ export type StoredEntryStanding = "committed" | "stale" | "conflict" | "uncommit
 export function storedStandingOf(
   log: LogDocument,
   index: number,
-  judgement: Judgement,
+  analysis: FolderAnalysis,
 ): StoredEntryStanding {
-  const { commitment, differences } = judgement;
-  if (isCalledCommitted(log, index, judgement)) {
-    return isDisputed(log, index, judgement) ? "conflict" : "committed";
+  const { commitment, differences } = analysis;
+  if (isCalledCommitted(log, index, analysis)) {
+    return isDisputed(log, index, analysis) ? "conflict" : "committed";
   }
   const difference = differences.get(index);
   if (difference !== undefined && entryOf(log.shape, index) !== undefined) {
     const others = difference.versions.filter((version) => !version.logs.includes(log));
     const isBeaten = others.some(({ logs }) =>
-      logs.some((other) => isCalledCommitted(other, index, judgement)),
+      logs.some((other) => isCalledCommitted(other, index, analysis)),
     );
     return isBeaten ? "stale" : "conflict";
   }
@@ -36,10 +36,10 @@ export function storedStandingOf(
 }
 
 /** The last entry up to which all entries of the log are committed; 0 if the files show none. */
-export function committedPrefixOf(log: LogDocument, judgement: Judgement): number {
-  const known = judgement.commitment.known.get(log)?.index ?? 0;
-  const disputed = judgement.comparison.differences.find(
-    ({ index }) => index <= known && isDisputed(log, index, judgement),
+export function committedPrefixOf(log: LogDocument, analysis: FolderAnalysis): number {
+  const known = analysis.commitment.known.get(log)?.index ?? 0;
+  const disputed = analysis.comparison.differences.find(
+    ({ index }) => index <= known && isDisputed(log, index, analysis),
   );
   return disputed === undefined ? known : disputed.index - 1;
 }
@@ -48,18 +48,22 @@ export function committedPrefixOf(log: LogDocument, judgement: Judgement): numbe
  * True if at least as many logs have another entry here, and Raft cannot have written both: they have the same term,
  * or both are called committed. A node's output still calls an entry committed after its line was edited.
  */
-export function isDisputed(log: LogDocument, index: number, judgement: Judgement): boolean {
-  const versions = judgement.differences.get(index)?.versions ?? [];
+export function isDisputed(log: LogDocument, index: number, analysis: FolderAnalysis): boolean {
+  const versions = analysis.differences.get(index)?.versions ?? [];
   const own = versions.find(({ logs }) => logs.includes(log));
   if (own === undefined) return false;
   const isCommitted = ({ logs }: Version) =>
-    logs.some((each) => isCalledCommitted(each, index, judgement));
+    logs.some((each) => isCalledCommitted(each, index, analysis));
   return versions.some((other) => {
     const isRival = other !== own && other.logs.length >= own.logs.length;
     return isRival && (other.term === own.term || (isCommitted(own) && isCommitted(other)));
   });
 }
 
-function isCalledCommitted(log: LogDocument, index: number, { commitment }: Judgement): boolean {
+function isCalledCommitted(
+  log: LogDocument,
+  index: number,
+  { commitment }: FolderAnalysis,
+): boolean {
   return (commitment.known.get(log)?.index ?? 0) >= index;
 }

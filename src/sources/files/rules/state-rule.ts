@@ -29,7 +29,11 @@ const kinds = {
 } as const satisfies Record<string, ProblemKind>;
 
 /** Reports what is wrong in a `.storage`, by itself and compared with the log of its node. */
-export function judgeStorage(document: StorageDocument, view: FolderView, found: Findings): void {
+export function checkStorageFile(
+  document: StorageDocument,
+  view: FolderView,
+  found: Findings,
+): void {
   const { file, text, object, storage } = document;
   if (object.kind === "empty") {
     found.add(file, kinds.emptyStorage, () => ({
@@ -44,7 +48,7 @@ export function judgeStorage(document: StorageDocument, view: FolderView, found:
     }));
     return;
   }
-  judgeObject(document, 'It should contain {"term": 1, "voted_for": "HOST:PORT" or null}.', found);
+  checkObject(document, 'It should contain {"term": 1, "voted_for": "HOST:PORT" or null}.', found);
   if (object.kind === "object" && storage === undefined) {
     found.add(file, kinds.malformed, () => ({
       range: wholeRange(text),
@@ -101,7 +105,7 @@ interface Known {
 }
 
 /** Reports what is wrong in a `.state_machine`, by itself and compared with the logs. */
-export function* judgeState(
+export function* checkStateMachineFile(
   document: StateDocument,
   view: FolderView,
   { explanations, commitment }: Known,
@@ -110,12 +114,12 @@ export function* judgeState(
   const { file, node, text, object } = document;
   const log = view.logOf.get(node);
   if (object.kind === "empty") {
-    judgeEmptyState(document, view, commitment, found);
+    checkEmptyState(document, view, commitment, found);
     return;
   }
-  judgeObject(document, 'It should contain {"NAME": VALUE, …}.', found);
-  const isJudged = explanations.has(file) && explanations.get(file) === undefined;
-  if (object.kind !== "object" || log === undefined || !isJudged || !log.shape.isWhole) return;
+  checkObject(document, 'It should contain {"NAME": VALUE, …}.', found);
+  const isCheckable = explanations.has(file) && explanations.get(file) === undefined;
+  if (object.kind !== "object" || log === undefined || !isCheckable || !log.shape.isWhole) return;
 
   if (isReplay(object.members, log.shape.entries)) {
     found.add(file, kinds.replay, () => ({
@@ -155,7 +159,7 @@ function otherLogsText(logs: readonly LogDocument[], view: FolderView): string {
   return ` ${those} of ${listed(logs.map((log) => nodeOfFileText(view, log)))} ${verb} produce this state, so this node seems to have applied entries that are now missing from its log.`;
 }
 
-function judgeEmptyState(
+function checkEmptyState(
   { file, node, text }: StateDocument,
   view: FolderView,
   commitment: Commitment,
@@ -184,7 +188,7 @@ interface ObjectDocument {
   readonly object: ObjectFile;
 }
 
-function judgeObject({ file, text, object }: ObjectDocument, form: string, found: Findings): void {
+function checkObject({ file, text, object }: ObjectDocument, form: string, found: Findings): void {
   switch (object.kind) {
     case "object":
       if (object.isStrict) return;

@@ -14,7 +14,7 @@ import { seedText, type WholeSeed } from "../request/seed.ts";
 import { wholeSeedOf, type VirtualProgram } from "../running/virtual-program.ts";
 import { seedTrier, type SeedBench } from "../search/try-seed.ts";
 import type { CheckOrder } from "./check-plan.ts";
-import { endedRunIn, unjudgedRulesIn } from "./ended-runs.ts";
+import { endedRunIn, uncheckedRulesIn } from "./ended-runs.ts";
 
 /** What one core needs for its part of a check. */
 export interface CheckBench extends Omit<SeedBench, "program"> {
@@ -107,9 +107,9 @@ async function obeyerOf(bench: CheckBench, link: LaneLink) {
     if (tried === undefined) return { kind: "unended", seed: seedText(seed) };
     const { hasFailed, isRefused, isJudged, symptom, endlessLoop } = tried;
     if (endlessLoop !== null) return { kind: "stuck", loop: endlessLoop, seed: seedText(seed) };
-    const unjudged = unjudgedRulesIn(tried.coverage);
+    const unchecked = uncheckedRulesIn(tried.coverage);
     const ended = (failure: EndedRun["failure"]) =>
-      ({ kind: "ended", run: { test, way, isJudged, unjudged, failure } }) as const;
+      ({ kind: "ended", run: { test, way, isJudged, unjudged: unchecked, failure } }) as const;
     if (!hasFailed) return { ...ended(null), hint: tried.trafficHint };
     const seen = { seed: seedText(seed), isRefused, symptom, isDoubtful: false, seconds: 0 };
     if (!isRefused && known.includes(symptom)) return ended({ ...seen, diagnosis: null });

@@ -46,7 +46,7 @@ const version1 = v.object({
   notes: v.array(v.string()),
 });
 
-const unjudgedRules = v.object({
+const uncheckedRules = v.object({
   rules: v.array(v.string()),
   text: v.string(),
   advice: v.optional(v.string()),
@@ -57,7 +57,7 @@ const version2 = v.object({
   ...version1.entries,
   version: v.literal(2),
   unread: v.array(v.object({ test: v.string(), way, seed: v.string() })),
-  unjudged: v.array(unjudgedRules),
+  unjudged: v.array(uncheckedRules),
   short: v.nullable(
     v.object({
       lacking: v.array(v.string()),
@@ -126,8 +126,8 @@ function fromVersion1(old: v.InferOutput<typeof version1>): Version2 {
     .flatMap(({ judged }) => Object.values(judged))
     .reduce((sum, each) => sum + each, 0);
   const text = "An earlier version of Raft Lab did not record which rules were checked.";
-  const unjudged = read === 0 ? [] : [{ rules: [], text, runs: read }];
-  return { ...old, version: 2, unread: [], unjudged, short: null };
+  const unchecked = read === 0 ? [] : [{ rules: [], text, runs: read }];
+  return { ...old, version: 2, unread: [], unjudged: unchecked, short: null };
 }
 
 /** Version 2 has the short tests among the course's tests, with all their runs as harsh ones. */

@@ -1,5 +1,5 @@
 import type { Diagnosis } from "../../../rules/index.ts";
-import type { EndedRun, RunWay, UnjudgedRules } from "../../../rules/lab-check/index.ts";
+import type { EndedRun, RunWay, UncheckedRules } from "../../../rules/lab-check/index.ts";
 import { harshFaults, isHeartbeatExcess, type Coverage } from "../../../rules/observed/index.ts";
 import type { RecordedTest, RecordedTests } from "../request/recording.ts";
 import { countedNotice } from "../search/virtual-notices.ts";
@@ -20,8 +20,14 @@ export function endedRunIn(
   seed: string | null,
 ): EndedRun | undefined {
   const found = diagnoses.find((each) => each.test === test);
-  const unjudged = unjudgedRulesIn(coverage);
-  const run = { test, way, isJudged: missing.length === 0, unjudged, ...(isPlain && { isPlain }) };
+  const unchecked = uncheckedRulesIn(coverage);
+  const run = {
+    test,
+    way,
+    isJudged: missing.length === 0,
+    unjudged: unchecked,
+    ...(isPlain && { isPlain }),
+  };
   if (found === undefined) return outcome === "passed" ? { ...run, failure: null } : undefined;
   const { evidence: _, ...diagnosis } = found;
   const failure = {
@@ -36,10 +42,10 @@ export function endedRunIn(
 }
 
 /**
- * A rule that rests on a guess gives only hints, which a check does not report. That only safety is judged under
+ * A rule that rests on a guess gives only hints, which a check does not report. That only safety is checked under
  * harsh faults says nothing about this lab.
  */
-export function unjudgedRulesIn({ unjudged, guesses }: Coverage): readonly UnjudgedRules[] {
+export function uncheckedRulesIn({ unjudged, guesses }: Coverage): readonly UncheckedRules[] {
   return [...unjudged, ...guesses.map((guess) => ({ ...guess, rules: [] }))]
     .filter(({ text }) => text !== harshFaults.text)
     .map(({ rules, text, advice }) => ({ rules, text, ...(advice !== undefined && { advice }) }));

@@ -5,7 +5,7 @@ import {
   withoutCause,
   type Counterexample,
   type ShortRun,
-  type UnjudgedRules,
+  type UncheckedRules,
 } from "../../../rules/lab-check/index.ts";
 import { digestOfLab } from "../debugging/lab-digest.ts";
 import { scriptIn, scriptText } from "../request/script.ts";
@@ -14,7 +14,7 @@ import { seedTrier, type SeedBench } from "../search/try-seed.ts";
 import { roundPlayer, type PlayedRound, type Round } from "../short/play-rounds.ts";
 import { harmIn } from "../short/story.ts";
 import { diagnoseSeed, type CheckBench } from "./check-lane.ts";
-import { unjudgedRulesIn } from "./ended-runs.ts";
+import { uncheckedRulesIn } from "./ended-runs.ts";
 
 /** Runs short tests with one build of a lab. Calls may overlap. A round that was stopped has no result. */
 export interface ShortRunner {
@@ -31,7 +31,7 @@ export interface ShortRunner {
 interface ReadRound {
   /** The first broken rule; empty if there is none. */
   readonly symptom: string;
-  readonly unjudged: readonly UnjudgedRules[];
+  readonly unjudged: readonly UncheckedRules[];
 }
 
 /** `onEdited` is called if a diagnosis finds that the code has changed. It would then name wrong lines. */
@@ -56,7 +56,7 @@ export function shortRunner(
       const tried = await (await trier)(seedOfRound(round, identity));
       if (tried === undefined || tried.isRefused || !(tried.isJudged || tried.hasFailed))
         return undefined;
-      return { symptom: tried.symptom, unjudged: unjudgedRulesIn(tried.coverage) };
+      return { symptom: tried.symptom, unjudged: uncheckedRulesIn(tried.coverage) };
     },
     async diagnose(round) {
       const { failure } =

@@ -6,7 +6,7 @@ import {
   shortScopeOf,
   withCounterexample,
   withShortRun,
-  withUnjudged,
+  withUncheckedRules,
   type Counterexample,
   type LabCheck,
   type ShortRecord,
@@ -158,7 +158,7 @@ export class ShortTests {
     const { symptom, unjudged = [] } = (await runner.read(round)) ?? {};
     this.#change((check) => ({
       ...check,
-      unjudged: unjudged.reduce(withUnjudged, check.unjudged),
+      unjudged: unjudged.reduce(withUncheckedRules, check.unjudged),
     }));
     const run = shortRunOf(round, runner.identity, symptom);
     if (run.kind !== "failed" || this.#isKnown(run.symptom)) return this.#record([run]);

@@ -78,7 +78,7 @@ interface Unanswered {
   open: number;
 }
 
-/** Follows which statements of the student's Raft run, and what they write. It judges nothing. */
+/** Follows which statements of the student's Raft run, and what they write. It checks nothing. */
 export class LinesThatRan {
   readonly statements: readonly ProbedStatement[];
   readonly #haveRun = new Set<number>();

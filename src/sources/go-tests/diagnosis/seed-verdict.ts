@@ -12,7 +12,7 @@ import type { RunnableSeed, Seed } from "../request/seed.ts";
 import { isUnsafeVerdict, type TesterOutput } from "../output/tester-output.ts";
 
 /**
- * The result of a seed as a search judges it. A broken rule gets a diagnosis even if the tester has passed the
+ * The result of a seed in a search. A broken rule gets a diagnosis even if the tester has passed the
  * run. A tester that has only given up under harsh faults has found nothing. `harm` is what our short test has seen.
  */
 export function verdictOnSeed(
@@ -44,7 +44,7 @@ export function isReported(finding: Pick<Finding, "rule">, faults: Seed["faults"
   return faults === "own" || isAboutSafety(finding);
 }
 
-/** A rule whose findings are not reported under these faults has not judged. */
+/** A rule whose findings are not reported under these faults counts as not checked. */
 export function reportedCoverage(coverage: Coverage, faults: Seed["faults"]): Coverage {
   const rules = [...coverage.judged, ...coverage.idle].filter(
     (rule) => !isReported({ rule }, faults),

@@ -57,7 +57,7 @@ export function withServiceDiagnosis(diagnosis: Diagnosis, evidence: ServiceEvid
     requests: history ? requests.map((each) => requestStoryOf(each, history)) : [],
     notes: [
       ...(history ? [servingGroupsText(requests, history) ?? []].flat() : [tooMany]),
-      ...judgedTexts(evidence),
+      ...checkedTexts(evidence),
     ],
   };
   if (!isCause) return { ...diagnosis, service };
@@ -123,7 +123,7 @@ function standingOf(evidence: ServiceEvidence, cause: Cause | null): ServiceDiag
   const ofRaft = findings.filter(({ places }) => !isInService(places));
   if (ofRaft.some(({ certainty }) => certainty === "proved")) return "broken";
   if (cause !== null && !isInService(cause.places)) return "suspect";
-  return ofRaft.length > 0 || unjudgedIn(evidence.coverage).length > 0 ? "partlyJudged" : "held";
+  return ofRaft.length > 0 || uncheckedIn(evidence.coverage).length > 0 ? "partlyJudged" : "held";
 }
 
 function besideService(raft: ServiceDiagnosis["raft"], { waitsForRaft }: ServiceExplanation) {
@@ -131,17 +131,17 @@ function besideService(raft: ServiceDiagnosis["raft"], { waitsForRaft }: Service
   return raft === "broken" ? "brokenToo" : raft;
 }
 
-function unjudgedIn({ unjudged }: Coverage) {
+function uncheckedIn({ unjudged }: Coverage) {
   return unjudged.filter(({ rules }) => rules.some((rule) => isAboutSafety({ rule })));
 }
 
-function judgedTexts({ ledger, coverage }: ServiceEvidence): readonly string[] {
+function checkedTexts({ ledger, coverage }: ServiceEvidence): readonly string[] {
   const groups = [...ledger.groups.values()];
   const count = (name: string, names: string, of: (group: (typeof groups)[number]) => number) => {
     const sum = groups.reduce((total, group) => total + of(group), 0);
     return `${sum} ${sum === 1 ? name : names}`;
   };
-  const judged = [
+  const checked = [
     count(
       "leadership",
       "leaderships",
@@ -151,9 +151,9 @@ function judgedTexts({ ledger, coverage }: ServiceEvidence): readonly string[] {
     `${ledger.restarts} ${ledger.restarts === 1 ? "restart" : "restarts"}`,
     groups.some(({ snapshots }) => snapshots.size > 0) ? "its snapshots" : "no snapshot",
   ];
-  const gaps = unjudgedIn(coverage).slice(0, 1);
+  const gaps = uncheckedIn(coverage).slice(0, 1);
   return [
-    `Raft was checked on ${new Intl.ListFormat("en-GB").format(judged)}, for safety but not for speed.`,
+    `Raft was checked on ${new Intl.ListFormat("en-GB").format(checked)}, for safety but not for speed.`,
     ...gaps.map(({ text }) => `Some rules could not be checked. ${text}`),
   ];
 }

@@ -216,7 +216,7 @@ export class RecordingReader {
     if (fact.kind === "testBegan") this.#test = fact.name;
     if (fact.kind === "testEnded") this.#test = null;
     this.#writer.take(fact);
-    // What a crashed node sends says nothing about its next life. The rules judge only the receiver.
+    // What a crashed node sends says nothing about its next life. The rules check only the receiver.
     if (fact.kind === "called" && fact.call.isLeftOver) return;
     this.#faults.take(fact);
     const event = eventOf(fact) ?? this.#writer.last;

@@ -70,7 +70,7 @@ export interface RecordedTests {
   readonly messages: number;
   /** Says what the recording lacks and why, in one sentence for each thing. */
   readonly missing: readonly string[];
-  /** What the nodes have done, and what the rules could not read or judge. */
+  /** What the nodes have done, and what the rules could not read or check. */
   readonly coverage: Coverage;
   readonly findings: readonly Finding[];
   /** One for each test that has failed. */

@@ -20,7 +20,7 @@ export interface SearchCount {
   readonly seeds: number;
   /** The rules have got the whole recording of this many. The others passed the tester, at least. */
   readonly judged: number;
-  /** This many were not recorded, to save time. The tester alone has judged them. */
+  /** This many were not recorded, to save time. The tester alone has checked them. */
   readonly unread: number;
   /** This many of the `judged` ones had the nodes' own variables in their recording. */
   readonly withVariables: number;
@@ -37,7 +37,7 @@ export interface VirtualNotice {
   readonly about:
     /** Virtual time is unavailable, so the tests run in real time. */
     | "realTime"
-    /** A loop that never waits has stopped virtual time, so only real time can judge its test. */
+    /** A loop that never waits has stopped virtual time, so only real time can check its test. */
     | "neverWaits"
     /** The seed was made with another Go, system or patch. */
     | "otherGo"
@@ -54,7 +54,7 @@ export interface VirtualNotice {
     | "seedPassed"
     /** A search has found no failure, which proves nothing. A real run is the next step. */
     | "nothingFound"
-    /** The seed has harsh faults, so only safety is judged. */
+    /** The seed has harsh faults, so only safety is checked. */
     | "harsh"
     /** The tester differs from those that we know, which costs only speed. */
     | "otherTester"

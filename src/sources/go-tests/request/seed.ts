@@ -9,7 +9,7 @@ import { scriptIn } from "./script.ts";
  */
 export interface Seed {
   readonly number: number;
-  /** `own`: only the tester's own faults. `harsh`: more loss, delay and reordering; only safety is judged. */
+  /** `own`: only the tester's own faults. `harsh`: more loss, delay and reordering; only safety is checked. */
   readonly faults: "own" | "harsh";
   readonly isRace: boolean;
   /** Four characters that stand for the version of Go, the system and the patch. Null if they are left out. */

@@ -29,7 +29,7 @@ interface Plan {
  */
 const ofRaft: Plan = { shares: { harsh: 0.65, all: 0.7 }, firstSeeds: 3, fewMessages: 1000 };
 
-/** The rules judge only the Raft below a service. The tester finds the bugs of the service, so it gets the time. */
+/** The rules check only the Raft below a service. The tester finds the bugs of the service, so it gets the time. */
 const ofService: Plan = { shares: { harsh: 0.15, all: 0.2 }, firstSeeds: 1, fewMessages: 300 };
 
 /** The variables make a seed cost about twice as much, so only one in this many read seeds has them. */
@@ -53,7 +53,7 @@ type Kind = Pick<RunnableSeed, "faults" | "test">;
 
 /**
  * Decides which seeds the rules read. To record and read a long test takes several times as long as to run it,
- * so the tester alone judges some of its seeds.
+ * so the tester alone checks some of its seeds.
  */
 export class ReadingBudget {
   readonly #accounts = new Map<string, Account>();

@@ -42,9 +42,9 @@ export interface TriedSeed {
   readonly hasHint: boolean;
   /** The text of the hint about too many messages. */
   readonly trafficHint?: string | undefined;
-  /** False if the seed was not recorded, so that the tester alone has judged it. */
+  /** False if the seed was not recorded, so that the tester alone has checked it. */
   readonly isRead: boolean;
-  /** Whether the rules have got the whole recording. `coverage` says what they could judge in it. */
+  /** Whether the rules have got the whole recording. `coverage` says what they could check in it. */
   readonly isJudged: boolean;
   /** Whether the recording has the nodes' own variables, too. */
   readonly hasVariables: boolean;
@@ -60,7 +60,7 @@ export interface TriedSeed {
 
 /**
  * To read a recording takes longer than to make it, and much longer if the nodes never wait. So the rules get
- * only this many bytes of each seed, and the tester alone judges the rest.
+ * only this many bytes of each seed, and the tester alone checks the rest.
  */
 const largestRead = 16 * 1024 * 1024;
 
@@ -69,7 +69,7 @@ const largestRead = 16 * 1024 * 1024;
  * the run, so it needs one core. It answers undefined if it was stopped. It calls `onRefused` as soon as the tester
  * has failed the seed, which may be long before the recording is read.
  *
- * Some seeds of a costly test are not recorded, and the tester alone judges them. If it fails such a seed, the seed
+ * Some seeds of a costly test are not recorded, and the tester alone checks them. If it fails such a seed, the seed
  * runs again and is read. The recorder does not change the run.
  */
 export async function seedTrier(bench: SeedBench, signal: AbortSignal) {
@@ -89,7 +89,7 @@ export async function seedTrier(bench: SeedBench, signal: AbortSignal) {
     const running = performance.now() - begin;
     if (ran !== undefined && isRefusedByTester(ran) && ran.faults.endlessLoop === null)
       onRefused?.();
-    const tried = ran && (await judged(ran, lab, known, signal));
+    const tried = ran && (await checkSeedRun(ran, lab, known, signal));
     const reading = performance.now() - begin - running;
     await rm(folder, { recursive: true, force: true });
     if (ran === undefined || tried === undefined) return undefined;
@@ -112,7 +112,7 @@ interface Known {
   readonly source: InsightSource;
 }
 
-/** A seed that has run, and is not judged yet. */
+/** A seed that has run, and is not checked yet. */
 interface SeedRun {
   readonly seed: WholeSeed;
   /** The path of its recording; null if it has none. */
@@ -166,7 +166,7 @@ function isRefusedByTester(ran: Pick<SeedRun, "exitCode" | "output" | "seed">): 
   return ran.exitCode !== 0 && !hasGivenUp(ran.seed.test, ran.seed.faults, ran.output);
 }
 
-async function judged(
+async function checkSeedRun(
   { seed, recording, exitCode, schedule, output, faults }: SeedRun,
   lab: GoLab,
   { corrections, source }: Known,

@@ -82,7 +82,7 @@ function highest(group: LineGroup, positions: readonly number[]): number | null 
 }
 
 /**
- * A rare line shows too little of its values. So a value is judged together with those of all lines that
+ * A rare line shows too little of its values. So a value is classified together with those of all lines that
  * begin with the same text.
  */
 class Pools {

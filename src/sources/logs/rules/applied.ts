@@ -19,7 +19,7 @@ const outOfOrder: ProblemKind = {
 const fewestInOrder = 3;
 
 /** §5.4.3: all nodes apply the same command at an index, and each node applies the indexes in order. */
-export function* judgeApplied(
+export function* checkAppliedEntries(
   cluster: LoggedCluster,
   verdicts: LogVerdicts,
 ): Generator<void, void> {

@@ -10,7 +10,7 @@ const clocks: ProblemKind = { rule: "clocks-differ", severity: "information" };
 const minReportedSkewMillis = 100;
 
 /** Reports each pair of nodes whose clocks differ, and each node whose times were corrected. */
-export function judgeClocks(cluster: LoggedCluster, found: Findings): void {
+export function checkClockSkew(cluster: LoggedCluster, found: Findings): void {
   for (const wrong of cluster.wrongClocks) {
     if (Math.abs(wrong.ahead) < minReportedSkewMillis) continue;
     const { at, proof } = wrong;

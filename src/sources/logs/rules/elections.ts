@@ -17,7 +17,7 @@ import { leaderNamedIn, termOf, type NodeStatement } from "../runs/node-statemen
 import { followInSteps } from "../runs/nodes.ts";
 import { lengthText } from "../lines/shown-time.ts";
 import type { PlacedStatement } from "../lines/statement.ts";
-import { judgeLonelyCandidates, maxElectionPauseMillis } from "./lonely-candidates.ts";
+import { checkFailingCandidates, maxElectionPauseMillis } from "./lonely-candidates.ts";
 import { lineReference, placeOfLine, related } from "./places.ts";
 
 const storm: ProblemKind = { rule: "election-storm", severity: "warning" };
@@ -43,7 +43,7 @@ interface Election {
  * In a test, many elections can be right, for example while the test cuts the network. So the series of such
  * a test are reported only if it failed.
  */
-export function* judgeElections(cluster: LoggedCluster, found: Findings): Generator<void, void> {
+export function* checkElections(cluster: LoggedCluster, found: Findings): Generator<void, void> {
   const { claims, leaderships: rows } = successionOf(cluster);
   // A leader that was paused prints the same line when it runs again, long after it was replaced.
   const afterPauses = new Set(
@@ -79,7 +79,7 @@ export function* judgeElections(cluster: LoggedCluster, found: Findings): Genera
     toldSeries.push(series.map(({ at }) => at));
   }
   if (cluster.test !== null) return;
-  const lonely = judgeLonelyCandidates(cluster, { told, telling, mayHideWin }, found);
+  const lonely = checkFailingCandidates(cluster, { told, telling, mayHideWin }, found);
   const periods = periodSpans([...toldSeries, ...lonely].map(periodOf));
   const { ofCluster, ofNodes } = yield* leaderlessIn(cluster.statements);
   for (const spell of [...ofCluster, ...ofNodes]) {

@@ -26,7 +26,7 @@ interface Leader {
 }
 
 /** §5.2: a term has at most one leader, and this leader was a candidate in the same term. */
-export function* judgeLeaders(
+export function* checkLeaders(
   cluster: LoggedCluster,
   verdicts: LogVerdicts,
 ): Generator<void, void> {

@@ -45,7 +45,7 @@ interface KnownElections {
  * Reports each node that tries again and again to become leader, and does not get a majority. The answers of
  * the other nodes tell why. Returns the tries of each finding.
  */
-export function judgeLonelyCandidates(
+export function checkFailingCandidates(
   cluster: LoggedCluster,
   { told, telling, mayHideWin }: KnownElections,
   found: Findings,

@@ -12,7 +12,7 @@ const empty: ProblemKind = { rule: "began-empty", severity: "warning" };
  * Figure 2: a node keeps its term, its vote and its log on disk. Reports each node that has lost entries which
  * it had confirmed, or that begins anew while its cluster goes on.
  */
-export function* judgeLostEntries(cluster: LoggedCluster, found: Findings): Generator<void, void> {
+export function* checkLostEntries(cluster: LoggedCluster, found: Findings): Generator<void, void> {
   const told = new Set<string>();
   const lacking = new Set(
     cluster.statements.filter((each) => isStatementOf(each, "lacks")).map(({ node }) => node),

@@ -8,7 +8,7 @@ import { placeOfLine, related } from "./places.ts";
 const kind: ProblemKind = { rule: "several-clusters", severity: "information" };
 
 /**
- * Logs of clusters without a common node are judged apart, so two leaders in one term are right. But if the
+ * Logs of clusters without a common node are checked apart, so two leaders in one term are right. But if the
  * user meant to start one cluster, this is the only sign that it became two. So it is told once.
  */
 export function tellOfSeveralClusters(clusters: readonly LoggedCluster[], found: Findings): void {

@@ -17,7 +17,7 @@ const soonMillis = 10_000;
  * §5.6: a leader must send its heartbeats much sooner than the others stand for election. Reports nodes that
  * say they were too slow for that. Each node is reported once.
  */
-export function judgeSlowness({ statements }: LoggedCluster, found: Findings): void {
+export function checkSlowness({ statements }: LoggedCluster, found: Findings): void {
   const saidSlow = statements.filter(({ said }) => said.kind === "isSlow");
   const elections = statements.filter(({ said }) => said.kind === "stands");
   for (const [node, lines] of grouped(saidSlow, (each) => each.node)) {

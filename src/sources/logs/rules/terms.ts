@@ -9,9 +9,9 @@ const kind: ProblemKind = { rule: "terms-never-go-back", severity: "warning", ce
 
 /**
  * §5.1: a node's term never falls, not even by a restart. Only lines that begin with the node's own term
- * are judged: a term within a sentence may be that of a message.
+ * are checked: a term within a sentence may be that of a message.
  */
-export function* judgeTerms(cluster: LoggedCluster, verdicts: LogVerdicts): Generator<void, void> {
+export function* checkTerms(cluster: LoggedCluster, verdicts: LogVerdicts): Generator<void, void> {
   const falls = new Map<string, Breach>();
   /** For each node whose last line shows a fall, the term before the fall. */
   const highest = new Map<string, Term>();

@@ -20,7 +20,7 @@ const ownVoteDoubt = "a candidate may print its term before it increments it";
 type Vote = NodeStatementOf<"votes">;
 
 /** §5.2: a node votes for at most one candidate in a term. Votes without a term prove nothing. */
-export function* judgeVotes(cluster: LoggedCluster, verdicts: LogVerdicts): Generator<void, void> {
+export function* checkVotes(cluster: LoggedCluster, verdicts: LogVerdicts): Generator<void, void> {
   const votes = new TermVotes<Vote>();
   const candidacies = new Candidacies(cluster.statements);
   const twice: (readonly [first: Vote, second: Vote, term: Term])[] = [];

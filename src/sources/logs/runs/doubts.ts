@@ -20,7 +20,7 @@ export const severalGroupsText =
   "This test may run several Raft groups at once. Each would have its own terms and leaders.";
 
 /**
- * Says of each run that was judged by itself whether it may be the same as another one. `mayFollow` has, for the
+ * Says of each run that was checked by itself whether it may be the same as another one. `mayFollow` has, for the
  * first file of a log, the file from which it may go on.
  */
 export function withDoubtsBetween<Run extends RunStatements>(

@@ -41,7 +41,7 @@ export function hasTwinAmong(name: string, names: readonly string[]): boolean {
   return names.some((other) => other !== name && gapped(other) === gapped(name));
 }
 
-/** False if the folder is surely judged by itself. Then its logs need not be kept until the others are read. */
+/** False if the folder is surely checked by itself. Then its logs need not be kept until the others are read. */
 export function mayHoldOneNode(folder: FolderOfLogs): boolean {
   return placeOf(folder) !== null;
 }
@@ -53,7 +53,7 @@ interface NodePlace {
 }
 
 /**
- * `run1` and `run2` may each hold the lines of one node, too, because only the leader prints. Judged together
+ * `run1` and `run2` may each hold the lines of one node, too, because only the leader prints. Checked together
  * they would have two leaders in term 1. So the folder of a student's node must be named after a node.
  */
 function placeOf({ path, logs }: FolderOfLogs): NodePlace | null {

@@ -14,7 +14,7 @@ interface Spoken {
 
 /**
  * Groups logs that may be of one cluster. The logs in a folder are often of several programs, or of several
- * runs of one program. Judged together, two runs would seem to have two leaders in term 1.
+ * runs of one program. Checked together, two runs would seem to have two leaders in term 1.
  */
 export function splitByRuns(
   logs: readonly (readonly NodeStatement[])[],
@@ -57,7 +57,7 @@ function wayOfNaming(node: string): string | undefined {
 
 /**
  * Each run has its own `S1`. If `S1` speaks in two logs, these are of two runs. It is not known to which of
- * them a third log belongs, so they are judged alone. A log with several nodes usually has all of them. Logs of
+ * them a third log belongs, so they are checked alone. A log with several nodes usually has all of them. Logs of
  * one node each stay together if they have dates, because their times and terms then show the runs.
  */
 function splitByNodes(logs: readonly Spoken[]): readonly (readonly Spoken[])[] {

@@ -22,7 +22,7 @@ const lostEntries = {
   longLog: () => "A log has more than 100,000 entries. Later entries and commits were not checked.",
 };
 
-/** No later message is judged. */
+/** No later message is checked. */
 const cuts = {
   manyTerms: () => "The nodes have used more than 10,000 terms. Later messages were not checked.",
   unelected: (name: string) =>
@@ -36,7 +36,7 @@ const cuts = {
 const guessedAnswer = (name: string) =>
   `${name} has no field that says yes or no. It is shown as a yes, but no rule blames a node for it. Name the field, or say "answer": true, ${correct}.`;
 
-/** The facts lack something, and the rules judge the rest. */
+/** The facts lack something, and the rules check the rest. */
 const leftOut = {
   oldLogs: {
     sentence: () =>

@@ -54,7 +54,7 @@ const maxNameLength = 120;
 
 const allKinds = ["RequestVote", "PreVote", "AppendEntries", "InstallSnapshot"] as const;
 
-/** Reads the messages of a student's nodes, on any wire. It adds them to the trace, and has the rules judge them. */
+/** Reads the messages of a student's nodes, on any wire. It adds them to the trace, and has the rules check them. */
 export class MessageReader {
   readonly #run: ReadingContext;
   readonly #corrections: Corrections;
@@ -107,7 +107,7 @@ export class MessageReader {
     return this.#guesses.list;
   }
 
-  /** What was not read, and which rules could not judge, as sentences for the user. */
+  /** What was not read, and which rules could not be checked, as sentences for the user. */
   get missing(): readonly string[] {
     return [...this.#corrections.mistakes, ...this.#verdicts.sentences];
   }
@@ -208,7 +208,7 @@ export class MessageReader {
   }
 
   /** Messages are left out from now on. The later ones are still shown, but a rule could miss a vote or a reply. */
-  stopJudging(): void {
+  stopChecking(): void {
     this.#verdicts.overflow();
   }
 

@@ -99,7 +99,7 @@ export class MessageVerdicts {
     return this.#checker.coverage;
   }
 
-  /** What was not read, and what the rules could not judge or had nothing to judge, as sentences for the user. */
+  /** What was not read, and what the rules could not check or had nothing to check, as sentences for the user. */
   get sentences(): readonly string[] {
     const { unread, unjudged, exercised } = this.coverage;
     const counts = unread.map(unreadMessagesText);
@@ -115,7 +115,7 @@ export class MessageVerdicts {
     return [...new Set(all)];
   }
 
-  /** Those of `sentences` that say which rules had nothing to judge. */
+  /** Those of `sentences` that say which rules had nothing to check. */
   get idle(): readonly string[] {
     return this.#idle(this.coverage.exercised);
   }

@@ -437,7 +437,7 @@ export class Router implements Switchboard, OwnNodesControl {
     warnings.tellOnce("", { kind: "silent", node: null, text }, lastLines);
   }
 
-  /** Renews the run's sentences about what was not read or judged, and answers them. */
+  /** Renews the run's sentences about what was not read or checked, and returns them. */
   #describe(aboutClients: readonly string[]): readonly string[] {
     const gap = this.#backlog.gapText;
     if (gap !== undefined)

@@ -1,6 +1,6 @@
 import { unreachable, type Millis, type NodeId, type Term } from "../../../raft/index.ts";
 import type { Finding } from "../../../rules/index.ts";
-import { ClientJudge, LoneWrites } from "../../../rules/linearizability/index.ts";
+import { ClientHistoryChecker, LoneWrites } from "../../../rules/linearizability/index.ts";
 import type {
   ClusterHappening,
   MessageId,
@@ -23,12 +23,15 @@ export class RunWriter {
   readonly reader: MessageReader;
   readonly #nodes: readonly NodeId[];
   readonly #output: RunOutput;
-  readonly #judge: ClientJudge;
+  readonly #checker: ClientHistoryChecker;
   readonly #loneWrites: LoneWrites;
   readonly #progress = new ProgressWatch();
   readonly #clientFindings: Finding[] = [];
   readonly #deaths: Finding[] = [];
-  readonly #answers = new Map<SightedQuestion, readonly ReturnType<ClientJudge["asked"]>[]>();
+  readonly #answers = new Map<
+    SightedQuestion,
+    readonly ReturnType<ClientHistoryChecker["asked"]>[]
+  >();
   /** The messages under way that the trace has. It has none that is no message of Raft. */
   readonly #shown = new Set<MessageId>();
   /** The nodes that believe that they lead, with their terms. */
@@ -57,7 +60,7 @@ export class RunWriter {
       output.note(finding);
     };
     this.#loneWrites = new LoneWrites(idOf, onFinding);
-    this.#judge = new ClientJudge(
+    this.#checker = new ClientHistoryChecker(
       idOf,
       onFinding,
       (node, { seq }) => (this.#firstLed.get(this.#idOf(node)) ?? Infinity) < seq,
@@ -105,7 +108,7 @@ export class RunWriter {
       case "sent":
         if (reader.sent(sighting.message)) this.#shown.add(sighting.message.id);
         if (sighting.message.arrival !== null) this.#loneWrites.carries(sighting.message.from);
-        if (reader.hasLostTerm) this.#judge.stop();
+        if (reader.hasLostTerm) this.#checker.stop();
         return;
       case "arrived":
         this.#shown.delete(sighting.id);
@@ -121,8 +124,8 @@ export class RunWriter {
       case "asked": {
         const { question } = sighting;
         if (question.operation.kind === "write") this.#progress.noteWrite(question.operation.value);
-        const judges = [this.#judge, this.#loneWrites];
-        const answers = judges.map((judge) => judge.asked(question.node, question.operation));
+        const checkers = [this.#checker, this.#loneWrites];
+        const answers = checkers.map((checker) => checker.asked(question.node, question.operation));
         this.#answers.set(question, answers);
         this.#atNode(this.#idOf(question.node), askedHappening(question));
         return;
@@ -138,16 +141,16 @@ export class RunWriter {
       }
       case "overflowed":
         this.#loneWrites.stop();
-        return reader.stopJudging();
+        return reader.stopChecking();
       default:
         return unreachable(sighting);
     }
   }
 
-  /** Judges what is left. No sighting may follow. */
+  /** Checks what is left. No sighting may follow. */
   end(time: Millis) {
     this.#time = time;
-    const clients = this.#judge.end();
+    const clients = this.#checker.end();
     const hasUnsentWrites = this.#loneWrites.end(this.reader.hasOnlyEmptyLogs);
     const diagnoses = this.reader.end([...this.#clientFindings, ...this.#deaths]);
     return { clients, diagnoses, hasUnsentWrites, progress: this.#progress.seen };

@@ -128,7 +128,7 @@ function checkVersion(version: Setting): void {
   else version.read(v.literal(1), "1");
 }
 
-/** The flags as the text of a second file, so that they are judged as the keys are. */
+/** The flags as the text of a second file, so that they are checked as the keys are. */
 function flagsText({ wire, nodes, command = [] }: SetupFlags, written: Setting): string {
   const listed = written.items;
   if (nodes !== undefined && listed !== undefined && listed.length !== nodes) {

@@ -10,7 +10,7 @@ export const user = "user";
 /** The author of a remark whose details are a diagnosis in JSON. Releases that do not know it skip it. */
 export const diagnosis = "diagnosis";
 
-/** The author of a remark about something that could not be read or judged. */
+/** The author of a remark about something that could not be read or checked. */
 export const gap = "gap";
 
 /** The author of what a part of a cluster's story says about itself. */

@@ -107,7 +107,7 @@ class Reading {
     progress: (share: number) => void,
   ): Promise<SavedRunReading> {
     const chunk = new Uint8Array(chunkBytes);
-    // A byte order mark stays in the text: the decoder of the trace judges it.
+    // A byte order mark stays in the text: the decoder of the trace handles it.
     const characters = new TextDecoder("utf-8", { ignoreBOM: true });
     let [bytes, rest] = [0, ""];
     while (this.#problem === undefined) {

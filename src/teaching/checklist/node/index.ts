@@ -1,2 +1,2 @@
-export { judgeLab, type LabPlaces } from "./judge-lab.ts";
+export { checkLabProgress, type LabPlaces } from "./check-lab-progress.ts";
 export { reportScorer } from "./report-scorer.ts";

@@ -66,7 +66,7 @@ export function crashIn(view: FolderView): RequirementEvidence {
   return { ...partly(1 / 2, reason, { file: log.file, line: log.shape.lastTermLine + 1 }) };
 }
 
-/** Judges the logs of other programs. They tell which nodes led, but not why a leader was replaced. */
+/** Checks the logs of other programs. They tell which nodes led, but not why a leader was replaced. */
 function changeToldIn(view: FolderView): RequirementEvidence | undefined {
   const leaderships = leadershipsIn(view);
   const [first] = leaderships;
@@ -80,7 +80,7 @@ function changeToldIn(view: FolderView): RequirementEvidence | undefined {
 }
 
 /**
- * The leaders of one cluster. Each test has its own cluster, and we judge only the one with the most leaders.
+ * The leaders of one cluster. Each test has its own cluster, and we check only the one with the most leaders.
  */
 function leadershipsIn({ labLogs }: FolderView): readonly Leadership[] {
   const [most] = leaderHistoriesIn(labLogs).toSorted(
@@ -94,7 +94,7 @@ function placeOf({ file, line }: Leadership): SubmissionPlace {
 }
 
 /**
- * Judges the node outputs that Raft Lab wrote. They have a time and a term in each line. Undefined if none names
+ * Checks the node outputs that Raft Lab wrote. They have a time and a term in each line. Undefined if none names
  * a leader.
  */
 function crashToldIn(view: FolderView): RequirementEvidence | undefined {

@@ -20,7 +20,7 @@ export interface RunInFile {
   readonly opened: Run;
 }
 
-/** Judges each requirement by the runs of one cluster, oldest first. Undefined if there are none. */
+/** Checks each requirement by the runs of one cluster, oldest first. Undefined if there are none. */
 export function foundInRuns(
   runs: readonly RunInFile[],
   wanted: Wanted,

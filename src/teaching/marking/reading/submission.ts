@@ -24,7 +24,7 @@ import {
 } from "../../../sources/saved/index.ts";
 import type { RunInFile } from "../evidence/run.ts";
 import { isGzippedLog, isOtherArchive, isRun } from "../file-types.ts";
-import type { Evidence } from "../judge.ts";
+import type { Evidence } from "../check-submission.ts";
 import {
   folderOf,
   heldFileName,
@@ -37,7 +37,7 @@ import { foldersWithLogs, foldersWithNodes, type NodeFolder } from "./node-folde
 import { unpackedLog } from "./unpacked-log.ts";
 import { someOf } from "./why-nothing.ts";
 
-/** What was read from some files of a submission. Without a lab and a run, nothing can be judged. */
+/** What was read from some files of a submission. Without a lab and a run, nothing can be checked. */
 export interface ReadFiles extends Evidence {
   /** A sentence for each file that could not be read, or only in part. */
   readonly problems: readonly string[];
@@ -70,7 +70,7 @@ export async function readFiles(
   // Other programs use the names of our files, too.
   const isPrinted = (file: string) =>
     first.lab?.view().labLogs.some((log) => log.file === file) === true;
-  const isOurs = first.lab !== null && first.lab.judged.some((file) => !isPrinted(file));
+  const isOurs = first.lab !== null && first.lab.checked.some((file) => !isPrinted(file));
   const printed = isOurs ? [] : await printedLogs(reading);
   const readable = printed.filter(({ lab }) => lab !== null);
   const chosen = readable[0] ?? (ofNodes.length > 0 ? first : (printed[0] ?? first));
@@ -128,7 +128,7 @@ async function readFolder(folder: NodeFolder, reading: Reading): Promise<ReadFol
       `${pathIn(folder.path, file)} seems to be from an earlier run, so it was left out.`,
     );
   }
-  const twoRuns = lab?.judgement().twoRuns;
+  const twoRuns = lab?.analysis().twoRuns;
   if (twoRuns !== undefined) remarks.push(twoRuns.note.text);
   return { path: folder.path, texts, own, lab, problems, remarks };
 }
@@ -267,16 +267,16 @@ async function textsOf(
   return texts;
 }
 
-/** Null if none of the files can be judged. */
+/** Null if none of the files can be checked. */
 function labOf(texts: ReadonlyMap<string, string>, forms: readonly LineForm[]): LabFolder | null {
   const lab = new LabFolder();
   lab.forms = forms;
   for (const [name, text] of texts) lab.set(name, text, isOfLab(name) ? undefined : "labLog");
   for (const log of lab.view().labLogs) if (!isLogOfRaft(log)) lab.delete(log.file);
-  return lab.judged.length > 0 ? lab : null;
+  return lab.checked.length > 0 ? lab : null;
 }
 
-/** Reads the story of the cluster whose node files are judged. Without node files, it reads the only story. */
+/** Reads the story of the cluster whose node files are checked. Without node files, it reads the only story. */
 async function readStory(
   files: readonly HeldFile[],
   { lab, path, texts }: ReadFolder,

@@ -15,7 +15,7 @@ const wantedTexts = {
   answers: { readable: answersFileName, example: answersFileName },
 };
 
-/** Says why nothing in a submission can be judged. `problems` are about the files that could not be read. */
+/** Says why nothing in a submission can be checked. `problems` are about the files that could not be read. */
 export function whyNothing(
   listing: Listing,
   problems: readonly string[],
@@ -47,7 +47,7 @@ export function whyNothing(
   return { problem, byHand: false, remarks };
 }
 
-/** A sentence for each link that has the name of a file that could be judged. Other links do not matter. */
+/** A sentence for each link that has the name of a file that could be checked. Other links do not matter. */
 export function linkProblems({ passedOver }: Listing): readonly string[] {
   return passedOver.flatMap(({ path, why }) => {
     const name = path.slice(path.lastIndexOf("/") + 1);

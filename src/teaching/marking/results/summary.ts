@@ -48,7 +48,7 @@ export function namesIn(submissions: readonly MarkedSubmission[]): ReadonlyMap<s
   );
 }
 
-/** `30 submissions: 17 with full marks, 1 to be marked by hand, 5 that cannot be judged.` */
+/** `30 submissions: 17 with full marks, 1 to be marked by hand, 5 that cannot be checked.` */
 export function countsText({ submissions }: MarkedClass): string {
   const all = submissions.length;
   const full = submissions.filter(isFull).length;

@@ -278,7 +278,7 @@ async function readFolder(named: string, options: ReadingOptions): Promise<Repor
   const remarks = remarksOn(found);
   for (const remark of remarks) options.remarked?.(remark);
   const answers = await readAnswersAt(join(named, answersFileName));
-  if (lab.judged.length > 0) {
+  if (lab.checked.length > 0) {
     const story = await storyIn(path);
     const run = join(path, carriedRun);
     const hasRun = story.length === 0 && (await startOf(run).catch(() => null)) !== null;

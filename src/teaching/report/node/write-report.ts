@@ -200,7 +200,7 @@ async function make(
   const made =
     run !== null
       ? reportOfRun({ ...run, files: lab.view(), contradictions, earlierTasks }, options)
-      : lab.judged.length === 0 && practice !== undefined
+      : lab.checked.length === 0 && practice !== undefined
         ? reportOfPractice(options)
         : reportOfStory(story, lab, options);
   const report = practice?.name ? { ...made, likelyName: practice.name } : made;

@@ -31,9 +31,9 @@ export interface Source extends HostLimits {
   readonly remarks?: readonly string[];
   /** How the messages of a student's own nodes are read. */
   readonly guesses?: readonly GuessPicture[];
-  /** What could not be read or judged, in whole sentences. */
+  /** What could not be read or checked, in whole sentences. */
   readonly missing?: readonly string[];
-  /** The result of an ended run, what was exercised and what was not judged. It takes the place of `missing`. */
+  /** The result of an ended run, what was exercised and what was not checked. It takes the place of `missing`. */
   readonly summary?: OwnNodesSummary;
   /** The summary and the gaps of a played log. */
   readonly story?: LogStory;

@@ -17,8 +17,8 @@ export function formatLimitations(answer: LabAnswer, t: Translate): readonly str
     ...unread.map((each) => unreadText(each, t)),
     ...tests.flatMap((test) => excuseTexts(test, t)),
     ...reachTexts(tests, t),
-    ...judgedTexts(tests, short, unjudged.length === 0, t),
-    ...unjudgedTexts(unjudged, t),
+    ...checkedTexts(tests, short, unjudged.length === 0, t),
+    ...uncheckedTexts(unjudged, t),
     ...(bugs.length === 0 ? blindSpotTexts(tests, t) : []),
   ];
 }
@@ -74,7 +74,7 @@ function reachTexts(tests: readonly TestAnswer[], t: Translate): readonly string
   ];
 }
 
-/** Without this, "the rules judged every run" would read as if they covered all of the paper. */
+/** Without this, "the rules checked every run" would read as if they covered all of the paper. */
 function blindSpotTexts(tests: readonly TestAnswer[], t: Translate): readonly string[] {
   if (!tests.some(({ state }) => state === "passed")) return [];
   return [
@@ -85,10 +85,10 @@ function blindSpotTexts(tests: readonly TestAnswer[], t: Translate): readonly st
 }
 
 /** Each run is in exactly one of the numbers after the colon. */
-function judgedTexts(
+function checkedTexts(
   tests: readonly TestAnswer[],
   short: LabAnswer["short"],
-  haveAllRulesJudged: boolean,
+  areAllRulesChecked: boolean,
   t: Translate,
 ): readonly string[] {
   const graded = gradedCountOf(tests);
@@ -115,7 +115,7 @@ function judgedTexts(
   const read = short?.runs
     ? t("{0}, and {1} of the {2} short runs", ofCourse, short.judged, short.runs)
     : ofCourse;
-  const ofRules = haveAllRulesJudged
+  const ofRules = areAllRulesChecked
     ? t("The rules of Raft checked {0}.", read)
     : t("The rules of Raft read {0}, with these gaps:", read);
   return [`${ofTester} ${ofRules}`];
@@ -125,8 +125,8 @@ function judgedTexts(
 const maxReasons = 3;
 const maxRules = 8;
 
-function unjudgedTexts(unjudged: LabAnswer["unjudged"], t: Translate): readonly string[] {
-  const sorted = unjudged.toSorted((one, other) => other.runs - one.runs);
+function uncheckedTexts(unchecked: LabAnswer["unjudged"], t: Translate): readonly string[] {
+  const sorted = unchecked.toSorted((one, other) => other.runs - one.runs);
   const texts = sorted.slice(0, maxReasons).map(({ rules, runs, text, advice }) => {
     const where = runs === 1 ? t("1 run") : t("{0} runs", runs);
     const head =

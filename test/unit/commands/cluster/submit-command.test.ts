@@ -97,7 +97,7 @@ test("the box says what is wrong with an object, and does not take it", async (c
   const { host, run } = await withLeader(context);
   const ask = context.mock.method(host, "askText");
   await run("raftLab.submitEntry");
-  const { judge } = ask.mock.calls[0]?.arguments[0] ?? assert.fail("no box");
+  const { validate } = ask.mock.calls[0]?.arguments[0] ?? assert.fail("no box");
   for (const [text, problem] of [
     ["{'data_id': 2}", /not a valid JSON object yet\. Write it like \{"data_id": 2\}/],
     ['{"data_id": 2', /not a valid JSON object/],
@@ -107,7 +107,7 @@ test("the box says what is wrong with an object, and does not take it", async (c
     [`{"a": ${"[".repeat(64)}${"]".repeat(64)}}`, /nested too deeply/],
     [`{"a": "${"é".repeat(20_000)}"}`, /too long/],
   ] as const) {
-    const { isAcceptable, message } = judge(text);
+    const { isAcceptable, message } = validate(text);
     assert.equal(isAcceptable, false);
     assert.match(message?.message ?? "", problem);
   }

@@ -95,7 +95,7 @@ test("a change is found that came before the editor began to watch the folder", 
   await lab.editor.hasCodes(lab.open);
 });
 
-test("a file that changes on disk is judged anew, in the open files, too", async (t) => {
+test("a file that changes on disk is checked anew, in the open files, too", async (t) => {
   const lab = await Lab.with(t, good, good);
   await lab.editor.hasCodes(lab.open);
   await lab.rewrite(other);
@@ -202,7 +202,7 @@ test("what is no regular file is not opened, and says so", onlyUnix, async (t) =
   await lab.editor.hasCodes(odd[3] ?? "", "too-large");
   await lab.editor.hasCodes(lab.uri("127.0.0.1_9003.storage"), "not-a-file");
   for (const uri of odd) assert.equal(lab.editor.diagnostics(uri)[0]?.severity, 3);
-  // The other files are still judged.
+  // The other files are still checked.
   await lab.rewrite(other);
   await lab.editor.hasCodes(lab.open, "log-matching");
   assert.deepEqual(lab.editor.errors, []);
@@ -241,7 +241,7 @@ test("a folder is checked on demand and followed from then on", async (t) => {
   await assert.rejects(lab.editor.connection.sendRequest("raftLab/checkFolder", { folder: 7 }));
 });
 
-test("a folder that cannot be read leaves what is open to be judged", async (t) => {
+test("a folder that cannot be read leaves what is open to be checked", async (t) => {
   const editor = await TestEditor.open(t);
   const uri = uriOf(join(tmpdir(), "raft-lab-no-such-folder", "127.0.0.1_1.log"));
   await editor.show(uri, log("2:x=1 1:x=2"));

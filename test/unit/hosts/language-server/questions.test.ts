@@ -40,7 +40,7 @@ test("an entry that differs from that of the only other node is told in both, ea
   assert.equal(place?.range.start.line, 2);
 });
 
-test("an edit is judged, and takes a finding back", async (t) => {
+test("an edit is checked, and takes a finding back", async (t) => {
   const editor = await opened(t, good, good, good);
   await editor.hasCodes(uri);
   const range = { start: { line: 2, character: 0 }, end: { line: 3, character: 0 } };

@@ -68,12 +68,12 @@ test("an answer about what is committed is true, whoever committed it", () => {
   );
 });
 
-test("of a request that the trace does not hold, only the place is judged", () => {
+test("of a request that the trace does not hold, only the place is checked", () => {
   const known = [n1.starts({ log: "1 1:x" }), n1.commits(2)];
   assert.deepEqual(findings(...known, n1.answersCommitted("a1", 2, 1)), []);
   assert.equal(findings(...known, n1.answersCommitted("a1", 1, 1)).length, 1);
 });
 
-test("what a node tells its clients is not judged when the trace does not hold its start", () => {
+test("what a node tells its clients is not checked when the trace does not hold its start", () => {
   assert.deepEqual(findings(...starts, n1.commits(1), n2.answersCommitted("a2", 2, 1)), []);
 });

@@ -152,7 +152,7 @@ test("a check that needs more than the source tells of says so, and nothing else
     missing: ["termChanged", "saved"],
   });
   // Now such events come after all. But others of their kind may be missing, so the check is still
-  // not judged.
+  // not checked.
   for (const event of trace(n1.starts(), n1.grants("n2", 1), n1.grants("n3", 1))) {
     checker.take(event);
   }

@@ -69,7 +69,7 @@ test("told of no more than it needs, a check finds what scenarios show of it", (
   assert(shown.size > 10, `only ${shown.size} checks`);
 });
 
-test("a trace that was written down and read again is judged as it was when it happened", () => {
+test("a trace that was written down and read again is checked as it was when it happened", () => {
   const live = new Checker(checks);
   const lines = [traceHeader];
   const listener = (event: TraceEvent) => {

@@ -62,7 +62,7 @@ test("a read that sees as much, or more, is right", () => {
   );
 });
 
-test("a read whose begin the trace does not hold, or that began in an earlier life, cannot be judged", () => {
+test("a read whose begin the trace does not hold, or that began in an earlier life, cannot be checked", () => {
   assert.deepEqual(findings(...acknowledged, n2.answersRead("r", 1)), []);
   const restarted = [n2.isAskedToRead("r"), n2.crashes(), n2.starts(), n2.answersRead("r", 1)];
   assert.deepEqual(findings(...acknowledged, ...restarted), []);
@@ -72,7 +72,7 @@ test("where nothing was acknowledged, a read may see nothing", () => {
   assert.deepEqual(findings(n1.starts(), n1.isAskedToRead("r"), n1.answersRead("r", 0)), []);
 });
 
-test("a read is judged by the newest entry of which a client knew, and by who was told of it first", () => {
+test("a read is checked against the newest entry of which a client knew, and by who was told of it first", () => {
   const told = [n1.answersCommitted("a2", 5, 1), n1.answersCommitted("a3", 3, 1)];
   const read = [n2.isAskedToRead("r"), n2.answersRead("r", 4)];
   assert.deepEqual(
@@ -81,7 +81,7 @@ test("a read is judged by the newest entry of which a client knew, and by who wa
   );
 });
 
-test("reads that a node was asked for one after the other are all judged", () => {
+test("reads that a node was asked for one after the other are all checked", () => {
   const asked = [n2.isAskedToRead("r1"), n2.isAskedToRead("r2")];
   assert.equal(findings(...acknowledged, ...asked, n2.answersRead("r1", 4)).length, 1);
 });

@@ -123,7 +123,7 @@ test("a later run with a known symptom counts, although it has no diagnosis", ()
   assert.equal(parts[1]?.tests[0]?.text, "passes, but breaks a rule in 2 of 5 seeds");
 });
 
-test("a run that only the tester has judged says nothing about a hidden bug", () => {
+test("a run that only the tester has checked says nothing about a hidden bug", () => {
   const unread = passing(b, 40).map((run) => ({ ...run, isJudged: false }));
   const check = checked([failing(b, cutLog, { isRefused: false }), ...passing(b, 1), ...unread]);
   assert.match(

@@ -94,7 +94,7 @@ test("the runs add up", () => {
   });
 });
 
-test("each rule that could not judge is named", () => {
+test("each rule that could not be checked is named", () => {
   always(({ runs, formatted }) => {
     const limits = formatted.limits.join(" ");
     const gaps = runs.filter(({ isJudged }) => isJudged).flatMap(({ unjudged = [] }) => unjudged);

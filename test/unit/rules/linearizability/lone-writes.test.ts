@@ -3,27 +3,27 @@ import { test } from "node:test";
 import { LoneWrites } from "../../../../src/rules/linearizability/index.ts";
 
 /** n0 leads term 1, and confirms a write after `meanwhile`. Then it sends a request of the term `then`. */
-function findingsOf(meanwhile: (judge: LoneWrites) => void, then = 1, hasEntries = true) {
+function findingsOf(meanwhile: (checker: LoneWrites) => void, then = 1, hasEntries = true) {
   const texts: string[] = [];
-  const judge = new LoneWrites(
+  const checker = new LoneWrites(
     (node) => `n${node}`,
     ({ text }) => texts.push(text),
   );
-  judge.leads(0, 1, hasEntries);
-  const told = judge.asked(0, { kind: "write", key: "x", value: "7" });
-  meanwhile(judge);
+  checker.leads(0, 1, hasEntries);
+  const told = checker.asked(0, { kind: "write", key: "x", value: "7" });
+  meanwhile(checker);
   told({ kind: "ok" }, { seq: 1, time: 2000, node: "n0", kind: "woke" });
-  judge.leads(0, then, false);
+  checker.leads(0, then, false);
   return texts.join();
 }
 
 test("a leader may confirm a write only after a message has left it", () => {
   assert.match(
-    findingsOf((judge) => judge.carries(1)),
+    findingsOf((checker) => checker.carries(1)),
     /^n0 confirmed the write of "7" at 2.000 s, although no message of n0 had reached/,
   );
   assert.equal(
-    findingsOf((judge) => judge.carries(0)),
+    findingsOf((checker) => checker.carries(0)),
     "",
   );
 });
@@ -32,7 +32,7 @@ test("a node is not accused if it may have stopped leading, or if messages may b
   const doubts = [
     findingsOf(() => {}, 2),
     findingsOf(() => {}, 1, false),
-    findingsOf((judge) => judge.stop()),
+    findingsOf((checker) => checker.stop()),
   ];
   assert.deepEqual(doubts, ["", "", ""]);
 });

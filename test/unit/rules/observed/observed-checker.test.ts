@@ -37,7 +37,7 @@ function unread(subject: FactSubject, name = "Ask"): UntimedFact {
 }
 
 /** A number among the facts lets so many milliseconds pass. */
-function judged(...facts: readonly (UntimedFact | number)[]) {
+function checked(...facts: readonly (UntimedFact | number)[]) {
   const findings: Finding[] = [];
   const checker = new ObservedChecker(
     (finding) => findings.push(finding),
@@ -60,76 +60,76 @@ const [error, hint] = [["proved one-vote-per-term"], ["likely one-vote-per-term"
 
 test("a given or confirmed reading allows an error at once", () => {
   for (const strength of ["given", "confirmed"] as const) {
-    assert.deepEqual(judged(flag(strength), ...twoVotes).told(), error);
+    assert.deepEqual(checked(flag(strength), ...twoVotes).told(), error);
   }
 });
 
 test("a finding on a guess waits, and becomes an error when the guess is confirmed", () => {
-  assert.deepEqual(judged(flag("guessed"), ...twoVotes).told(), []);
-  assert.deepEqual(judged(flag("guessed"), ...twoVotes, flag("confirmed")).told(), error);
+  assert.deepEqual(checked(flag("guessed"), ...twoVotes).told(), []);
+  assert.deepEqual(checked(flag("guessed"), ...twoVotes, flag("confirmed")).told(), error);
 });
 
 test("a guess that stays one gives a hint that shows it", () => {
-  const { told, findings, coverage } = judged(flag("guessed"), ...twoVotes, ended);
+  const { told, findings, coverage } = checked(flag("guessed"), ...twoVotes, ended);
   assert.deepEqual(told(), hint);
   assert.match(findings[0]?.text ?? "", /depends on a guess: Ok means yes\. Write "voteGranted"/);
   assert.equal(coverage.guesses[0]?.text, "Ok means yes.");
 });
 
 test("the hint comes while the test goes on, and also if the test never ends", () => {
-  assert.deepEqual(judged(flag("guessed"), ...twoVotes, 3000, ...vote(0, 1, 1)).told(), hint);
-  const { checker, told } = judged(flag("guessed"), ...twoVotes);
+  assert.deepEqual(checked(flag("guessed"), ...twoVotes, 3000, ...vote(0, 1, 1)).told(), hint);
+  const { checker, told } = checked(flag("guessed"), ...twoVotes);
   checker.end();
   assert.deepEqual(told(), hint);
 });
 
-test("a revised reading drops what waits, and its rules judge again only in the next test", () => {
+test("a revised reading drops what waits, and its rules are checked again only in the next test", () => {
   const first = [flag("guessed"), ...twoVotes, flag("confirmed", true), ended];
-  assert.deepEqual(judged(...first).told(), []);
-  const { told, coverage } = judged(...first, ...began, ...twoVotes);
+  assert.deepEqual(checked(...first).told(), []);
+  const { told, coverage } = checked(...first, ...began, ...twoVotes);
   assert.deepEqual(told(), error);
   assert.match(whyNot(coverage) ?? "", /changed how it interprets/);
 });
 
 test("a missing reading stops the rules that need it, and no other", () => {
   const leaders = [...heartbeat(0, 2, 1), ...heartbeat(1, 2, 1)];
-  const { told, coverage } = judged(flag("missing"), ...twoVotes, ...leaders, ended);
+  const { told, coverage } = checked(flag("missing"), ...twoVotes, ...leaders, ended);
   assert.deepEqual(told(), ["proved election-safety"]);
   assert.equal(whyNot(coverage), "Ok means yes.");
   assert(coverage.judged.includes("election-safety"));
 });
 
 test("an unread message excuses what follows it in its test, if the rule can miss it", () => {
-  assert.deepEqual(judged(unread("RequestVote"), ...twoVotes, ended).told(), []);
-  assert.deepEqual(judged(unread("saved"), ...twoVotes).told(), error);
-  assert.deepEqual(judged(unread("RequestVote"), ended, ...began, ...twoVotes).told(), error);
+  assert.deepEqual(checked(unread("RequestVote"), ...twoVotes, ended).told(), []);
+  assert.deepEqual(checked(unread("saved"), ...twoVotes).told(), error);
+  assert.deepEqual(checked(unread("RequestVote"), ended, ...began, ...twoVotes).told(), error);
   const late = [flag("guessed"), ...twoVotes, unread("RequestVote"), flag("confirmed")];
-  assert.deepEqual(judged(...late).told(), error);
+  assert.deepEqual(checked(...late).told(), error);
 });
 
 test("unread messages are counted by name, and names without end together", () => {
   const many = Array.from({ length: 30 }, (_, id) => unread("otherMessage", `Key${id}`));
-  const { coverage } = judged(unread("RequestVote"), unread("RequestVote"), ...many, ended);
+  const { coverage } = checked(unread("RequestVote"), unread("RequestVote"), ...many, ended);
   const counts = coverage.unread.map(({ name, count }) => `${count} ${name}`);
   assert.deepEqual([counts[0], counts[7], counts.slice(8)], ["2 Ask", "1 Key6", ["23 …"]]);
   assert.equal(whyNot(coverage), "Ask was not read.");
 });
 
-test("after a cut no message accuses, and no rule counts as judged", () => {
+test("after a cut no message accuses, and no rule counts as checked", () => {
   const cut = { kind: "cut", why: { text: "Full." } } as const;
-  const { told, coverage } = judged(...election, cut, ...vote(1, 2, 1, true), ended);
+  const { told, coverage } = checked(...election, cut, ...vote(1, 2, 1, true), ended);
   assert.deepEqual([told(), coverage.judged, coverage.idle], [[], [], []]);
   assert.equal(whyNot(coverage), "Full.");
 });
 
-test("a rule that has lost some values judges the rest, but does not count as judged", () => {
+test("a rule that has lost some values checks the rest, but does not count as checked", () => {
   const gap = { text: "Some flags.", mayBe: [], readings: ["voteGranted"] } as const;
-  const { told, coverage } = judged({ kind: "leftOut", gap }, ...twoVotes);
+  const { told, coverage } = checked({ kind: "leftOut", gap }, ...twoVotes);
   assert.deepEqual([told(), whyNot(coverage)], [error, "Some flags."]);
 });
 
-test("a rule counts as judged only if its occasion has come", () => {
-  const { coverage } = judged(...election, ended);
+test("a rule counts as checked only if its occasion has come", () => {
+  const { coverage } = checked(...election, ended);
   const { tests, requests, elections, votes, leaderships, commits } = coverage.exercised;
   assert.deepEqual([tests, requests, elections, votes, leaderships, commits], [1, 2, 1, 1, 1, 0]);
   assert(coverage.judged.includes("leader-elected-by-quorum"));
@@ -143,8 +143,8 @@ test("a rule counts as judged only if its occasion has come", () => {
   assert.equal(coverage.judged.length + coverage.idle.length, withoutVariables.length);
 });
 
-test("a rule that could not judge in one run is not judged in all of them together", () => {
-  const runs = [judged(...election, ended), judged(unread("RequestVote"), ...election, ended)];
+test("a rule that could not be checked in one run counts as not checked in all of them together", () => {
+  const runs = [checked(...election, ended), checked(unread("RequestVote"), ...election, ended)];
   const all = joinCoverage(runs.map(({ coverage }) => coverage));
   assert.deepEqual([all.exercised.elections, whyNot(all)], [2, "Ask was not read."]);
   assert(!all.judged.includes("one-vote-per-term"));
@@ -155,14 +155,14 @@ test("a saved log without indexes matters only once its node accepts entries", (
   const places = { prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 0 };
   const entries = [{ kind: "noOp", term: 1 }] as const;
   const copy = answer(0, 2, { kind: "AppendEntries", term: 1, entries, ...places }, true);
-  assert.deepEqual(judged(saved, ...election).coverage.unjudged, []);
-  const { coverage } = judged(saved, ...election, ...copy);
+  assert.deepEqual(checked(saved, ...election).coverage.unjudged, []);
+  const { coverage } = checked(saved, ...election, ...copy);
   assert.match(whyNot(coverage, "entries-are-saved") ?? "", /at which index it begins/);
 });
 
-test("under harsh faults, the rules about progress are listed as not judged", () => {
+test("under harsh faults, the rules about progress are listed as not checked", () => {
   const all = {
-    ...judged().coverage,
+    ...checked().coverage,
     judged: ["election-safety", "majority-commits"],
     idle: ["log-matching", "messages-are-few"],
   } as const;
@@ -174,11 +174,11 @@ test("under harsh faults, the rules about progress are listed as not judged", ()
 });
 
 test("a finding that waits is not lost when the next test begins without an end", () => {
-  assert.deepEqual(judged(flag("guessed"), ...twoVotes, ...began).told(), hint);
+  assert.deepEqual(checked(flag("guessed"), ...twoVotes, ...began).told(), hint);
 });
 
-test("a rule whose finding was withheld does not count as judged", () => {
+test("a rule whose finding was withheld does not count as checked", () => {
   const facts = [flag("missing"), ...twoVotes, flag("confirmed"), ended];
-  const { told, coverage } = judged(...facts);
+  const { told, coverage } = checked(...facts);
   assert.deepEqual([told(), whyNot(coverage)], [[], "Ok means yes."]);
 });

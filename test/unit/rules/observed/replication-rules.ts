@@ -1,7 +1,7 @@
 import type { BookRuleId, Finding } from "../../../../src/rules/index.ts";
 import { ObservedChecker, type ClusterFact } from "../../../../src/rules/observed/index.ts";
 
-/** The rules that judge by the rebuilt logs. */
+/** The rules that rely on the rebuilt logs. */
 export const replicationRules: readonly (BookRuleId | null)[] = [
   "follower-commits-what-matches",
   "log-is-what-was-accepted",

@@ -111,7 +111,7 @@ test("in steps comes to the same as at once, and what is overtaken ends", () => 
       const overtaken = folder.setInSteps(one.log, `${"?".repeat(999)}\n`.repeat(100));
       overtaken.next();
       for (const [name, text] of texts) for (const _ of folder.setInSteps(name, text));
-      for (const _ of folder.judgeInSteps());
+      for (const _ of folder.checkInSteps());
       folder.set(one.log, last);
       while (overtaken.next().done !== true);
       texts.set(one.log, last);

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { findInFolder, otherLogsIn } from "../../../../src/sources/files/node/index.ts";
 import { moveToEarlier } from "../../../../src/sources/live/earlier.ts";
 import { originalName, conflictCopiesAmong } from "../../../../src/sources/text/index.ts";
-import { judgeLab } from "../../../../src/teaching/checklist/node/index.ts";
+import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
 import { Sittings } from "../../../support/sittings.ts";
 import { folderFor } from "../live/folders.ts";
 
@@ -28,9 +28,9 @@ for (const mark of marks) {
     const { folder } = lab;
     const none = join(folder, "none");
     const results = async () => ({
-      progress: await judgeLab({ workspace: null, folder, run: none, report: none }),
+      progress: await checkLabProgress({ workspace: null, folder, run: none, report: none }),
       report: (await lab.report()).text,
-      judged: (await findInFolder(folder)).toLab().judged,
+      checked: (await findInFolder(folder)).toLab().checked,
       otherLogs: await otherLogsIn(folder),
     });
     const before = await results();

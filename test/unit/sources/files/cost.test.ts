@@ -144,6 +144,6 @@ longTest("work on long files is cut into pieces that are all small parts of it",
     const steps = [...folder.setInSteps(file, text)].length;
     assert(steps >= text.length / 100_000, `${steps} steps`);
   }
-  const steps = [...folder.judgeInSteps()].length;
+  const steps = [...folder.checkInSteps()].length;
   assert(steps >= files.length + 1, `${steps} steps`);
 });

@@ -29,14 +29,14 @@ function folderOf(files: Files): LabFolder {
   return lab(Object.fromEntries(files));
 }
 
-/** The checks that can judge node outputs and logs without the state machines and the storages. */
-const judgedByOutput = [
+/** The checks that can run on node outputs and logs without the state machines and the storages. */
+const checkedByOutput = [
   "election-safety",
   "log-matching",
   "commits-agree",
   "commit-never-goes-back",
 ];
-const judgedByFiles = [
+const checkedByFiles = [
   "election-safety",
   "log-matching",
   "state-machine-safety",
@@ -45,7 +45,7 @@ const judgedByFiles = [
   "commit-never-goes-back",
 ];
 
-longTest("the files of a correct cluster are judged by what they tell, at any moment", () => {
+longTest("the files of a correct cluster are checked by what they tell, at any moment", () => {
   for (let seed = 1; seed <= drawn(12); seed++) {
     const { end, middles } = writeRun(seed);
     assert(end !== null);
@@ -53,14 +53,14 @@ longTest("the files of a correct cluster are judged by what they tell, at any mo
       const { holds, broken, notJudged } = told(folderOf(files));
       assert.deepEqual(broken, [], `seed ${seed}`);
       if (files !== end) continue;
-      assert.deepEqual(holds, judgedByFiles);
+      assert.deepEqual(holds, checkedByFiles);
       assert(notJudged.includes("promise-after-save") && notJudged.length > 15);
     }
   }
 });
 
 /**
- * Whether the files of nodes that all ignore `rule` break the check `wanted`. The files are judged
+ * Whether the files of nodes that all ignore `rule` break the check `wanted`. The files are checked
  * again and again while the nodes run.
  */
 function brokenWithout(rule: Rule["id"], wanted: string): boolean {
@@ -130,7 +130,7 @@ test("what is committed is compared where a file begins behind a snapshot, too (
       ),
     });
   };
-  assert.deepEqual(told(files("1:3 1:4")).holds, judgedByOutput);
+  assert.deepEqual(told(files("1:3 1:4")).holds, checkedByOutput);
   assert.deepEqual(told(files("1:3 2:5")).broken, ["commits-agree"]);
 });
 
@@ -150,7 +150,7 @@ test("logs alone are compared, and of what no node output tells it is said that 
   );
 });
 
-test("of an empty folder nothing can be judged", () => {
+test("of an empty folder nothing can be checked", () => {
   assert.deepEqual(told(new LabFolder()).holds, []);
 });
 

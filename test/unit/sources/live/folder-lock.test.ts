@@ -355,7 +355,7 @@ test("an old request stops nobody, and neither does one to an earlier holder", a
   const old = join(folder, `.stop.${JSON.parse(await readFile(mark, "utf8")).id}.raft-lab`);
   await writeFile(join(folder, `.stop.${"0".repeat(16)}.raft-lab`), "");
   const then = new Date(Date.now() - 60_000);
-  // The second request is removed by a later look, so the first one has been judged by then.
+  // The second request is removed by a later look, so the first one has been handled by then.
   for (const count of [1, 2]) {
     await writeFile(`${old}.new`, "");
     await utimes(`${old}.new`, then, then);

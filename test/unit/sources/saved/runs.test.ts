@@ -497,8 +497,8 @@ test("a check that needs events which a recording lacks reports the recording as
   const logs = verdicts.get("log-matching");
   assert(logs?.kind === "notJudged");
   assert(logs.missing.includes("started"));
-  const judged = [...verdicts].filter(([, { kind }]) => kind !== "notJudged").map(([id]) => id);
-  assert.deepEqual(judged, ["election-safety", "one-vote-per-term"]);
+  const checked = [...verdicts].filter(([, { kind }]) => kind !== "notJudged").map(([id]) => id);
+  assert.deepEqual(checked, ["election-safety", "one-vote-per-term"]);
 });
 
 test("a recording breaks one-vote-per-term only if the recorder has found two votes", async (context) => {

@@ -211,7 +211,7 @@ test("an entry with a negative term only marks a heartbeat, whatever its command
   assert.deepEqual(appendOf(send("AppendEntries", values).request).entries, []);
 });
 
-test("a saved log with unused places is not judged, and the result says so", () => {
+test("a saved log with unused places is not checked, and the result says so", () => {
   const { conventions, missing } = solution();
   const log = Array.from({ length: 10_000 }, () => ({ Term: 0, Command: null }));
   assert.equal(conventions.state(0, [1, 0, log], "save").log, undefined);

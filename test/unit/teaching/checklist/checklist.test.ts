@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { clusterNow } from "../../../../src/hosts/vscode/checklist/cluster-now.ts";
 import { aboutOf, saveRun } from "../../../../src/sources/saved/index.ts";
 import { checklistOf, type WindowSituation } from "../../../../src/teaching/checklist/index.ts";
-import { judgeLab } from "../../../../src/teaching/checklist/node/index.ts";
+import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
 import { defaultTask, markSubmission } from "../../../../src/teaching/marking/index.ts";
 import { labQuestions, saveAnswers, writeReport } from "../../../../src/teaching/report/index.ts";
 import type { Checklist } from "../../../../src/views/checklist/index.ts";
@@ -43,7 +43,7 @@ test("in Restricted Mode, one button asks for trust in place of all that need it
   const now = { isUntrusted: true, isTourTaken: false, cluster: "none" } as const;
   assert.deepEqual((await one.sees(now)).lines, [...trust, "tour: [Take the Guided Tour]"]);
 
-  const progress = await judgeLab(one.places);
+  const progress = await checkLabProgress(one.places);
   const movesWith = (...projects: NonNullable<WindowSituation["projects"]>) => [
     ...checklistOf(progress, { ...now, projects }, createTranslator({})).moves.values(),
   ];
@@ -345,7 +345,7 @@ test("a student with their own nodes is led by their run, and never to our clust
   const sees = async (plan: OwnRunPlan, isStopped: boolean) => {
     const { run, history } = await savedOwnRun(plan);
     await saveRun(history, one.places.run, aboutOf(run));
-    const progress = await judgeLab({ ...one.places, isOwnProgram: true });
+    const progress = await checkLabProgress({ ...one.places, isOwnProgram: true });
     const cluster = isStopped ? "none" : clusterNow(history.view, (node) => node);
     const situation = { isTourTaken: true, isOwnProgram: true, cluster } as const;
     const { items } = checklistOf(
@@ -370,7 +370,11 @@ test("with raftos, nobody is asked to submit, and the kept files are compared", 
       const log = join(one.places.folder, `127.0.0.1_800${at}.log`);
       await writeFile(log, `{"term": 1, "command": {"x": ${x}}}\n`);
     }
-    const progress = await judgeLab({ ...one.places, isOwnProgram: true, hasOwnFiles: true });
+    const progress = await checkLabProgress({
+      ...one.places,
+      isOwnProgram: true,
+      hasOwnFiles: true,
+    });
     const cluster = { ...clusterNow(history.view, (node) => node), down: [] };
     const now = { isTourTaken: true, isOwnProgram: true, scripts: { tasks: [] }, cluster };
     return JSON.stringify(checklistOf(progress, now, createTranslator({})).checklist);

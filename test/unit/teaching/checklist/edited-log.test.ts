@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { test } from "node:test";
-import { judgeLab } from "../../../../src/teaching/checklist/node/index.ts";
+import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
 import { folderOf, Lab } from "../../sources/live/lab.ts";
 
 test("of two logs that contradict each other, the list offers the edited one", async (context) => {
@@ -17,7 +17,7 @@ test("of two logs that contradict each other, the list offers the edited one", a
     const { log } = lab.cluster.filesOf(node);
     const text = await readFile(log, "utf8");
     await writeFile(log, text.replace('"x": 1', '"x": 7'));
-    const { requirements, fileError } = await judgeLab({
+    const { requirements, fileError } = await checkLabProgress({
       workspace: null,
       folder,
       run: none,

@@ -10,7 +10,7 @@ import {
   type LabProgress,
   type WindowSituation,
 } from "../../../../src/teaching/checklist/index.ts";
-import { judgeLab } from "../../../../src/teaching/checklist/node/index.ts";
+import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
 import { defaultTask } from "../../../../src/teaching/marking/index.ts";
 import { writeReport } from "../../../../src/teaching/report/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
@@ -53,11 +53,12 @@ export async function labStudent(
     },
     async list() {
       const now = { isTourTaken: true, cluster };
-      return checklistOf(narrowed(await judgeLab(places)), now, createTranslator({})).checklist;
+      return checklistOf(narrowed(await checkLabProgress(places)), now, createTranslator({}))
+        .checklist;
     },
     /** The note, and each step that says or offers something. The button that leads on has a `!`. */
     async sees(situation: Partial<WindowSituation> = {}) {
-      const progress = narrowed(await judgeLab(places));
+      const progress = narrowed(await checkLabProgress(places));
       const now = { isTourTaken: true, cluster, seenLogs: progress.logs, ...situation };
       const { lead, note, items } = checklistOf(progress, now, createTranslator({})).checklist;
       const offers = (lead?.projects ?? []).flatMap(({ title: id, text, buttons }) =>

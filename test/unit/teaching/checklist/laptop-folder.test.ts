@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { appendFile, readFile, rename } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { judgeLab } from "../../../../src/teaching/checklist/node/index.ts";
+import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
 import { checkOutWithCrlf } from "../../../support/crlf.ts";
 import { Sittings } from "../../../support/sittings.ts";
 import { folderOf, Lab } from "../../sources/live/lab.ts";
@@ -10,7 +10,7 @@ import { folderOf, Lab } from "../../sources/live/lab.ts";
 async function standingOf(folder: string) {
   const none = join(folder, "none");
   const places = { workspace: null, folder, run: none, report: none };
-  const { requirements, fileError } = await judgeLab(places);
+  const { requirements, fileError } = await checkLabProgress(places);
   return { fileError, verdicts: requirements.map(({ id, verdict }) => `${id} ${verdict}`) };
 }
 

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { RunKeeper } from "../../../../src/sources/saved/index.ts";
 import { needsSecondLook } from "../../../../src/teaching/checklist/index.ts";
-import { judgeLab } from "../../../../src/teaching/checklist/node/index.ts";
+import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
 import { elect, memoryNodes } from "../../sources/own-nodes/router/memory-nodes.ts";
 
 test("a finding about own nodes reaches the list while they run, without a second look", async (context) => {
@@ -25,7 +25,13 @@ test("a finding about own nodes reaches the list while they run, without a secon
   const look = async () => {
     await keeper.keep();
     const report = join(folder, "lab-report.html");
-    const progress = await judgeLab({ workspace: null, folder, run, report, isOwnProgram: true });
+    const progress = await checkLabProgress({
+      workspace: null,
+      folder,
+      run,
+      report,
+      isOwnProgram: true,
+    });
     return { progress, verdict: progress.requirements.find(({ id }) => id === "rules")?.verdict };
   };
   const before = await look();

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { raftosExcuse } from "../../../../src/rules/index.ts";
 import { aboutOf, saveRun } from "../../../../src/sources/saved/index.ts";
 import { checklistOf, type WindowSituation } from "../../../../src/teaching/checklist/index.ts";
-import { judgeLab } from "../../../../src/teaching/checklist/node/index.ts";
+import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { savedOwnRun, type OwnRunPlan } from "../../../support/saved-own-run.ts";
 import { labStudent, withOneCrash } from "./lab-student.ts";
@@ -18,7 +18,7 @@ async function listAfter(plans: readonly OwnRunPlan[], more: Partial<WindowSitua
     await saveRun(history, earlierRuns[at] ?? places.run, aboutOf(run));
   }
   const isOwnProgram = plans.length > 0;
-  const progress = await judgeLab({ ...places, isOwnProgram, earlierRuns });
+  const progress = await checkLabProgress({ ...places, isOwnProgram, earlierRuns });
   const scripts = { tasks: [2, 3], task: plans.length < 2 ? 2 : 3 };
   const now = {
     isTourTaken: false,

@@ -2,16 +2,16 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { LabFolder } from "../../../../src/sources/files/index.ts";
 import {
+  checkSubmission,
   defaultTask,
-  judgeEvidence,
   type RequirementId,
   type Task,
 } from "../../../../src/teaching/marking/index.ts";
 import { finishedRun } from "../../../support/finished-run.ts";
 import { playedLab } from "../../../support/played-lab.ts";
 
-/** One requirement of a lab, judged once by the files of its nodes and once by its run. */
-async function judged(id: RequirementId, steps: readonly string[], wanted: Partial<Task> = {}) {
+/** One requirement of a lab, checked once by the files of its nodes and once by its run. */
+async function checked(id: RequirementId, steps: readonly string[], wanted: Partial<Task> = {}) {
   const { events, files } = playedLab(...steps);
   const lab = new LabFolder();
   for (const [name, text] of files) lab.set(name, text);
@@ -23,7 +23,7 @@ async function judged(id: RequirementId, steps: readonly string[], wanted: Parti
     { lab, folder: "", run: null },
     { lab: null, folder: "", run: { file: "run", opened } },
   ].map((evidence) => {
-    const [marked] = judgeEvidence(evidence, task).requirements;
+    const [marked] = checkSubmission(evidence, task).requirements;
     assert(marked !== undefined);
     return [marked.points, marked.reason, ...(marked.shortfall ? [marked.shortfall] : [])];
   });
@@ -31,7 +31,7 @@ async function judged(id: RequirementId, steps: readonly string[], wanted: Parti
 }
 
 async function entriesAfter(steps: readonly string[], wanted: Partial<Task> = {}) {
-  const { byFiles, byRun } = await judged("entries", steps, wanted);
+  const { byFiles, byRun } = await checked("entries", steps, wanted);
   assert.deepEqual(byRun, byFiles);
   return byFiles;
 }
@@ -76,7 +76,7 @@ test("a node that is down is not blamed if nobody submitted an entry", async () 
 
 test("a partition earns half of its points until it is healed", async () => {
   const points = async (...steps: readonly string[]) =>
-    (await judged("partition", steps)).byRun?.[0];
+    (await checked("partition", steps)).byRun?.[0];
   assert.equal(await points("heal"), 0);
   assert.equal(await points("isolate n1"), 1);
   assert.equal(await points("isolate n1", "heal"), 2);
@@ -85,11 +85,11 @@ test("a partition earns half of its points until it is healed", async () => {
 
 test("a cut link that leaves a way between all nodes is no partition", async () => {
   for (const cuts of [["cut n1 to n2", "cut n2 to n1"], ["cut n1 to n2 n3"]]) {
-    assert.equal((await judged("partition", [...cuts, "heal"])).byRun?.[0], 0);
+    assert.equal((await checked("partition", [...cuts, "heal"])).byRun?.[0], 0);
   }
 });
 
 test("the files of nodes cannot show a partition, and the marks say what can", async () => {
-  const { byFiles } = await judged("partition", ["isolate n1", "heal"]);
+  const { byFiles } = await checked("partition", ["isolate n1", "heal"]);
   assert.match(JSON.stringify(byFiles), /only a report or a saved run does/);
 });

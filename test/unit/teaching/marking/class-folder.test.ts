@@ -127,7 +127,7 @@ test("one student who spells such a name differently does not merge the others",
   assert.equal(found.length, names.length);
 });
 
-test("of several attempts in Blackboard or Brightspace, the latest is judged", async (t) => {
+test("of several attempts in Blackboard or Brightspace, the latest is checked", async (t) => {
   const earlier = { ...fullMarks, "127.0.0.1_8001.log": '{"term": 1, "command": {"x": 1000}}\n' };
   const found = await rows(t, {
     "Lab 4_aexample_attempt_2026-11-24-09-00-00.txt": "Name: Anna Example",
@@ -140,13 +140,13 @@ test("of several attempts in Blackboard or Brightspace, the latest is judged", a
   assert.deepEqual(found, ["Bo Sample: 10", "aexample: 10"]);
 });
 
-test("of the files at the top and as many in a subfolder, the larger ones are judged", async (t) => {
+test("of the files at the top and as many in a subfolder, the larger ones are checked", async (t) => {
   const first = { ...fullMarks, "127.0.0.1_8001.log": "" };
   const files = { ...prefixed("anna/", first), ...prefixed("anna/final/", fullMarks) };
   assert.deepEqual(await rows(t, files), ["anna: 10"]);
 });
 
-test("an earlier attempt of loose files is not judged for being larger", async (t) => {
+test("an earlier attempt of loose files is not chosen for being larger", async (t) => {
   const earlier = { ...fullMarks, "127.0.0.1_8001.log": '{"term": 1, "command": {"x": 1000}}\n' };
   const found = await rows(t, {
     ...prefixed("Lab 4_aexample_attempt_2026-11-24-09-00-00_", earlier),

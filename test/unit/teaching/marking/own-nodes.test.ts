@@ -3,13 +3,13 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { LabFolder } from "../../../../src/sources/files/index.ts";
 import { defaultTask, markSubmission } from "../../../../src/teaching/marking/index.ts";
-import { judgeEvidence } from "../../../../src/teaching/marking/judge.ts";
+import { checkSubmission } from "../../../../src/teaching/marking/check-submission.ts";
 import { savedOwnRun, type OwnRunPlan } from "../../../support/saved-own-run.ts";
 
 /** The requirements that are not met, each with its verdict and its reason. */
 async function lost(plan: OwnRunPlan): Promise<readonly string[]> {
   const run = { file: "run.rafttrace", opened: await savedOwnRun(plan) };
-  return judgeEvidence({ lab: null, folder: "", run }, { ...defaultTask, entries: 3 })
+  return checkSubmission({ lab: null, folder: "", run }, { ...defaultTask, entries: 3 })
     .requirements.filter(({ verdict }) => verdict !== "met")
     .map(({ id, verdict, reason }) => `${id} ${verdict}: ${reason}`);
 }
@@ -39,7 +39,7 @@ test("files that agree do not excuse a rule that the messages of own nodes break
     file: "run.rafttrace",
     opened: await savedOwnRun({ entries: 1, finding: "proved" }),
   };
-  const { requirements } = judgeEvidence({ lab, folder: "", run }, defaultTask);
+  const { requirements } = checkSubmission({ lab, folder: "", run }, defaultTask);
   assert.deepEqual(
     requirements.filter(({ verdict }) => verdict !== "met").map(({ id }) => id),
     ["rules"],
@@ -69,8 +69,8 @@ test("the marks say why no node could lead", async () => {
   );
 });
 
-test("what the messages of own nodes do not show is not judged", async () => {
-  const judged = async (plan: OwnRunPlan) => (await lost(plan)).map((each) => each.split(":")[0]);
-  assert.deepEqual(await judged({ entries: 0 }), ["entries notJudged", "agree notJudged"]);
-  assert((await judged({ entries: 0, isSilent: true })).includes("rules notJudged"));
+test("what the messages of own nodes do not show is not checked", async () => {
+  const checked = async (plan: OwnRunPlan) => (await lost(plan)).map((each) => each.split(":")[0]);
+  assert.deepEqual(await checked({ entries: 0 }), ["entries notJudged", "agree notJudged"]);
+  assert((await checked({ entries: 0, isSilent: true })).includes("rules notJudged"));
 });

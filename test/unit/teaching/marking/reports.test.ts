@@ -131,7 +131,7 @@ test("the marks give a report's name and count its answers, and neither changes 
   };
   const { submissions } = await marked(t, {
     "anna.html": page(" ", "", "", " ", "", ""),
-    // The files alone earn all points, so the judge does not open this report.
+    // The files alone earn all points, so the checker does not open this report.
     ...prefixed("ben/", { ...files, "r.html": page("Ben\nOde", "Because.", "") }),
   });
   assert.deepEqual(

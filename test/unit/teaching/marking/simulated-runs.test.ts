@@ -3,7 +3,10 @@ import { History } from "../../../../src/run/history/index.ts";
 import { runSeed } from "../../../../tools/hunt/index.ts";
 import { LabFolder } from "../../../../src/sources/files/index.ts";
 import { defaultTask } from "../../../../src/teaching/marking/index.ts";
-import { judgeEvidence, type Evidence } from "../../../../src/teaching/marking/judge.ts";
+import {
+  checkSubmission,
+  type Evidence,
+} from "../../../../src/teaching/marking/check-submission.ts";
 import { WrittenCluster, type Files } from "../../../logs/written-cluster.ts";
 import { writeRun } from "../../../logs/written-runs.ts";
 import { longTest } from "../../../support/long-test.ts";
@@ -21,7 +24,10 @@ function labOf(files: Files): LabFolder {
  * The reasons for which a folder with these files loses points, though its nodes did nothing wrong.
  */
 function lostBy(files: Files): readonly string[] {
-  const { requirements } = judgeEvidence({ lab: labOf(files), folder: "", run: null }, defaultTask);
+  const { requirements } = checkSubmission(
+    { lab: labOf(files), folder: "", run: null },
+    defaultTask,
+  );
   return requirements
     .filter(({ id, verdict }) => (id === "agree" || id === "rules") && verdict === "missed")
     .map(({ reason }) => reason);
@@ -67,7 +73,7 @@ longTest("the files of a run give the same marks as the run itself", async () =>
     const opened = { kind: "run", run, history, ...told } as const;
     const marks = (evidence: Pick<Evidence, "lab" | "run">) => {
       const task = { ...defaultTask, nodes: 1, entries: 40 };
-      return judgeEvidence({ folder: "", ...evidence }, task)
+      return checkSubmission({ folder: "", ...evidence }, task)
         .requirements.slice(0, 3)
         .map(({ id, points }) => `${id} ${points}`);
     };

@@ -307,7 +307,7 @@ test("wins and lessons from before a course begin its file, but enter no file th
   assert.equal((await later.session.begin()).isDone(first), false);
 });
 
-test("when the teacher changes a puzzle, the page shows the new one, and the old win is judged again", async () => {
+test("when the teacher changes a puzzle, the page shows the new one, and the old win is checked again", async () => {
   const student = new Student(taskWith());
   const own: CourseExercise = { kind: "puzzle", id: "./own.raft" };
   await student.play(own, ownWin);

@@ -15,7 +15,7 @@ async function reportOf(plan: OwnRunPlan) {
   });
 }
 
-test("the report of own nodes names the program, and says what was not judged", async () => {
+test("the report of own nodes names the program, and says what was not checked", async () => {
   const { summary, sections } = await reportOf({ entries: 1, missing: ["No client asked."] });
   assert.match(summary, /n0 crashes as leader, and n1 .* Not everything could be checked\.$/);
   assert.match(JSON.stringify(sections[1]), /the program “my-raft”, on the wire udp/);

@@ -20,7 +20,7 @@ import { cite } from "../../../../src/rules/index.ts";
 import { clusterCommit, type History } from "../../../../src/run/history/index.ts";
 import { moveToEarlier } from "../../../../src/sources/live/earlier.ts";
 import { storyIn } from "../../../../src/sources/saved/index.ts";
-import { judgeLab } from "../../../../src/teaching/checklist/node/index.ts";
+import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
 import { markSubmission } from "../../../../src/teaching/marking/index.ts";
 import { carry, continues } from "../../../../src/teaching/report/node/carry.ts";
 import { toHtml } from "../../../../src/teaching/report/to-html.ts";
@@ -44,7 +44,7 @@ async function pointsOf(lab: Sittings): Promise<Readonly<Record<string, number>>
   await writeFile(join(folder, "lab.jsonc"), JSON.stringify({ points: full }));
   const page = join(folder, "lab-report.html");
   await rm(page, { force: true });
-  const list = await judgeLab({
+  const list = await checkLabProgress({
     workspace: folder,
     folder,
     run: join(folder, "none"),

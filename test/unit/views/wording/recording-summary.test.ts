@@ -120,19 +120,19 @@ test("a note is not lost if its gap is one too many to be shown whole", () => {
   assert.deepEqual(lines.slice(-2), ["Not checked: 1 rule.", "The recording is full."]);
 });
 
-test("a search whose rules could not judge says so, and claims nothing else", () => {
+test("a search whose rules could not be checked says so, and claims nothing else", () => {
   const lines = linesOf({ coverage: hindered }, {});
   assert.deepEqual(lines.slice(1), linesOf({ coverage: hindered }).slice(1));
 });
 
-test("a search says how many seeds only the tester judged, and how many had harsh faults", () => {
+test("a search says how many seeds only the tester checked, and how many had harsh faults", () => {
   assert.deepEqual(linesOf({}, { judged: 150, harsh: 1 }).slice(2), [
     "Not checked by the rules: the end of 50 seeds. The recording was too long or empty, so only the tester checked it.",
     "Progress was not checked in 1 seed with harsh faults.",
   ]);
 });
 
-test("a search says what has judged how many seeds, and keeps unread seeds apart from cut ones", () => {
+test("a search says what has checked how many seeds, and keeps unread seeds apart from cut ones", () => {
   assert.deepEqual(linesOf({}, { judged: 60, unread: 139, withVariables: 20 }), [
     "No failure in 200 seeds (12.3 s). The tester checked 200, and the rules 60 (20 with your variables).",
     defaultLine,

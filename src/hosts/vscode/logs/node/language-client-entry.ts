@@ -70,9 +70,9 @@ export async function startLanguageServer({
       middleware: {
         async didOpen(document, next) {
           const look = firstLook(document);
-          if (look !== null) await judged(client, look);
+          if (look !== null) await requestFirstLook(client, look);
           if (look === null || !document.isClosed) return next(document);
-          await judged(client, { ...look, text: null });
+          await requestFirstLook(client, { ...look, text: null });
         },
         async didChange(event, next) {
           await next(event);
@@ -109,7 +109,7 @@ export async function startLanguageServer({
 }
 
 /**
- * The part of a long log that the server judges first; null if it gets the whole log at once. VS Code needs
+ * The part of a long log that the server checks first; null if it gets the whole log at once. VS Code needs
  * about a second to hand over 50 MB, and the user would see nothing until then.
  */
 function firstLook(document: TextDocument): FirstLook | null {
@@ -120,8 +120,8 @@ function firstLook(document: TextDocument): FirstLook | null {
   return text === null ? null : { uri: uri.toString(), languageId, text };
 }
 
-/** Resolves when the server has judged the first look, but after a second at the latest. */
-async function judged(client: LanguageClient, look: FirstLook): Promise<void> {
+/** Resolves when the server has checked the first look, but after a second at the latest. */
+async function requestFirstLook(client: LanguageClient, look: FirstLook): Promise<void> {
   const timeout = new Promise<void>((resolve) => setTimeout(resolve, 1_000));
   await Promise.race([client.sendRequest(firstLookRequest, look).catch(() => {}), timeout]);
 }

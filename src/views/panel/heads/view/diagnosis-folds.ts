@@ -48,7 +48,7 @@ export function diagnosisFolds(
     ending,
     otherTests,
     warnings,
-    notJudged,
+    notChecked,
     aboutRun,
   ].flatMap((foldOf) => foldOf(diagnosis, scene) ?? []);
 }
@@ -147,7 +147,7 @@ const warnings: FoldOf = (_, { picture, t }) => {
   return { name: "warnings", title, icon: "warning", content: all.map(warningLines) };
 };
 
-const notJudged: FoldOf = (_, { picture: { source }, t }) => {
+const notChecked: FoldOf = (_, { picture: { source }, t }) => {
   if (source.summary !== undefined) {
     const content = summaryPart(source.summary, t);
     return { name: "missing", title: t("What works"), content };

@@ -9,7 +9,7 @@ import {
 } from "../../protocol/protocol.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 
-/** Says whose nodes run, how their messages are read, what is not judged, and what went wrong. */
+/** Says whose nodes run, how their messages are read, what is not checked, and what went wrong. */
 export function ownNodesHead(
   source: Source,
   { name, wire }: { readonly name: string; readonly wire: string },
@@ -101,7 +101,7 @@ export function guessList(guesses: readonly GuessPicture[], t: Translate): Templ
     </dl>`;
 }
 
-/** What could not be read or judged. Without it, "no findings" would sound like "no faults". */
+/** What could not be read or checked. Without it, "no findings" would sound like "no faults". */
 export function missingPart(
   missing: readonly string[],
   t: Translate,

@@ -49,7 +49,7 @@ test("a search without a failure offers a run in real time", () => {
   assert.equal(nextStep(0, null), "To run them in real time:\n  raft-lab record raft --run 3A");
 });
 
-test("a test that passed says so if the rules have not judged all of it", () => {
+test("a test that passed says so if the rules have not checked all of it", () => {
   const tried = {
     seed,
     hasFailed: false,

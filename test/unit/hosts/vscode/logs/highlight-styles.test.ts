@@ -16,7 +16,7 @@ type Texts = Readonly<Record<string, string>>;
 
 function spansOf(files: Texts, file = one.log, isSelected = false) {
   const lines = files[file]?.split("\n") ?? [];
-  return highlightsIn({ file, kind: kindOf(file), from: 0, lines }, lab(files).judgement()).flatMap(
+  return highlightsIn({ file, kind: kindOf(file), from: 0, lines }, lab(files).analysis()).flatMap(
     (each) => styledSpansOf(each, isSelected),
   );
 }

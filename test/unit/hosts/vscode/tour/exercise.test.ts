@@ -17,7 +17,7 @@ function logs(...texts: readonly (readonly string[])[]) {
 }
 
 /** The problems that the editor shows for these files. */
-function judged(files: readonly NamedText[]) {
+function check(files: readonly NamedText[]) {
   const lab = new LabFolder();
   for (const { name, text } of files) lab.set(name, text);
   return files.flatMap(({ name }) =>
@@ -64,7 +64,7 @@ test("a line that a node has only begun to write is not copied", () => {
   assert(one && two);
   const found = exerciseOf([{ ...one, text: `${one.text}{"term": 1, "com` }, two]);
   assert.deepEqual(found?.files, [one, two]);
-  assert.deepEqual(judged(found.files), []);
+  assert.deepEqual(check(found.files), []);
 });
 
 test("logs without a common entry, or fewer than two, are no exercise", () => {
@@ -95,7 +95,7 @@ test("a line of any length and kind is gone through quickly", () => {
 test("the sample has nothing wrong with it until its value is changed", () => {
   const sample = exerciseOf(sampleLogs);
   assert(sample);
-  assert.deepEqual(judged(sample.files), []);
+  assert.deepEqual(check(sample.files), []);
   const broken = sample.files.map(({ name, text }) => {
     if (name !== sample.open) return { name, text };
     const lines = text.split("\n");
@@ -103,7 +103,7 @@ test("the sample has nothing wrong with it until its value is changed", () => {
     lines[sample.line - 1] = `${old.slice(0, sample.from)}77${old.slice(sample.to)}`;
     return { name, text: lines.join("\n") };
   });
-  const found = judged(broken);
+  const found = check(broken);
   assert(
     found.some(
       ({ name, code, line: at }) =>

@@ -47,7 +47,11 @@ test("who presses Enter on an empty text learns what is missing, and can go on t
     prompt: "An entry",
     placeholder: "x=1",
     value: "",
-    judge: (text) => ({ isAcceptable: text !== "", message: undefined, refusal: "Type a text." }),
+    validate: (text) => ({
+      isAcceptable: text !== "",
+      message: undefined,
+      refusal: "Type a text.",
+    }),
     button: null,
   });
   assert.equal(box.validationMessage, undefined);

@@ -75,8 +75,8 @@ test("whatever shows a text shows it as text", async () => {
     assert.equal(await pickOne({ ...asked, items: [item], active: item }), item);
     assert.equal(await pickOrType({ ...asked, items: [item], typed: () => item }), item);
     const message = { message: text, severity: "information" } as const;
-    const judge = () => ({ isAcceptable: true, message });
-    const box = { title: "", prompt: text, placeholder: "", value: "", judge, button: null };
+    const validate = () => ({ isAcceptable: true, message });
+    const box = { title: "", prompt: text, placeholder: "", value: "", validate, button: null };
     await askText(box);
     assert.equal(calls.texts.length, 18, "something was not shown");
     for (const shown of calls.texts) assertPlain(shown, text);

@@ -58,7 +58,7 @@ test("a leader may name an old entry that an earlier leader could commit, or tha
   }
 });
 
-test("a commit needs a majority, but is not judged if a node has taken entries that we cannot place", () => {
+test("a commit needs a majority, but is not checked if a node has taken entries that we cannot place", () => {
   const commit = append([0, 2], 1, [1], { leaderCommit: 1 });
   const refused = append([0, 1], 1, [1], {}, { isGranted: false });
   assert.equal(found("quorum-holds-committed", refused, commit)[0]?.node, 0);
@@ -123,7 +123,7 @@ test("requests with the term 0 lack their term, unless that term has had an elec
   assert.match(said(0, 0).join(), /nodes 0 and 1 both lead term 0/);
 });
 
-test("a leader is not judged if we have seen no request for a vote", () => {
+test("a leader is not checked if we have seen no request for a vote", () => {
   assert.deepEqual(found("leader-elected-by-quorum", heartbeat(0, 1, 1)), []);
 });
 

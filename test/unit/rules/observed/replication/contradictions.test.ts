@@ -84,7 +84,7 @@ test("a vote for a stale log is an error, even if nothing is saved and the test 
   ]);
 });
 
-test("a vote is not judged if a late heartbeat may have emptied the voter's log", () => {
+test("a vote is not checked if a late heartbeat may have emptied the voter's log", () => {
   const late = append([0, 1], 1, [0, 0], []);
   assert.deepEqual(sentences([...begin, late, vote(2, 1, 2, [0, 0])], false), []);
 });
@@ -202,7 +202,7 @@ test("a leader may send the term 0 for an entry that its snapshot has replaced",
   assert.deepEqual(sentences([...begin, committed, heartbeat]), []);
 });
 
-test("nodes that agree on another index for the empty log are not judged", () => {
+test("nodes that agree on another index for the empty log are not checked", () => {
   const steps = [vote(0, 1, 1, [0, 0]), append([0, 1], 1, [1, 0], [1]), vote(1, 2, 2, [1, 1])];
   assert.deepEqual(sentences(steps), []);
 });

@@ -96,7 +96,7 @@ function panicWith(message: string): Panic {
 
 type Case = readonly [name: string, steps: readonly Step[], said: RegExp | null, ending?: Ending];
 
-function judge(rule: Finding["rule"], certainty: Finding["certainty"], cases: readonly Case[]) {
+function testRule(rule: Finding["rule"], certainty: Finding["certainty"], cases: readonly Case[]) {
   describe(`${rule}`, () => {
     for (const [name, steps, said, ending] of cases) {
       test(name, () => {
@@ -140,7 +140,7 @@ function leads(term: number): readonly Step[] {
   return [...asks(term), set(0, { role: "leader" }), ...followers];
 }
 
-judge("term-never-falls", "proved", [
+testRule("term-never-falls", "proved", [
   [
     "a node that goes on in a lower term is wrong",
     [...asks(3), set(0, { currentTerm: 2 }), vote(1, 0, 2)],
@@ -164,7 +164,7 @@ judge("term-never-falls", "proved", [
   ],
 ]);
 
-judge("leader-elected-by-quorum", "proved", [
+testRule("leader-elected-by-quorum", "proved", [
   [
     "a candidate that takes the lead without votes is wrong, even if it sends nothing",
     [...asks(1, false), set(0, { role: "leader" })],
@@ -199,7 +199,7 @@ test("a leader that keeps its role in a newer term is a hint if the test fails, 
   );
 });
 
-judge("vote-is-kept", "likely", [
+testRule("vote-is-kept", "likely", [
   [
     "a vote that is cleared within its term is a hint",
     [...leads(1), set(1, { votedFor: "0" }), set(1, { votedFor: "-1" })],
@@ -220,7 +220,7 @@ judge("vote-is-kept", "likely", [
 const matches = (index: number) => set(0, { matchIndex: [9, index, 0] });
 const copies = (index: number) => [send(1, append(1, index - 1, 1)), matches(index)];
 
-judge("match-index-is-acknowledged", "proved", [
+testRule("match-index-is-acknowledged", "proved", [
   [
     "a value beyond the follower's success is wrong",
     [...leads(1), send(1, append(1, 0, 1)), matches(3)],
@@ -275,7 +275,7 @@ judge("match-index-is-acknowledged", "proved", [
   ],
 ]);
 
-judge("quorum-holds-committed", "proved", [
+testRule("quorum-holds-committed", "proved", [
   [
     "a leader that commits alone is wrong, even if it never says so",
     [...leads(1), set(0, { commitIndex: 1 })],
@@ -304,7 +304,7 @@ judge("quorum-holds-committed", "proved", [
 const oldEntry = { ...append(1, 0, 1), term: 2 };
 const withOldEntry = [saved(0, 1, 2), ...leads(2), send(1, oldEntry)];
 
-judge("leader-commits-own-term", "proved", [
+testRule("leader-commits-own-term", "proved", [
   [
     "a leader that counts the copies of an old entry is wrong",
     [...withOldEntry, set(0, { commitIndex: 1 })],
@@ -324,7 +324,7 @@ judge("leader-commits-own-term", "proved", [
 
 const committed = [...leads(1), send(1, append(1, 0, 2)), set(0, { commitIndex: 2 })];
 
-judge("follower-commits-what-is-told", "proved", [
+testRule("follower-commits-what-is-told", "proved", [
   [
     "a follower that commits more than any leader is wrong",
     [...committed, send(1, append(1, 2, 1, 2)), set(1, { commitIndex: 3 })],
@@ -345,7 +345,7 @@ judge("follower-commits-what-is-told", "proved", [
 
 const fallen = [...committed, set(0, { commitIndex: 1 })];
 
-judge("commit-never-goes-back", "likely", [
+testRule("commit-never-goes-back", "likely", [
   [
     "a fall that lasts explains an entry that is not applied",
     fallen,
@@ -370,7 +370,7 @@ judge("commit-never-goes-back", "likely", [
 const farAhead = [saved(0, 1, 1), set(0, { nextIndex: [1, 6, 1] })];
 const panic = "index out of range [5] with length 3";
 
-judge("index-is-in-log", "likely", [
+testRule("index-is-in-log", "likely", [
   [
     "a nextIndex beyond the log explains a panic at that index",
     farAhead,
@@ -389,7 +389,7 @@ judge("index-is-in-log", "likely", [
 
 const others = snapshotted(0, 9);
 
-judge("applied-in-order", "proved", [
+testRule("applied-in-order", "proved", [
   [
     "an entry that is skipped after a snapshot is wrong, even if the test passes",
     [others, restored(1, 5), applied(1, 7)],

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { changedOrBroken, undecided } from "../../../../../src/sources/files/causes/cause.ts";
 import { Chance } from "../../../../../src/sources/simulator/index.ts";
 import { drawChange, hasTwoWitnesses } from "../../../../logs/change-line.ts";
-import { correctFoldersIn, isAtChange, problemsOf } from "../../../../logs/judge-change.ts";
+import { correctFoldersIn, isAtChange, problemsOf } from "../../../../logs/check-change.ts";
 import { log, members, nodeOutput, one, three, two } from "../lab.ts";
 
 type Texts = Readonly<Record<string, string>>;

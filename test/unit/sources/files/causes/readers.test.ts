@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { defaultTask, judgeEvidence } from "../../../../../src/teaching/marking/index.ts";
+import { checkSubmission, defaultTask } from "../../../../../src/teaching/marking/index.ts";
 import { reportOfFiles } from "../../../../../src/teaching/report/report-of-files.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { checkTextOf, firstPlacesIn } from "../../../../logs/first-places.ts";
@@ -32,7 +32,7 @@ function reportWith(changed: Texts) {
 }
 
 function marksWith(changed: Texts) {
-  return judgeEvidence({ lab: labWith(changed), folder: "", run: null }, defaultTask);
+  return checkSubmission({ lab: labWith(changed), folder: "", run: null }, defaultTask);
 }
 
 for (const [mistake, changed, line] of [

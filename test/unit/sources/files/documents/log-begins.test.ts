@@ -51,7 +51,7 @@ test("it is said of one file, and of no other", () => {
   assert.deepEqual(toldOfAll(lab({ ...files, [two.log]: log("2:4") })), []);
 });
 
-test("a state that comes from entries which are not there is not judged", () => {
+test("a state that comes from entries which are not there is not checked", () => {
   const state = { [two.state]: '{"x": 9}', "node2.log": nodeOutput(begins(two.log, 3)) };
   assert.deepEqual(toldOfAll(lab({ ...state, [two.log]: log("2:4") })), []);
 });

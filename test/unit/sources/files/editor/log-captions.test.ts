@@ -12,20 +12,20 @@ type Texts = Readonly<Record<string, string>>;
 
 /** Each caption as `TEXT FILE`. */
 function captions(files: Texts, name = one.log): readonly string[] {
-  return logCaptionsOf(name, lab(files).judgement()).map(({ text, file = "" }) =>
+  return logCaptionsOf(name, lab(files).analysis()).map(({ text, file = "" }) =>
     `${text} ${file}`.trim(),
   );
 }
 
 function footer(files: Texts, name = one.log): string {
-  const found = logFooterOf(name, lab(files).judgement());
+  const found = logFooterOf(name, lab(files).analysis());
   return `${found?.node}: ${found?.status}`;
 }
 
 /** The marks and notes of three lines. */
 function notes(files: Texts, file = one.log, from = 0): string {
   const lines = files[file]?.split("\n").slice(from, from + 3) ?? [];
-  return highlightsIn({ file, kind: "log", from, lines }, lab(files).judgement())
+  return highlightsIn({ file, kind: "log", from, lines }, lab(files).analysis())
     .map(({ entry }) => entry && `${entryMarks[entry.mark]} ${entry.note}`.trim())
     .join(" ");
 }

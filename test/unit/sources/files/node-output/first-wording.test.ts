@@ -24,7 +24,7 @@ test("node output in the wording of the first releases means the same as today's
   assert.equal(new Set(reading(first).map(({ kind }) => kind)).size, 11);
 });
 
-test("a file in which both wordings follow each other is judged as one", () => {
+test("a file in which both wordings follow each other is checked as one", () => {
   const commits = ["knows to be committed: all up to 3", "commit index is now 3"];
   const deletions = ["drops its entries from 3 on", "deletes entry 3 and all that follow it"];
   for (const commit of commits) {

@@ -187,7 +187,7 @@ test("a state that no first entries of the log come to is told, with whose log e
   );
 });
 
-test("a state is not judged by a log that is not there, or cannot be read to its end", () => {
+test("a state is not checked against a log that is not there, or cannot be read to its end", () => {
   assert.deepEqual(toldOfAll(lab({ [one.state]: '{"x": 4}', [two.log]: log("1:1") })), []);
   const folder = lab({ [one.log]: `${log("1:1")}?\n${log("1:4")}`, [one.state]: '{"x": 4}' });
   assert.deepEqual(toldOfAll(folder), [`${one.log}:2 malformed-line`]);
@@ -202,7 +202,7 @@ test("a state on the way of a node of raftos that starts anew is information", (
   assert.deepEqual(told(wrong.problems(one.state)), ["1 state-not-from-log error"]);
 });
 
-test("a state is judged by the files as they are now, whatever they were", () => {
+test("a state is checked against the files as they are now, whatever they were", () => {
   const folder = lab({ [one.log]: log("1:1 1:2"), [one.state]: '{"x": 2}' });
   assert.deepEqual(toldOfAll(folder), []);
   folder.set(one.log, log("1:1 1:3"));

@@ -33,7 +33,7 @@ test("too many messages are doubtful, and a missing agreement is not", () => {
   assert.equal(isDoubtful("one(1) failed to reach agreement", withRestart), false);
 });
 
-test("the rules have not judged a failure of which nothing was recorded", () => {
+test("the rules have not checked a failure of which nothing was recorded", () => {
   const diagnoses = [{ test: name, cause: null, seq: 0, complaint: "", lastEvents: [] }];
   const recorded = { coverage: noCoverage, diagnoses, missing: ["all"], isPlain: true } as const;
   const run = endedRunIn({ name, outcome: "failed", millis: 1 }, recorded, "real", null);

@@ -81,7 +81,7 @@ test("a damaged file and the lock of a killed check hold up no later one", async
   assert.deepEqual(await finish(await open(), onePass), await kept());
 });
 
-test("an answer of version 1 opens whole, but does not claim that all rules have judged", async (context) => {
+test("an answer of version 1 opens whole, but does not claim that all rules were checked", async (context) => {
   const { open, kept, file } = await labFor(context);
   const released = new URL(
     "../../../../released/393e0ce/2-lab-answer/answer.json",

@@ -172,7 +172,7 @@ function looks(count: number, stacks: readonly string[]): readonly Step[] {
 }
 
 /** A test with three nodes. A step is a fact, a piece of output, or the stacks of one look. */
-function judged(
+function checked(
   steps: readonly Step[],
   { source = raft, hasFailed = true, past = [] as readonly ClusterFact[] } = {},
 ) {
@@ -213,7 +213,7 @@ function judged(
 const nothing = { isHopeless: false, texts: [], clues: undefined, certainty: undefined };
 
 test("a send on applyCh under the lock is a deadlock if Snapshot waits for the lock", () => {
-  assert.deepEqual(judged(looks(5, circle)), {
+  assert.deepEqual(checked(looks(5, circle)), {
     isHopeless: true,
     texts: [
       "node 1 hangs: applier (@apply) sends on applyCh with the lock held, while Snapshot (@snapshot) waits for it",
@@ -228,20 +228,20 @@ test("a holder is only probable if not every way to its line takes the lock", ()
     "for {\n\t\trf.mu.Lock()",
     "for {\n\t\tif rf.isBusy { rf.mu.Lock() }",
   );
-  assert.deepEqual(judged(looks(5, circle), { source }).texts, [
+  assert.deepEqual(checked(looks(5, circle), { source }).texts, [
     "node 1 hangs: applier (@apply) sends on applyCh, probably with the lock held, while Snapshot (@snapshot) waits for it",
   ]);
 });
 
 test("a send on a full channel under the lock is a deadlock if its reader waits for the lock", () => {
   const stacks = [tester, stack(2, "chan send", ["ticker.func1 wake"]), locking(3, "ticker woken")];
-  assert.deepEqual(judged(looks(5, stacks)).texts, [
+  assert.deepEqual(checked(looks(5, stacks)).texts, [
     "node 1 hangs: ticker (@wake) sends on wake with the lock held, while ticker (@woken) waits for it",
   ]);
 });
 
 test("a lock that is taken twice is named with the call that leads there", () => {
-  const { texts, clues } = judged(
+  const { texts, clues } = checked(
     looks(5, [locking(3, "lock wrapped", "GetState state", "Snapshot again")]),
   );
   assert.deepEqual(texts, [
@@ -252,7 +252,7 @@ test("a lock that is taken twice is named with the call that leads there", () =>
 
 test("the lock of the service is another lock, although its field has the same name", () => {
   const stacks = [locking(1, "lock wrapped", "GetState state", "Get get"), applying];
-  assert.match(judged(looks(22, stacks)).texts.join(), /applier \(@apply\) sends on applyCh/);
+  assert.match(checked(looks(22, stacks)).texts.join(), /applier \(@apply\) sends on applyCh/);
 });
 
 test("a lock that nobody holds is traced to the return without Unlock", () => {
@@ -262,7 +262,7 @@ test("a lock that nobody holds is traced to the return without Unlock", () => {
     stack(3, "chan send", ["deliver free", "applier deliver"]),
     stack(4, "chan send", ["applier apply"], 2),
   ];
-  const { texts, clues, isHopeless } = judged(looks(5, [tester, ...others]), { source: leaky });
+  const { texts, clues, isHopeless } = checked(looks(5, [tester, ...others]), { source: leaky });
   assert.deepEqual(texts, [
     "node 1 hangs: AppendEntries (@append) takes the lock and returns at @leak without Unlock, so GetState (@state) waits for a lock that nobody will release",
   ]);
@@ -273,13 +273,13 @@ test("of several returns without Unlock, the list comes after the wait", () => {
   const other =
     "func (rf *Raft) Vote() {\n\trf.mu.Lock()\n\tif rf.old {\n\t\treturn\n\t}\n\trf.mu.Unlock()\n}\n";
   assert.match(
-    judged(looks(5, [tester]), { source: leaky + other }).texts[0] ?? "",
+    checked(looks(5, [tester]), { source: leaky + other }).texts[0] ?? "",
     /^node 1 hangs: GetState \(@state\) waits for a lock that nobody will release; AppendEntries .* without Unlock, or Vote .* without Unlock$/,
   );
 });
 
 test("code that releases the lock on every way is not accused of keeping it", () => {
-  const { texts, isHopeless } = judged(looks(30, [tester]));
+  const { texts, isHopeless } = checked(looks(30, [tester]));
   assert.match(texts.join(), /cannot tell which function has taken it$/);
   assert.equal(isHopeless, false);
 });
@@ -289,8 +289,8 @@ test("a wait under the lock ends the test only when the network can no longer be
     tester,
     stack(2, "chan receive", ["labrpc.(*ClientEnd).Call", "ticker.func1 call"]),
   ];
-  assert.deepEqual(judged(looks(20, stacks), { hasFailed: false }), nothing);
-  const { isHopeless, texts } = judged(looks(22, stacks));
+  assert.deepEqual(checked(looks(20, stacks), { hasFailed: false }), nothing);
+  const { isHopeless, texts } = checked(looks(22, stacks));
   assert.match(texts.join(), /ticker \(@call\) waits for the reply to a call with the lock held/);
   assert(isHopeless);
 });
@@ -300,23 +300,23 @@ test("a wait under the lock is the likely cause if the tester fails the test for
     locking(3, "Snapshot snapshot"),
     stack(2, "sleep", ["time.Sleep", "ticker.func1 sleep"]),
   ];
-  const { isHopeless, texts, certainty } = judged(looks(8, stacks));
+  const { isHopeless, texts, certainty } = checked(looks(8, stacks));
   assert.match(
     texts.join(),
     /^node 1 does not respond for several seconds: ticker \(@sleep\) sleeps with/,
   );
   assert.deepEqual([isHopeless, certainty], [false, "likely"]);
   const endingAt = (time: number) =>
-    judged([...looks(8, stacks), [], { kind: "crashed", node: 0, time }]);
+    checked([...looks(8, stacks), [], { kind: "crashed", node: 0, time }]);
   assert.deepEqual([endingAt(1000).texts, endingAt(9000).texts], [texts, []]);
 });
 
 test("a node that waits for the processor with the lock held is not accused", () => {
-  assert.deepEqual(judged(looks(20, [tester, stack(2, "runnable", ["applier apply"])])), nothing);
+  assert.deepEqual(checked(looks(20, [tester, stack(2, "runnable", ["applier apply"])])), nothing);
 });
 
 test("a Make that sends on applyCh before anybody reads it hangs the node that is made", () => {
-  const { isHopeless, texts } = judged(
+  const { isHopeless, texts } = checked(
     looks(5, [stack(1, "chan send", ["Make make", "testing.tRunner"])]),
   );
   assert.match(
@@ -333,18 +333,18 @@ test("an event loop that sends on applyCh while the service waits for it hangs w
     stack(2, "chan send", ["deliver free"]),
     stack(3, "chan receive", ["CondInstallSnapshot answer"]),
   ];
-  const { isHopeless, clues } = judged(looks(22, stacks));
+  const { isHopeless, clues } = checked(looks(22, stacks));
   assert.deepEqual([isHopeless, clues], [true, ["free", "answer"]]);
-  assert.equal(judged(looks(5, [starting])).isHopeless, false);
-  assert.deepEqual(judged(looks(22, [starting])).texts, [
+  assert.equal(checked(looks(5, [starting])).isHopeless, false);
+  assert.deepEqual(checked(looks(22, [starting])).texts, [
     "node 1 hangs: Start (@command) sends on commands, so the tester's call does not return",
   ]);
 });
 
 test("a call of the tester that loops for half a minute is a hang", () => {
   const looping = stack(1, "runnable", ["Start command", "testing.tRunner"]);
-  assert.equal(judged(looks(59, [looping])).isHopeless, false);
-  assert.deepEqual(judged(looks(60, [looping])).texts, [
+  assert.equal(checked(looks(59, [looping])).isHopeless, false);
+  assert.deepEqual(checked(looks(60, [looping])).texts, [
     "node 1 hangs: Start (@command) keeps running, so the tester's call does not return",
   ]);
 });
@@ -359,18 +359,18 @@ test("a loop that keeps the lock is placed at the loop, and not in the helper th
     ]),
     stack(7, "runnable", ["termAt index", "campaign asking"]),
   ];
-  assert.equal(judged(looks(60, stacks)).clues?.[0], "campaigning");
+  assert.equal(checked(looks(60, stacks)).clues?.[0], "campaigning");
 });
 
 test("a node that goes on between the looks does not hang", () => {
   const applied = { kind: "applied", node: 1, index: 1, command: "", time: 0 } as const;
-  assert.deepEqual(judged(looks(50, circle).flatMap((look) => [look, applied])), nothing);
+  assert.deepEqual(checked(looks(50, circle).flatMap((look) => [look, applied])), nothing);
   const changing = Array.from({ length: 50 }, (_, id) => [
     ...circle,
     locking(10 + id, "ticker woken"),
   ]);
-  assert.deepEqual(judged(changing), nothing);
-  assert.deepEqual(judged([...looks(4, circle), []]), nothing);
+  assert.deepEqual(checked(changing), nothing);
+  assert.deepEqual(checked([...looks(4, circle), []]), nothing);
 });
 
 longTest("a goroutine may wait at a lock for good while its node goes on calling", () => {
@@ -390,20 +390,20 @@ longTest("a goroutine may wait at a lock for good while its node goes on calling
     look,
     { kind: "called", call, time: at + 1 } as const,
   ]);
-  assert.deepEqual(judged(steps, { source: leaky, hasFailed: false }), nothing);
-  assert.equal(judged(steps, { source: leaky }).certainty, "likely");
-  assert(judged(looks(22, waiting), { source: leaky }).isHopeless);
+  assert.deepEqual(checked(steps, { source: leaky, hasFailed: false }), nothing);
+  assert.equal(checked(steps, { source: leaky }).certainty, "likely");
+  assert(checked(looks(22, waiting), { source: leaky }).isHopeless);
 });
 
 test("a node that the tester has killed is not accused, unless Kill itself hangs", () => {
   const crashed = { kind: "crashed", node: 1, time: 0 } as const;
-  assert.deepEqual(judged([crashed, ...looks(99, circle.slice(1))]), nothing);
+  assert.deepEqual(checked([crashed, ...looks(99, circle.slice(1))]), nothing);
   const killing = [locking(1, "Kill kill", "testing.tRunner"), ...circle.slice(1)];
-  assert(judged([crashed, ...looks(5, killing)]).isHopeless);
+  assert(checked([crashed, ...looks(5, killing)]).isHopeless);
 });
 
 test("a deadlock counts although the tester has killed its node afterwards", () => {
-  const { isHopeless, certainty } = judged([
+  const { isHopeless, certainty } = checked([
     ...looks(5, circle.slice(1)),
     { kind: "crashed", node: 1, time: 0 },
     [],
@@ -418,7 +418,7 @@ function panic(message: string): string {
 test("a panic is found in a flood of prints, and the caller of a short function comes first", () => {
   const flood = "node 2 says panic: no\n".repeat(10_000);
   const text = `no newline ${panic("panic: runtime error: index out of range [3] with length 2")}`;
-  const { texts, clues } = judged([flood, text.slice(0, 90), text.slice(90), flood]);
+  const { texts, clues } = checked([flood, text.slice(0, 90), text.slice(90), flood]);
   assert.deepEqual(texts, [
     'node 1 panics in termAt (@index), called by Snapshot (@lookup) with "index out of range [3] with length 2"',
   ]);
@@ -427,26 +427,26 @@ test("a panic is found in a flood of prints, and the caller of a short function 
 
 test("a panic is followed through short helpers up to the first long function", () => {
   const calls = ["termAt index", "Snapshot lookup", "ticker write", "Make make"];
-  const { clues } = judged([`panic: no such entry\n\n${stack(7, "running", calls)}\n\n`]);
+  const { clues } = checked([`panic: no such entry\n\n${stack(7, "running", calls)}\n\n`]);
   assert.deepEqual(clues, ["write", "lookup", "index"]);
 });
 
 test("a panic that the program has recovered from and printed is no fault", () => {
   const printed = stack(7, "running", ["runtime/debug.Stack", "panic", "termAt index"]);
-  assert.deepEqual(judged([`recovered from panic: oh\n${printed}\n\n`]), nothing);
-  assert.deepEqual(judged([panic("recovered from panic: oh"), "PASS\n"]), nothing);
+  assert.deepEqual(checked([`recovered from panic: oh\n${printed}\n\n`]), nothing);
+  assert.deepEqual(checked([panic("recovered from panic: oh"), "PASS\n"]), nothing);
 });
 
 test("a negative position is a read below the snapshot only if the node has a snapshot", () => {
   const output = panic("panic: runtime error: index out of range [-3]");
-  assert.match(judged([output]).texts.join(), /^node 1 panics in termAt/);
+  assert.match(checked([output]).texts.join(), /^node 1 panics in termAt/);
   const snapshot = { size: 1, hash: 7 };
   const facts: readonly ObservedFact[] = [
     { kind: "snapshotTaken", node: 0, index: 20, snapshot, time: 0 },
     { kind: "snapshotSaved", node: 1, snapshot, time: 0 },
   ];
   assert.match(
-    judged([...facts, output]).texts.join(),
+    checked([...facts, output]).texts.join(),
     /^node 1 reads before .* has replaced the entries up to 20;/,
   );
 });
@@ -461,7 +461,10 @@ test("a panic just after a restart from a snapshot names what the restart has lo
   ];
   const crashed = { kind: "crashed", node: 1, time: 0 } as const;
   const textOf = (message: string, before: readonly ObservedFact[], past: readonly ClusterFact[]) =>
-    judged([...before, panic(`panic: ${message}`)], { source: source + reader, past }).texts.join();
+    checked([...before, panic(`panic: ${message}`)], {
+      source: source + reader,
+      past,
+    }).texts.join();
   const outside = "index out of range [25] with length 6";
   assert.match(
     textOf(outside, facts, [crashed]),
@@ -474,18 +477,18 @@ test("a panic just after a restart from a snapshot names what the restart has lo
 
 test("a fatal error is a panic, and the timeout of the test is none", () => {
   assert.match(
-    judged([panic("fatal error: concurrent map writes")]).texts.join(),
+    checked([panic("fatal error: concurrent map writes")]).texts.join(),
     /"concurrent map writes"/,
   );
-  assert.deepEqual(judged([panic("panic: test timed out after 10m0s")]), nothing);
+  assert.deepEqual(checked([panic("panic: test timed out after 10m0s")]), nothing);
 });
 
 test("the student's log.Fatal is found by its text, and the tester's is not blamed on the student", () => {
   const own = "2026/01/02 10:00:00.123 snapshot -4 is before the log\nmore\nexit status 1\n";
-  assert.deepEqual(judged([own]).texts, [
+  assert.deepEqual(checked([own]).texts, [
     'Snapshot (@fatal) ends the program with log.Fatal: "snapshot -4 is before the log"',
   ]);
-  assert.deepEqual(judged(["2026/01/02 10:00:00 apply error: 1\nexit status 1\n"]), nothing);
+  assert.deepEqual(checked(["2026/01/02 10:00:00 apply error: 1\nexit status 1\n"]), nothing);
 });
 
 function standstill(words: string, calls: readonly string[]): string {
@@ -494,7 +497,7 @@ function standstill(words: string, calls: readonly string[]): string {
 
 test("a loop that never waits is named by its own line, and not by the helper that it calls", () => {
   const report = standstill("endless loop: it runs", ["termAt index", "ticker write", "Make make"]);
-  const { texts, clues, certainty } = judged([report]);
+  const { texts, clues, certainty } = checked([report]);
   assert.deepEqual(texts, [
     "node 1 never waits: ticker (@ticking) keeps running without a sleep, a lock or a channel, so virtual time stands still",
   ]);
@@ -502,7 +505,7 @@ test("a loop that never waits is named by its own line, and not by the helper th
 });
 
 test("an endless loop is found from an inner loop with a range, and from the line before it", () => {
-  const cluesAt = (call: string) => judged([standstill("endless loop: it runs", [call])]).clues;
+  const cluesAt = (call: string) => checked([standstill("endless loop: it runs", [call])]).clues;
   assert.deepEqual(cluesAt("poll peer"), ["polling"]);
   assert.deepEqual(cluesAt("ticker ticker"), ["ticking"]);
   assert.deepEqual(cluesAt("termAt index"), ["index"]);
@@ -511,12 +514,12 @@ test("an endless loop is found from an inner loop with a range, and from the lin
 });
 
 test("a loop in the tester's code is not blamed on the student", () => {
-  assert.deepEqual(judged([standstill("endless loop: it runs", ["testing.tRunner"])]), nothing);
+  assert.deepEqual(checked([standstill("endless loop: it runs", ["testing.tRunner"])]), nothing);
 });
 
 test("a test that virtual time has ended was not ended by the student's last print", () => {
   const print = "2026/01/02 10:00:00 snapshot 4 is before the log\n";
-  assert.deepEqual(judged([print, standstill("deadlock: it waits", ["ticker woken"])]), nothing);
+  assert.deepEqual(checked([print, standstill("deadlock: it waits", ["ticker woken"])]), nothing);
 });
 
 test("a data race is reported once for each pair of lines, and the line without the lock comes first", () => {
@@ -525,7 +528,7 @@ test("a data race is reported once for each pair of lines, and the line without 
     `Goroutine 8 (running) created at:\n  ${frame("Make make")}\n==================\n`;
   const read = `read at 0x00c0001 by goroutine 8:\n  ${frame("GetState read")}`;
   const write = `write at 0x00c0001 by goroutine 9:\n  ${frame("runtime.mapassign")}\n  ${frame("ticker write")}`;
-  const { texts, clues } = judged([race(read, write), race(write, read)]);
+  const { texts, clues } = checked([race(read, write), race(write, read)]);
   assert.deepEqual(texts, [
     "data race: ticker (@write) writes a variable without the lock, while GetState (@read) reads it",
   ]);
@@ -542,7 +545,7 @@ test("a save does not end a loop in a call of the tester, but a Start that retur
     hasPlaceholder: false,
     isCounted: true,
   };
-  assert(judged(between({ kind: "saved", node: 1, state, time: 0 })).isHopeless);
+  assert(checked(between({ kind: "saved", node: 1, state, time: 0 })).isHopeless);
   const started = { node: 1, index: 1, term: 1, isLeader: true, command: "", time: 0 };
-  assert(!judged(between({ kind: "started", ...started })).isHopeless);
+  assert(!checked(between({ kind: "started", ...started })).isHopeless);
 });

@@ -89,7 +89,7 @@ test("a damaged recording is read up to the damage", () => {
   assert.deepEqual(coverage.judged, []);
 });
 
-test("a recording that was read whole has no rule that could not judge", () => {
+test("a recording that was read whole has no rule that could not be checked", () => {
   const { unjudged, unread, judged, exercised } = whole.coverage;
   assert.deepEqual([unjudged, unread, exercised.commits], [[], [], 5]);
   assert(judged.includes("entries-are-saved"));
@@ -117,7 +117,7 @@ test("what cannot be decoded is counted and quoted, and the rules that miss it a
   }
 });
 
-test("if a handler runs for a request that was left out, the rules that rebuild logs do not judge", () => {
+test("if a handler runs for a request that was left out, the rules that rebuild logs are not checked", () => {
   const findings: Finding[] = [];
   const onFinding = (finding: Finding) => findings.push(finding);
   const reader = new RecordingReader({ onEvent() {}, onFinding, verdictOf: () => "" });

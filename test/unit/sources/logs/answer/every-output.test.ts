@@ -75,7 +75,7 @@ for (const [kind, inputs] of Object.entries(cases)) {
         assert(shown.includes(doubt.summary), `${output}: ${shown}`);
       assert(run.doubt.includes(doubt.detail), run.doubt);
       assert(hover.includes(doubt.detail), hover);
-      const [table] = leadersInLogs(lab.judgement().view, { t: createTranslator({}) });
+      const [table] = leadersInLogs(lab.analysis().view, { t: createTranslator({}) });
       assert(run.leaders.length === 0 || table?.caption.includes(doubt.summary), table?.caption);
     });
   }

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { judgeDisguise } from "../../../../logs/disguise-oracle.ts";
+import { checkDisguise } from "../../../../logs/disguise-oracle.ts";
 import { disguisedLogs } from "../../../../logs/disguise.ts";
 import { drawn } from "../../../../support/drawn.ts";
 import { longTest } from "../../../../support/long-test.ts";
@@ -22,7 +22,7 @@ longTest(
     const seeds = Array.from({ length: count }, (_, at) => at + 1);
     let full = 0;
     for (const seed of seeds.filter((each) => !stillFalse.has(each))) {
-      const { falsehoods, answer } = judgeDisguise(disguisedLogs(seed));
+      const { falsehoods, answer } = checkDisguise(disguisedLogs(seed));
       assert.deepEqual(falsehoods, [], `seed ${seed}`);
       if (answer === "full") full++;
     }
@@ -33,7 +33,7 @@ longTest(
 
 test("the seeds whose missing lines leave no trace are still told falsely", () => {
   for (const [seed, falsehood] of stillFalse) {
-    assert.match(judgeDisguise(disguisedLogs(seed)).falsehoods[0] ?? "", falsehood, `seed ${seed}`);
+    assert.match(checkDisguise(disguisedLogs(seed)).falsehoods[0] ?? "", falsehood, `seed ${seed}`);
   }
 });
 
@@ -62,13 +62,13 @@ const mended = {
 
 for (const [what, seed] of Object.entries(mended)) {
   test(`nothing false is said about ${what}`, () => {
-    assert.deepEqual(judgeDisguise(disguisedLogs(seed)).falsehoods, []);
+    assert.deepEqual(checkDisguise(disguisedLogs(seed)).falsehoods, []);
   });
 }
 
 test("the oracle notices a story that differs from what happened", () => {
   const logs = disguisedLogs(319);
   const leaderships = logs.leaderships.map((each) => ({ ...each, node: each.node + 1 }));
-  assert.deepEqual(judgeDisguise(logs).falsehoods, []);
-  assert.match(judgeDisguise({ ...logs, leaderships }).falsehoods.join(), /did not lead/);
+  assert.deepEqual(checkDisguise(logs).falsehoods, []);
+  assert.match(checkDisguise({ ...logs, leaderships }).falsehoods.join(), /did not lead/);
 });

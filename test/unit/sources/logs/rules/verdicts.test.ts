@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { test } from "node:test";
 import { clustersIn } from "../../../../../src/sources/logs/runs/clusters.ts";
-import { judgeLabLogs } from "../../../../../src/sources/logs/rules/judge.ts";
+import { checkLabLogs } from "../../../../../src/sources/logs/rules/check-lab-logs.ts";
 import { Findings } from "../../../../../src/sources/text/findings.ts";
 import { readPieces } from "../../../../../src/sources/files/node/lab-log-file.ts";
 import { LabFolder } from "../../../../../src/sources/files/index.ts";
@@ -66,7 +66,7 @@ test("a log in which runs may be mixed gives only hints, also for its other runs
   const unsure = { ...sure, mayBeSeveralRuns: true };
   const severities = [[sure], [unsure], [sure, unsure]].map((clusters) => {
     const findings = new Findings();
-    Array.from(judgeLabLogs(logs, clusters, findings));
+    Array.from(checkLabLogs(logs, clusters, findings));
     return findings.of("out.log").map(({ severity }) => severity);
   });
   assert.deepEqual(severities, [["error"], ["warning"], ["warning"]]);

@@ -24,7 +24,7 @@ const seeds = [
 for (const wire of disguisedWires) {
   for (const ways of understood) {
     const disguise = new Disguise(0, ways);
-    test(`${wire}: ${disguise.toString()} is judged in full, and has a finding only if it has a bug`, () => {
+    test(`${wire}: ${disguise.toString()} is checked in full, and has a finding only if it has a bug`, () => {
       const clean = { errors: [], hints: [], gaps: [] };
       assert.deepEqual(verdictOnTalk(messageRun(1), wire, disguise), clean);
       const { bug, steps } = plantedRun(1);

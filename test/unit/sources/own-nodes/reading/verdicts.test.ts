@@ -148,7 +148,7 @@ test("nodes may begin with old logs from their disks", () => {
   assert.match(talk.missing, /entries from an earlier run/);
 });
 
-test("a leader that sends its whole log each time breaks no rule that we can judge", () => {
+test("a leader that sends its whole log each time breaks no rule that we can check", () => {
   const talk = withEntries(0);
   const log = ["a", "b", "c", "d"];
   for (const last of log.keys()) talk.copy(0, 1, appendOf(1, [last, 1], log.slice(0, last + 1)));
@@ -237,9 +237,9 @@ test("a winner that waits for a lease is not blamed, but one that never leads ge
   }
 });
 
-test("no rule judges once messages were left out", () => {
+test("no rule is checked once messages were left out", () => {
   const talk = withEntries(3);
-  talk.reader.stopJudging();
+  talk.reader.stopChecking();
   talk.elect(2, 1, 2);
   assert.deepEqual(talk.broken, []);
 });

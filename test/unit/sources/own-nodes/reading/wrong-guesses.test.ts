@@ -16,7 +16,7 @@ function leadersIn({ events }: Talk): readonly (string | null)[] {
 
 const everything = { term: 1, prev: 0, prev_term: 0, entries: [], commit: 0, success: null };
 
-test("if all messages have the same fields, the name decides, and the rules judge", () => {
+test("if all messages have the same fields, the name decides, and the rules are checked", () => {
   const talk = new Talk();
   for (const candidate of [0, 1]) talk.t(candidate, 2, "ask_vote", everything);
   talk.t(2, 0, "vote_yes", everything);

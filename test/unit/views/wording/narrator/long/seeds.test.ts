@@ -68,7 +68,7 @@ function rulesOf({ explanations }: Seen): readonly RuleId[] {
 }
 
 /** Checks that the text is one sentence, and has no missing values in it. */
-function judgeText({ text }: Explanation, where: string): void {
+function checkText({ text }: Explanation, where: string): void {
   assert.match(text, /^[A-Zn].*[^.]\.$/, where);
   assert.doesNotMatch(text, /undefined|null|NaN|Infinity|\[object|  /, where);
 }
@@ -91,7 +91,7 @@ function steps(): Steps {
   for (let seed = firstSeed; seed < firstSeed + seedCount; seed++) {
     watch(seed, (seen) => {
       const { before, after, input, explanations, where } = seen;
-      for (const explanation of explanations) judgeText(explanation, where);
+      for (const explanation of explanations) checkText(explanation, where);
       if (observe(before, after).some(({ kind }) => decisive.has(kind))) found.decisive.push(seen);
       const message = input.kind === "receive" ? input.message : undefined;
       if (message?.kind === "RequestVote") found.votes.push({ ...seen, message });

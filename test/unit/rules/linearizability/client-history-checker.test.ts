@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Finding } from "../../../../src/rules/index.ts";
-import { ClientJudge } from "../../../../src/rules/linearizability/index.ts";
+import { ClientHistoryChecker } from "../../../../src/rules/linearizability/index.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
 
-/** A judge whose clients ask one second after each other. */
+/** A checker whose clients ask one second after each other. */
 function clients(hasLed = true) {
   const findings: Finding[] = [];
-  const judge = new ClientJudge(
+  const checker = new ClientHistoryChecker(
     (node) => `n${node}`,
     (finding) => findings.push(finding),
     () => hasLed,
@@ -15,22 +15,22 @@ function clients(hasLed = true) {
   let seq = 0;
   const event = (): TraceEvent => ({ seq: ++seq, time: 1000 * seq, node: "n0", kind: "woke" });
   const beginWrite = (node: number, value: string, key = "x") => {
-    const told = judge.asked(node, { kind: "write", key, value });
+    const told = checker.asked(node, { kind: "write", key, value });
     return (kind: "ok" | "refused" | "unknown" = "ok") => told({ kind }, event());
   };
   const beginRead = (node: number, key = "x") => {
-    const told = judge.asked(node, { kind: "read", key });
+    const told = checker.asked(node, { kind: "read", key });
     return (value: string | null) => told({ kind: "ok", value }, event());
   };
   const write = (node: number, value: string, key?: string) => beginWrite(node, value, key)();
   const read = (node: number, value: string | null, key?: string) => beginRead(node, key)(value);
   const cas = (from: string, value: string, kind: "ok" | "differs" | "unknown") =>
-    judge.asked(0, { kind: "write", key: "x", value, from })({ kind }, event());
-  return { judge, findings, cas, beginWrite, beginRead, write, read };
+    checker.asked(0, { kind: "write", key: "x", value, from })({ kind }, event());
+  return { checker, findings, cas, beginWrite, beginRead, write, read };
 }
 
 test("a stale read is reported at once, with the read, the write, their nodes and their times", () => {
-  const { judge, findings, write, read } = clients();
+  const { checker, findings, write, read } = clients();
   write(1, "1");
   write(2, "2");
   read(1, "1");
@@ -45,7 +45,7 @@ test("a stale read is reported at once, with the read, the write, their nodes an
     ["answers-are-linearizable", "proved", 1, 3, [2]],
   );
   read(1, "1");
-  assert.equal(judge.end().verdict, "broken");
+  assert.equal(checker.end().verdict, "broken");
   assert.equal(findings.length, 1);
 });
 
@@ -67,23 +67,23 @@ test("a read may not go back behind another read, even if the newer write got no
 });
 
 test("if no single write proves a read wrong, the answers are listed", () => {
-  const { findings, write, read, judge } = clients();
+  const { findings, write, read, checker } = clients();
   write(1, "1");
   read(2, "2");
   write(1, "2");
-  judge.end();
+  checker.end();
   assert.match(findings[0]?.text ?? "", /^no order .* "x": .*n2 returned "2" at 2\.000 s/);
 });
 
 test("a read may return the old or the new value while a write is under way", () => {
-  const { judge, write, beginWrite, beginRead, read } = clients();
+  const { checker, write, beginWrite, beginRead, read } = clients();
   write(1, "1");
   const [slowRead, confirm] = [beginRead(2), beginWrite(1, "2")];
   read(2, "1");
   read(1, "2");
   confirm();
   slowRead("1");
-  assert.deepEqual(judge.end(), {
+  assert.deepEqual(checker.end(), {
     writes: 2,
     reads: 3,
     refused: 0,
@@ -95,51 +95,51 @@ test("a read may return the old or the new value while a write is under way", ()
 
 for (const outcome of ["unknown", "refused"] as const) {
   test(`a write whose outcome is ${outcome} may happen much later, or never`, () => {
-    const { judge, write, beginWrite, read } = clients();
+    const { checker, write, beginWrite, read } = clients();
     beginWrite(1, "late")(outcome);
     beginWrite(1, "never")(outcome);
     write(2, "1");
     read(2, "1");
     read(2, "late");
-    assert.equal(judge.end().verdict, "linearizable");
+    assert.equal(checker.end().verdict, "linearizable");
   });
 }
 
 test("a key may have a value from an earlier run", () => {
-  const { judge, write, read } = clients();
+  const { checker, write, read } = clients();
   read(1, "1");
   read(1, "old");
   write(1, "1");
   read(1, "1");
-  assert.equal(judge.end().verdict, "linearizable");
+  assert.equal(checker.end().verdict, "linearizable");
 });
 
 test("a value that nobody wrote is no error, and no all-clear", () => {
-  const { judge, findings, write, read } = clients();
+  const { checker, findings, write, read } = clients();
   write(1, "1");
   read(1, "None");
-  const { verdict, missing } = judge.end();
+  const { verdict, missing } = checker.end();
   assert.deepEqual([verdict, findings], ["notJudged", []]);
   assert.match(missing.join(), /a value that no client wrote/);
 });
 
 test("if no read has ever returned a written value, a lost write is only a hint", () => {
-  const { judge, findings, write, read } = clients();
+  const { checker, findings, write, read } = clients();
   write(1, "1");
   read(1, null);
-  assert.equal(judge.end().verdict, "notJudged");
+  assert.equal(checker.end().verdict, "notJudged");
   assert.deepEqual(
     findings.map(({ certainty }) => certainty),
     ["likely"],
   );
 });
 
-test("without clients, confirmed writes or reads, nothing can be judged", () => {
+test("without clients, confirmed writes or reads, nothing can be checked", () => {
   const [none, refused, unread] = [clients(), clients(), clients()];
   refused.beginWrite(1, "1")("refused");
   refused.read(1, null);
   unread.write(1, "1");
-  const ends = [none, refused, unread].map(({ judge }) => judge.end());
+  const ends = [none, refused, unread].map(({ checker }) => checker.end());
   assert(ends.every(({ verdict }) => verdict === "notJudged"));
   assert.deepEqual(
     ends.map(({ missing }) => missing.join().split("because ")[1]),
@@ -151,43 +151,43 @@ test("without clients, confirmed writes or reads, nothing can be judged", () => 
   );
 });
 
-test("if nothing can be judged, the last reply of a leader is quoted, and not that of a follower", () => {
+test("if nothing can be checked, the last reply of a leader is quoted, and not that of a follower", () => {
   const at: TraceEvent = { seq: 1, time: 0, node: "n0", kind: "woke" };
   const write = { kind: "write", key: "x", value: "1" } as const;
   for (const question of [write, { kind: "read", key: "x" } as const]) {
-    const judge = new ClientJudge(
+    const checker = new ClientHistoryChecker(
       (node) => `n${node}`,
       () => {},
       (node) => node === 0,
     );
-    if (question !== write) judge.asked(0, write)({ kind: "ok" }, at);
-    judge.asked(0, question)({ kind: "refused", reply: "answered: not ready" }, at);
-    judge.asked(0, question)({ kind: "unknown", reply: "answered: no amount" }, at);
-    judge.asked(1, question)({ kind: "refused", reply: "answered: ask n0" }, at);
-    judge.asked(0, question)({ kind: "unknown" }, at);
-    const [, quote] = judge.end().missing.join().split(". ");
+    if (question !== write) checker.asked(0, write)({ kind: "ok" }, at);
+    checker.asked(0, question)({ kind: "refused", reply: "answered: not ready" }, at);
+    checker.asked(0, question)({ kind: "unknown", reply: "answered: no amount" }, at);
+    checker.asked(1, question)({ kind: "refused", reply: "answered: ask n0" }, at);
+    checker.asked(0, question)({ kind: "unknown" }, at);
+    const [, quote] = checker.end().missing.join().split(". ");
     assert.equal(quote, `To a ${question.kind}, n0 answered: no amount`);
   }
 });
 
-test("old keys are judged and forgotten, and one that is used again cannot be judged", () => {
+test("old keys are checked and forgotten, and one that is used again cannot be checked", () => {
   const ending = (isUsedAgain: boolean) => {
-    const { judge, write, read } = clients();
+    const { checker, write, read } = clients();
     for (let key = 0; key < 100; key++) {
       write(1, "1", `${key}`);
       read(1, "1", `${key}`);
     }
     if (isUsedAgain) read(1, null, "0");
-    return judge.end().verdict;
+    return checker.end().verdict;
   };
   assert.deepEqual([ending(false), ending(true)], ["linearizable", "notJudged"]);
 });
 
-test("too many questions about one key cannot be judged", () => {
-  const { judge, write, read } = clients();
+test("too many questions about one key cannot be checked", () => {
+  const { checker, write, read } = clients();
   for (let value = 0; value < 2000; value++) write(1, `${value}`);
   read(1, "0");
-  assert.match(judge.end().missing.join(), /too many/);
+  assert.match(checker.end().missing.join(), /too many/);
 });
 
 test("a node that has never led is not asked whether it still leads", () => {
@@ -208,7 +208,7 @@ function afterCas(goOn: (asking: ReturnType<typeof clients>) => void): readonly 
   asking.read(0, "1");
   asking.cas("1", "2", "ok");
   goOn(asking);
-  asking.judge.end();
+  asking.checker.end();
   return asking.findings.map(({ text }) => text);
 }
 
@@ -235,28 +235,28 @@ test("an operation without an answer excuses what a cas has found", () => {
 });
 
 test("a node that refuses every cas is not accused", () => {
-  const { judge, write, read, cas } = clients();
+  const { checker, write, read, cas } = clients();
   write(0, "1");
   cas("1", "2", "differs");
   read(0, "1");
-  assert.equal(judge.end().verdict, "linearizable");
+  assert.equal(checker.end().verdict, "linearizable");
 });
 
-test("answers after a stop are counted, but not judged", () => {
-  const { judge, findings, write, read } = clients();
+test("answers after a stop are counted, but not checked", () => {
+  const { checker, findings, write, read } = clients();
   write(0, "1");
   read(0, "1");
-  judge.stop();
+  checker.stop();
   read(0, null);
-  assert.deepEqual([judge.end().reads, findings], [2, []]);
+  assert.deepEqual([checker.end().reads, findings], [2, []]);
 });
 
 test("a write whose reply may only mean accepted gives a hint, and reads that contradict each other an error", () => {
-  const { judge, findings, read } = clients();
+  const { checker, findings, read } = clients();
   const guess = { name: "receipt", strength: "guessed", text: "It may mean accepted." } as const;
   const at: TraceEvent = { seq: 0, time: 0, node: "n0", kind: "woke" };
   const accept = (value: string) =>
-    judge.asked(1, { kind: "write", key: "x", value })({ kind: "ok", guess }, at);
+    checker.asked(1, { kind: "write", key: "x", value })({ kind: "ok", guess }, at);
   accept("1");
   read(1, "1");
   accept("2");

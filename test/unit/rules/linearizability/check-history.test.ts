@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as fc from "fast-check";
-import { judgeHistory, type Operation } from "../../../../src/rules/linearizability/index.ts";
+import { checkHistory, type Operation } from "../../../../src/rules/linearizability/index.ts";
 import { Allowance } from "../../../../src/rules/linearizability/allowance.ts";
 import { isLinearizable } from "../../../../src/rules/linearizability/one-key.ts";
 import { spansOf } from "../../../../src/rules/linearizability/violation.ts";
@@ -116,7 +116,7 @@ const wrong: readonly Wrong[] = [
 
 for (const { name, lines, story } of wrong) {
   test(`a history is not linearizable in which ${name}`, () => {
-    const verdict = judgeHistory(historyOf(...lines), budget);
+    const verdict = checkHistory(historyOf(...lines), budget);
     assert(verdict.kind === "violation");
     assert.equal(verdict.text.split(": ")[1], `${story}.`);
   });
@@ -220,7 +220,7 @@ const right: readonly Pick<Wrong, "name" | "lines">[] = [
 
 for (const { name, lines } of right) {
   test(`a history is linearizable in which ${name}`, () => {
-    assert.deepEqual(judgeHistory(historyOf(...lines), budget), { kind: "linearizable" });
+    assert.deepEqual(checkHistory(historyOf(...lines), budget), { kind: "linearizable" });
   });
 }
 
@@ -236,16 +236,16 @@ test("operations of which one is called when the other returns can come in eithe
   } as const;
   const get = { client: "b", op: "get", key: "x", call: 5, ret: 9, value: null } as const;
   for (const result of [null, "1"]) {
-    assert.equal(judgeHistory([put, { ...get, result }], budget).kind, "linearizable");
+    assert.equal(checkHistory([put, { ...get, result }], budget).kind, "linearizable");
   }
   const later = { ...get, call: 5.001, result: null };
-  assert.equal(judgeHistory([put, later], budget).kind, "violation");
+  assert.equal(checkHistory([put, later], budget).kind, "violation");
 });
 
-test("each key is judged by itself, and a violation is told with its key", () => {
+test("each key is checked by itself, and a violation is told with its key", () => {
   const x = historyOf("a  [put 1]", "b          [get 1]");
   const y = historyOf("a  [put 1]", "b          [get -]").map((each) => ({ ...each, key: "y" }));
-  const verdict = judgeHistory([...x, ...y], budget);
+  const verdict = checkHistory([...x, ...y], budget);
   assert(verdict.kind === "violation");
   assert.equal(verdict.key, "y");
   assert.deepEqual(verdict.operations, y);
@@ -267,7 +267,7 @@ function storyAfterMuch(values: number | undefined, ...lines: readonly string[])
   const late = historyOf(...lines).map((each) => {
     return { ...each, key: "k0", call: end + each.call, ret: end + (each.ret ?? 0) };
   });
-  const verdict = judgeHistory([...sound, ...late], budget);
+  const verdict = checkHistory([...sound, ...late], budget);
   assert(verdict.kind === "violation");
   return verdict.text.split(": ")[1] ?? "";
 }
@@ -363,7 +363,7 @@ for (const ops of kinds) {
   test(`of small histories of ${ops.join(", ")} the search says what trying all orders says`, () => {
     fc.assert(
       fc.property(smallHistory(ops), (history) => {
-        const verdict = judgeHistory(history, budget);
+        const verdict = checkHistory(history, budget);
         assert.equal(verdict.kind, hasAnyOrder(history) ? "linearizable" : "violation");
         if (verdict.kind === "violation") assertSmallest(verdict.operations, history);
       }),
@@ -418,7 +418,7 @@ test("what is left out counts neither too early nor too late, if others write th
     ],
   ];
   for (const history of histories) {
-    const verdict = judgeHistory(history, budget);
+    const verdict = checkHistory(history, budget);
     assert(verdict.kind === "violation");
     assertSmallest(verdict.operations, history);
   }
@@ -437,7 +437,7 @@ longTest(
   () => {
     for (const load of loads) {
       for (const seed of seeds) {
-        const verdict = judgeHistory(useSingleCopy({ ...load, seed }), budget);
+        const verdict = checkHistory(useSingleCopy({ ...load, seed }), budget);
         assert.equal(verdict.kind, "linearizable", JSON.stringify({ ...load, seed }));
       }
     }
@@ -449,7 +449,7 @@ for (const fault of faults) {
     for (const load of loads) {
       const isVisible = fault !== "writes are done twice" || load.ops.includes("append");
       const found = seeds.filter((seed) => {
-        return judgeHistory(useSingleCopy({ ...load, seed, fault }), budget).kind === "violation";
+        return checkHistory(useSingleCopy({ ...load, seed, fault }), budget).kind === "violation";
       });
       assert.equal(found.length > 2, isVisible, `${JSON.stringify(load)}: seeds ${found.join()}`);
     }
@@ -466,11 +466,11 @@ test("the verdict is unknown if the steps or the time do not suffice", () => {
     ops: ["put", "get"],
   } as const;
   const history = useSingleCopy(load);
-  assert.deepEqual(judgeHistory(history, { steps: 10 }), { kind: "unknown", key: "k0" });
+  assert.deepEqual(checkHistory(history, { steps: 10 }), { kind: "unknown", key: "k0" });
   const isOver = () => true;
-  assert.deepEqual(judgeHistory(history, { ...budget, isOver }), { kind: "unknown", key: "k0" });
+  assert.deepEqual(checkHistory(history, { ...budget, isOver }), { kind: "unknown", key: "k0" });
   let asked = 0;
   const isOverSoon = () => ++asked > 2;
   const long = useSingleCopy({ ...load, operations: 2000 });
-  assert.equal(judgeHistory(long, { ...budget, isOver: isOverSoon }).kind, "unknown");
+  assert.equal(checkHistory(long, { ...budget, isOver: isOverSoon }).kind, "unknown");
 });

@@ -4,7 +4,7 @@ import { Allowance } from "./allowance.ts";
 import { isLinearizable } from "./one-key.ts";
 import { smallestPart, violationText } from "./violation.ts";
 
-/** The result of judging a history. */
+/** The result of checking a history. */
 export type HistoryVerdict =
   | { readonly kind: "linearizable" }
   | HistoryViolation
@@ -23,7 +23,7 @@ export interface HistoryViolation {
   readonly text: string;
 }
 
-/** The limit for judging a history. */
+/** The limit for checking a history. */
 export interface SearchBudget {
   /**
    * The most steps of one search; a step takes some microseconds. A key needs three searches at
@@ -35,19 +35,19 @@ export interface SearchBudget {
 }
 
 /**
- * Judges whether every operation can have taken effect at one moment between its call and its
+ * Checks whether every operation can have taken effect at one moment between its call and its
  * return, so that a single copy of the data would give the same answers (linearizability, Herlihy
  * and Wing).
  *
- * Each key is judged by itself: a history is linearizable if the history of every key is. An
+ * Each key is checked by itself: a history is linearizable if the history of every key is. An
  * operation of unknown outcome may take effect at any time after its call, or never. If one
  * operation was called at the moment at which another returned, either may have come first. The
  * clock does not tell which, so both orders are allowed.
  */
-export function judgeHistory(history: readonly Operation[], budget: SearchBudget): HistoryVerdict {
+export function checkHistory(history: readonly Operation[], budget: SearchBudget): HistoryVerdict {
   let verdict: HistoryVerdict = { kind: "linearizable" };
   for (const [key, operations] of grouped(history, (operation) => operation.key)) {
-    const found = judgeKey(operations, budget);
+    const found = checkKey(operations, budget);
     if (found === undefined) verdict = { kind: "unknown", key };
     if (found !== false) continue;
     const part = smallestPart(operations, allowanceOf(budget));
@@ -59,10 +59,10 @@ export function judgeHistory(history: readonly Operation[], budget: SearchBudget
 /**
  * Whether the operations on one key are linearizable; undefined if the budget ran out.
  *
- * First judges them without the failed cas operations. These changed nothing, so a violation
+ * First checks them without the failed cas operations. These changed nothing, so a violation
  * without them is also one with them. This search is much faster and finds most violations.
  */
-function judgeKey(operations: readonly Operation[], budget: SearchBudget): boolean | undefined {
+function checkKey(operations: readonly Operation[], budget: SearchBudget): boolean | undefined {
   const others = operations.filter(({ result }) => result !== false);
   if (others.length < operations.length) {
     if (isLinearizable(others, allowanceOf(budget)) === false) return false;

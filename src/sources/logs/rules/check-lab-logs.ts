@@ -1,27 +1,27 @@
 import type { Findings, ProblemKind } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { lineRange, type LabLog } from "../runs/document.ts";
-import { judgeApplied } from "./applied.ts";
-import { judgeClocks } from "./clocks.ts";
+import { checkAppliedEntries } from "./applied.ts";
+import { checkClockSkew } from "./clocks.ts";
 import { explainComplaints } from "./complaints.ts";
-import { judgeElections } from "./elections.ts";
-import { judgeLeaders } from "./leaders.ts";
-import { judgeLostEntries } from "./lost-entries.ts";
+import { checkElections } from "./elections.ts";
+import { checkLeaders } from "./leaders.ts";
+import { checkLostEntries } from "./lost-entries.ts";
 import { tellOfSeveralClusters } from "./several-clusters.ts";
-import { judgeSlowness } from "./slowness.ts";
-import { judgeTerms } from "./terms.ts";
+import { checkSlowness } from "./slowness.ts";
+import { checkTerms } from "./terms.ts";
 import { LogVerdicts } from "./verdicts.ts";
-import { judgeVotes } from "./votes.ts";
+import { checkVotes } from "./votes.ts";
 
 const unread: ProblemKind = { rule: "unknown-lines", severity: "information" };
 
 /** Rules that compare lines. Their findings depend on the strength of the evidence. */
-const weighedRules = [judgeLeaders, judgeVotes, judgeTerms, judgeApplied];
+const weighedRules = [checkLeaders, checkVotes, checkTerms, checkAppliedEntries];
 /** Rules that report what a program says itself, or what is no error. */
-const otherRules = [judgeElections, judgeLostEntries, judgeSlowness, judgeClocks];
+const otherRules = [checkElections, checkLostEntries, checkSlowness, checkClockSkew];
 
 /** Checks the logs of other programs, one cluster after the other. */
-export function* judgeLabLogs(
+export function* checkLabLogs(
   documents: readonly LabLog[],
   clusters: readonly LoggedCluster[],
   found: Findings,
@@ -37,13 +37,13 @@ export function* judgeLabLogs(
   tellOfSeveralClusters(clusters, found);
   const verdicts = new LogVerdicts(found, clusters);
   for (const cluster of clusters) {
-    for (const judge of weighedRules) {
-      yield* judge(cluster, verdicts);
+    for (const check of weighedRules) {
+      yield* check(cluster, verdicts);
       yield;
     }
-    for (const judge of otherRules) {
+    for (const check of otherRules) {
       // Some rules work in steps.
-      yield* judge(cluster, found) ?? [];
+      yield* check(cluster, found) ?? [];
       yield;
     }
   }

@@ -9,7 +9,7 @@ import { foundInRuns, isRunOfOwnNodes, type RunInFile } from "./evidence/run.ts"
 import type { MarkedRequirement, MarkedSubmission } from "./marked.ts";
 import type { ClusterRequirementId, Task } from "./task.ts";
 
-/** The contents of a submission, ready to be judged. */
+/** The contents of a submission, ready to be checked. */
 export interface Evidence {
   /** The node files of one folder; null if there are none. */
   readonly lab: LabFolder | null;
@@ -24,13 +24,13 @@ export interface Evidence {
   readonly edited?: readonly string[];
 }
 
-export type JudgedSubmission = Pick<MarkedSubmission, "requirements" | "uncounted">;
+export type CheckedSubmission = Pick<MarkedSubmission, "requirements" | "uncounted">;
 
 /** Compares a submission with what the task asks of a cluster. */
-export function judgeEvidence(
+export function checkSubmission(
   { lab, folder, run, story = [], earlierTasks = [], edited = [] }: Evidence,
   task: Task,
-): JudgedSubmission {
+): CheckedSubmission {
   const ofFiles = lab === null ? undefined : foundInFiles(lab, task, edited);
   const saved = run?.opened.kind === "run" ? [{ file: run.file, opened: run.opened }] : [];
   const [ofStory, ofRun] = [foundInRuns(story, task), foundInRuns(saved, task)];

@@ -12,7 +12,7 @@ interface State {
 }
 
 /** Compares the answers to reads with the entries that the cluster has applied. */
-export class ReadJudge {
+export class ReadChecker {
   readonly #failures: string[] = [];
   readonly #machine = new StateMachine();
   /** The state after each entry, by the index of the entry. */
@@ -45,7 +45,7 @@ export class ReadJudge {
         for (const { id, name } of event.reads) this.#names.set(id, name);
         return;
       case "answered":
-        if (event.answer.kind === "read") this.#judge(event.node, event.action, event.answer);
+        if (event.answer.kind === "read") this.#check(event.node, event.action, event.answer);
         return;
       default:
     }
@@ -60,7 +60,7 @@ export class ReadJudge {
     this.#states.push({ x: this.#machine.values.get("x") ?? null, all: this.#machine.text() });
   }
 
-  #judge(node: NodeId, action: ActionId, { index, value }: ReadAnswer): void {
+  #check(node: NodeId, action: ActionId, { index, value }: ReadAnswer): void {
     this.#readers.add(node);
     const state = this.#states[index];
     const expected = this.#names.get(action) === null ? state?.all : state?.x;

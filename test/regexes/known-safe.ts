@@ -4,8 +4,8 @@ import { join } from "node:path";
 import recheck from "recheck/package.json" with { type: "json" };
 import type { Pattern } from "./pattern.ts";
 
-/** The marks of the expressions that the tool has judged safe. To judge all of them takes minutes. */
-const path = join(import.meta.dirname, "judged.txt");
+/** The hashes of the expressions that the tool has found safe. To check all of them takes minutes. */
+const path = join(import.meta.dirname, "known-safe.txt");
 
 /** The mark changes with the expression, and with the version of the tool. */
 export function markOf({ engine, flags, source }: Pattern): string {
@@ -13,10 +13,10 @@ export function markOf({ engine, flags, source }: Pattern): string {
   return createHash("sha256").update(text).digest("hex").slice(0, 12);
 }
 
-export async function readJudged(): Promise<ReadonlySet<string>> {
+export async function readSafeHashes(): Promise<ReadonlySet<string>> {
   return new Set((await readFile(path, "utf8")).split(/\r?\n/));
 }
 
-export function writeJudged(marks: Iterable<string>): Promise<void> {
+export function writeSafeHashes(marks: Iterable<string>): Promise<void> {
   return writeFile(path, `${[...marks].toSorted().join("\n")}\n`);
 }

@@ -2,7 +2,7 @@ import { check } from "recheck";
 import { asJavaScript } from "./oniguruma.ts";
 import type { Pattern } from "./pattern.ts";
 
-export type Judgement =
+export type Verdict =
   | { readonly kind: "safe" }
   /** For some texts, the time grows faster than the length of the text. `attack` makes such a text. */
   | { readonly kind: "vulnerable"; readonly complexity: string; readonly attack: string }
@@ -13,26 +13,26 @@ const timeoutMillis = 20_000;
 const maxTries = 4;
 
 /**
- * Judges a pattern several times if it seems to be unsafe, or if the tool runs out of time. The tool measures
+ * Checks a pattern several times if it seems to be unsafe, or if the tool runs out of time. The tool measures
  * real time, for its texts and for itself, and on a busy machine that may be too long once.
  */
-export async function judge(pattern: Pattern): Promise<Judgement> {
-  let judgement = await judgeOnce(pattern);
-  for (let tries = 1; tries < maxTries && dependsOnTime(judgement); tries++) {
-    judgement = await judgeOnce(pattern);
+export async function checkPattern(pattern: Pattern): Promise<Verdict> {
+  let verdict = await checkOnce(pattern);
+  for (let tries = 1; tries < maxTries && dependsOnTime(verdict); tries++) {
+    verdict = await checkOnce(pattern);
   }
-  return judgement;
+  return verdict;
 }
 
-function dependsOnTime(judgement: Judgement): boolean {
-  return judgement.kind === "unknown" ? judgement.why === "timeout" : judgement.kind !== "safe";
+function dependsOnTime(verdict: Verdict): boolean {
+  return verdict.kind === "unknown" ? verdict.why === "timeout" : verdict.kind !== "safe";
 }
 
 /**
- * Judges a pattern with the tool recheck. The tool tries to prove that the time for a match grows only in
+ * Checks a pattern with the tool recheck. The tool tries to prove that the time for a match grows only in
  * proportion to the text. If it cannot prove that, it searches for a text that needs more time.
  */
-async function judgeOnce({ source, flags, engine }: Pattern): Promise<Judgement> {
+async function checkOnce({ source, flags, engine }: Pattern): Promise<Verdict> {
   const translated = engine === "Oniguruma" ? asJavaScript(source) : source;
   if (translated === undefined) return { kind: "unknown", why: "Oniguruma alone has this syntax" };
   // The tool does not know the flag v, only u. They differ in the sets of characters, which do not change

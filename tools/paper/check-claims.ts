@@ -19,7 +19,7 @@ interface Claim {
   readonly max: number;
 }
 
-export interface Judgement extends Omit<Claim, "measure"> {
+export interface ClaimVerdict extends Omit<Claim, "measure"> {
   readonly value: number;
   readonly holds: boolean;
 }
@@ -91,7 +91,7 @@ const claims: readonly Claim[] = [
   },
 ];
 
-export function judge(figure: Figure16): readonly Judgement[] {
+export function checkClaims(figure: Figure16): readonly ClaimVerdict[] {
   return claims.map(({ measure, ...claim }) => {
     const value = measure(figure);
     return { ...claim, value, holds: value >= claim.min && value <= claim.max };

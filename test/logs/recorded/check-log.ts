@@ -1,7 +1,7 @@
 import type { Millis } from "../../../src/raft/index.ts";
 import { numberOfNode, type TrueLeader, type TrueTest } from "./true-tests.ts";
 
-/** The parts of the JSON of `leaders` and of `check` that are judged. */
+/** The parts of the JSON of `leaders` and of `check` that are checked. */
 export interface ToldAboutLog {
   readonly answer: readonly string[];
   readonly runs: readonly ToldRun[];
@@ -21,7 +21,7 @@ interface ToldLeader {
 }
 
 /** Holds the answer for a log against its recording. "There may be more" does not excuse a false statement. */
-export function judgeLog(
+export function checkLog(
   { answer, runs, findings }: ToldAboutLog,
   log: string,
   tests: readonly TrueTest[],

@@ -9,10 +9,10 @@ import { carryLimits, openRun, openStory, storyIn } from "../../../sources/saved
 import { answersFileName, noAnswers } from "../../answers/index.ts";
 import { readAnswersAt } from "../../answers/node/index.ts";
 import {
+  checkPracticeAnswers,
+  checkSubmission,
   findTask,
   isFinding,
-  judgeEvidence,
-  judgePractice,
   markSubmission,
   openTask,
   type MarkedRequirement,
@@ -40,12 +40,12 @@ export interface LabPlaces {
   readonly earlierRuns?: readonly string[];
 }
 
-/** Judges a lab as `raft-lab mark` would. It reads whole files, so call it in a thread. */
-export async function judgeLab(places: LabPlaces): Promise<LabProgress> {
+/** Checks a lab as `raft-lab mark` would. It reads whole files, so call it in a thread. */
+export async function checkLabProgress(places: LabPlaces): Promise<LabProgress> {
   const { task, taskFile } = await taskIn(places.workspace);
   const { isOwnProgram = false } = places;
   const lab = isOwnProgram && places.hasOwnFiles !== true ? null : await labIn(places.folder);
-  const ofFiles = judgeEvidence({ lab, folder: "", run: null }, task).requirements;
+  const ofFiles = checkSubmission({ lab, folder: "", run: null }, task).requirements;
   // As in the marking, the runs are read only if they can add something, because that takes longer.
   const needsRuns = lab !== null && ofFiles.some(({ verdict }) => verdict !== "met");
   const { parts } = await openStory(needsRuns ? await storyIn(places.folder) : []);
@@ -63,7 +63,7 @@ export async function judgeLab(places: LabPlaces): Promise<LabProgress> {
   );
   const edited = ofFiles.some(isFinding) ? await editedIn(places.folder) : [];
   const requirements = [
-    ...judgeEvidence({ lab, folder: "", run, story, earlierTasks, edited }, task).requirements,
+    ...checkSubmission({ lab, folder: "", run, story, earlierTasks, edited }, task).requirements,
     ...(await practiceIn(places.workspace, task)),
   ];
   // raftos rewrites its files in place, so our copies may seem to contradict each other while it runs.
@@ -105,7 +105,7 @@ async function practiceIn(
   if (workspace === null || practice === undefined) return [];
   const file = await readAnswersAt(join(workspace, answersFileName));
   const read = file?.read ?? { kind: "answers", answers: noAnswers, problems: [] };
-  return [judgePractice(read, practice)];
+  return [checkPracticeAnswers(read, practice)];
 }
 
 /** Reads the same files that a report would carry; null if there are none. */
@@ -113,7 +113,7 @@ async function labIn(folder: string): Promise<LabFolder | null> {
   if ((await stat(folder).catch(unlessAbsent))?.isDirectory() !== true) return null;
   const found = await readSource(folder, null, {});
   if (found.kind === "unreadable") throw new Error(found.reason);
-  return found.kind === "source" && found.lab.judged.length > 0 ? found.lab : null;
+  return found.kind === "source" && found.lab.checked.length > 0 ? found.lab : null;
 }
 
 async function taskIn(workspace: string | null): Promise<Pick<LabProgress, "task" | "taskFile">> {

@@ -17,13 +17,13 @@ import { testsInTap } from "../../tools/tap.mjs";
  */
 
 /**
- * Judges a stage by its report and by its exit code. A stage in which no test ran has failed.
+ * Gives a stage its verdict by its report and by its exit code. A stage in which no test ran has failed.
  *
  * @param {Counts} counts
  * @param {number | string} code the exit code, or the reason why there is none
  * @returns {Verdict}
  */
-export function judged({ passed, failed, skipped, repeated, obstacle }, code) {
+export function stageVerdict({ passed, failed, skipped, repeated, obstacle }, code) {
   if (obstacle !== undefined) return { passed: 0, failed: 1, note: "not run", obstacle };
   if (failed === 0 && passed === 0) return { passed, failed: 1, note: "no test ran" };
   if (failed === 0 && code !== 0) {

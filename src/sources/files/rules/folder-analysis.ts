@@ -1,21 +1,21 @@
-import { judgeNodeOutput } from "./node-output-rule.ts";
+import { checkNodeOutput } from "./node-output-rule.ts";
 import { commitmentOf, type Commitment, type Explanations } from "./commitment.ts";
-import { judgeCommitted } from "./committed-rule.ts";
+import { checkCommittedEntries } from "./committed-rule.ts";
 import { compareLogs, type Comparison, type LogDifference } from "./comparison.ts";
-import { clustersInSteps, judgeLabLogs, type LabLogs } from "../../logs/index.ts";
+import { checkLabLogs, clustersInSteps, type LabLogs } from "../../logs/index.ts";
 import type { Document } from "../documents/documents.ts";
 import { Findings, type Problem } from "../../text/index.ts";
 import { ownerOf, viewOf, type FolderView } from "../documents/folder-view.ts";
-import { judgeLines } from "./log-lines-rule.ts";
-import { judgeLogs } from "./logs-rule.ts";
-import { judgeMembers } from "./members-rule.ts";
+import { checkLogLines } from "./log-lines-rule.ts";
+import { checkLogsAgree } from "./logs-rule.ts";
+import { checkMembersFile } from "./members-rule.ts";
 import { checkOutputForm } from "./output-form-rule.ts";
 import { checkAddedEntries } from "./added-entry-rule.ts";
-import { explainStates, judgeState, judgeStorage } from "./state-rule.ts";
+import { checkStateMachineFile, checkStorageFile, explainStates } from "./state-rule.ts";
 import { problemsOfBoth, twoRunsIn, type TwoRuns } from "./two-runs.ts";
 
 /** All that the present files of a folder show. */
-export interface Judgement {
+export interface FolderAnalysis {
   readonly view: FolderView;
   readonly labLogs: LabLogs;
   readonly comparison: Comparison;
@@ -24,17 +24,17 @@ export interface Judgement {
   readonly commitment: Commitment;
   readonly problems: ReadonlyMap<string, readonly Problem[]>;
   /** If the folder has two runs, `problems` has those of both, and the other fields are about the main one. */
-  readonly twoRuns?: TwoRuns<Judgement>;
+  readonly twoRuns?: TwoRuns<FolderAnalysis>;
 }
 
 /**
- * Judges the files of a folder. Each step takes some milliseconds. `before` is the last judgement: its
+ * Checks the files of a folder. Each step takes some milliseconds. `before` is the last analysis: its
  * results are used again for files that have not changed.
  */
-export function* judge(
+export function* analyseFolder(
   documents: readonly Document[],
-  before: Judgement | undefined,
-): Generator<void, Judgement> {
+  before: FolderAnalysis | undefined,
+): Generator<void, FolderAnalysis> {
   const runs = twoRunsIn(documents);
   if (runs === undefined) return yield* checkRun(documents, before);
   const { note } = runs;
@@ -46,12 +46,12 @@ export function* judge(
 
 function* checkRun(
   documents: readonly Document[],
-  before: Judgement | undefined,
-): Generator<void, Judgement> {
+  before: FolderAnalysis | undefined,
+): Generator<void, FolderAnalysis> {
   const view = viewOf(documents);
   const found = new Findings(ownersIn(view));
   for (const log of view.logs) {
-    judgeLines(log, view, found);
+    checkLogLines(log, view, found);
     yield;
   }
   const comparison = yield* compareLogs(view.logs);
@@ -59,20 +59,20 @@ function* checkRun(
   const commitment = commitmentOf(view, explanations);
   yield;
   const known = { explanations, commitment };
-  yield* judgeLogs(comparison, { view, commitment }, found);
+  yield* checkLogsAgree(comparison, { view, commitment }, found);
   yield;
-  judgeCommitted(view, commitment, found);
+  checkCommittedEntries(view, commitment, found);
   yield;
-  for (const storage of view.storages) judgeStorage(storage, view, found);
-  for (const state of view.states) yield* judgeState(state, view, known, found);
-  judgeMembers(view, found);
-  judgeNodeOutput(view, found);
+  for (const storage of view.storages) checkStorageFile(storage, view, found);
+  for (const state of view.states) yield* checkStateMachineFile(state, view, known, found);
+  checkMembersFile(view, found);
+  checkNodeOutput(view, found);
   yield;
   for (const output of view.nodeOutputs) checkOutputForm(output, view, found);
   checkAddedEntries(view, found);
   yield;
   const clusters = yield* clustersInSteps(view.labLogs);
-  yield* judgeLabLogs(view.labLogs, clusters, found);
+  yield* checkLabLogs(view.labLogs, clusters, found);
   return {
     view,
     labLogs: { logs: view.labLogs, clusters },

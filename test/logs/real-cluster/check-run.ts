@@ -12,7 +12,7 @@ export interface RunVerdict {
   readonly answer: "given" | "doubted" | "none";
   readonly mistakes: readonly RunMistake[];
   /** One for each true leadership that has ended. */
-  readonly ends: readonly JudgedEnd[];
+  readonly ends: readonly CheckedEnd[];
   /** The second line that the command prints. */
   readonly longest: string;
 }
@@ -24,7 +24,7 @@ export interface RunMistake {
   readonly text: string;
 }
 
-export interface JudgedEnd {
+export interface CheckedEnd {
   readonly fault: TrueFault;
   /** The stated kind of end. */
   readonly kind: Ending["kind"];
@@ -36,16 +36,16 @@ const tolerance: Millis = 50;
 /** The widest span that is allowed where the loss of the connection is logged. */
 const widest: Millis = 1000;
 
-interface JudgedForm extends Pick<OperatorForm, "clocks" | "isLossy"> {
+interface CheckedForm extends Pick<OperatorForm, "clocks" | "isLossy"> {
   /** An excerpt answers only for its own time. */
   readonly window?: TimeWindow | undefined;
 }
 
 /** The product may give its times by any node's clock. */
-export function judgeRun(
+export function checkRun(
   truth: TrueRun,
   { accounts, printed }: ToldAboutRun,
-  { clocks = {}, isLossy, window }: JudgedForm = {},
+  { clocks = {}, isLossy, window }: CheckedForm = {},
 ): RunVerdict {
   const longest = printed.split("\n")[1] ?? "";
   if (accounts.length === 0) return { answer: "none", mistakes: [], ends: [], longest: "" };
@@ -63,7 +63,7 @@ export function judgeRun(
   }
   mistakes.push(...mistakesInOtherSpells(accounts, truth, offsets));
   const admitsGaps = accounts.some(({ history }) => history.isAtLeast.leaderships);
-  const ends: JudgedEnd[] = [];
+  const ends: CheckedEnd[] = [];
   for (const real of truth.leaderships) {
     const row = rows.get(real);
     const found: readonly RunMistake[] =
@@ -244,7 +244,7 @@ function mayBeHandover(real: TrueLeadership, timeoutMillis: Millis): boolean {
   return hadTheChance && lengthsAfter(real).some(({ from }) => from < timeoutMillis / 2);
 }
 
-function widthOf(ending: Ending | null): JudgedEnd["width"] {
+function widthOf(ending: Ending | null): CheckedEnd["width"] {
   if (ending?.leaderless == null) return "none";
   const { min, max } = ending.leaderless;
   return max === null ? "open" : max - min;

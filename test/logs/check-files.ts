@@ -9,7 +9,7 @@ export interface Told {
 }
 
 /** The problems that the log language finds in a folder. */
-export function judgeFiles(files: Files): readonly Told[] {
+export function checkFiles(files: Files): readonly Told[] {
   return [...read(files).allProblems()].flatMap(([file, problems]) =>
     problems.map((problem) => ({ file, problem })),
   );

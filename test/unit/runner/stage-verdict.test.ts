@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { countsIn, failuresIn, judged } from "../../runner/judge.mjs";
+import { countsIn, failuresIn, stageVerdict } from "../../runner/stage-verdict.mjs";
 
-const verdict = (report: string, code: number | string = 0) => judged(countsIn(report), code);
+const verdict = (report: string, code: number | string = 0) => stageVerdict(countsIn(report), code);
 
 const tap = ({ pass = 0, fail = 0, cancelled = 0, skipped = 0 }) =>
   `1..9\n# tests 9\n# pass ${pass}\n# fail ${fail}\n# cancelled ${cancelled}\n# skipped ${skipped}\n`;

@@ -1,7 +1,7 @@
 import type { TraceEvent } from "../../trace/index.ts";
 import { cite, type Finding } from "../finding.ts";
 import { withGuesses, type StatedReading } from "../verdict.ts";
-import { judgeHistory } from "./judge-history.ts";
+import { checkHistory } from "./check-history.ts";
 import {
   firmHistoryOf,
   keyHistoryOf,
@@ -18,9 +18,9 @@ export interface ClientsSummary {
   readonly reads: number;
   readonly refused: number;
   readonly unanswered: number;
-  /** `linearizable` only if reads were judged, and nothing was left out. */
+  /** `linearizable` only if reads were checked, and nothing was left out. */
   readonly verdict: "linearizable" | "broken" | "notJudged";
-  /** Sentences about what could not be judged. */
+  /** Sentences about what could not be checked. */
   readonly missing: readonly string[];
 }
 
@@ -28,7 +28,7 @@ export interface ClientsSummary {
 interface KeyRecord {
   readonly exchanges: Exchange[];
   /** The time of the last search. */
-  judgedAt: number;
+  checkedAt: number;
 }
 
 const limits = { keys: 64, questionsForKey: 2000, findings: 5 };
@@ -39,14 +39,14 @@ const limits = { keys: 64, questionsForKey: 2000, findings: 5 };
  */
 const search = { quickSteps: 3000, lastSteps: 50_000, everyMillis: 500 };
 
-/** Judges whether one copy of the data could have given all answers that clients got (§8). */
-export class ClientJudge {
+/** Checks whether one copy of the data could have given all answers that clients got (§8). */
+export class ClientHistoryChecker {
   readonly #nameOf: (node: number) => string;
   readonly #onFinding: (finding: Finding) => void;
   readonly #hasLed: HasLed;
   /** The key that was used longest ago comes first. */
   readonly #keys = new Map<string, KeyRecord>();
-  /** These keys are judged no further, because their earlier writes are forgotten. */
+  /** These keys are checked no further, because their earlier writes are forgotten. */
   readonly #closed = new Map<string, "broken" | "forgotten">();
   readonly #gaps = new Set<keyof typeof gapTexts>();
   readonly #counts = { writes: 0, reads: 0, refused: 0, unanswered: 0 };
@@ -57,7 +57,7 @@ export class ClientJudge {
   #findings = 0;
   /** True once a read has returned a written value. Until then we may be reading the replies wrongly. */
   #isUnderstood = false;
-  #hasJudgedReads = false;
+  #hasCheckedReads = false;
   /** True once a cas was confirmed. A node that has no cas may refuse each one with any error. */
   #hasCas = false;
   #isStopped = false;
@@ -106,11 +106,11 @@ export class ClientJudge {
     this.#isStopped = true;
   }
 
-  /** Judges what is left. No question may follow. */
+  /** Checks what is left. No question may follow. */
   end(): ClientsSummary {
     for (const key of this.#keys.keys()) this.#close(key);
     const missing = [...this.#gaps].map((gap) => gapTexts[gap]);
-    if (!this.#hasJudgedReads && missing.length === 0) missing.push(this.#whyNothing());
+    if (!this.#hasCheckedReads && missing.length === 0) missing.push(this.#whyNothing());
     const isWhole = missing.length === 0 && this.#findings === 0;
     const isBroken = this.#findings > 0 && this.#isUnderstood;
     const verdict = isBroken ? "broken" : isWhole ? "linearizable" : "notJudged";
@@ -133,7 +133,7 @@ export class ClientJudge {
     if (known !== undefined && known.exchanges.length >= limits.questionsForKey) this.#close(key);
     if (this.#closed.get(key) === "forgotten") this.#gaps.add("tooMuch");
     if (this.#closed.has(key)) return undefined;
-    const record = known ?? { exchanges: [], judgedAt: Number.NEGATIVE_INFINITY };
+    const record = known ?? { exchanges: [], checkedAt: Number.NEGATIVE_INFINITY };
     this.#keys.delete(key);
     const [oldest] = this.#keys.keys();
     if (oldest !== undefined && this.#keys.size >= limits.keys) this.#close(oldest);
@@ -147,23 +147,23 @@ export class ClientJudge {
     this.#isUnderstood ||= record.exchanges.some(
       ({ question }) => question.kind === "write" && question.value === value,
     );
-    if (!this.#isUnderstood || time - record.judgedAt < search.everyMillis) return;
-    record.judgedAt = time;
-    this.#judge(key, search.quickSteps);
+    if (!this.#isUnderstood || time - record.checkedAt < search.everyMillis) return;
+    record.checkedAt = time;
+    this.#check(key, search.quickSteps);
   }
 
   #close(key: string): void {
-    if (!this.#judge(key, search.lastSteps)) this.#gaps.add("tooMuch");
+    if (!this.#check(key, search.lastSteps)) this.#gaps.add("tooMuch");
     if (this.#keys.delete(key)) this.#closed.set(key, "forgotten");
   }
 
   /** Answers false if the steps were not enough. */
-  #judge(key: string, steps: number): boolean {
+  #check(key: string, steps: number): boolean {
     const exchanges = this.#keys.get(key)?.exchanges ?? [];
     const whole = keyHistoryOf(exchanges);
     if (whole.hasForeignValue) this.#gaps.add("foreignValue");
     if (![...whole.operations.keys()].some(({ op }) => op !== "put")) return true;
-    this.#hasJudgedReads = true;
+    this.#hasCheckedReads = true;
     const wrong = wrongAnswersIn(whole, steps);
     if (typeof wrong === "string") return wrong === "none";
     // An error must hold without the answers whose meaning we guess.
@@ -194,7 +194,7 @@ export class ClientJudge {
   }
 }
 
-/** `part` has a few exchanges that no order explains, and `all` has all that were judged with them. */
+/** `part` has a few exchanges that no order explains, and `all` has all that were checked with them. */
 interface WrongAnswers {
   readonly part: readonly Exchange[];
   readonly all: readonly Exchange[];
@@ -204,7 +204,7 @@ function wrongAnswersIn(
   { operations }: ReturnType<typeof keyHistoryOf>,
   steps: number,
 ): WrongAnswers | "none" | "undecided" {
-  const verdict = judgeHistory([...operations.keys()], { steps });
+  const verdict = checkHistory([...operations.keys()], { steps });
   if (verdict.kind !== "violation") return verdict.kind === "linearizable" ? "none" : "undecided";
   const part = verdict.operations.flatMap((operation) => operations.get(operation) ?? []);
   return { part, all: [...operations.values()] };

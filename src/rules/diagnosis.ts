@@ -1,5 +1,5 @@
 import type { ExportedFinding, FindingParts, SourcePlace } from "./finding.ts";
-import type { Harm } from "./harm.ts";
+import type { Violation } from "./violation.ts";
 
 /** Why a test of an observed program has failed. It is plain data, and every view shows the same one. */
 export interface Diagnosis {
@@ -17,7 +17,7 @@ export interface Diagnosis {
   /** What was so when the test failed: locks, waiting goroutines, the last applied messages. It blames nobody. */
   readonly evidence?: readonly EndFact[] | undefined;
   /** Only in our own short test. */
-  readonly harm?: Harm | undefined;
+  readonly harm?: Violation | undefined;
   /** Only in a lab on top of Raft. */
   readonly service?: ServiceDiagnosis | undefined;
   /** The library that has the cause, if the student has not written their own Raft. */

@@ -39,5 +39,5 @@ export {
   type StatedReading,
   type ReadingStrength,
 } from "./verdict.ts";
-export type { Harm, HarmKind, LastLog, LastLogs } from "./harm.ts";
+export type { LastLog, LastLogs, Violation, ViolationKind } from "./violation.ts";
 export type { OwnNodesSummary, SeenProgress, SummaryRow } from "./own-nodes-summary.ts";

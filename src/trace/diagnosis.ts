@@ -78,7 +78,7 @@ const serviceSchema = v.object({
   answer: v.optional(v.object({ statement: countSchema, place: sourcePlaceSchema })),
 });
 
-export const harmKinds = [
+export const violationKinds = [
   "twoCommands",
   "outOfOrder",
   "twoLeaders",
@@ -97,8 +97,8 @@ const nodeLogSchema = v.object({
   ),
 });
 
-const harmSchema = v.object({
-  kind: v.picklist(harmKinds),
+const violationSchema = v.object({
+  kind: v.picklist(violationKinds),
   steps: list(v.string()),
   mistake: v.optional(
     v.object({ step: countSchema, check: v.string(), place: v.optional(sourcePlaceSchema) }),
@@ -117,7 +117,7 @@ export const diagnosisSchema = v.object({
   complaint: v.string(),
   lastEvents: list(v.string()),
   evidence: v.optional(list(v.object({ text: v.string(), place: v.optional(sourcePlaceSchema) }))),
-  harm: v.optional(harmSchema),
+  harm: v.optional(violationSchema),
   service: v.optional(serviceSchema),
   library: v.optional(v.string()),
 });

@@ -13,7 +13,7 @@ export {
   type TraceProblem,
   type TraceRemark,
 } from "./codec.ts";
-export { diagnosisIn, diagnosisSchema, harmKinds } from "./diagnosis.ts";
+export { diagnosisIn, diagnosisSchema, violationKinds } from "./diagnosis.ts";
 export type {
   ActionId,
   Answer,

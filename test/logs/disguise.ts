@@ -15,7 +15,7 @@ import {
 export interface DisguisedLogs {
   readonly dialect: string;
   /** What was done to the lines, such as `leads dropped`. */
-  readonly harm: string;
+  readonly damage: string;
   readonly layout: Layout;
   /** Each text has one line. */
   readonly files: ReadonlyMap<string, readonly WrittenLine[]>;
@@ -40,29 +40,38 @@ export interface TrueLeadership {
 const layouts = ["one file", "two parts", "a file for each node", "files joined"] as const;
 type Layout = (typeof layouts)[number];
 
-const harms = ["whole", "dropped", "dropped", "reworded", "reworded", "head", "tail", "middle"];
+const damageKinds = [
+  "whole",
+  "dropped",
+  "dropped",
+  "reworded",
+  "reworded",
+  "head",
+  "tail",
+  "middle",
+];
 
 /** Draws a run, and writes it in a dialect. Then one form of line is dropped or reworded, or a file is cut. */
 export function disguisedLogs(seed: number): DisguisedLogs {
   const chance = new Chance(seed ^ 0xd15c);
   const dialect = drawnFrom([...dialects, ...sparseDialects], chance);
   const { lines, ...truth } = runWithChanges(dialect, chance);
-  const [harm, layout] = [drawnFrom(harms, chance), drawnFrom(layouts, chance)];
+  const [damage, layout] = [drawnFrom(damageKinds, chance), drawnFrom(layouts, chance)];
   const ofElections = lines.map(({ happened }) => happened).filter((each) => !("index" in each));
   const form = drawnFrom([...new Set(ofElections.map(({ kind }) => kind))], chance);
-  const isOfForm = harm === "dropped" || harm === "reworded";
+  const isOfForm = damage === "dropped" || damage === "reworded";
   const changed = lines.flatMap((line) => {
     if (!isOfForm || line.happened.kind !== form) return line;
-    return harm === "dropped" ? [] : { ...line, text: reworded(line.text) };
+    return damage === "dropped" ? [] : { ...line, text: reworded(line.text) };
   });
   const isByNode = layout === "a file for each node" || layout === "files joined";
   const parts = [...grouped(changed, ({ node }) => (isByNode ? node : 0)).values()];
   const victim = chance.below(parts.length);
-  const kept = parts.map((part, at) => (at === victim ? cut(part, harm, chance) : part));
+  const kept = parts.map((part, at) => (at === victim ? cut(part, damage, chance) : part));
   return {
     ...truth,
     dialect: dialect.name,
-    harm: isOfForm ? `${form} ${harm}` : harm,
+    damage: isOfForm ? `${form} ${damage}` : damage,
     layout,
     files: filesOf(
       kept.map((part) => part.flatMap(singleLines)),

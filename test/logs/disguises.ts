@@ -28,13 +28,13 @@ for (let seed = first; seed < first + count; seed++) {
   const logs = disguisedLogs(seed);
   const { falsehoods, answer } = checkDisguise(logs);
   answers[falsehoods.length > 0 ? "false" : answer]++;
-  if (logs.harm === "whole") whole.all++;
-  if (logs.harm === "whole" && answer === "gap") whole.withGap++;
+  if (logs.damage === "whole") whole.all++;
+  if (logs.damage === "whole" && answer === "gap") whole.withGap++;
   if (falsehoods.length === 0) continue;
   for (const kind of new Set(falsehoods.map((each) => each.slice(0, each.indexOf(":"))))) {
     kinds.set(kind, (kinds.get(kind) ?? 0) + 1);
   }
-  console.log(`seed ${seed} (${logs.dialect}, ${logs.harm}, ${logs.layout}): ${falsehoods[0]}`);
+  console.log(`seed ${seed} (${logs.dialect}, ${logs.damage}, ${logs.layout}): ${falsehoods[0]}`);
   if (values.write === undefined) continue;
   const folder = join(values.write, String(seed));
   await mkdir(folder, { recursive: true });

@@ -116,7 +116,7 @@ for (const [bug, kind, action] of [
   test(`a plot shows the bug ${bug}, and names the line of the pause`, async () => {
     const pausing = eachPlotTwice.filter((plot) => /[BC]/.test(scriptText(plot)));
     const round = await lastRound(bug, pausing);
-    assert.equal(round.harm, kind);
+    assert.equal(round.violation, kind);
     const code = (await readFile(join(bench.lab.folder, "raft.go"), "utf8")).split("\n");
     const line = 1 + code.findIndex((each) => each.includes(`// ${bug}`));
     const [diagnosis] = (await recorded(round, bug)).diagnoses;
@@ -150,10 +150,10 @@ test("a snapshot without its commands is wrong only if the tester decodes them",
 });
 
 test("with long delays, a lost call fails only after seconds", async () => {
-  const harmOf = async (text: string) =>
-    (await lastRound("expects-quick-losses", [scriptOf(text)])).harm;
-  assert.match(await harmOf("N3W7000wP1p3000"), /^panic/);
-  assert.equal(await harmOf("N3wP1p3000"), "");
+  const violationOf = async (text: string) =>
+    (await lastRound("expects-quick-losses", [scriptOf(text)])).violation;
+  assert.match(await violationOf("N3W7000wP1p3000"), /^panic/);
+  assert.equal(await violationOf("N3wP1p3000"), "");
 });
 
 test("a Raft that may be correct under its own tester is not accused", async () => {
@@ -162,8 +162,8 @@ test("a Raft that may be correct under its own tester is not accused", async () 
     ["has-own-messages", /neither a command nor a snapshot/],
     ["needs-its-tester", /nil pointer/],
   ] as const) {
-    const { harm, misfit } = await lastRound(variant, [scriptOf("N3wS2a")]);
-    assert.equal(harm, "");
+    const { violation, misfit } = await lastRound(variant, [scriptOf("N3wS2a")]);
+    assert.equal(violation, "");
     assert.match(misfit, why);
   }
 });

@@ -1,10 +1,10 @@
 /**
  * `npm run trial -- recorder:short [FOLDER…]` plays seeds of our own short test, on the stand-in lab unless folders
- * are named. It shrinks each kind of harm, and prints its counterexample. The exit code is 1 unless all seeds pass.
+ * are named. It shrinks each kind of violation, and prints its counterexample. The exit code is 1 unless all seeds pass.
  *
  *   --seeds N       for each lab (1000)
  *   --planted FILE  plants the mistakes that the tests of `recorder:planted --out FILE` have passed, and counts
- *                   those that show harm. A solution that shows harm without a mistake is left out.
+ *                   those that show a violation. A solution that shows a violation without a mistake is left out.
  */
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -47,7 +47,7 @@ if (values.planted === undefined) {
     );
     if (failed !== 0) process.exitCode = 1;
   }
-} else await countHarm(values.planted);
+} else await countViolations(values.planted);
 
 function scopeOf({ program: { short } }: BuiltSolution) {
   if (short?.kind !== "built") throw new Error(`this lab has no short test: ${short?.why}`);
@@ -69,15 +69,15 @@ async function* failuresOf(built: BuiltSolution): AsyncGenerator<PlayedRound, un
   }
 }
 
-function kindOf({ harm, misfit, story }: PlayedRound): string {
-  return harm || misfit || story.end;
+function kindOf({ violation, misfit, story }: PlayedRound): string {
+  return violation || misfit || story.end;
 }
 
 async function tellFailures(built: BuiltSolution): Promise<number> {
   const failures: PlayedRound[] = [];
   for await (const each of failuresOf(built)) failures.push(each);
   for (const [kind, [first, ...others]] of grouped(failures, kindOf)) {
-    const told = first?.harm
+    const told = first?.violation
       ? await shrunkRound(first, roundPlayer(built, signal), 8000, plotsIn(scopeOf(built)))
       : first;
     const story = told && (await counterexampleOf(told, built));
@@ -90,7 +90,7 @@ async function counterexampleOf(round: PlayedRound, built: BuiltSolution): Promi
   const { number, story } = round;
   const script = scriptText(round.script);
   const head = `${number}:${script}, ${story.faults} faults, ${story.requests} requests.`;
-  if (round.harm === "") return `${head} ${sentencesOf(story).join(" ")}`;
+  if (round.violation === "") return `${head} ${sentencesOf(story).join(" ")}`;
   const { lab, program, environment } = built;
   const { diagnoses } = await recordTests(
     { folder: lab.folder, go, environment, run: "", seed: shortSeed(number, script) },
@@ -99,22 +99,22 @@ async function counterexampleOf(round: PlayedRound, built: BuiltSolution): Promi
       programFor: () => Promise.resolve(undefined),
     },
   );
-  const harm = diagnoses[0]?.harm;
-  if (harm === undefined) return `${head} Its recorded run does not fail.`;
-  return [head, ...counterexampleLines(formatCounterexample(harm, inEnglish))].join("\n");
+  const violation = diagnoses[0]?.harm;
+  if (violation === undefined) return `${head} Its recorded run does not fail.`;
+  return [head, ...counterexampleLines(formatCounterexample(violation, inEnglish))].join("\n");
 }
 
 /** A mistake that stalls the cluster makes each round long, so three such rounds end its seeds. */
 async function outcomeOf(built: BuiltSolution): Promise<string> {
   let others = 0;
-  for await (const { harm } of failuresOf(built)) {
-    if (harm !== "") return "harm";
+  for await (const { violation } of failuresOf(built)) {
+    if (violation !== "") return "harm";
     if (++others === 3) break;
   }
   return others === 0 ? "nothing" : "no progress, or no fit";
 }
 
-async function countHarm(file: string): Promise<void> {
+async function countViolations(file: string): Promise<void> {
   const results = readFileSync(file, "utf8")
     .trim()
     .split("\n")

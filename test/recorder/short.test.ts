@@ -90,11 +90,11 @@ function roundOf(text: string): Round {
   return { number: 1, script: scriptIn(text) ?? assert.fail(text) };
 }
 
-/** One bug may do several kinds of harm. */
-async function firstHarm(bug: string, kind = ""): Promise<PlayedRound> {
+/** One bug may do several kinds of violation. */
+async function firstViolation(bug: string, kind = ""): Promise<PlayedRound> {
   for (let first = 0; first < 2000; first += 64) {
     const last = (await playerWith(bug)(drawnRounds(first))).at(-1);
-    if (last?.harm && last.harm.startsWith(kind)) return last;
+    if (last?.violation && last.violation.startsWith(kind)) return last;
   }
   return assert.fail(`${bug} does no harm`);
 }
@@ -127,14 +127,14 @@ for (const [bug, kind, rule] of [
   ["skips", "outOfOrder", undefined],
   ["exits", "panic", undefined],
 ] as const) {
-  test(`the bug ${bug} does the harm ${kind}, and its recording tells the same story`, async () => {
-    const round = await firstHarm(bug, kind);
+  test(`the bug ${bug} causes the violation ${kind}, and its recording tells the same story`, async () => {
+    const round = await firstViolation(bug, kind);
     const [diagnosis] = (await recorded(round, bug)).diagnoses;
     assert.equal(diagnosis?.harm?.kind, kind);
     // Only the recorded run has the last words of a panic.
     const ending = kind === "panic" ? [diagnosis.complaint] : [];
-    const harm = { kind, steps: [...sentencesOf(round.story), ...ending] };
-    const told = withMistakeAndLogs({ ...diagnosis, harm }, round.story, undefined);
+    const violation = { kind, steps: [...sentencesOf(round.story), ...ending] };
+    const told = withMistakeAndLogs({ ...diagnosis, harm: violation }, round.story, undefined);
     assert.deepEqual(diagnosis.harm.steps, told.harm?.steps);
     const rules = [diagnosis.cause?.check, diagnosis.earlier?.check];
     assert(rule === undefined || rules.includes(rule), rules.join());
@@ -142,7 +142,7 @@ for (const [bug, kind, rule] of [
 }
 
 test("a node crashes between two saves, and the story names their lines", async () => {
-  const round = await firstHarm("saves-twice");
+  const round = await firstViolation("saves-twice");
   const [diagnosis] = (await recorded(round, "saves-twice")).diagnoses;
   const code = (await readFile(join(bench.lab.folder, "raft.go"), "utf8")).split("\n");
   const line = 1 + code.findIndex((each) => each.includes('"saves-twice"'));
@@ -151,8 +151,8 @@ test("a node crashes between two saves, and the story names their lines", async 
 });
 
 test("a leader is deposed between its requests to two nodes", async () => {
-  const { harm, story } = await firstHarm("sends-later");
-  assert.equal(harm, "twoCommands");
+  const { violation, story } = await firstViolation("sends-later");
+  assert.equal(violation, "twoCommands");
   assert.match(sentencesOf(story).join(" "), /reach node \d just as it sends AppendEntries/);
 });
 
@@ -184,25 +184,28 @@ test("the service asks no more than the student's tester", async () => {
   assert.equal(await endOf("", "N3E2wD4S2aHnRS1a", lenient), "passed");
 });
 
-test("no progress is no harm", async () => {
+test("a lack of progress is no violation", async () => {
   const [round] = await playerWith("sleeps")([roundOf("N3wS1aR2")]);
-  assert.deepEqual([round?.story.end, round?.harm], ["stalled", ""]);
+  assert.deepEqual([round?.story.end, round?.violation], ["stalled", ""]);
 });
 
-test("a call that does not return is no harm if the nodes share a lock", async () => {
+test("a call that does not return is no violation if the nodes share a lock", async () => {
   const environment = {
     ...bench.program.environment,
     RAFTLAB_SHARES_LOCKS: "true",
     RAFT_BREAK: "applies-under-the-lock",
   };
   const play = roundPlayer({ ...bench, program: { ...bench.program, environment } }, signal);
-  const [round] = await play([await firstHarm("applies-under-the-lock")]);
+  const [round] = await play([await firstViolation("applies-under-the-lock")]);
   assert.equal(round?.story.end, "stalled");
 });
 
 test("a program that is killed has not panicked", async () => {
   const [round] = await playerWith("is-killed")([roundOf("N3wS1aR2")]);
-  assert.deepEqual([round?.harm, round?.misfit], ["", "its program has ended outside your code"]);
+  assert.deepEqual(
+    [round?.violation, round?.misfit],
+    ["", "its program has ended outside your code"],
+  );
 });
 
 test("a process that is stopped keeps its finished rounds, and the cut one is no panic", async () => {
@@ -218,16 +221,16 @@ test("a process that is stopped keeps its finished rounds, and the cut one is no
   );
 });
 
-test("shrinking takes away the faults and commands that the harm does not need", async () => {
+test("shrinking takes away the faults and commands that the violation does not need", async () => {
   const play = playerWith("skips");
   const [found] = await play([roundOf("N5wS3aP1wS2aHp900S1aS1R31")]);
-  assert(found?.harm === "outOfOrder" && found.story.faults === 6);
+  assert(found?.violation === "outOfOrder" && found.story.faults === 6);
   const shrunk = (await shrunkRound(found, play, Infinity)) ?? assert.fail("no harm is left");
-  assert.deepEqual([shrunk.harm, shrunk.story.faults], ["outOfOrder", 1]);
+  assert.deepEqual([shrunk.violation, shrunk.story.faults], ["outOfOrder", 1]);
   assert(shrunk.script.length <= 6, scriptText(shrunk.script));
 });
 
-test("faults that are aimed at a broken rule leave the run as it is until then, and bring its harm", async () => {
+test("faults that are aimed at a broken rule leave the run as it is until then, and bring its violation", async () => {
   const play = playerWith("entries-are-saved");
   const [round = assert.fail("not played")] = await play([roundOf("N3wp200S1a")]);
   const [diagnosis] = (await recorded(round, "entries-are-saved")).diagnoses;
@@ -242,7 +245,7 @@ test("faults that are aimed at a broken rule leave the run as it is until then, 
   const until = ({ story }: PlayedRound) =>
     story.lines.filter(({ time, kind }) => time < moment - 1 && kind !== "wait");
   for (const each of aimed) assert.deepEqual(until(each), until(round));
-  assert.equal(aimed.at(-1)?.harm, "twoCommands");
+  assert.equal(aimed.at(-1)?.violation, "twoCommands");
 });
 
 async function checked(bug: string, isEnough: (answer: LabAnswer) => boolean): Promise<LabAnswer> {

@@ -6,7 +6,7 @@ export interface Experiment {
   /** The rule in a few words. */
   readonly name: string;
   /** What goes wrong without the rule, as the end of a sentence. */
-  readonly harm: string;
+  readonly violation: string;
   /**
    * What to do in a simulation of five nodes. Missing if single messages must arrive in an exact order; the
    * rule's scenario then plays it. leave-out-rule.test.ts makes these moves.
@@ -21,103 +21,103 @@ export function experiments({ t }: Host): Readonly<Record<RuleId, Experiment>> {
   return {
     "one-vote-per-term": {
       name: t("One vote per term"),
-      harm: t("two leaders are elected in one term."),
+      violation: t("two leaders are elected in one term."),
       moves: twoCandidates,
     },
     "majority-elects": {
       name: t("A leader needs a majority of the votes"),
-      harm: t("every candidate becomes leader."),
+      violation: t("every candidate becomes leader."),
       moves: twoCandidates,
     },
     "random-timeouts": {
       name: t("Election timeouts are random"),
-      harm: t("every election ends in a split vote."),
+      violation: t("every election ends in a split vote."),
       moves: t("Just watch. All nodes time out together and vote for themselves, term after term."),
     },
     "up-to-date-log": {
       name: t("Vote only for an up-to-date log"),
-      harm: t("a new leader overwrites committed entries."),
+      violation: t("a new leader overwrites committed entries."),
       moves: t(
         "Isolate a follower, submit x=1, and wait until it is committed. Then pause, heal the network, choose Time Out on that node, and press Play. It wins, and overwrites x=1.",
       ),
     },
     "old-terms-are-refused": {
       name: t("Reject requests from older terms"),
-      harm: t("a deposed leader overwrites a committed entry."),
+      violation: t("a deposed leader overwrites a committed entry."),
     },
     "newer-terms-are-adopted": {
       name: t("Adopt a newer term"),
-      harm: t("no leader is ever elected."),
+      violation: t("no leader is ever elected."),
       moves: t(
         "Just watch. A node reaches a new term only as a candidate, so it has always voted for itself already.",
       ),
     },
     "previous-entry-matches": {
       name: t("Check the entry before the new ones"),
-      harm: t("logs differ, and no node notices."),
+      violation: t("logs differ, and no node notices."),
       moves: t(
         "Isolate the leader, and submit x=1 to it. When the others have a new leader, crash that one. When they have a third, heal the network. The first leader commits x=1, which nobody else has.",
       ),
     },
     "conflicts-are-replaced": {
       name: t("Delete conflicting entries"),
-      harm: t("nodes apply different entries at one index."),
+      violation: t("nodes apply different entries at one index."),
       moves: t(
         "Isolate the leader, and submit x=1 to it. When the others have a new leader, heal the network. The old leader keeps x=1 and applies it, but nobody else does.",
       ),
     },
     "only-conflicts-truncate": {
       name: t("Delete only entries that conflict"),
-      harm: t("a delayed request deletes a committed entry."),
+      violation: t("a delayed request deletes a committed entry."),
     },
     "majority-commits": {
       name: t("Commit only what a majority has stored"),
-      harm: t("a confirmed command is lost."),
+      violation: t("a confirmed command is lost."),
       moves: t(
         "Isolate the leader, and submit x=1 to it: it commits x=1 alone. When the others have a new leader, heal the network. x=1 is overwritten.",
       ),
     },
     "own-term-commits": {
       name: t("Count replicas only for the current term"),
-      harm: t("a committed entry is overwritten, as in Figure 8."),
+      violation: t("a committed entry is overwritten, as in Figure 8."),
     },
     "save-before-answering": {
       name: t("Save to disk before replying"),
-      harm: t("a node forgets its vote in a crash, and votes twice."),
+      violation: t("a node forgets its vote in a crash, and votes twice."),
     },
     "no-op-first": {
       name: t("Start each term with a no-op entry"),
-      harm: t("entries from earlier terms wait for the next command."),
+      violation: t("entries from earlier terms wait for the next command."),
       moves: t(
         "Submit x=1, and wait until it is committed. Crash all nodes, then restart them. They elect a leader, but no node applies x=1 again until you submit another entry.",
       ),
     },
     "both-configurations-agree": {
       name: t("Change members by joint consensus"),
-      harm: t("two majorities decide without sharing a node."),
+      violation: t("two majorities decide without sharing a node."),
     },
     "who-has-left-is-ignored": {
       name: t("Ignore vote requests from removed nodes"),
-      harm: t("a removed node deposes the leader."),
+      violation: t("a removed node deposes the leader."),
     },
     "old-snapshots-are-ignored": {
       name: t("Ignore outdated snapshots"),
-      harm: t("a delayed snapshot undoes applied entries."),
+      violation: t("a delayed snapshot undoes applied entries."),
     },
     "reads-confirm-the-leader": {
       name: t("Confirm leadership before a read"),
-      harm: t("a deposed leader returns a stale value."),
+      violation: t("a deposed leader returns a stale value."),
       moves: t(
         "Submit x=1, then isolate the leader. When the others have a new leader, submit x=2. Then read x from the old leader: it still answers 1.",
       ),
     },
     "reads-wait-for-own-term": {
       name: t("Commit in the current term before a read"),
-      harm: t("a new leader returns a stale value."),
+      violation: t("a new leader returns a stale value."),
     },
     "repeated-once": {
       name: t("Apply a retried command only once"),
-      harm: t("a command is applied twice."),
+      violation: t("a command is applied twice."),
     },
   };
 }

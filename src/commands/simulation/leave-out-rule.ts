@@ -9,7 +9,7 @@ import { isRule } from "./simulation-choices.ts";
 import { startSimulation } from "./start-simulation.ts";
 
 /**
- * Shows what goes wrong without a rule of Raft. If the user can cause the harm, this starts a simulation that
+ * Shows what goes wrong without a rule of Raft. If the user can cause the violation, this starts a simulation that
  * says how. Otherwise it plays the rule's scenario.
  */
 export async function leaveOutRule(
@@ -38,8 +38,13 @@ async function askRule(host: Host): Promise<RuleId | undefined> {
     ...rules
       .filter(({ id }) => (all[id].moves !== undefined) === hasMoves)
       .map(({ id, section }) => {
-        const { name, harm } = all[id];
-        return { id, label: name, description: section, detail: host.t("Without it, {0}", harm) };
+        const { name, violation } = all[id];
+        return {
+          id,
+          label: name,
+          description: section,
+          detail: host.t("Without it, {0}", violation),
+        };
       }),
   ];
   const chosen = await host.pickOne({

@@ -1,7 +1,7 @@
 import type { Cause } from "../diagnosis.ts";
 import { firstCauseOf, vaguenessOf } from "./causes.ts";
 import { courseBugsIn, type CourseBug } from "./course-bugs.ts";
-import { harmOfBug, shortTest, type LabCheck } from "./lab-check.ts";
+import { shortTest, violationOfBug, type LabCheck } from "./lab-check.ts";
 import { isViolation, type Counterexample, type ShortRecord } from "./short-record.ts";
 
 /** One row of the result: a kind of failure, with its best example. One mistake may cause several. */
@@ -16,8 +16,8 @@ interface ShortBug extends Omit<CourseBug, "failure"> {
 export function bugsIn(check: LabCheck): readonly LabBug[] {
   const ofCourse = courseBugsIn(check).map((bug) => ({ ...bug, kind: "course" }) as const);
   const ofShort = check.short === null ? [] : shortBugsIn(check.short);
-  const violations = ofShort.filter((bug) => harmOfBug(bug) !== undefined);
-  const brokenRules = ofShort.filter((bug) => harmOfBug(bug) === undefined);
+  const violations = ofShort.filter((bug) => violationOfBug(bug) !== undefined);
+  const brokenRules = ofShort.filter((bug) => violationOfBug(bug) === undefined);
   return [
     ...violations.map((bug) => withTestsOf(ofCourse, bug)),
     ...ofCourse.filter((bug) => !violations.some((each) => standsFor(each, bug))),
@@ -69,6 +69,6 @@ function haveOneCause({ cause: one }: LabBug, { cause: other }: LabBug): boolean
 function rankOf(bug: LabBug): number {
   const isCertain = bug.cause?.isHint === false;
   if (bug.reach === "fails" && isCertain) return 0;
-  if (harmOfBug(bug) !== undefined) return isCertain ? 1 : 2;
+  if (violationOfBug(bug) !== undefined) return isCertain ? 1 : 2;
   return { fails: 3, hidden: 4, harsh: 5 }[bug.reach];
 }

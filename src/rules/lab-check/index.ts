@@ -17,13 +17,13 @@ export { bugKeyOf, causeKeyOf, isSameFailure } from "./causes.ts";
 export { failuresToReplay, openPastBugs, requiredPasses, type FixVerdict } from "./fix-verdicts.ts";
 export {
   emptyCheck,
-  harmOfBug,
   partOf,
   runsIn,
   serviceOfBug,
   shortTest,
   undecidedTests,
   unwrittenFor,
+  violationOfBug,
   withNotes,
   withoutCause,
   withRun,

@@ -1,5 +1,5 @@
 import type { Diagnosis, ServiceDiagnosis } from "../diagnosis.ts";
-import type { Harm } from "../harm.ts";
+import type { Violation } from "../violation.ts";
 import type { CounterexampleReplay, ShortRecord } from "./short-record.ts";
 
 /** All that is known about one state of a student's lab. It is plain data, and `labAnswerOf` reads it. */
@@ -107,8 +107,11 @@ export function serviceOfBug({ failure, isEarlier }: BugExample): ServiceDiagnos
   return isEarlier ? undefined : failure.diagnosis.service;
 }
 
-/** The harm that proves a bug. An earlier mistake in the same run need not have led to it. */
-export function harmOfBug({ failure: { diagnosis }, isEarlier }: BugExample): Harm | undefined {
+/** The violation that proves a bug. An earlier mistake in the same run need not have led to it. */
+export function violationOfBug({
+  failure: { diagnosis },
+  isEarlier,
+}: BugExample): Violation | undefined {
   return isEarlier && diagnosis.earlier?.isOrigin !== true ? undefined : diagnosis.harm;
 }
 

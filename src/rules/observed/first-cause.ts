@@ -80,7 +80,7 @@ export function firstCause(
   restarts: ReadonlyMap<NodeNumber, Millis>,
 ): Finding | undefined {
   const suspects = findings.filter(
-    (each) => canHarm(each, restarts) && !hasBetterCause(each, findings),
+    (each) => canCauseViolation(each, restarts) && !hasBetterCause(each, findings),
   );
   const proved = suspects.filter(({ certainty }) => certainty === "proved");
   const likely = suspects.filter(({ certainty }) => certainty === "likely");
@@ -134,7 +134,10 @@ function hasEndedTest({ clues = [] }: Finding): boolean {
   return clues.some(({ kind }) => kind === "line");
 }
 
-function canHarm({ rule, node, at }: Finding, restarts: ReadonlyMap<NodeNumber, Millis>): boolean {
+function canCauseViolation(
+  { rule, node, at }: Finding,
+  restarts: ReadonlyMap<NodeNumber, Millis>,
+): boolean {
   if (!harmfulAfterRestart.includes(rule)) return true;
   return [...restarts].some(([each, time]) => (node ?? each) === each && time >= at.time);
 }

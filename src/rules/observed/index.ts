@@ -62,5 +62,5 @@ export type { LogOf } from "./model/observed-cluster.ts";
 export { harshFaults, isAboutSafety } from "./safety.ts";
 export { twoAnswers } from "./two-answers.ts";
 export { isSameCommand } from "./model/log-mistakes.ts";
-export { answersForHarm } from "./harm-causes.ts";
+export { selectViolationCauses } from "./violation-causes.ts";
 export { isHeartbeatExcess } from "./progress/traffic.ts";

@@ -64,11 +64,11 @@ function runPuzzle(
   const { findings } = game;
   for (const failure of failures) wentWrong(failure.events);
   for (const { at } of findings) wentWrong(at.seq + 1);
-  const isHarmExpected = scenario.ignoring.length > 0;
+  const isViolationExpected = scenario.ignoring.length > 0;
   return {
     failures,
-    findings: isHarmExpected ? [] : findings,
-    expected: isHarmExpected ? findings : [],
+    findings: isViolationExpected ? [] : findings,
+    expected: isViolationExpected ? findings : [],
     events,
     millis,
   };

@@ -11,7 +11,7 @@ interface TwoGames {
   readonly kept: Game;
 }
 
-/** What has happened with the rule, in place of the harm. `boards` are those of that game, from its scene on. */
+/** What has happened with the rule, in place of the violation. `boards` are those of that game, from its scene on. */
 export function endingOf(games: TwoGames, boards: readonly Board[], t: Translate): string {
   const { won, kept } = games;
   const conditions = won.scenario.puzzle?.conditions ?? [];

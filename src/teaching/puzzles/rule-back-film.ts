@@ -10,7 +10,7 @@ import { decisiveDivergenceOf, rulesActingAt } from "./divergence-of.ts";
 import { isLeaderIn, repeatTurn, wasLeader } from "./same-moves.ts";
 
 /**
- * Plays winning moves with every rule of Raft. The film stops where the rule prevents the harm, and can be
+ * Plays winning moves with every rule of Raft. The film stops where the rule prevents the violation, and can be
  * played on from there. If the moves reach the goal even so, it does not stop, and says that.
  */
 export function* ruleBackFilm(

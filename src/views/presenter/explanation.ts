@@ -3,20 +3,20 @@ import { detailsOf, type Cause, type Diagnosis, type Finding } from "../../rules
 import type { Chapter, History } from "../../run/history/index.ts";
 import type { MessageId, TraceEvent } from "../../trace/index.ts";
 import {
-  escapeMarkdown,
-  timeText,
   causeHeading,
   causeTexts,
   diagnosisText,
   earlierLabel,
+  escapeMarkdown,
   evidenceHeading,
   evidenceTexts,
-  harmTexts,
   hasFact,
   placeText,
   reasonsTexts,
   serviceTexts,
   symptomTexts,
+  timeText,
+  violationTexts,
 } from "../wording/index.ts";
 import { isOfLinks, isSameWork, linksText } from "./panel/link-lines.ts";
 import { eventLineText, lookOf } from "./panel/event-line.ts";
@@ -129,7 +129,7 @@ function diagnosedText(
   const second = earlier === undefined ? [] : told(earlierLabel(earlier, t), earlier);
   const facts = listOf(evidenceTexts(diagnosis, t));
   const calls = [
-    ...harmTexts(diagnosis, t),
+    ...violationTexts(diagnosis, t),
     ...symptomTexts(diagnosis, t),
     ...serviceTexts(diagnosis),
   ].map(inLine);

@@ -52,13 +52,13 @@ export {
 export { aligned } from "./aligned.ts";
 export {
   counterexampleLines,
-  harmTexts,
-  harmTitle,
-  isMarkedIn,
   formatCounterexample,
+  isMarkedIn,
+  violationTexts,
+  violationTitle,
   type FormattedCounterexample,
   type FormattedStep,
-} from "./harm-words.ts";
+} from "./format-counterexample.ts";
 export type { FormattedLogs } from "./format-logs.ts";
 export type { FormattedBug } from "./lab-answer/format-bugs.ts";
 export { ownNodesSummary, rowStatusText } from "./own-nodes-summary.ts";

@@ -1,12 +1,12 @@
 import {
   areTestsSound,
-  harmOfBug,
   isLabSound,
   labAnswerOf,
   openTestsOf,
   partOf,
   restrictedTo,
   serviceOfBug,
+  violationOfBug,
   type LabAnswer,
   type LabCheck,
 } from "../../../rules/lab-check/index.ts";
@@ -121,11 +121,11 @@ function partLines({ name, text, tests }: FormattedLabPart): readonly string[] {
 }
 
 function bugLines(bug: FormattedBug) {
-  const { heading, age, whose, harm, fact, risk, reasons, place, calls, often, doubt } = bug;
+  const { heading, age, whose, violation, fact, risk, reasons, place, calls, often, doubt } = bug;
   const code = place?.precision === "function" ? "" : (place?.code.replaceAll("\t", " ") ?? "");
   const lines = [
     whose,
-    ...(harm === null ? [] : counterexampleLines(harm)),
+    ...(violation === null ? [] : counterexampleLines(violation)),
     bug.isMarked ? "" : fact,
     ...reasons,
     ...(place === null || bug.isMarked
@@ -185,7 +185,7 @@ export function labAnswerJson(check: LabCheck, call: CheckCall = {}): object {
       const { reach, cause, tests, shown, runs, failure, isNew } = bug;
       const { seed, seconds } = failure;
       const about = {
-        fact: bugs[at]?.fact || bugs[at]?.harm?.title,
+        fact: bugs[at]?.fact || bugs[at]?.violation?.title,
         reach,
         isNew,
         mayBeBug: null,
@@ -198,7 +198,7 @@ export function labAnswerJson(check: LabCheck, call: CheckCall = {}): object {
         runs,
         seed,
         seconds,
-        harm: harmOfBug(bug) ?? null,
+        harm: violationOfBug(bug) ?? null,
         service: serviceOfBug(bug) ?? null,
       };
     }),

@@ -6,11 +6,11 @@ import {
   earlierLabel,
   evidenceHeading,
   evidenceTexts,
-  harmTexts,
   laterEndingTexts,
   placeText,
   serviceTexts,
   symptomTexts,
+  violationTexts,
 } from "../../../views/wording/index.ts";
 import { t } from "../ui/translate.ts";
 
@@ -23,7 +23,7 @@ export function diagnosisLines(diagnosis: Diagnosis): readonly string[] {
   return [
     ...labelled(causeHeading(diagnosis, t), diagnosisTexts(diagnosis, t), isOfService),
     ...(cause?.places ?? []).map((place) => placeText(place, t)),
-    ...harmTexts(diagnosis, t),
+    ...violationTexts(diagnosis, t),
     ...symptomTexts(diagnosis, t),
     ...serviceTexts(diagnosis),
     ...lastEvents,

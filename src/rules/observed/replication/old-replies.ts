@@ -238,8 +238,8 @@ function committedByOld(
   // An entry of an earlier term may have been committed before this leader was elected.
   const isOfOwnTerm = cluster.logs.of(from).termAt(index) === request.term;
   if (!cluster.audit.isSound || !isOfOwnTerm) return undefined;
-  const harm = `it commits entry ${index}, which only ${counted(holders, "node")} of ${cluster.members} ${holders === 1 ? "is" : "are"} known to hold`;
-  return blamed(old, request.term, harm);
+  const consequence = `it commits entry ${index}, which only ${counted(holders, "node")} of ${cluster.members} ${holders === 1 ? "is" : "are"} known to hold`;
+  return blamed(old, request.term, consequence);
 }
 
 /** An old success for more entries than the `last` one that the leader of `term` has. */
@@ -272,11 +272,11 @@ function panickedByOld({ old, last, term }: SuccessBeyondLog): ObservedFinding {
   return { ...finding, details: [detail], possibleCauses: [maybe(cause)], certainty: "likely" };
 }
 
-function blamed({ call }: OldSuccess, term: Term, harm: string): ObservedFinding {
+function blamed({ call }: OldSuccess, term: Term, consequence: string): ObservedFinding {
   const { from, to, method, request, requestEvent, replyEvent } = call;
   return {
     about: `${from} ${term}`,
-    text: `node ${from} leads term ${term} and gets the reply of node ${to} to its ${method} of term ${request.term}, and then ${harm}`,
+    text: `node ${from} leads term ${term} and gets the reply of node ${to} to its ${method} of term ${request.term}, and then ${consequence}`,
     cause: "it acts on a late reply",
     advice: "After each call, it must check that currentTerm is still the term of the request",
     call,

@@ -103,7 +103,7 @@ export async function measureBaseline(
   let [failed, runs] = [0, 0];
   for await (const { round, brokenRule } of runsOfScripts(counterexample, runner, 1, 0)) {
     runs++;
-    if ((round.harm || brokenRule) === symptom) failed++;
+    if ((round.violation || brokenRule) === symptom) failed++;
     if (
       failed >= baselineLimits.failed ||
       runs >= baselineLimits.runs ||
@@ -139,7 +139,7 @@ async function* runsOfScripts(
     const played = (await Promise.all(Array.from({ length: cores }, playBatch))).flat();
     if (played.length === 0) return;
     for (const round of played) {
-      if (diagnosis.harm !== undefined || round.harm !== "" || round.misfit !== "") {
+      if (diagnosis.harm !== undefined || round.violation !== "" || round.misfit !== "") {
         yield { round };
         continue;
       }

@@ -12,7 +12,7 @@ import { scriptIn, scriptText } from "../request/script.ts";
 import { seedIn, seedText, shortSeed, type WholeSeed } from "../request/seed.ts";
 import { seedTrier, type SeedBench } from "../search/try-seed.ts";
 import { roundPlayer, type PlayedRound, type Round } from "../short/play-rounds.ts";
-import { harmIn } from "../short/story.ts";
+import { findViolation } from "../short/story.ts";
 import { diagnoseSeed, type CheckBench } from "./check-lane.ts";
 import { uncheckedRulesIn } from "./ended-runs.ts";
 
@@ -85,12 +85,12 @@ export function shortRunOf(round: PlayedRound, identity: string, brokenRule?: st
   const seed = seedText(seedOfRound(round, identity));
   const run = { seed, isRead: brokenRule !== undefined };
   if (round.misfit !== "") return { ...run, kind: "inconclusive", why: round.misfit };
-  const symptom = round.harm || brokenRule;
+  const symptom = round.violation || brokenRule;
   if (!symptom) return { ...run, kind: round.story.end === "stalled" ? "stalled" : "passed" };
-  const harm = harmIn(round.story, "");
+  const violation = findViolation(round.story, "");
   const diagnosis = {
-    ...withoutCause(shortTest, harm?.steps.at(-1) ?? symptom),
-    ...(harm && { harm }),
+    ...withoutCause(shortTest, violation?.steps.at(-1) ?? symptom),
+    ...(violation && { harm: violation }),
   };
   const seconds = (round.story.lines.at(-1)?.time ?? 0) / 1000;
   const counterexample = {
@@ -115,14 +115,14 @@ export async function reproduce(
 ): Promise<PlayedRound | undefined> {
   for (let tries = 0; tries < maxReproductions; tries++) {
     const [again] = await runner.play([{ number: number + tries, script }]);
-    if (again === undefined || again.harm === symptom) return again;
+    if (again === undefined || again.violation === symptom) return again;
   }
   return undefined;
 }
 
 /** As `shortRunOf`, but a violation counts only if it can be reproduced. */
 export async function provenRunOf(round: PlayedRound, runner: ShortRunner): Promise<ShortRun> {
-  const proven = round.harm === "" ? round : await reproduce(round, round.harm, runner);
+  const proven = round.violation === "" ? round : await reproduce(round, round.violation, runner);
   const misfit =
     "it failed, but not again when it ran alone; your code may keep something in package variables";
   return shortRunOf(proven ?? { ...round, misfit }, runner.identity);

@@ -107,7 +107,7 @@ export class ShortTests {
     if (timeout.aborted) this.#searchTimeoutMillis *= 2;
     // Only the first round of a process is surely the same when it runs alone.
     const [first, ...others] = played;
-    if (timeout.aborted || first?.misfit !== "" || played.some(({ harm }) => harm !== ""))
+    if (timeout.aborted || first?.misfit !== "" || played.some(({ violation }) => violation !== ""))
       return await this.#recordRounds(played);
     await this.#recordRounds(others);
     await this.#read(first, signal);
@@ -181,7 +181,7 @@ export class ShortTests {
       }));
       const played = await runner.play(aimed, signal);
       await this.#recordRounds(played);
-      if (played.at(-1)?.harm !== "") return;
+      if (played.at(-1)?.violation !== "") return;
     }
   }
 

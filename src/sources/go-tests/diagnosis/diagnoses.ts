@@ -4,17 +4,17 @@ import {
   type Cause,
   type Diagnosis,
   type Finding,
-  type Harm,
   type SourcePlace,
+  type Violation,
 } from "../../../rules/index.ts";
 import {
-  answersForHarm,
   firstCause,
   formatCauseParts,
   isOnlyEffect,
   isPanicOnIndex,
   leadsToPanic,
   repeatsIn,
+  selectViolationCauses,
   twoAnswers,
   withoutExcludedCauses,
   withParts,
@@ -150,10 +150,14 @@ export class Diagnoses {
   }
 
   /** The diagnosis of our own short test. Its story takes the place of the last events. */
-  ofHarm(harm: Harm): readonly Diagnosis[] {
+  ofViolation(violation: Violation): readonly Diagnosis[] {
     return this.#tests.map((test) => {
-      const chosen = answersForHarm(harm.kind, test.findings, test.events.restarts);
-      return { ...diagnosisOf(test, harm.steps.at(-1) ?? "", chosen), lastEvents: [], harm };
+      const chosen = selectViolationCauses(violation.kind, test.findings, test.events.restarts);
+      return {
+        ...diagnosisOf(test, violation.steps.at(-1) ?? "", chosen),
+        lastEvents: [],
+        harm: violation,
+      };
     });
   }
 

@@ -1,4 +1,4 @@
-import type { Finding, Harm } from "../../../rules/index.ts";
+import type { Finding, Violation } from "../../../rules/index.ts";
 import {
   harshFaults,
   isAboutSafety,
@@ -13,19 +13,19 @@ import { isUnsafeVerdict, type TesterOutput } from "../output/tester-output.ts";
 
 /**
  * The result of a seed in a search. A broken rule gets a diagnosis even if the tester has passed the
- * run. A tester that has only given up under harsh faults has found nothing. `harm` is what our short test has seen.
+ * run. A tester that has only given up under harsh faults has found nothing. `violation` is what our short test has seen.
  */
 export function verdictOnSeed(
   { test, faults }: RunnableSeed,
   all: RecordedTests,
   output: TesterOutput,
   diagnoses: Diagnoses,
-  harm?: Harm,
+  violation?: Violation,
 ): RecordedTests {
   const recorded = { ...all, coverage: reportedCoverage(all.coverage, faults) };
   const { exitCode, findings } = recorded;
   if (exitCode === null) return recorded;
-  if (harm !== undefined) return { ...recorded, diagnoses: diagnoses.ofHarm(harm) };
+  if (violation !== undefined) return { ...recorded, diagnoses: diagnoses.ofViolation(violation) };
   const isOnlyLate = hasGivenUp(test, faults, output) && !findings.some(isFaultOfProgram);
   if (exitCode !== 0 && !isOnlyLate) return recorded;
   const tests = recorded.tests.map((each) => {

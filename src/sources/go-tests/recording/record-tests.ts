@@ -30,7 +30,7 @@ import { runProgram } from "../running/test-program.ts";
 import { TesterOutput } from "../output/tester-output.ts";
 import { withMistakeAndLogs } from "../short/counterexample.ts";
 import { LogFollower } from "../short/log-follower.ts";
-import { harmIn, storiesIn } from "../short/story.ts";
+import { findViolation, storiesIn } from "../short/story.ts";
 import { runSeed } from "../running/virtual-program.ts";
 
 /** The recording on the disk may have this many bytes. After that, the tests go on without being recorded. */
@@ -199,8 +199,9 @@ export async function recordTests(options: RecordOptions, builds?: Built): Promi
     options.onBrokenRules?.(diagnoses.ofBrokenRules());
     if (seed === undefined) return recorded;
     const [story] = seed.script === undefined || exitCode === null ? [] : await storiesIn(folder);
-    const harm = story && faults.endlessLoop === null ? harmIn(story, lastWords) : undefined;
-    const verdict = verdictOnSeed(seed, recorded, output, diagnoses, harm);
+    const violation =
+      story && faults.endlessLoop === null ? findViolation(story, lastWords) : undefined;
+    const verdict = verdictOnSeed(seed, recorded, output, diagnoses, violation);
     if (story === undefined) return verdict;
     const lastLogs = reader.isWhole ? logs.logs : undefined;
     const explained = verdict.diagnoses.map((each) => withMistakeAndLogs(each, story, lastLogs));

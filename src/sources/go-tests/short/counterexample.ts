@@ -2,9 +2,9 @@ import {
   ruleOfExported,
   type Cause,
   type Diagnosis,
-  type Harm,
   type LastLog,
   type LastLogs,
+  type Violation,
 } from "../../../rules/index.ts";
 import { isOnlyEffect } from "../../../rules/observed/index.ts";
 import { joinedSteps } from "./joined-steps.ts";
@@ -46,7 +46,7 @@ function confirmedLogs(logs: LastLogs, { lines }: RoundStory): LastLogs | undefi
   return isEmpty ? undefined : { ...logs, nodes };
 }
 
-function withMistake(harm: Harm, story: RoundStory, cause: Cause): Harm {
+function withMistake(violation: Violation, story: RoundStory, cause: Cause): Violation {
   const {
     check,
     text,
@@ -59,9 +59,11 @@ function withMistake(harm: Harm, story: RoundStory, cause: Cause): Harm {
     ? lines
     : lines.slice(0, lines.findLastIndex((line) => isBefore(line, cause)) + 1);
   const before = joinedSteps(earlier);
-  const after = isEnd ? [] : [...joinedSteps(lines.slice(earlier.length)), ...harm.steps.slice(-1)];
+  const after = isEnd
+    ? []
+    : [...joinedSteps(lines.slice(earlier.length)), ...violation.steps.slice(-1)];
   return {
-    ...harm,
+    ...violation,
     steps: [...before, sentenceOf(fact), ...after],
     mistake: { step: before.length, check, ...(place && { place }) },
   };

@@ -16,13 +16,13 @@ export interface Round {
 
 export interface PlayedRound extends Round {
   readonly story: RoundStory;
-  /** The kind of harm, and for a panic its line. Empty if the round shows none. */
-  readonly harm: string;
+  /** The kind of violation, and for a panic its line. Empty if the round shows none. */
+  readonly violation: string;
   /** Why the round has no result; empty if it has one. */
   readonly misfit: string;
 }
 
-/** Plays rounds until one shows harm, and answers those that it has played. A round that was stopped is left out. */
+/** Plays rounds until one shows a violation, and answers those that it has played. A round that was stopped is left out. */
 export type RoundPlayer = (rounds: readonly Round[]) => Promise<readonly PlayedRound[]>;
 
 interface PlayerBench {
@@ -91,20 +91,23 @@ export function roundPlayer(
 
 function verdictOn(story: RoundStory, output: string, exitCode: number | null, folder: string) {
   const { end, lines } = story;
-  if (end === "unfit") return { harm: "", misfit: lines.at(-1)?.text ?? "" };
-  if (end === "passed" || end === "stalled") return { harm: "", misfit: "" };
-  if (end !== "open") return { harm: end, misfit: "" };
+  if (end === "unfit") return { violation: "", misfit: lines.at(-1)?.text ?? "" };
+  if (end === "passed" || end === "stalled") return { violation: "", misfit: "" };
+  if (end !== "open") return { violation: end, misfit: "" };
   const printed = output.split("\n");
   if (standstillIn(printed) !== undefined)
-    return { harm: "", misfit: "a loop that never waits stops virtual time" };
+    return { violation: "", misfit: "a loop that never waits stops virtual time" };
   const misfit = panicMismatch(story, output);
-  if (misfit !== "") return { harm: "", misfit };
+  if (misfit !== "") return { violation: "", misfit };
   const stack = printed.findIndex((line) => goroutineHead(line) !== undefined);
   const own = framesIn(printed.slice(stack + 1)).find(
     ({ file }) => basename(dirname(file)) === basename(folder) && !file.endsWith("_test.go"),
   );
-  if (own !== undefined) return { harm: `panic ${basename(own.file)}:${own.line}`, misfit: "" };
+  if (own !== undefined)
+    return { violation: `panic ${basename(own.file)}:${own.line}`, misfit: "" };
   // A call of `log.Fatal` or `os.Exit` has no stack. Go itself ends with 2, and Windows with far larger codes.
   const isOwnExit = exitCode !== null && exitCode > 0 && exitCode < 256 && exitCode !== 2;
-  return isOwnExit ? { harm: "panic", misfit: "" } : { harm: "", misfit: unexplainedExit };
+  return isOwnExit
+    ? { violation: "panic", misfit: "" }
+    : { violation: "", misfit: unexplainedExit };
 }

@@ -10,8 +10,8 @@ const seedsOfScript = 10;
 const seedsOfFrequent = 4;
 
 /**
- * Takes steps away while the same harm remains, for at most `millis`. Answers a round that shows the harm in a
- * process of its own; undefined if there is none, because the harm rests on what earlier rounds have left behind.
+ * Takes steps away while the same violation remains, for at most `millis`. Answers a round that shows the violation in a
+ * process of its own; undefined if there is none, because the violation rests on what earlier rounds have left behind.
  *
  * A long script may show by luck what one of the `plots` shows in a few steps. A script that fails often is never
  * given up for one that needs luck: after an edit, each seed gives another run.
@@ -28,7 +28,7 @@ export async function shrunkRound(
     isWanted: (round: PlayedRound) => Promise<boolean>,
   ) => {
     const fits = async (round?: PlayedRound) =>
-      round?.harm === found.harm && (await isWanted(withoutRest(round)));
+      round?.violation === found.violation && (await isWanted(withoutRest(round)));
     for (let left = rounds; left.length > 0;) {
       const played = await play(left);
       const needsOwnProcess = played.length > 1 && (await fits(played.at(-1)));
@@ -68,7 +68,7 @@ function frequencyTest(found: PlayedRound, play: RoundPlayer) {
   return async (script: FaultScript): Promise<boolean> => {
     const failsFrom = async (offset: number) => {
       const played = await play(withSeeds([script], found.number + offset, seedsOfFrequent));
-      return played.at(-1)?.harm === found.harm;
+      return played.at(-1)?.violation === found.violation;
     };
     const text = scriptText(script);
     const result = results.get(text) ?? ((await failsFrom(1000)) && (await failsFrom(2000)));

@@ -1,8 +1,8 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Millis } from "../../../raft/index.ts";
-import type { Harm, HarmKind } from "../../../rules/index.ts";
-import { harmKinds } from "../../../trace/index.ts";
+import type { Violation, ViolationKind } from "../../../rules/index.ts";
+import { violationKinds } from "../../../trace/index.ts";
 import { actVerbs, joinedSteps, type RoutineAct } from "./joined-steps.ts";
 
 /** The name of the file into which `virtual/go/short` writes what happens. */
@@ -14,7 +14,7 @@ export interface RoundStory {
    * `stalled`: the nodes made no progress, long after the last fault. `unfit`: the test cannot use this Raft.
    * `open`: the program has ended in the middle of the round.
    */
-  readonly end: Exclude<HarmKind, "panic"> | "passed" | "stalled" | "unfit" | "open";
+  readonly end: Exclude<ViolationKind, "panic"> | "passed" | "stalled" | "unfit" | "open";
   readonly lines: readonly StoryLine[];
   readonly faults: number;
   readonly requests: number;
@@ -31,7 +31,7 @@ export interface StoryLine {
 }
 
 const ends = [
-  ...harmKinds.filter((kind) => kind !== "panic"),
+  ...violationKinds.filter((kind) => kind !== "panic"),
   "passed",
   "stalled",
   "unfit",
@@ -43,15 +43,15 @@ export async function storiesIn(folder: string): Promise<readonly RoundStory[]> 
   return text.split(/^(?=round\t)/m).map(storyOf);
 }
 
-/** Undefined if the round shows no harm. `lastWords` are those of a program that has ended by itself. */
-export function harmIn(story: RoundStory, lastWords: string): Harm | undefined {
+/** Undefined if the round shows no violation. `lastWords` are those of a program that has ended by itself. */
+export function findViolation(story: RoundStory, lastWords: string): Violation | undefined {
   const steps = sentencesOf(story);
   if (story.end === "open")
     return {
       kind: "panic",
       steps: [...steps, lastWords === "" ? "The program ends." : `The program ends: ${lastWords}`],
     };
-  const kind = harmKinds.find((each) => each === story.end);
+  const kind = violationKinds.find((each) => each === story.end);
   return kind && { kind, steps };
 }
 

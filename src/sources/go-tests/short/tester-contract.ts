@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { goFileText } from "../lab/go-package.ts";
 import { closing, codeOnly } from "../lab/go-source.ts";
 
-/** How the student's own tester uses a Raft. A service that asks for more would see harm in a correct one. */
+/** How the student's own tester uses a Raft. A service that asks for more would see a violation in a correct one. */
 export interface TesterContract {
   /** The capacity of applyCh. */
   readonly buffer: number;

@@ -122,7 +122,7 @@ function bugView(bug: FormattedBug, { labels, isOld }: AnswerUpdate, send: Send)
   return html`<section class="bug reaches-${reach}">
     <h2>${heading}${age === "" ? nothing : html` <span class="age">${age}</span>`}</h2>
     ${whose === "" ? nothing : html`<p>${whose}</p>`}
-    ${bug.harm && harmView(bug.harm, (label) => link("openMistake", label))}
+    ${bug.violation && violationView(bug.violation, (label) => link("openMistake", label))}
     ${fact && html`<p class="fact">${fact}</p>`}
     ${place && html`<p>${link("open", place.text)} ${code && html`<code>${code}</code>`}</p>`}
     ${bug.earlier && html`<p>${bug.earlier}</p>`} ${bug.risk && html`<p>${bug.risk}</p>`}
@@ -144,9 +144,12 @@ function bugView(bug: FormattedBug, { labels, isOld }: AnswerUpdate, send: Send)
   </section>`;
 }
 
-function harmView(harm: NonNullable<FormattedBug["harm"]>, link: (label: string) => unknown) {
-  return html`<p class="fact"><b>${harm.title}</b></p>
-    ${counterexampleView(harm, ({ text }) => link(text))}`;
+function violationView(
+  violation: NonNullable<FormattedBug["violation"]>,
+  link: (label: string) => unknown,
+) {
+  return html`<p class="fact"><b>${violation.title}</b></p>
+    ${counterexampleView(violation, ({ text }) => link(text))}`;
 }
 
 function callsView({ heading, stories, notes }: NonNullable<FormattedBug["calls"]>) {

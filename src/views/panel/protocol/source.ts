@@ -18,7 +18,7 @@ export interface Source extends HostLimits {
   readonly isObserved: boolean;
   /** The rules of the paper that the nodes ignore. */
   readonly without: readonly CitedSentence[];
-  /** What the user should try, to see the harm of ignoring them. */
+  /** What the user should try, to see what goes wrong when they are ignored. */
   readonly advice?: string;
   readonly file?: FilePicture;
   readonly lesson?: LessonPicture;

@@ -2,11 +2,11 @@ import { unreachable } from "../../../raft/index.ts";
 import { book, ruleOfExported, type SourcePlace } from "../../../rules/index.ts";
 import {
   causeKeyOf,
-  harmOfBug,
   partOf,
   shortTest,
-  type LabAnswer,
+  violationOfBug,
   type BugExample,
+  type LabAnswer,
 } from "../../../rules/lab-check/index.ts";
 import {
   causeTexts,
@@ -16,11 +16,11 @@ import {
   placeText,
 } from "../diagnosis-words.ts";
 import {
-  harmTitle,
-  isMarkedIn,
   formatCounterexample,
+  isMarkedIn,
+  violationTitle,
   type FormattedCounterexample,
-} from "../harm-words.ts";
+} from "../format-counterexample.ts";
 import { joined } from "../joined.ts";
 import type { Translate } from "../translate.ts";
 import {
@@ -42,10 +42,10 @@ export interface FormattedBug extends FormattedServiceDiagnosis {
   readonly age: string;
   readonly reach: Bug["reach"];
   /** What our short test has seen it do. It is told before the fact. */
-  readonly harm: FormattedCounterexample | null;
+  readonly violation: FormattedCounterexample | null;
   /** Whether a step of `harm` shows the fact and the place. */
   readonly isMarked: boolean;
-  /** Empty if only the harm is known. */
+  /** Empty if only the violation is known. */
   readonly fact: string;
   /** What a broken rule can lead to, if no run has shown that; otherwise empty. */
   readonly risk: string;
@@ -67,7 +67,7 @@ export function formatBugs({ bugs }: LabAnswer, t: Translate): readonly Formatte
   return bugs.map((bug) => {
     const { key, reach, cause, tests, failure, isNew } = bug;
     const [fact = "", ...reasons] = textsOf(bug, t);
-    const harm = harmOfBug(bug);
+    const violation = violationOfBug(bug);
     const place = cause?.places[0];
     return {
       key,
@@ -76,9 +76,9 @@ export function formatBugs({ bugs }: LabAnswer, t: Translate): readonly Formatte
       title: bugTitle(bug, t),
       age: isNew === null ? "" : isNew ? t("new") : t("still fails"),
       reach,
-      harm: harm === undefined ? null : formatCounterexample(harm, t),
-      isMarked: isMarkedIn(harm, cause),
-      fact: harm === undefined ? fact : factBehindHarm(bug, fact, t),
+      violation: violation === undefined ? null : formatCounterexample(violation, t),
+      isMarked: isMarkedIn(violation, cause),
+      fact: violation === undefined ? fact : factBehindViolation(bug, fact, t),
       risk: riskText(bug, t),
       reasons,
       place: place === undefined ? null : { ...place, text: placeText(place, t) },
@@ -94,8 +94,8 @@ export function formatBugs({ bugs }: LabAnswer, t: Translate): readonly Formatte
 
 /** One sentence that names a failure. */
 export function bugTitle(bug: BugExample, t: Translate): string {
-  const harm = harmOfBug(bug);
-  return harm === undefined ? (textsOf(bug, t)[0] ?? "") : harmTitle(harm, t);
+  const violation = violationOfBug(bug);
+  return violation === undefined ? (textsOf(bug, t)[0] ?? "") : violationTitle(violation, t);
 }
 
 function doubtText(bug: Bug, t: Translate): string {
@@ -127,17 +127,17 @@ function textsOf(
       );
 }
 
-function factBehindHarm({ cause }: Bug, fact: string, t: Translate): string {
+function factBehindViolation({ cause }: Bug, fact: string, t: Translate): string {
   return hasFact(cause) ? t("In this run, {0}", fact) : "";
 }
 
 function riskText(bug: Bug, t: Translate): string {
   const { cause, reach, isEarlier } = bug;
-  const hasDoneHarm =
+  const hasCausedViolation =
     reach === "fails" ||
-    harmOfBug(bug) !== undefined ||
+    violationOfBug(bug) !== undefined ||
     (bug.kind === "course" && bug.failure.isRefused && !isEarlier);
-  const rule = cause === null || hasDoneHarm ? null : ruleOfExported(cause);
+  const rule = cause === null || hasCausedViolation ? null : ruleOfExported(cause);
   return rule === null
     ? ""
     : t("No failure was traced to it. Why the rule matters: {0}", book[rule].otherwise);

@@ -11,7 +11,7 @@ import { leaderIn } from "../../../../src/trace/index.ts";
 import { PanelSession, sessionOptionsOf } from "../../../../src/views/presenter/index.ts";
 import { ScriptedHost, scriptedParts } from "../scripted-host.ts";
 
-// A student who does what the panel says must see the harm that it promises.
+// A student who does what the panel says must see the violation that it promises.
 
 /** A student at a simulation as the command starts it. */
 class Student {
@@ -204,7 +204,7 @@ test("every experiment with moves is tried here", () => {
 for (const { id, says } of rules) {
   const make = moves[id];
   if (make === undefined) continue;
-  test(`without ${id}, the moves show the harm, no node dies, and the rule is blamed`, () => {
+  test(`without ${id}, the moves show the violation, no node dies, and the rule is blamed`, () => {
     for (let seed = 1; seed <= 2; seed++) {
       const student = new Student(id, seed);
       make(student);

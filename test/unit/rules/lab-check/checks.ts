@@ -1,4 +1,4 @@
-import type { Cause, Harm, ServiceDiagnosis } from "../../../../src/rules/index.ts";
+import type { Cause, ServiceDiagnosis, Violation } from "../../../../src/rules/index.ts";
 import {
   emptyCheck,
   emptyShortRecord,
@@ -49,7 +49,7 @@ export interface Failing {
   readonly isDoubtful?: boolean;
   readonly earlier?: Cause;
   readonly service?: ServiceDiagnosis;
-  readonly harm?: Harm;
+  readonly harm?: Violation;
   readonly seconds?: number;
   readonly seed?: string;
 }
@@ -81,12 +81,16 @@ export function failing(test: string, cause: Cause | null, how: Failing = {}): E
 /** A measured counterexample with two leaders, unless `kind` says otherwise. With null, it only breaks a rule. */
 export function counterexampleWith(
   cause: Cause | null,
-  kind: Harm["kind"] | null = "twoLeaders",
+  kind: Violation["kind"] | null = "twoLeaders",
   number = 7,
 ): Counterexample {
   const seed = `${number}-k3f9-RaftLabShort-N3wR1`;
-  const harm = kind && { kind, steps: ["Node 1 crashes.", "Two lead."] };
-  const diagnosis = { ...withoutCause(shortTest, ""), cause, ...(harm && { harm }) };
+  const violation = kind && { kind, steps: ["Node 1 crashes.", "Two lead."] };
+  const diagnosis = {
+    ...withoutCause(shortTest, ""),
+    cause,
+    ...(violation && { harm: violation }),
+  };
   return {
     seed,
     originalSeed: seed,

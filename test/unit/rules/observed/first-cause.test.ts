@@ -1,7 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { cite, type Finding, type RuleFoundIn } from "../../../../src/rules/index.ts";
-import { answersForHarm, firstCause, repeatsIn } from "../../../../src/rules/observed/index.ts";
+import {
+  firstCause,
+  repeatsIn,
+  selectViolationCauses,
+} from "../../../../src/rules/observed/index.ts";
 
 function found(rule: RuleFoundIn<"observed">, time: number, more: Partial<Finding> = {}): Finding {
   const at = { seq: time, time, node: null, kind: "testBegan", name: "" } as const;
@@ -157,11 +161,13 @@ test("a commit of an old term does not explain why a cluster stands still, even 
 test("a cleared vote explains two leaders, but not two commands under one leader", () => {
   const cleared = found("vote-is-kept", 1000, likely);
   assert.equal(
-    answersForHarm("twoLeaders", [found("conflict-is-removed", 500), cleared], noRestarts).cause,
+    selectViolationCauses("twoLeaders", [found("conflict-is-removed", 500), cleared], noRestarts)
+      .cause,
     cleared,
   );
   assert.equal(
-    answersForHarm("twoCommands", [cleared, found("state-machine-safety", 2000)], noRestarts).cause,
+    selectViolationCauses("twoCommands", [cleared, found("state-machine-safety", 2000)], noRestarts)
+      .cause,
     undefined,
   );
 });
@@ -172,14 +178,17 @@ test("an unsaved vote is the cause of a second vote only after its node's restar
     found("one-vote-per-term", 1050, { node: 1 }),
   ];
   const ruleWith = (node: number) =>
-    answersForHarm("twoLeaders", findings, new Map([[node, 1000]])).cause?.rule;
+    selectViolationCauses("twoLeaders", findings, new Map([[node, 1000]])).cause?.rule;
   assert.deepEqual([ruleWith(1), ruleWith(2)], ["vote-is-saved", "one-vote-per-term"]);
 });
 
-test("an old tail behind a snapshot is not the cause of a harm", () => {
+test("an old tail behind a snapshot is not the cause of a violation", () => {
   const causeWith = (method: string) =>
-    answersForHarm("twoCommands", [{ ...found("conflict-is-removed", 500), method }], noRestarts)
-      .cause?.method;
+    selectViolationCauses(
+      "twoCommands",
+      [{ ...found("conflict-is-removed", 500), method }],
+      noRestarts,
+    ).cause?.method;
   assert.deepEqual(["AppendEntries", "InstallSnapshot"].map(causeWith), [
     "AppendEntries",
     undefined,

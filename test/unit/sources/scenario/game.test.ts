@@ -230,7 +230,7 @@ longTest(
   () => {
     const allow =
       'allow wake deliver lose repeat crash restart sync n2 submit "x=1" read x; allow submit "x=2" as bob 1';
-    const harms = [
+    const violations = [
       "two leaders in one term",
       "confirmed command lost",
       "confirmed command overwritten",
@@ -238,7 +238,9 @@ longTest(
       "command applied twice",
     ];
     const scenario = scenarioIn(
-      puzzleText([allow, calm, ...harms.map((harm) => `win when ${harm}`)].join("; ")),
+      puzzleText(
+        [allow, calm, ...violations.map((violation) => `win when ${violation}`)].join("; "),
+      ),
     );
     const leftOut = [...rules.map(({ id }) => [id]), ...rules.map(() => [])];
     for (const [seed, ignoring] of leftOut.entries()) {
@@ -256,7 +258,7 @@ longTest(
           `${seed}`,
         );
         if (ignoring.length === 0)
-          assert.deepEqual([game.unmet.length, game.findings], [harms.length, []]);
+          assert.deepEqual([game.unmet.length, game.findings], [violations.length, []]);
       }
     }
   },

@@ -120,7 +120,7 @@ test("the film does not stop where a leader commits another entry too early", as
   assert.match(said[1] ?? "", /^node2 does not commit entry 3 yet/);
 });
 
-test("the film does not stop where the rule is broken without harm", async () => {
+test("the film does not stop where the rule is broken without a safety violation", async () => {
   const { moves, said } = await endAfter(
     'without reads-confirm-the-leader; allow wake deliver read x submit "x=2"; elect n1 by n2; talk all; submit "x=1"; talk all; elect n2 by n3; talk n2 n3; lose n2 to n1; win when stale read',
     'read x from n2; submit "x=2" to n2; deliver n2 to n3; deliver n3 to n2; read x from n1',

@@ -300,12 +300,12 @@ async function play(lab: Sittings, below: (count: number) => number): Promise<bo
   const parts = await partsOf(lab);
   // Most sentences depend on the beginning, so it is harmed most often.
   const victim = parts[below(2) * below(parts.length)] ?? "";
-  const harm = below(4);
-  if (harm === 0) await rm(victim);
-  if (harm === 1) await truncate(victim, below((await stat(victim)).size - 100));
-  if (harm > 1) return false;
+  const damage = below(4);
+  if (damage === 0) await rm(victim);
+  if (damage === 1) await truncate(victim, below((await stat(victim)).size - 100));
+  if (damage > 1) return false;
   // If the end of a story is lost, and has changed no node file, nothing can show that it was there.
-  const text = harm === 1 ? await readFile(victim, "utf8") : "\n";
+  const text = damage === 1 ? await readFile(victim, "utf8") : "\n";
   return victim !== parts.at(-1) || !text.endsWith("\n") || (await endIsSeen(lab));
 }
 

@@ -17,8 +17,8 @@ export async function bugProblems(
   isOld: boolean,
 ): Promise<readonly BugProblem[]> {
   const problems = bugs.map(async (bug): Promise<readonly BugProblem[]> => {
-    const { causeKey, heading, reach, harm, place, doubt } = bug;
-    const fact = harm === null ? bug.fact : `${harm.title} ${bug.fact}`;
+    const { causeKey, heading, reach, violation, place, doubt } = bug;
+    const fact = violation === null ? bug.fact : `${violation.title} ${bug.fact}`;
     const own = tests.filter(({ name }) => bug.tests.includes(name));
     const ofTests = own.flatMap(({ name, item: { uri, range } }) =>
       uri && range ? [new DiagnosticRelatedInformation(new Location(uri, range), name)] : [],

@@ -1,6 +1,11 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { Diagnosis } from "../../../../rules/index.ts";
-import { causeHeading, harmTitle, headlineOf, type Translate } from "../../../wording/index.ts";
+import {
+  causeHeading,
+  headlineOf,
+  violationTitle,
+  type Translate,
+} from "../../../wording/index.ts";
 import { isMomentKept } from "../../cluster/failure.ts";
 import type { PanelAction } from "../../cluster/panel-action.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
@@ -56,7 +61,7 @@ function titleOf({ test, harm }: Diagnosis, { file, about, group }: Source, t: T
 /** The words after the title. In virtual time, a broken rule has a diagnosis even if the tester passes. */
 function outcomeOf({ test, harm }: Diagnosis, source: Source, t: Translate): string {
   if (isOfOwnNodes(source)) return "·";
-  if (harm !== undefined) return `· ${harmTitle(harm, t)}`;
+  if (harm !== undefined) return `· ${violationTitle(harm, t)}`;
   if (source.file !== undefined) return `· ${t("{0} failed.", test)}`;
   return source.verdict?.outcome === "passed" ? t("passed, but broke a rule.") : t("failed.");
 }

@@ -39,7 +39,7 @@ function runnerOf(raft: Raft, cause: Cause | null = unsaved, brokenRule = ""): S
         const end = raft(round, at);
         const lines = [{ kind: end, time: 0, steps: round.script.length, text: "It skips." }];
         const story = { end, lines, faults: 0, requests: 1 };
-        played.push({ ...round, story, harm: violationOf(end) ?? "", misfit: "" });
+        played.push({ ...round, story, violation: violationOf(end) ?? "", misfit: "" });
         if (violationOf(end) !== null) break;
       }
       return Promise.resolve(played);

@@ -7,7 +7,7 @@ import {
   type RoutineAct,
 } from "../../../../../src/sources/go-tests/short/joined-steps.ts";
 import {
-  harmIn,
+  findViolation,
   type RoundStory,
   type StoryLine,
 } from "../../../../../src/sources/go-tests/short/story.ts";
@@ -85,7 +85,7 @@ function explained(causes: Pick<Diagnosis, "cause" | "earlier">, own = story, lo
     seq: 0,
     complaint: "",
     lastEvents: [],
-    harm: harmIn(own, ""),
+    harm: findViolation(own, ""),
     ...causes,
   };
   const stored = JSON.stringify(withMistakeAndLogs(diagnosis, own, logs));
@@ -144,7 +144,7 @@ test("a hint, a mere effect and an unrelated earlier mistake are not marked", ()
     { cause: { ...cause, check: "log-matching" } },
     { cause: null, earlier: { ...cause, seq: 0 } },
   ])
-    assert.deepEqual(explained(causes), harmIn(story, ""));
+    assert.deepEqual(explained(causes), findViolation(story, ""));
 });
 
 test("a panic is marked as the last step, unless its origin is certain", () => {

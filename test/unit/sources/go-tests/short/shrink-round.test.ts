@@ -9,12 +9,12 @@ function played({ number, script }: Round): PlayedRound {
   const hasFailed = scriptText(script).includes(number === 1 ? "R" : "cR");
   const lines = [{ kind: "step", time: 0, steps: script.length, text: "" }];
   const story = { end: hasFailed ? "hang" : "passed", lines, faults: 1, requests: 1 } as const;
-  return { number, script, story, harm: hasFailed ? "hang" : "", misfit: "" };
+  return { number, script, story, violation: hasFailed ? "hang" : "", misfit: "" };
 }
 
 function play(rounds: readonly Round[]) {
   const all = rounds.map(played);
-  const last = all.findIndex(({ harm }) => harm !== "");
+  const last = all.findIndex(({ violation }) => violation !== "");
   return Promise.resolve(last === -1 ? all : all.slice(0, last + 1));
 }
 

@@ -1,5 +1,5 @@
 import { unreachable } from "../../raft/index.ts";
-import type { Cause, Diagnosis, Harm, SourcePlace } from "../../rules/index.ts";
+import type { Cause, Diagnosis, SourcePlace, Violation } from "../../rules/index.ts";
 import { aligned } from "./aligned.ts";
 import { placeText } from "./diagnosis-words.ts";
 import type { Translate } from "./translate.ts";
@@ -20,23 +20,23 @@ export interface FormattedStep {
   readonly place: (SourcePlace & { readonly text: string; readonly quote: string }) | null;
 }
 
-export function formatCounterexample(harm: Harm, t: Translate): FormattedCounterexample {
-  const { mistake, logs } = harm;
-  const steps = harm.steps.map((text, at): FormattedStep => {
+export function formatCounterexample(violation: Violation, t: Translate): FormattedCounterexample {
+  const { mistake, logs } = violation;
+  const steps = violation.steps.map((text, at): FormattedStep => {
     if (at !== mistake?.step) return { text, label: "", place: null };
     const { place } = mistake;
     // The last step is the failure itself, and an unseen mistake may have led to it.
-    const label = at === harm.steps.length - 1 ? t("Failure:") : t("Mistake:");
+    const label = at === violation.steps.length - 1 ? t("Failure:") : t("Mistake:");
     if (place === undefined) return { text, label, place: null };
     const quote = place.precision === "function" ? "" : place.code.replaceAll("\t", " ");
     return { text, label, place: { ...place, text: placeText(place, t), quote } };
   });
-  return { title: harmTitle(harm, t), steps, logs: logs ? formatLogs(logs, t) : null };
+  return { title: violationTitle(violation, t), steps, logs: logs ? formatLogs(logs, t) : null };
 }
 
 /** Whether a step already states the fact and the first place of this cause. */
-export function isMarkedIn(harm: Harm | undefined, cause: Cause | null): boolean {
-  return cause !== null && harm?.mistake?.check === cause.check;
+export function isMarkedIn(violation: Violation | undefined, cause: Cause | null): boolean {
+  return cause !== null && violation?.mistake?.check === cause.check;
 }
 
 /** The title, the steps and the logs, for a terminal. */
@@ -61,7 +61,7 @@ export function counterexampleLines({
   return [title, ...stepLines, logs.caption, ...table.map((row) => `  ${row}`)];
 }
 
-export function harmTitle({ kind }: Harm, t: Translate): string {
+export function violationTitle({ kind }: Violation, t: Translate): string {
   switch (kind) {
     case "twoCommands":
       return t("Your Raft can apply two different commands as one entry.");
@@ -82,9 +82,9 @@ export function harmTitle({ kind }: Harm, t: Translate): string {
   }
 }
 
-/** The harm and its numbered steps, for a view without lists; empty if the diagnosis has none. */
-export function harmTexts({ harm }: Pick<Diagnosis, "harm">, t: Translate): readonly string[] {
+/** The violation and its numbered steps, for a view without lists; empty if the diagnosis has none. */
+export function violationTexts({ harm }: Pick<Diagnosis, "harm">, t: Translate): readonly string[] {
   return harm === undefined
     ? []
-    : [harmTitle(harm, t), ...harm.steps.map((step, at) => `${at + 1}. ${step}`)];
+    : [violationTitle(harm, t), ...harm.steps.map((step, at) => `${at + 1}. ${step}`)];
 }

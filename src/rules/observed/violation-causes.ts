@@ -1,16 +1,16 @@
 import { unreachable, type Millis } from "../../raft/index.ts";
 import type { Finding } from "../finding.ts";
-import type { HarmKind } from "../harm.ts";
+import type { ViolationKind } from "../violation.ts";
 import type { NodeNumber } from "./model/facts.ts";
 import { twoAnswers, type TwoAnswers } from "./two-answers.ts";
 
-/** Chooses among the findings of a run that has ended in harm. `restarts` has the time of each node's last restart. */
-export function answersForHarm(
-  harm: HarmKind,
+/** Chooses among the findings of a run that has ended in a violation. `restarts` has the time of each node's last restart. */
+export function selectViolationCauses(
+  violation: ViolationKind,
   findings: readonly Finding[],
   restarts: ReadonlyMap<NodeNumber, Millis>,
 ): TwoAnswers {
-  const suspects = findings.filter((each) => mayCauseHarm(each, harm));
+  const suspects = findings.filter((each) => mayCauseViolation(each, violation));
   const { cause, earlier } = twoAnswers(suspects, restarts, []);
   // The run may end before the second leader has sent anything, so that no finding shows the effect.
   if (cause === undefined)
@@ -26,7 +26,7 @@ export function answersForHarm(
 
 type Rules = readonly Finding["rule"][];
 
-/** These mistakes do harm only by a second leader in a term, and the short test ends as soon as it sees one. */
+/** These mistakes cause a violation only by a second leader in a term, and the short test ends as soon as it sees one. */
 const ofOneVote: Rules = [
   "one-vote-per-term",
   "vote-is-kept",
@@ -59,12 +59,12 @@ const ofPositions: Rules = [
   "snapshot-matches-index",
 ];
 
-/** Whether a broken rule can lead to this harm. A Raft often breaks another rule in the same run. */
-function mayCauseHarm({ rule, method = "" }: Finding, harm: HarmKind): boolean {
+/** Whether a broken rule can lead to this violation. A Raft often breaks another rule in the same run. */
+function mayCauseViolation({ rule, method = "" }: Finding, violation: ViolationKind): boolean {
   // A node with an old tail behind its snapshot cannot win, and the next entry removes that tail. So it takes a
-  // second mistake to do harm.
+  // second mistake to cause a violation.
   if (rule === "conflict-is-removed" && method.toLowerCase().includes("snap")) return false;
-  switch (harm) {
+  switch (violation) {
     case "twoLeaders":
       return ofElections.includes(rule);
     case "outOfOrder":
@@ -78,6 +78,6 @@ function mayCauseHarm({ rule, method = "" }: Finding, harm: HarmKind): boolean {
     case "hang":
       return rule === "no-deadlock";
     default:
-      return unreachable(harm);
+      return unreachable(violation);
   }
 }

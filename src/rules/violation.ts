@@ -1,10 +1,10 @@
-import type { harmKinds } from "../trace/index.ts";
+import type { violationKinds } from "../trace/index.ts";
 import type { SourcePlace } from "./finding.ts";
 
 /** What our own short test has seen a Raft do to its service. Only `mistake` and `logs` rest on a recording. */
-export interface Harm {
-  readonly kind: HarmKind;
-  /** What has happened, in whole sentences. The last one is the harm. */
+export interface Violation {
+  readonly kind: ViolationKind;
+  /** What has happened, in whole sentences. The last one is the violation. */
   readonly steps: readonly string[];
   /** Only if the diagnosis is certain of a wrong act. */
   readonly mistake?: MarkedStep | undefined;
@@ -40,4 +40,4 @@ export interface LastLog {
   }[];
 }
 
-export type HarmKind = (typeof harmKinds)[number];
+export type ViolationKind = (typeof violationKinds)[number];

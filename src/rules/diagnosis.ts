@@ -33,7 +33,7 @@ export interface ServiceDiagnosis {
   readonly raft: "held" | "partlyJudged" | "suspect" | "broken" | "brokenToo";
   /** What the clients saw, if the cause is something else. */
   readonly symptom?: string | undefined;
-  readonly requests: readonly RequestStory[];
+  readonly requests: readonly RequestHistory[];
   /** Sentences about the groups that have served the key, and about what the rules have checked. */
   readonly notes: readonly string[];
   /** Only in virtual time: where the wrong answer was given, and the number of that statement. */
@@ -41,7 +41,7 @@ export interface ServiceDiagnosis {
 }
 
 /** One call of a client, and its tries. A try has a moment if the trace has its group. */
-export interface RequestStory {
+export interface RequestHistory {
   readonly text: string;
   readonly steps: readonly { readonly text: string; readonly seq?: number | undefined }[];
 }

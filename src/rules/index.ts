@@ -29,7 +29,7 @@ export type {
   CauseParts,
   Diagnosis,
   EndFact,
-  RequestStory,
+  RequestHistory,
   ServiceDiagnosis,
 } from "./diagnosis.ts";
 export {

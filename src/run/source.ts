@@ -2,7 +2,7 @@ import type { Action, Cluster, Member } from "../cluster/index.ts";
 import type { Millis } from "../raft/index.ts";
 import type { Diagnosis, Finding, OwnNodesSummary } from "../rules/index.ts";
 import type { Recorded } from "../rules/checks/index.ts";
-import type { About, LogStory, TraceEvent } from "../trace/index.ts";
+import type { About, LogSummary, TraceEvent } from "../trace/index.ts";
 import type { Beat } from "./beat.ts";
 import type { Excerpt } from "./history/index.ts";
 
@@ -44,7 +44,7 @@ export interface Description {
   /** The result of an ended run of a student's own nodes. It includes `missing`, and is not saved. */
   readonly summary?: OwnNodesSummary;
   /** Only of a played log: its summary and its gaps. */
-  readonly story?: LogStory;
+  readonly logSummary?: LogSummary;
   /** The logs whose lines `goToCode` opens. They are not saved. */
   readonly logFiles?: readonly string[];
   /** What each of a program's own messages is taken for. If `isCorrected`, the user has said so. */

@@ -90,12 +90,12 @@ export {
 } from "./reasons/votes.ts";
 export type { LoggedFact, LoggedNode } from "./logged.ts";
 export {
-  logStoryIn,
+  parseLogSummary,
   type LogClock,
-  type LogStory,
+  type LogSummary,
   type UnknownSpan,
   type UnsureEnd,
-} from "./log-story.ts";
+} from "./log-summary.ts";
 export { Recorder } from "./recorder.ts";
 export { changesLogs, Replacements, type Replacement } from "./replacements.ts";
 export { Replay } from "./replay.ts";

@@ -6,7 +6,7 @@ import { Refresher } from "../../src/hosts/vscode/checklist/refresher.ts";
 import { firstDifference, lastIndex } from "../../src/raft/index.ts";
 import { NodeOutput } from "../../src/run/node-output/index.ts";
 import { openLiveSource, type LiveCluster } from "../../src/sources/live/index.ts";
-import { StoryKeeper } from "../../src/sources/saved/index.ts";
+import { ClusterHistoryStorage } from "../../src/sources/saved/index.ts";
 import { checklistOf, needsSecondLook } from "../../src/teaching/checklist/index.ts";
 import { checkLabProgress, type LabPlaces } from "../../src/teaching/checklist/node/index.ts";
 import type { ClusterView, TraceEvent } from "../../src/trace/index.ts";
@@ -37,7 +37,7 @@ export class Truth {
 interface Started {
   readonly running: RunningCluster;
   readonly cluster: LiveCluster;
-  readonly keeper: StoryKeeper;
+  readonly keeper: ClusterHistoryStorage;
 }
 
 /** A student's workspace with its cluster, saved history and list, connected as the extension connects them. */
@@ -114,7 +114,7 @@ export class StudentLab {
       },
       onFinding: ({ text }) => failed("a finding")(text),
     });
-    const keeper = new StoryKeeper({
+    const keeper = new ClusterHistoryStorage({
       cluster,
       history: running.history,
       folder,

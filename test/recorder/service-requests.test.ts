@@ -119,12 +119,16 @@ test("a write that is confirmed with another leader's entry is named at Submit's
 });
 
 test("a retried Put that answers ErrVersion is shown with the Get that reads its value", async () => {
-  const { text, place, stories } = await diagnosed("kvraft1 TestPuts4B", "never says ErrMaybe");
+  const {
+    text,
+    place,
+    stories: histories,
+  } = await diagnosed("kvraft1 TestPuts4B", "never says ErrMaybe");
   assert.equal(
     text,
     `clerk 1's Put("k", "v10", 10) returned ErrVersion, although clerk 1's Get("k") returned "v10", version 11: try N of this Put was committed as entry 21, and the clerk got the answer to try N. After an attempt that may have taken effect, the clerk must turn ErrVersion into ErrMaybe`,
   );
-  assert.deepEqual([place, stories.length], ["Put return reply.Err", 2]);
+  assert.deepEqual([place, histories.length], ["Put return reply.Err", 2]);
 });
 
 test("a call that listens too late waits for an entry that is applied already", async () => {

@@ -14,7 +14,7 @@ import { shortSeed } from "../../src/sources/go-tests/request/seed.ts";
 import type { SeedBench } from "../../src/sources/go-tests/search/try-seed.ts";
 import { roundPlayer, type Round } from "../../src/sources/go-tests/short/play-rounds.ts";
 import { plotsIn, plotsToRead } from "../../src/sources/go-tests/short/plots.ts";
-import { sentencesOf } from "../../src/sources/go-tests/short/story.ts";
+import { sentencesOf } from "../../src/sources/go-tests/short/round-trace.ts";
 import { changedLab, inRaft } from "./changed-lab.ts";
 
 const builds = new Builds();
@@ -120,17 +120,17 @@ for (const [bug, kind, action] of [
     const code = (await readFile(join(bench.lab.folder, "raft.go"), "utf8")).split("\n");
     const line = 1 + code.findIndex((each) => each.includes(`// ${bug}`));
     const [diagnosis] = (await recorded(round, bug)).diagnoses;
-    const story = diagnosis?.harm?.steps.join(" ") ?? "";
-    assert(story.includes(`is paused before it ${action} at raft.go:${line}.`), story);
+    const trace = diagnosis?.harm?.steps.join(" ") ?? "";
+    assert(trace.includes(`is paused before it ${action} at raft.go:${line}.`), trace);
   });
 }
 
 test("a correct Raft breaks no rule while a goroutine is paused, however long", async () => {
   for (const text of ["N3wB1S1p3500", "N3wS1F2P1wS1cHp3500", "N3E2wC4S3p3500"]) {
     const round = await lastRound("", [scriptOf(text)]);
-    assert.match(sentencesOf(round.story).join(" "), /is paused .* goes on/);
+    assert.match(sentencesOf(round.trace).join(" "), /is paused .* goes on/);
     const { exitCode, findings } = await recorded(round, "");
-    assert.deepEqual([round.story.end, exitCode, findings], ["passed", 0, []]);
+    assert.deepEqual([round.trace.end, exitCode, findings], ["passed", 0, []]);
   }
 });
 
@@ -145,8 +145,8 @@ test("the rules see a conflicting tail behind a snapshot in its plot", async () 
 
 test("a snapshot without its commands is wrong only if the tester decodes them", async () => {
   const scripts = [scriptOf("N3E2wD4S2a")];
-  assert.equal((await lastRound("cuts-the-snapshot", scripts)).story.end, "wrongSnapshot");
-  assert.equal((await lastRound("cuts-the-snapshot", scripts, lenient)).story.end, "passed");
+  assert.equal((await lastRound("cuts-the-snapshot", scripts)).trace.end, "wrongSnapshot");
+  assert.equal((await lastRound("cuts-the-snapshot", scripts, lenient)).trace.end, "passed");
 });
 
 test("with long delays, a lost call fails only after seconds", async () => {

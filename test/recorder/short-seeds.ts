@@ -22,7 +22,7 @@ import {
 } from "../../src/sources/go-tests/short/play-rounds.ts";
 import { plotsIn } from "../../src/sources/go-tests/short/plots.ts";
 import { shrunkRound } from "../../src/sources/go-tests/short/shrink-round.ts";
-import { sentencesOf } from "../../src/sources/go-tests/short/story.ts";
+import { sentencesOf } from "../../src/sources/go-tests/short/round-trace.ts";
 import { counterexampleLines, formatCounterexample } from "../../src/views/wording/index.ts";
 import { inEnglish } from "../../src/views/wording/sentences/index.ts";
 import type { PlantedResult } from "./planted/plant.ts";
@@ -65,12 +65,12 @@ async function* failuresOf(built: BuiltSolution): AsyncGenerator<PlayedRound, un
       signal,
     )(numbers.map((number) => ({ number, script: drawnScript(number, scopeOf(built)) })));
     first += played.length;
-    yield* played.filter(({ story }) => story.end !== "passed");
+    yield* played.filter(({ trace }) => trace.end !== "passed");
   }
 }
 
-function kindOf({ violation, misfit, story }: PlayedRound): string {
-  return violation || misfit || story.end;
+function kindOf({ violation, misfit, trace }: PlayedRound): string {
+  return violation || misfit || trace.end;
 }
 
 async function tellFailures(built: BuiltSolution): Promise<number> {
@@ -80,17 +80,17 @@ async function tellFailures(built: BuiltSolution): Promise<number> {
     const told = first?.violation
       ? await shrunkRound(first, roundPlayer(built, signal), 8000, plotsIn(scopeOf(built)))
       : first;
-    const story = told && (await counterexampleOf(told, built));
-    console.log(`${others.length + 1} × ${kind}: ${story ?? "it does not come again"}`);
+    const trace = told && (await counterexampleOf(told, built));
+    console.log(`${others.length + 1} × ${kind}: ${trace ?? "it does not come again"}`);
   }
   return failures.length;
 }
 
 async function counterexampleOf(round: PlayedRound, built: BuiltSolution): Promise<string> {
-  const { number, story } = round;
+  const { number, trace } = round;
   const script = scriptText(round.script);
-  const head = `${number}:${script}, ${story.faults} faults, ${story.requests} requests.`;
-  if (round.violation === "") return `${head} ${sentencesOf(story).join(" ")}`;
+  const head = `${number}:${script}, ${trace.faults} faults, ${trace.requests} requests.`;
+  if (round.violation === "") return `${head} ${sentencesOf(trace).join(" ")}`;
   const { lab, program, environment } = built;
   const { diagnoses } = await recordTests(
     { folder: lab.folder, go, environment, run: "", seed: shortSeed(number, script) },

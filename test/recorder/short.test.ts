@@ -19,7 +19,7 @@ import {
   type Round,
 } from "../../src/sources/go-tests/short/play-rounds.ts";
 import { shrunkRound } from "../../src/sources/go-tests/short/shrink-round.ts";
-import { sentencesOf, storiesIn } from "../../src/sources/go-tests/short/story.ts";
+import { readRoundTraces, sentencesOf } from "../../src/sources/go-tests/short/round-trace.ts";
 import { changedLab, inRaft } from "./changed-lab.ts";
 
 const builds = new Builds();
@@ -109,11 +109,11 @@ function recorded({ number, script }: Round, bug: string) {
 
 test("a correct Raft passes, and a round is the same alone as after others in one process", async () => {
   const all = await playerWith("")(drawnRounds(0));
-  assert.deepEqual([all.length, ...new Set(all.map(({ story }) => story.end))], [64, "passed"]);
+  assert.deepEqual([all.length, ...new Set(all.map(({ trace }) => trace.end))], [64, "passed"]);
   for (const round of all.slice(-3)) {
     assert.deepEqual(await playerWith("")([round]), [round]);
     const { exitCode, findings, messages } = await recorded(round, "");
-    assert.deepEqual([exitCode, findings, messages], [0, [], round.story.requests]);
+    assert.deepEqual([exitCode, findings, messages], [0, [], round.trace.requests]);
   }
 });
 
@@ -127,47 +127,47 @@ for (const [bug, kind, rule] of [
   ["skips", "outOfOrder", undefined],
   ["exits", "panic", undefined],
 ] as const) {
-  test(`the bug ${bug} causes the violation ${kind}, and its recording tells the same story`, async () => {
+  test(`the bug ${bug} causes the violation ${kind}, and its recording shows the same steps`, async () => {
     const round = await firstViolation(bug, kind);
     const [diagnosis] = (await recorded(round, bug)).diagnoses;
     assert.equal(diagnosis?.harm?.kind, kind);
     // Only the recorded run has the last words of a panic.
     const ending = kind === "panic" ? [diagnosis.complaint] : [];
-    const violation = { kind, steps: [...sentencesOf(round.story), ...ending] };
-    const told = withMistakeAndLogs({ ...diagnosis, harm: violation }, round.story, undefined);
+    const violation = { kind, steps: [...sentencesOf(round.trace), ...ending] };
+    const told = withMistakeAndLogs({ ...diagnosis, harm: violation }, round.trace, undefined);
     assert.deepEqual(diagnosis.harm.steps, told.harm?.steps);
     const rules = [diagnosis.cause?.check, diagnosis.earlier?.check];
     assert(rule === undefined || rules.includes(rule), rules.join());
   });
 }
 
-test("a node crashes between two saves, and the story names their lines", async () => {
+test("a node crashes between two saves, and the trace names their lines", async () => {
   const round = await firstViolation("saves-twice");
   const [diagnosis] = (await recorded(round, "saves-twice")).diagnoses;
   const code = (await readFile(join(bench.lab.folder, "raft.go"), "utf8")).split("\n");
   const line = 1 + code.findIndex((each) => each.includes('"saves-twice"'));
-  const story = diagnosis?.harm?.steps.join(" ") ?? "";
-  assert(story.includes(`between its saves at raft.go:${line} and raft.go:${line + 2},`), story);
+  const trace = diagnosis?.harm?.steps.join(" ") ?? "";
+  assert(trace.includes(`between its saves at raft.go:${line} and raft.go:${line + 2},`), trace);
 });
 
 test("a leader is deposed between its requests to two nodes", async () => {
-  const { violation, story } = await firstViolation("sends-later");
+  const { violation, trace } = await firstViolation("sends-later");
   assert.equal(violation, "twoCommands");
-  assert.match(sentencesOf(story).join(" "), /reach node \d just as it sends AppendEntries/);
+  assert.match(sentencesOf(trace).join(" "), /reach node \d just as it sends AppendEntries/);
 });
 
-test("the story says if a node has forgotten its term", async () => {
-  const storyOf = async (bug: string) => {
+test("the trace says if a node has forgotten its term", async () => {
+  const traceOf = async (bug: string) => {
     const played = await playerWith(bug)([roundOf("N3wR1")]);
-    return played.flatMap(({ story }) => sentencesOf(story)).join(" ");
+    return played.flatMap(({ trace }) => sentencesOf(trace)).join(" ");
   };
-  assert.match(await storyOf("term-survives-crash"), /is now in term 0, but it was in term \d/);
-  assert.doesNotMatch(await storyOf(""), /is now in term/);
+  assert.match(await traceOf("term-survives-crash"), /is now in term 0, but it was in term \d/);
+  assert.doesNotMatch(await traceOf(""), /is now in term/);
 });
 
 test("the service asks no more than the student's tester", async () => {
   const endOf = async (bug: string, script: string, contract: string) =>
-    (await playerWith(bug, contract)([roundOf(script)]))[0]?.story.end;
+    (await playerWith(bug, contract)([roundOf(script)]))[0]?.trace.end;
   const [lenient, strict, asking] = [
     "0 false false false",
     "0 false true false",
@@ -186,7 +186,7 @@ test("the service asks no more than the student's tester", async () => {
 
 test("a lack of progress is no violation", async () => {
   const [round] = await playerWith("sleeps")([roundOf("N3wS1aR2")]);
-  assert.deepEqual([round?.story.end, round?.violation], ["stalled", ""]);
+  assert.deepEqual([round?.trace.end, round?.violation], ["stalled", ""]);
 });
 
 test("a call that does not return is no violation if the nodes share a lock", async () => {
@@ -197,7 +197,7 @@ test("a call that does not return is no violation if the nodes share a lock", as
   };
   const play = roundPlayer({ ...bench, program: { ...bench.program, environment } }, signal);
   const [round] = await play([await firstViolation("applies-under-the-lock")]);
-  assert.equal(round?.story.end, "stalled");
+  assert.equal(round?.trace.end, "stalled");
 });
 
 test("a program that is killed has not panicked", async () => {
@@ -213,10 +213,10 @@ test("a process that is stopped keeps its finished rounds, and the cut one is no
   const stop = new AbortController();
   const endless = roundOf(`N5w${"p99999".repeat(100)}`);
   const playing = roundPlayer({ ...bench, folder }, stop.signal)([roundOf("N3w"), endless]);
-  while ((await storiesIn(folder)).length < 2) await setTimeout(10);
+  while ((await readRoundTraces(folder)).length < 2) await setTimeout(10);
   stop.abort();
   assert.deepEqual(
-    (await playing).map(({ story }) => story.end),
+    (await playing).map(({ trace }) => trace.end),
     ["passed"],
   );
 });
@@ -224,9 +224,9 @@ test("a process that is stopped keeps its finished rounds, and the cut one is no
 test("shrinking takes away the faults and commands that the violation does not need", async () => {
   const play = playerWith("skips");
   const [found] = await play([roundOf("N5wS3aP1wS2aHp900S1aS1R31")]);
-  assert(found?.violation === "outOfOrder" && found.story.faults === 6);
+  assert(found?.violation === "outOfOrder" && found.trace.faults === 6);
   const shrunk = (await shrunkRound(found, play, Infinity)) ?? assert.fail("no harm is left");
-  assert.deepEqual([shrunk.violation, shrunk.story.faults], ["outOfOrder", 1]);
+  assert.deepEqual([shrunk.violation, shrunk.trace.faults], ["outOfOrder", 1]);
   assert(shrunk.script.length <= 6, scriptText(shrunk.script));
 });
 
@@ -242,8 +242,8 @@ test("faults that are aimed at a broken rule leave the run as it is until then, 
       script: aimedScript(round, moment, at, scope),
     })),
   );
-  const until = ({ story }: PlayedRound) =>
-    story.lines.filter(({ time, kind }) => time < moment - 1 && kind !== "wait");
+  const until = ({ trace }: PlayedRound) =>
+    trace.lines.filter(({ time, kind }) => time < moment - 1 && kind !== "wait");
   for (const each of aimed) assert.deepEqual(until(each), until(round));
   assert.equal(aimed.at(-1)?.violation, "twoCommands");
 });

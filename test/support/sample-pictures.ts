@@ -390,7 +390,7 @@ function played(): SampleRun {
   let step = steps.next();
   while (step.done !== true) step = steps.next();
   for (const event of step.value.events) run.history.take(event);
-  run.source = { ...playedLogsSource("output.log"), story: step.value.story };
+  run.source = { ...playedLogsSource("output.log"), logSummary: step.value.logSummary };
   return run;
 }
 

@@ -6,11 +6,15 @@ import type { TestContext } from "node:test";
 import type { Action } from "../../src/cluster/index.ts";
 import type { NodeId } from "../../src/raft/index.ts";
 import { History } from "../../src/run/history/index.ts";
-import { openStory, storyIn, StoryKeeper } from "../../src/sources/saved/index.ts";
+import {
+  ClusterHistoryStorage,
+  listClusterHistoryFiles,
+  openClusterHistory,
+} from "../../src/sources/saved/index.ts";
 import { fairWeather, Simulator } from "../../src/sources/simulator/index.ts";
 import type { Report } from "../../src/teaching/report/model.ts";
 import { readSource } from "../../src/teaching/report/node/read-source.ts";
-import { reportOfStory } from "../../src/teaching/report/report-of-story.ts";
+import { reportOfClusterHistory } from "../../src/teaching/report/report-of-cluster-history.ts";
 import { leaderIn, type TraceEvent } from "../../src/trace/index.ts";
 import { inEnglish } from "../../src/views/wording/sentences/index.ts";
 import { WrittenCluster } from "../logs/written-cluster.ts";
@@ -18,7 +22,7 @@ import { WrittenCluster } from "../logs/written-cluster.ts";
 const timing = { electionTimeoutMillis: { min: 1200, max: 4800 }, heartbeatMillis: 600 };
 const weather = { ...fairWeather, delay: { min: 100, max: 300 } };
 
-type Limits = NonNullable<ConstructorParameters<typeof StoryKeeper>[0]["limits"]>;
+type Limits = NonNullable<ConstructorParameters<typeof ClusterHistoryStorage>[0]["limits"]>;
 
 /** A simulated cluster of three nodes that is started again and again, with the folder that a live one would have. */
 export class Sittings {
@@ -28,7 +32,7 @@ export class Sittings {
   readonly #seed: number;
   readonly #limits: Limits;
   readonly #written = new WrittenCluster();
-  #now: { readonly simulator: Simulator; readonly keeper: StoryKeeper } | undefined;
+  #now: { readonly simulator: Simulator; readonly keeper: ClusterHistoryStorage } | undefined;
   #actions = 0;
 
   private constructor(folder: string, seed: number, limits: Limits) {
@@ -48,7 +52,7 @@ export class Sittings {
     return this.runs.at(-1) ?? assert.fail("the cluster was never started");
   }
 
-  get keeper(): StoryKeeper {
+  get keeper(): ClusterHistoryStorage {
     return this.#now?.keeper ?? assert.fail("the cluster does not run");
   }
 
@@ -75,7 +79,7 @@ export class Sittings {
     const about = { members: simulator.members, date: day, run: { kind: "live" } } as const;
     const { folder } = this;
     const failed = (error: unknown) => assert.ifError(error);
-    const keeper = new StoryKeeper({
+    const keeper = new ClusterHistoryStorage({
       cluster: simulator,
       history,
       folder,
@@ -114,12 +118,12 @@ export class Sittings {
     await this.#writeFiles();
   }
 
-  /** The report of the folder, without its pictures, and the story that it tells. */
+  /** The report of the folder, without its pictures, and the cluster history behind it. */
   async report() {
     const source = await readSource(this.folder, null, {});
     assert(source.kind === "source");
-    const story = await openStory(await storyIn(this.folder));
-    const report: Report = reportOfStory(story, source.lab, {
+    const clusterHistory = await openClusterHistory(await listClusterHistoryFiles(this.folder));
+    const report: Report = reportOfClusterHistory(clusterHistory, source.lab, {
       t: inEnglish,
       draw: ({ width }) => ({
         svg: `<svg xmlns="http://www.w3.org/2000/svg"/>`,
@@ -127,7 +131,7 @@ export class Sittings {
         height: 100,
       }),
     });
-    return { source, story, report, text: JSON.stringify(report) };
+    return { source, clusterHistory, report, text: JSON.stringify(report) };
   }
 
   async #writeFiles(): Promise<void> {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { brokenLab } from "./broken-lab.ts";
 
-/** The nodes have no timers, and each step ends before the next begins. So every seed tells the same story. */
+/** The nodes have no timers, and each step ends before the next begins. So every seed gives the same steps. */
 const onlyTest = `package raft
 
 import (

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite, test } from "node:test";
-import { storyIn } from "../../src/sources/saved/index.ts";
+import { listClusterHistoryFiles } from "../../src/sources/saved/index.ts";
 import { defaultTask, markSubmission } from "../../src/teaching/marking/index.ts";
 import { versionNamed } from "../../tools/vscode-server.mjs";
 import { repetition } from "../support/drawn.ts";
@@ -75,15 +75,15 @@ async function labWith(
 /** The list ticks a step at the election. Only with the leader's first commit is there an entry to catch up on. */
 function newestLeaderHasCommitted(workbench: Workbench): Promise<true> {
   return until("a commit of the newest leader", async () => {
-    const text = (await storyTexts(workbench)).join("");
+    const text = (await historyTexts(workbench)).join("");
     return (
       text.lastIndexOf('"kind":"committed"') > text.lastIndexOf('"role":"leader"') || undefined
     );
   });
 }
 
-async function storyTexts({ workspace }: Workbench): Promise<readonly string[]> {
-  const parts = await storyIn(join(workspace, "raft-lab"));
+async function historyTexts({ workspace }: Workbench): Promise<readonly string[]> {
+  const parts = await listClusterHistoryFiles(join(workspace, "raft-lab"));
   return await Promise.all(parts.map(async ({ read }) => Buffer.from(await read()).toString()));
 }
 
@@ -115,7 +115,7 @@ suite(`the lab in several sittings in VS Code ${version}`, () => {
         const isKeptDown = steps.includes("crash") || steps.includes("submit");
         assert.equal(text.includes(`starts again, and ${crashed} stays down`), isKeptDown);
         // VS Code gives an extension only a few seconds to end, so a reload may cut off a run, too.
-        const earlier = (await storyTexts(workbench)).slice(0, -1);
+        const earlier = (await historyTexts(workbench)).slice(0, -1);
         const killed = earlier.filter((part) => !/"text":"(?:stopped|goesOn)"/.test(part)).length;
         context.diagnostic(`${killed} of ${earlier.length} earlier parts were cut off`);
         assert.equal(text.includes("was not kept"), killed > 0);

@@ -72,7 +72,7 @@ function writtenBy({ op, value }: Operation): string | null {
 }
 
 /**
- * Puts the operations that returned first in front, so that the story is told from its beginning.
+ * Puts the operations that returned first in front, so that the explanation starts at the beginning.
  * Failed cas operations come last: they are seldom needed and make the search longest.
  */
 function byUse(one: Operation, other: Operation): number {

@@ -11,7 +11,7 @@ export interface ServiceExplanation extends Pick<FindingParts, "fact" | "cause" 
   readonly waitsForRaft?: true;
   /** True if a call goes on waiting, although its node knows what has become of it. */
   readonly isAbandoned?: boolean;
-  /** The requests whose stories show it. */
+  /** The requests whose histories show it. */
   readonly requests: readonly ServiceRequest[];
   /** The try that has given the wrong answer, or that waits. */
   readonly tried: RequestTry | undefined;

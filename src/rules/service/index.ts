@@ -13,6 +13,6 @@ export type {
   ServiceRequest,
 } from "./history.ts";
 export { servingGroupsText } from "./serving-groups.ts";
-export { hasReturned, requestStoryOf } from "./story.ts";
+export { hasReturned, requestHistoryOf } from "./request-history.ts";
 export { waitingCallIn } from "./waiting-call.ts";
 export { minorityAnswerIn, wrongAnswerIn } from "./wrong-answer.ts";

@@ -1,6 +1,6 @@
 import { answeredTryOf } from "./fate.ts";
 import type { RequestTry, ServiceHistory, ServiceRequest } from "./history.ts";
-import { quotedValue, testTimeText } from "./story.ts";
+import { quotedValue, testTimeText } from "./request-history.ts";
 
 /** The last changes say most. */
 const maxGroups = 4;

@@ -2,7 +2,7 @@ import type { Millis } from "../../raft/index.ts";
 import type { ServiceExplanation } from "./explanation.ts";
 import { appliedTimeOf, committedEntriesOf, entryFateOf, stepDownOf } from "./fate.ts";
 import type { RequestTry, ServiceHistory, ServiceRequest } from "./history.ts";
-import { hasReturned, requestText, serverText, testTimeText } from "./story.ts";
+import { hasReturned, requestText, serverText, testTimeText } from "./request-history.ts";
 
 /** A right service may take this long to notice what has become of its entry. The tester allows a second. */
 const timeoutMillis: Millis = 500;

@@ -15,11 +15,11 @@ import {
   quotedValue,
   serverText,
   testTimeText,
-} from "./story.ts";
+} from "./request-history.ts";
 
 type Part = readonly ServiceRequest[];
 
-/** What the stories add to the contradiction. `wrong` is the request that has got the wrong answer. */
+/** What the histories add to the contradiction. `wrong` is the request that has got the wrong answer. */
 type Insight = Partial<ServiceExplanation> & { readonly wrong: ServiceRequest };
 
 const list = new Intl.ListFormat("en-GB");

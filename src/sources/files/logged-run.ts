@@ -41,7 +41,7 @@ export function* runIn(folder: LabFolder): Generator<void, LoggedRun> {
   return {
     events: trace.events,
     lines: trace.lines,
-    story: trace.story,
+    logSummary: trace.logSummary,
     findings: findings.toSorted((one, other) => one.at.seq - other.at.seq),
   };
 }

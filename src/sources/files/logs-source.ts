@@ -33,7 +33,7 @@ export function logsSource({ name, logs, forms, logFiles }: LogsTask): RunSource
         else await inSteps(folder.setInSteps(log.name, log.text, "labLog"), into, signal);
       }
       const logged = await inSteps(runIn(folder), into, signal);
-      into.describe({ story: logged.story });
+      into.describe({ logSummary: logged.logSummary });
       await takeAll(logged.events, into, signal);
       for (const finding of logged.findings) into.note(finding);
       return logged;

@@ -4,7 +4,7 @@ import {
   viewAfter,
   type ClusterHappening,
   type LogClock,
-  type LogStory,
+  type LogSummary,
   type MessageId,
   type NodeHappening,
   type TraceEvent,
@@ -30,7 +30,7 @@ export interface LoggedTrace {
   readonly events: readonly TraceEvent[];
   /** For each event, by its `seq`, the line that reports it; undefined if no single line does. */
   readonly lines: readonly (NodeStatement | undefined)[];
-  readonly story: LogStory;
+  readonly logSummary: LogSummary;
 }
 
 /** On the timeline there is a pause before and after each cluster. It is this part of the cluster's length. */
@@ -62,7 +62,7 @@ export function* traceOf(
   const told = [...accounts.values()];
   const isGuessed = clusters.some(isGuessedRun);
   const answer = [...answerLines(answerOf(told)), ...(isGuessed ? [guessedPictureText] : [])];
-  return { events, lines, story: { answer, gaps, ends, clocks } };
+  return { events, lines, logSummary: { answer, gaps, ends, clocks } };
 }
 
 const guessedPictureText =

@@ -1,5 +1,5 @@
-// The lab's list, the report and the marks all read the same story: all runs in the cluster's folder (`story/`).
-// No sentence may depend on what a gap in the story hides.
+// The lab's list, the report and the marks all read the same history: all runs in the cluster's folder (`cluster-history/`).
+// No sentence may depend on what a gap in the history hides.
 //
 // A report or an exported page that is opened as a run is only searched as text. The web host imports only
 // `reading/`, `writing/` and `packed/`, which need no Node.
@@ -23,8 +23,8 @@ export { isReportAt, mayHoldRunAt, openRun } from "./node/open-run.ts";
 export { carriedHtml, pageWith, TooLargeForPage, type PageContent } from "./node/pack.ts";
 export { RunKeeper } from "./node/run-keeper.ts";
 export { saveRun } from "./node/save-run.ts";
-export { storyIn } from "./node/story-folder.ts";
-export { StoryKeeper } from "./node/story-keeper.ts";
+export { listClusterHistoryFiles } from "./node/cluster-history-folder.ts";
+export { ClusterHistoryStorage } from "./node/cluster-history-storage.ts";
 export {
   filesOfTasksWithoutRun,
   newestTaskRuns,
@@ -36,13 +36,17 @@ export { CannotUnpack, type CourseTexts } from "./packed/index.ts";
 export { isNamedAsPage } from "./packed/open-file.ts";
 export { openRunIn, type OpenedRun } from "./reading/index.ts";
 export { aboutOf, watchedText, wholeRun, type RunAbout } from "./writing/index.ts";
-export { openStory, type OpenedPart, type OpenedStory } from "./story/open-story.ts";
+export {
+  openClusterHistory,
+  type OpenedClusterHistory,
+  type OpenedPart,
+} from "./cluster-history/open-cluster-history.ts";
 export {
   clusterNamedIn,
   milestonesIn,
   partNamed,
   partsToDrop,
-  storyAmong,
+  selectClusterHistoryFiles,
+  type ClusterHistoryFile,
   type StoredFile,
-  type StoryFile,
-} from "./story/story-files.ts";
+} from "./cluster-history/history-files.ts";

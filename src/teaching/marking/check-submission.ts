@@ -17,7 +17,7 @@ export interface Evidence {
   readonly folder: string;
   readonly run: { readonly file: string; readonly opened: OpenedRun } | null;
   /** The runs that the cluster has kept with its node files, oldest first. */
-  readonly story?: readonly RunInFile[];
+  readonly clusterHistory?: readonly RunInFile[];
   /** In the raftos lab: the runs of the tasks before that of `run`. Each had a new cluster. */
   readonly earlierTasks?: readonly RunInFile[];
   /** Files that are known to be edited. If two logs contradict each other, the reason names such a file. */
@@ -28,19 +28,20 @@ export type CheckedSubmission = Pick<MarkedSubmission, "requirements" | "uncount
 
 /** Compares a submission with what the task asks of a cluster. */
 export function checkSubmission(
-  { lab, folder, run, story = [], earlierTasks = [], edited = [] }: Evidence,
+  { lab, folder, run, clusterHistory = [], earlierTasks = [], edited = [] }: Evidence,
   task: Task,
 ): CheckedSubmission {
   const ofFiles = lab === null ? undefined : foundInFiles(lab, task, edited);
   const saved = run?.opened.kind === "run" ? [{ file: run.file, opened: run.opened }] : [];
-  const [ofStory, ofRun] = [foundInRuns(story, task), foundInRuns(saved, task)];
+  const [ofClusterHistory, ofRun] = [foundInRuns(clusterHistory, task), foundInRuns(saved, task)];
   const ofTasks = earlierTasks.flatMap((each) => foundInRuns([each], task) ?? []);
   const isOfOwnFiles =
     saved.some(({ opened }) => isRunOfOwnNodes(opened)) && lab !== null && !lab.view().isOfRaftLab;
   const requirements = task.requirements.flatMap(({ id, points: most }): MarkedRequirement | [] => {
     if (id === "practice") return [];
     const file = placed(ofFiles?.found[id], folder);
-    const ofCluster = file === undefined ? ofStory?.[id] : together(id, file, ofStory?.[id]);
+    const ofCluster =
+      file === undefined ? ofClusterHistory?.[id] : together(id, file, ofClusterHistory?.[id]);
     const ofSaved = ofTasks.reduce(
       (later, each) => withEarlierTask(id, later, each[id]),
       ofRun?.[id],

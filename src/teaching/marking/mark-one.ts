@@ -179,7 +179,7 @@ async function markCluster(
       const held = page === null ? loose : await filesOfReport(page, budget);
       const read = await readFiles(held, { needsRun, forms, budget });
       problems.push(...read.problems);
-      const hasRuns = read.run !== null || (read.story ?? []).length > 0;
+      const hasRuns = read.run !== null || (read.clusterHistory ?? []).length > 0;
       if (read.lab !== null || hasRuns) candidates.push(candidateOf(read, page, task));
     } catch (error) {
       problems.push(problemText(error));

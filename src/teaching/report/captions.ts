@@ -15,7 +15,7 @@ import { leaderFallText } from "./fall-texts.ts";
 import { namesText } from "./names.ts";
 import { type KnownCommit } from "./parts.ts";
 import { partsOf } from "./reach.ts";
-import type { Election, Story, Succession } from "./story.ts";
+import type { Election, ReportDetails, Succession } from "./report-details.ts";
 
 // Captions for the pictures of a report. Their sentences are made from the events of the run.
 
@@ -156,10 +156,15 @@ export function electionSince(from: Millis, election: Election): Election {
 }
 
 /** Says how one leader replaced another, as far as a picture that begins at `from` shows it. */
-export function successionText(story: Story, told: Succession, from: Millis, words: Words): string {
+export function successionText(
+  details: ReportDetails,
+  told: Succession,
+  from: Millis,
+  words: Words,
+): string {
   const { before, next, fall } = told;
   const name = words.nameOf(before.leader.node);
-  const all = story.elections.filter(({ term }) => term > before.term && term < next.term);
+  const all = details.elections.filter(({ term }) => term > before.term && term < next.term);
   const start = fall ?? all[0]?.candidates[0];
   const isCut = start !== undefined && start.time < from;
   const first = isCut

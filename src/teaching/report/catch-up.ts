@@ -7,7 +7,13 @@ import { logsCaption } from "./captions.ts";
 import type { Block, Section } from "./model.ts";
 import { commitAt, whenText, type KnownCommit, type PartMoment, type ToldPart } from "./parts.ts";
 import { figureOf, paragraph, type Telling } from "./run-sections.ts";
-import { isUnbroken, restartAfter, successionToTell, type Deed, type Story } from "./story.ts";
+import {
+  isUnbroken,
+  restartAfter,
+  successionToTell,
+  type Deed,
+  type ReportDetails,
+} from "./report-details.ts";
 
 /** At most this many events after a restart are searched for the end of the catching up. */
 const timeoutMillis = 20_000;
@@ -18,15 +24,15 @@ const maxSteps = 14;
  * entry, so a node that missed one comes first. Then comes the crashed leader, and then any other node.
  */
 export function catchUpSection(telling: Telling): Section {
-  const { story, words } = telling;
+  const { details, words } = telling;
   const { t, nameOf } = words;
-  const found = story.history.isObserved ? undefined : returnToTell(telling);
+  const found = details.history.isObserved ? undefined : returnToTell(telling);
   if (found === undefined) return stillDownSection(telling);
   const { restart, goal } = found;
   const { node, part } = restart;
   const name = nameOf(node);
   const own = part.history.moment(restart.seq).view.nodes.get(node);
-  const { rows, end } = stepsOf(found, story, words);
+  const { rows, end } = stepsOf(found, details, words);
   const facts = [
     name,
     whenText(restart, t),
@@ -48,7 +54,7 @@ export function catchUpSection(telling: Telling): Section {
       ? t("{0} does not catch up completely in this part of the run.", name)
       : t("{0} catches up in {1}.", name, timeText(end.time - restart.time, 10)),
   ];
-  const seq = allStartedAt(restart, story);
+  const seq = allStartedAt(restart, details);
   const logs = logsCaption(part.history.moment(seq), commitAt({ part, seq }), words);
   const caption = `${t("The logs when {0} restarts.", name)} ${logs}`;
   return {
@@ -62,17 +68,17 @@ export function catchUpSection(telling: Telling): Section {
 }
 
 /** If the node starts with the whole cluster, the moment at which the last node has started. */
-function allStartedAt({ part, seq }: Deed, { starts }: Story): number {
+function allStartedAt({ part, seq }: Deed, { starts }: ReportDetails): number {
   const isLast = (each: Deed) =>
     each.part === part && part.history.moment(each.seq).view.nodes.size >= part.members.length;
   return Math.max(seq, (part.from === 0 ? starts.find(isLast)?.seq : 0) ?? 0);
 }
 
-function stillDownSection({ story, words: { t, nameOf } }: Telling): Section {
-  const fall = successionToTell(story)?.fall;
-  const isDown = fall && !story.history.isObserved && restartAfter(fall, story) === undefined;
+function stillDownSection({ details, words: { t, nameOf } }: Telling): Section {
+  const fall = successionToTell(details)?.fall;
+  const isDown = fall && !details.history.isObserved && restartAfter(fall, details) === undefined;
   // The restart may be in a gap.
-  if (!fall || !isDown || fall.part.gaps < story.gaps) return { heading: "", blocks: [] };
+  if (!fall || !isDown || fall.part.gaps < details.gaps) return { heading: "", blocks: [] };
   const name = nameOf(fall.node);
   return {
     heading: t("{0} stays down", name),
@@ -88,32 +94,33 @@ interface Return {
 }
 
 /** A run may end before the node has caught up. Then it does so in a later run. */
-function returnToTell({ story, words }: Telling): Return | undefined {
-  const fall = successionToTell(story)?.fall;
-  const ofLeader = fall ? restartAfter(fall, story) : undefined;
-  const returns = [...(ofLeader ? [ofLeader] : []), ...story.starts]
+function returnToTell({ details, words }: Telling): Return | undefined {
+  const fall = successionToTell(details)?.fall;
+  const ofLeader = fall ? restartAfter(fall, details) : undefined;
+  const returns = [...(ofLeader ? [ofLeader] : []), ...details.starts]
     .filter((start) => !isNewcomer(start))
     .map((restart) => ({ restart, goal: commitAt({ ...restart, seq: restart.seq - 1 }) }));
   const withSubmitted = returns.find(
-    (found) => lacksSubmitted(found, story) && stepsOf(found, story, words).end !== undefined,
+    (found) => lacksSubmitted(found, details) && stepsOf(found, details, words).end !== undefined,
   );
   if (withSubmitted !== undefined) return withSubmitted;
   let first: Return | undefined;
   for (const found of returns) {
     const { node, part } = found.restart;
-    const last = partsFrom(part, story).at(-1) ?? part;
+    const last = partsFrom(part, details).at(-1) ?? part;
     if (hasCaughtUp(found, found.restart) || node !== (first?.restart.node ?? node)) continue;
-    if (story.parts.length === 1 || hasCaughtUp(found, { part: last, seq: last.to })) return found;
+    if (details.parts.length === 1 || hasCaughtUp(found, { part: last, seq: last.to }))
+      return found;
     first ??= found;
   }
   return first;
 }
 
 /** Whether the node has missed more than the empty entries of new leaders. */
-function lacksSubmitted(found: Return, story: Story): boolean {
+function lacksSubmitted(found: Return, details: ReportDetails): boolean {
   const { restart, goal } = found;
   if (hasCaughtUp(found, restart)) return false;
-  const moment = { part: restart.part, seq: allStartedAt(restart, story) };
+  const moment = { part: restart.part, seq: allStartedAt(restart, details) };
   const { nodes } = restart.part.history.moment(moment.seq).view;
   const own = nodes.get(restart.node);
   const holder = [...nodes.values()].find(({ id }) =>
@@ -131,7 +138,7 @@ function lacksSubmitted(found: Return, story: Story): boolean {
 }
 
 /** A part, and those that go on from it in the same run. */
-function partsFrom(first: ToldPart, { parts }: Story): readonly ToldPart[] {
+function partsFrom(first: ToldPart, { parts }: ReportDetails): readonly ToldPart[] {
   return parts.slice(parts.indexOf(first)).filter((part) => isUnbroken(first, part));
 }
 
@@ -161,11 +168,11 @@ function hasCaughtUp(
 }
 
 /** What the node receives and does, up to the answer by which the leader learns that it has caught up. */
-function stepsOf(found: Return, story: Story, words: Words) {
+function stepsOf(found: Return, details: ReportDetails, words: Words) {
   const { node, seq } = found.restart;
   // The rests between parts are not kept, so they do not count.
   let left = timeoutMillis;
-  const events = partsFrom(found.restart.part, story).flatMap((part) => {
+  const events = partsFrom(found.restart.part, details).flatMap((part) => {
     const from = Math.max(seq, part.from);
     const read = part.history.events(from, Math.min(part.to, from + left));
     left -= read.length;

@@ -1,6 +1,6 @@
 import type { Term } from "../../raft/index.ts";
 import type { Words } from "../../views/wording/sentences/index.ts";
-import type { Fall } from "./story.ts";
+import type { Fall } from "./report-details.ts";
 
 /** Says how a node goes down, as the start of a sentence. */
 export function fallText({ node, isScriptEnd }: Fall, { t, nameOf }: Words): string {

@@ -1,7 +1,7 @@
 import type { LogIndex, NodeId } from "../../raft/index.ts";
 import type { ActionId, TraceEvent } from "../../trace/index.ts";
 import type { ToldPart } from "./parts.ts";
-import type { Story } from "./story.ts";
+import type { ReportDetails } from "./report-details.ts";
 
 /** An entry that a client asked for, and the events that brought it to every node. */
 export interface Write {
@@ -18,7 +18,7 @@ const pieceSize = 1024;
 const timeoutMillis = 20_000;
 
 /** Finds the first entry that a client asked for and that was committed; undefined if there is none. */
-export function firstWrite({ parts }: Story): Write | undefined {
+export function firstWrite({ parts }: ReportDetails): Write | undefined {
   for (const part of parts) {
     const write = firstWriteIn(part);
     if (write !== undefined) return write;

@@ -7,7 +7,7 @@ import type { Words } from "../../views/wording/sentences/index.ts";
 import { moreLinesText } from "./node-output.ts";
 import type { FileComparison, FileRow } from "./model.ts";
 import { listedNames } from "./names.ts";
-import type { Story } from "./story.ts";
+import type { ReportDetails } from "./report-details.ts";
 
 /** The files of nodes that a report shows, in this order. */
 const endings = [".log", ".state_machine", ".storage"] as const;
@@ -57,9 +57,12 @@ export function nameOfNode(stem: string, { names }: FolderView): string {
   return names.get(address) ?? address;
 }
 
-/** Makes the files that our nodes would write, from the state of each node at the end of the story. */
-export function filesOfRun(story: Story, members: readonly Member[]): readonly StoredNodeFiles[] {
-  const { history, to, applied, installed } = story;
+/** Makes the files that our nodes would write, from the state of each node at the end of the last run. */
+export function filesOfRun(
+  details: ReportDetails,
+  members: readonly Member[],
+): readonly StoredNodeFiles[] {
+  const { history, to, applied, installed } = details;
   const moment = history.moment(to);
   const addresses = new Map(members.map(({ id, address }) => [id, address]));
   return members.flatMap(({ id, name, address }) => {

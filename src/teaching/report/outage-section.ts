@@ -5,18 +5,18 @@ import type { Section } from "./model.ts";
 import { namesText } from "./names.ts";
 import { orderOf, whenText, type PartMoment } from "./parts.ts";
 import { clusterFigure, paragraph, type Telling } from "./run-sections.ts";
-import { isUnbroken, type Story } from "./story.ts";
+import { isUnbroken, type ReportDetails } from "./report-details.ts";
 
 /** Shows that too few nodes elect nobody (§5.2), and how the cluster got a leader again. */
 export function outageSection(telling: Telling): Section {
-  const { story, words } = telling;
+  const { details, words } = telling;
   const { t, nameOf } = words;
   const heading = t("No majority, no leader");
-  const histories = story.test === undefined ? story.parts.map(({ history }) => history) : [];
+  const histories = details.test === undefined ? details.parts.map(({ history }) => history) : [];
   const outage = outageIn(histories);
   if (outage === undefined) return { heading, blocks: [] };
   const { node, attempts, recovery } = outage;
-  const last = inStory(outage.lastAttempt, story);
+  const last = toPartMoment(outage.lastAttempt, details);
   const { nodes } = last.part.history.moment(last.seq).view;
   const running = [...nodes.values()].flatMap(({ id, life }) =>
     life.kind === "running" ? id : [],
@@ -36,7 +36,7 @@ export function outageSection(telling: Telling): Section {
       ? t("The report shows no leader after that.")
       : t(
           "After a restart, a majority is running again. At {0}, {1} is the leader of term {2}.",
-          timeOf(inStory(recovery, story), telling),
+          timeOf(toPartMoment(recovery, details), telling),
           nameOf(recovery.leader),
           recovery.term,
         );
@@ -61,9 +61,9 @@ function withOwnVote(node: NodeId, { part, seq }: PartMoment): PartMoment {
 const eventsToSave = 32;
 
 /** The latest crash before a moment, unless it was in another run or a gap may hide a later one. */
-function crashTexts(moment: PartMoment, { story, words }: Telling): string[] {
+function crashTexts(moment: PartMoment, { details, words }: Telling): string[] {
   const { t, nameOf } = words;
-  const fall = story.falls.findLast((each) => orderOf(each) < orderOf(moment));
+  const fall = details.falls.findLast((each) => orderOf(each) < orderOf(moment));
   if (fall === undefined || !isUnbroken(fall.part, moment.part)) {
     return [t("Too many nodes have crashed.")];
   }
@@ -79,7 +79,7 @@ function timeOf({ part, seq }: PartMoment, { words }: Telling): string {
   return whenText({ part, time: part.history.timeAt(seq) }, words.t);
 }
 
-function inStory({ history, seq }: HistoryMoment, { parts }: Story): PartMoment {
+function toPartMoment({ history, seq }: HistoryMoment, { parts }: ReportDetails): PartMoment {
   const part = parts.find((each) => each.history === history);
   invariant(part !== undefined, "an outage is part of the history in which it was found");
   return { part, seq };

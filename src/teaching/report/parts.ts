@@ -27,11 +27,11 @@ export interface ToldPart extends RunPart {
   readonly committedBefore: LogIndex;
   /** The term of that entry, if a log still had it. */
   readonly committedTerm: Term | undefined;
-  /** True if the story has several runs, so that a time must name its run. */
+  /** True if the report covers several runs, so that a time must name its run. */
   readonly namesRun: boolean;
 }
 
-/** A moment of a story. */
+/** A moment in one of the reported parts. */
 export interface PartMoment {
   readonly part: ToldPart;
   readonly seq: number;
@@ -103,7 +103,7 @@ export interface KnownCommit {
   readonly known: KnownCommits;
 }
 
-/** The nodes of a cluster that was started again know no commit until they have a leader. The story does. */
+/** The nodes of a cluster that was started again know no commit until they have a leader. The earlier parts show it. */
 export function commitAt({ part, seq }: PartMoment): KnownCommit {
   const { history, committedBefore, gaps } = part;
   const own = clusterCommit(history.moment(seq));

@@ -7,7 +7,7 @@ import { bareTimeText, roleText } from "../../views/wording/index.ts";
 import { outputExcerptOf, inColumns, isImportant, type ReportOutputLine } from "./node-output.ts";
 import type { OutputExcerpt, ExcerptLine, OutputColumns } from "./model.ts";
 import { orderOf, type PartMoment, type ToldPart } from "./parts.ts";
-import type { Story } from "./story.ts";
+import type { ReportDetails } from "./report-details.ts";
 import { withoutPaths } from "./without-paths.ts";
 
 /** One excerpt from the node output has at most this many lines. */
@@ -34,7 +34,7 @@ interface LineAtMoment {
   readonly line: ReportOutputLine;
 }
 
-/** The output of all nodes of a story. The report shows excerpts from it. */
+/** The output of all nodes in the reported runs. The report shows excerpts from it. */
 export class QuotedOutput {
   /** True if raftos has printed its harmless error. Those lines are never quoted. */
   readonly hasHarmlessErrors: boolean;
@@ -43,7 +43,7 @@ export class QuotedOutput {
   readonly #shown = new Set<string>();
 
   /** With `hasOwnLines`, only what the nodes have printed is quoted. Our lines look like those of the lab's scripts. */
-  constructor({ parts }: Story, words: Words, hasOwnLines = false) {
+  constructor({ parts }: ReportDetails, words: Words, hasOwnLines = false) {
     this.#words = words;
     const all = parts.flatMap((part) => linesOf(part, words, hasOwnLines));
     this.#lines = hasOwnLines
@@ -128,7 +128,7 @@ function linesOf(part: ToldPart, words: Words, hasOwnLines: boolean): readonly L
 }
 
 /** The events about the clients of a student's nodes, if they are too many to show. */
-function crowdIn(history: Story["history"]): ReadonlySet<number> {
+function crowdIn(history: ReportDetails["history"]): ReadonlySet<number> {
   const crowd = new Set<number>();
   if (!history.isObserved) return crowd;
   const piece = 1024;

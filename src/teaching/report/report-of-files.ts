@@ -6,7 +6,7 @@ import { messageOf } from "../../sources/files/node/index.ts";
 import type { Words } from "../../views/wording/sentences/index.ts";
 import { logsCaption } from "./captions.ts";
 import { leadersInLogs, leadersTable, outputIn } from "./file-output.ts";
-import { historyOf } from "./file-story.ts";
+import { historyOf } from "./history-from-logs.ts";
 import type { Block, Report, Section, Table } from "./model.ts";
 import { filesIn, nameOfNode as nameOf } from "./node-files.ts";
 import { Figures } from "./pictures.ts";

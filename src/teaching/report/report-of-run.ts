@@ -25,7 +25,7 @@ import {
   type Telling,
 } from "./run-sections.ts";
 import { scriptSections } from "./script-sections.ts";
-import { storyOf, type Story } from "./story.ts";
+import { collectReportDetails, type ReportDetails } from "./report-details.ts";
 import { summaryOf } from "./summary.ts";
 import { findingsBlocks } from "./tables.ts";
 import { toldByTask, type ToldRun } from "./tasks.ts";
@@ -99,18 +99,18 @@ export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
 /** `drawn` counts the figures of the whole report. */
 function toldRun(run: RunToReport, { t, draw }: ReportOptions, drawn: { count: number }): ToldRun {
   const { history, members: first, about, kept } = run;
-  const story = storyOf(partsToTell(run), kept?.lacksEnd ?? false);
-  const words = { t, nameOf: namesIn(story) };
-  const members = history.membersAt(story.to, first);
+  const details = collectReportDetails(partsToTell(run), kept?.lacksEnd ?? false);
+  const words = { t, nameOf: namesIn(details) };
+  const members = history.membersAt(details.to, first);
   const isOfScripts = about?.run?.kind === "ownNodes" && about.run.wire === "raftos";
   const figures = new Figures(
     { history, members: first, words, draw, about: isOfScripts ? about.run : null },
     drawn,
   );
-  const nodeOutputs = new QuotedOutput(story, words, isOfScripts);
-  const telling: Telling = { story, members, nodeOutputs, figures, words };
+  const nodeOutputs = new QuotedOutput(details, words, isOfScripts);
+  const telling: Telling = { details, members, nodeOutputs, figures, words };
   const onDisk = run.files === null ? [] : filesIn(run.files);
-  const files = onDisk.length > 0 || history.isObserved ? onDisk : filesOfRun(story, members);
+  const files = onDisk.length > 0 || history.isObserved ? onDisk : filesOfRun(details, members);
   const sections = [
     clusterSection(telling, about?.run ?? null, kept !== undefined),
     firstElectionSection(telling),
@@ -124,17 +124,17 @@ function toldRun(run: RunToReport, { t, draw }: ReportOptions, drawn: { count: n
     historySection(telling),
     entriesSection(telling),
     filesSection(files, words),
-    { heading: t("The rules of Raft"), blocks: findingsBlocks(story, run.verdicts, words) },
+    { heading: t("The rules of Raft"), blocks: findingsBlocks(details, run.verdicts, words) },
     ...(run.contradictions ?? []),
   ];
   return {
     sections,
-    summary: summaryOf(story, about?.run ?? null, run.missing ?? [], words),
+    summary: summaryOf(details, about?.run ?? null, run.missing ?? [], words),
     leftOut: leftOutTexts(run, telling),
   };
 }
 
-function namesIn({ parts }: Story): Words["nameOf"] {
+function namesIn({ parts }: ReportDetails): Words["nameOf"] {
   const newcomer = (node: NodeId) =>
     parts.flatMap(({ history }) => history.newcomer(node) ?? [])[0];
   return namesOf(
@@ -153,8 +153,8 @@ function partsToTell({ history, members, about, kept }: RunToReport): readonly R
 
 const maxGaps = 6;
 
-/** Says where the story has gaps. */
-function gapTexts({ parts, last, gaps }: Story, t: Words["t"]): readonly string[] {
+/** Says where the history has gaps. */
+function gapTexts({ parts, last, gaps }: ReportDetails, t: Words["t"]): readonly string[] {
   const when = (part: ToldPart, seq: number) => {
     return whenText({ part, time: part.history.timeAt(seq) }, t);
   };
@@ -189,7 +189,7 @@ function gapTexts({ parts, last, gaps }: Story, t: Words["t"]): readonly string[
 /** Says what the run contains that the report does not show, and where to find it. */
 function leftOutTexts(
   { about, problem, missing = [], contradictions = [] }: RunToReport,
-  { story, nodeOutputs, words }: Telling,
+  { details, nodeOutputs, words }: Telling,
 ): readonly string[] {
   const { t } = words;
   const { shown, all } = nodeOutputs.counts;
@@ -197,13 +197,18 @@ function leftOutTexts(
   if (problem !== null) texts.push(problem);
   texts.push(...missing);
   if (about?.run?.kind === "ownNodes" && contradictions.length === 0) texts.push(unseenText(t));
-  const { start } = story.history;
-  texts.push(...gapTexts(story, t));
-  if (story.gaps === 0 && story.parts.length === 1 && start.seq > 0 && story.from === start.seq) {
+  const { start } = details.history;
+  texts.push(...gapTexts(details, t));
+  if (
+    details.gaps === 0 &&
+    details.parts.length === 1 &&
+    start.seq > 0 &&
+    details.from === start.seq
+  ) {
     const time = timeText(start.time, 10);
     texts.push(t("The report begins at {0}. It does not show the earlier part of the run.", time));
   }
-  const { length } = story.history.timeline.chapters;
+  const { length } = details.history.timeline.chapters;
   if (length > 1)
     texts.push(t("The recording contains {0} tests. This report is about one of them.", length));
   if (nodeOutputs.hasHarmlessErrors) {

@@ -29,18 +29,18 @@ import {
   wonElections,
   type Deed,
   type Incident,
-  type Story,
+  type ReportDetails,
   type Succession,
   type Won,
-} from "./story.ts";
+} from "./report-details.ts";
 import { electionsTable, entriesTable, membersTable, withRuns } from "./tables.ts";
 import type { QuotedOutput } from "./quoted-output.ts";
 import { withoutPaths } from "./without-paths.ts";
 
 /** The data from which the sections of a run's report are made. */
 export interface Telling {
-  readonly story: Story;
-  /** The members of the cluster at the end of the story. */
+  readonly details: ReportDetails;
+  /** The members of the cluster at the end of the history. */
   readonly members: readonly Member[];
   readonly nodeOutputs: QuotedOutput;
   readonly figures: Figures;
@@ -54,13 +54,13 @@ export interface Telling {
 const maxSpanMillis = 18_000;
 
 export function clusterSection(
-  { story, members, words }: Telling,
+  { details, members, words }: Telling,
   run: TraceAbout["run"],
   isKept: boolean,
 ): Section {
   const { t } = words;
-  const { timing } = story.history.moment(story.to);
-  const texts = [sourceText(run, story, words)];
+  const { timing } = details.history.moment(details.to);
+  const texts = [sourceText(run, details, words)];
   if (timing !== null) {
     const { electionTimeoutMillis: timeout, heartbeatMillis } = timing;
     texts.push(
@@ -72,21 +72,21 @@ export function clusterSection(
       ),
     );
   }
-  const { history, from, to } = story;
+  const { history, from, to } = details;
   const lasted = history.timeAt(to) - history.timeAt(from + 1);
-  // A kept story ends with the last work, and not with the run.
+  // A saved history ends with the last work, and not with the run.
   if (!isKept) texts.push(t("The run lasts {0}.", timeText(lasted, 100)));
-  if (story.last.namesRun) {
+  if (details.last.namesRun) {
     texts.push(t("Each start of the cluster begins a new run, whose time counts from 0."));
   }
   const blocks: readonly Block[] = [
     { kind: "paragraph", text: texts.filter((text) => text !== "").join(" ") },
-    membersTable(story, members, words),
+    membersTable(details, members, words),
   ];
   return { heading: t("The cluster"), blocks };
 }
 
-function sourceText(run: TraceAbout["run"], { test }: Story, { t }: Words): string {
+function sourceText(run: TraceAbout["run"], { test }: ReportDetails, { t }: Words): string {
   if (run?.kind === "ownNodes" && run.wire === "raftos") {
     return t(
       "The nodes are the scripts of “{0}”, with the library raftos. Raft Lab inferred their roles, terms and logs from their messages. The lines of node output are the scripts' own; Raft Lab added the time, the term and the role.",
@@ -131,7 +131,7 @@ export function clusterFigure(telling: Telling, { part, seq }: PartMoment): Figu
   return figureOf(telling, part, { kind: "cluster", seq, caption });
 }
 
-/** The messages of an election from `start` on, if the story has them, and the cluster after it. */
+/** The messages of an election from `start` on, if the history has them, and the cluster after it. */
 function electionFigures(
   telling: Telling,
   won: Won,
@@ -150,13 +150,13 @@ function electionFigures(
 }
 
 export function firstElectionSection(telling: Telling): Section {
-  const { story, words } = telling;
+  const { details, words } = telling;
   const { t } = words;
   const heading = t("The first election");
-  const [first] = wonElections(story);
+  const [first] = wonElections(details);
   if (first === undefined) {
     const text =
-      story.gaps === 0
+      details.gaps === 0
         ? t("No leader was elected in this run.")
         : t("No leader is elected in the part of the cluster's history that was kept.");
     return { heading, blocks: [paragraph(text)] };
@@ -164,7 +164,7 @@ export function firstElectionSection(telling: Telling): Section {
   const figures = electionFigures(telling, first);
   if (isFirstElection(first)) return { heading, blocks: figures };
   const text =
-    leadsAlready(first) && story.parts.length === 1
+    leadsAlready(first) && details.parts.length === 1
       ? t("The beginning of the run was not kept, so the first election is missing.")
       : t(
           "An earlier part of the cluster's history is missing, and it may have had other leaders.",
@@ -177,15 +177,15 @@ export function firstElectionSection(telling: Telling): Section {
  * elected.
  */
 export function successionSection(telling: Telling): Section {
-  const { story, words } = telling;
+  const { details, words } = telling;
   const { t, nameOf } = words;
-  const told = successionToTell(story);
+  const told = successionToTell(details);
   if (told === undefined) return withoutSuccession(telling);
   if (told.across !== "nothing") return interruptedSuccession(telling, told);
   const { before, next, fall } = told;
   const [name, heir] = [nameOf(before.leader.node), nameOf(next.leader.node)];
   const start =
-    fall ?? story.elections.find(({ term }) => term > before.term)?.candidates[0] ?? next.leader;
+    fall ?? details.elections.find(({ term }) => term > before.term)?.candidates[0] ?? next.leader;
   const took = timeText(next.leader.time - start.time, 10);
   const terms = next.term - before.term;
   const heading =
@@ -214,7 +214,7 @@ export function successionSection(telling: Telling): Section {
       paragraph([first, ...(fall === null ? [] : [second]), lost].join(" ").trim()),
       ...(reasons.length === 0 ? [] : [{ kind: "list", items: reasons } as const]),
       ...electionFigures(telling, next, start, ({ from }) =>
-        successionText(story, told, from, words),
+        successionText(details, told, from, words),
       ),
     ],
   };
@@ -250,15 +250,15 @@ function interruptedSuccession(
 }
 
 function withoutSuccession(telling: Telling): Section {
-  const { story, words } = telling;
+  const { details, words } = telling;
   const { t, nameOf } = words;
-  const fall = fallWithoutHeir(story);
-  const last = wonElections(story).at(-1);
+  const fall = fallWithoutHeir(details);
+  const last = wonElections(details).at(-1);
   if (fall === undefined) {
     const text =
-      story.gaps > 0
+      details.gaps > 0
         ? t("The part of the cluster's history that was kept shows no other leader.")
-        : story.last.namesRun
+        : details.last.namesRun
           ? t("No other leader is elected after that.")
           : t("The leader does not change for the rest of the run.");
     return { heading: t("After the election"), blocks: last ? [paragraph(text)] : [] };
@@ -268,11 +268,11 @@ function withoutSuccession(telling: Telling): Section {
     fall.isScriptEnd
       ? t("The leader, {0}, finishes its script at {1}.", name, when)
       : t("The leader, {0}, crashes at {1}.", name, when),
-    last?.gaps === story.gaps
+    last?.gaps === details.gaps
       ? t("No new leader is elected after that.")
       : t("A part of what happens next is missing."),
   ];
-  const part = story.parts.findLast(({ run }) => run === fall.part.run) ?? fall.part;
+  const part = details.parts.findLast(({ run }) => run === fall.part.run) ?? fall.part;
   return {
     heading: fallHeading(fall, words),
     blocks: [paragraph(texts.join(" ")), clusterFigure(telling, { part, seq: part.to })],
@@ -280,21 +280,21 @@ function withoutSuccession(telling: Telling): Section {
 }
 
 /**
- * Shows each node's output before and after the crash of the leader. If the story lacks that crash, the files on
+ * Shows each node's output before and after the crash of the leader. If the history lacks that crash, the files on
  * disk may have it.
  */
 export function outputSection(
-  { story, members, nodeOutputs, words }: Telling,
+  { details, members, nodeOutputs, words }: Telling,
   files: FolderView | null,
 ): Section {
   const { t, nameOf } = words;
-  const { to, parts } = story;
+  const { to, parts } = details;
   const heading = t("Node output");
   const nodes = [
-    ...new Set([...members.map(({ id }) => id), ...story.history.moment(to).view.nodes.keys()]),
+    ...new Set([...members.map(({ id }) => id), ...details.history.moment(to).view.nodes.keys()]),
   ].map(nameOf);
-  const told = successionToTell(story);
-  const fall = told?.fall ?? fallWithoutHeir(story);
+  const told = successionToTell(details);
+  const fall = told?.fall ?? fallWithoutHeir(details);
   const ofRun = (part: ToldPart) =>
     nodeOutputs.columns(nodes, part.run, inRunText(part, t("The output of each node"), t));
   if (fall !== undefined) {
@@ -312,25 +312,25 @@ export function outputSection(
     ];
     return { heading, blocks };
   }
-  if (files !== null && !story.history.isObserved && showsCrash(files, words)) {
+  if (files !== null && !details.history.isObserved && showsCrash(files, words)) {
     const text =
-      parts.length === 1 && story.gaps === story.last.gaps
+      parts.length === 1 && details.gaps === details.last.gaps
         ? t("This output comes from the node files, which go further back than the run.")
         : t("This output comes from the node files, which show more than the runs that were kept.");
     return { heading, blocks: [paragraph(text), ...outputIn(files, words)] };
   }
-  const [first = story.last] = parts;
+  const [first = details.last] = parts;
   return {
     heading,
-    blocks: [...ofRun(first), ...(first.run === story.last.run ? [] : ofRun(story.last))],
+    blocks: [...ofRun(first), ...(first.run === details.last.run ? [] : ofRun(details.last))],
   };
 }
 
 const maxReasons = 6;
 
 /** Explains why nodes became candidates between two leaders, and why the new leader won. */
-function whyTexts({ story, words }: Telling, from: Deed, to: Deed): readonly string[] {
-  const deeds = story.elections
+function whyTexts({ details, words }: Telling, from: Deed, to: Deed): readonly string[] {
+  const deeds = details.elections
     .flatMap(({ candidates, leader }) => [...candidates, ...(leader === null ? [] : [leader])])
     .filter((deed) => orderOf(deed) > orderOf(from) && orderOf(deed) <= orderOf(to))
     .toSorted((one, other) => orderOf(one) - orderOf(other));
@@ -347,22 +347,22 @@ const maxIncidents = 16;
 
 /** Lists the elections, the crashes and restarts of nodes, and the changes of the network. */
 export function historySection(telling: Telling): Section {
-  const { story, words } = telling;
+  const { details, words } = telling;
   const { t } = words;
-  const { parted } = story;
-  const groups = inGroups(story.incidents);
+  const { parted } = details;
+  const groups = inGroups(details.incidents);
   const shown = groups.slice(0, maxIncidents);
   const rows = shown.map((group) => [timeText(group[0].event.time, 10), groupText(group, words)]);
   const parts = shown.map(([{ part }]) => part);
   const columns = [{ title: t("Time"), looks: "number" }, { title: t("What happens") }] as const;
-  const caption = story.falls.some(({ isScriptEnd }) => isScriptEnd)
+  const caption = details.falls.some(({ isScriptEnd }) => isScriptEnd)
     ? t("Stops, restarts and network changes")
     : t("Crashes, restarts and network changes");
   const left = groups.length - rows.length;
   return {
     heading: t("Elections and faults"),
     blocks: [
-      ...electionsTable(story, words),
+      ...electionsTable(details, words),
       ...(rows.length === 0
         ? []
         : [withRuns({ kind: "table", caption, columns, rows }, parts, words)]),
@@ -401,18 +401,18 @@ function inGroups(incidents: readonly Incident[]): readonly Group[] {
 }
 
 export function entriesSection(telling: Telling): Section {
-  const { story, nodeOutputs, words } = telling;
+  const { details, nodeOutputs, words } = telling;
   const { t } = words;
-  const { history, to, last } = story;
+  const { history, to, last } = details;
   const commit = commitAt({ part: last, seq: to });
   const caption = logsCaption(history.moment(to), commit, words);
-  const write = firstWrite(story);
+  const write = firstWrite(details);
   const about = write && inRunText(write.part, t("Node output about entry {0}", write.index), t);
   return {
     heading: t("The entries"),
     blocks: [
       figureOf(telling, last, { kind: "logs", seq: to, caption }),
-      ...entriesTable(story, commit, words),
+      ...entriesTable(details, commit, words),
       ...(write && about ? nodeOutputs.of(write.part, write.events, about) : []),
     ],
   };

@@ -12,41 +12,41 @@ import {
   leadsAlready,
   successionToTell,
   wonElections,
-  type Story,
-} from "./story.ts";
+  type ReportDetails,
+} from "./report-details.ts";
 
 /** A summary of the run, for teachers who read many reports. `missing` says what was not checked. */
 export function summaryOf(
-  story: Story,
+  details: ReportDetails,
   about: About | null,
   missing: readonly string[],
   words: Words,
 ): string {
   return [
-    ...leaderTexts(story, words),
-    ...entryTexts(story, words),
-    ...ruleTexts(story, hasRaftosViolation(about, story.history.findings), words),
-    ...(story.gaps > 0 ? [words.t("A part of the cluster's history is missing.")] : []),
+    ...leaderTexts(details, words),
+    ...entryTexts(details, words),
+    ...ruleTexts(details, hasRaftosViolation(about, details.history.findings), words),
+    ...(details.gaps > 0 ? [words.t("A part of the cluster's history is missing.")] : []),
     ...(missing.every((each) => each === raftosExcuse)
       ? []
       : [words.t("Not everything could be checked.")]),
   ].join(" ");
 }
 
-function leaderTexts(story: Story, words: Words): readonly string[] {
+function leaderTexts(details: ReportDetails, words: Words): readonly string[] {
   const { t, nameOf } = words;
-  const won = wonElections(story);
+  const won = wonElections(details);
   const [first] = won;
-  if (first === undefined) return story.gaps === 0 ? [t("No leader is elected.")] : [];
+  if (first === undefined) return details.gaps === 0 ? [t("No leader is elected.")] : [];
   const name = nameOf(first.leader.node);
   const texts = [
     isFirstElection(first)
       ? t("{0} wins the first election.", name)
-      : leadsAlready(first) && story.parts.length === 1
+      : leadsAlready(first) && details.parts.length === 1
         ? t("{0} is the leader when the run begins.", name)
         : t("{0} is the leader of term {1}.", name, first.term),
   ];
-  const told = successionToTell(story);
+  const told = successionToTell(details);
   if (told?.fall === null || told === undefined) return texts;
   const { before, next, fall } = told;
   const took = timeText(next.leader.time - fall.time, 10);
@@ -66,7 +66,7 @@ function leaderTexts(story: Story, words: Words): readonly string[] {
 }
 
 /** Counts in a log that surely has the committed entries. Null if there is no such log, or it cannot be counted. */
-function submittedUpTo(index: LogIndex, { history, last, to }: Story): number | null {
+function submittedUpTo(index: LogIndex, { history, last, to }: ReportDetails): number | null {
   const nodes = [...history.moment(to).view.nodes.values()];
   // After a start of the cluster, no node knows yet what is committed.
   const witness =
@@ -75,14 +75,14 @@ function submittedUpTo(index: LogIndex, { history, last, to }: Story): number | 
   return witness === undefined ? null : submittedCount(witness.log, index);
 }
 
-function entryTexts(story: Story, { t }: Words): readonly string[] {
-  const { last, to, gaps } = story;
+function entryTexts(details: ReportDetails, { t }: Words): readonly string[] {
+  const { last, to, gaps } = details;
   const { index, known } = commitAt({ part: last, seq: to });
   if (known === "notAtAll") return [];
   if (known === "partly" || gaps > last.gaps) {
     return index === 0 ? [] : [t("Entries are committed at least up to index {0}.", index)];
   }
-  const count = submittedUpTo(index, story);
+  const count = submittedUpTo(index, details);
   if (count === null) return [t("Entries up to index {0} are committed.", index)];
   if (count === 0) return [t("No submitted entry is committed.")];
   return [
@@ -92,8 +92,8 @@ function entryTexts(story: Story, { t }: Words): readonly string[] {
   ];
 }
 
-function ruleTexts(story: Story, isOfRaftos: boolean, { t }: Words): readonly string[] {
-  const found = findingsOf(story).map(({ finding }) => finding);
+function ruleTexts(details: ReportDetails, isOfRaftos: boolean, { t }: Words): readonly string[] {
+  const found = findingsOf(details).map(({ finding }) => finding);
   if (found.length === 0) return [t("Raft Lab found no broken rule.")];
   const proved = found.filter(({ certainty }) => certainty === "proved");
   if (isOfRaftos) {

@@ -7,16 +7,20 @@ import { roleText, timeText } from "../../views/wording/index.ts";
 import type { Block, Table } from "./model.ts";
 import { namesText } from "./names.ts";
 import { orderOf, runCell, whenText, type KnownCommit, type ToldPart } from "./parts.ts";
-import { findingsOf, type Election, type Story } from "./story.ts";
+import { findingsOf, type Election, type ReportDetails } from "./report-details.ts";
 
 /** A table has at most this many rows. A sentence below it names what is left out. */
 const maxRows = 24;
 const maxMembers = 25;
 
 /** The members of the cluster, with the role and the term of each at the end of the run. */
-export function membersTable(story: Story, members: readonly Member[], words: Words): Table {
+export function membersTable(
+  details: ReportDetails,
+  members: readonly Member[],
+  words: Words,
+): Table {
   const { t } = words;
-  const { view } = story.history.moment(story.to);
+  const { view } = details.history.moment(details.to);
   const rows = members.slice(0, maxMembers).map(({ id, name, address }) => {
     const node = view.nodes.get(id);
     const isUp = node?.life.kind === "running";
@@ -49,7 +53,10 @@ export function membersTable(story: Story, members: readonly Member[], words: Wo
 }
 
 /** One row for each election, in order of time. */
-export function electionsTable({ elections, attempts }: Story, words: Words): readonly Block[] {
+export function electionsTable(
+  { elections, attempts }: ReportDetails,
+  words: Words,
+): readonly Block[] {
   const { t } = words;
   const held = [
     ...elections.map((each) => ({ ...each, without: t("none") })),
@@ -93,7 +100,7 @@ export function electionsTable({ elections, attempts }: Story, words: Words): re
   return [table, { kind: "paragraph", text }];
 }
 
-/** Adds a first column with the run of each row, if the story has several runs. */
+/** Adds a first column with the run of each row, if the report covers several runs. */
 export function withRuns(
   table: Table,
   parts: readonly (ToldPart | undefined)[],
@@ -137,22 +144,22 @@ function electionRow(
 
 /** For each entry: the leader that wrote it, the time of its commit, and the number of nodes that hold it. */
 export function entriesTable(
-  story: Pick<Story, "history" | "to" | "elections" | "parts">,
+  details: Pick<ReportDetails, "history" | "to" | "elections" | "parts">,
   { index: commit, known }: KnownCommit,
   words: Words,
 ): readonly Block[] {
   const { t } = words;
-  const { history, to } = story;
+  const { history, to } = details;
   const moment = history.moment(to);
   const nodes = [...moment.view.nodes.values()];
   const first = Math.min(...nodes.map(({ log }) => log.start)) + 1;
   const last = Math.max(0, ...nodes.map(({ log }) => lastIndex(log)));
   if (last < first) return [];
-  const leaders = new Map(story.elections.map(({ term, leader }) => [term, leader?.node]));
+  const leaders = new Map(details.elections.map(({ term, leader }) => [term, leader?.node]));
   const { shown, hidden } = indicesToTell(first, last);
   const committed = (index: LogIndex, term: Term): string => {
     if (index > commit) return known === "wholly" ? t("no") : "";
-    return commitTime(index, term, story.parts, words) ?? t("yes");
+    return commitTime(index, term, details.parts, words) ?? t("yes");
   };
   const rows = shown.flatMap((index) => {
     const { entry, copies } = history.standingOf(index, moment);
@@ -245,12 +252,12 @@ const maxFindings = 12;
 
 /** Lists the rules that the run breaks, and why each of them matters. */
 export function findingsBlocks(
-  story: Story,
+  details: ReportDetails,
   verdicts: ReadonlyMap<string, RuleVerdict>,
   words: Words,
 ): readonly Block[] {
   const { t } = words;
-  const inTest = findingsOf(story);
+  const inTest = findingsOf(details);
   const checked = [...verdicts.values()];
   const holding = checked.filter(({ kind }) => kind === "holds").length;
   const unknown = checked.filter(({ kind }) => kind === "notJudged").length;
@@ -258,7 +265,7 @@ export function findingsBlocks(
     inTest.length === 0
       ? holding === 0
         ? t("Raft Lab found no broken rule.")
-        : story.gaps > 0
+        : details.gaps > 0
           ? t(
               "Raft Lab checked {0} rules after every event that was kept, and found none broken.",
               holding,

@@ -54,11 +54,11 @@ export function symptomTexts({ service }: Diagnosis, t: Translate): readonly str
 /** The requests that show a failure of a service, each with its tries below it, and what was checked. */
 export function serviceTexts({ service }: Diagnosis): readonly string[] {
   const { requests = [], notes = [] } = service ?? {};
-  const stories = requests.flatMap(({ text, steps }) => [
+  const histories = requests.flatMap(({ text, steps }) => [
     text,
     ...steps.map((step) => `- ${step.text}`),
   ]);
-  return [...stories, ...notes];
+  return [...histories, ...notes];
 }
 
 export function serviceHeading({ service }: Diagnosis, t: Translate): string {

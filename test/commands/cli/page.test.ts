@@ -35,9 +35,16 @@ async function runIn(path: string) {
   const opened = await openRun(path);
   assert(opened.kind === "run", opened.problem?.text);
   const { history, run, bookmarks } = opened;
-  const { diagnoses, story, about } = run.description;
+  const { diagnoses, logSummary, about } = run.description;
   const findings = history.findings.map(({ text }) => text);
-  return { events: history.events(0, history.count), findings, bookmarks, diagnoses, story, about };
+  return {
+    events: history.events(0, history.count),
+    findings,
+    bookmarks,
+    diagnoses,
+    story: logSummary,
+    about,
+  };
 }
 
 test("without a run, the page is the plain one, and replaces a file only with --force", async () => {

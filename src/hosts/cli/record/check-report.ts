@@ -131,7 +131,7 @@ function bugLines(bug: FormattedBug) {
     ...(place === null || bug.isMarked
       ? []
       : [code === "" ? place.text : `${place.text}: ${code}`]),
-    ...(calls?.stories ?? []).flatMap(({ text, steps }) => [
+    ...(calls?.histories ?? []).flatMap(({ text, steps }) => [
       text,
       ...steps.map((step) => `- ${step.text}`),
     ]),

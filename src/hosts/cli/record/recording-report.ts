@@ -95,17 +95,17 @@ function isCause({ test, check, places }: Listed, diagnoses: readonly Diagnosis[
 function diagnosisLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly string[] {
   const { test, harm, cause, earlier } = diagnosis;
   if (harm === undefined) return explanationLines(diagnosis, isOnlyRule);
-  const story = counterexampleLines(formatCounterexample(harm, inEnglish)).map((line) =>
+  const steps = counterexampleLines(formatCounterexample(harm, inEnglish)).map((line) =>
     oneLine(line),
   );
-  if (harm.mistake === undefined) return [...story, ...explanationLines(diagnosis, isOnlyRule)];
+  if (harm.mistake === undefined) return [...steps, ...explanationLines(diagnosis, isOnlyRule)];
   const stepLabel = `About step ${harm.mistake.step + 1}:`;
   const linesOf = (each: Cause, label: string) =>
     isMarkedIn(harm, each)
       ? [stepLabel, ...markedCauseLines(each, test)]
       : [label, ...causeLines(each, test)];
   return [
-    ...story,
+    ...steps,
     ...(cause === null ? [] : linesOf(cause, causeHeading(diagnosis, inEnglish))),
     ...(earlier === undefined ? [] : linesOf(earlier, earlierLabel(earlier, inEnglish))),
   ];

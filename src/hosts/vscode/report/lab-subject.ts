@@ -1,6 +1,6 @@
 import { Uri, workspace } from "vscode";
 import { textOfUserFile } from "../../../cluster/index.ts";
-import { storyIn } from "../../../sources/saved/index.ts";
+import { listClusterHistoryFiles } from "../../../sources/saved/index.ts";
 import { answersFileName } from "../../../teaching/answers/index.ts";
 import { isDraftReport } from "../../../teaching/report/index.ts";
 import { readSettings } from "../ui/settings.ts";
@@ -21,10 +21,11 @@ export async function labSubject(parts: Parts): Promise<ReportSubject | undefine
   const { extension, lab, lastRun } = parts;
   const { latestStarted } = lab;
   const files = latestStarted?.files;
-  await Promise.all([lastRun.keepStory(), files?.settled()]);
+  await Promise.all([lastRun.saveClusterHistory(), files?.settled()]);
   const folder = files ? Uri.file(files.folder) : await labFolder(parts);
-  const story = folder ? await storyIn(folder.fsPath).catch(() => []) : [];
-  if (folder !== undefined && story.length > 0) return { kind: "file", uri: folder, isStory: true };
+  const historyFiles = folder ? await listClusterHistoryFiles(folder.fsPath).catch(() => []) : [];
+  if (folder !== undefined && historyFiles.length > 0)
+    return { kind: "file", uri: folder, isClusterHistory: true };
   // At rest the panel forgets the lab after an hour or two of heartbeats. The kept run leaves those out.
   if (latestStarted?.history.start.seq === 0) return { kind: "run", run: latestStarted.run };
   const { last } = keptRuns(extension);

@@ -64,10 +64,15 @@ export async function sourceOf(
 export type ReportSubject =
   | { readonly kind: "run"; readonly run: Run }
   /**
-   * `folder` is where the nodes of a saved run have their files now. With `isStory`, `uri` is the folder of the
+   * `folder` is where the nodes of a saved run have their files now. With `isClusterHistory`, `uri` is the folder of the
    * user's cluster, and has its runs.
    */
-  | { readonly kind: "file"; readonly uri: Uri; readonly folder?: Uri; readonly isStory?: true };
+  | {
+      readonly kind: "file";
+      readonly uri: Uri;
+      readonly folder?: Uri;
+      readonly isClusterHistory?: true;
+    };
 
 /** Asks what the report is to be about. `ofLab` is the subject of the lab's own report. */
 export async function chooseSubject(
@@ -145,11 +150,11 @@ export async function chooseSubject(
     detail: l10n.t("All its runs, from its first start"),
     choose: () => Promise.resolve(ofLab),
   };
-  // The story has everything that the last runs of the same cluster have.
+  // The cluster history has everything that the last runs of the same cluster have.
   const showsOther =
     shown !== undefined && ofLab !== undefined && onPanel !== lab.latestStarted?.run;
   const own =
-    ofLab?.kind === "file" && ofLab.isStory === true
+    ofLab?.kind === "file" && ofLab.isClusterHistory === true
       ? [...(showsOther ? [shown] : []), whole]
       : [first, ...earlier];
   const finished = await finishedFilesItems();

@@ -87,7 +87,8 @@ async function writeByHand(parts: Writing): Promise<Answer> {
   // the file.
   const replaces = await isThere(out);
   // Any other subject may be somebody else's work.
-  const isOwn = subject.kind === "run" ? subject.run === parts.lab.run : subject.isStory === true;
+  const isOwn =
+    subject.kind === "run" ? subject.run === parts.lab.run : subject.isClusterHistory === true;
   const wanted = { subject, out, replaces, ...(isOwn && ownWork()) };
   const refusal = refusalOf(wanted);
   if (refusal !== undefined) return refusal;

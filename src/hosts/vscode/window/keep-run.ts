@@ -1,6 +1,6 @@
 import { l10n, Uri, workspace, type ExtensionContext, type LogOutputChannel } from "vscode";
 import type { RunningCluster } from "../../../commands/index.ts";
-import { carriedRun, RunKeeper, StoryKeeper } from "../../../sources/saved/index.ts";
+import { carriedRun, ClusterHistoryStorage, RunKeeper } from "../../../sources/saved/index.ts";
 import { errorText, pathExists } from "../../../platform/node/index.ts";
 import { notify } from "../ui/notifications.ts";
 
@@ -65,19 +65,19 @@ export async function copyLastRunTo(
   await copied.then(undefined, (error: unknown) => channel.warn(errorText(error)));
 }
 
-/** Adds the run to the story in the cluster's folder. Undefined for a cluster without files. */
-export function keepStory(
+/** Adds the run to the history in the cluster's folder. Undefined for a cluster without files. */
+export function autosaveClusterHistory(
   { cluster, history, run, files }: RunningCluster,
   { channel }: Keeping,
-): StoryKeeper | undefined {
+): ClusterHistoryStorage | undefined {
   if (files === null) return undefined;
-  return new StoryKeeper({
+  return new ClusterHistoryStorage({
     cluster,
     history,
     folder: files.folder,
     about: { members: cluster.members, date: Date.now(), run: run.description.about },
     failed: (error) => {
-      // The report and the marks rest on the story, so the user must know.
+      // The report and the marks rest on the cluster history, so the user must know.
       channel.warn(unsavedText(error));
       notify("warning", unsavedText(error), []);
     },

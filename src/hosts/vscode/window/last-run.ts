@@ -1,16 +1,16 @@
 import type { Disposable, ExtensionContext, Memento } from "vscode";
 import type { Lab } from "../../../commands/index.ts";
-import type { StoryKeeper } from "../../../sources/saved/index.ts";
-import { keepRun, keepStory, type Keeping, type KeptRun } from "./keep-run.ts";
+import type { ClusterHistoryStorage } from "../../../sources/saved/index.ts";
+import { autosaveClusterHistory, keepRun, type Keeping, type KeptRun } from "./keep-run.ts";
 
 const rememberedRun = "raftLab.hasLastRun";
 const rememberedKind = "raftLab.isLastRunOfOwnProgram";
 const rememberedFolder = "raftLab.lastRunFolder";
 
-/** Saves the run of each cluster that is started, until the cluster is stopped: as the last run, and in its story. */
+/** Saves the run of each cluster that is started, until the cluster is stopped: as the last run, and in its history. */
 export class LastRun implements Disposable {
   #kept: KeptRun | undefined;
-  #story: StoryKeeper | undefined;
+  #clusterHistory: ClusterHistoryStorage | undefined;
   #closing = Promise.resolve();
 
   constructor({ lab, ...parts }: Keeping & { readonly lab: Lab }) {
@@ -22,17 +22,17 @@ export class LastRun implements Disposable {
     if (started.kind !== "running" || this.#kept !== undefined) return;
     const { running } = started;
     this.#kept = keepRun(running, parts, this.#closing, () => lastRunFolder(parts.extension));
-    this.#story = keepStory(running, parts);
+    this.#clusterHistory = autosaveClusterHistory(running, parts);
     void mementoOf(parts.extension).update(rememberedRun, true);
     void mementoOf(parts.extension).update(rememberedKind, running.isOwnProgram);
   }
 
   dispose(): void {
-    const [kept, story] = [this.#kept, this.#story];
+    const [kept, clusterHistory] = [this.#kept, this.#clusterHistory];
     this.#kept = undefined;
-    this.#story = undefined;
+    this.#clusterHistory = undefined;
     if (kept !== undefined)
-      this.#closing = Promise.all([kept.close(), story?.close()]).then(() => {});
+      this.#closing = Promise.all([kept.close(), clusterHistory?.close()]).then(() => {});
   }
 
   /**
@@ -41,13 +41,13 @@ export class LastRun implements Disposable {
    */
   async settled(): Promise<void> {
     await this.#closing;
-    await Promise.all([this.#kept?.settled(), this.#story?.keep()]);
+    await Promise.all([this.#kept?.settled(), this.#clusterHistory?.keep()]);
   }
 
-  /** Resolves when the story in the cluster's folder ends with the newest work. */
-  async keepStory(): Promise<void> {
+  /** Resolves when the history in the cluster's folder ends with the newest work. */
+  async saveClusterHistory(): Promise<void> {
     await this.#closing;
-    await this.#story?.keepNewest();
+    await this.#clusterHistory?.keepNewest();
   }
 
   /** Resolves as `settled` does, after the newest events were written, too. */

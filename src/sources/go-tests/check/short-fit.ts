@@ -1,7 +1,7 @@
 import { emptyShortRecord, withNotes, type ShortFit } from "../../../rules/lab-check/index.ts";
 import { scriptStep as step, type FaultScript } from "../request/script.ts";
 import type { PlayedRound } from "../short/play-rounds.ts";
-import { sentencesOf } from "../short/story.ts";
+import { sentencesOf } from "../short/round-trace.ts";
 import type { CheckBench } from "./check-lane.ts";
 import type { SharedCheck } from "./shared-check.ts";
 import { shortRunner, type ShortRunner } from "./short-runner.ts";
@@ -74,13 +74,13 @@ export async function mismatchOf(
     if (round === undefined || fits(round)) return "";
     // Such a run may take seconds, so it is repeated only once.
     if (round.misfit !== "" && round.misfit === why) break;
-    const how = round.story.end === "open" ? "The program ends." : sentencesOf(round.story).at(-1);
+    const how = round.trace.end === "open" ? "The program ends." : sentencesOf(round.trace).at(-1);
     why = round.misfit || `even their simplest run always fails ("${how}")`;
   }
   return why;
 }
 
 /** Two leaders and a hang do not depend on the commands or snapshots that a service uses. */
-function fits({ story: { end } }: PlayedRound): boolean {
+function fits({ trace: { end } }: PlayedRound): boolean {
   return end === "passed" || end === "twoLeaders" || end === "hang";
 }

@@ -12,7 +12,7 @@ import { scriptIn, scriptText } from "../request/script.ts";
 import { seedIn, seedText, shortSeed, type WholeSeed } from "../request/seed.ts";
 import { seedTrier, type SeedBench } from "../search/try-seed.ts";
 import { roundPlayer, type PlayedRound, type Round } from "../short/play-rounds.ts";
-import { findViolation } from "../short/story.ts";
+import { findViolation } from "../short/round-trace.ts";
 import { diagnoseSeed, type CheckBench } from "./check-lane.ts";
 import { uncheckedRulesIn } from "./ended-runs.ts";
 
@@ -86,13 +86,13 @@ export function shortRunOf(round: PlayedRound, identity: string, brokenRule?: st
   const run = { seed, isRead: brokenRule !== undefined };
   if (round.misfit !== "") return { ...run, kind: "inconclusive", why: round.misfit };
   const symptom = round.violation || brokenRule;
-  if (!symptom) return { ...run, kind: round.story.end === "stalled" ? "stalled" : "passed" };
-  const violation = findViolation(round.story, "");
+  if (!symptom) return { ...run, kind: round.trace.end === "stalled" ? "stalled" : "passed" };
+  const violation = findViolation(round.trace, "");
   const diagnosis = {
     ...withoutCause(shortTest, violation?.steps.at(-1) ?? symptom),
     ...(violation && { harm: violation }),
   };
-  const seconds = (round.story.lines.at(-1)?.time ?? 0) / 1000;
+  const seconds = (round.trace.lines.at(-1)?.time ?? 0) / 1000;
   const counterexample = {
     seed,
     originalSeed: seed,

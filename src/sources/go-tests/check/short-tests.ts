@@ -148,7 +148,7 @@ export class ShortTests {
     const { shared, runner } = this.#context;
     for (const script of plotsToRead(shortScopeOf(shared.check))) {
       const played = await runner.play([{ number: this.#number++, script }], signal);
-      if (played[0]?.story.end === "passed") await this.#read(played[0], signal);
+      if (played[0]?.trace.end === "passed") await this.#read(played[0], signal);
       else await this.#recordRounds(played);
     }
   }

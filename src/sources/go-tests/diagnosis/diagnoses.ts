@@ -149,7 +149,7 @@ export class Diagnoses {
     return this.#tests.findLast(({ began }) => began.name === test)?.findings ?? [];
   }
 
-  /** The diagnosis of our own short test. Its story takes the place of the last events. */
+  /** The diagnosis of our own short test. Its steps replace the last events. */
   ofViolation(violation: Violation): readonly Diagnosis[] {
     return this.#tests.map((test) => {
       const chosen = selectViolationCauses(violation.kind, test.findings, test.events.restarts);

@@ -16,7 +16,7 @@ import {
 import {
   hasReturned,
   minorityAnswerIn,
-  requestStoryOf,
+  requestHistoryOf,
   servingGroupsText,
   waitingCallIn,
   wrongAnswerIn,
@@ -54,7 +54,7 @@ export function withServiceDiagnosis(diagnosis: Diagnosis, evidence: ServiceEvid
       ? besideService(standingOf(evidence, null), explanation)
       : standingOf(evidence, before),
     ...(explanation && !isCause && { symptom: explanation.fact }),
-    requests: history ? requests.map((each) => requestStoryOf(each, history)) : [],
+    requests: history ? requests.map((each) => requestHistoryOf(each, history)) : [],
     notes: [
       ...(history ? [servingGroupsText(requests, history) ?? []].flat() : [tooMany]),
       ...checkedTexts(evidence),

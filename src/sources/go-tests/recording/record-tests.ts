@@ -30,7 +30,7 @@ import { runProgram } from "../running/test-program.ts";
 import { TesterOutput } from "../output/tester-output.ts";
 import { withMistakeAndLogs } from "../short/counterexample.ts";
 import { LogFollower } from "../short/log-follower.ts";
-import { findViolation, storiesIn } from "../short/story.ts";
+import { findViolation, readRoundTraces } from "../short/round-trace.ts";
 import { runSeed } from "../running/virtual-program.ts";
 
 /** The recording on the disk may have this many bytes. After that, the tests go on without being recorded. */
@@ -198,13 +198,14 @@ export async function recordTests(options: RecordOptions, builds?: Built): Promi
     };
     options.onBrokenRules?.(diagnoses.ofBrokenRules());
     if (seed === undefined) return recorded;
-    const [story] = seed.script === undefined || exitCode === null ? [] : await storiesIn(folder);
+    const [trace] =
+      seed.script === undefined || exitCode === null ? [] : await readRoundTraces(folder);
     const violation =
-      story && faults.endlessLoop === null ? findViolation(story, lastWords) : undefined;
+      trace && faults.endlessLoop === null ? findViolation(trace, lastWords) : undefined;
     const verdict = verdictOnSeed(seed, recorded, output, diagnoses, violation);
-    if (story === undefined) return verdict;
+    if (trace === undefined) return verdict;
     const lastLogs = reader.isWhole ? logs.logs : undefined;
-    const explained = verdict.diagnoses.map((each) => withMistakeAndLogs(each, story, lastLogs));
+    const explained = verdict.diagnoses.map((each) => withMistakeAndLogs(each, trace, lastLogs));
     return { ...verdict, diagnoses: explained };
   } finally {
     await own?.close();

@@ -15,7 +15,7 @@ import type { VirtualNotice } from "../request/search.ts";
 import { identityMark, shortSeed, type RunnableSeed, type WholeSeed } from "../request/seed.ts";
 import { sharesLocks } from "../short/shared-locks.ts";
 import { shortOverlayFor } from "../short/short-overlay.ts";
-import { storyName } from "../short/story.ts";
+import { roundTraceFileName } from "../short/round-trace.ts";
 import { contractText, testerContractOf } from "../short/tester-contract.ts";
 import { runProgram, type TestProgram } from "./test-program.ts";
 import {
@@ -275,7 +275,7 @@ export async function startOfSeed(
     RAFTLAB_SCHEDULE: schedule,
     ...(script !== undefined && {
       RAFTLAB_ROUNDS: `${number}:${script}`,
-      RAFTLAB_ROUND_TRACE: join(folder, storyName),
+      RAFTLAB_ROUND_TRACE: join(folder, roundTraceFileName),
     }),
   };
   // The timeout is in virtual time, so it stands still at a debugger's stop.

@@ -8,12 +8,12 @@ import {
 } from "../../../rules/index.ts";
 import { isOnlyEffect } from "../../../rules/observed/index.ts";
 import { joinedSteps } from "./joined-steps.ts";
-import { linesBeforeEnd, type RoundStory, type StoryLine } from "./story.ts";
+import { linesBeforeEnd, type RoundTrace, type RoundTraceLine } from "./round-trace.ts";
 
 /** Adds what the recording shows to the steps of a short test: the wrong act at its time, and the logs. */
 export function withMistakeAndLogs(
   diagnosis: Diagnosis,
-  story: RoundStory,
+  trace: RoundTrace,
   logs: LastLogs | undefined,
 ): Diagnosis {
   const { harm, cause, earlier } = diagnosis;
@@ -22,8 +22,8 @@ export function withMistakeAndLogs(
   const mistake = suspects.find(
     (each) => !each.isHint && !isOnlyEffect({ rule: ruleOfExported(each) }),
   );
-  const marked = mistake === undefined ? harm : withMistake(harm, story, mistake);
-  const confirmed = logs && confirmedLogs(logs, story);
+  const marked = mistake === undefined ? harm : withMistake(harm, trace, mistake);
+  const confirmed = logs && confirmedLogs(logs, trace);
   return { ...diagnosis, harm: { ...marked, ...(confirmed && { logs: confirmed }) } };
 }
 
@@ -31,7 +31,7 @@ export function withMistakeAndLogs(
  * After a snapshot, the recording may misplace a saved log, or keep an older one. Our service knows the snapshots
  * for certain, so a log that does not fit them counts as unknown.
  */
-function confirmedLogs(logs: LastLogs, { lines }: RoundStory): LastLogs | undefined {
+function confirmedLogs(logs: LastLogs, { lines }: RoundTrace): LastLogs | undefined {
   const snapshots = lines.flatMap(({ act }) =>
     act?.verb === "snapshots" || act?.verb === "installs" ? [act] : [],
   );
@@ -46,15 +46,15 @@ function confirmedLogs(logs: LastLogs, { lines }: RoundStory): LastLogs | undefi
   return isEmpty ? undefined : { ...logs, nodes };
 }
 
-function withMistake(violation: Violation, story: RoundStory, cause: Cause): Violation {
+function withMistake(violation: Violation, trace: RoundTrace, cause: Cause): Violation {
   const {
     check,
     text,
     fact = text,
     places: [place],
   } = cause;
-  const lines = linesBeforeEnd(story);
-  const isEnd = isViolationItself(cause, story);
+  const lines = linesBeforeEnd(trace);
+  const isEnd = isViolationItself(cause, trace);
   const earlier = isEnd
     ? lines
     : lines.slice(0, lines.findLastIndex((line) => isBefore(line, cause)) + 1);
@@ -70,7 +70,7 @@ function withMistake(violation: Violation, story: RoundStory, cause: Cause): Vio
 }
 
 /** Such a cause says the same as the last step, and takes its place. */
-function isViolationItself(cause: Cause, { end, lines }: RoundStory): boolean {
+function isViolationItself(cause: Cause, { end, lines }: RoundTrace): boolean {
   const rule = ruleOfExported(cause);
   if (end === "open") return rule === "no-panic";
   const isAtEnd = lines.every((line) => microsAfter(line, cause) <= 0);
@@ -78,13 +78,13 @@ function isViolationItself(cause: Cause, { end, lines }: RoundStory): boolean {
 }
 
 /** Within one microsecond, a fault or an applied entry is the reaction to a node's act. Anything else leads to it. */
-function isBefore(line: StoryLine, cause: Cause): boolean {
+function isBefore(line: RoundTraceLine, cause: Cause): boolean {
   const isReaction = line.kind !== "step" || line.act?.verb === "applies";
   const micros = microsAfter(line, cause);
   return micros < 0 || (micros === 0 && !isReaction);
 }
 
-function microsAfter({ time }: StoryLine, { seconds }: Cause): number {
+function microsAfter({ time }: RoundTraceLine, { seconds }: Cause): number {
   return Math.round(1e3 * time - 1e6 * seconds);
 }
 

@@ -23,12 +23,12 @@ export function drawnScript(number: number, scope: ScriptScope): FaultScript {
 
 /** A script that is the same as `played` up to this moment, and has its next faults right then. */
 export function aimedScript(
-  { script, story }: PlayedRound,
+  { script, trace }: PlayedRound,
   moment: Millis,
   number: number,
   scope: ScriptScope,
 ): FaultScript {
-  const begun = story.lines.findLast(({ time }) => time <= moment)?.steps ?? 0;
+  const begun = trace.lines.findLast(({ time }) => time <= moment)?.steps ?? 0;
   // The step that has begun last is the one that waits at that moment.
   const kept = script.slice(
     0,

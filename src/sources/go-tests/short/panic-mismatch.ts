@@ -1,7 +1,7 @@
-import type { RoundStory } from "./story.ts";
+import type { RoundTrace } from "./round-trace.ts";
 
 /** Why a panic may come from a difference between the short test and the student's tester; empty if it cannot. */
-export function panicMismatch({ lines }: RoundStory, output: string): string {
+export function panicMismatch({ lines }: RoundTrace, output: string): string {
   if (output.includes("panic: interface conversion: interface {} is string, not "))
     return "your Raft does not accept strings as commands";
   const hasNothingHappened = lines.every(({ kind }) => kind === "round" || kind === "wait");

@@ -6,7 +6,7 @@ import { standstillIn } from "../output/standstill.ts";
 import { shortTest } from "../../../rules/lab-check/index.ts";
 import { scriptText, type FaultScript } from "../request/script.ts";
 import { panicMismatch } from "./panic-mismatch.ts";
-import { storiesIn, storyName, type RoundStory } from "./story.ts";
+import { readRoundTraces, roundTraceFileName, type RoundTrace } from "./round-trace.ts";
 
 /** One run of the short test. The number decides the timeouts, the delays and the order of the goroutines. */
 export interface Round {
@@ -15,7 +15,7 @@ export interface Round {
 }
 
 export interface PlayedRound extends Round {
-  readonly story: RoundStory;
+  readonly trace: RoundTrace;
   /** The kind of violation, and for a panic its line. Empty if the round shows none. */
   readonly violation: string;
   /** Why the round has no result; empty if it has one. */
@@ -48,7 +48,7 @@ export function roundPlayer(
   { lab, program, environment, folder }: PlayerBench,
   signal: AbortSignal,
 ): RoundPlayer {
-  const path = join(folder, storyName);
+  const path = join(folder, roundTraceFileName);
   const play: RoundPlayer = async (all) => {
     const rounds = all.slice(0, maxRoundsPerProcess);
     let output = "";
@@ -71,12 +71,12 @@ export function roundPlayer(
       signal,
       onOutput: (text) => void (output = (output + text).slice(-keptOutput)),
     });
-    const stories = await storiesIn(folder);
+    const traces = await readRoundTraces(folder);
     return rounds.flatMap((round, at) => {
-      const story = stories[at];
-      return story === undefined || (ended === null && story.end === "open")
+      const trace = traces[at];
+      return trace === undefined || (ended === null && trace.end === "open")
         ? []
-        : [{ ...round, story, ...verdictOn(story, output, ended?.code ?? null, lab.folder) }];
+        : [{ ...round, trace, ...verdictOn(trace, output, ended?.code ?? null, lab.folder) }];
     });
   };
   return async (rounds) => {
@@ -89,15 +89,15 @@ export function roundPlayer(
   };
 }
 
-function verdictOn(story: RoundStory, output: string, exitCode: number | null, folder: string) {
-  const { end, lines } = story;
+function verdictOn(trace: RoundTrace, output: string, exitCode: number | null, folder: string) {
+  const { end, lines } = trace;
   if (end === "unfit") return { violation: "", misfit: lines.at(-1)?.text ?? "" };
   if (end === "passed" || end === "stalled") return { violation: "", misfit: "" };
   if (end !== "open") return { violation: end, misfit: "" };
   const printed = output.split("\n");
   if (standstillIn(printed) !== undefined)
     return { violation: "", misfit: "a loop that never waits stops virtual time" };
-  const misfit = panicMismatch(story, output);
+  const misfit = panicMismatch(trace, output);
   if (misfit !== "") return { violation: "", misfit };
   const stack = printed.findIndex((line) => goroutineHead(line) !== undefined);
   const own = framesIn(printed.slice(stack + 1)).find(

@@ -1,7 +1,7 @@
 import type { Millis } from "../../../raft/index.ts";
 import type { PlayedRound, Round, RoundPlayer } from "./play-rounds.ts";
 import { scriptStep, scriptText, type FaultScript, type ScriptStep } from "../request/script.ts";
-import { sentencesOf } from "./story.ts";
+import { sentencesOf } from "./round-trace.ts";
 
 /** Without a step, another node may win an election. So each smaller script gets this many seeds. */
 const seedsOfScript = 10;
@@ -89,18 +89,18 @@ function withSeeds(
 }
 
 function withoutRest(round: PlayedRound): PlayedRound {
-  return { ...round, script: round.script.slice(0, round.story.lines.at(-1)?.steps) };
+  return { ...round, script: round.script.slice(0, round.trace.lines.at(-1)?.steps) };
 }
 
 /** How much a student must read: a fault weighs most, then a step, then an act in it, then a message. */
-function sizeOf({ script, story }: PlayedRound): number {
-  const acts = story.lines.filter(({ act }) => act !== undefined).length;
+function sizeOf({ script, trace }: PlayedRound): number {
+  const acts = trace.lines.filter(({ act }) => act !== undefined).length;
   return (
-    100 * story.faults +
-    20 * sentencesOf(story).length +
+    100 * trace.faults +
+    20 * sentencesOf(trace).length +
     5 * acts +
     5 * script.length +
-    story.requests
+    trace.requests
   );
 }
 

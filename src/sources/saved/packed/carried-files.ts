@@ -1,6 +1,6 @@
 import { textOfBytes, textOfUserFile } from "../../../cluster/index.ts";
 import { pageInMhtml, reportFormOf } from "../../text/index.ts";
-import { partNamed } from "../story/story-files.ts";
+import { partNamed } from "../cluster-history/history-files.ts";
 import { CannotUnpack, unpackBytes, type PackedBytes } from "./unpack.ts";
 
 /** A file that an HTML report carries in packed form. */
@@ -27,7 +27,7 @@ export function taskOfCarried(name: string): number | undefined {
   return task > 0 && name === carriedTaskRun(task) ? task : undefined;
 }
 
-/** Whether a carried file is the report's run, or a part of its cluster's story. */
+/** Whether a carried file is the report's run, or a part of its cluster's history. */
 export function isCarriedRun({ name }: Pick<CarriedFile, "name">): boolean {
   return name.endsWith(".rafttrace");
 }
@@ -42,7 +42,7 @@ export const carryLimits = {
   lines: 1_000_000,
   /** All files of a report as they stand in its HTML. Many course sites refuse uploads over 10 MB. */
   pageBytes: 8 * 1024 * 1024,
-  /** The files of a hundred nodes, their cluster.json, and the run. A live cluster with its story has fewer. */
+  /** The files of a hundred nodes, their cluster.json, and the run. A live cluster with its history has fewer. */
   files: 402,
 } as const;
 

@@ -6,7 +6,7 @@ import {
   type OpenRunOptions,
 } from "../reading/read-run.ts";
 import type { RunFile, RunProblem } from "../reading/saved-source.ts";
-import { partNamed, type PartName } from "../story/story-files.ts";
+import { partNamed, type PartName } from "../cluster-history/history-files.ts";
 import {
   carriedFiles,
   carryLimits,
@@ -42,7 +42,7 @@ export async function openRunFile(file: RunFile, given: OpenRunOptions = {}): Pr
   });
 }
 
-/** A saved run in a report. `place` is undefined unless it is a part of a cluster's story. */
+/** A saved run in a report. `place` is undefined unless it is a part of a cluster's history. */
 export interface ReportedRun extends CarriedFile {
   readonly place: PartName | undefined;
 }

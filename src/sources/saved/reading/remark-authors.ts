@@ -13,8 +13,8 @@ export const diagnosis = "diagnosis";
 /** The author of a remark about something that could not be read or checked. */
 export const gap = "gap";
 
-/** The author of what a part of a cluster's story says about itself. */
-export const story = "story";
+/** The author of what a part of a cluster's history says about itself. */
+export const clusterHistory = "story";
 
 /** The author of a remark whose details are the summary and the gaps of a played log in JSON. */
 export const logs = "logs";

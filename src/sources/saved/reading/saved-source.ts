@@ -6,16 +6,16 @@ import type { Bookmark, RunInput, RunSource } from "../../../run/index.ts";
 import {
   diagnosisIn,
   lineLimit,
-  logStoryIn,
-  type LogStory,
+  parseLogSummary,
+  scriptEndAction,
+  storedAs,
   TraceDecoder,
+  type LogSummary,
   type TraceAbout,
   type TraceEvent,
   type TraceFinding,
   type TraceProblem,
   type TraceRemark,
-  scriptEndAction,
-  storedAs,
 } from "../../../trace/index.ts";
 import { scenarioSpeed } from "../../scenario/index.ts";
 import { maxNamesInRun, NameLimits } from "./name-limits.ts";
@@ -88,7 +88,7 @@ class Reading {
   readonly #bookmarks: Bookmark[] = [];
   readonly #diagnoses: Diagnosis[] = [];
   readonly #missing: string[] = [];
-  #story: LogStory | undefined;
+  #logSummary: LogSummary | undefined;
   /** True if the file has a finding that proves two votes of a node in one term. */
   #hasTwoVotes = false;
   /** The texts of what the checks have found in the newest event. */
@@ -199,7 +199,7 @@ class Reading {
     const { by, text, details } = remark;
     if (by === user) this.#bookmarks.push({ seq, text });
     else if (by === gap) this.#missing.push(text);
-    else if (by === logs) this.#story = logStoryIn(details);
+    else if (by === logs) this.#logSummary = parseLogSummary(details);
     else if (by === diagnosis) {
       const read = diagnosisIn(details);
       if (read !== undefined) this.#diagnoses.push(read);
@@ -280,7 +280,7 @@ class Reading {
       bookmarks: this.#bookmarks,
       ...(this.#diagnoses.length > 0 && { diagnoses: this.#diagnoses }),
       ...(this.#missing.length > 0 && { missing: this.#missing }),
-      ...(this.#story && { story: this.#story }),
+      ...(this.#logSummary && { logSummary: this.#logSummary }),
       ...(timing && { speed: scenarioSpeed(timing) }),
     });
     const verdicts = new Map(this.#checker.verdicts);

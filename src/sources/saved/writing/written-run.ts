@@ -4,7 +4,7 @@ import { excerptOf, type History } from "../../../run/history/index.ts";
 import type { Member } from "../../../cluster/index.ts";
 import {
   TraceEncoder,
-  type LogStory,
+  type LogSummary,
   type TraceAbout,
   type TraceEvent,
   type TraceRemark,
@@ -20,19 +20,19 @@ export interface RunAbout extends Pick<TraceAbout, "run"> {
   readonly date: number | null;
   readonly diagnoses?: readonly Diagnosis[];
   readonly missing?: readonly string[];
-  readonly story?: LogStory;
+  readonly logSummary?: LogSummary;
 }
 
 /** What the file of a run says about the run. */
 export function aboutOf({ members, description }: Run): RunAbout {
-  const { about, date = null, diagnoses, missing, story } = description;
+  const { about, date = null, diagnoses, missing, logSummary } = description;
   return {
     members,
     date,
     run: about,
     ...(diagnoses && { diagnoses }),
     ...(missing && { missing }),
-    ...(story && { story }),
+    ...(logSummary && { logSummary }),
   };
 }
 
@@ -82,7 +82,7 @@ export interface WrittenPiece {
 export function writtenRun(
   history: History,
   seq: number,
-  { members, date, run, diagnoses = [], missing = [], story }: RunAbout,
+  { members, date, run, diagnoses = [], missing = [], logSummary }: RunAbout,
   encoder: TraceEncoder,
   bookmarks: readonly Bookmark[] = [],
 ): Iterable<WrittenPiece> {
@@ -98,9 +98,9 @@ export function writtenRun(
       return remarked(history.count, remark);
     }),
     ...missing.map((text) => remarked(history.count, { by: gap, text, details: "" })),
-    ...(story === undefined
+    ...(logSummary === undefined
       ? []
-      : [remarked(history.count, { by: logs, text: "", details: JSON.stringify(story) })]),
+      : [remarked(history.count, { by: logs, text: "", details: JSON.stringify(logSummary) })]),
   ];
   return inPieces(encoder.beginning(about, from, landed), events, encoder, notes);
 }

@@ -5,7 +5,12 @@ import { isAbsence, readRegular } from "../../../platform/node/index.ts";
 import { hasRaftosViolation } from "../../../rules/index.ts";
 import { condensedProblems, type LabFolder } from "../../../sources/files/index.ts";
 import { editedIn } from "../../../sources/live/index.ts";
-import { carryLimits, openRun, openStory, storyIn } from "../../../sources/saved/index.ts";
+import {
+  carryLimits,
+  listClusterHistoryFiles,
+  openClusterHistory,
+  openRun,
+} from "../../../sources/saved/index.ts";
 import { answersFileName, noAnswers } from "../../answers/index.ts";
 import { readAnswersAt } from "../../answers/node/index.ts";
 import {
@@ -48,12 +53,14 @@ export async function checkLabProgress(places: LabPlaces): Promise<LabProgress> 
   const ofFiles = checkSubmission({ lab, folder: "", run: null }, task).requirements;
   // As in the marking, the runs are read only if they can add something, because that takes longer.
   const needsRuns = lab !== null && ofFiles.some(({ verdict }) => verdict !== "met");
-  const { parts } = await openStory(needsRuns ? await storyIn(places.folder) : []);
-  const story = parts.map(({ file, opened }) => ({ file: file.name, opened }));
+  const { parts } = await openClusterHistory(
+    needsRuns ? await listClusterHistoryFiles(places.folder) : [],
+  );
+  const clusterHistory = parts.map(({ file, opened }) => ({ file: file.name, opened }));
   // The files show everything but a partition and a lost majority.
   const needsLast =
     needsRuns &&
-    story.length === 0 &&
+    clusterHistory.length === 0 &&
     task.requirements.some(({ id }) => id === "partition" || id === "majority");
   const opened = needsLast || isOwnProgram ? await openRun(places.run).catch(unlessAbsent) : null;
   const run = opened && { file: basename(places.run), opened };
@@ -63,7 +70,8 @@ export async function checkLabProgress(places: LabPlaces): Promise<LabProgress> 
   );
   const edited = ofFiles.some(isFinding) ? await editedIn(places.folder) : [];
   const requirements = [
-    ...checkSubmission({ lab, folder: "", run, story, earlierTasks, edited }, task).requirements,
+    ...checkSubmission({ lab, folder: "", run, clusterHistory, earlierTasks, edited }, task)
+      .requirements,
     ...(await practiceIn(places.workspace, task)),
   ];
   // raftos rewrites its files in place, so our copies may seem to contradict each other while it runs.

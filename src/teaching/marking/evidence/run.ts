@@ -14,7 +14,7 @@ import { partitionIn } from "./partition.ts";
 
 type Run = Extract<OpenedRun, { readonly kind: "run" }>;
 
-/** A saved run, or a part of a cluster's story, and the path of its file. */
+/** A saved run, or a part of a cluster's history, and the path of its file. */
 export interface RunInFile {
   readonly file: string;
   readonly opened: Run;

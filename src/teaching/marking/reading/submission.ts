@@ -16,10 +16,10 @@ import {
 import {
   carriedRun,
   clusterNamedIn,
+  openClusterHistory,
   openRunIn,
-  openStory,
   partNamed,
-  storyAmong,
+  selectClusterHistoryFiles,
   taskOfCarried,
 } from "../../../sources/saved/index.ts";
 import type { RunInFile } from "../evidence/run.ts";
@@ -85,12 +85,12 @@ export async function readFiles(
   const ownRun = files.filter(({ path }) => path === pathIn(chosen.path, carriedRun));
   const hasOwnRun = ownRun.length > 0 && lab !== null && !lab.view().isOfRaftLab;
   const readsRuns = lab === null || hasOwnRun || needsRun(evidence);
-  const story = readsRuns ? await readStory(files, chosen, problems) : [];
-  // The parts of another cluster's story say nothing about these node files.
+  const clusterHistory = readsRuns ? await readSubmittedHistory(files, chosen, problems) : [];
+  // The parts of another cluster's history say nothing about these node files.
   const isSaved = (file: HeldFile) => partNamed(heldFileName(file)) === undefined;
   return {
     ...evidence,
-    story,
+    clusterHistory,
     earlierTasks: hasOwnRun ? await readEarlierTasks(files, chosen, problems) : [],
     run: readsRuns ? await readRun(hasOwnRun ? ownRun : files.filter(isSaved), problems) : null,
     problems,
@@ -276,20 +276,20 @@ function labOf(texts: ReadonlyMap<string, string>, forms: readonly LineForm[]): 
   return lab.checked.length > 0 ? lab : null;
 }
 
-/** Reads the story of the cluster whose node files are checked. Without node files, it reads the only story. */
-async function readStory(
+/** Reads the history of the cluster whose node files are checked. Without node files, it reads the only history. */
+async function readSubmittedHistory(
   files: readonly HeldFile[],
   { lab, path, texts }: ReadFolder,
   problems: string[],
-): Promise<NonNullable<Evidence["story"]>> {
+): Promise<NonNullable<Evidence["clusterHistory"]>> {
   const cluster = clusterNamedIn(texts.get("cluster.json") ?? "");
   const beside = [path, pathIn(path, storyFolderName)];
   const candidates = files
     .filter((file) => lab === null || cluster !== undefined || beside.includes(folderOf(file)))
     .map((file) => ({ ...file, name: heldFileName(file) }));
-  const story = await openStory(storyAmong(candidates, cluster));
-  problems.push(...story.problems);
-  return story.parts.map(({ file, opened }) => ({ file: file.path, opened }));
+  const clusterHistory = await openClusterHistory(selectClusterHistoryFiles(candidates, cluster));
+  problems.push(...clusterHistory.problems);
+  return clusterHistory.parts.map(({ file, opened }) => ({ file: file.path, opened }));
 }
 
 /** Reads the runs that a report of the raftos lab carries for its earlier tasks. */

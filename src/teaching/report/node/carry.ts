@@ -30,7 +30,7 @@ export interface Carried {
 
 interface ToCarry extends Originals {
   readonly answers?: string | undefined;
-  /** The story of the cluster, if there is no single run. */
+  /** The history of the cluster, if there is no single run. */
   readonly parts?: readonly OpenedPart[];
   readonly earlierTasks?: readonly EarlierTask[];
 }
@@ -55,12 +55,12 @@ export async function carry(
       : text === null
         ? null
         : await packed(new Map([[carriedRun, runWithoutPaths(text)]]), left);
-  const ofStory = await packedStory(parts, left);
+  const ofHistory = await packedHistory(parts, left);
   const ofTasks = await packedTasks(earlierTasks, left - lengthOf(ofRun ?? []));
   const leftOut = [
     ofTasks === null &&
       t("The runs of the earlier tasks are too long to be packed into this report."),
-    ofStory.length < parts.length &&
+    ofHistory.length < parts.length &&
       t("Not all runs fit into this report. Hand in the cluster's folder, too."),
     ofNodes === null &&
       t("The node files are too large to be packed into this report. Hand them in separately."),
@@ -74,7 +74,7 @@ export async function carry(
   return {
     elements: [
       ...(ofRun ?? []),
-      ...ofStory,
+      ...ofHistory,
       ...(ofTasks ?? []),
       ...(ofNodes ?? []),
       ...ofAnswers,
@@ -99,7 +99,10 @@ async function packedTasks(
 }
 
 /** Packs the parts that fit, at least those with the milestones or none. Open Run shows the first of them. */
-async function packedStory(parts: readonly OpenedPart[], room: number): Promise<readonly string[]> {
+async function packedHistory(
+  parts: readonly OpenedPart[],
+  room: number,
+): Promise<readonly string[]> {
   const all = [];
   for (const { file, content } of parts) {
     const text = runWithoutPaths(textOfBytes(content));
@@ -155,7 +158,7 @@ export async function continues(html: string, old: string): Promise<boolean> {
   return true;
 }
 
-/** The milestones in the carried parts of a story, each with its cluster. */
+/** The milestones in the carried parts of a history, each with its cluster. */
 async function milestonesOf(files: readonly CarriedFile[]): Promise<readonly string[]> {
   const found: string[] = [];
   for (const file of files) {

@@ -23,15 +23,15 @@ import {
   clusterNamedIn,
   filesOfTasksWithoutRun,
   isCarriedRun,
+  listClusterHistoryFiles,
   openRun,
   openRunIn,
   runsOfLab,
-  storyAmong,
-  storyIn,
+  selectClusterHistoryFiles,
   taskOfCarried,
   type CarriedFile,
+  type ClusterHistoryFile,
   type OpenedRun,
-  type StoryFile,
 } from "../../../sources/saved/index.ts";
 import { taskOfNote } from "../../../sources/text/index.ts";
 import { answersFileName, isAnswersFile, readAnswers } from "../../answers/index.ts";
@@ -45,7 +45,7 @@ export type ReportSource =
       readonly kind: "source";
       readonly run: Omit<RunToReport, "files"> | null;
       /** The runs that a cluster has kept with its node files. They are not read yet. */
-      readonly story?: readonly StoryFile[];
+      readonly clusterHistory?: readonly ClusterHistoryFile[];
       /** In the raftos lab: the runs of the tasks before that of `run`. `lab` has their scripts' files, too. */
       readonly earlierTasks?: readonly EarlierTask[];
       /** The node files. With a run, there may be none. */
@@ -190,8 +190,11 @@ export function readCarried(html: string, options: ReadingOptions): Promise<Repo
     const answers = text === undefined ? null : { text, read: readAnswers(text) };
     if (run === undefined) {
       const stored = parts.map((part) => ({ ...part, read: part.unpack }));
-      const story = storyAmong(stored, clusterNamedIn(files.get("cluster.json") ?? ""));
-      return withAnswers({ ...sourceOfFiles(labOf(files), files), story }, answers);
+      const clusterHistory = selectClusterHistoryFiles(
+        stored,
+        clusterNamedIn(files.get("cluster.json") ?? ""),
+      );
+      return withAnswers({ ...sourceOfFiles(labOf(files), files), clusterHistory }, answers);
     }
     const opened = await openRunIn(Buffer.from(run), options);
     const source = sourceOfRun(opened, files, () => Promise.resolve(run));
@@ -279,9 +282,9 @@ async function readFolder(named: string, options: ReadingOptions): Promise<Repor
   for (const remark of remarks) options.remarked?.(remark);
   const answers = await readAnswersAt(join(named, answersFileName));
   if (lab.checked.length > 0) {
-    const story = await storyIn(path);
+    const clusterHistory = await listClusterHistoryFiles(path);
     const run = join(path, carriedRun);
-    const hasRun = story.length === 0 && (await startOf(run).catch(() => null)) !== null;
+    const hasRun = clusterHistory.length === 0 && (await startOf(run).catch(() => null)) !== null;
     const opened = hasRun ? await openRun(run, options) : undefined;
     if (opened?.kind === "run" && opened.about?.run?.kind === "ownNodes") {
       const ofTasks = await sourceOfTasks(path, run, options, remarks);
@@ -290,7 +293,7 @@ async function readFolder(named: string, options: ReadingOptions): Promise<Repor
         answers,
       );
     }
-    return withAnswers({ ...sourceOfFiles(lab, found.texts, remarks), story }, answers);
+    return withAnswers({ ...sourceOfFiles(lab, found.texts, remarks), clusterHistory }, answers);
   }
   const runs = (await readdir(named)).filter((name) => name.endsWith(".rafttrace")).toSorted();
   return answers === null || runs.length > 0 ? { kind: "noFiles", runs } : sourceOfAnswers(answers);

@@ -12,7 +12,7 @@ import { reportFormOf } from "../../../sources/text/index.ts";
 import { loadDrawing, type PictureRequest } from "../../../views/pictures/index.ts";
 import { createTranslator, type Strings, type Translate } from "../../../views/wording/index.ts";
 import { pathExists, writeAtomically } from "../../../platform/node/index.ts";
-import { openStory } from "../../../sources/saved/index.ts";
+import { openClusterHistory } from "../../../sources/saved/index.ts";
 import type { PracticeTask } from "../../answers/index.ts";
 import { readAnswersAt } from "../../answers/node/index.ts";
 import type { Report } from "../model.ts";
@@ -24,7 +24,7 @@ import { reportLoss, type ReportLoss, type ReportScorer } from "../report-loss.t
 import { ownContradictions } from "../report-of-files.ts";
 import { reportOfPractice } from "../report-of-practice.ts";
 import { reportOfRun, type ReportOptions } from "../report-of-run.ts";
-import { reportOfStory } from "../report-of-story.ts";
+import { reportOfClusterHistory } from "../report-of-cluster-history.ts";
 import { toHtml } from "../to-html.ts";
 import { hasAnswers, toMarkdown } from "../to-markdown.ts";
 import { withTyped } from "../with-typed.ts";
@@ -171,8 +171,8 @@ async function make(
   const isHtml = extname(out).toLowerCase() === ".html";
   const own = request.answers === undefined ? null : await readAnswersAt(request.answers);
   const answers = own ?? found.answers;
-  const story = await openStory(found.story ?? [], reading);
-  const { parts } = story;
+  const clusterHistory = await openClusterHistory(found.clusterHistory ?? [], reading);
+  const { parts } = clusterHistory;
   const { earlierTasks = [] } = found;
   const originals = {
     ...found.originals,
@@ -191,7 +191,7 @@ async function make(
     ...(name !== undefined && { name }),
     questions: questions.length > 0 || page === null ? questions : questionsIn(page),
     ...(practice && { practice: practice.section }),
-    leftOut: [...story.problems, ...carried.leftOut, ...found.remarks],
+    leftOut: [...clusterHistory.problems, ...carried.leftOut, ...found.remarks],
     t,
     draw: (picture: PictureRequest) => drawing.draw(picture),
   };
@@ -202,7 +202,7 @@ async function make(
       ? reportOfRun({ ...run, files: lab.view(), contradictions, earlierTasks }, options)
       : lab.checked.length === 0 && practice !== undefined
         ? reportOfPractice(options)
-        : reportOfStory(story, lab, options);
+        : reportOfClusterHistory(clusterHistory, lab, options);
   const report = practice?.name ? { ...made, likelyName: practice.name } : made;
   progress(0.9);
   // Drawing blocks this thread. Waiting here lets a cancellation arrive that was sent meanwhile.

@@ -152,10 +152,10 @@ function violationView(
     ${counterexampleView(violation, ({ text }) => link(text))}`;
 }
 
-function callsView({ heading, stories, notes }: NonNullable<FormattedBug["calls"]>) {
+function callsView({ heading, histories, notes }: NonNullable<FormattedBug["calls"]>) {
   return html`<details>
     <summary>${iconView("chevron-right")}${heading}</summary>
-    ${stories.map(
+    ${histories.map(
       ({ text, steps }) =>
         html`<p>${text}</p>
           <ul class="tries">

@@ -9,7 +9,7 @@ interface ShownClock {
   readonly shows: "seconds" | "time" | "day" | "count";
 }
 
-type Clocked = Pick<Source, "story">;
+type Clocked = Pick<Source, "logSummary">;
 
 /**
  * The time of a moment for people to read. A played log has the clock of its lines, as its summary has:
@@ -28,8 +28,8 @@ export function bareMomentTime(source: Clocked, time: Millis): string {
 }
 
 /** Each run in a played log has its own clock. */
-export function logClockAt({ story }: Clocked, time: Millis): ShownClock | undefined {
-  const clock = story?.clocks?.findLast(({ from }) => from <= time) ?? story?.clocks?.[0];
+export function logClockAt({ logSummary }: Clocked, time: Millis): ShownClock | undefined {
+  const clock = logSummary?.clocks?.findLast(({ from }) => from <= time) ?? logSummary?.clocks?.[0];
   if (clock === undefined) return undefined;
   const { from, first, at, length } = clock;
   if (clock.countsLines === true) return { from, shift: -at, shows: "count" };

@@ -120,7 +120,7 @@ function brokenOf({ findings, clock, source }: Picture, t: Translate): string | 
 function loggedHeadline(picture: Picture, t: Translate): ClusterHeadline {
   const { nodes, source, clock } = picture;
   const nameOf = nameIn(picture);
-  const gap = source.story?.gaps.find(({ from, to }) => from < clock.time && clock.time < to);
+  const gap = source.logSummary?.gaps.find(({ from, to }) => from < clock.time && clock.time < to);
   if (gap !== undefined) {
     return {
       title: t("The leader is unknown here."),
@@ -130,7 +130,9 @@ function loggedHeadline(picture: Picture, t: Translate): ClusterHeadline {
   const leader = shownLeaderIn(picture);
   const newest = Math.max(0, ...nodes.map(({ currentTerm }) => currentTerm));
   const notes = [loggedElectionNote(picture, newest, t)];
-  const end = source.story?.ends?.find(({ from, to }) => from <= clock.time && clock.time < to);
+  const end = source.logSummary?.ends?.find(
+    ({ from, to }) => from <= clock.time && clock.time < to,
+  );
   if (leader === undefined && end !== undefined) {
     const [from, to] = [momentTime(source, end.from, 100), momentTime(source, end.to, 100)];
     const when = t("Its leadership ends between {0} and {1}.", from, to);

@@ -1,6 +1,6 @@
 import type { Millis, NodeId, Timing } from "../../../raft/index.ts";
 import type { Diagnosis, OwnNodesSummary } from "../../../rules/index.ts";
-import { lostShownMillis, type About, type LogStory } from "../../../trace/index.ts";
+import { lostShownMillis, type About, type LogSummary } from "../../../trace/index.ts";
 import type { CitedSentence } from "../../wording/index.ts";
 import { hostHas, type HostLimits } from "./commands.ts";
 
@@ -36,7 +36,7 @@ export interface Source extends HostLimits {
   /** The result of an ended run, what was exercised and what was not checked. It takes the place of `missing`. */
   readonly summary?: OwnNodesSummary;
   /** The summary and the gaps of a played log. */
-  readonly story?: LogStory;
+  readonly logSummary?: LogSummary;
   /** The logs whose lines `goToCode` opens. A saved run has none. */
   readonly logFiles?: readonly string[];
   /** What went wrong with a student's own nodes, oldest first. */

@@ -8,14 +8,14 @@ const tickGaps = { seconds: 90, time: 90, day: 140, count: 90 };
 
 /** The times to write below the lanes, and their distance. In a played log they are round by its own clock. */
 export function roundTicks(
-  source: Pick<Source, "story">,
+  source: Pick<Source, "logSummary">,
   window: TimeSpan,
   width: number,
 ): { readonly times: readonly Millis[]; readonly step: Millis } {
   const gap = tickGaps[logClockAt(source, window.to)?.shows ?? "seconds"];
   const plain = ticksIn(window, width, gap);
   const step = (plain[1] ?? 0) - (plain[0] ?? 0);
-  if (source.story?.clocks === undefined || step === 0) return { times: plain, step };
+  if (source.logSummary?.clocks === undefined || step === 0) return { times: plain, step };
   const times: Millis[] = [];
   for (const time of [(plain[0] ?? 0) - step, ...plain]) {
     const clock = logClockAt(source, time);

@@ -59,10 +59,10 @@ export function timePicture(
   const quiet = messages.length === 0 ? null : quietIn(picture, window);
   const scale = quiet ? scaleAround(window, quiet, shape) : scaleOf(window, left, right);
   const ticks = quiet && ticksAround(window, quiet, { scale, shape });
-  const { about, story } = picture.source;
+  const { about, logSummary } = picture.source;
   const shown = {
     ...picture,
-    source: { ...stoppedSource, about, ...(story && { story }) },
+    source: { ...stoppedSource, about, ...(logSummary && { logSummary }) },
     clock,
     messages,
   };

@@ -34,7 +34,7 @@ function sourceOf({ description, control, watch, isGoingOn }: Run, isGuided: boo
     guesses,
     missing,
     summary,
-    story,
+    logSummary,
     logFiles,
     warnings,
   } = description;
@@ -58,7 +58,7 @@ function sourceOf({ description, control, watch, isGoingOn }: Run, isGuided: boo
     ...(guesses && { guesses }),
     ...(missing && { missing }),
     ...(summary && { summary }),
-    ...(story && { story }),
+    ...(logSummary && { logSummary }),
     ...(logFiles && { logFiles }),
     ...(warnings && { warnings }),
   };

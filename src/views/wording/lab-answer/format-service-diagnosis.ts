@@ -11,7 +11,7 @@ export interface FormattedServiceDiagnosis {
   /** The calls that show the bug, each with its tries, and what was checked. */
   readonly calls: {
     readonly heading: string;
-    readonly stories: ServiceDiagnosis["requests"];
+    readonly histories: ServiceDiagnosis["requests"];
     readonly notes: readonly string[];
   } | null;
 }
@@ -21,7 +21,7 @@ export function formatServiceDiagnosis(bug: BugExample, t: Translate): Formatted
   if (service === undefined) return { whose: "", calls: null };
   const { diagnosis } = bug.failure;
   const notes = [...symptomTexts(diagnosis, t), ...service.notes];
-  const calls = { heading: serviceHeading(diagnosis, t), stories: service.requests, notes };
+  const calls = { heading: serviceHeading(diagnosis, t), histories: service.requests, notes };
   return { whose: whoseText(service, t), calls };
 }
 

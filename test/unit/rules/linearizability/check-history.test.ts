@@ -16,7 +16,7 @@ interface Wrong {
   readonly name: string;
   readonly lines: readonly string[];
   /** The sentence that describes the violation. */
-  readonly story: string;
+  readonly explanation: string;
 }
 
 const wrong: readonly Wrong[] = [
@@ -27,27 +27,27 @@ const wrong: readonly Wrong[] = [
       "b           [put 2]                ",
       "c                    [get 1]       ",
     ],
-    story: "a put 1, then b put 2, then c read 1",
+    explanation: "a put 1, then b put 2, then c read 1",
   },
   {
     name: "a write is lost",
     lines: ["a  [put 1]                         ", "b           [get -]                "],
-    story: "a put 1, then b read no value",
+    explanation: "a put 1, then b read no value",
   },
   {
     name: "a write is applied twice, which shows when text is appended",
     lines: ["a  [append 1]                      ", "b              [get 11]            "],
-    story: "a appended 1, then b read 11",
+    explanation: "a appended 1, then b read 11",
   },
   {
     name: "two writes are done in the wrong order",
     lines: ["a  [append 1]  [append 2]          ", "b                          [get 21]"],
-    story: "a appended 1, then a appended 2, then b read 21",
+    explanation: "a appended 1, then a appended 2, then b read 21",
   },
   {
     name: "a read sees the future",
     lines: ["a           [put 1]                ", "b  [get 1]                         "],
-    story: "b read 1, then a put 1",
+    explanation: "b read 1, then a put 1",
   },
   {
     name: "a read goes back behind another one",
@@ -56,12 +56,12 @@ const wrong: readonly Wrong[] = [
       "b              [get 2]             ",
       "c                       [get 1]    ",
     ],
-    story: "a put 1, then b read 2, then c read 1",
+    explanation: "a put 1, then b read 2, then c read 1",
   },
   {
     name: "a read finds what nobody wrote",
     lines: ["a  [put 1]                         ", "b           [get 3]                "],
-    story: "b read 3",
+    explanation: "b read 3",
   },
   {
     name: "a cas that failed has taken effect",
@@ -70,12 +70,12 @@ const wrong: readonly Wrong[] = [
       "b      [cas 1>2 no]                ",
       "c                    [get 2]       ",
     ],
-    story: "b could not change 1 to 2, then c read 2",
+    explanation: "b could not change 1 to 2, then c read 2",
   },
   {
     name: "a cas fails on the value that is there",
     lines: ["a  [put 1]                         ", "b           [cas 1>2 no]           "],
-    story: "a put 1, then b could not change 1 to 2",
+    explanation: "a put 1, then b could not change 1 to 2",
   },
   {
     name: "two cas succeed from one value",
@@ -84,22 +84,22 @@ const wrong: readonly Wrong[] = [
       "b           [cas 1>2 yes]          ",
       "c             [cas 1>3 yes]        ",
     ],
-    story: "a put 1, then b changed 1 to 2, meanwhile c changed 1 to 3",
+    explanation: "a put 1, then b changed 1 to 2, meanwhile c changed 1 to 3",
   },
   {
     name: "a cas succeeds on a value that was overwritten",
     lines: ["a  [put 1]  [put 2]                ", "b                    [cas 1>3 yes] "],
-    story: "a put 1, then a put 2, then b changed 1 to 3",
+    explanation: "a put 1, then a put 2, then b changed 1 to 3",
   },
   {
     name: "a write without a reply takes effect, and is then forgotten",
     lines: ["a  [put 1?                         ", "b           [get 1]  [get -]       "],
-    story: "b read 1, then b read no value",
+    explanation: "b read 1, then b read no value",
   },
   {
     name: "a write without a reply takes effect twice",
     lines: ["a  [append 1?                      ", "b              [get 1]  [get 11]   "],
-    story: "a appended 1, without a reply, then b read 11",
+    explanation: "a appended 1, without a reply, then b read 11",
   },
   {
     name: "two clients see two writes in different orders",
@@ -109,16 +109,16 @@ const wrong: readonly Wrong[] = [
       "c     [get 1]  [get 2]             ",
       "d     [get 2]  [get 1]             ",
     ],
-    story:
+    explanation:
       "a put 1, meanwhile b put 2, meanwhile c read 1, meanwhile d read 2, then c read 2, meanwhile d read 1",
   },
 ];
 
-for (const { name, lines, story } of wrong) {
+for (const { name, lines, explanation } of wrong) {
   test(`a history is not linearizable in which ${name}`, () => {
     const verdict = checkHistory(historyOf(...lines), budget);
     assert(verdict.kind === "violation");
-    assert.equal(verdict.text.split(": ")[1], `${story}.`);
+    assert.equal(verdict.text.split(": ")[1], `${explanation}.`);
   });
 }
 
@@ -256,10 +256,10 @@ test("each key is checked by itself, and a violation is told with its key", () =
 });
 
 /**
- * Adds these operations to a history of 400 right ones on the same key. Answers the story of the
+ * Adds these operations to a history of 400 right ones on the same key. Answers the explanation of the
  * violation.
  */
-function storyAfterMuch(values: number | undefined, ...lines: readonly string[]): string {
+function explanationAfterMuch(values: number | undefined, ...lines: readonly string[]): string {
   const load = { clients: 8, operations: 400, keys: 1, unknown: 0, ops: ["put", "get"] } as const;
   const all = values === undefined ? load : { ...load, values };
   const sound = useSingleCopy({ ...all, seed: 1 });
@@ -274,14 +274,18 @@ function storyAfterMuch(values: number | undefined, ...lines: readonly string[])
 
 test("of many operations those are told that cannot all be true", () => {
   assert.equal(
-    storyAfterMuch(undefined, "p  [put old]  [put new]", "q                        [get old]"),
+    explanationAfterMuch(
+      undefined,
+      "p  [put old]  [put new]",
+      "q                        [get old]",
+    ),
     "p put old, then p put new, then q read old.",
   );
 });
 
 test("of many writes of the same few values only the last is told that a read has missed", () => {
   assert.equal(
-    storyAfterMuch(
+    explanationAfterMuch(
       3,
       "p  [put 0.]  [put 1.]  [put 2.]",
       "q                                [get 0.]",

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   minorityAnswerIn,
-  requestStoryOf,
+  requestHistoryOf,
   servingGroupsText,
   waitingCallIn,
   type RequestTry,
@@ -125,10 +125,10 @@ test("a clerk that all nodes refuse waits for Raft only if no node leads", () =>
   );
 });
 
-test("a story says that a try has made no entry only if no other call of Start may be its own", () => {
+test("a history says that a try has made no entry only if no other call of Start may be its own", () => {
   const stepOf = (more: Partial<RequestTry>) => {
     const request = put([led], undefined, { entries: [], ...more });
-    return requestStoryOf(request, historyOf(request)).steps[0]?.text;
+    return requestHistoryOf(request, historyOf(request)).steps[0]?.text;
   };
   assert.equal(stepOf({}), "at 1.000 s: node 0 got it, and made no entry; it has not replied");
   assert.equal(stepOf({ mayHaveEntry: true }), "at 1.000 s: node 0 got it; it has not replied");

@@ -3,7 +3,10 @@ import { rename } from "node:fs/promises";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { FolderLost, nobodyListens, setHold } from "../../../../src/platform/node/index.ts";
-import { openStory, storyIn } from "../../../../src/sources/saved/index.ts";
+import {
+  listClusterHistoryFiles,
+  openClusterHistory,
+} from "../../../../src/sources/saved/index.ts";
 import { Sittings } from "../../../support/sittings.ts";
 
 /** A cluster whose next checks of its folder fail with the errors in `errors`. */
@@ -21,7 +24,7 @@ async function running(t: TestContext, limits = {}) {
 }
 
 async function hasCrash(folder: string): Promise<boolean> {
-  const { parts } = await openStory(await storyIn(folder));
+  const { parts } = await openClusterHistory(await listClusterHistoryFiles(folder));
   return parts.some(({ opened: { history } }) =>
     [...history.events(history.start.seq, history.count)].some(({ kind }) => kind === "crashed"),
   );

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { History, outageIn } from "../../../../src/run/history/index.ts";
-import { MilestoneFinder } from "../../../../src/sources/saved/story/milestone-finder.ts";
+import { MilestoneFinder } from "../../../../src/sources/saved/cluster-history/milestone-finder.ts";
 import { parseScenario, runScenario } from "../../../../src/sources/scenario/index.ts";
 import { defaultLab, ToldRun } from "./told-run.ts";
 

@@ -19,7 +19,7 @@ import { draw, lastIndex, slice } from "../../../../src/raft/index.ts";
 import { cite } from "../../../../src/rules/index.ts";
 import { clusterCommit, type History } from "../../../../src/run/history/index.ts";
 import { moveToEarlier } from "../../../../src/sources/live/earlier.ts";
-import { storyIn } from "../../../../src/sources/saved/index.ts";
+import { listClusterHistoryFiles } from "../../../../src/sources/saved/index.ts";
 import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
 import { markSubmission } from "../../../../src/teaching/marking/index.ts";
 import { carry, continues } from "../../../../src/teaching/report/node/carry.ts";
@@ -33,7 +33,7 @@ import { blocksOf } from "./told-run.ts";
 
 const named = (node: string) => node.replace("n", "node");
 const partsOf = async ({ folder }: Sittings) => {
-  return (await storyIn(folder)).map(({ name }) => join(folder, "kept-runs", name));
+  return (await listClusterHistoryFiles(folder)).map(({ name }) => join(folder, "kept-runs", name));
 };
 
 const full = { leader: 2, crash: 2, partition: 2, entries: 2, agree: 2, rules: 2 };
@@ -52,8 +52,8 @@ async function pointsOf(lab: Sittings): Promise<Readonly<Record<string, number>>
   });
   assert.equal(list.taskFile?.problem, null);
   const ofFolder = await markSubmission(folder, list.task);
-  const { source, story, report } = await lab.report();
-  const { elements } = await carry({ ...source.originals, parts: story.parts }, inEnglish);
+  const { source, clusterHistory, report } = await lab.report();
+  const { elements } = await carry({ ...source.originals, parts: clusterHistory.parts }, inEnglish);
   await writeFile(page, toHtml(report, elements));
   const [ofList = {}, ...others] = [list, ofFolder, await markSubmission(page, list.task)].map(
     ({ requirements }) => Object.fromEntries(requirements.map(({ id, points }) => [id, points])),
@@ -91,7 +91,7 @@ function assertWholeLab(text: string, crashed: string): void {
 }
 
 longTest(
-  "a lab with a new start after each step has its whole story, and all points",
+  "a lab with a new start after each step has its whole history, and all points",
   async (context) => {
     const lab = await Sittings.open(context, 1);
     const crashed = await doLab(lab, () => lab.stop().then(() => lab.start()));
@@ -104,28 +104,31 @@ longTest(
   },
 );
 
-longTest("a story that outgrows its limit keeps the moments that earn points", async (context) => {
-  const lab = await Sittings.open(context, 2, { partBytes: 15_000, parts: 4 });
-  const work = async () => {
-    for (let count = 0; count < 12; count++) await lab.submit();
-  };
-  const crashed = await doLab(lab, work);
-  await work();
-  await lab.stop();
-  const files = await storyIn(lab.folder);
-  assert(
-    files.length <= 18 && (files.at(-1)?.part ?? 0) > 24,
-    files.map(({ name }) => name).join(),
-  );
-  const { text } = await lab.report();
-  assertWholeLab(text, crashed);
-  assert.match(text, /What happened between [^"]* was not kept/);
-  assert.deepEqual(await pointsOf(lab), full);
-});
+longTest(
+  "a history that outgrows its limit keeps the moments that earn points",
+  async (context) => {
+    const lab = await Sittings.open(context, 2, { partBytes: 15_000, parts: 4 });
+    const work = async () => {
+      for (let count = 0; count < 12; count++) await lab.submit();
+    };
+    const crashed = await doLab(lab, work);
+    await work();
+    await lab.stop();
+    const files = await listClusterHistoryFiles(lab.folder);
+    assert(
+      files.length <= 18 && (files.at(-1)?.part ?? 0) > 24,
+      files.map(({ name }) => name).join(),
+    );
+    const { text } = await lab.report();
+    assertWholeLab(text, crashed);
+    assert.match(text, /What happened between [^"]* was not kept/);
+    assert.deepEqual(await pointsOf(lab), full);
+  },
+);
 
 longTest("a long rest is not written, and is no gap", async (context) => {
   const lab = await Sittings.open(context, 3, { restEvents: 200 });
-  const sizes = async () => (await storyIn(lab.folder)).map(({ bytes }) => bytes);
+  const sizes = async () => (await listClusterHistoryFiles(lab.folder)).map(({ bytes }) => bytes);
   const crashed = await doLab(lab, async () => {
     await lab.run(20_000);
     const before = await sizes();
@@ -134,8 +137,8 @@ longTest("a long rest is not written, and is no gap", async (context) => {
     if (lab.history.view.cutLinks.size === 0) assert.deepEqual(await sizes(), before);
   });
   await lab.stop();
-  const { text, story } = await lab.report();
-  assert(story.parts.length >= 4);
+  const { text, clusterHistory } = await lab.report();
+  assert(clusterHistory.parts.length >= 4);
   assertWholeLab(text, crashed);
   assert.doesNotMatch(text, /missing|not kept/);
 });
@@ -216,7 +219,7 @@ test("nothing is written into a folder that another process has taken", async (c
   context.after(() => setHold(lab.folder, undefined));
   await lab.start();
   await lab.elect();
-  const sizes = async () => (await storyIn(lab.folder)).map(({ bytes }) => bytes);
+  const sizes = async () => (await listClusterHistoryFiles(lab.folder)).map(({ bytes }) => bytes);
   const before = await sizes();
   isLost = true;
   await partitionAndHeal(lab);
@@ -257,8 +260,11 @@ test("an older copy of the runs in a backup takes no points away", async (contex
 test("a report does not go on from one whose partition it lacks", async (context) => {
   const lab = await Sittings.open(context, 13);
   const page = async () => {
-    const { source, story, report } = await lab.report();
-    const { elements } = await carry({ ...source.originals, parts: story.parts }, inEnglish);
+    const { source, clusterHistory, report } = await lab.report();
+    const { elements } = await carry(
+      { ...source.originals, parts: clusterHistory.parts },
+      inEnglish,
+    );
     return toHtml(report, elements);
   };
   await lab.start();
@@ -304,7 +310,7 @@ async function play(lab: Sittings, below: (count: number) => number): Promise<bo
   if (damage === 0) await rm(victim);
   if (damage === 1) await truncate(victim, below((await stat(victim)).size - 100));
   if (damage > 1) return false;
-  // If the end of a story is lost, and has changed no node file, nothing can show that it was there.
+  // If the end of a history is lost, and has changed no node file, nothing can show that it was there.
   const text = damage === 1 ? await readFile(victim, "utf8") : "\n";
   return victim !== parts.at(-1) || !text.endsWith("\n") || (await endIsSeen(lab));
 }
@@ -459,9 +465,9 @@ longTest(
       const limits = [{}, { restEvents: 10 }, { partBytes: 8000 }][below(3)];
       const lab = await Sittings.open(context, seed, limits);
       const isHarmed = await play(lab, below);
-      const { text, report, story } = await lab.report();
+      const { text, report, clusterHistory } = await lab.report();
       const points = await pointsOf(lab);
-      if (story.parts.length === 0) continue;
+      if (clusterHistory.parts.length === 0) continue;
       assert.equal(
         report.summary.includes("history is missing"),
         isHarmed,

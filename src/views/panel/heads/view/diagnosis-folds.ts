@@ -1,5 +1,5 @@
 import { html, nothing } from "lit";
-import type { Diagnosis, RequestStory } from "../../../../rules/index.ts";
+import type { Diagnosis, RequestHistory } from "../../../../rules/index.ts";
 import { counterexampleView } from "../../../counterexample/view/index.ts";
 import {
   causeTexts,
@@ -41,7 +41,7 @@ export function diagnosisFolds(
   scene: DiagnosisScene,
 ): readonly DiagnosisFold[] {
   return [
-    story,
+    counterexample,
     why,
     calls,
     earlierMistake,
@@ -55,7 +55,7 @@ export function diagnosisFolds(
 
 type FoldOf = (diagnosis: Diagnosis, scene: DiagnosisScene) => DiagnosisFold | undefined;
 
-const story: FoldOf = ({ harm }, scene) => {
+const counterexample: FoldOf = ({ harm }, scene) => {
   if (harm === undefined) return undefined;
   const { t } = scene;
   const content = counterexampleView(formatCounterexample(harm, t), (place) =>
@@ -78,7 +78,7 @@ const calls: FoldOf = (diagnosis, scene) => {
   const { service } = diagnosis;
   if (service === undefined) return undefined;
   const { t } = scene;
-  const stepOf = ({ text, seq }: RequestStory["steps"][number]) =>
+  const stepOf = ({ text, seq }: RequestHistory["steps"][number]) =>
     html`<li>
       ${text}
       ${(seq !== undefined && momentLink({ seq, cause: null }, t("Show"), scene)) || nothing}

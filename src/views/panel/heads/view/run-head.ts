@@ -26,15 +26,15 @@ export function runHead(
   t: Translate,
   surroundings: ViewContext,
 ): TemplateResult {
-  const { about: of, without, isObserved, missing = [], story } = source;
+  const { about: of, without, isObserved, missing = [], logSummary } = source;
   const { name } = file;
   const about = savedText(of, file, t);
   const words = html`
     ${about === "" ? null : html`<p class="muted">${about}${seedPart(of, t)}</p>`}
     ${againButton(source, t, surroundings)} ${rulesLeftOut(without, t)}
-    ${isObserved && story === undefined ? unrecorded(t, of) : null}
-    ${story && answerPart(story.answer, source, t, surroundings)} ${missingPart(missing, t)}
-    ${problemLine(file)}
+    ${isObserved && logSummary === undefined ? unrecorded(t, of) : null}
+    ${logSummary && answerPart(logSummary.answer, source, t, surroundings)}
+    ${missingPart(missing, t)} ${problemLine(file)}
   `;
   return headOf({ label: t("Saved Run"), name, words, close: t("Close the Run") }, surroundings);
 }

@@ -31,12 +31,12 @@ export class TimelineGaps {
     };
     const band = { y: shape.band, height: shape.bandHeight, words: [t("unknown"), "?"] };
     const frame = { y: shape.lanes - 2, height: shape.lanesEnd - shape.lanes + 2, words: [] };
-    const boxes = (picture.source.story?.gaps ?? []).flatMap((gap): readonly Box[] => [
+    const boxes = (picture.source.logSummary?.gaps ?? []).flatMap((gap): readonly Box[] => [
       ...placed(gap, scale).map((place) => ({ ...place, ...band })),
       ...(lanes === null ? [] : placed(gap, lanes.scale).map((place) => ({ ...place, ...frame }))),
     ]);
     const nameOf = nameIn(picture);
-    const ends = (picture.source.story?.ends ?? []).flatMap(({ node, from, to }) => {
+    const ends = (picture.source.logSummary?.ends ?? []).flatMap(({ node, from, to }) => {
       if (from >= to) return [];
       const text = t("{0} may still lead", nameOf(node));
       const words = [text, `${nameOf(node)}?`, "?"];

@@ -217,7 +217,7 @@ class Lane {
       (mark, piece) => mark.draw(piece, scene),
     );
     const { picture, window, scale } = scene;
-    const ends = (picture.source.story?.ends ?? []).flatMap(({ node: id, term, from, to }) => {
+    const ends = (picture.source.logSummary?.ends ?? []).flatMap(({ node: id, term, from, to }) => {
       const [left, right] = [Math.max(from, window.from), Math.min(to, window.to)].map(scale.at);
       if (id !== node.id || left === undefined || right === undefined || right - left < 2)
         return [];

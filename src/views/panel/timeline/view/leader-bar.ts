@@ -78,7 +78,7 @@ class BandMark {
     set(this.element, { class: `timeline-band${leader === null ? " is-leaderless" : ""}` });
     set(this.#box, { x, y: shape.band, width, height: shape.bandHeight });
     // The text must end before a part that is covered because it is unknown.
-    const { gaps = [], ends = [] } = picture.source.story ?? {};
+    const { gaps = [], ends = [] } = picture.source.logSummary ?? {};
     const covered = [...gaps, ...ends].filter(
       (each) => each.to > Math.max(from, each.from) && each.from < to,
     );

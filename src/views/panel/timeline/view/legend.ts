@@ -33,7 +33,7 @@ export class TimelineLegend implements View {
     const shown = meanings(isPlayedLog(picture.source), t)
       .filter(([kind]) => kinds.has(kind))
       .map(([kind, text]): Meaning => [markSign(kind), text]);
-    if (picture.source.story?.ends?.some(({ from, to }) => from < to) === true)
+    if (picture.source.logSummary?.ends?.some(({ from, to }) => from < to) === true)
       shown.push([{ className: "lane-end", d: "M-5.5 -3h11v6h-11z" }, t("may still lead")]);
     if (picture.nodes.some(({ logged }) => logged !== undefined))
       shown.push([{ className: "lane-unknown", d: "M-6 0h12" }, t("role unknown")]);

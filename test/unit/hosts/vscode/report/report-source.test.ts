@@ -12,7 +12,7 @@ const { chooseSubject } = await import("../../../../../src/hosts/vscode/report/r
 const { labSubject } = await import("../../../../../src/hosts/vscode/report/lab-subject.ts");
 
 const nothing = () => Promise.resolve();
-const lastRun = { settled: nothing, keepForgotten: nothing, keepStory: nothing };
+const lastRun = { settled: nothing, keepForgotten: nothing, saveClusterHistory: nothing };
 const panelFrom = (seq: number) => ({
   run: { description: { about: null }, history: { start: { seq } } },
 });

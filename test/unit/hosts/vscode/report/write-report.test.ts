@@ -46,7 +46,7 @@ longTest(
         asAbsolutePath: () => sourceThread("report").module,
       },
       lab: { latestStarted: { files: { folder, settled }, history: { start: { seq: 1 } } } },
-      lastRun: { keepStory: settled, settled },
+      lastRun: { saveClusterHistory: settled, settled },
       editors: {
         replace: (_out: File, write: () => unknown) => write(),
         show: ({ fsPath }: File) => void opened.push(fsPath),

@@ -9,7 +9,7 @@ import {
   type Request,
 } from "../../../../../src/rules/observed/index.ts";
 import { findingsIn, heartbeat, vote } from "../facts.ts";
-import { requestVote } from "../story.ts";
+import { requestVote } from "../timeline.ts";
 
 type Append = Extract<Request, { readonly kind: "AppendEntries" }>;
 

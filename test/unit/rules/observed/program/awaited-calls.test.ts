@@ -2,10 +2,20 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ObservedChecker, type ClusterFact } from "../../../../../src/rules/observed/index.ts";
 import { lostCallsAreNotAwaited } from "../../../../../src/rules/observed/program/awaited-calls.ts";
-import { append, at, cutOff, every, exchange, no, requestVote, yes, type Story } from "../story.ts";
+import {
+  append,
+  at,
+  cutOff,
+  every,
+  exchange,
+  no,
+  requestVote,
+  yes,
+  type Timeline,
+} from "../timeline.ts";
 
 /** Node 2 is cut off, and at the end a loop of node 0 waits for its calls. */
-function said(...stories: readonly Story[]): string {
+function said(...timelines: readonly Timeline[]): string {
   const texts: string[] = [];
   const rules = [lostCallsAreNotAwaited];
   const checker = new ObservedChecker(
@@ -19,7 +29,7 @@ function said(...stories: readonly Story[]): string {
   const facts: ClusterFact[] = [
     ...[0, 1, 2].flatMap((node) => at(0, { kind: "appeared", node, members: 3 })),
     ...cutOff(10, 2),
-    ...stories.flat(),
+    ...timelines.flat(),
     ...at(4000, { kind: "testEnded", name: "TestA", ...verdict, faults }),
   ];
   for (const fact of facts.toSorted((one, other) => one.time - other.time)) {
@@ -29,7 +39,7 @@ function said(...stories: readonly Story[]): string {
 }
 
 /** Node 1 calls node 0 until the end. */
-function again(request: Parameters<typeof exchange>[2], reply: typeof yes): Story {
+function again(request: Parameters<typeof exchange>[2], reply: typeof yes): Timeline {
   return every(300, 300, 4000, (time) => exchange(time, [1, 0], request, reply));
 }
 

@@ -1,20 +1,29 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { append, at, every, exchange, noAgreement, saidBy, yes, type Story } from "../story.ts";
+import {
+  append,
+  at,
+  every,
+  exchange,
+  noAgreement,
+  saidBy,
+  yes,
+  type Timeline,
+} from "../timeline.ts";
 
-function leading(node: number, term: number, from = 0, until = 1000): Story {
+function leading(node: number, term: number, from = 0, until = 1000): Timeline {
   return every(100, from, until, (time) =>
     exchange(time, [node, (node + 1) % 3], append(term), yes),
   );
 }
 
-function start(time: number, node: number, index: number, term: number): Story {
+function start(time: number, node: number, index: number, term: number): Timeline {
   return at(time, { kind: "started", node, command: "101", index, term, isLeader: true });
 }
 
 test("a term that Start's node has never led is named if the tester complains about terms", () => {
-  const said = (complaint: string, ...stories: readonly Story[]) =>
-    saidBy("start-returns-term", complaint, 1000, ...stories);
+  const said = (complaint: string, ...timelines: readonly Timeline[]) =>
+    saidBy("start-returns-term", complaint, 1000, ...timelines);
   const changes = "term changed too often";
   assert.equal(
     said(changes, leading(0, 2), start(250, 0, 1, -1)),
@@ -28,8 +37,8 @@ test("a term that Start's node has never led is named if the tester complains ab
 });
 
 test("a Start that is not written, or that only followers pass, is named", () => {
-  const said = (...stories: readonly Story[]) =>
-    saidBy("leader-accepts-commands", noAgreement, 1000, leading(0, 1), ...stories);
+  const said = (...timelines: readonly Timeline[]) =>
+    saidBy("leader-accepts-commands", noAgreement, 1000, leading(0, 1), ...timelines);
   assert.match(said(start(250, 0, -1, -1)), /^0: Start on node 0 returns true with index -1/);
   assert.match(said(start(250, 1, 1, 1)), /^1: .* returns true, although the node follows node 0/);
   assert.equal(said(start(250, 0, 1, 1)), "");

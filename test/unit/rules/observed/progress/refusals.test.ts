@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UntimedFact, NodeNumber } from "../../../../../src/rules/observed/index.ts";
 import { answer, findingsIn, heartbeat, vote } from "../facts.ts";
-import { append, applied, install } from "../story.ts";
+import { append, applied, install } from "../timeline.ts";
 
 function said(facts: readonly UntimedFact[], complaint?: string): readonly string[] {
   return findingsIn(facts, complaint).map(({ text }) => text);

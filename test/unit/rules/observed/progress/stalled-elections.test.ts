@@ -14,12 +14,12 @@ import {
   savedLog,
   started,
   yes,
-  type Story,
-} from "../story.ts";
+  type Timeline,
+} from "../timeline.ts";
 
 /** Every 400 ms, node 0 starts an election in the next term. */
-function elections(story: (time: number, term: number) => Story): Story {
-  return every(400, 300, 5000, (time, round) => story(time, round + 1));
+function elections(timeline: (time: number, term: number) => Timeline): Timeline {
+  return every(400, 300, 5000, (time, round) => timeline(time, round + 1));
 }
 
 const waiting = elections((time, term) => [
@@ -39,7 +39,7 @@ test("a candidate that has all replies and does not lead waits for nobody", () =
     ...exchange(time, [0, 1], requestVote(term), yes),
     ...exchange(time, [0, 2], requestVote(term), no),
   ]);
-  const said = (complaint: string, ...more: Story[]) =>
+  const said = (complaint: string, ...more: Timeline[]) =>
     saidBy("majority-makes-leader", complaint, 5000, won, ...more);
   assert.match(
     said(noLeader),
@@ -56,7 +56,7 @@ test("a candidate that has all replies and does not lead waits for nobody", () =
 });
 
 test("nothing is said if the test passes, fails for another reason, or has no connected majority", () => {
-  const said = (complaint: string | null, ...more: Story[]) =>
+  const said = (complaint: string | null, ...more: Timeline[]) =>
     saidBy("majority-makes-leader", complaint, 5000, cutOff(1, 2), waiting, ...more);
   assert.equal(said(null), "");
   assert.equal(said("too many RPCs (90) for 1 second of idleness"), "");
@@ -64,7 +64,7 @@ test("nothing is said if the test passes, fails for another reason, or has no co
 });
 
 test("a tester that takes the cluster apart before the test ends does not hide the cause, but a repair does", () => {
-  const said = (...more: Story[]) =>
+  const said = (...more: Timeline[]) =>
     saidBy("majority-makes-leader", noLeader, 5000, cutOff(1, 2), waiting, ...more);
   assert.match(said(cutOff(4990, 0), at(4995, { kind: "crashed", node: 0 })), /waits for node 2/);
   assert.equal(said(cutOff(4990, 2, true)), "");
@@ -104,7 +104,8 @@ test("a node that refuses votes, but starts elections or hears a leader, keeps i
 
 test("a vote that is refused without a reason is traced to the length of the log, or to an old vote", () => {
   const refusal = exchange(500, [0, 1], requestVote(3, 1, 2), no);
-  const said = (story: Story) => saidBy("refusal-has-reason", noLeader, 5000, story, refusal);
+  const said = (timeline: Timeline) =>
+    saidBy("refusal-has-reason", noLeader, 5000, timeline, refusal);
   assert.match(
     said(at(10, savedLog(1, "101", "102"))),
     /^1: .* Perhaps it compares the lengths before the last terms/,
@@ -116,8 +117,8 @@ test("a vote that is refused without a reason is traced to the length of the log
 });
 
 test("silence is explained by an election that never starts, or never starts again", () => {
-  const said = (...stories: Story[]) =>
-    saidBy("timeout-starts-election", noLeader, 5000, ...stories);
+  const said = (...timelines: Timeline[]) =>
+    saidBy("timeout-starts-election", noLeader, 5000, ...timelines);
   assert.match(said(), /^0: nodes 0, 1 and 2 hear from no leader for 5 s, but no node starts/);
   const alone = every(100, 100, 5000, (time) => exchange(time, [2, 0], append(1), null));
   assert.match(said(cutOff(1, 2), alone), /^0: nodes 0 and 1 hear from no leader/);
@@ -168,16 +169,16 @@ test("a leader whose GetState or Start denies that it leads is named", () => {
   assert.equal(saidBy("leader-says-so", noAgreement, 5000, led, at(50, denial)), "");
 });
 
-/** Nodes 0 and 1 depose each other in turn. `story` is what each leader does after it has won. */
+/** Nodes 0 and 1 depose each other in turn. `timeline` is what each leader does after it has won. */
 function leaderships(
   length: number,
-  story: (time: number, link: readonly [number, number], term: number) => Story,
-): Story {
+  timeline: (time: number, link: readonly [number, number], term: number) => Timeline,
+): Timeline {
   return every(length, 100, 5000, (time, round) => {
     const link = round % 2 === 0 ? ([0, 1] as const) : ([1, 0] as const);
     return [
       ...exchange(time, link, requestVote(round + 1), yes),
-      ...story(time + 5, link, round + 1),
+      ...timeline(time + 5, link, round + 1),
     ];
   });
 }
@@ -188,7 +189,8 @@ function heartbeats(interval: number, duration: number, reply = yes) {
 }
 
 test("leaders that send one heartbeat only, or send too rarely, are named", () => {
-  const said = (story: Story) => saidBy("leader-sends-heartbeats", noAgreement, 5000, story);
+  const said = (timeline: Timeline) =>
+    saidBy("leader-sends-heartbeats", noAgreement, 5000, timeline);
   assert.match(
     said(leaderships(400, heartbeats(100, 1))),
     /^0: node 0 leads term 1, but sends nothing to node 1 for 394 ms, .* must repeat its heartbeat/,
@@ -201,19 +203,19 @@ test("leaders that send one heartbeat only, or send too rarely, are named", () =
 });
 
 test("leaders that wait for a node that is cut off are named", () => {
-  const story = leaderships(400, (time, link, term) => [
+  const timeline = leaderships(400, (time, link, term) => [
     ...exchange(time, link, append(term), yes),
     ...exchange(time, [link[0], 2], append(term), null),
   ]);
   assert.match(
-    saidBy("leader-sends-heartbeats", noAgreement, 5000, cutOff(1, 2), story),
+    saidBy("leader-sends-heartbeats", noAgreement, 5000, cutOff(1, 2), timeline),
     /^0: node 0 leads term 1, but sends nothing .* Perhaps it waits for the reply of node 2,/,
   );
 });
 
 test("followers that start elections between two heartbeats are named", () => {
-  const said = (story: Story) =>
-    saidBy("heartbeat-resets-timer", "term changed too often", 5000, story);
+  const said = (timeline: Timeline) =>
+    saidBy("heartbeat-resets-timer", "term changed too often", 5000, timeline);
   assert.match(
     said(leaderships(460, heartbeats(100, 450))),
     /^1: node 1 starts an election only 54 ms after AppendEntries of its leader, node 0, has arrived/,
@@ -226,12 +228,12 @@ test("followers that start elections between two heartbeats are named", () => {
 });
 
 test("a leader whose heartbeats the network loses is not blamed", () => {
-  const story = leaderships(600, (time, link, term) => [
+  const timeline = leaderships(600, (time, link, term) => [
     ...heartbeats(100, 150)(time, link, term),
     ...every(100, time + 200, time + 590, (each) => exchange(each, link, append(term), null)),
   ]);
-  assert.equal(saidBy("leader-sends-heartbeats", noAgreement, 5000, story), "");
-  assert.equal(saidBy("heartbeat-resets-timer", noAgreement, 5000, story), "");
+  assert.equal(saidBy("leader-sends-heartbeats", noAgreement, 5000, timeline), "");
+  assert.equal(saidBy("heartbeat-resets-timer", noAgreement, 5000, timeline), "");
 });
 
 test("the timer is not blamed if the node had already stopped as a leader, with a call still open", () => {

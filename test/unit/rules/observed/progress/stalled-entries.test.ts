@@ -18,19 +18,19 @@ import {
   snapshotted,
   started,
   yes,
-  type Story,
-} from "../story.ts";
+  type Timeline,
+} from "../timeline.ts";
 
 /** Node 0 sends a request to node 1 every 100 ms. */
-function rounds(request: (round: number) => Request, reply: Partial<Reply>, from = 100): Story {
+function rounds(request: (round: number) => Request, reply: Partial<Reply>, from = 100): Timeline {
   return every(100, from, 10_000, (time, round) => exchange(time, [0, 1], request(round), reply));
 }
 
-function said(rule: string, ...stories: readonly Story[]): string {
-  return saidBy(rule, noAgreement, 10_000, ...stories);
+function said(rule: string, ...timelines: readonly Timeline[]): string {
+  return saidBy(rule, noAgreement, 10_000, ...timelines);
 }
 
-const backoff = (...stories: readonly Story[]) => said("next-index-finds-match", ...stories);
+const backoff = (...timelines: readonly Timeline[]) => said("next-index-finds-match", ...timelines);
 
 test("a nextIndex that goes back by one is named, with the index that it must reach", () => {
   const common = [
@@ -117,7 +117,7 @@ test("refused heartbeats count if the program accepts other heartbeats", () => {
 
 test("a follower behind the leader's snapshot is named if no snapshot is sent", () => {
   const snapshot = at(10, ...snapshotted(0, 19));
-  const found = (...more: Story[]) => said("snapshot-reaches-follower", snapshot, ...more);
+  const found = (...more: Timeline[]) => said("snapshot-reaches-follower", snapshot, ...more);
   const expected = /^0: node 1 has applied nothing, .* no InstallSnapshot is sent to node 1$/;
   assert.match(found(rounds(() => append(1, 19, 1), no)), expected);
   assert.match(
@@ -134,7 +134,7 @@ test("a follower behind the leader's snapshot is named if no snapshot is sent", 
 });
 
 test("a snapshot that is sent again and again is blamed on the side that does not move on", () => {
-  const found = (...more: Story[]) =>
+  const found = (...more: Timeline[]) =>
     said(
       "snapshot-reaches-follower",
       rounds(() => install(1, 19), {}),
@@ -209,7 +209,7 @@ test("a leader need not commit an entry of an older term, nor one that it has co
 });
 
 test("a node that does not apply a committed entry is named, the leader first", () => {
-  const found = (...more: Story[]) =>
+  const found = (...more: Timeline[]) =>
     said(
       "committed-is-applied",
       cutOff(1, 2),

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { append, every, exchange, saidBy, yes, type Story } from "../story.ts";
+import { append, every, exchange, saidBy, yes, type Timeline } from "../timeline.ts";
 
 const tooManyBytes = "test_test.go:184: too many RPC bytes; got 300000, expected 150000";
 
-function heartbeats(step: number, until: number): Story {
+function heartbeats(step: number, until: number): Timeline {
   return every(step, 0, until, (time) => exchange(time, [0, 1], append(1), yes));
 }
 

@@ -8,7 +8,7 @@ import {
   type UntimedFact,
   type Panic,
 } from "../../../../../src/rules/observed/index.ts";
-import { append, digest, exchange, requestVote } from "../story.ts";
+import { append, digest, exchange, requestVote } from "../timeline.ts";
 
 type Steps = readonly UntimedFact[];
 

@@ -8,16 +8,16 @@ import {
   restored,
   saidBy,
   snapshotted,
-  type Story,
-} from "../story.ts";
+  type Timeline,
+} from "../timeline.ts";
 
 const outOfOrder = "apply error: server 1 apply out of order, expected index 10, got 20";
 const own = at(10, ...snapshotted(1, 9));
 
 /** Node 1 receives the snapshot up to entry 19. */
-function said(complaint: string, ...stories: readonly Story[]): string {
+function said(complaint: string, ...timelines: readonly Timeline[]): string {
   const request = exchange(20, [0, 1], install(1, 19), {});
-  return saidBy("received-snapshot-is-applied", complaint, 500, request, ...stories);
+  return saidBy("received-snapshot-is-applied", complaint, 500, request, ...timelines);
 }
 
 test("a node that applies the snapshot that it had before is named", () => {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UntimedFact } from "../../../../../src/rules/observed/index.ts";
 import { answer, findingsIn } from "../facts.ts";
-import { append, applied } from "../story.ts";
+import { append, applied } from "../timeline.ts";
 
 /** Node 1 saves a log with one entry. That of term 1 has the command 7, that of term 2 the command 101. */
 function saved(term: 1 | 2): UntimedFact {

@@ -14,8 +14,8 @@ import {
   savedLog,
   snapshotted,
   started,
-  type Story,
-} from "../story.ts";
+  type Timeline,
+} from "../timeline.ts";
 
 function outOfOrder(node: number, index: number): string {
   return `apply error: server ${node} apply out of order, expected index 1, got ${index}`;
@@ -24,14 +24,14 @@ function outOfOrder(node: number, index: number): string {
 /** Node 1 has a snapshot up to entry 9, and node 0 one up to entry 19. */
 const snapshots = at(10, ...snapshotted(1, 9), ...snapshotted(0, 19));
 
-function said(rule: string, complaint: string | null, ...stories: readonly Story[]): string {
-  return saidBy(rule, complaint, 500, snapshots, ...stories);
+function said(rule: string, complaint: string | null, ...timelines: readonly Timeline[]): string {
+  return saidBy(rule, complaint, 500, snapshots, ...timelines);
 }
 
 const erased = at(20, { kind: "snapshotSaved", node: 1, snapshot: digest(0) });
 
 test("a save that erases the snapshot is named once the node has missed the snapshot", () => {
-  const found = (complaint: string | null, ...more: Story[]) =>
+  const found = (complaint: string | null, ...more: Timeline[]) =>
     said("save-keeps-snapshot", complaint, erased, ...more);
   assert.match(
     found(outOfOrder(1, 10), restart(30, 1)),
@@ -92,7 +92,7 @@ test("an old snapshot is no cause of another node's failure, nor if the service 
     exchange(20, [0, 1], install(1, 9), {}),
     at(30, restored(1, 9)),
   ];
-  const found = (complaint: string, ...more: Story[]) =>
+  const found = (complaint: string, ...more: Timeline[]) =>
     saidBy("snapshot-is-newer", complaint, 5000, snapshots, ...old, ...more);
   assert.match(found(noAgreement), /^1: /);
   assert.equal(found(outOfOrder(0, 21)), "");
@@ -113,9 +113,9 @@ test("a snapshot that was new when it arrived has been overtaken by entries", ()
   );
 });
 
-/** What is said if node 1 applies this index after the stories, and the tester complains about it. */
-function order(index: number, ...stories: readonly Story[]): string {
-  return said("applied-in-order", outOfOrder(1, index), ...stories, at(100, applied(1, index)));
+/** What is said if node 1 applies this index after the timelines, and the tester complains about it. */
+function order(index: number, ...timelines: readonly Timeline[]): string {
+  return said("applied-in-order", outOfOrder(1, index), ...timelines, at(100, applied(1, index)));
 }
 
 test("after a restart, a node must go on from its saved snapshot", () => {

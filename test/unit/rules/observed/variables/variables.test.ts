@@ -10,7 +10,7 @@ import {
   type UntimedFact,
 } from "../../../../../src/rules/observed/index.ts";
 import { answer, vote } from "../facts.ts";
-import { append, applied, install, restored, snapshotted } from "../story.ts";
+import { append, applied, install, restored, snapshotted } from "../timeline.ts";
 
 interface Values {
   readonly role?: "follower" | "candidate" | "leader";

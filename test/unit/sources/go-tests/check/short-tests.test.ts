@@ -38,8 +38,8 @@ function runnerOf(raft: Raft, cause: Cause | null = unsaved, brokenRule = ""): S
       for (const [at, round] of rounds.slice(0, 64).entries()) {
         const end = raft(round, at);
         const lines = [{ kind: end, time: 0, steps: round.script.length, text: "It skips." }];
-        const story = { end, lines, faults: 0, requests: 1 };
-        played.push({ ...round, story, violation: violationOf(end) ?? "", misfit: "" });
+        const trace = { end, lines, faults: 0, requests: 1 };
+        played.push({ ...round, trace, violation: violationOf(end) ?? "", misfit: "" });
         if (violationOf(end) !== null) break;
       }
       return Promise.resolve(played);

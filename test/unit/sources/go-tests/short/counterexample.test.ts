@@ -8,9 +8,9 @@ import {
 } from "../../../../../src/sources/go-tests/short/joined-steps.ts";
 import {
   findViolation,
-  type RoundStory,
-  type StoryLine,
-} from "../../../../../src/sources/go-tests/short/story.ts";
+  type RoundTrace,
+  type RoundTraceLine,
+} from "../../../../../src/sources/go-tests/short/round-trace.ts";
 import { diagnosisIn } from "../../../../../src/trace/index.ts";
 import {
   counterexampleLines,
@@ -24,7 +24,7 @@ function act(
   verb: RoutineAct["verb"],
   number = 0,
   command = "",
-): StoryLine {
+): RoundTraceLine {
   return { kind: "step", time, steps: 0, text: "", act: { verb, node, number, command } };
 }
 
@@ -54,7 +54,7 @@ test("no act moves past a fault", () => {
   ]);
 });
 
-const story: RoundStory = {
+const trace: RoundTrace = {
   end: "twoCommands",
   faults: 1,
   requests: 9,
@@ -79,7 +79,7 @@ const cause: Cause = {
   places: [{ file: "raft.go", line: 7, function: "Start", code: "return", precision: "exact" }],
 };
 
-function explained(causes: Pick<Diagnosis, "cause" | "earlier">, own = story, logs?: LastLogs) {
+function explained(causes: Pick<Diagnosis, "cause" | "earlier">, own = trace, logs?: LastLogs) {
   const diagnosis = {
     test: "",
     seq: 0,
@@ -103,7 +103,7 @@ function logOf(node: number, snapshotIndex: number, commands: string): LastLog {
 
 function linesWith(...nodes: readonly LastLog[]) {
   return counterexampleLines(
-    formatCounterexample(explained({ cause }, story, { source: "saves", nodes }), inEnglish),
+    formatCounterexample(explained({ cause }, trace, { source: "saves", nodes }), inEnglish),
   );
 }
 
@@ -144,11 +144,11 @@ test("a hint, a mere effect and an unrelated earlier mistake are not marked", ()
     { cause: { ...cause, check: "log-matching" } },
     { cause: null, earlier: { ...cause, seq: 0 } },
   ])
-    assert.deepEqual(explained(causes), findViolation(story, ""));
+    assert.deepEqual(explained(causes), findViolation(trace, ""));
 });
 
 test("a panic is marked as the last step, unless its origin is certain", () => {
-  const open = { ...story, end: "open", lines: story.lines.slice(0, 1) } as const;
+  const open = { ...trace, end: "open", lines: trace.lines.slice(0, 1) } as const;
   const panic = { ...cause, check: "no-panic", fact: "node 0 panics" };
   const endWith = (isHint: boolean) => {
     const { steps, mistake } = explained(

@@ -8,8 +8,8 @@ import { shrunkRound } from "../../../../../src/sources/go-tests/short/shrink-ro
 function played({ number, script }: Round): PlayedRound {
   const hasFailed = scriptText(script).includes(number === 1 ? "R" : "cR");
   const lines = [{ kind: "step", time: 0, steps: script.length, text: "" }];
-  const story = { end: hasFailed ? "hang" : "passed", lines, faults: 1, requests: 1 } as const;
-  return { number, script, story, violation: hasFailed ? "hang" : "", misfit: "" };
+  const trace = { end: hasFailed ? "hang" : "passed", lines, faults: 1, requests: 1 } as const;
+  return { number, script, trace, violation: hasFailed ? "hang" : "", misfit: "" };
 }
 
 function play(rounds: readonly Round[]) {

@@ -21,16 +21,16 @@ async function outputsOf(t: TestContext, files: Files) {
   const lab = (await findInFolder(folder)).toLab();
   const [file = ""] = Object.keys(files);
   const { answer, runs } = JSON.parse(leadersJson(lab.accounts()));
-  const { story } = resultOf(runIn(lab));
+  const { logSummary } = resultOf(runIn(lab));
   const outline = JSON.stringify(lab.outline(file));
   const summaries = {
     text,
     check,
     json: answer.join("\n"),
-    picture: story.answer.join("\n"),
+    picture: logSummary.answer.join("\n"),
     outline,
   };
-  return { summaries, run: runs[0], story, hover: hovered(lab, file, 2), lab };
+  return { summaries, run: runs[0], logSummary, hover: hovered(lab, file, 2), lab };
 }
 
 const linesOf = (...lines: readonly string[]) => `${lines.join("\n")}\n`;
@@ -85,22 +85,25 @@ const whoStillLeads = (run: { leaders: { leadsAtEnd: boolean | null }[] }) =>
   run.leaders.map(({ leadsAtEnd }) => leadsAtEnd);
 
 test("of whole logs, no output has a doubt, and the last leader still leads", async (t) => {
-  const { summaries, run, story } = await outputsOf(t, twoNodes);
+  const { summaries, run, logSummary } = await outputsOf(t, twoNodes);
   for (const shown of Object.values(summaries)) assert.doesNotMatch(shown, /may be missing|"\? /);
   assert.match(summaries.text, /n2 leads +term 3 +leads at the end of the log/);
   assert.deepEqual(
     [run.doubt, run.mayLackLeaders, whoStillLeads(run)],
     [null, false, [false, true]],
   );
-  assert(story.ends?.every(({ node }) => node !== "n2"));
+  assert(logSummary.ends?.every(({ node }) => node !== "n2"));
 });
 
 test("of incomplete logs, no output has an exact count or a leader that still leads", async (t) => {
-  const { summaries, run, story, lab } = await outputsOf(t, { ...twoNodes, "n3.log.xz": "packed" });
+  const { summaries, run, logSummary, lab } = await outputsOf(t, {
+    ...twoNodes,
+    "n3.log.xz": "packed",
+  });
   assert.doesNotMatch(summaries.text, /(?<!at least )2 leaderships|Elections: 2|leads at the end/);
   assert.deepEqual([run.mayLackLeaders, whoStillLeads(run)], [true, [false, null]]);
   assert(lab.whatWasRead().mayLackLeaders);
-  assert.equal(story.ends?.at(-1)?.node, "n2");
+  assert.equal(logSummary.ends?.at(-1)?.node, "n2");
 });
 
 test("a named file that is not read is a doubt about the other named logs", async (t) => {
@@ -111,9 +114,9 @@ test("a named file that is not read is a doubt about the other named logs", asyn
 
 test("a gap reaches every output", async (t) => {
   const log = linesOf(...wins(0, a, 2, c), ...wins(60, b, 7, c));
-  const { summaries, run, story } = await outputsOf(t, { "etcd.log": log });
+  const { summaries, run, logSummary } = await outputsOf(t, { "etcd.log": log });
   for (const shown of Object.values(summaries)) assert.match(shown, /\bgap\b/);
-  assert.deepEqual([run.mayLackLeaders, story.gaps.length], [true, 1]);
+  assert.deepEqual([run.mayLackLeaders, logSummary.gaps.length], [true, 1]);
 });
 
 test("a guessed leader among taught ones is a guess in the text, the JSON and the outline", async (t) => {

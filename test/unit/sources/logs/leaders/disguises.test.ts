@@ -66,7 +66,7 @@ for (const [what, seed] of Object.entries(mended)) {
   });
 }
 
-test("the oracle notices a story that differs from what happened", () => {
+test("the oracle notices a history that differs from what happened", () => {
   const logs = disguisedLogs(319);
   const leaderships = logs.leaderships.map((each) => ({ ...each, node: each.node + 1 }));
   assert.deepEqual(checkDisguise(logs).falsehoods, []);

@@ -218,7 +218,7 @@ test("a gap of the history is neither a leadership nor a time without a leader",
   );
   const session = new PanelSession(sessionOptionsOf(run));
   const [before, inside] = [session.opened(5000).picture, session.opened(50_000).picture];
-  const { answer = [], gaps = [] } = inside.source.story ?? {};
+  const { answer = [], gaps = [] } = inside.source.logSummary ?? {};
   assert.match(answer[0] ?? "", /at least 2 leaderships/);
   assert.deepEqual(
     gaps.map(({ from, to }) => [from, to]),
@@ -314,7 +314,7 @@ test("a node has the name of its file, as in the summary", async () => {
     members.map(({ name }) => name),
     ["n1", "n2", "n3"],
   );
-  assert.match(source.story?.answer[0] ?? "", /\(n1 and n2\)/);
+  assert.match(source.logSummary?.answer[0] ?? "", /\(n1 and n2\)/);
 });
 
 test("a killed leader's bar ends where the summary says, and not when it is replaced", async () => {
@@ -441,7 +441,7 @@ test("a guessed leader has a hollow bar, and is not said to step down", async ()
     "S1 becomes follower in T2",
     "S0 becomes leader in T2",
   );
-  const { answer = [], ends = [] } = endOf(run).source.story ?? {};
+  const { answer = [], ends = [] } = endOf(run).source.logSummary ?? {};
   assert.match(answer.join("\n"), /^Leaders: S1 and S0, guessed .*\nShown: only leaders/);
   assert.deepEqual(
     ends.map(({ node, from, to }) => [node, from < to]),

@@ -1,7 +1,7 @@
 package labrpc
 
 // Our own short test of a student's Raft. It plays a script of commands and faults, and reports only violations. It
-// reads no message and no saved state. request/script.ts describes the scripts, and short/story.ts reads the trace.
+// reads no message and no saved state. request/script.ts describes the scripts, and short/round-trace.ts reads the trace.
 //
 // Virtual time never switches goroutines inside our functions, so they need no lock. A lab may ask for Go 1.15,
 // so they use nothing newer.

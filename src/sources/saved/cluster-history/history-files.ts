@@ -1,10 +1,10 @@
 import { grouped, conflictOriginalOf } from "../../../platform/index.ts";
 import { readJson, TraceEncoder } from "../../../trace/index.ts";
-import { story } from "../reading/remark-authors.ts";
+import { clusterHistory } from "../reading/remark-authors.ts";
 
-// A cluster's story is all its runs. Each run is stored in parts, and each part is a saved run of its own.
+// A cluster's history is all its runs. Each run is stored in parts, and each part is a saved run of its own.
 
-/** A file that may be a part of a story: on disk, in a zip, or in a report. */
+/** A file that may be a part of a history: on disk, in a zip, or in a report. */
 export interface StoredFile {
   /** The name without a folder. */
   readonly name: string;
@@ -20,9 +20,9 @@ export interface PartName {
   readonly cluster: string;
 }
 
-export type StoryFile<File extends StoredFile = StoredFile> = File & PartName;
+export type ClusterHistoryFile<File extends StoredFile = StoredFile> = File & PartName;
 
-export const storyLimits = {
+export const clusterHistoryLimits = {
   /** The events of one part. The state of the cluster, with which a part begins, does not count. */
   partBytes: 1024 * 1024,
   /** All parts. Only those that `partsToDrop` never drops can exceed it. */
@@ -51,13 +51,13 @@ export function clusterNamedIn(text: string): string | undefined {
 }
 
 /**
- * The parts of one cluster's story, oldest first. If the cluster is not known, the parts must all be of the same
+ * The parts of one cluster's history, oldest first. If the cluster is not known, the parts must all be of the same
  * one.
  */
-export function storyAmong<File extends StoredFile>(
+export function selectClusterHistoryFiles<File extends StoredFile>(
   files: readonly File[],
   cluster: string | undefined,
-): readonly StoryFile<File>[] {
+): readonly ClusterHistoryFile<File>[] {
   // A part only grows. So of several copies, such as those in a backup, the largest is the newest.
   const bySize = files.toSorted((one, other) => one.bytes - other.bytes);
   const named = bySize.flatMap((file) => {
@@ -65,9 +65,9 @@ export function storyAmong<File extends StoredFile>(
     return part === undefined ? [] : [{ ...file, ...part, name: partFileName(part) }];
   });
   const parts = [...new Map(named.map((file) => [file.name, file])).values()];
-  const stories = grouped(parts, (part) => part.cluster);
-  const [only] = stories.size === 1 ? stories.values() : [];
-  const own = cluster === undefined ? only : stories.get(cluster);
+  const clusterHistories = grouped(parts, (part) => part.cluster);
+  const [only] = clusterHistories.size === 1 ? clusterHistories.values() : [];
+  const own = cluster === undefined ? only : clusterHistories.get(cluster);
   return (own ?? []).toSorted((one, other) => one.run - other.run || one.part - other.part);
 }
 
@@ -95,7 +95,7 @@ export type PartNote = "version 1" | "afterGap" | "goesOn" | "stopped" | Milesto
 
 /** A note as a remark, without its newline. */
 export function noteLine(note: PartNote): string {
-  return [...new TraceEncoder().remark({ by: story, text: note, details: "" })].join("");
+  return [...new TraceEncoder().remark({ by: clusterHistory, text: note, details: "" })].join("");
 }
 
 /** A client's command cannot look like a note, because its quotes are escaped. */
@@ -113,12 +113,12 @@ export interface WeighedPart {
 }
 
 /**
- * The oldest parts that a story must lose to fit the limits. It keeps its first and its newest part, and for each
+ * The oldest parts that a history must lose to fit the limits. It keeps its first and its newest part, and for each
  * milestone the first part that has it and the part after that one, which shows how it ended.
  */
 export function partsToDrop<Part extends WeighedPart>(
   parts: readonly Part[],
-  limits: Pick<typeof storyLimits, "bytes" | "parts">,
+  limits: Pick<typeof clusterHistoryLimits, "bytes" | "parts">,
 ): readonly Part[] {
   const firsts = milestones
     .map((milestone) => parts.findIndex((part) => part.milestones.includes(milestone)))

@@ -1,17 +1,17 @@
 import type { Millis } from "../../raft/index.ts";
-import type { RequestStory } from "../diagnosis.ts";
+import type { RequestHistory } from "../diagnosis.ts";
 import { shortText } from "../linearizability/index.ts";
 import { answeredTryOf, appliedTimeOf, entryFateOf, stepDownOf } from "./fate.ts";
 import type { ProposedEntry, RequestTry, ServiceHistory, ServiceRequest } from "./history.ts";
 
-/** Of the tries that became entries, a story tells the first ones and the last. */
+/** Of the tries that became entries, a history lists the first ones and the last. */
 const maxAttempts = 4;
 
 /** The network alone does not take this long. */
 const slowReply: Millis = 100;
 
 /** What has become of a request until the test failed. Tries that became no entry are only counted. */
-export function requestStoryOf(request: ServiceRequest, history: ServiceHistory): RequestStory {
+export function requestHistoryOf(request: ServiceRequest, history: ServiceHistory): RequestHistory {
   const { time, answer, omitted } = request;
   const tries = request.tries.filter((tried) => tried.time <= history.end);
   const last = (hasReturned(request, history) && answeredTryOf(request)) || tries.at(-1);

@@ -1,10 +1,15 @@
 import { lastIndex } from "../../../raft/index.ts";
 import type { History } from "../../../run/history/index.ts";
 import { openRunIn, type OpenedRun, type OpenRunOptions } from "../reading/read-run.ts";
-import { hasNote, storyLimits, type StoredFile, type StoryFile } from "./story-files.ts";
+import {
+  clusterHistoryLimits,
+  hasNote,
+  type ClusterHistoryFile,
+  type StoredFile,
+} from "./history-files.ts";
 
 /** All that is left of the runs of one cluster. */
-export interface OpenedStory<File extends StoredFile = StoredFile> {
+export interface OpenedClusterHistory<File extends StoredFile = StoredFile> {
   /** Oldest first. There may be none, if no file can be read. */
   readonly parts: readonly OpenedPart<File>[];
   /** True if something came after the last part that can be read. */
@@ -14,26 +19,26 @@ export interface OpenedStory<File extends StoredFile = StoredFile> {
 }
 
 export interface OpenedPart<File extends StoredFile = StoredFile> {
-  readonly file: StoryFile<File>;
+  readonly file: ClusterHistoryFile<File>;
   readonly content: Uint8Array;
   readonly opened: Extract<OpenedRun, { readonly kind: "run" }>;
   /** True if more than heartbeats may be missing before this part. */
   readonly isAfterGap: boolean;
 }
 
-/** No keeper writes a longer story, unless the logs are huge. Its newest parts are read. */
-const maxBytes = 4 * storyLimits.bytes;
+/** We never write a longer history, unless the logs are huge. Its newest parts are read. */
+const maxBytes = 4 * clusterHistoryLimits.bytes;
 
-/** Reads the parts of a story, and finds its gaps. Rejects only if `signal` aborts. */
-export async function openStory<File extends StoredFile>(
-  files: readonly StoryFile<File>[],
+/** Reads the parts of a history, and finds its gaps. Rejects only if `signal` aborts. */
+export async function openClusterHistory<File extends StoredFile>(
+  files: readonly ClusterHistoryFile<File>[],
   { signal, progress }: Omit<OpenRunOptions, "name"> = {},
-): Promise<OpenedStory<File>> {
+): Promise<OpenedClusterHistory<File>> {
   const parts: OpenedPart<File>[] = [];
   const problems: string[] = [];
   let left = files.reduce((sum, { bytes }) => sum + bytes, 0);
   for (const [at, file] of files.entries()) {
-    const isTooMuch = left > maxBytes || files.length - at > 2 * storyLimits.parts;
+    const isTooMuch = left > maxBytes || files.length - at > 2 * clusterHistoryLimits.parts;
     left -= file.bytes;
     if (isTooMuch) continue;
     const read = await openPart(file, signal);
@@ -55,7 +60,7 @@ type ReadPart<File extends StoredFile = StoredFile> = Omit<OpenedPart<File>, "is
 
 /** The part, or a sentence that says why it cannot be used. */
 async function openPart<File extends StoredFile>(
-  file: StoryFile<File>,
+  file: ClusterHistoryFile<File>,
   signal: AbortSignal | undefined,
 ): Promise<ReadPart<File> | string> {
   const content = await file.read().catch(() => undefined);

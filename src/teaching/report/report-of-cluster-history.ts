@@ -2,23 +2,28 @@ import type { Member } from "../../cluster/index.ts";
 import { lastIndex } from "../../raft/index.ts";
 import type { History } from "../../run/history/index.ts";
 import type { LabFolder } from "../../sources/files/index.ts";
-import type { OpenedStory } from "../../sources/saved/index.ts";
+import type { OpenedClusterHistory } from "../../sources/saved/index.ts";
 import type { Report } from "./model.ts";
 import { contradictionsSection, hasContradictions, reportOfFiles } from "./report-of-files.ts";
 import { reportOfRun, type ReportOptions } from "./report-of-run.ts";
 
 /** Makes the report of a cluster's folder: of all runs that it has kept, or else of its node files alone. */
-export function reportOfStory(story: OpenedStory, lab: LabFolder, options: ReportOptions): Report {
-  const last = story.parts.at(-1)?.opened;
+export function reportOfClusterHistory(
+  clusterHistory: OpenedClusterHistory,
+  lab: LabFolder,
+  options: ReportOptions,
+): Report {
+  const last = clusterHistory.parts.at(-1)?.opened;
   if (last === undefined) return reportOfFiles(lab, options);
   const { history, members, about, verdicts } = last;
-  const parts = story.parts.map(({ file, opened, isAfterGap }) => {
+  const parts = clusterHistory.parts.map(({ file, opened, isAfterGap }) => {
     return { history: opened.history, members: opened.members, run: file.run, isAfterGap };
   });
   const kept = {
     parts,
     lacksEnd:
-      story.lacksEnd || goesFurther(lab, history, history.membersAt(history.count, members)),
+      clusterHistory.lacksEnd ||
+      goesFurther(lab, history, history.membersAt(history.count, members)),
   };
   const contradictions = hasContradictions(lab) ? [contradictionsSection(lab, options)] : [];
   const run = { history, members, about, verdicts, files: lab.view(), problem: null, kept };

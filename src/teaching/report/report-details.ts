@@ -74,14 +74,14 @@ export interface Incident {
  * What the report tells: one run, or all runs of a cluster. `history`, `from` and `to` are those of its last part.
  * The other fields are the events that decide what its sections say.
  */
-export interface Story extends Pick<ToldPart, "history" | "from" | "to"> {
+export interface ReportDetails extends Pick<ToldPart, "history" | "from" | "to"> {
   readonly parts: readonly ToldPart[];
   readonly last: ToldPart;
   /** The number of gaps: before the first part, between the parts, and after the last one. */
   readonly gaps: number;
   /** If the run is a recording of tests, the one test that the report is about; undefined for other runs. */
   readonly test: Chapter | undefined;
-  /** In order of their terms. If a node leads already when the story begins, its term comes first. */
+  /** In order of their terms. If a node leads already when the history begins, its term comes first. */
   readonly elections: readonly Election[];
   readonly attempts: readonly OtherElection[];
   readonly falls: readonly Fall[];
@@ -102,8 +102,8 @@ export interface Story extends Pick<ToldPart, "history" | "from" | "to"> {
 
 const pieceSize = 4096;
 
-/** Reads the parts once, oldest first. If a run is a recording of several tests, the story is about one of them. */
-export function storyOf(runs: readonly RunPart[], lacksEnd: boolean): Story {
+/** Reads the parts once, oldest first. If a run is a recording of several tests, the report is about one of them. */
+export function collectReportDetails(runs: readonly RunPart[], lacksEnd: boolean): ReportDetails {
   const parts = toldParts(runs, (history) => {
     const test = testToTell(history);
     return {
@@ -212,8 +212,10 @@ class Reader {
     if (isNewest || isFirst) election.gaps = part.gaps;
   }
 
-  /** `gaps` is the number of all gaps of the story. */
-  told(gaps: number): Omit<Story, "parts" | "last" | "gaps" | "history" | "from" | "to" | "test"> {
+  /** `gaps` is the number of all gaps of the history. */
+  told(
+    gaps: number,
+  ): Omit<ReportDetails, "parts" | "last" | "gaps" | "history" | "from" | "to" | "test"> {
     const all = [...this.#elections]
       .map(([term, each]): Election => {
         return {
@@ -413,7 +415,7 @@ const incidentKinds: ReadonlySet<TraceEvent["kind"]> = new Set<TraceEvent["kind"
 ]);
 
 /** The elections that have a winner, in order of their terms. */
-export function wonElections({ elections }: Story): readonly Won[] {
+export function wonElections({ elections }: ReportDetails): readonly Won[] {
   return elections.filter((each): each is Won => each.leader !== null);
 }
 
@@ -431,7 +433,7 @@ export function leadsAlready({ leader }: Won): boolean {
   return leader.seq === leader.part.from;
 }
 
-/** Whether the story shows this election, and no leader can have been elected before it. */
+/** Whether the history shows this election, and no leader can have been elected before it. */
 export function isFirstElection(won: Won): boolean {
   return !leadsAlready(won) && (won.leader.part.gaps === 0 || won.term === 1);
 }
@@ -450,13 +452,14 @@ export interface Succession {
  * The first crash of a leader that another election followed. Without one, the first change of the leader. A
  * change within one run comes before one that is interrupted.
  */
-export function successionToTell(story: Story): Succession | undefined {
-  const won = wonElections(story);
+export function successionToTell(details: ReportDetails): Succession | undefined {
+  const won = wonElections(details);
   const successions = won.slice(1).map((next, place): Succession => {
     const before = won[place] ?? next;
-    const fall = story.falls.find((each) => {
+    const fall = details.falls.find((each) => {
       const isSameLeader =
-        each.node === before.leader.node && (story.parts.length === 1 || each.term === before.term);
+        each.node === before.leader.node &&
+        (details.parts.length === 1 || each.term === before.term);
       const isBetween =
         orderOf(each) > orderOf(before.leader) && orderOf(each) < orderOf(next.leader);
       return each.wasLeader && isSameLeader && isBetween;
@@ -469,25 +472,25 @@ export function successionToTell(story: Story): Succession | undefined {
   const direct = successions.filter(({ across }) => across === "nothing");
   const crashed = [...direct, ...successions].find(({ fall }) => fall !== null);
   // A leader that only a new start has replaced says less than a crash after which none was elected yet.
-  const other = fallWithoutHeir(story) === undefined ? successions[0] : undefined;
+  const other = fallWithoutHeir(details) === undefined ? successions[0] : undefined;
   return crashed ?? direct[0] ?? other;
 }
 
-/** The crash of a leader after which the story shows no election; undefined if there is none. */
-export function fallWithoutHeir(story: Story): Fall | undefined {
-  const last = wonElections(story).at(-1);
-  return story.falls.find(
+/** The crash of a leader after which the history shows no election; undefined if there is none. */
+export function fallWithoutHeir(details: ReportDetails): Fall | undefined {
+  const last = wonElections(details).at(-1);
+  return details.falls.find(
     (fall) => fall.wasLeader && last !== undefined && orderOf(fall) > orderOf(last.leader),
   );
 }
 
 /** The first start of a node after it went down. */
-export function restartAfter(fall: Fall, { starts }: Story): Deed | undefined {
+export function restartAfter(fall: Fall, { starts }: ReportDetails): Deed | undefined {
   return starts.find((each) => each.node === fall.node && orderOf(each) > orderOf(fall));
 }
 
 /** The findings of all parts, in order. */
-export function findingsOf({ parts }: Story) {
+export function findingsOf({ parts }: ReportDetails) {
   return parts.flatMap((part) =>
     part.history.findings
       .filter(({ at }) => at.seq >= part.from && at.seq < part.to)

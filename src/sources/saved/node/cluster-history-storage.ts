@@ -17,21 +17,21 @@ import { invariant } from "../../../raft/index.ts";
 import type { History } from "../../../run/history/index.ts";
 import { TraceEncoder, type TraceEvent } from "../../../trace/index.ts";
 import { writtenBeginning, writtenEvents, type RunAbout } from "../writing/written-run.ts";
-import { MilestoneFinder } from "../story/milestone-finder.ts";
+import { MilestoneFinder } from "../cluster-history/milestone-finder.ts";
 import {
+  clusterHistoryLimits,
   milestonesIn,
   noteLine,
   partFileName,
   partsToDrop,
-  storyLimits,
   type Milestone,
   type PartName,
   type PartNote,
-} from "../story/story-files.ts";
+} from "../cluster-history/history-files.ts";
 import { isRoutine } from "./earlier-work.ts";
-import { clusterIn, storyIn } from "./story-folder.ts";
+import { clusterIn, listClusterHistoryFiles } from "./cluster-history-folder.ts";
 
-export interface StoryKeeperOptions {
+export interface ClusterHistoryStorageOptions {
   readonly cluster: Pick<Cluster, "subscribe">;
   /** The history that gets every event of the cluster, from its first one. */
   readonly history: History;
@@ -44,7 +44,7 @@ export interface StoryKeeperOptions {
 }
 
 const defaultLimits = {
-  ...storyLimits,
+  ...clusterHistoryLimits,
   /** After more heartbeat events than this, the next work begins a new part. */
   restEvents: 1000,
   /** If a part is full within this time, the cluster is under load. The next part then waits this long. */
@@ -81,11 +81,11 @@ interface OpenPart {
 }
 
 /**
- * Adds the run of a live cluster to the story in the cluster's folder, while the run goes on. Long rests are left
+ * Adds the run of a live cluster to the history in the cluster's folder, while the run goes on. Long rests are left
  * out, so an idle cluster writes nothing. Under load, only the milestones and a part now and then are written.
  */
-export class StoryKeeper {
-  readonly #options: StoryKeeperOptions;
+export class ClusterHistoryStorage {
+  readonly #options: ClusterHistoryStorageOptions;
   readonly #limits: typeof defaultLimits;
   readonly #unsubscribe: Unsubscribe;
   readonly #finder: MilestoneFinder;
@@ -106,7 +106,7 @@ export class StoryKeeper {
   #writing: Promise<void> = Promise.resolve();
   #isEnded = false;
 
-  constructor(options: StoryKeeperOptions) {
+  constructor(options: ClusterHistoryStorageOptions) {
     this.#options = options;
     this.#limits = { ...defaultLimits, ...options.limits };
     this.#finder = new MilestoneFinder(options.history);
@@ -124,7 +124,7 @@ export class StoryKeeper {
     return this.#inTurn(() => this.#write(false));
   }
 
-  /** As `keep`, but the story then ends with the newest work even under load. */
+  /** As `keep`, but the history then ends with the newest work even under load. */
   keepNewest(): Promise<void> {
     return this.#inTurn(() => this.#write(true));
   }
@@ -283,14 +283,19 @@ export class StoryKeeper {
     const { folder } = this.#options;
     const cluster = (await clusterIn(folder)) ?? (await this.#clusterWithoutFile());
     if (cluster === undefined || cluster !== (this.#name?.cluster ?? cluster)) return undefined;
-    const stories = join(folder, storyFolderName);
-    await mkdir(stories).catch((error: unknown) => {
+    const historyFolder = join(folder, storyFolderName);
+    await mkdir(historyFolder).catch((error: unknown) => {
       if (!isPresence(error)) throw error;
     });
-    if (!(await lstat(stories)).isDirectory()) throw new Error(`${stories} is not a folder`);
+    if (!(await lstat(historyFolder)).isDirectory())
+      throw new Error(`${historyFolder} is not a folder`);
     if (this.#name !== undefined) return { ...this.#name, part: this.#name.part + 1 };
-    await removeLeftovers(stories);
-    return { cluster, run: ((await storyIn(folder)).at(-1)?.run ?? 0) + 1, part: 1 };
+    await removeLeftovers(historyFolder);
+    return {
+      cluster,
+      run: ((await listClusterHistoryFiles(folder)).at(-1)?.run ?? 0) + 1,
+      part: 1,
+    };
   }
 
   /** A sync client may take `cluster.json` away for a moment. While we hold the folder, the cluster is the same. */
@@ -340,7 +345,7 @@ export class StoryKeeper {
 
   async #dropOldParts(): Promise<void> {
     const { folder } = this.#options;
-    const files = await storyIn(folder);
+    const files = await listClusterHistoryFiles(folder);
     const unread = files.map((file) => ({ ...file, milestones: [] }));
     if (partsToDrop(unread, this.#limits).length === 0) return;
     for (const { name, read } of files.slice(0, -1)) {

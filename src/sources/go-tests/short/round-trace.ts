@@ -6,21 +6,21 @@ import { violationKinds } from "../../../trace/index.ts";
 import { actVerbs, joinedSteps, type RoutineAct } from "./joined-steps.ts";
 
 /** The name of the file into which `virtual/go/short` writes what happens. */
-export const storyName = "story";
+export const roundTraceFileName = "story";
 
 /** What has happened in one round of the short test. */
-export interface RoundStory {
+export interface RoundTrace {
   /**
    * `stalled`: the nodes made no progress, long after the last fault. `unfit`: the test cannot use this Raft.
    * `open`: the program has ended in the middle of the round.
    */
   readonly end: Exclude<ViolationKind, "panic"> | "passed" | "stalled" | "unfit" | "open";
-  readonly lines: readonly StoryLine[];
+  readonly lines: readonly RoundTraceLine[];
   readonly faults: number;
   readonly requests: number;
 }
 
-export interface StoryLine {
+export interface RoundTraceLine {
   readonly kind: string;
   readonly time: Millis;
   /** How many steps of the script had begun. */
@@ -38,30 +38,30 @@ const ends = [
 ] as const;
 
 /** The rounds that a program has written into this folder. If it has ended before the first, that one is `open`. */
-export async function storiesIn(folder: string): Promise<readonly RoundStory[]> {
-  const text = await readFile(join(folder, storyName), "utf8").catch(() => "");
-  return text.split(/^(?=round\t)/m).map(storyOf);
+export async function readRoundTraces(folder: string): Promise<readonly RoundTrace[]> {
+  const text = await readFile(join(folder, roundTraceFileName), "utf8").catch(() => "");
+  return text.split(/^(?=round\t)/m).map(traceOf);
 }
 
 /** Undefined if the round shows no violation. `lastWords` are those of a program that has ended by itself. */
-export function findViolation(story: RoundStory, lastWords: string): Violation | undefined {
-  const steps = sentencesOf(story);
-  if (story.end === "open")
+export function findViolation(trace: RoundTrace, lastWords: string): Violation | undefined {
+  const steps = sentencesOf(trace);
+  if (trace.end === "open")
     return {
       kind: "panic",
       steps: [...steps, lastWords === "" ? "The program ends." : `The program ends: ${lastWords}`],
     };
-  const kind = violationKinds.find((each) => each === story.end);
+  const kind = violationKinds.find((each) => each === trace.end);
   return kind && { kind, steps };
 }
 
 /** The steps of a round. How it has ended is a step of its own. */
-export function sentencesOf(story: RoundStory): readonly string[] {
-  const before = linesBeforeEnd(story);
-  return [...joinedSteps(before), ...joinedSteps(story.lines.slice(before.length))];
+export function sentencesOf(trace: RoundTrace): readonly string[] {
+  const before = linesBeforeEnd(trace);
+  return [...joinedSteps(before), ...joinedSteps(trace.lines.slice(before.length))];
 }
 
-export function linesBeforeEnd({ end, lines }: RoundStory): readonly StoryLine[] {
+export function linesBeforeEnd({ end, lines }: RoundTrace): readonly RoundTraceLine[] {
   return end === "open" ? lines : lines.slice(0, -1);
 }
 
@@ -70,7 +70,7 @@ function actIn([name, node, number, command = ""]: readonly string[]): RoutineAc
   return verb && { verb, node: Number(node), number: Number(number), command };
 }
 
-function storyOf(text: string): RoundStory {
+function traceOf(text: string): RoundTrace {
   const rows = text
     .split("\n")
     .slice(0, -1)

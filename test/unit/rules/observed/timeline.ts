@@ -12,7 +12,7 @@ import {
 import { complaintsIn } from "../../../../src/sources/go-tests/output/tester-output.ts";
 
 /** Facts with their times, in any order. */
-export type Story = readonly ClusterFact[];
+export type Timeline = readonly ClusterFact[];
 
 export const noLeader = "config.go:460: expected one leader, got none";
 export const noAgreement = "config.go:594: one(101) failed to reach agreement";
@@ -22,7 +22,7 @@ export function foundBy(
   rule: string,
   complaint: string | null,
   end: number,
-  ...stories: readonly Story[]
+  ...timelines: readonly Timeline[]
 ): readonly Finding[] {
   const findings: Finding[] = [];
   const logs = new Map<
@@ -35,10 +35,10 @@ export function foundBy(
   );
   const [name, text] = ["TestStory3B", complaint ?? ""];
   const verdict = { hasFailed: complaint !== null, text, complaints: complaintsIn(text) };
-  const facts: Story = [
+  const facts: Timeline = [
     { kind: "testBegan", time: 0, name },
     ...[0, 1, 2].map((node) => ({ kind: "appeared", time: 0, node, members: 3 }) as const),
-    ...stories.flat().filter(({ time }) => time < end),
+    ...timelines.flat().filter(({ time }) => time < end),
     { kind: "testEnded", time: end, name, ...verdict },
   ];
   for (const [seq, fact] of facts.toSorted((one, other) => one.time - other.time).entries()) {
@@ -58,22 +58,22 @@ export function saidBy(...test: Parameters<typeof foundBy>): string {
     .join("\n");
 }
 
-export function at(time: number, ...happened: readonly UntimedFact[]): Story {
+export function at(time: number, ...happened: readonly UntimedFact[]): Timeline {
   return happened.map((each) => ({ time, ...each }));
 }
 
-/** The story for each time from `from` to before `until`. */
+/** The timeline for each time from `from` to before `until`. */
 export function every(
   step: number,
   from: number,
   until: number,
-  story: (time: number, round: number) => Story,
-): Story {
+  timeline: (time: number, round: number) => Timeline,
+): Timeline {
   const length = Math.ceil((until - from) / step);
-  return Array.from({ length }, (_, round) => story(from + round * step, round)).flat();
+  return Array.from({ length }, (_, round) => timeline(from + round * step, round)).flat();
 }
 
-export function cutOff(time: number, node: NodeNumber, isWhole = false): Story {
+export function cutOff(time: number, node: NodeNumber, isWhole = false): Timeline {
   return [0, 1, 2]
     .filter((other) => other !== node)
     .flatMap((other) =>
@@ -85,7 +85,7 @@ export function cutOff(time: number, node: NodeNumber, isWhole = false): Story {
     );
 }
 
-export function restart(time: number, node: NodeNumber): Story {
+export function restart(time: number, node: NodeNumber): Timeline {
   return at(time, { kind: "crashed", node }, { kind: "appeared", node, members: 3 });
 }
 
@@ -95,7 +95,7 @@ export function exchange(
   [from, to]: readonly [NodeNumber, NodeNumber],
   request: Request,
   reply: Partial<Reply> | null,
-): Story {
+): Timeline {
   const call: Call = { from, to, method: request.kind, request };
   if (reply === null) return at(time, { kind: "called", call });
   call.reply = { term: request.term, isGranted: undefined, ...reply };

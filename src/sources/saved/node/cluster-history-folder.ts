@@ -5,27 +5,29 @@ import { find, readRegular } from "../../../platform/node/index.ts";
 import {
   clusterNamedIn,
   partNamed,
-  storyAmong,
+  selectClusterHistoryFiles,
+  type ClusterHistoryFile,
   type StoredFile,
-  type StoryFile,
-} from "../story/story-files.ts";
+} from "../cluster-history/history-files.ts";
 import { carryLimits } from "../packed/carried-files.ts";
 
-/** The parts of the story of the cluster in a folder, oldest first. Nothing of them is read yet. */
-export async function storyIn(folder: string): Promise<readonly StoryFile[]> {
-  const stories = join(folder, storyFolderName);
+/** The parts of the history of the cluster in a folder, oldest first. Nothing of them is read yet. */
+export async function listClusterHistoryFiles(
+  folder: string,
+): Promise<readonly ClusterHistoryFile[]> {
+  const historyFolder = join(folder, storyFolderName);
   // We do not follow a link, because it could lead out of the workspace.
-  const found = await find(lstat(stories));
+  const found = await find(lstat(historyFolder));
   if (found.kind !== "found" || !found.value.isDirectory()) return [];
   const files: StoredFile[] = [];
-  for (const name of await readdir(stories)) {
-    const path = join(stories, name);
+  for (const name of await readdir(historyFolder)) {
+    const path = join(historyFolder, name);
     const file = partNamed(name) && (await find(lstat(path)));
     if (file?.kind !== "found") continue;
     const read = async () => (await readRegular(path, carryLimits.fileBytes)) ?? new Uint8Array();
     files.push({ name, bytes: file.value.size, read });
   }
-  return storyAmong(files, await clusterIn(folder));
+  return selectClusterHistoryFiles(files, await clusterIn(folder));
 }
 
 /** What the parts call the cluster in a folder; undefined if the folder holds none. */

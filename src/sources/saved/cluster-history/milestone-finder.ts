@@ -1,7 +1,7 @@
 import { lastIndex, type NodeId } from "../../../raft/index.ts";
 import { clusterCommit, OutageFinder, type History } from "../../../run/history/index.ts";
 import { isSplit, type TraceEvent } from "../../../trace/index.ts";
-import type { Milestone } from "./story-files.ts";
+import type { Milestone } from "./history-files.ts";
 
 /** Finds the first event of each milestone in a run. */
 export class MilestoneFinder {

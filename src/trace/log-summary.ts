@@ -20,7 +20,7 @@ const logClockSchema = v.object({
   countsLines: v.exactOptional(v.literal(true)),
 });
 
-const logStorySchema = v.object({
+const logSummarySchema = v.object({
   /** The lines that sum up who led. */
   answer: v.pipe(v.array(v.string()), v.readonly()),
   /** In order. */
@@ -31,7 +31,7 @@ const logStorySchema = v.object({
 });
 
 /** What played logs say as a whole. The events alone do not tell it. */
-export type LogStory = Readonly<v.InferOutput<typeof logStorySchema>>;
+export type LogSummary = Readonly<v.InferOutput<typeof logSummarySchema>>;
 
 /** A time of the run in which a leadership may be missing. `text` says what shows that. */
 export type UnknownSpan = Readonly<v.InferOutput<typeof unknownSpanSchema>>;
@@ -45,9 +45,9 @@ export type UnsureEnd = Readonly<v.InferOutput<typeof unsureEndSchema>>;
  */
 export type LogClock = Readonly<v.InferOutput<typeof logClockSchema>>;
 
-/** The story in the JSON of a saved run; undefined if it is damaged. */
-export function logStoryIn(text: string): LogStory | undefined {
+/** The summary in the JSON of a saved run; undefined if it is damaged. */
+export function parseLogSummary(text: string): LogSummary | undefined {
   const json = readJson(text, Infinity);
-  const read = v.safeParse(logStorySchema, json.kind === "json" ? json.value : undefined);
+  const read = v.safeParse(logSummarySchema, json.kind === "json" ? json.value : undefined);
   return read.success ? read.output : undefined;
 }

@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { isMainThread } from "node:worker_threads";
 import { hasErrorCode, serveJobs } from "../../platform/node/index.ts";
-import { checkLaneJob, searchJob } from "../../sources/go-tests/index.ts";
+import { searchJob, testWorkerJob } from "../../sources/go-tests/index.ts";
 import { submissionsJob } from "../../teaching/marking/index.ts";
 import { runCommandLine } from "./command-line.ts";
 import { wrongExitCode } from "./failure.ts";
@@ -16,7 +16,7 @@ else
   void serveJobs({
     submissions: () => Promise.resolve(submissionsJob),
     search: () => Promise.resolve(searchJob),
-    checkLane: () => Promise.resolve(checkLaneJob),
+    testWorker: () => Promise.resolve(testWorkerJob),
   });
 
 async function main(): Promise<void> {
@@ -28,7 +28,7 @@ async function main(): Promise<void> {
     ...(process.stdin.isTTY && process.stdout.isTTY ? { ask } : {}),
     markingThread: { module: await programFile(), job: "submissions" },
     searchThread: { module: await programFile(), job: "search" },
-    checkThread: { module: await programFile(), job: "checkLane" },
+    checkThread: { module: await programFile(), job: "testWorker" },
     programFolder: dirname(await programFile()),
     isErrOnScreen: process.stderr.isTTY,
   });

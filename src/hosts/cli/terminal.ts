@@ -14,9 +14,9 @@ export interface Terminal {
   readonly interrupted?: () => AbortSignal;
   /** Where submissions are marked, so that none of them can end the process. */
   readonly markingThread?: Thread;
-  /** Where the lanes of a search for a failing seed run, so that all cores read recordings. */
+  /** Where the workers of a search for a failing seed run, so that all cores read recordings. */
   readonly searchThread?: Thread;
-  /** Where `checkLaneJob` is served. */
+  /** Where `testWorkerJob` is served. */
   readonly checkThread?: Thread;
   /** The folder of this program. The build puts the web page there, too. */
   readonly programFolder?: string;

@@ -4,7 +4,7 @@ import type { JobName } from "./ui/thread.ts";
 
 void serveJobs({
   check: async () => (await import("../../sources/go-tests/index.ts")).checkJob,
-  checkLane: async () => (await import("../../sources/go-tests/index.ts")).checkLaneJob,
+  testWorker: async () => (await import("../../sources/go-tests/index.ts")).testWorkerJob,
   checklist: async () => (await import("./checklist/checklist-job.ts")).checklistJob,
   debugging: async () => (await import("./recording/debugging/debug-job.ts")).debugJob,
   drawing: async () => (await import("./timeline/drawing-job.ts")).drawingJob,

@@ -46,7 +46,7 @@ export {
   type CheckProgressMessage,
   type CheckTask,
 } from "./check/check-lab.ts";
-export { checkLaneJob } from "./check/check-lane.ts";
+export { testWorkerJob } from "./check/test-worker-job.ts";
 export { checkJob, CheckWorker } from "./check/check-worker.ts";
 export { endedRunIn } from "./check/ended-runs.ts";
 export { changeKeptCheck, keptCheck } from "./check/kept-check.ts";
@@ -98,4 +98,4 @@ export {
 export { startDebugAdapter } from "./debugging/debug-adapter.ts";
 export { findDelve, type FoundDelve } from "./debugging/find-delve.ts";
 export { digestOfLab } from "./debugging/lab-digest.ts";
-export { realTimeLaneCount } from "./search/lane-count.ts";
+export { realTimeWorkerCount } from "./search/worker-count.ts";

@@ -8,7 +8,7 @@ import { recordTests } from "./recording/record-tests.ts";
 import { isWrong, type RecordedTests, type RecordOptions } from "./request/recording.ts";
 import type { Search, VirtualOutcome, VirtualRunMessage } from "./request/search.ts";
 import type { Seed } from "./request/seed.ts";
-import { realTimeLaneCount } from "./search/lane-count.ts";
+import { realTimeWorkerCount } from "./search/worker-count.ts";
 import { virtualSource, type VirtualTask } from "./virtual-source.ts";
 
 export interface RecordingTask extends Pick<
@@ -108,7 +108,7 @@ async function inVirtualTime(
   const { virtual } = result;
   if (result.kind === "ran")
     return { ...told(result.recorded, virtual.search?.seeds ?? 1), virtual };
-  const atOnce = realTimeLaneCount();
+  const atOnce = realTimeWorkerCount();
   const isRepeated = search !== undefined && !result.isOnce;
   const repeat = isRepeated ? { times: search.seeds, millis: search.millis, atOnce } : null;
   const real = await inRealTime({ ...task, run: result.run, repeat }, tell, into, signal);

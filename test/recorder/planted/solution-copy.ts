@@ -2,7 +2,10 @@ import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import type { EndedRun } from "../../../src/rules/lab-check/index.ts";
-import { checkLaneJob, type CheckBench } from "../../../src/sources/go-tests/check/check-lane.ts";
+import {
+  testWorkerJob,
+  type CheckBench,
+} from "../../../src/sources/go-tests/check/test-worker-job.ts";
 import type { CheckOrder } from "../../../src/sources/go-tests/check/check-plan.ts";
 import { digestOfLab } from "../../../src/sources/go-tests/index.ts";
 import { labIn, type GoLab } from "../../../src/sources/go-tests/lab/lab.ts";
@@ -101,7 +104,7 @@ export async function testerVerdictOn(
   return exitCode === 0 ? "passed" : "failed";
 }
 
-/** Runs each test once in a lane of Check My Lab. A run without a result is left out. */
+/** Runs each test once in a worker of Check My Lab. A run without a result is left out. */
 export async function checkedRuns(
   tests: readonly string[],
   built: BuiltSolution,
@@ -111,7 +114,7 @@ export async function checkedRuns(
   });
   const runs: EndedRun[] = [];
   let send = (_order: CheckOrder | null): void => {};
-  await checkLaneJob(built, {
+  await testWorkerJob(built, {
     signal: AbortSignal.timeout(timeoutMillis.check),
     onOrder: (listener) => void (send = listener),
     send(message) {

@@ -1,7 +1,7 @@
 import { l10n } from "vscode";
 import { fieldsOf } from "../../../commands/index.ts";
 import { pickOrType } from "../ui/ask.ts";
-import { realTimeLaneCount, type Repeat } from "../../../sources/go-tests/index.ts";
+import { realTimeWorkerCount, type Repeat } from "../../../sources/go-tests/index.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 
 const millisPerMinute = 60_000;
@@ -39,7 +39,7 @@ export function repeatNamed(raw: unknown): Repeat | undefined {
   return {
     times: times === undefined ? maxTimes : Number(times),
     millis: Number(minutes ?? maxMinutes) * millisPerMinute,
-    atOnce: atOnce === undefined ? realTimeLaneCount() : Number(atOnce),
+    atOnce: atOnce === undefined ? realTimeWorkerCount() : Number(atOnce),
   };
 }
 

@@ -4,7 +4,7 @@ import type { Thread } from "../../../platform/node/index.ts";
 /** The jobs of worker.ts. Each takes longer than the extension host may be blocked. */
 export type JobName =
   | "check"
-  | "checkLane"
+  | "testWorker"
   | "checklist"
   | "debugging"
   | "drawing"

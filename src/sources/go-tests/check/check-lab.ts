@@ -41,7 +41,7 @@ export interface CheckTask extends Pick<RecordOptions, "environment" | "folder" 
   readonly only?: readonly string[] | undefined;
   /** Then only the failures of the code before the last edit run again. */
   readonly isReplayOnly?: boolean;
-  /** Where `checkLaneJob` is served. Without it, the caller's thread reads all recordings, which is slower. */
+  /** Where `testWorkerJob` is served. Without it, the caller's thread reads all recordings, which is slower. */
   readonly thread?: Thread | undefined;
 }
 

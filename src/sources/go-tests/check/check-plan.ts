@@ -9,7 +9,7 @@ import {
 import { seedIn } from "../request/seed.ts";
 import { Turns } from "../search/turns.ts";
 
-/** One run that a lane must make. */
+/** One run that a worker must make. */
 export interface CheckOrder {
   readonly test: string;
   readonly way: RunWay;

@@ -3,11 +3,11 @@ import { runInThread, type Thread } from "../../../platform/node/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import type { LabCheck } from "../../../rules/lab-check/index.ts";
 import { digestOfLab } from "../debugging/lab-digest.ts";
-import { laneCount, realTimeLaneCount } from "../search/lane-count.ts";
+import { defaultWorkerCount, realTimeWorkerCount } from "../search/worker-count.ts";
 import { drawnNumber } from "../search/search-seeds.ts";
-import { checkLaneJob, type CheckBench, type TestWorkerMessage } from "./check-lane.ts";
+import { testWorkerJob, type CheckBench, type TestWorkerMessage } from "./test-worker-job.ts";
 import type { CheckOrder, CheckPlan } from "./check-plan.ts";
-import type { Dispatcher, LaneLine } from "./dispatcher.ts";
+import type { Dispatcher, WorkerConnection } from "./dispatcher.ts";
 import type { SharedCheck } from "./shared-check.ts";
 import { shortRunner } from "./short-runner.ts";
 import { ShortTests } from "./short-tests.ts";
@@ -27,7 +27,7 @@ interface CheckConfig {
 
 const progressMillis = 500;
 
-/** As in a search, a stopped lane must end its test before the thread of the whole check is terminated. */
+/** As in a search, a stopped worker must end its test before the thread of the whole check is terminated. */
 const stopTimeoutMillis = 3000;
 
 /** The short tests find most bugs within this time, so the course's tests wait for it. */
@@ -38,7 +38,7 @@ const shortShare = { inFirstRound: 0.5, later: 2 };
 
 /**
  * Runs a check after its build: first the replays, then the short tests, and then the course's tests beside them.
- * A lane stands for one core. The short tests have little to read, so they need no worker thread.
+ * A worker stands for one core. The short tests have little to read, so they need no worker thread.
  */
 export class CheckRun {
   readonly #config: CheckConfig;
@@ -47,7 +47,7 @@ export class CheckRun {
   readonly #late = new AbortController();
   readonly #signal: AbortSignal;
   readonly #short: ShortTests | undefined;
-  readonly #lanes: number;
+  readonly #workers: number;
   readonly #errors: unknown[] = [];
   #shortBudget: Millis;
   #deciding = Promise.resolve();
@@ -58,8 +58,8 @@ export class CheckRun {
     const signal = AbortSignal.any([config.signal, this.#over.signal]);
     this.#config = config;
     this.#signal = signal;
-    this.#lanes = program === null ? realTimeLaneCount() : laneCount();
-    this.#shortBudget = this.#lanes * Math.min(headStartMillis, millis / 4);
+    this.#workers = program === null ? realTimeWorkerCount() : defaultWorkerCount();
+    this.#shortBudget = this.#workers * Math.min(headStartMillis, millis / 4);
     if (program === null || shortTests === "none") return;
     const runner = shortRunner({ ...bench, program }, signal, () => this.#over.abort());
     const onUpdate = () => this.#showProgress();
@@ -69,9 +69,9 @@ export class CheckRun {
   /** `isOld` if the code has changed, which ends the check. */
   async run(): Promise<{ readonly check: LabCheck; readonly isOld: boolean }> {
     const watching = this.#guard(this.#watch());
-    await this.#guard(this.#short?.replay(this.#lanes));
+    await this.#guard(this.#short?.replay(this.#workers));
     this.#decideInRealTime();
-    await Promise.all(Array.from({ length: this.#lanes }, () => this.#guard(this.#runLane())));
+    await Promise.all(Array.from({ length: this.#workers }, () => this.#guard(this.#runWorker())));
     await this.#deciding;
     const wasEdited = this.#over.signal.aborted;
     this.#over.abort();
@@ -81,7 +81,7 @@ export class CheckRun {
     return { check, isOld: wasEdited || (await this.#hasChanged()) };
   }
 
-  /** An error ends all lanes, and is thrown when the check is saved. */
+  /** An error ends all workers, and is thrown when the check is saved. */
   async #guard(work: Promise<void> | undefined): Promise<void> {
     try {
       await work;
@@ -114,7 +114,7 @@ export class CheckRun {
     return (await digestOfLab(lab)) !== digest;
   }
 
-  async #runLane(): Promise<void> {
+  async #runWorker(): Promise<void> {
     const { dispatcher, plan, shortTests } = this.#config;
     await this.#runOrders(dispatcher.connect(), async (spent) => {
       this.#decideInRealTime();
@@ -152,7 +152,10 @@ export class CheckRun {
   }
 
   /** Runs tests of the course in a worker that starts with the first one. `beforeOrder` gets the last run's time. */
-  async #runOrders(line: LaneLine, beforeOrder?: (spent: Millis) => Promise<void>): Promise<void> {
+  async #runOrders(
+    line: WorkerConnection,
+    beforeOrder?: (spent: Millis) => Promise<void>,
+  ): Promise<void> {
     const { bench, thread } = this.#config;
     const signal = AbortSignal.any([this.#signal, line.signal]);
     const nextOrder = async (spent: Millis) => {
@@ -172,7 +175,7 @@ export class CheckRun {
     const connect = (listener: typeof send) => void (send = listener);
     try {
       await (thread === undefined
-        ? checkLaneJob(bench, { signal, send: onMessage, onOrder: connect })
+        ? testWorkerJob(bench, { signal, send: onMessage, onOrder: connect })
         : runInThread(thread, bench, { signal, onMessage, connect, stopTimeoutMillis }));
     } catch (error) {
       if (!signal.aborted) throw error;

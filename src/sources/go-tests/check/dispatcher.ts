@@ -8,22 +8,22 @@ import {
   type UnreadSeed,
 } from "../../../rules/lab-check/index.ts";
 import { seedIn } from "../request/seed.ts";
-import type { LaneOutcome, TestWorkerMessage } from "./check-lane.ts";
+import type { TestWorkerMessage, TestWorkerOutcome } from "./test-worker-job.ts";
 import type { CheckOrder, CheckPlan } from "./check-plan.ts";
 import type { SharedCheck } from "./shared-check.ts";
 
-/** The dispatcher's end of the line to one lane. */
-export interface LaneLine {
-  /** Stops the lane when its run is no longer needed. */
+/** The dispatcher's end of the line to one worker. */
+export interface WorkerConnection {
+  /** Stops the worker when its run is no longer needed. */
   readonly signal: AbortSignal;
   report(message: TestWorkerMessage): void;
-  /** Null if the lane has nothing more to do. */
+  /** Null if the worker has nothing more to do. */
   nextOrder(): CheckOrder | null;
 }
 
-interface Lane {
+interface WorkerState {
   readonly stop: AbortController;
-  /** The seed that has failed, and that the lane now reads. */
+  /** The seed that has failed, and that the worker now reads. */
   failed?: UnreadSeed | undefined;
 }
 
@@ -33,17 +33,17 @@ interface Scope {
   readonly ways: readonly RunWay[];
 }
 
-/** The end of a check cuts one seed short in each lane. That is worth a note only if it has run longer than this. */
+/** The end of a check cuts one seed short in each worker. That is worth a note only if it has run longer than this. */
 const longRunMillis: Millis = 60_000;
 
 /**
- * Gives the lanes their orders, and books what they report. It follows each failure to its end, before the plan's
+ * Gives the workers their orders, and books what they report. It follows each failure to its end, before the plan's
  * runs and even after the time is over: a failed seed gets its diagnosis, and an excused one a run in real time.
  */
 export class Dispatcher {
   readonly #shared: SharedCheck;
   readonly #plan: CheckPlan;
-  readonly #lanes: Lane[] = [];
+  readonly #workers: WorkerState[] = [];
   readonly #unread: UnreadSeed[];
   /** The tests that may still get their one deciding run. */
   readonly #decidable: Set<string>;
@@ -58,53 +58,57 @@ export class Dispatcher {
     this.#decidable = new Set(ways.length === 0 ? [] : tests);
   }
 
-  /** A run in real time mostly waits, so the runs that decide excused failures get a lane of their own. */
-  connect(job: "plan" | "deciding" = "plan"): LaneLine {
-    const lane: Lane = { stop: new AbortController() };
-    if (job === "plan") this.#lanes.push(lane);
+  /** A run in real time mostly waits, so the runs that decide excused failures get a worker of their own. */
+  connect(job: "plan" | "deciding" = "plan"): WorkerConnection {
+    const worker: WorkerState = { stop: new AbortController() };
+    if (job === "plan") this.#workers.push(worker);
     return {
-      signal: lane.stop.signal,
-      report: (message) => this.#report(lane, message),
-      nextOrder: () => (job === "plan" ? this.#nextOrder(lane) : this.#orderToDecide()) ?? null,
+      signal: worker.stop.signal,
+      report: (message) => this.#report(worker, message),
+      nextOrder: () => (job === "plan" ? this.#nextOrder(worker) : this.#orderToDecide()) ?? null,
     };
   }
 
-  /** The time is over. Only the lanes that follow a failure go on. */
+  /** The time is over. Only the workers that follow a failure go on. */
   endTime(): void {
     this.#isLate = true;
-    for (const { stop, failed } of this.#lanes) {
+    for (const { stop, failed } of this.#workers) {
       if (failed === undefined) stop.abort();
     }
   }
 
-  #report(lane: Lane, message: TestWorkerMessage): void {
+  #report(worker: WorkerState, message: TestWorkerMessage): void {
     if (message.kind === "ready") return;
     if (message.kind === "failed") {
-      const failed = (lane.failed ??= message.failed);
+      const failed = (worker.failed ??= message.failed);
       this.#shared.change((check) => ({
         ...check,
         unread: [...unreadBesides(failed, check), failed],
       }));
     } else {
-      this.#book(lane, message);
-      lane.failed = undefined;
+      this.#book(worker, message);
+      worker.failed = undefined;
     }
   }
 
-  #nextOrder(lane: Lane): CheckOrder | undefined {
-    if (lane.stop.signal.aborted) return undefined;
+  #nextOrder(worker: WorkerState): CheckOrder | undefined {
+    if (worker.stop.signal.aborted) return undefined;
     return (
-      this.#orderToRead(lane) ?? (this.#isLate ? undefined : this.#plan.next(this.#shared.check))
+      this.#orderToRead(worker) ?? (this.#isLate ? undefined : this.#plan.next(this.#shared.check))
     );
   }
 
-  #book(lane: Lane, outcome: LaneOutcome): void {
+  #book(worker: WorkerState, outcome: TestWorkerOutcome): void {
     this.#plan.spend(outcome.test, outcome.millis);
-    if (outcome.kind === "unended" && outcome.millis > longRunMillis && lane.failed === undefined) {
+    if (
+      outcome.kind === "unended" &&
+      outcome.millis > longRunMillis &&
+      worker.failed === undefined
+    ) {
       this.#shared.change((check) => withUnendedNote(check, outcome.seed));
     }
     if (outcome.kind === "void" || outcome.kind === "unended") return;
-    const { failed } = lane;
+    const { failed } = worker;
     if (failed !== undefined) {
       this.#shared.change((check) => ({ ...check, unread: unreadBesides(failed, check) }));
     }
@@ -116,10 +120,10 @@ export class Dispatcher {
     this.#shared.change((check) => withStuckNote(check, outcome.loop, outcome.seed));
   }
 
-  #orderToRead(lane: Lane): CheckOrder | undefined {
-    lane.failed = this.#unread.shift();
-    if (lane.failed === undefined) return undefined;
-    const { test, way, seed } = lane.failed;
+  #orderToRead(worker: WorkerState): CheckOrder | undefined {
+    worker.failed = this.#unread.shift();
+    if (worker.failed === undefined) return undefined;
+    const { test, way, seed } = worker.failed;
     return { test, way, isRealTime: false, number: seedIn(seed)?.number ?? 0, known: [] };
   }
 

@@ -2,7 +2,7 @@ import { emptyShortRecord, withNotes, type ShortFit } from "../../../rules/lab-c
 import { scriptStep as step, type FaultScript } from "../request/script.ts";
 import type { PlayedRound } from "../short/play-rounds.ts";
 import { sentencesOf } from "../short/round-trace.ts";
-import type { CheckBench } from "./check-lane.ts";
+import type { CheckBench } from "./test-worker-job.ts";
 import type { SharedCheck } from "./shared-check.ts";
 import { shortRunner, type ShortRunner } from "./short-runner.ts";
 import { unwrittenLettersOf } from "./unwritten-parts.ts";

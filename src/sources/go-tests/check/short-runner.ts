@@ -13,7 +13,7 @@ import { seedIn, seedText, shortSeed, type WholeSeed } from "../request/seed.ts"
 import { seedTrier, type SeedBench } from "../search/try-seed.ts";
 import { roundPlayer, type PlayedRound, type Round } from "../short/play-rounds.ts";
 import { findViolation } from "../short/round-trace.ts";
-import { diagnoseSeed, type CheckBench } from "./check-lane.ts";
+import { diagnoseSeed, type CheckBench } from "./test-worker-job.ts";
 import { uncheckedRulesIn } from "./ended-runs.ts";
 
 /** Runs short tests with one build of a lab. Calls may overlap. A round that was stopped has no result. */

@@ -50,10 +50,10 @@ const readingSearches = new Set([4, 8]);
 /** The search ends after this many violations. A frequent one must not end it before a rarer one has shown. */
 const maxViolations = 200;
 
-/** Our own short tests in a check: replay, search, shrink, diagnose and measure. All lanes share one instance. */
+/** Our own short tests in a check: replay, search, shrink, diagnose and measure. All workers share one instance. */
 export class ShortTests {
   readonly #context: ShortContext;
-  /** The counterexamples that a lane has begun to explain. */
+  /** The counterexamples that a worker has begun to explain. */
   readonly #claimed = new Set<string>();
   #number: number;
   #searches = 0;
@@ -113,7 +113,7 @@ export class ShortTests {
     await this.#read(first, signal);
   }
 
-  /** Shrinks, diagnoses and measures each counterexample that no other lane has taken. */
+  /** Shrinks, diagnoses and measures each counterexample that no other worker has taken. */
   async explain(): Promise<void> {
     for (const { symptom, counterexamples } of this.#failures) {
       for (const each of counterexamples) {

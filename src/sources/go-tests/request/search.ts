@@ -6,7 +6,7 @@ export interface Search {
   /** May be `Infinity`, and so may `millis`. */
   readonly seeds: number;
   readonly millis: Millis;
-  /** How many seeds run at the same time; by default, `laneCount`. */
+  /** How many seeds run at the same time; by default, `defaultWorkerCount`. */
   readonly atOnce?: number | undefined;
   /** The number of the first seed. By default it is drawn, so that a second search tries other seeds. */
   readonly first?: number | undefined;

@@ -8,23 +8,23 @@ import { seedTrier, type SeedBench, type TriedSeed } from "./try-seed.ts";
 import { searchTurn, Turns } from "./turns.ts";
 
 /** The part of a search that one core does. */
-export interface SearchLane extends SeedBench {
+export interface SearchWorkerTask extends SeedBench {
   readonly isRace: boolean;
   readonly tests: readonly string[];
   readonly plan: Share | Once;
 }
 
-/** The lane's seeds are `first + lane`, then `lanes` more each time. It ends with the first that fails. */
+/** The worker's seeds are `first + lane`, then `workerCount` more each time. It ends with the first that fails. */
 interface Share {
   readonly kind: "share";
-  readonly lane: number;
-  readonly lanes: number;
+  readonly worker: number;
+  readonly workerCount: number;
   readonly first: number;
   readonly seeds: number;
   readonly millis: Millis;
 }
 
-/** The lane tries this number with each test that no other lane has taken. */
+/** The worker tries this number with each test that no other worker has taken. */
 interface Once {
   readonly kind: "once";
   readonly number: number;
@@ -36,12 +36,12 @@ export function endsSearch({ hasFailed, endlessLoop }: TriedSeed): boolean {
 
 /** Tries one seed after the other. */
 export async function searchJob(
-  lane: SearchLane,
+  worker: SearchWorkerTask,
   link: Pick<ThreadChannel<TriedSeed>, "send" | "signal">,
 ): Promise<void> {
-  const { program, isRace, plan } = lane;
-  const trySeed = await seedTrier(lane, link.signal);
-  const seeds = plan.kind === "share" ? seedsOfShare(lane, plan) : seedsNotTaken(lane, plan);
+  const { program, isRace, plan } = worker;
+  const trySeed = await seedTrier(worker, link.signal);
+  const seeds = plan.kind === "share" ? seedsOfShare(worker, plan) : seedsNotTaken(worker, plan);
   for await (const next of seeds) {
     const tried = await trySeed(wholeSeedOf(program, next, isRace));
     if (tried === undefined) return;
@@ -51,23 +51,23 @@ export async function searchJob(
 }
 
 function* seedsOfShare(
-  { tests }: SearchLane,
-  { lane, lanes, first, seeds, millis }: Share,
+  { tests }: SearchWorkerTask,
+  { worker, workerCount, first, seeds, millis }: Share,
 ): Generator<RunnableSeed, void> {
   const end = performance.now() + millis;
-  const turns = Turns.ofLane(tests, lane, lanes);
+  const turns = Turns.ofWorker(tests, worker, workerCount);
   for (let count = 0; count < seeds; count++) {
     const begin = performance.now();
     const turn = searchTurn(turns);
-    yield { ...turn, number: first + lane + count * lanes };
+    yield { ...turn, number: first + worker + count * workerCount };
     if (performance.now() >= end) return;
     turns.spend(turn.test, performance.now() - begin);
   }
 }
 
-/** The lanes share no memory. So a lane takes a test by making a folder for it, which only one of them can. */
+/** The workers share no memory. So a worker takes a test by making a folder for it, which only one of them can. */
 async function* seedsNotTaken(
-  { tests, folder }: SearchLane,
+  { tests, folder }: SearchWorkerTask,
   { number }: Once,
 ): AsyncGenerator<RunnableSeed, void> {
   for (const [at, test] of tests.entries()) {

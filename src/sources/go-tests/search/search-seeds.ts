@@ -2,12 +2,12 @@ import { randomInt } from "node:crypto";
 import { rm } from "node:fs/promises";
 import { runInThread, makeTemporaryFolder } from "../../../platform/node/index.ts";
 import type { Search } from "../request/search.ts";
-import { laneCount } from "./lane-count.ts";
-import { endsSearch, searchJob, type SearchLane } from "./search-job.ts";
+import { defaultWorkerCount } from "./worker-count.ts";
+import { endsSearch, searchJob, type SearchWorkerTask } from "./search-job.ts";
 import type { TriedSeed } from "./try-seed.ts";
 
-/** What all lanes of a search have in common. */
-export type Ground = Pick<SearchLane, "environment" | "isRace" | "lab" | "program" | "tests">;
+/** What all workers of a search have in common. */
+export type Ground = Pick<SearchWorkerTask, "environment" | "isRace" | "lab" | "program" | "tests">;
 
 export interface SearchListener {
   readonly signal: AbortSignal;
@@ -15,24 +15,31 @@ export interface SearchListener {
 }
 
 /**
- * A stopped lane must end its test first. The thread of the whole search is itself terminated after 5 s, and
+ * A stopped worker must end its test first. The thread of the whole search is itself terminated after 5 s, and
  * must have removed its folders by then.
  */
 const stopTimeoutMillis = 3000;
 
-/** Tries seeds in several lanes. It ends with the first seed that fails or stops virtual time, and reports it last. */
+/** Tries seeds in several workers. It ends with the first seed that fails or stops virtual time, and reports it last. */
 export async function searchSeeds(
   ground: Ground,
   search: Search,
   { signal, onTried }: SearchListener,
 ): Promise<void> {
-  const { seeds, millis, first = drawnNumber(), atOnce = laneCount() } = search;
-  const lanes = Math.min(atOnce, seeds);
-  const plans = Array.from({ length: lanes }, (_, lane): SearchLane["plan"] => {
-    return { kind: "share", lane, lanes, first, millis, seeds: Math.ceil((seeds - lane) / lanes) };
+  const { seeds, millis, first = drawnNumber(), atOnce = defaultWorkerCount() } = search;
+  const workerCount = Math.min(atOnce, seeds);
+  const plans = Array.from({ length: workerCount }, (_, worker): SearchWorkerTask["plan"] => {
+    return {
+      kind: "share",
+      worker,
+      workerCount,
+      first,
+      millis,
+      seeds: Math.ceil((seeds - worker) / workerCount),
+    };
   });
   const found = new AbortController();
-  await runLanes(ground, plans, search.thread, {
+  await runWorkers(ground, plans, search.thread, {
     signal: AbortSignal.any([signal, found.signal]),
     onTried(tried) {
       onTried(tried);
@@ -44,12 +51,12 @@ export async function searchSeeds(
 /** Tries one seed with each test, with the tester's own faults. A failure does not stop the other tests. */
 export async function tryEachTest(
   ground: Ground,
-  { thread, atOnce = laneCount() }: Pick<Search, "atOnce" | "thread">,
+  { thread, atOnce = defaultWorkerCount() }: Pick<Search, "atOnce" | "thread">,
   listener: SearchListener,
 ): Promise<void> {
   const plan = { kind: "once", number: drawnNumber() } as const;
   const plans = Array.from({ length: Math.min(atOnce, ground.tests.length) }, () => plan);
-  await runLanes(ground, plans, thread, listener);
+  await runWorkers(ground, plans, thread, listener);
 }
 
 /** Five digits are easy to type, and two searches seldom share many seeds. */
@@ -57,9 +64,9 @@ export function drawnNumber(): number {
   return randomInt(10_000, 90_000);
 }
 
-async function runLanes(
+async function runWorkers(
   ground: Ground,
-  plans: readonly SearchLane["plan"][],
+  plans: readonly SearchWorkerTask["plan"][],
   thread: Search["thread"],
   listener: SearchListener,
 ): Promise<void> {
@@ -69,17 +76,17 @@ async function runLanes(
   const onMessage = (tried: TriedSeed): void => {
     if (!signal.aborted) listener.onTried(tried);
   };
-  const work = async (plan: SearchLane["plan"]): Promise<void> => {
-    const lane: SearchLane = { ...ground, folder, plan };
+  const work = async (plan: SearchWorkerTask["plan"]): Promise<void> => {
+    const worker: SearchWorkerTask = { ...ground, folder, plan };
     try {
       await (thread === undefined
-        ? searchJob(lane, { signal, send: onMessage })
-        : runInThread(thread, lane, { signal, onMessage, stopTimeoutMillis }));
+        ? searchJob(worker, { signal, send: onMessage })
+        : runInThread(thread, worker, { signal, onMessage, stopTimeoutMillis }));
     } catch (error) {
       if (!signal.aborted) broken.abort(error);
     }
   };
-  // All lanes must have ended before their folder is removed.
+  // All workers must have ended before their folder is removed.
   await Promise.all(plans.map(work));
   await rm(folder, { recursive: true, force: true });
   broken.signal.throwIfAborted();

@@ -24,11 +24,11 @@ export class Turns {
   }
 
   /**
-   * The lanes of a search do not talk to each other. So each begins with its own part of the tests, and soon every
-   * test has had a seed. `lane` counts from 0.
+   * The workers of a search do not talk to each other. So each begins with its own part of the tests, and soon every
+   * test has had a seed. `worker` counts from 0.
    */
-  static ofLane(tests: readonly string[], lane: number, lanes: number): Turns {
-    const own = tests.filter((_, at) => at % lanes === lane);
+  static ofWorker(tests: readonly string[], worker: number, workers: number): Turns {
+    const own = tests.filter((_, at) => at % workers === worker);
     const others = tests.filter((test) => !own.includes(test));
     const turns = new Turns([...own.filter((test) => !churn.test(test)), ...own, ...others]);
     for (const test of others) if (churn.test(test)) turns.spend(test, churnMillis);
@@ -46,7 +46,7 @@ export class Turns {
     return open.toSorted((one, other) => share(one) - share(other))[0];
   }
 
-  /** A turn costs time at once, so that another lane does not take the same slow test meanwhile. */
+  /** A turn costs time at once, so that another worker does not take the same slow test meanwhile. */
   begin(test: string): void {
     const account = this.#accounts.get(test);
     if (account === undefined) return;

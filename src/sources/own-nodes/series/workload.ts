@@ -161,11 +161,11 @@ export class Workload {
     const [any, isAny] = [this.#chance.pick(this.#running), this.#chance.happens(1 / 10)];
     const node = isAny ? any : (this.#control.leader() ?? any);
     const operation = this.#someOperation();
-    const lane = `${operation.kind} ${"from" in operation} ${node}`;
-    if (node === undefined || this.#busy.has(lane)) return;
+    const busyKey = `${operation.kind} ${"from" in operation} ${node}`;
+    if (node === undefined || this.#busy.has(busyKey)) return;
     if (++this.#questions % questionsForKeys === 0) this.#keys = new Map();
-    this.#busy.add(lane);
-    void this.#ask(node, operation).then(() => this.#busy.delete(lane));
+    this.#busy.add(busyKey);
+    void this.#ask(node, operation).then(() => this.#busy.delete(busyKey));
   }
 
   #someOperation(): ClientOperation {

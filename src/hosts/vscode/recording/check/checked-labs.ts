@@ -145,7 +145,7 @@ export class CheckedLabs implements Disposable {
         : progressText(message.millis, message.isRealTime ? null : request.millis);
       this.#change(lab, { progress, result, isOld: false });
     };
-    const thread = threadFor("checkLane", this.#extension);
+    const thread = threadFor("testWorker", this.#extension);
     const task: CheckTask = { ...request, folder: lab.folder, thread };
     const end = await this.#workerFor(lab).check(task, signal, onMessage);
     if (end.kind === "notBuilt") this.#change(lab, { output: end.output });

@@ -9,7 +9,7 @@ import { checkOf, failing, passing } from "../../../rules/lab-check/checks.ts";
 const name = "TestB3B";
 const failed = { test: name, way: "own", seed: "7-k3f9-B3B" } as const;
 
-/** A check whose first lane has got its first order. */
+/** A check whose first worker has got its first order. */
 function running(check = checkOf([name], passing(name, 5))) {
   const shared = new SharedCheck("", check);
   const plan = new CheckPlan(check, [name], "own", {
@@ -18,30 +18,30 @@ function running(check = checkOf([name], passing(name, 5))) {
     isRealTime: false,
   });
   const dispatcher = new Dispatcher(shared, plan, { tests: [name], ways: ["own"] });
-  const lane = dispatcher.connect();
-  const order = lane.nextOrder();
+  const worker = dispatcher.connect();
+  const order = worker.nextOrder();
   const end = (run: EndedRun) => {
-    lane.report({ kind: "ended", run, test: name, millis: 1 });
-    return lane.nextOrder();
+    worker.report({ kind: "ended", run, test: name, millis: 1 });
+    return worker.nextOrder();
   };
   const state = () => labAnswerOf(shared.check).parts[0]?.state;
-  return { shared, dispatcher, lane, order, end, state };
+  return { shared, dispatcher, worker, order, end, state };
 }
 
-test("when the time is over, only a lane with a failed seed goes on, and its failure counts", () => {
-  const { dispatcher, lane, end, state } = running();
+test("when the time is over, only a worker with a failed seed goes on, and its failure counts", () => {
+  const { dispatcher, worker, end, state } = running();
   const other = dispatcher.connect();
   other.nextOrder();
-  lane.report({ kind: "failed", failed });
+  worker.report({ kind: "failed", failed });
   dispatcher.endTime();
-  assert.deepEqual([lane.signal.aborted, other.signal.aborted], [false, true]);
+  assert.deepEqual([worker.signal.aborted, other.signal.aborted], [false, true]);
   assert.equal(end(failing(name, null)), null);
   assert.equal(state(), "fails");
 });
 
 test("a failed seed keeps its part from passing at once, and the next check begins with it", () => {
   const first = running();
-  first.lane.report({ kind: "failed", failed });
+  first.worker.report({ kind: "failed", failed });
   assert.equal(first.state(), "notTried");
   const { shared, order, end, state } = running(first.shared.check);
   assert.equal(order?.number, 7);
@@ -50,8 +50,8 @@ test("a failed seed keeps its part from passing at once, and the next check begi
 });
 
 test("an excused failure gets one run in real time, even after the time is over", () => {
-  const { dispatcher, lane, end, state } = running();
-  lane.report({ kind: "failed", failed });
+  const { dispatcher, worker, end, state } = running();
+  worker.report({ kind: "failed", failed });
   dispatcher.endTime();
   assert.equal(end(failing(name, null, { isDoubtful: true })), null);
   const deciding = dispatcher.connect("deciding");
@@ -64,15 +64,15 @@ test("an excused failure gets one run in real time, even after the time is over"
   assert.equal(state(), "holds");
 });
 
-test("a run in real time takes no lane from the other tests", () => {
+test("a run in real time takes no worker from the other tests", () => {
   assert.equal(running().end(failing(name, null, { isDoubtful: true }))?.way, "own");
 });
 
 test("a seed that has run long without an end is named, but not one that has just begun", () => {
   const notesAfter = (millis: number) => {
-    const { shared, dispatcher, lane } = running();
+    const { shared, dispatcher, worker } = running();
     dispatcher.endTime();
-    lane.report({ kind: "unended", seed: failed.seed, test: name, millis });
+    worker.report({ kind: "unended", seed: failed.seed, test: name, millis });
     return shared.check.notes.join();
   };
   assert.equal(notesAfter(2000), "");
@@ -80,10 +80,10 @@ test("a seed that has run long without an end is named, but not one that has jus
 });
 
 test("the hints of passing runs make one note", () => {
-  const { shared, lane } = running();
+  const { shared, worker } = running();
   const run = { test: name, way: "own", isJudged: true, failure: null } as const;
   for (const hint of [undefined, "900 a second", "910 a second"]) {
-    lane.report({ kind: "ended", run, hint, test: name, millis: 1 });
+    worker.report({ kind: "ended", run, hint, test: name, millis: 1 });
   }
   assert.deepEqual(shared.check.notes, ["A hint: 900 a second."]);
 });

@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { searchTurn, Turns } from "../../../../../src/sources/go-tests/search/turns.ts";
 
-/** The first turns of a lane, if a seed of each test takes this many milliseconds. */
-function turnsOf(costs: Readonly<Record<string, number>>, count: number, lane = 0, lanes = 1) {
-  const turns = Turns.ofLane(Object.keys(costs), lane, lanes);
+/** The first turns of a worker, if a seed of each test takes this many milliseconds. */
+function turnsOf(costs: Readonly<Record<string, number>>, count: number, worker = 0, workers = 1) {
+  const turns = Turns.ofWorker(Object.keys(costs), worker, workers);
   return Array.from({ length: count }, () => {
     const next = searchTurn(turns);
     const millis = costs[next.test] ?? assert.fail(next.test);
@@ -35,13 +35,13 @@ test("an expensive test gets no more time than another slow test", () => {
   assert(spentOn("Churn") > 8000);
 });
 
-test("the lanes begin with different tests, so each test soon has a seed", () => {
+test("the workers begin with different tests, so each test soon has a seed", () => {
   const costs = { A: 5, B: 5, C: 5, D: 5, E: 5 };
   assert.equal(namesOf(turnsOf(costs, 5, 0, 2)), "A C E B D");
   assert.equal(namesOf(turnsOf(costs, 5, 1, 2)), "B D A C E");
 });
 
-test("only one lane tries a churn test early, after its other tests", () => {
+test("only one worker tries a churn test early, after its other tests", () => {
   const costs = { TestReliableChurn: 8000, A: 5, B: 5 };
   assert.equal(namesOf(turnsOf(costs, 4, 0, 2)), "B TestReliableChurn A B");
   assert.doesNotMatch(namesOf(turnsOf(costs, 30, 1, 2)), /Churn/);

@@ -1,31 +1,33 @@
 import { availableParallelism, totalmem } from "node:os";
 
-export interface LaneRoom {
+export interface MachineResources {
   readonly processors: number;
   readonly memoryMegabytes: number;
   /** True in desktop VS Code. */
   readonly isElectron: boolean;
 }
 
-/** On a real lab, the heap of one lane reached 246 MB. A lane also runs a Go test, and other labs need more. */
-const laneMegabytes = 512;
+/** On a real lab, the heap of one worker reached 246 MB. A worker also runs a Go test, and other labs need more. */
+const workerMegabytes = 512;
 
 /** All threads of an Electron process share 4 GB of heap. We leave a quarter to VS Code and other extensions. */
 const electronMegabytes = 3072;
 
 /** How many seeds run at the same time: one on each processor, as long as they fit into half of the memory. */
-export function laneCount({ processors, memoryMegabytes, isElectron } = ownRoom()): number {
+export function defaultWorkerCount(
+  { processors, memoryMegabytes, isElectron } = ownRoom(),
+): number {
   const megabytes = Math.min(memoryMegabytes / 2, isElectron ? electronMegabytes : Infinity);
-  const fitting = Math.floor(megabytes / laneMegabytes);
+  const fitting = Math.floor(megabytes / workerMegabytes);
   return Math.max(1, Math.min(processors, fitting));
 }
 
 /** The tests measure time, so in real time they fail if they use all processors. */
-export function realTimeLaneCount(room = ownRoom()): number {
-  return laneCount({ ...room, processors: Math.floor(room.processors / 2) });
+export function realTimeWorkerCount(room = ownRoom()): number {
+  return defaultWorkerCount({ ...room, processors: Math.floor(room.processors / 2) });
 }
 
-function ownRoom(): LaneRoom {
+function ownRoom(): MachineResources {
   // A container may have less memory than its computer. Without a limit, Node answers 0 or a huge number.
   const bytes = Math.min(totalmem(), process.constrainedMemory() || Infinity);
   return {

@@ -28,9 +28,9 @@ export type TestWorkerMessage =
   | { readonly kind: "ready" }
   /** Comes as soon as a seed has failed. The outcome follows when the seed has its diagnosis. */
   | { readonly kind: "failed"; readonly failed: UnreadSeed }
-  | LaneOutcome;
+  | TestWorkerOutcome;
 
-export type LaneOutcome = { readonly test: string; readonly millis: Millis } & OrderEnd;
+export type TestWorkerOutcome = { readonly test: string; readonly millis: Millis } & OrderEnd;
 
 type OrderEnd =
   | { readonly kind: "ended"; readonly run: EndedRun; readonly hint?: string | undefined }
@@ -41,7 +41,7 @@ type OrderEnd =
   /** The run was stopped or skipped, or the code has changed, so that a diagnosis would name wrong lines. */
   | { readonly kind: "void" };
 
-interface LaneLink extends Pick<ThreadChannel<TestWorkerMessage>, "send" | "signal"> {
+interface WorkerLink extends Pick<ThreadChannel<TestWorkerMessage>, "send" | "signal"> {
   onOrder(listener: (order: CheckOrder | null) => void): void;
 }
 
@@ -49,7 +49,7 @@ interface LaneLink extends Pick<ThreadChannel<TestWorkerMessage>, "send" | "sign
 const largestRecording = 64 * 1024 * 1024;
 
 /** Says that it is ready, and then the outcome of each order, until an order is null. */
-export async function checkLaneJob(bench: CheckBench, link: LaneLink): Promise<void> {
+export async function testWorkerJob(bench: CheckBench, link: WorkerLink): Promise<void> {
   const { signal } = link;
   const obey = await obeyerOf(bench, link);
   let give = (_order: CheckOrder | null): void => {};
@@ -68,7 +68,7 @@ export async function checkLaneJob(bench: CheckBench, link: LaneLink): Promise<v
   link.send(message);
 }
 
-async function obeyerOf(bench: CheckBench, link: LaneLink) {
+async function obeyerOf(bench: CheckBench, link: WorkerLink) {
   const { signal } = link;
   const { lab, go, program, environment, digest } = bench;
   const options = { folder: lab.folder, go, environment, signal, largestRecording };

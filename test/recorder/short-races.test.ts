@@ -13,7 +13,10 @@ import {
 import { shortSeed } from "../../src/sources/go-tests/request/seed.ts";
 import type { SeedBench } from "../../src/sources/go-tests/search/try-seed.ts";
 import { roundPlayer, type Round } from "../../src/sources/go-tests/short/play-rounds.ts";
-import { plotsIn, plotsToRead } from "../../src/sources/go-tests/short/plots.ts";
+import {
+  exampleScriptsIn,
+  exampleScriptsToRecord,
+} from "../../src/sources/go-tests/short/example-scripts.ts";
 import { sentencesOf } from "../../src/sources/go-tests/short/round-trace.ts";
 import { changedLab, inRaft } from "./changed-lab.ts";
 
@@ -105,7 +108,7 @@ function recorded({ number, script }: Round, bug: string) {
   );
 }
 
-const eachPlotTwice = [...plotsIn(scope), ...plotsIn(scope)];
+const eachExampleTwice = [...exampleScriptsIn(scope), ...exampleScriptsIn(scope)];
 
 for (const [bug, kind, action] of [
   ["checks-before-it-locks", "twoCommands", "locks"],
@@ -113,8 +116,8 @@ for (const [bug, kind, action] of [
   ["entries-race", "outOfOrder", "sends on applyCh"],
   ["snapshot-races", "outOfOrder", "sends on applyCh"],
 ] as const) {
-  test(`a plot shows the bug ${bug}, and names the line of the pause`, async () => {
-    const pausing = eachPlotTwice.filter((plot) => /[BC]/.test(scriptText(plot)));
+  test(`an example script shows the bug ${bug}, and names the line of the pause`, async () => {
+    const pausing = eachExampleTwice.filter((example) => /[BC]/.test(scriptText(example)));
     const round = await lastRound(bug, pausing);
     assert.equal(round.violation, kind);
     const code = (await readFile(join(bench.lab.folder, "raft.go"), "utf8")).split("\n");
@@ -134,8 +137,8 @@ test("a correct Raft breaks no rule while a goroutine is paused, however long", 
   }
 });
 
-test("the rules see a conflicting tail behind a snapshot in its plot", async () => {
-  const round = await lastRound("keeps-the-tail", plotsToRead(scope));
+test("the rules see a conflicting tail behind a snapshot in its example script", async () => {
+  const round = await lastRound("keeps-the-tail", exampleScriptsToRecord(scope));
   const [diagnosis] = (await recorded(round, "keeps-the-tail")).diagnoses;
   assert.equal(diagnosis?.cause?.isHint, false);
   assert.match(diagnosis.cause.text, /snapshot/);

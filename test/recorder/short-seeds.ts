@@ -20,7 +20,7 @@ import {
   roundPlayer,
   type PlayedRound,
 } from "../../src/sources/go-tests/short/play-rounds.ts";
-import { plotsIn } from "../../src/sources/go-tests/short/plots.ts";
+import { exampleScriptsIn } from "../../src/sources/go-tests/short/example-scripts.ts";
 import { shrunkRound } from "../../src/sources/go-tests/short/shrink-round.ts";
 import { sentencesOf } from "../../src/sources/go-tests/short/round-trace.ts";
 import { counterexampleLines, formatCounterexample } from "../../src/views/wording/index.ts";
@@ -78,7 +78,7 @@ async function tellFailures(built: BuiltSolution): Promise<number> {
   for await (const each of failuresOf(built)) failures.push(each);
   for (const [kind, [first, ...others]] of grouped(failures, kindOf)) {
     const told = first?.violation
-      ? await shrunkRound(first, roundPlayer(built, signal), 8000, plotsIn(scopeOf(built)))
+      ? await shrunkRound(first, roundPlayer(built, signal), 8000, exampleScriptsIn(scopeOf(built)))
       : first;
     const trace = told && (await counterexampleOf(told, built));
     console.log(`${others.length + 1} × ${kind}: ${trace ?? "it does not come again"}`);

@@ -15,7 +15,7 @@ import {
 import { seedText } from "../request/seed.ts";
 import { aimedScript, drawnScript } from "../short/drawn-script.ts";
 import { maxRoundsPerProcess, type PlayedRound, type Round } from "../short/play-rounds.ts";
-import { plotsIn, plotsToRead } from "../short/plots.ts";
+import { exampleScriptsIn, exampleScriptsToRecord } from "../short/example-scripts.ts";
 import { shrunkRound } from "../short/shrink-round.ts";
 import { measureBaseline, replayCounterexample } from "./replay-counterexample.ts";
 import type { SharedCheck } from "./shared-check.ts";
@@ -44,7 +44,7 @@ const shrinkTimeoutMillis: Millis = 8000;
 /** A broken rule gets this many processes of aimed rounds. */
 const aimedBatches = 4;
 
-/** The rules read their own plots in these searches. The first ones are left to the quicker violations. */
+/** The rules read their own example scripts in these searches. The first ones are left to the quicker violations. */
 const readingSearches = new Set([4, 8]);
 
 /** The search ends after this many violations. A frequent one must not end it before a rarer one has shown. */
@@ -93,14 +93,14 @@ export class ShortTests {
   async search(signal: AbortSignal): Promise<void> {
     const { shared, runner, firstNumber } = this.#context;
     const scope = shortScopeOf(shared.check);
-    if (readingSearches.has(++this.#searches)) await this.#readPlots(signal);
-    // The first rounds play the plots unchanged. They cost least, and their counterexamples are the clearest.
-    const plots = this.#number === firstNumber ? plotsIn(scope) : [];
+    if (readingSearches.has(++this.#searches)) await this.#readExamples(signal);
+    // The first rounds play the example scripts unchanged. They cost least, and their counterexamples are the clearest.
+    const examples = this.#number === firstNumber ? exampleScriptsIn(scope) : [];
     const timeout = AbortSignal.timeout(this.#searchTimeoutMillis);
     const played = await runner.play(
       this.#batch((number, at) => ({
         number,
-        script: plots[at % plots.length] ?? drawnScript(number, scope),
+        script: examples[at % examples.length] ?? drawnScript(number, scope),
       })),
       AbortSignal.any([signal, timeout]),
     );
@@ -144,9 +144,9 @@ export class ShortTests {
     return Array.from({ length: maxRoundsPerProcess }, (_, at) => roundOf(this.#number++, at));
   }
 
-  async #readPlots(signal: AbortSignal): Promise<void> {
+  async #readExamples(signal: AbortSignal): Promise<void> {
     const { shared, runner } = this.#context;
-    for (const script of plotsToRead(shortScopeOf(shared.check))) {
+    for (const script of exampleScriptsToRecord(shortScopeOf(shared.check))) {
       const played = await runner.play([{ number: this.#number++, script }], signal);
       if (played[0]?.trace.end === "passed") await this.#read(played[0], signal);
       else await this.#recordRounds(played);
@@ -191,9 +191,9 @@ export class ShortTests {
     const round = seen.diagnosis.harm && roundOfSeed(seen.seed);
     const found = round && (await reproduce(round, symptom, runner));
     if (found === undefined) return { ...seen, stage: "shrunk" };
-    const plots = plotsIn(shortScopeOf(shared.check));
+    const examples = exampleScriptsIn(shortScopeOf(shared.check));
     const shrunk =
-      (await shrunkRound(found, (rounds) => runner.play(rounds), shrinkTimeoutMillis, plots)) ??
+      (await shrunkRound(found, (rounds) => runner.play(rounds), shrinkTimeoutMillis, examples)) ??
       found;
     const diagnosed = await runner.diagnose(shrunk);
     if (diagnosed?.diagnosis.harm === undefined) return { ...seen, stage: "shrunk" };

@@ -1,6 +1,6 @@
 import { draw, invariant, type Millis } from "../../../raft/index.ts";
 import type { PlayedRound } from "./play-rounds.ts";
-import { plotsIn } from "./plots.ts";
+import { exampleScriptsIn } from "./example-scripts.ts";
 import { isInScope, type ScriptScope } from "./script-scope.ts";
 import {
   scriptStep as step,
@@ -10,15 +10,15 @@ import {
 } from "../request/script.ts";
 
 /**
- * The script of a seed. Two of three seeds vary a plot. The third is a free row of reigns: a node wins, gets
+ * The script of a seed. Two of three seeds vary an example script. The third is a free row of reigns: a node wins, gets
  * commands, meets trouble, and is deposed.
  */
 export function drawnScript(number: number, scope: ScriptScope): FaultScript {
-  const fitting = plotsIn(scope);
-  const plot =
+  const fitting = exampleScriptsIn(scope);
+  const example =
     number % 3 === 0 ? undefined : fitting[Math.floor((2 * number) / 3) % fitting.length];
-  const playwright = new Playwright(number, scope, plot?.[0]?.value);
-  return plot === undefined ? playwright.whole() : playwright.varied(plot);
+  const playwright = new Playwright(number, scope, example?.[0]?.value);
+  return example === undefined ? playwright.whole() : playwright.varied(example);
 }
 
 /** A script that is the same as `played` up to this moment, and has its next faults right then. */
@@ -90,14 +90,14 @@ class Playwright {
     ];
   }
 
-  /** A Raft may need another moment than the plot's, and most bugs are not in the paper. */
-  varied(plot: FaultScript): FaultScript {
-    const rate = this.#oneOf(0, 0, 1, 3) / plot.length;
+  /** A Raft may need another moment than the example script's, and most bugs are not in the paper. */
+  varied(example: FaultScript): FaultScript {
+    const rate = this.#oneOf(0, 0, 1, 3) / example.length;
     const addition = () => this.#oneOf(this.#trouble(), this.#commands(), this.#moment());
     return [
-      ...plot.slice(0, 1),
+      ...example.slice(0, 1),
       ...(rate > 0 ? this.#weather() : []),
-      ...plot
+      ...example
         .slice(1)
         .flatMap((each) => [
           ...this.#maybe(1 - rate / 3, () => [

@@ -13,14 +13,14 @@ const seedsOfFrequent = 4;
  * Takes steps away while the same violation remains, for at most `millis`. Answers a round that shows the violation in a
  * process of its own; undefined if there is none, because the violation rests on what earlier rounds have left behind.
  *
- * A long script may show by luck what one of the `plots` shows in a few steps. A script that fails often is never
+ * A long script may show by luck what one of the `examples` shows in a few steps. A script that fails often is never
  * given up for one that needs luck: after an edit, each seed gives another run.
  */
 export async function shrunkRound(
   found: PlayedRound,
   play: RoundPlayer,
   millis: Millis,
-  plots: readonly FaultScript[] = [],
+  examples: readonly FaultScript[] = [],
 ): Promise<PlayedRound | undefined> {
   const end = performance.now() + millis;
   const firstAmong = async (
@@ -45,7 +45,7 @@ export async function shrunkRound(
   while (best !== undefined && performance.now() < end) {
     const known: PlayedRound = best;
     const isFrequent = await failsOften(known.script);
-    const shorter = plots.filter(({ length }) => length < known.script.length);
+    const shorter = examples.filter(({ length }) => length < known.script.length);
     const rounds = withSeeds(
       [...shorter, ...smallerScripts(known.script), known.script],
       known.number,

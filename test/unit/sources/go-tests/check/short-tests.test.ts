@@ -12,7 +12,10 @@ import { mismatchOf } from "../../../../../src/sources/go-tests/check/short-fit.
 import type { ShortRunner } from "../../../../../src/sources/go-tests/check/short-runner.ts";
 import { ShortTests } from "../../../../../src/sources/go-tests/check/short-tests.ts";
 import type { PlayedRound, Round } from "../../../../../src/sources/go-tests/short/play-rounds.ts";
-import { plotsIn, plotsToRead } from "../../../../../src/sources/go-tests/short/plots.ts";
+import {
+  exampleScriptsIn,
+  exampleScriptsToRecord,
+} from "../../../../../src/sources/go-tests/short/example-scripts.ts";
 import {
   causeIn,
   checkOf,
@@ -150,24 +153,24 @@ test("a broken rule stays a finding, and aimed faults try for its violation", as
   assert.deepEqual(await symptoms(failsWith("untilTime")), ["vote-is-saved", "outOfOrder"]);
 });
 
-test("the first process plays each plot of the written parts, and nothing else", async () => {
+test("the first process plays each example script of the written parts, and nothing else", async () => {
   const scripts = new Set<Round["script"]>();
   const runner = runnerOf(({ script }) => {
     scripts.add(script);
     return "passed";
   });
   await running(runner, { short: shortRecordOf([], ["D"]) }).tests.search(signal);
-  assert.deepEqual([...scripts], plotsIn({ hasCrashes: true, hasSnapshots: false }));
+  assert.deepEqual([...scripts], exampleScriptsIn({ hasCrashes: true, hasSnapshots: false }));
 });
 
-test("the rules read their own plots, even if each process ends with a violation", async () => {
+test("the rules read their own example scripts, even if each process ends with a violation", async () => {
   const scripts: Round["script"][] = [];
   const read: ShortRunner["read"] = ({ script }) => {
     scripts.push(script);
     return Promise.resolve(undefined);
   };
   await searched({ ...runnerOf(failsWith("restart")), read }, 4);
-  assert.deepEqual(scripts, plotsToRead({ hasCrashes: true, hasSnapshots: true }));
+  assert.deepEqual(scripts, exampleScriptsToRecord({ hasCrashes: true, hasSnapshots: true }));
 });
 
 /** The verdict on a counterexample with seed 7, which failed in 10 of 50 runs. */

@@ -2,13 +2,15 @@ import { invariant } from "../../../raft/index.ts";
 import { scriptIn, scriptText, type FaultScript } from "../request/script.ts";
 import { isInScope, type ScriptScope } from "./script-scope.ts";
 
-export function plotsIn(scope: ScriptScope): readonly FaultScript[] {
-  return plots.filter((plot) => plot.every(({ kind }) => isInScope(kind, scope)));
+export function exampleScriptsIn(scope: ScriptScope): readonly FaultScript[] {
+  return examples.filter((example) => example.every(({ kind }) => isInScope(kind, scope)));
 }
 
-/** The plots whose bug may break a rule without any violation, so that only a recorded run shows it. */
-export function plotsToRead(scope: ScriptScope): readonly FaultScript[] {
-  return plotsIn(scope).filter((plot) => scriptText(plot) === conflictingTail.replaceAll(" ", ""));
+/** The example scripts whose bug may break a rule without any violation, so that only a recorded run shows it. */
+export function exampleScriptsToRecord(scope: ScriptScope): readonly FaultScript[] {
+  return exampleScriptsIn(scope).filter(
+    (example) => scriptText(example) === conflictingTail.replaceAll(" ", ""),
+  );
 }
 
 /** A snapshot ends in the middle of a deposed leader's entries, and another entry is committed behind it. */
@@ -18,7 +20,7 @@ const conflictingTail = "N3 E2 w P1 S5 w S3 a p120 H p300 S1 a";
  * The situations that the paper warns of. Blind chance needs thousands of seeds to reach the longer ones. They
  * only make trouble, and expect nothing of a Raft. `request/script.ts` explains the letters.
  */
-const plots: readonly FaultScript[] = [
+const examples: readonly FaultScript[] = [
   // Some bugs need no fault.
   "N3 w S2 a",
   // §5.2: a node misses an election, and asks for the votes of the same term. Meanwhile a node may restart.

@@ -6,7 +6,7 @@
  */
 import { writeFile } from "node:fs/promises";
 import { parseArgs } from "node:util";
-import { figuresLine } from "../tools/hunt/figures.ts";
+import { figuresLine } from "../tools/fuzz/figures.ts";
 import { presets } from "../src/cluster/index.ts";
 import { measureActivation } from "./activation.ts";
 import { measureBesideEtcd } from "./etcd/measure.ts";

@@ -18,7 +18,7 @@ import {
   type PublishDiagnosticsParams,
 } from "vscode-languageserver/node";
 import { firstLookAt, firstLookRequest } from "../src/sources/files/index.ts";
-import { figuresLine } from "../tools/hunt/figures.ts";
+import { figuresLine } from "../tools/fuzz/figures.ts";
 import { median } from "./median.ts";
 
 const megabytes = Number(process.argv[2] ?? 49);

@@ -6,7 +6,7 @@
  * stale, and the checker must find it.
  */
 import { checkHistory, type Operation } from "../src/rules/linearizability/index.ts";
-import { encodeOperation } from "../tools/hunt/index.ts";
+import { encodeOperation } from "../tools/fuzz/index.ts";
 import { useSingleCopy, type Load } from "../test/support/single-copy.ts";
 import { median } from "./median.ts";
 

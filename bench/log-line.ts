@@ -11,7 +11,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { untilDecorated } from "../test/support/editor-decorations.ts";
 import { until } from "../test/support/until.ts";
 import { Workbench } from "../test/support/workbench.ts";
-import { figuresLine } from "../tools/hunt/figures.ts";
+import { figuresLine } from "../tools/fuzz/figures.ts";
 import { median } from "./median.ts";
 
 const rounds = Number(process.argv[2] ?? 11);

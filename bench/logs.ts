@@ -10,7 +10,7 @@ import { monitorEventLoopDelay } from "node:perf_hooks";
 import { setTimeout } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import type { SemanticTokens } from "vscode-languageserver";
-import { figuresLine } from "../tools/hunt/figures.ts";
+import { figuresLine } from "../tools/fuzz/figures.ts";
 import { defaultLabTiming } from "../src/hosts/language-server/followed-lab.ts";
 import { TestEditor, uriOf } from "../test/unit/hosts/language-server/test-editor.ts";
 import { median } from "./median.ts";

@@ -10,7 +10,7 @@
  */
 import { writeFile } from "node:fs/promises";
 import { parseArgs } from "node:util";
-import { figuresLine } from "../tools/hunt/figures.ts";
+import { figuresLine } from "../tools/fuzz/figures.ts";
 import { framesOf } from "../test/panel/frames.ts";
 import { PreviewServer } from "../test/panel/preview.ts";
 import { SampleCluster } from "../test/support/sample-pictures.ts";

@@ -9,7 +9,7 @@ import { Run } from "../src/run/index.ts";
 import { noCorrections } from "../src/sources/translation/index.ts";
 import { openOwnNodes } from "../src/sources/own-nodes/index.ts";
 import { collectGarbage } from "../test/support/collect-garbage.ts";
-import { figuresLine } from "../tools/hunt/figures.ts";
+import { figuresLine } from "../tools/fuzz/figures.ts";
 import { median } from "./median.ts";
 
 const minutes = Number(process.argv[2] ?? 10);

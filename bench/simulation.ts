@@ -1,5 +1,5 @@
 import { checks } from "../src/rules/checks/index.ts";
-import { profiles, runSeed } from "../tools/hunt/index.ts";
+import { profiles, runSeed } from "../tools/fuzz/index.ts";
 import { median } from "./median.ts";
 
 export interface SimulationFigures {

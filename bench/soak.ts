@@ -15,7 +15,7 @@ import { parseArgs } from "node:util";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { commandLimit } from "../src/cluster/index.ts";
-import { figuresLine } from "../tools/hunt/figures.ts";
+import { figuresLine } from "../tools/fuzz/figures.ts";
 import { median } from "./median.ts";
 import { measureSlices } from "./slices.ts";
 import { drawSoak } from "./soak-picture.ts";

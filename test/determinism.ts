@@ -6,7 +6,7 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { build } from "esbuild";
-import { figuresLine } from "../tools/hunt/figures.ts";
+import { figuresLine } from "../tools/fuzz/figures.ts";
 import { installNode } from "../tools/node-package.mjs";
 import { root, runQuietly } from "../tools/npm.mjs";
 
@@ -27,7 +27,7 @@ const folder = join(root, "out", "determinism");
 const program = join(folder, "seeds.mjs");
 await mkdir(folder, { recursive: true });
 await build({
-  entryPoints: [join(root, "tools/hunt/seeds.ts")],
+  entryPoints: [join(root, "tools/fuzz/seeds.ts")],
   outfile: program,
   bundle: true,
   platform: "node",

@@ -1,6 +1,6 @@
 import { LabFolder } from "../../src/sources/files/index.ts";
 import { Chance } from "../../src/sources/simulator/index.ts";
-import { runSeed } from "../../tools/hunt/index.ts";
+import { runSeed } from "../../tools/fuzz/index.ts";
 import { dialects, sparseDialects, WrittenLog } from "./dialects.ts";
 
 /**

@@ -1,4 +1,4 @@
-import { runSeed } from "../../tools/hunt/index.ts";
+import { runSeed } from "../../tools/fuzz/index.ts";
 import { grouped } from "../../src/platform/index.ts";
 import type { Millis, Term } from "../../src/raft/index.ts";
 import { Chance } from "../../src/sources/simulator/index.ts";

@@ -10,7 +10,7 @@ import { parseArgs } from "node:util";
 import { isError } from "../../src/sources/files/causes/cause.ts";
 import { Chance } from "../../src/sources/simulator/index.ts";
 import { kindOf, type Problem } from "../../src/sources/text/index.ts";
-import { figuresLine } from "../../tools/hunt/figures.ts";
+import { figuresLine } from "../../tools/fuzz/figures.ts";
 import { drawChange, hasTwoWitnesses, type Change } from "./change-line.ts";
 import { firstPlacesIn } from "./first-places.ts";
 import {

@@ -6,7 +6,7 @@
  * something in runs without a bug.
  */
 import { writeFile } from "node:fs/promises";
-import { figuresLine } from "../../tools/hunt/figures.ts";
+import { figuresLine } from "../../tools/fuzz/figures.ts";
 import type { Bug } from "../sabotage/bug.ts";
 import { scenarioByHand } from "./scenarios-by-hand.ts";
 import { Copy } from "../sabotage/copy.ts";

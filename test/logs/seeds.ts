@@ -8,7 +8,7 @@
  */
 import { writeFile } from "node:fs/promises";
 import { parseArgs } from "node:util";
-import { figuresLine } from "../../tools/hunt/figures.ts";
+import { figuresLine } from "../../tools/fuzz/figures.ts";
 import type { TokenKind } from "../../src/sources/text/index.ts";
 import {
   checkFiles,

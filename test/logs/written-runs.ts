@@ -1,4 +1,4 @@
-import { runSeed } from "../../tools/hunt/index.ts";
+import { runSeed } from "../../tools/fuzz/index.ts";
 import { Chance } from "../../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
 import { WrittenCluster, type Files } from "./written-cluster.ts";

@@ -303,7 +303,7 @@ function pureTests(name, longTests) {
  * @returns {Stage}
  */
 function seeds(name, count) {
-  return computing(name, ["tools/hunt/seeds.ts", String(count), "--profile", "all"]);
+  return computing(name, ["tools/fuzz/seeds.ts", String(count), "--profile", "all"]);
 }
 
 /**

@@ -6,7 +6,7 @@ import type { Bug } from "./bug.ts";
 const root = join(import.meta.dirname, "../..");
 export const copied = [
   "src",
-  "tools/hunt",
+  "tools/fuzz",
   "tools/paper",
   "test/sabotage",
   "test/embedding",

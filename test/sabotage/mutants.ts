@@ -10,7 +10,7 @@ import { createHash } from "node:crypto";
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { figuresLine } from "../../tools/hunt/figures.ts";
+import { figuresLine } from "../../tools/fuzz/figures.ts";
 import { Copy } from "./copy.ts";
 import { mutantsIn, withMutant, type Mutant } from "./mutant.ts";
 

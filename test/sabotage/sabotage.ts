@@ -6,7 +6,7 @@
  * in the source without a bug. `--only` takes the bugs with these words in their id or name.
  */
 import { writeFile } from "node:fs/promises";
-import { figuresLine } from "../../tools/hunt/figures.ts";
+import { figuresLine } from "../../tools/fuzz/figures.ts";
 import { unreachable } from "../../src/raft/index.ts";
 import { catcherName, type Bug, type Catcher } from "./bug.ts";
 import { Copy, type Watched } from "./copy.ts";

@@ -36,7 +36,7 @@ const copy = await Copy.make();
 try {
   await copy.plant(bug);
   const file = "shrunk.raft";
-  console.log(await copy.run("tools/hunt/shrink.ts", ...told, "--out", file));
+  console.log(await copy.run("tools/fuzz/shrink.ts", ...told, "--out", file));
   const text = await copy.read(file);
   if (out === undefined) console.log(text);
   else await writeFile(out, text);

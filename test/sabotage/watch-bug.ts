@@ -5,7 +5,7 @@
  *
  * Prints one line of JSON: see Watched in copy.ts.
  */
-import { profiles, runSeed, type SeedReport } from "../../tools/hunt/index.ts";
+import { profiles, runSeed, type SeedReport } from "../../tools/fuzz/index.ts";
 
 /** A bug may cause messages without end. A seed without a bug has far fewer events than this. */
 const eventLimit = 200_000;

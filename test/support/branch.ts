@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { Checker, checks } from "../../src/rules/checks/index.ts";
 import { History } from "../../src/run/history/index.ts";
-import { drawClimate, runSeed } from "../../tools/hunt/index.ts";
+import { drawClimate, runSeed } from "../../tools/fuzz/index.ts";
 import type { Member } from "../../src/cluster/index.ts";
 import {
   Chance,

@@ -1,4 +1,4 @@
-/** A student hunts a rare bug in a real VS Code. The tests need Go, whose first build is long, and Delve. */
+/** A student searches for a rare bug in a real VS Code. The tests need Go, whose first build is long, and Delve. */
 import assert from "node:assert/strict";
 import { after, before, suite, test } from "node:test";
 import { versionNamed } from "../../tools/vscode-server.mjs";

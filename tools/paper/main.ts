@@ -8,7 +8,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { figuresLine, type Figures } from "../hunt/index.ts";
+import { figuresLine, type Figures } from "../fuzz/index.ts";
 import { allLines, measureFigure16 } from "./figure-16.ts";
 import { checkClaims } from "./check-claims.ts";
 import { longest, mean, median, type Series } from "./measure.ts";

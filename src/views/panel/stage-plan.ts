@@ -46,7 +46,7 @@ export interface StageRoom {
   /** Back and Next move the run, so a slide or a phone needs no timeline. */
   readonly hasBeats?: boolean;
   /** The user reads the prints and the variables of a program, so both must be in sight. */
-  readonly isBugHunt?: boolean;
+  readonly isDebuggingLayout?: boolean;
   /** A log of another program is played. It says most about who led when, so the lanes come before the ring. */
   readonly isLog?: boolean;
   /** The page is in a browser, where a narrow page is a phone's and scrolls. */
@@ -109,8 +109,8 @@ export function stagePlan(room: StageRoom): StagePlan {
   if (room.isSlide === true) return slide(room);
   if (room.canScroll === true && width < narrowBelow && nodes <= maxFullHeightRows)
     return column(room);
-  if (room.isBugHunt === true && width < widthForRail) return split(room);
-  if ((room.showsDetails || room.isBugHunt === true) && width >= widthForRail) {
+  if (room.isDebuggingLayout === true && width < widthForRail) return split(room);
+  if ((room.showsDetails || room.isDebuggingLayout === true) && width >= widthForRail) {
     return { ...withoutInspector({ ...room, width: width - railWidth }), inspector: "rail" };
   }
   const plan = withoutInspector(room);
@@ -154,8 +154,8 @@ function withInspector(plan: StagePlan, room: StageRoom): StagePlan {
 
 /** A text above the picture leaves the first screen to a low ring and low rows. Else the ring has its full size. */
 function column(room: StageRoom): StagePlan {
-  const { isLesson, hasBeats, isBugHunt, isLog, hasSelection, showsDetails } = room;
-  const isLow = isLesson === true || isBugHunt === true || isLog === true;
+  const { isLesson, hasBeats, isDebuggingLayout, isLog, hasSelection, showsDetails } = room;
+  const isLow = isLesson === true || isDebuggingLayout === true || isLog === true;
   return {
     ring: "column",
     ...(hasBeats === true ? withoutTimeline : savings[isLow ? 3 : 2]),

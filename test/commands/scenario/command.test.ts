@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { text } from "../../unit/sources/scenario/texts.ts";
 
-const command = join(import.meta.dirname, "../../../tools/hunt/scenarios.ts");
+const command = join(import.meta.dirname, "../../../tools/fuzz/scenarios.ts");
 let folder = "";
 
 before(async () => {

@@ -78,7 +78,7 @@ test("a series that other runs cut short runs whole in a release", () => {
       .filter(({ parameters }) => parameters.includes(file))
       .map(({ environment }) => environment?.["RAFT_LAB_TESTS"]);
   for (const [file, set] of [
-    ["test/unit/hunt/seeds.test.ts", "test"],
+    ["test/unit/fuzz/seeds.test.ts", "test"],
     ["test/window/sittings.test.ts", "all"],
   ] as const) {
     assert.deepEqual(modesOf(file, set), ["fewer"], file);

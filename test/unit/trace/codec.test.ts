@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as fc from "fast-check";
-import { runSeed } from "../../../tools/hunt/index.ts";
+import { runSeed } from "../../../tools/fuzz/index.ts";
 import { logOf, type Entry } from "../../../src/raft/index.ts";
 import {
   decodeTrace,

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { drawClimate } from "../../../tools/hunt/index.ts";
-import { runSeed } from "../../../tools/hunt/index.ts";
+import { drawClimate } from "../../../tools/fuzz/index.ts";
+import { runSeed } from "../../../tools/fuzz/index.ts";
 import {
   compacted,
   newestConfiguration,

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { runSeed } from "../../../tools/hunt/index.ts";
+import { runSeed } from "../../../tools/fuzz/index.ts";
 import { isSameHappening, type TraceEvent } from "../../../src/trace/index.ts";
 import { longTest } from "../../support/long-test.ts";
 

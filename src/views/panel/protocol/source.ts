@@ -156,7 +156,7 @@ export function hasDiagnosis({ diagnoses = [] }: Source): boolean {
 }
 
 /** Whether the user looks for a bug in their program, and reads its prints and its variables together. */
-export function isBugHunt(source: Source): boolean {
+export function isDebuggingLayout(source: Source): boolean {
   return hasDiagnosis(source) || virtualSeedOf(source.about) !== undefined;
 }
 

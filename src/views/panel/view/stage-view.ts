@@ -1,5 +1,5 @@
 import type { PanelModel } from "../model.ts";
-import { isBugHunt, isPlayedLog } from "../protocol/protocol.ts";
+import { isDebuggingLayout, isPlayedLog } from "../protocol/protocol.ts";
 import { narrowBelow, stagePlan, type StagePlan } from "../stage-plan.ts";
 import { EventsView } from "../events/view/events-view.ts";
 import { GroupView } from "../ring/view/group-view.ts";
@@ -157,7 +157,7 @@ export class StageView implements View {
       showsDetails: this.#model?.showsDetails === true,
       isLesson: picture.source.lesson !== undefined,
       hasBeats: picture.beat !== null,
-      isBugHunt: isBugHunt(picture.source),
+      isDebuggingLayout: isDebuggingLayout(picture.source),
       isLog: isPlayedLog(picture.source),
       canScroll: document.body.classList.contains("in-browser"),
       isSlide: isSlide(),

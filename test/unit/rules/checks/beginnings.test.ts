@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Checker, checks } from "../../../../src/rules/checks/index.ts";
-import { profiles, runSeed } from "../../../../tools/hunt/index.ts";
+import { profiles, runSeed } from "../../../../tools/fuzz/index.ts";
 import { History } from "../../../../src/run/history/index.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
 import { drawn } from "../../../support/drawn.ts";

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { Checker, checks, type Check, type EventKind } from "../../../../src/rules/checks/index.ts";
-import { profiles, runSeed } from "../../../../tools/hunt/index.ts";
+import { profiles, runSeed } from "../../../../tools/fuzz/index.ts";
 import { parseScenario, runScenario } from "../../../../src/sources/scenario/index.ts";
 import {
   decodeTrace,

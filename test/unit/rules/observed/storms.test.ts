@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { RuleId } from "../../../../src/raft/index.ts";
 import type { Finding } from "../../../../src/rules/index.ts";
-import { runSeed } from "../../../../tools/hunt/index.ts";
+import { runSeed } from "../../../../tools/fuzz/index.ts";
 import { findingsOf, replicationRules } from "./replication-rules.ts";
 import { stormFacts } from "./storm-facts.ts";
 

@@ -1,6 +1,6 @@
 import { History } from "../../../../src/run/history/index.ts";
 import type { Action } from "../../../../src/cluster/index.ts";
-import { drawClimate } from "../../../../tools/hunt/index.ts";
+import { drawClimate } from "../../../../tools/fuzz/index.ts";
 import { paperOnly, paperTiming, type Millis, type RaftState } from "../../../../src/raft/index.ts";
 import { Chance, fairWeather, Simulator } from "../../../../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { visibleNamesIn } from "../../../support/visible-names.ts";
 import type { RuleVerdict } from "../../../../src/rules/checks/index.ts";
-import { runSeed } from "../../../../tools/hunt/index.ts";
+import { runSeed } from "../../../../tools/fuzz/index.ts";
 import { checksOn, LabFolder } from "../../../../src/sources/files/index.ts";
 import type { Rule } from "../../../../src/raft/index.ts";
 import { drawn } from "../../../support/drawn.ts";

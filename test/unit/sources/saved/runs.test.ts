@@ -16,7 +16,7 @@ import type { Listener } from "../../../../src/cluster/index.ts";
 import { cite } from "../../../../src/rules/index.ts";
 import { History } from "../../../../src/run/history/index.ts";
 import { findingOf } from "../../../support/findings.ts";
-import { runSeed } from "../../../../tools/hunt/index.ts";
+import { runSeed } from "../../../../tools/fuzz/index.ts";
 import { openRun, RunKeeper, saveRun, type RunAbout } from "../../../../src/sources/saved/index.ts";
 import { encodeEvent, type NodeHappening, type TraceEvent } from "../../../../src/trace/index.ts";
 import { Chance, fairWeather, Simulator } from "../../../../src/sources/simulator/index.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { History } from "../../../../src/run/history/index.ts";
-import { runSeed } from "../../../../tools/hunt/index.ts";
+import { runSeed } from "../../../../tools/fuzz/index.ts";
 import { LabFolder } from "../../../../src/sources/files/index.ts";
 import { defaultTask } from "../../../../src/teaching/marking/index.ts";
 import {

@@ -152,9 +152,11 @@ test("a beat shows only the part that it speaks of, and a beat without a focus s
   assert.deepEqual(shown(null), ["beside", true, true, true]);
 });
 
-test("a bug hunt has the prints beside the variables, and gives up the ring and the timeline before them", () => {
+test("the debugging layout has the prints beside the variables, and gives up the ring and the timeline before them", () => {
   const parts = (nodes: number, width: number, height: number) => {
-    const plan = stagePlan(room(nodes, width, height, { isBugHunt: true, hasSelection: true }));
+    const plan = stagePlan(
+      room(nodes, width, height, { isDebuggingLayout: true, hasSelection: true }),
+    );
     return [plan.hasEvents, plan.inspector, plan.ring, plan.hasTimeline, plan.hasLanes].join(" ");
   };
   assert.equal(parts(3, 1400, 700), "true rail beside true true");
@@ -182,7 +184,12 @@ test("in a narrow page, a lesson keeps its ring beside its whole logs, whatever 
 });
 
 test("a narrow page that can scroll has a column of all parts, whatever is selected", () => {
-  for (const more of [{}, { hasSelection: true }, { isBugHunt: true }, { isLesson: true }]) {
+  for (const more of [
+    {},
+    { hasSelection: true },
+    { isDebuggingLayout: true },
+    { isLesson: true },
+  ]) {
     const { ring, inspector, hasEvents } = stagePlan(
       room(5, 390, 400, { canScroll: true, ...more }),
     );

@@ -4,7 +4,7 @@ import { closeButton } from "../../drawing/view/close-button.ts";
 import { inspectedNode, inspectorTabs, tabAfter, tabOf, type InspectorTab } from "../model.ts";
 import { isReplaced } from "../../log-table/model.ts";
 import type { PanelModel } from "../../model.ts";
-import { isBugHunt, type Picture } from "../../protocol/protocol.ts";
+import { isDebuggingLayout, type Picture } from "../../protocol/protocol.ts";
 import { nameIn } from "../../cluster/node-look.ts";
 import { createTranslator } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
@@ -112,7 +112,7 @@ export class InspectorView implements View {
     const { t } = scene;
     const tab = this.#tab;
     const close =
-      model.selection === null || isBugHunt(scene.picture.source)
+      model.selection === null || isDebuggingLayout(scene.picture.source)
         ? nothing
         : closeButton(t("Close"), () => this.#surroundings.select(null));
     if (!model.showsDetails) {
@@ -190,7 +190,9 @@ function tabText(
   switch (tab) {
     case "node": {
       // Beside the prints, the variables need the room of a heading.
-      const node = isBugHunt(picture.source) ? inspectedNode(picture, selection) : undefined;
+      const node = isDebuggingLayout(picture.source)
+        ? inspectedNode(picture, selection)
+        : undefined;
       return node === undefined ? t("Node") : nameOf(node.id);
     }
     case "entry":

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { runSeed } from "../../../../../../tools/hunt/index.ts";
+import { runSeed } from "../../../../../../tools/fuzz/index.ts";
 import {
   lastIndex,
   RaftNode,

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Checker, checks } from "../../../src/rules/checks/index.ts";
-import { faultNames, noFaults, runSeed } from "../../../tools/hunt/index.ts";
+import { faultNames, noFaults, runSeed } from "../../../tools/fuzz/index.ts";
 import { beginning } from "../../../src/trace/index.ts";
 import { drawn } from "../../support/drawn.ts";
 

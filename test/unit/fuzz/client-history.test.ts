@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkClientHistory, ClientHistory, runSeed } from "../../../tools/hunt/index.ts";
+import { checkClientHistory, ClientHistory, runSeed } from "../../../tools/fuzz/index.ts";
 import { logOf, paperTiming } from "../../../src/raft/index.ts";
 import { longTest } from "../../support/long-test.ts";
 import { n1, n2, trace, type Line } from "../rules/checks/traces.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as fc from "fast-check";
 import type { Operation } from "../../../src/rules/linearizability/index.ts";
-import { decodeHistory, encodeOperation } from "../../../tools/hunt/index.ts";
+import { decodeHistory, encodeOperation } from "../../../tools/fuzz/index.ts";
 import { useSingleCopy } from "../../support/single-copy.ts";
 
 const get: Operation = {

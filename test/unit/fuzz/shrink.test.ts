@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as fc from "fast-check";
-import { shrinkSeed, type Failing } from "../../../tools/hunt/index.ts";
-import { reduce } from "../../../tools/hunt/shrink/reduce.ts";
+import { shrinkSeed, type Failing } from "../../../tools/fuzz/index.ts";
+import { reduce } from "../../../tools/fuzz/shrink/reduce.ts";
 import type { RuleId } from "../../../src/raft/index.ts";
 import { parseScenario, runScenario } from "../../../src/sources/scenario/index.ts";
 

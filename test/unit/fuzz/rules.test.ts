@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { rules, type Rule } from "../../../src/raft/index.ts";
 import { rulesFoundIn } from "../../../src/rules/index.ts";
-import { runSeed } from "../../../tools/hunt/index.ts";
+import { runSeed } from "../../../tools/fuzz/index.ts";
 import { longTest } from "../../support/long-test.ts";
 
 /**

@@ -5,10 +5,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { checkHistory } from "../../../src/rules/linearizability/index.ts";
-import { decodeHistory } from "../../../tools/hunt/index.ts";
+import { decodeHistory } from "../../../tools/fuzz/index.ts";
 import { decodeTrace } from "../../../src/trace/index.ts";
 
-const command = join(import.meta.dirname, "../../../tools/hunt/seeds.ts");
+const command = join(import.meta.dirname, "../../../tools/fuzz/seeds.ts");
 let folder = "";
 
 before(async () => {

@@ -165,9 +165,9 @@ test("a Raft that may be correct under its own tester is not accused", async () 
     ["has-own-messages", /neither a command nor a snapshot/],
     ["needs-its-tester", /nil pointer/],
   ] as const) {
-    const { violation, misfit } = await lastRound(variant, [scriptOf("N3wS2a")]);
+    const { violation, mismatch } = await lastRound(variant, [scriptOf("N3wS2a")]);
     assert.equal(violation, "");
-    assert.match(misfit, why);
+    assert.match(mismatch, why);
   }
 });
 

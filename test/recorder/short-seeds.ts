@@ -69,8 +69,8 @@ async function* failuresOf(built: BuiltSolution): AsyncGenerator<PlayedRound, un
   }
 }
 
-function kindOf({ violation, misfit, trace }: PlayedRound): string {
-  return violation || misfit || trace.end;
+function kindOf({ violation, mismatch, trace }: PlayedRound): string {
+  return violation || mismatch || trace.end;
 }
 
 async function tellFailures(built: BuiltSolution): Promise<number> {

@@ -203,7 +203,7 @@ test("a call that does not return is no violation if the nodes share a lock", as
 test("a program that is killed has not panicked", async () => {
   const [round] = await playerWith("is-killed")([roundOf("N3wS1aR2")]);
   assert.deepEqual(
-    [round?.violation, round?.misfit],
+    [round?.violation, round?.mismatch],
     ["", "its program has ended outside your code"],
   );
 });

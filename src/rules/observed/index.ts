@@ -43,19 +43,19 @@ export { Highest } from "./model/highest.ts";
 export { messageDetectors } from "./message-detectors.ts";
 export { ObservedChecker, observedDetectors } from "./observed-checker.ts";
 export type {
-  RacingAccess,
   Blockage,
   BlockedService,
   CallWait,
-  ProgramLine,
   EndlessLoop,
   Hang,
   HiddenFields,
   LockLeak,
-  Misfit,
   Panic,
   ProgramFault,
+  ProgramLine,
+  RacingAccess,
   RestartFlaw,
+  RpcTypeMismatch,
   Wait,
 } from "./model/program-faults.ts";
 export type { LogOf } from "./model/observed-cluster.ts";

@@ -7,7 +7,7 @@ export type ProgramFault =
   | Panic
   | Exit
   | Race
-  | Misfit
+  | RpcTypeMismatch
   | HiddenFields
   | CallWait;
 
@@ -147,7 +147,7 @@ interface Exit {
 }
 
 /** The network has ended the program, because a call has passed a value of the wrong type. */
-export interface Misfit {
+export interface RpcTypeMismatch {
   readonly kind: "misfit";
   /** The types of the arguments; undefined if the reply is to blame, because it is no pointer. */
   readonly types: { readonly passed: string; readonly taken: string } | undefined;

@@ -11,7 +11,7 @@ import { changedOrBroken, isError, undecided, withConsequences, withOwner } from
 /** If a `.state_machine` or a `.storage` does not fit its node's log, asks the other logs which file stands alone. */
 export function withOddStates(problems: readonly Problem[], view: FolderView): readonly Problem[] {
   const condensed = new Set(problems);
-  for (const problem of problems.filter(isMisfit)) {
+  for (const problem of problems.filter(isMismatch)) {
     const file = [...view.states, ...view.storages].find((each) => each.file === problem.at.file);
     const log = file && view.logOf.get(file.node);
     if (file === undefined || log === undefined) continue;
@@ -34,7 +34,7 @@ export function withOddStates(problems: readonly Problem[], view: FolderView): r
   return [...condensed];
 }
 
-function isMisfit(problem: Problem): boolean {
+function isMismatch(problem: Problem): boolean {
   const { rule } = problem;
   return isError(problem) && (rule === "state-not-from-log" || rule === "storage-behind-log");
 }
@@ -48,14 +48,14 @@ function shortLog(problem: Problem, log: LogDocument, view: FolderView): Problem
   return { ...problem, at, ...explainedFact(withOwner(fact, log, view), explanation) };
 }
 
-interface Misfit {
+interface Mismatch {
   readonly state: StateDocument;
   readonly log: LogDocument;
   readonly meaning: string;
 }
 
 /** Narrows the problem to a value, if this is the only one that no entry writes. */
-function oddValue(problem: Problem, { state, log, meaning }: Misfit, view: FolderView): Problem {
+function oddValue(problem: Problem, { state, log, meaning }: Mismatch, view: FolderView): Problem {
   const { file, text, object } = state;
   const unwritten = new Map(object.kind === "object" ? object.members : []);
   for (const { writes } of log.shape.entries) {

@@ -139,7 +139,7 @@ async function* runsOfScripts(
     const played = (await Promise.all(Array.from({ length: cores }, playBatch))).flat();
     if (played.length === 0) return;
     for (const round of played) {
-      if (diagnosis.harm !== undefined || round.violation !== "" || round.misfit !== "") {
+      if (diagnosis.harm !== undefined || round.violation !== "" || round.mismatch !== "") {
         yield { round };
         continue;
       }

@@ -32,16 +32,16 @@ export async function decideFit(
   const takesCommands = !lacking.includes("A") && !lacking.includes("B");
   // If the tests have fitted before an edit, a failure in their plainest run is the edit's.
   const hasFitted = shared.check.replays.length > 0;
-  const [misfit, ofSnapshots] = await Promise.all([
+  const [mismatch, ofSnapshots] = await Promise.all([
     takesCommands && !hasFitted ? mismatchOf("commands", runner) : "",
     lacking.length === 0 ? mismatchOf("snapshots", runner) : "",
   ]);
   if (signal.aborted) return false;
-  if (misfit !== "" || ofSnapshots === "") return decide({ lacking, misfit });
+  if (mismatch !== "" || ofSnapshots === "") return decide({ lacking, misfit: mismatch });
   shared.change((check) =>
     withNotes(check, [`The short tests leave out snapshots: with them, ${ofSnapshots}.`]),
   );
-  return decide({ lacking: ["D"], misfit });
+  return decide({ lacking: ["D"], misfit: mismatch });
 }
 
 const oneCommand = [step("submit", 1), step("untilAllApplied")];
@@ -73,9 +73,9 @@ export async function mismatchOf(
     const [round] = await runner.play([{ number, script: fixedScripts[feature] }]);
     if (round === undefined || fits(round)) return "";
     // Such a run may take seconds, so it is repeated only once.
-    if (round.misfit !== "" && round.misfit === why) break;
+    if (round.mismatch !== "" && round.mismatch === why) break;
     const how = round.trace.end === "open" ? "The program ends." : sentencesOf(round.trace).at(-1);
-    why = round.misfit || `even their simplest run always fails ("${how}")`;
+    why = round.mismatch || `even their simplest run always fails ("${how}")`;
   }
   return why;
 }

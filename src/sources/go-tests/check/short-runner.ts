@@ -84,7 +84,7 @@ export function roundOfSeed(seed: string): Round | undefined {
 export function shortRunOf(round: PlayedRound, identity: string, brokenRule?: string): ShortRun {
   const seed = seedText(seedOfRound(round, identity));
   const run = { seed, isRead: brokenRule !== undefined };
-  if (round.misfit !== "") return { ...run, kind: "inconclusive", why: round.misfit };
+  if (round.mismatch !== "") return { ...run, kind: "inconclusive", why: round.mismatch };
   const symptom = round.violation || brokenRule;
   if (!symptom) return { ...run, kind: round.trace.end === "stalled" ? "stalled" : "passed" };
   const violation = findViolation(round.trace, "");
@@ -123,7 +123,7 @@ export async function reproduce(
 /** As `shortRunOf`, but a violation counts only if it can be reproduced. */
 export async function provenRunOf(round: PlayedRound, runner: ShortRunner): Promise<ShortRun> {
   const proven = round.violation === "" ? round : await reproduce(round, round.violation, runner);
-  const misfit =
+  const mismatch =
     "it failed, but not again when it ran alone; your code may keep something in package variables";
-  return shortRunOf(proven ?? { ...round, misfit }, runner.identity);
+  return shortRunOf(proven ?? { ...round, mismatch }, runner.identity);
 }

@@ -107,7 +107,11 @@ export class ShortTests {
     if (timeout.aborted) this.#searchTimeoutMillis *= 2;
     // Only the first round of a process is surely the same when it runs alone.
     const [first, ...others] = played;
-    if (timeout.aborted || first?.misfit !== "" || played.some(({ violation }) => violation !== ""))
+    if (
+      timeout.aborted ||
+      first?.mismatch !== "" ||
+      played.some(({ violation }) => violation !== "")
+    )
       return await this.#recordRounds(played);
     await this.#recordRounds(others);
     await this.#read(first, signal);

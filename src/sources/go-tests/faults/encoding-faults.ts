@@ -1,4 +1,4 @@
-import type { ProgramLine, HiddenFields, Misfit } from "../../../rules/observed/index.ts";
+import type { HiddenFields, ProgramLine, RpcTypeMismatch } from "../../../rules/observed/index.ts";
 import { structsIn } from "../lab/go-declarations.ts";
 import type { StackFrame } from "../output/goroutines.ts";
 import { callsWithText, type GoSourceFile } from "./stack-source.ts";
@@ -8,7 +8,7 @@ export function encodingFaultIn(
   message: string,
   frames: readonly StackFrame[],
   files: readonly GoSourceFile[],
-): Misfit | HiddenFields | undefined {
+): RpcTypeMismatch | HiddenFields | undefined {
   const empty = /^gob: type \w+\.(\w+) has no exported fields$/.exec(message)?.[1];
   if (empty !== undefined) {
     const hidden = hiddenFieldsOf(empty, files);
@@ -23,7 +23,7 @@ export function encodingFaultIn(
 }
 
 /** The lab's network ends the program without a stack if it cannot write into the reply. */
-export function replyByValueIn(lines: readonly string[]): Misfit | undefined {
+export function replyByValueIn(lines: readonly string[]): RpcTypeMismatch | undefined {
   const words = "decode reply: gob: attempt to decode into a non-pointer";
   if (!lines.some((line) => line.includes(words))) return undefined;
   return { kind: "misfit", types: undefined, at: undefined };

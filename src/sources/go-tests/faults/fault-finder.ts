@@ -118,7 +118,7 @@ export class FaultFinder {
       return (report.kind === "panic" && this.#requestIn(report.frames)) || [];
     });
     this.#seen = [...requests.map(({ text }) => ({ text })), ...(look?.facts ?? [])];
-    const misfit = hasExited ? replyByValueIn(this.#reports.lastLines) : undefined;
+    const mismatch = hasExited ? replyByValueIn(this.#reports.lastLines) : undefined;
     const hidden = [...this.#reports.lowerCaseTypes].flatMap((type) => {
       return hiddenFieldsOf(type, this.#code.files) ?? [];
     });
@@ -128,7 +128,7 @@ export class FaultFinder {
       ...(hang === undefined ? [] : [hang]),
       ...faults,
       ...(exit === undefined ? [] : [exit]),
-      ...(misfit === undefined ? [] : [misfit]),
+      ...(mismatch === undefined ? [] : [mismatch]),
       ...hidden,
       ...(look?.callWaits ?? []),
     ];

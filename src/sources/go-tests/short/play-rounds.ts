@@ -19,7 +19,7 @@ export interface PlayedRound extends Round {
   /** The kind of violation, and for a panic its line. Empty if the round shows none. */
   readonly violation: string;
   /** Why the round has no result; empty if it has one. */
-  readonly misfit: string;
+  readonly mismatch: string;
 }
 
 /** Plays rounds until one shows a violation, and answers those that it has played. A round that was stopped is left out. */
@@ -83,7 +83,7 @@ export function roundPlayer(
     const played = await play(rounds);
     const last = played.at(-1);
     // The system may have killed the process, for example for lack of memory.
-    return last?.misfit === unexplainedExit
+    return last?.mismatch === unexplainedExit
       ? [...played.slice(0, -1), ...(await play([last]))]
       : played;
   };
@@ -91,23 +91,23 @@ export function roundPlayer(
 
 function verdictOn(trace: RoundTrace, output: string, exitCode: number | null, folder: string) {
   const { end, lines } = trace;
-  if (end === "unfit") return { violation: "", misfit: lines.at(-1)?.text ?? "" };
-  if (end === "passed" || end === "stalled") return { violation: "", misfit: "" };
-  if (end !== "open") return { violation: end, misfit: "" };
+  if (end === "unfit") return { violation: "", mismatch: lines.at(-1)?.text ?? "" };
+  if (end === "passed" || end === "stalled") return { violation: "", mismatch: "" };
+  if (end !== "open") return { violation: end, mismatch: "" };
   const printed = output.split("\n");
   if (standstillIn(printed) !== undefined)
-    return { violation: "", misfit: "a loop that never waits stops virtual time" };
-  const misfit = panicMismatch(trace, output);
-  if (misfit !== "") return { violation: "", misfit };
+    return { violation: "", mismatch: "a loop that never waits stops virtual time" };
+  const mismatch = panicMismatch(trace, output);
+  if (mismatch !== "") return { violation: "", mismatch };
   const stack = printed.findIndex((line) => goroutineHead(line) !== undefined);
   const own = framesIn(printed.slice(stack + 1)).find(
     ({ file }) => basename(dirname(file)) === basename(folder) && !file.endsWith("_test.go"),
   );
   if (own !== undefined)
-    return { violation: `panic ${basename(own.file)}:${own.line}`, misfit: "" };
+    return { violation: `panic ${basename(own.file)}:${own.line}`, mismatch: "" };
   // A call of `log.Fatal` or `os.Exit` has no stack. Go itself ends with 2, and Windows with far larger codes.
   const isOwnExit = exitCode !== null && exitCode > 0 && exitCode < 256 && exitCode !== 2;
   return isOwnExit
-    ? { violation: "panic", misfit: "" }
-    : { violation: "", misfit: unexplainedExit };
+    ? { violation: "panic", mismatch: "" }
+    : { violation: "", mismatch: unexplainedExit };
 }

@@ -42,7 +42,7 @@ function runnerOf(raft: Raft, cause: Cause | null = unsaved, brokenRule = ""): S
         const end = raft(round, at);
         const lines = [{ kind: end, time: 0, steps: round.script.length, text: "It skips." }];
         const trace = { end, lines, faults: 0, requests: 1 };
-        played.push({ ...round, trace, violation: violationOf(end) ?? "", misfit: "" });
+        played.push({ ...round, trace, violation: violationOf(end) ?? "", mismatch: "" });
         if (violationOf(end) !== null) break;
       }
       return Promise.resolve(played);

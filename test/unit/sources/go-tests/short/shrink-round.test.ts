@@ -9,7 +9,7 @@ function played({ number, script }: Round): PlayedRound {
   const hasFailed = scriptText(script).includes(number === 1 ? "R" : "cR");
   const lines = [{ kind: "step", time: 0, steps: script.length, text: "" }];
   const trace = { end: hasFailed ? "hang" : "passed", lines, faults: 1, requests: 1 } as const;
-  return { number, script, trace, violation: hasFailed ? "hang" : "", misfit: "" };
+  return { number, script, trace, violation: hasFailed ? "hang" : "", mismatch: "" };
 }
 
 function play(rounds: readonly Round[]) {

@@ -108,9 +108,9 @@ function confirmedLost(
 }
 
 function staleRead({ requests }: GameChronicle): Feat | undefined {
-  for (const { node, errand, answer, mustSee: missed } of requests) {
-    if (errand.kind !== "read" || answer?.kind !== "read" || missed === undefined) continue;
-    const { name } = errand;
+  for (const { node, operation, answer, mustSee: missed } of requests) {
+    if (operation.kind !== "read" || answer?.kind !== "read" || missed === undefined) continue;
+    const { name } = operation;
     const { value, index } = answer;
     if (index < missed.index && value !== membersOfCommand(missed.entry.command).get(name)) {
       return { kind: "staleRead", node, name, value, missed };

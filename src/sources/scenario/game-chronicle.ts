@@ -24,7 +24,7 @@ import {
   type MessageId,
   type TraceEvent,
 } from "../../trace/index.ts";
-import type { Errand } from "./scenario.ts";
+import type { GameClientOperation } from "./scenario.ts";
 import type { Stage } from "./stage.ts";
 
 /** A message of a game. Its `number` counts the messages that were ever sent over its link, from 1. */
@@ -40,7 +40,7 @@ export interface Letter {
 export interface GameRequest {
   readonly id: ActionId;
   readonly node: NodeId;
-  readonly errand: Errand;
+  readonly operation: GameClientOperation;
   /** Null while the client waits. `unanswered`: the node has crashed, so no answer will come. */
   readonly answer: Answer | { readonly kind: "unanswered" } | null;
   /** For a read: the newest write to its name that was confirmed before the read began. */
@@ -222,8 +222,8 @@ export class GameChronicle {
     for (const { id, command, session } of requests) {
       const by =
         session === undefined ? null : { name: session.client, sequence: session.sequence };
-      const errand = { kind: "submit", typed: typedCommand(command, 40), command, by } as const;
-      this.#requests.set(id, { id, node, errand, answer: null, mustSee: undefined });
+      const operation = { kind: "submit", typed: typedCommand(command, 40), command, by } as const;
+      this.#requests.set(id, { id, node, operation, answer: null, mustSee: undefined });
     }
   }
 
@@ -234,7 +234,13 @@ export class GameChronicle {
         .filter(({ entry }) => membersOfCommand(entry.command).has(name))
         .toSorted((one, other) => one.index - other.index)
         .at(-1);
-      this.#requests.set(id, { id, node, errand: { kind: "read", name }, answer: null, mustSee });
+      this.#requests.set(id, {
+        id,
+        node,
+        operation: { kind: "read", name },
+        answer: null,
+        mustSee,
+      });
     }
   }
 
@@ -245,9 +251,9 @@ export class GameChronicle {
     const request = this.#requests.get(action);
     if (request === undefined) return;
     this.#requests.set(action, { ...request, answer });
-    if (answer.kind !== "committed" || request.errand.kind !== "submit") return;
+    if (answer.kind !== "committed" || request.operation.kind !== "submit") return;
     const { index, term } = answer;
-    const entry = { kind: "command", term, command: request.errand.command } as const;
+    const entry = { kind: "command", term, command: request.operation.command } as const;
     this.confirmed.push({ index, entry, toldIn: this.#stage.stateOf(node)?.currentTerm ?? term });
   }
 

@@ -35,8 +35,8 @@ export function messageKey(message: Message): string {
   return JSON.stringify({ ...message, entries: entriesKey(message.entries) });
 }
 
-export function requestKey({ node, errand, answer, mustSee }: GameRequest): string {
-  return `${node} ${JSON.stringify([errand, answer])} ${mustSee?.index}`;
+export function requestKey({ node, operation, answer, mustSee }: GameRequest): string {
+  return `${node} ${JSON.stringify([operation, answer])} ${mustSee?.index}`;
 }
 
 /** The part of the past on which the condition depends, beyond what nodes and clients still know. */

@@ -2,7 +2,7 @@ import { commandOf } from "../../cluster/index.ts";
 import { unreachable, type NodeId } from "../../raft/index.ts";
 import type { Line } from "./line.ts";
 import { readMessageNumber } from "./read-hand-step.ts";
-import type { OfferedMove, Client, Errand, GameMove } from "./scenario.ts";
+import type { Client, GameClientOperation, GameMove, OfferedMove } from "./scenario.ts";
 
 // A move is one line of the scenario language that names single nodes, so that it is one click.
 
@@ -113,11 +113,11 @@ export function isAllowed(
   return allowed.some((each) => {
     if (each.kind !== kind || each.nodes?.includes(node) === false) return false;
     if (each.kind !== "submit" && each.kind !== "read") return true;
-    return (move.kind === "submit" || move.kind === "read") && isSameErrand(each, move);
+    return (move.kind === "submit" || move.kind === "read") && isSameOperation(each, move);
   });
 }
 
-export function isSameErrand(one: Errand, other: Errand): boolean {
+export function isSameOperation(one: GameClientOperation, other: GameClientOperation): boolean {
   if (one.kind === "read") return other.kind === "read" && one.name === other.name;
   if (other.kind === "read" || one.command !== other.command) return false;
   return one.by?.name === other.by?.name && one.by?.sequence === other.by?.sequence;

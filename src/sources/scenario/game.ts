@@ -23,12 +23,19 @@ import {
 } from "./game-chronicle.ts";
 import { featOf, type Feat } from "./feats.ts";
 import { messageKey, pastKey, requestKey, savedKey, stateKey } from "./game-key.ts";
-import { isAllowed, isSameErrand, readMove } from "./game-move.ts";
+import { isAllowed, isSameOperation, readMove } from "./game-move.ts";
 import { Line, alternativesText } from "./line.ts";
 import { sceneSteps } from "./read-puzzle.ts";
 import { readStep } from "./read-step.ts";
 import { ScenarioRun, type FailedLine } from "./run.ts";
-import type { OfferedMove, Errand, GameMove, Puzzle, Scenario, ScenarioStep } from "./scenario.ts";
+import type {
+  GameClientOperation,
+  GameMove,
+  OfferedMove,
+  Puzzle,
+  Scenario,
+  ScenarioStep,
+} from "./scenario.ts";
 import { Stage } from "./stage.ts";
 
 export const gameLimits = {
@@ -190,16 +197,16 @@ export class Game {
   /** The moves that are possible now: those at nodes, and then those of the messages, oldest first. */
   moves(): readonly GameMove[] {
     const { letters } = this;
-    const errands = this.#allowed
+    const operations = this.#allowed
       .filter((each) => each.kind === "submit" || each.kind === "read")
-      .filter((each, at, all) => all.findIndex((other) => isSameErrand(each, other)) === at)
-      .map((each): Errand => {
-        const { nodes: _, ...errand } = each;
-        return errand;
+      .filter((each, at, all) => all.findIndex((other) => isSameOperation(each, other)) === at)
+      .map((each): GameClientOperation => {
+        const { nodes: _, ...operation } = each;
+        return operation;
       });
     const atNodes = this.#ids.flatMap((node): readonly GameMove[] => [
       { kind: "wake", node },
-      ...errands.map((errand) => ({ ...errand, node })),
+      ...operations.map((operation) => ({ ...operation, node })),
       { kind: "sync", node },
       { kind: "crash", node },
       { kind: "restart", node },
@@ -311,14 +318,14 @@ export class Game {
     }
     const meant = "to" in move ? lettersMeant(move, letters) : [];
     const isCopy = meant[0]?.fate === "delivered";
-    const isErrand = move.kind === "submit" || move.kind === "read";
-    const isFree = isErrand && this.scenario.puzzle === undefined;
+    const isOperation = move.kind === "submit" || move.kind === "read";
+    const isFree = isOperation && this.scenario.puzzle === undefined;
     if (!isFree && !isAllowed(move, this.#allowed, isCopy)) {
       return { kind: "notAllowed", text: "the puzzle does not offer this move" };
     }
     const text = "to" in move ? this.#whyNotMessage(move, meant) : this.#whyNotAt(move);
     if (text !== undefined) return { kind: "impossible", text };
-    if (!(isErrand || isCopy || move.kind === "wake") || !isCrowded(letters)) return undefined;
+    if (!(isOperation || isCopy || move.kind === "wake") || !isCrowded(letters)) return undefined;
     const full = `${gameLimits.waiting} messages are waiting: deliver or lose some first`;
     return { kind: "tooManyMessages", text: full };
   }
@@ -349,20 +356,22 @@ export class Game {
     if (move.kind === "wake" && isLeader && this.#ids.length === 1)
       return `${node} has no followers`;
     if (move.kind !== "submit" && move.kind !== "read") return undefined;
-    return isLeader ? this.#whyNotErrand(move) : `${node} is not a leader`;
+    return isLeader ? this.#whyNotOperation(move) : `${node} is not a leader`;
   }
 
-  #whyNotErrand(move: Errand & { readonly node: NodeId }): string | undefined {
+  #whyNotOperation(move: GameClientOperation & { readonly node: NodeId }): string | undefined {
     const { requests } = this;
-    const same = requests.filter(({ errand }) => isSameErrand(errand, move));
+    const same = requests.filter(({ operation }) => isSameOperation(operation, move));
     const isWaiting = same.some(({ node, answer }) => node === move.node && answer === null);
     if (move.kind === "read") return isWaiting ? "the client still waits for this read" : undefined;
     const { by } = move;
     // Without a client's number, no node could tell a retry from a new command.
     if (by === null) return same.length > 0 ? "this command was already submitted" : undefined;
-    const hasGoneOn = requests.some(({ errand }) => {
+    const hasGoneOn = requests.some(({ operation }) => {
       return (
-        errand.kind === "submit" && errand.by?.name === by.name && errand.by.sequence > by.sequence
+        operation.kind === "submit" &&
+        operation.by?.name === by.name &&
+        operation.by.sequence > by.sequence
       );
     });
     return hasGoneOn ? `${by.name} has already submitted a later command` : undefined;

@@ -65,7 +65,7 @@ export interface SolutionMove {
 }
 
 /** What a client can ask of a leader. */
-export type Errand =
+export type GameClientOperation =
   | {
       readonly kind: "submit";
       /** The command as the file has it, such as `x=1`. */
@@ -85,7 +85,7 @@ export type GameMove =
       readonly to: NodeId;
       readonly number: number | null;
     }
-  | (Errand & { readonly node: NodeId });
+  | (GameClientOperation & { readonly node: NodeId });
 
 /** `repeat` lets the player deliver a request again that has arrived already. */
 export const plainMoves = [
@@ -100,7 +100,7 @@ export const plainMoves = [
 export type PlainMove = (typeof plainMoves)[number];
 
 /** A kind of move that a puzzle offers. For a message, `nodes` are its receivers. Null means all nodes. */
-export type OfferedMove = ({ readonly kind: PlainMove } | Errand) & {
+export type OfferedMove = ({ readonly kind: PlainMove } | GameClientOperation) & {
   readonly nodes: readonly NodeId[] | null;
 };
 

@@ -57,25 +57,26 @@ function noteOf({ state, disk, isWriting }: GameNode, t: Translate): string {
 }
 
 function clientRequestOf(request: GameRequest, t: Translate): BoardRequest {
-  const { errand } = request;
+  const { operation } = request;
   const node = nodeName(request.node);
   const told = answerWords(request, t);
-  if (errand.kind === "read") return { asked: t("Read {0} from {1}", errand.name, node), told };
-  const command = commandWords(errand.command);
+  if (operation.kind === "read")
+    return { asked: t("Read {0} from {1}", operation.name, node), told };
+  const command = commandWords(operation.command);
   const asked =
-    errand.by === null
+    operation.by === null
       ? t("Submit {0} to {1}", command, node)
-      : t("{0} submits {1} to {2}", errand.by.name, command, node);
+      : t("{0} submits {1} to {2}", operation.by.name, command, node);
   return { asked, told };
 }
 
-function answerWords({ errand, answer }: GameRequest, t: Translate): string | null {
+function answerWords({ operation, answer }: GameRequest, t: Translate): string | null {
   if (answer === null) return null;
   switch (answer.kind) {
     case "committed":
       return t("committed as entry {0}", answer.index);
     case "read":
-      return readWords(errand.kind === "read" ? errand.name : "", answer.value, t);
+      return readWords(operation.kind === "read" ? operation.name : "", answer.value, t);
     case "superseded":
       return t("not committed");
     case "unanswered":

@@ -152,20 +152,23 @@ function clientRemarks(
 ): readonly Remark[] {
   if (event.kind === "requested") return retryRemarks(event, t);
   if (event.kind !== "answered") return [];
-  const errand = requests.find(({ id }) => id === event.action)?.errand;
-  if (errand === undefined) return [];
+  const operation = requests.find(({ id }) => id === event.action)?.operation;
+  if (operation === undefined) return [];
   const [node, answer] = [nodeName(event.node), event.answer];
-  if (errand.kind === "read") {
+  if (operation.kind === "read") {
     return answer.kind === "read"
       ? [
           turningPoint(
-            t("{0} tells the client that {1}.", node, readWords(errand.name, answer.value, t)),
+            t("{0} tells the client that {1}.", node, readWords(operation.name, answer.value, t)),
             "§8",
           ),
         ]
       : [remark(t("{0} refuses the read: the client must ask the new leader.", node), "§8")];
   }
-  const [client, command] = [errand.by?.name ?? t("the client"), commandWords(errand.command)];
+  const [client, command] = [
+    operation.by?.name ?? t("the client"),
+    commandWords(operation.command),
+  ];
   if (answer.kind === "committed") {
     return [turningPoint(t("{0} tells {1} that {2} is committed.", node, client, command), "§5.3")];
   }

@@ -33,8 +33,12 @@ type NodeMove = Extract<GameMove, { readonly node: string }>;
 export function isRetryIn(move: GameMove, requests: Game["requests"]): boolean {
   if (move.kind !== "submit" || move.by === null) return false;
   const { name, sequence } = move.by;
-  return requests.some(({ errand }) => {
-    return errand.kind === "submit" && errand.by?.name === name && errand.by.sequence === sequence;
+  return requests.some(({ operation }) => {
+    return (
+      operation.kind === "submit" &&
+      operation.by?.name === name &&
+      operation.by.sequence === sequence
+    );
   });
 }
 

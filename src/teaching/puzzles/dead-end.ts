@@ -27,9 +27,10 @@ function reasonAgainst(condition: WinCondition, game: Game, t: Translate): strin
         : undefined;
     case "confirmedLost":
     case "confirmedOverwritten": {
-      const commands = [...game.requests.map(({ errand }) => errand), ...allowedIn(game)].flatMap(
-        (each) => (each.kind === "submit" ? each.command : []),
-      );
+      const commands = [
+        ...game.requests.map(({ operation }) => operation),
+        ...allowedIn(game),
+      ].flatMap((each) => (each.kind === "submit" ? each.command : []));
       // With two leaders in a term, a client can be told of an entry that only has the place of its own.
       const isWaiting = game.requests.some(({ answer }) => answer === null);
       if (isWaiting && twoLeaderRules.some((rule) => leavesOut(game, rule))) return undefined;
@@ -72,7 +73,8 @@ function isGone(command: string, game: Game): boolean {
   // A disk that is writing may hold an older log, and messages that the board does not show yet.
   if (nodes.some(({ isWriting }) => isWriting)) return false;
   const isSubmitted = requests.some(
-    ({ errand }) => errand.kind === "submit" && errand.command === command && errand.by === null,
+    ({ operation }) =>
+      operation.kind === "submit" && operation.command === command && operation.by === null,
   );
   const canSubmit = allowedIn(game).some(
     (each) =>

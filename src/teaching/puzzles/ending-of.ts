@@ -44,7 +44,9 @@ function sparedText(feat: Feat, { won, kept }: TwoGames, t: Translate): string |
   }
   if (feat.kind === "appliedTwice") return t("No command is applied twice.");
   if (feat.kind === "staleRead") {
-    return kept.requests.some(({ errand, answer }) => errand.kind === "read" && answer === null)
+    return kept.requests.some(
+      ({ operation, answer }) => operation.kind === "read" && answer === null,
+    )
       ? t("No read returns an old value: the client keeps waiting for its reply.")
       : t("No read returns an old value.");
   }

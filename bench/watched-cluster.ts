@@ -5,7 +5,7 @@ import { ClientSessions, type Action } from "../src/cluster/index.ts";
 import { runningRetention, type History } from "../src/run/history/index.ts";
 import { Run, submit, type Submitted, type Watch } from "../src/run/index.ts";
 import { openLiveSource, type LiveSource, type OpenOptions } from "../src/sources/live/index.ts";
-import { aboutOf, RunKeeper } from "../src/sources/saved/index.ts";
+import { aboutOf, RunStorage } from "../src/sources/saved/index.ts";
 import type { PanelUpdate } from "../src/views/panel/index.ts";
 import { PanelPump, PanelSession, sessionOptionsOf } from "../src/views/presenter/index.ts";
 
@@ -28,7 +28,7 @@ export class WatchedCluster {
   readonly #stopping = new AbortController();
   readonly #ended: Promise<unknown>;
   readonly #pump: PanelPump;
-  readonly #keeper: RunKeeper;
+  readonly #storage: RunStorage;
   readonly #sessions: ClientSessions;
   readonly #submissions = new Set<AbortController>();
   isVisible = true;
@@ -56,7 +56,7 @@ export class WatchedCluster {
       failed,
       now: () => performance.now(),
     });
-    this.#keeper = new RunKeeper({
+    this.#storage = new RunStorage({
       cluster,
       history,
       path: join(folder, "runs", "last.rafttrace"),
@@ -115,7 +115,7 @@ export class WatchedCluster {
     this.#stopping.abort();
     await this.#ended;
     this.#pump.dispose();
-    await this.#keeper.close();
+    await this.#storage.close();
     await rm(this.folder, { recursive: true, force: true, maxRetries: 5 });
   }
 

@@ -37,7 +37,7 @@ export class Truth {
 interface Started {
   readonly running: RunningCluster;
   readonly cluster: LiveCluster;
-  readonly keeper: ClusterHistoryStorage;
+  readonly storage: ClusterHistoryStorage;
 }
 
 /** A student's workspace with its cluster, saved history and list, connected as the extension connects them. */
@@ -114,14 +114,14 @@ export class StudentLab {
       },
       onFinding: ({ text }) => failed("a finding")(text),
     });
-    const keeper = new ClusterHistoryStorage({
+    const storage = new ClusterHistoryStorage({
       cluster,
       history: running.history,
       folder,
       about: { members: cluster.members, date: Date.now(), run: { kind: "live" } },
       failed: failed("the history is no longer saved"),
     });
-    this.#started = { running, cluster, keeper };
+    this.#started = { running, cluster, storage };
     this.#isBusy = false;
     this.#refresher.ask();
   }
@@ -129,14 +129,14 @@ export class StudentLab {
   async stop(): Promise<void> {
     const started = this.#started;
     await started?.running.stop();
-    await started?.keeper.close();
+    await started?.storage.close();
     this.#started = undefined;
     this.#refresher.ask();
   }
 
   /** Resolves when the files and the saved history hold everything so far. */
   async save(): Promise<void> {
-    await Promise.all([this.#started?.keeper.keepNewest(), this.cluster?.settled()]);
+    await Promise.all([this.#started?.storage.keepNewest(), this.cluster?.settled()]);
   }
 
   async close(): Promise<void> {
@@ -162,7 +162,7 @@ export class StudentLab {
     if (this.#isBusy) return;
     const cluster = running ? clusterNow(running.watch.view, running.words.nameOf) : "none";
     try {
-      await Promise.all([this.cluster?.settled(), this.#started?.keeper.keep()]);
+      await Promise.all([this.cluster?.settled(), this.#started?.storage.keep()]);
       const progress = await checkLabProgress(this.places);
       if (this.truth !== truth || this.#isBusy) return;
       if (this.#refresher.isAsked && needsSecondLook(progress, false)) return;

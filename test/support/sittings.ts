@@ -32,7 +32,7 @@ export class Sittings {
   readonly #seed: number;
   readonly #limits: Limits;
   readonly #written = new WrittenCluster();
-  #now: { readonly simulator: Simulator; readonly keeper: ClusterHistoryStorage } | undefined;
+  #now: { readonly simulator: Simulator; readonly storage: ClusterHistoryStorage } | undefined;
   #actions = 0;
 
   private constructor(folder: string, seed: number, limits: Limits) {
@@ -52,8 +52,8 @@ export class Sittings {
     return this.runs.at(-1) ?? assert.fail("the cluster was never started");
   }
 
-  get keeper(): ClusterHistoryStorage {
-    return this.#now?.keeper ?? assert.fail("the cluster does not run");
+  get storage(): ClusterHistoryStorage {
+    return this.#now?.storage ?? assert.fail("the cluster does not run");
   }
 
   get leader(): NodeId | undefined {
@@ -79,7 +79,7 @@ export class Sittings {
     const about = { members: simulator.members, date: day, run: { kind: "live" } } as const;
     const { folder } = this;
     const failed = (error: unknown) => assert.ifError(error);
-    const keeper = new ClusterHistoryStorage({
+    const storage = new ClusterHistoryStorage({
       cluster: simulator,
       history,
       folder,
@@ -87,17 +87,17 @@ export class Sittings {
       limits: this.#limits,
       failed,
     });
-    this.#now = { simulator, keeper };
-    await keeper.keep();
+    this.#now = { simulator, storage };
+    await storage.keep();
   }
 
-  /** Lets the cluster run, after an action if there is one. The keeper writes every second. */
+  /** Lets the cluster run, after an action if there is one. The storage writes every second. */
   async run(millis: number, action?: Action): Promise<void> {
-    const { simulator, keeper } = this.#now ?? assert.fail("the cluster does not run");
+    const { simulator, storage } = this.#now ?? assert.fail("the cluster does not run");
     if (action !== undefined) simulator.act(`a${this.#actions++}`, action);
     for (let left = millis; left > 0; left -= 1000) {
       simulator.runUntil(simulator.now + Math.min(left, 1000), () => false);
-      await keeper.keep();
+      await storage.keep();
     }
   }
 
@@ -113,7 +113,7 @@ export class Sittings {
   }
 
   async stop(): Promise<void> {
-    await this.keeper.close();
+    await this.storage.close();
     this.#now = undefined;
     await this.#writeFiles();
   }

@@ -20,7 +20,7 @@ import { askStudentName } from "./ask-student-name.ts";
 import { exerciseNamed, practiseArgument } from "./practise-argument.ts";
 
 /** What a host provides for practice: the page, the course's outline, and a place for the answers. */
-export interface PracticeSurface extends Pick<PracticeOptions, "ownKeeper" | "look"> {
+export interface PracticeSurface extends Pick<PracticeOptions, "ownStorage" | "look"> {
   /** Called after each step. The screen is null until an exercise is opened. */
   show(outline: readonly OutlineRow[], screen: PracticeScreen | null): void;
   /** Brings the page to the front. */
@@ -52,7 +52,7 @@ export class PracticeGuide {
     this.#surface = surface;
     this.session = new PracticeSession({
       t,
-      ownKeeper: surface.ownKeeper,
+      ownStorage: surface.ownStorage,
       hasDownload: surface.download !== undefined,
       look: surface.look,
       changed: (standing, screen) => surface.show(courseOutlineOf(standing, t), screen),

@@ -1,6 +1,6 @@
 import { errorText } from "../../platform/node/index.ts";
 import { invariant, unreachable } from "../../raft/index.ts";
-import { FileKeeper } from "./file-keeper.ts";
+import { NodeFileStorage } from "./node-file-storage.ts";
 import { isUnchangedSince } from "./is-unchanged-since.ts";
 import { mentionsCas } from "./mentions-cas.ts";
 import { NoteFollower } from "./note-follower.ts";
@@ -37,8 +37,8 @@ async function makeReady(
       cause: error,
     });
   });
-  const keeper = new FileKeeper(setup, launches.scratchFolders, onFolder);
-  await keeper.start();
+  const storage = new NodeFileStorage(setup, launches.scratchFolders, onFolder);
+  await storage.start();
   return {
     wireName: setup.wire,
     wire,
@@ -47,7 +47,7 @@ async function makeReady(
     readerFor: (run) => new MessageReader(run, setup.messages),
     async close() {
       await wire.close();
-      const kept = await keeper.close();
+      const kept = await storage.close();
       await launches.remove();
       return kept;
     },

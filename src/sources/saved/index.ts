@@ -21,7 +21,7 @@ export {
 export { earlierCopies } from "./node/earlier-work.ts";
 export { isReportAt, mayHoldRunAt, openRun } from "./node/open-run.ts";
 export { carriedHtml, pageWith, TooLargeForPage, type PageContent } from "./node/pack.ts";
-export { RunKeeper } from "./node/run-keeper.ts";
+export { RunStorage } from "./node/run-storage.ts";
 export { saveRun } from "./node/save-run.ts";
 export { listClusterHistoryFiles } from "./node/cluster-history-folder.ts";
 export { ClusterHistoryStorage } from "./node/cluster-history-storage.ts";

@@ -1,4 +1,4 @@
-export { AnswerKeeper, type SparePlace } from "./answer-keeper.ts";
+export { AnswerStorage, type SparePlace } from "./answer-storage.ts";
 export type { CourseItem, CourseExercise } from "./course.ts";
 export { isLessonId, type LessonId } from "./lessons.ts";
 export { areOfTwoStudents, withLoaded } from "./loaded-answers.ts";

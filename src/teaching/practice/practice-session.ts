@@ -5,7 +5,7 @@ import type { Translate } from "../../views/wording/index.ts";
 import { noAnswers, withSolution } from "../answers/index.ts";
 import { Attempt, isPuzzleId, puzzleIds, type Level } from "../puzzles/index.ts";
 import type { QuestionKind } from "../questions/index.ts";
-import type { AnswerKeeper, AnswersChange } from "./answer-keeper.ts";
+import type { AnswersChange, AnswerStorage } from "./answer-storage.ts";
 import { chapterOf, lessonFor, type CourseItem, type CourseExercise } from "./course.ts";
 import { Examiner } from "./examiner.ts";
 import { lessonTitle } from "./lessons.ts";
@@ -17,11 +17,11 @@ import type { PracticeSetting, CourseStanding } from "./standing.ts";
 export interface PracticeOptions {
   readonly t: Translate;
   /** The answers of a user who follows no course. */
-  readonly ownKeeper: AnswerKeeper;
+  readonly ownStorage: AnswerStorage;
   /** True if students hand in a download. A finished task then leads to that, and not on through the course. */
   readonly hasDownload?: boolean;
-  /** Looks at the workspace. `keeper` is null unless the answers belong there. */
-  readonly look: () => Promise<PracticeSetting & { readonly keeper: AnswerKeeper | null }>;
+  /** Looks at the workspace. `storage` is null unless the answers belong there. */
+  readonly look: () => Promise<PracticeSetting & { readonly storage: AnswerStorage | null }>;
   /** Called after each step. The screen is the same object as before unless the page needs it. */
   readonly changed: (standing: CourseStanding, screen: PracticeScreen | null) => void;
 }
@@ -51,7 +51,7 @@ export class PracticeSession {
   readonly #plays = new Map<string, OpenPuzzle>();
   /** The question that was last shown of each kind. It stays until the user asks for another one. */
   readonly #asked = new Map<QuestionKind, QuestionAtHand>();
-  #keeper: AnswerKeeper;
+  #storage: AnswerStorage;
   #latest: CourseStanding | undefined;
   #shown: OpenExercise | undefined;
   /** The exercise that the user has left for its lesson. */
@@ -63,7 +63,7 @@ export class PracticeSession {
 
   constructor(options: PracticeOptions) {
     this.#options = options;
-    this.#keeper = options.ownKeeper;
+    this.#storage = options.ownStorage;
   }
 
   /** Null while nothing is shown, or only a file that no task names. */
@@ -120,7 +120,7 @@ export class PracticeSession {
     return this.#inTurn(async () => {
       await this.#look();
       await this.#carryOver();
-      await this.#keeper.change(change);
+      await this.#storage.change(change);
       return await this.#tell();
     });
   }
@@ -186,11 +186,11 @@ export class PracticeSession {
   }
 
   async #look(): Promise<void> {
-    const { look, ownKeeper } = this.#options;
-    const { keeper, ...setting } = await look();
-    const hasMoved = this.#keeper !== (keeper ?? ownKeeper);
-    this.#keeper = keeper ?? ownKeeper;
-    await this.#keeper.refresh();
+    const { look, ownStorage } = this.#options;
+    const { storage, ...setting } = await look();
+    const hasMoved = this.#storage !== (storage ?? ownStorage);
+    this.#storage = storage ?? ownStorage;
+    await this.#storage.refresh();
     await this.#examine(setting);
     // A task has arrived while the user was practising.
     if (hasMoved && this.#shown !== undefined) await this.#carryOver();
@@ -201,19 +201,19 @@ export class PracticeSession {
    * nothing: it may be a student's, which a teacher has opened. Questions count only under a name.
    */
   async #carryOver(): Promise<void> {
-    const { ownKeeper } = this.#options;
-    if (this.#keeper === ownKeeper || !this.#keeper.isNew) return;
-    await ownKeeper.refresh();
-    const { puzzles, lessons } = ownKeeper.answers;
+    const { ownStorage } = this.#options;
+    if (this.#storage === ownStorage || !this.#storage.isNew) return;
+    await ownStorage.refresh();
+    const { puzzles, lessons } = ownStorage.answers;
     if (puzzles.size + lessons.length === 0) return;
-    await this.#keeper.change((answers) =>
+    await this.#storage.change((answers) =>
       mergedAnswers({ ...noAnswers, puzzles, lessons }, answers),
     );
   }
 
   #shownFor(exercise: CourseExercise): OpenExercise | undefined {
     if (exercise.kind === "questions") {
-      const { answers } = this.#keeper;
+      const { answers } = this.#storage;
       const last = this.#asked.get(exercise.id);
       const asked = last?.fits(answers)
         ? last
@@ -253,7 +253,7 @@ export class PracticeSession {
   async #answer(action: PracticeAction, asked: QuestionAtHand): Promise<void> {
     const shown = this.#standing.answers;
     if (action.kind === "answer") {
-      await this.#keeper.change((answers) => asked.withPicked(answers, shown, action.picked));
+      await this.#storage.change((answers) => asked.withPicked(answers, shown, action.picked));
     } else if (action.kind === "play" && action.film === "proof" && asked.isAnsweredIn(shown)) {
       this.#film = await paced(asked.question.proof());
     }
@@ -295,17 +295,17 @@ export class PracticeSession {
   /** Stored moves stay only if they still win, and are no longer than the new ones. */
   async #storeWin(id: string, moves: readonly string[]): Promise<void> {
     await this.#carryOver();
-    await this.#keeper.refresh();
+    await this.#storage.refresh();
     const standing = await this.#examine();
     const stored = standing.isDone({ kind: "puzzle", id })
       ? standing.answers.puzzles.get(id)
       : undefined;
     if (stored !== undefined && stored.length <= moves.length) return;
-    await this.#keeper.change((answers) => withSolution(answers, id, moves));
+    await this.#storage.change((answers) => withSolution(answers, id, moves));
   }
 
   async #examine(setting = this.#standing.setting): Promise<CourseStanding> {
-    this.#latest = await this.#examiner.examine(setting, this.#keeper.answers);
+    this.#latest = await this.#examiner.examine(setting, this.#storage.answers);
     return this.#latest;
   }
 
@@ -347,7 +347,7 @@ export class PracticeSession {
       lesson: lesson === undefined ? null : lessonTitle(lesson, t),
       next: next === undefined ? null : itemTitle(next, standing, t),
       offersDownload,
-      warning: this.#keeper.warning ?? standing.setting.mistake,
+      warning: this.#storage.warning ?? standing.setting.mistake,
       exercise: shown.kind === "questions" ? shown.asked.screen(standing, t) : shown.attempt.screen,
       film: this.#film,
     };

@@ -1,14 +1,14 @@
 import { l10n, Uri, workspace, type ExtensionContext, type Memento } from "vscode";
 import { errorName } from "../../../cluster/index.ts";
 import { answerLimits, answersFileName } from "../../../teaching/answers/index.ts";
-import { AnswerKeeper, type SparePlace } from "../../../teaching/practice/index.ts";
+import { AnswerStorage, type SparePlace } from "../../../teaching/practice/index.ts";
 import { whyNotWritten } from "../../../teaching/report/index.ts";
 import { t } from "../ui/translate.ts";
 import { putAnswers } from "./node/put-answers.ts";
 import { readSmallFile } from "./small-file.ts";
 
 /** Keeps the answers in VS Code, for all windows that have no file for them. */
-export function keeperInEditor({ globalState }: ExtensionContext): AnswerKeeper {
+export function createGlobalAnswerStorage({ globalState }: ExtensionContext): AnswerStorage {
   const key = "raftLab.practice.answers";
   const place = {
     read: () => Promise.resolve(textIn(globalState, key) ?? null),
@@ -18,11 +18,14 @@ export function keeperInEditor({ globalState }: ExtensionContext): AnswerKeeper 
       return `${key}.bak`;
     },
   };
-  return new AnswerKeeper(place, spareIn(globalState, `${key}.unsaved`), t);
+  return new AnswerStorage(place, spareIn(globalState, `${key}.unsaved`), t);
 }
 
 /** Keeps the answers in the file `raft-practice.json` of a folder. */
-export function keeperInFolder(folder: Uri, { workspaceState }: ExtensionContext): AnswerKeeper {
+export function createFolderAnswerStorage(
+  folder: Uri,
+  { workspaceState }: ExtensionContext,
+): AnswerStorage {
   const file = Uri.joinPath(folder, answersFileName);
   const place = {
     read: () => readSmallFile(file, answerLimits.fileBytes),
@@ -30,7 +33,7 @@ export function keeperInFolder(folder: Uri, { workspaceState }: ExtensionContext
     keepCopy: () => keepCopy(folder).catch(inPlainWords),
   };
   const key = `raftLab.practice.unsaved ${file.toString()}`;
-  return new AnswerKeeper(place, spareIn(workspaceState, key), t);
+  return new AnswerStorage(place, spareIn(workspaceState, key), t);
 }
 
 function spareIn(state: Memento, key: string): SparePlace {

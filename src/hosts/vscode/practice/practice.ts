@@ -12,7 +12,7 @@ import { exerciseNamed, PracticeGuide } from "../../../commands/index.ts";
 import { answersFileName } from "../../../teaching/answers/index.ts";
 import {
   courseOutlineOf,
-  type AnswerKeeper,
+  type AnswerStorage,
   type OutlineRow,
   type PracticePlace,
 } from "../../../teaching/practice/index.ts";
@@ -23,7 +23,7 @@ import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import type { Parts } from "../window/parts.ts";
 import { hasTakenTour } from "../window/tour-taken.ts";
 import { fileNameOf } from "../ui/uri-of.ts";
-import { keeperInEditor, keeperInFolder } from "./answers-places.ts";
+import { createFolderAnswerStorage, createGlobalAnswerStorage } from "./answers-places.ts";
 import type { CourseTree } from "./course-tree.ts";
 import { PracticePanel } from "./practice-panel.ts";
 import { nameInReport } from "./student-name.ts";
@@ -51,7 +51,7 @@ export class Practice implements Disposable {
       this.#guarded(this.guide.perform(action, turn)),
     );
     this.guide = new PracticeGuide(host, {
-      ownKeeper: keeperInEditor(extension),
+      ownStorage: createGlobalAnswerStorage(extension),
       look: () => this.#look(),
       show: (outline, screen) => this.#show(outline, screen),
       reveal: () => this.#page.reveal(),
@@ -127,7 +127,7 @@ export class Practice implements Disposable {
       task,
       mistake: mistake?.text ?? null,
       hasTakenTour: hasTakenTour(this.#parts.extension),
-      keeper: keepsAnswers ? (folder?.keeper ?? null) : null,
+      storage: keepsAnswers ? (folder?.storage ?? null) : null,
     };
   }
 
@@ -138,7 +138,7 @@ export class Practice implements Disposable {
     this.#folder?.watching.dispose();
     this.#folder = uri && {
       uri,
-      keeper: keeperInFolder(uri, this.#parts.extension),
+      storage: createFolderAnswerStorage(uri, this.#parts.extension),
       watching: watch(uri, () => this.refresh()),
     };
     return this.#folder;
@@ -154,7 +154,7 @@ export class Practice implements Disposable {
 
 interface WatchedFolder {
   readonly uri: Uri;
-  readonly keeper: AnswerKeeper;
+  readonly storage: AnswerStorage;
   readonly watching: Disposable;
 }
 

@@ -14,7 +14,7 @@ export async function earlierWorkItems({
   lastRun,
 }: Pick<Parts, "extension" | "lastRun">): Promise<readonly RunItem[]> {
   await lastRun.keepForgotten();
-  // A broken folder must not prevent a report on another run. The keeper warns when it cannot use the folder.
+  // A broken folder must not prevent a report on another run. The storage warns when it cannot use the folder.
   const copies = await earlierCopies(keptRuns(extension).folder.fsPath).catch(() => []);
   return copies.map(({ path, until }) => ({
     label: l10n.t("Work until {0}", dayAndTimeText(until)),

@@ -1,6 +1,6 @@
 import { l10n, Uri, workspace, type ExtensionContext, type LogOutputChannel } from "vscode";
 import type { RunningCluster } from "../../../commands/index.ts";
-import { carriedRun, ClusterHistoryStorage, RunKeeper } from "../../../sources/saved/index.ts";
+import { carriedRun, ClusterHistoryStorage, RunStorage } from "../../../sources/saved/index.ts";
 import { errorText, pathExists } from "../../../platform/node/index.ts";
 import { notify } from "../ui/notifications.ts";
 
@@ -11,7 +11,7 @@ export interface Keeping {
 }
 
 /** A run that is saved while it goes on. */
-export type KeptRun = Pick<RunKeeper, "close" | "keep" | "keepForgotten" | "settled">;
+export type KeptRun = Pick<RunStorage, "close" | "keep" | "keepForgotten" | "settled">;
 
 /**
  * Saves the run of a live cluster in the storage of the extension while it goes on. If that fails, the
@@ -25,7 +25,7 @@ export function keepRun(
 ): KeptRun {
   const { last, previous } = keptRuns(extension);
   const { about, date } = run.description;
-  const keeper = new RunKeeper({
+  const storage = new RunStorage({
     cluster,
     history,
     path: last.fsPath,
@@ -39,16 +39,16 @@ export function keepRun(
     failed: (error) => channel.warn(unsavedText(error)),
   });
   // The file of the run before must be complete before it makes room for this one.
-  void before.then(() => keeper.keep());
-  if (about?.kind !== "ownNodes" || about.wire !== "raftos") return keeper;
+  void before.then(() => storage.keep());
+  if (about?.kind !== "ownNodes" || about.wire !== "raftos") return storage;
   return {
-    keep: () => keeper.keep(),
-    keepForgotten: () => keeper.keepForgotten(),
-    settled: () => keeper.settled(),
+    keep: () => storage.keep(),
+    keepForgotten: () => storage.keepForgotten(),
+    settled: () => storage.settled(),
     // With the run beside them, the files of raftos are all that a report needs.
     async close() {
       const folder = folderOfFiles();
-      await keeper.close();
+      await storage.close();
       if (folder !== undefined) await copyLastRunTo(folder, { extension, channel });
     },
   };

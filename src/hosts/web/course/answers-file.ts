@@ -37,7 +37,7 @@ export class AnswersFile {
       return isOurs;
     });
     addEventListener("beforeunload", (event) => {
-      if (!browser.canStore && !holdsAllOf(this.#inFile, browser.keeper.answers))
+      if (!browser.canStore && !holdsAllOf(this.#inFile, browser.storage.answers))
         event.preventDefault();
     });
   }

@@ -1,5 +1,5 @@
 import { readAnswers, type PracticeAnswers } from "../../../teaching/answers/index.ts";
-import { AnswerKeeper } from "../../../teaching/practice/index.ts";
+import { AnswerStorage } from "../../../teaching/practice/index.ts";
 import { inEnglish as t } from "../../../views/wording/sentences/index.ts";
 import { storedText, storeText } from "../ui/storage.ts";
 
@@ -18,7 +18,7 @@ export class BrowserAnswers {
   #inMemory: string | undefined;
   #canStore = true;
 
-  readonly keeper: AnswerKeeper;
+  readonly storage: AnswerStorage;
 
   constructor() {
     const place = {
@@ -42,7 +42,7 @@ export class BrowserAnswers {
       t(
         "Some of the answers in this browser are damaged. If you have downloaded them, load that file.",
       );
-    this.keeper = new AnswerKeeper(place, spare, t, {
+    this.storage = new AnswerStorage(place, spare, t, {
       unreadable: () =>
         t(
           "The earlier answers in this browser cannot be read. Your new answers are kept beside them. If you have downloaded the earlier ones, load that file.",

@@ -42,11 +42,11 @@ export class WebCourse {
     const { host, shell } = parts;
     this.#parts = parts;
     this.guide = new PracticeGuide(host, {
-      ownKeeper: this.#answers.keeper,
+      ownStorage: this.#answers.storage,
       look: async () => ({
         ...(await (this.#setting ??= this.#open())),
         hasTakenTour: false,
-        keeper: null,
+        storage: null,
       }),
       show: (outline, screen) => this.#show(outline, screen),
       reveal: () => this.#reveal(),
@@ -90,7 +90,7 @@ export class WebCourse {
     const own = typeof packed === "string" ? undefined : packed;
     const earlier = this.#answers.open(own?.id ?? null);
     if (earlier !== undefined) {
-      await this.#answers.keeper.change((answers) =>
+      await this.#answers.storage.change((answers) =>
         areOfTwoStudents(answers, earlier) ? answers : withLoaded(answers, earlier, () => true),
       );
     }

@@ -49,11 +49,11 @@ export async function buildTests(
   }
   const path = join(folder, `${basename(lab.folder)}.test`);
   const start = join(folder, "start");
-  const keeper = join(folder, "keep-tests");
-  await writeFile(keeper, keeperScript(path, start));
-  await chmod(keeper, 0o755);
+  const captureScriptPath = join(folder, "keep-tests");
+  await writeFile(captureScriptPath, captureScript(path, start));
+  await chmod(captureScriptPath, 0o755);
   let output = "";
-  const exitCode = await goTest(lab, options, [...flags, "-exec", quoted(keeper)], {
+  const exitCode = await goTest(lab, options, [...flags, "-exec", quoted(captureScriptPath)], {
     ...order,
     onOutput: (text) => void (output += text),
   });
@@ -67,7 +67,7 @@ export async function buildTests(
  * After the tests, Go removes its own temporary folder. So the script fails if a parameter names a file
  * there, such as the one for the coverage.
  */
-function keeperScript(path: string, start: string): string {
+function captureScript(path: string, start: string): string {
   return `#!/bin/sh
 program="$1"
 shift

@@ -2,7 +2,7 @@ import { spawn, type ChildProcess } from "node:child_process";
 import { errorText } from "../../../platform/node/index.ts";
 import type { SourcePlace } from "../../../rules/index.ts";
 import { hasStartTrouble, sentenceOfExit, sentenceOfFailure } from "./end-sentence.ts";
-import { keeperProgram } from "./keeper.ts";
+import { watchdogProgram } from "./watchdog.ts";
 import type { Launch } from "./launch.ts";
 import { LineSplitter } from "./line-splitter.ts";
 import { printedLineBytes, PrintedLines } from "./printed-lines.ts";
@@ -41,7 +41,7 @@ export interface ProcessDeath {
   readonly isLikeFailedStart: boolean;
 }
 
-/** What the keeper reports. */
+/** What the watchdog reports. */
 interface WatchdogMessage {
   readonly failure?: unknown;
   readonly code?: unknown;
@@ -59,7 +59,7 @@ export class NodeProcess {
   /** Resolves when the process has ended, after its last line. Never rejects. */
   readonly ended: Promise<ProcessEnd>;
   readonly #printed: PrintedLines;
-  #keeper: ChildProcess | undefined;
+  #watchdog: ChildProcess | undefined;
   #isKilled = false;
 
   constructor(launch: Launch, listener: ProcessListener) {
@@ -77,7 +77,7 @@ export class NodeProcess {
 
   /** Writes to stdin. Answers false, and writes nothing, if the process has ended or has stopped reading. */
   write(text: string): boolean {
-    const stdin = this.#keeper?.stdin;
+    const stdin = this.#watchdog?.stdin;
     if (this.#isKilled || stdin?.writable !== true) return false;
     if (stdin.writableLength > unreadBytesLimit) return false;
     stdin.write(text);
@@ -92,39 +92,39 @@ export class NodeProcess {
   /** Ends the process and its children as a power cut would: they get no time to save anything. */
   kill(): Promise<ProcessEnd> {
     this.#isKilled = true;
-    // The keeper ends the node when its channel closes.
-    if (this.#keeper?.connected === true) this.#keeper.disconnect();
+    // The watchdog ends the node when its channel closes.
+    if (this.#watchdog?.connected === true) this.#watchdog.disconnect();
     return this.ended;
   }
 
   async #run(launch: Launch, listener: ProcessListener): Promise<ProcessEnd> {
-    const keeper = spawn(process.execPath, ["-e", keeperProgram], {
+    const watchdog = spawn(process.execPath, ["-e", watchdogProgram], {
       // In VS Code, `execPath` is the editor itself. This variable makes it run as Node.
       env: { ...process.env, ELECTRON_RUN_AS_NODE: "1", NODE_OPTIONS: "" },
       stdio: ["pipe", "pipe", "pipe", "ipc"],
       detached: true,
       windowsHide: true,
     });
-    this.#keeper = keeper;
-    const exited = new Promise((done, fail) => keeper.on("exit", done).on("error", fail));
-    const disconnected = new Promise((done) => keeper.on("disconnect", done));
+    this.#watchdog = watchdog;
+    const exited = new Promise((done, fail) => watchdog.on("exit", done).on("error", fail));
+    const disconnected = new Promise((done) => watchdog.on("disconnect", done));
     let lastMessage: WatchdogMessage = {};
-    keeper.on("message", (message: WatchdogMessage) => (lastMessage = message));
+    watchdog.on("message", (message: WatchdogMessage) => (lastMessage = message));
     // The process may end before it has read its input.
-    keeper.stdin?.on("error", () => {});
+    watchdog.stdin?.on("error", () => {});
     if (launch.input) this.write(launch.input);
-    const read = this.#read(keeper, listener);
-    if (keeper.pid !== undefined) {
-      keeper.send(
+    const read = this.#read(watchdog, listener);
+    if (watchdog.pid !== undefined) {
+      watchdog.send(
         { words: launch.words, env: environmentOf(launch), cwd: launch.folder },
         () => {},
       );
     }
     await exited;
     const isKilled = this.#isKilled;
-    endGroupOf(keeper);
+    endGroupOf(watchdog);
     const timer = setTimeout(
-      () => keeper.stdio.forEach((pipe) => pipe?.destroy()),
+      () => watchdog.stdio.forEach((pipe) => pipe?.destroy()),
       lastOutputMillis,
     );
     await Promise.all([read, disconnected]);
@@ -157,7 +157,7 @@ export class NodeProcess {
   }
 
   /** Resolves when stdout and stderr are closed. */
-  async #read(keeper: ChildProcess, { stdout }: ProcessListener): Promise<void> {
+  async #read(watchdog: ChildProcess, { stdout }: ProcessListener): Promise<void> {
     const printing = () =>
       new LineSplitter(printedLineBytes, (line, isCut) => this.#printed.add(line, isCut));
     const messages =
@@ -166,8 +166,8 @@ export class NodeProcess {
         isCut ? stdout.tooLong() : stdout.line(line),
       );
     const pipes = [
-      [keeper.stdout, messages ?? printing()],
-      [keeper.stderr, printing()],
+      [watchdog.stdout, messages ?? printing()],
+      [watchdog.stderr, printing()],
     ] as const;
     await Promise.all(
       pipes.map(async ([pipe, lines]) => {
@@ -195,7 +195,7 @@ function environmentOf({ environment }: Launch): NodeJS.ProcessEnv {
   return { ...Object.fromEntries(inherited), ...python, ...environment };
 }
 
-/** The keeper ends its group itself, unless somebody has killed the keeper. */
+/** The watchdog ends its group itself, unless somebody has killed the watchdog. */
 function endGroupOf({ pid }: ChildProcess): void {
   if (pid === undefined || process.platform === "win32") return;
   try {

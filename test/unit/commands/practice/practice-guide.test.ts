@@ -12,8 +12,8 @@ function studentWith(task: PracticeTask | null, more: Partial<PracticeSurface> =
   const host = new ScriptedHost();
   let shown: PracticeScreen | null = null;
   const guide = new PracticeGuide(host, {
-    ownKeeper: new Shelf().keeper(),
-    look: () => Promise.resolve({ task, mistake: null, hasTakenTour: false, keeper: null }),
+    ownStorage: new Shelf().storage(),
+    look: () => Promise.resolve({ task, mistake: null, hasTakenTour: false, storage: null }),
     show: (_outline, screen) => (shown = screen),
     reveal: () => {},
     select: () => {},

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { History } from "../../../../src/run/history/index.ts";
 import { paperTiming } from "../../../../src/raft/index.ts";
-import { earlierCopies, openRun, RunKeeper } from "../../../../src/sources/saved/index.ts";
+import { earlierCopies, openRun, RunStorage } from "../../../../src/sources/saved/index.ts";
 import { fairWeather, Simulator } from "../../../../src/sources/simulator/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 
@@ -23,7 +23,7 @@ function labIn(folder: string, { keep = 512, limit = 10_000_000 } = {}) {
   const history = new History({ keep });
   simulator.subscribe((event) => history.take(event));
   const path = join(folder, "last.rafttrace");
-  const keeper = new RunKeeper({
+  const storage = new RunStorage({
     cluster: simulator,
     history,
     path,
@@ -35,12 +35,12 @@ function labIn(folder: string, { keep = 512, limit = 10_000_000 } = {}) {
   simulator.runUntil(1000);
   return {
     path,
-    keeper,
+    storage,
     history,
     async submit(name: string, millis = 100): Promise<void> {
       simulator.act(name, { kind: "submit", node: null, command: `{"${name}": 1}` });
       simulator.runUntil(simulator.now + millis);
-      await keeper.keep();
+      await storage.keep();
     },
     rest(events = 1100): void {
       const end = history.count + events;
@@ -68,7 +68,7 @@ longTest("work before a long rest can still be opened after more work", async (c
   await lab.submit("morning");
   lab.rest();
   await lab.submit("afternoon");
-  await lab.keeper.close();
+  await lab.storage.close();
   assert.deepEqual(await copiedWork(folder), [["morning"]]);
   assert.deepEqual(await workIn(lab.path), ["afternoon"]);
 });
@@ -77,12 +77,12 @@ test("at rest, work is copied on request, once, and only if it is forgotten", as
   const folder = await folderOf(context);
   const lab = labIn(folder);
   await lab.submit("morning");
-  await lab.keeper.keepForgotten();
+  await lab.storage.keepForgotten();
   lab.rest();
   assert.deepEqual(await copiedWork(folder), []);
-  await lab.keeper.keepForgotten();
+  await lab.storage.keepForgotten();
   assert.deepEqual(await copiedWork(folder), [["morning"]]);
-  await lab.keeper.close();
+  await lab.storage.close();
   assert.equal((await earlierCopies(folder)).length, 1);
 });
 
@@ -94,7 +94,7 @@ longTest("slow work is copied before a full file drops it", async (context) => {
     await lab.submit(name);
     lab.rest(300);
   }
-  await lab.keeper.close();
+  await lab.storage.close();
   const last = await workIn(lab.path);
   assert(!last.includes("x0"), "the file never was full");
   assert.deepEqual(new Set([...last, ...(await copiedWork(folder)).flat()]), new Set(names));
@@ -107,7 +107,7 @@ longTest("the newest eight copies stay", async (context) => {
     await lab.submit(name);
     lab.rest();
   }
-  await lab.keeper.close();
+  await lab.storage.close();
   assert.equal((await copiedWork(folder)).join(""), "jihgfedc");
 });
 
@@ -115,7 +115,7 @@ longTest("a cluster under load makes no copies", async (context) => {
   const folder = await folderOf(context);
   const lab = labIn(folder);
   for (let at = 0; lab.history.start.seq < 1024; at++) await lab.submit(`x${at}`, 20);
-  await lab.keeper.close();
+  await lab.storage.close();
   assert.deepEqual(await earlierCopies(folder), []);
 });
 
@@ -127,7 +127,7 @@ longTest("the copies of a run stay as long as its file", async (context) => {
     await lab.submit(name);
     await utimes(lab.path, date, date);
     lab.rest();
-    await lab.keeper.close();
+    await lab.storage.close();
     await utimes(lab.path, date, date);
   }
   assert.deepEqual(await copiedWork(folder), [["third"], ["second"]]);
@@ -139,6 +139,6 @@ test("if the file is deleted during a rest, later work is still kept", async (co
   lab.rest();
   await rm(lab.path);
   await lab.submit("afternoon");
-  await lab.keeper.close();
+  await lab.storage.close();
   assert.deepEqual(await workIn(lab.path), ["afternoon"]);
 });

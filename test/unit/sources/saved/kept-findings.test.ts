@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { cite } from "../../../../src/rules/index.ts";
 import { History } from "../../../../src/run/history/index.ts";
-import { openRun, RunKeeper } from "../../../../src/sources/saved/index.ts";
+import { openRun, RunStorage } from "../../../../src/sources/saved/index.ts";
 import { Observer } from "../../../support/observed-run.ts";
 
 test("the kept run of another program has the findings and the gaps that came after its first write", async (context) => {
@@ -19,7 +19,7 @@ test("the kept run of another program has the findings and the gaps that came af
   const history = new History();
   for (const event of observer.events) history.take(event);
   let missing: readonly string[] = [];
-  const keeper = new RunKeeper({
+  const storage = new RunStorage({
     cluster: { subscribe: () => () => {} },
     history,
     path,
@@ -34,15 +34,15 @@ test("the kept run of another program has the findings and the gaps that came af
     const { missing: gaps = [] } = opened.run.description;
     return [...opened.history.findings.map(({ text }) => text), ...gaps];
   };
-  await keeper.keep();
+  await storage.keep();
   assert.deepEqual(await kept(), []);
 
   const at = observer.events[4] ?? assert.fail();
   const rule = cite("clients", "answers-are-linearizable");
   history.note({ ...rule, certainty: "proved", text: "An old value.", at, because: [] });
-  await keeper.keep();
+  await storage.keep();
   assert.deepEqual(await kept(), ["An old value."]);
   missing = ["No read was answered."];
-  await keeper.close();
+  await storage.close();
   assert.deepEqual(await kept(), ["An old value.", "No read was answered."]);
 });

@@ -17,7 +17,12 @@ import { cite } from "../../../../src/rules/index.ts";
 import { History } from "../../../../src/run/history/index.ts";
 import { findingOf } from "../../../support/findings.ts";
 import { runSeed } from "../../../../tools/fuzz/index.ts";
-import { openRun, RunKeeper, saveRun, type RunAbout } from "../../../../src/sources/saved/index.ts";
+import {
+  openRun,
+  RunStorage,
+  saveRun,
+  type RunAbout,
+} from "../../../../src/sources/saved/index.ts";
 import { encodeEvent, type NodeHappening, type TraceEvent } from "../../../../src/trace/index.ts";
 import { Chance, fairWeather, Simulator } from "../../../../src/sources/simulator/index.ts";
 import { paperTiming } from "../../../../src/raft/index.ts";
@@ -235,17 +240,17 @@ test("a run that was saved as version 2 is opened for ever", async () => {
   assert([...verdicts.values()].every(({ kind }) => kind !== "broken"));
 });
 
-/** A keeper whose cluster has these listeners. */
-function keeperOf(
+/** A storage whose cluster has these listeners. */
+function storageOf(
   history: History,
   folder: string,
   { limit, listeners = new Set() }: { limit?: number; listeners?: Set<Listener> } = {},
-): RunKeeper {
+): RunStorage {
   const subscribe = (listener: Listener) => {
     listeners.add(listener);
     return () => listeners.delete(listener);
   };
-  return new RunKeeper({
+  return new RunStorage({
     cluster: { subscribe },
     history,
     path: join(folder, "run.rafttrace"),
@@ -270,18 +275,18 @@ longTest(
     const path = join(folder, "run.rafttrace");
     const { events } = runOf(3, 60);
     const run = new History();
-    const keeper = keeperOf(run, folder);
+    const storage = storageOf(run, folder);
     for (const event of events) {
       run.take(event);
       if (event.seq % 400 !== 7) continue;
-      await keeper.keep();
+      await storage.keep();
       assertSame((await opened(path)).history, run);
     }
-    await keeper.close();
+    await storage.close();
     assertSame((await opened(path)).history, run);
 
     const next = historyOf(runOf(4, 20).events);
-    await keeperOf(next, folder).close();
+    await storageOf(next, folder).close();
     assertSame((await opened(path)).history, next);
     assertSame((await opened(join(folder, "run before.rafttrace"))).history, run);
   },
@@ -294,12 +299,12 @@ longTest(
     const path = join(folder, "run.rafttrace");
     const { events } = runOf(3, 200);
     const [run, limit] = [new History(), 200_000];
-    const keeper = keeperOf(run, folder, { limit });
+    const storage = storageOf(run, folder, { limit });
     let begins = 0;
     for (const event of events) {
       run.take(event);
       if (event.seq % 300 !== 0) continue;
-      await keeper.keep();
+      await storage.keep();
       assert((await stat(path)).size < 2 * limit);
       const { history, problem } = await opened(path);
       assert.equal(problem, null);
@@ -308,7 +313,7 @@ longTest(
       if (history.start.seq > begins) begins = history.start.seq;
       if (event.seq % 900 === 0) await appendFile(path, "typed by somebody\n");
     }
-    await keeper.close();
+    await storage.close();
     assert(begins > 0, "the file never was full");
   },
 );
@@ -316,8 +321,8 @@ longTest(
 test("what a killed process left behind is removed when the next run is kept", async (context) => {
   const folder = await folderOf(context);
   await writeFile(join(folder, ".run.rafttrace.0123456789abcdef.raft-lab"), "half of a run");
-  const keeper = keeperOf(historyOf(runOf(4, 20).events), folder);
-  await keeper.close();
+  const storage = storageOf(historyOf(runOf(4, 20).events), folder);
+  await storage.close();
   assert.deepEqual(await readdir(folder), ["run.rafttrace"]);
 });
 
@@ -335,7 +340,7 @@ longTest(
     const run = new History();
     simulator.subscribe((event) => run.take(event));
     const limit = 400_000;
-    const keeper = keeperOf(run, folder, { limit });
+    const storage = storageOf(run, folder, { limit });
     // The file has a long text once. All events with this text refer to it.
     const long = "a long text ".repeat(12_000);
     const starts = new Set<number>();
@@ -349,7 +354,7 @@ longTest(
       if (turn > 150 && turn % 6 === 0) simulator.act(`c${turn}`, { kind: "crash", node: "n2" });
       if (turn > 150 && turn % 6 === 1) simulator.act(`r${turn}`, { kind: "restart", node: "n2" });
       simulator.runUntil(simulator.now + 20);
-      await keeper.keep();
+      await storage.keep();
       if (turn % 8 !== 0) continue;
       const { history, problem, verdicts } = await opened(path);
       const { seq } = history.start;
@@ -362,7 +367,7 @@ longTest(
         assert.deepEqual([there.states, there.inFlight], [here.states, here.inFlight]);
       }
     }
-    await keeper.close();
+    await storage.close();
     assert.deepEqual(await readdir(folder), ["run.rafttrace"]);
     assert(starts.size > 5, "the file was not full often enough");
   },
@@ -376,11 +381,11 @@ longTest(
     const path = join(folder, "run.rafttrace");
     const run = historyOf(runOf(3, 20).events);
     const listeners = new Set<Listener>();
-    const keeper = keeperOf(run, folder, { listeners });
+    const storage = storageOf(run, folder, { listeners });
     const isWhole = async () => (await opened(path)).history.count === run.count;
     const isWrittenAfter = async (seconds: number): Promise<boolean> => {
       context.mock.timers.tick(seconds * 1000);
-      await keeper.settled();
+      await storage.settled();
       return await isWhole();
     };
     const take = (happening: NodeHappening): void => happen(run, listeners, happening);
@@ -400,7 +405,7 @@ longTest(
     assert.equal(await isWrittenAfter(0.5), true);
     take({ kind: "woke" });
     assert.equal(await isWrittenAfter(1), false);
-    await keeper.close();
+    await storage.close();
     assert.equal(await isWhole(), true);
     assert.equal(listeners.size, 0);
   },
@@ -411,12 +416,12 @@ async function keptOverLongRest(context: TestContext, last: NodeHappening) {
   const folder = await folderOf(context);
   const run = historyOf(runOf(3, 20).events, 4096);
   const listeners = new Set<Listener>();
-  const keeper = keeperOf(run, folder, { listeners });
-  await keeper.keep();
+  const storage = storageOf(run, folder, { listeners });
+  await storage.keep();
   const work = run.count;
   for (let count = 0; count < 20_001; count++) happen(run, listeners, { kind: "woke" });
   happen(run, listeners, last);
-  await keeper.close();
+  await storage.close();
   return { run, work, kept: (await opened(join(folder, "run.rafttrace"))).history };
 }
 

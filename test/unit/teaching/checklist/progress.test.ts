@@ -3,7 +3,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { RunKeeper } from "../../../../src/sources/saved/index.ts";
+import { RunStorage } from "../../../../src/sources/saved/index.ts";
 import { needsSecondLook } from "../../../../src/teaching/checklist/index.ts";
 import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
 import { elect, memoryNodes } from "../../sources/own-nodes/router/memory-nodes.ts";
@@ -14,7 +14,7 @@ test("a finding about own nodes reaches the list while they run, without a secon
   const nodes = await memoryNodes(context);
   await elect(nodes);
   const run = join(folder, "last.rafttrace");
-  const keeper = new RunKeeper({
+  const storage = new RunStorage({
     cluster: { subscribe: () => () => {} },
     history: nodes.run.history,
     path: run,
@@ -23,7 +23,7 @@ test("a finding about own nodes reaches the list while they run, without a secon
     failed: assert.ifError,
   });
   const look = async () => {
-    await keeper.keep();
+    await storage.keep();
     const report = join(folder, "lab-report.html");
     const progress = await checkLabProgress({
       workspace: null,
@@ -38,7 +38,7 @@ test("a finding about own nodes reaches the list while they run, without a secon
   nodes.vote("b", "c", 1);
   await nodes.settled();
   const after = await look();
-  await keeper.close();
+  await storage.close();
   assert.deepEqual([before.verdict, after.verdict], ["met", "missed"]);
   assert.equal(needsSecondLook(after.progress, true), false);
   assert.equal(needsSecondLook(after.progress, false), true);

@@ -57,13 +57,18 @@ class Student {
 
   constructor(task: PracticeTask | null = null, own = new Shelf(), file = new Shelf()) {
     [this.task, this.own, this.file] = [task, own, file];
-    const keeper = file.keeper();
+    const storage = file.storage();
     this.session = new PracticeSession({
       t,
-      ownKeeper: own.keeper(),
+      ownStorage: own.storage(),
       look: () => {
         const { task: now, mistake } = this;
-        return Promise.resolve({ task: now, mistake, hasTakenTour: false, keeper: now && keeper });
+        return Promise.resolve({
+          task: now,
+          mistake,
+          hasTakenTour: false,
+          storage: now && storage,
+        });
       },
       changed: (_standing, screen) => {
         this.#screen = screen;

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { readAnswers, type PracticeAnswers } from "../../../../src/teaching/answers/index.ts";
-import { AnswerKeeper } from "../../../../src/teaching/practice/index.ts";
+import { AnswerStorage } from "../../../../src/teaching/practice/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
 
 /** A file with answers in memory, and what VS Code keeps beside it. */
@@ -21,8 +21,8 @@ export class Shelf {
     return read.answers;
   }
 
-  /** A keeper that knows nothing, as after a reload of the window. */
-  keeper(): AnswerKeeper {
+  /** A storage that knows nothing, as after a reload of the window. */
+  storage(): AnswerStorage {
     const writing = <Result>(write: () => Result) =>
       this.isReadOnly ? Promise.reject(new Error("it is read-only")) : Promise.resolve(write());
     const place = {
@@ -37,6 +37,6 @@ export class Shelf {
       read: () => this.unsaved,
       write: (text: string | undefined) => Promise.resolve(void (this.unsaved = text)),
     };
-    return new AnswerKeeper(place, spare, createTranslator({}));
+    return new AnswerStorage(place, spare, createTranslator({}));
   }
 }

@@ -230,7 +230,7 @@ test("nothing is written into a folder that another process has taken", async (c
 test("a write that fails once loses nothing", async (context) => {
   const lab = await Sittings.open(context, 11);
   let failures = 0;
-  // The keeper asks the hold before each write, so this makes a write fail.
+  // The storage asks the hold before each write, so this makes a write fail.
   const confirm = () => (failures-- > 0 ? assert.fail("the file is busy") : undefined);
   setHold(lab.folder, { confirm, look: async () => {}, told: nobodyListens });
   context.after(() => setHold(lab.folder, undefined));

@@ -8,7 +8,7 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
 const { FileType, Uri, workspace } = await import("vscode");
-const { keeperInFolder } =
+const { createFolderAnswerStorage } =
   await import("../../../../../src/hosts/vscode/practice/answers-places.ts");
 const { nameInReport } = await import("../../../../../src/hosts/vscode/practice/student-name.ts");
 const { taskInFolder } = await import("../../../../../src/hosts/vscode/practice/task-in-folder.ts");
@@ -46,13 +46,14 @@ function folderWith(texts: Readonly<Record<string, string>>, isReadOnly = false)
   const workspaceState = { get: state.get.bind(state), update: state.set.bind(state) };
   const extension = { workspaceState, globalStorageUri: {} };
   const folder = Uri.file("");
-  const keeper: ReturnType<typeof keeperInFolder> = Reflect.apply(keeperInFolder, undefined, [
-    folder,
-    extension,
-  ]);
+  const storage: ReturnType<typeof createFolderAnswerStorage> = Reflect.apply(
+    createFolderAnswerStorage,
+    undefined,
+    [folder, extension],
+  );
   return {
     files,
-    keeper,
+    storage,
     task: () => taskInFolder(folder),
     name: (): Promise<string | undefined> => Reflect.apply(nameInReport, undefined, [extension]),
   };
@@ -91,11 +92,11 @@ test("a teacher's puzzle with a mistake is named with its line, and the rest of 
 
 test("a damaged file is kept under a name that is free", async () => {
   const torn = '{ "version": 1, "name": "Ann", "lessons": [';
-  const { files, keeper } = folderWith({
+  const { files, storage } = folderWith({
     "raft-practice.json": torn,
     "raft-practice.json.bak": "old",
   });
-  await keeper.change((answers) => withLesson(answers, "terms"));
+  await storage.change((answers) => withLesson(answers, "terms"));
   assert.deepEqual(
     [files.get("raft-practice.json.bak"), files.get("raft-practice.json.2.bak")],
     ["old", torn],
@@ -104,11 +105,11 @@ test("a damaged file is kept under a name that is free", async () => {
 });
 
 test("in a read-only folder the answers are kept, and the student is told why they are not in the file", async () => {
-  const { keeper } = folderWith({}, true);
-  await keeper.change((answers) => withLesson(answers, "terms"));
-  await keeper.refresh();
-  assert.deepEqual(keeper.answers.lessons, ["terms"]);
-  assert.match(keeper.warning ?? "", /cannot be written: you have no permission to write there\./);
+  const { storage } = folderWith({}, true);
+  await storage.change((answers) => withLesson(answers, "terms"));
+  await storage.refresh();
+  assert.deepEqual(storage.answers.lessons, ["terms"]);
+  assert.match(storage.warning ?? "", /cannot be written: you have no permission to write there\./);
 });
 
 test("the name comes from the report, if the student has typed one", async () => {

@@ -26,7 +26,7 @@ const script = (code: string, ...words: string[]) => ({
   words: [process.execPath, "-e", code, ...words],
 });
 
-test("a program gets its words as they are, and its environment without the keeper's", async () => {
+test("a program gets its words as they are, and its environment without the watchdog's", async () => {
   const code = `const { A, PYTHONUNBUFFERED, ELECTRON_RUN_AS_NODE } = process.env;
     console.log(JSON.stringify([process.argv.slice(1), A, PYTHONUNBUFFERED, ELECTRON_RUN_AS_NODE]))`;
   const { node, lines } = start({ ...script(code, "a b", "$HOME;*"), environment: { A: "é" } });

@@ -42,7 +42,7 @@ interface Copy {
  * Copies what the nodes write into a new folder of the project. It does so while they run, so that a report can
  * show the files at any time, and a killed editor loses only the last moment.
  */
-export class FileKeeper {
+export class NodeFileStorage {
   readonly #setup: Setup;
   readonly #copiesOfProject: readonly string[];
   readonly #onFolder: ((folder: string) => void) | undefined;

@@ -22,7 +22,7 @@ import {
   type WrittenPiece,
 } from "../writing/written-run.ts";
 
-export interface RunKeeperOptions {
+export interface RunStorageOptions {
   readonly cluster: Pick<Cluster, "subscribe">;
   /** The history that gets every event of the cluster. */
   readonly history: History;
@@ -41,7 +41,7 @@ export interface RunKeeperOptions {
 
 const defaultLimit = 32 * 1024 * 1024;
 
-/** The keeper waits this long after an event, so that one write takes the next events, too. */
+/** The storage waits this long after an event, so that one write takes the next events, too. */
 const waitMillis = 1000;
 
 /** The file can be cut at about this many places. A cluster that does little has many more small writes. */
@@ -61,8 +61,8 @@ const maxTrailingIdleEvents = 20_000;
  * When the file is full, it loses the older half of its events. It then begins with the whole state of the
  * cluster at that moment. This state does not count for the limit, and it can be large if the logs are.
  */
-export class RunKeeper {
-  readonly #options: RunKeeperOptions;
+export class RunStorage {
+  readonly #options: RunStorageOptions;
   readonly #unsubscribe: Unsubscribe;
   /** Is set while an event waits to be written. A cluster at rest needs no timer. */
   #timer: NodeJS.Timeout | undefined;
@@ -81,7 +81,7 @@ export class RunKeeper {
   #noted = { findings: 0, remarks: "{}" };
   #isClosing = false;
 
-  constructor(options: RunKeeperOptions) {
+  constructor(options: RunStorageOptions) {
     this.#options = options;
     this.#earlier = new EarlierWork(options.path);
     this.#places = this.#noPlaces();
@@ -124,7 +124,7 @@ export class RunKeeper {
     this.#timer ??= setTimeout(() => void this.keep(), waitMillis).unref();
   }
 
-  /** Does the step after all earlier ones. If it fails, the keeper ends. */
+  /** Does the step after all earlier ones. If it fails, the storage ends. */
   #inTurn(step: () => Promise<void>): Promise<void> {
     this.#writing = this.#writing
       .then(() => (this.#isEnded ? undefined : step()))

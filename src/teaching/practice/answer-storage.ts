@@ -41,7 +41,7 @@ export type AnswersChange = (answers: PracticeAnswers) => PracticeAnswers;
  * A student's answers. Each change is made to what is stored at that moment, so it never undoes what an
  * editor, git or another window has written. Await each call before the next one.
  */
-export class AnswerKeeper {
+export class AnswerStorage {
   readonly #place: AnswersPlace;
   readonly #spare: SparePlace;
   readonly #t: Translate;

@@ -19,7 +19,7 @@ function shelfWith(text: string): Shelf {
 
 test("looking at the answers writes no file", async () => {
   const shelf = new Shelf();
-  await shelf.keeper().refresh();
+  await shelf.storage().refresh();
   assert.equal(shelf.text, null);
 });
 
@@ -27,7 +27,7 @@ test("a file that was saved as Windows-1252 keeps its name when it is written an
   const name = "Jörg Weiß";
   const shelf = shelfWith(answersText({ ...noAnswers, name }));
   shelf.encode = (text) => Buffer.from(text, "latin1");
-  await shelf.keeper().change(watching("reads"));
+  await shelf.storage().change(watching("reads"));
   assert.deepEqual(
     [shelf.answers.name, shelf.answers.lessons, shelf.copies],
     [name, ["reads"], []],
@@ -36,7 +36,7 @@ test("a file that was saved as Windows-1252 keeps its name when it is written an
 
 test("a change keeps what another window has written meanwhile", async () => {
   const shelf = new Shelf();
-  const [one, other] = [shelf.keeper(), shelf.keeper()];
+  const [one, other] = [shelf.storage(), shelf.storage()];
   await one.change(watching("commit"));
   await other.change(watching("reads"));
   await one.change(watching("terms"));
@@ -46,26 +46,26 @@ test("a change keeps what another window has written meanwhile", async () => {
 test("answers that cannot be written outlast a reload, and go into the file when they can", async () => {
   const shelf = shelfWith(answersText(withLesson(noAnswers, "commit")));
   shelf.isReadOnly = true;
-  await shelf.keeper().change(watching("reads"));
-  const keeper = shelf.keeper();
-  await keeper.refresh();
-  assert.deepEqual(keeper.answers.lessons, ["commit", "reads"]);
-  assert.match(keeper.warning ?? "", /^raft-practice\.json cannot be written: it is read-only\. /);
+  await shelf.storage().change(watching("reads"));
+  const storage = shelf.storage();
+  await storage.refresh();
+  assert.deepEqual(storage.answers.lessons, ["commit", "reads"]);
+  assert.match(storage.warning ?? "", /^raft-practice\.json cannot be written: it is read-only\. /);
   shelf.isReadOnly = false;
-  await keeper.refresh();
+  await storage.refresh();
   assert.deepEqual(shelf.answers.lessons, ["commit", "reads"]);
-  assert.deepEqual([keeper.warning, shelf.unsaved], [null, undefined]);
+  assert.deepEqual([storage.warning, shelf.unsaved], [null, undefined]);
 });
 
 test("the file of a newer version is left alone, and new answers wait until it is gone", async () => {
   const newer = '{ "version": 2 }';
   const shelf = shelfWith(newer);
-  const keeper = shelf.keeper();
-  await keeper.change(watching("reads"));
+  const storage = shelf.storage();
+  await storage.change(watching("reads"));
   assert.equal(shelf.text, newer);
-  assert.match(keeper.warning ?? "", /only a newer Raft Lab can read\. .* move it away\.$/);
+  assert.match(storage.warning ?? "", /only a newer Raft Lab can read\. .* move it away\.$/);
   shelf.text = null;
-  await shelf.keeper().refresh();
+  await shelf.storage().refresh();
   assert.deepEqual(shelf.answers.lessons, ["reads"]);
 });
 
@@ -73,28 +73,28 @@ test("a damaged file is copied before it is written anew, and what could be read
   const whole = answersText(withSolution(noAnswers, "two-leaders", ["wake n1"]));
   const torn = whole.slice(0, whole.indexOf('"questions"'));
   const shelf = shelfWith(torn);
-  const keeper = shelf.keeper();
-  await keeper.refresh();
+  const storage = shelf.storage();
+  await storage.refresh();
   assert.equal(shelf.text, torn);
-  assert.match(keeper.warning ?? "", /is cut off .* keeps a copy/);
-  await keeper.change(watching("reads"));
+  assert.match(storage.warning ?? "", /is cut off .* keeps a copy/);
+  await storage.change(watching("reads"));
   assert.deepEqual(shelf.copies, [torn]);
   assert.deepEqual([...shelf.answers.puzzles], [["two-leaders", ["wake n1"]]]);
-  assert.match(keeper.warning ?? "", /The old file is kept as copy 1\.$/);
-  await keeper.change(watching("terms"));
-  assert.deepEqual([keeper.warning, shelf.copies.length], [null, 1]);
+  assert.match(storage.warning ?? "", /The old file is kept as copy 1\.$/);
+  await storage.change(watching("terms"));
+  assert.deepEqual([storage.warning, shelf.copies.length], [null, 1]);
 });
 
 test("while a damaged file cannot be written, each of its texts is copied once", async () => {
   const torn = ['{ "version": 1, "name": "Ann", "puz', '{ "version": 1, "name": "Ann", "ques'];
   const shelf = Object.assign(new Shelf(), { text: torn[0], isFileLocked: true });
-  const keeper = shelf.keeper();
-  for (const lesson of ["reads", "terms", "commit"]) await keeper.change(watching(lesson));
+  const storage = shelf.storage();
+  for (const lesson of ["reads", "terms", "commit"]) await storage.change(watching(lesson));
   Object.assign(shelf, { text: torn[1], isFileLocked: false });
-  await keeper.refresh();
+  await storage.refresh();
   assert.deepEqual(shelf.copies, torn);
   assert.deepEqual(shelf.answers.lessons, ["commit", "reads", "terms"]);
-  assert.match(keeper.warning ?? "", /The old file is kept as copy 2\.$/);
+  assert.match(storage.warning ?? "", /The old file is kept as copy 2\.$/);
 });
 
 test("newer picks may continue stored ones, but never replace them", () => {

@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, truncate, writeFile } from "node
 import { tmpdir } from "node:os";
 import { dirname, join, relative, sep } from "node:path";
 import { test, type TestContext } from "node:test";
-import { FileKeeper } from "../../../../src/sources/own-nodes/file-keeper.ts";
+import { NodeFileStorage } from "../../../../src/sources/own-nodes/node-file-storage.ts";
 import { prepareLaunches, readSetup } from "../../../../src/sources/own-nodes/setup/index.ts";
 import { until } from "../../../support/until.ts";
 
@@ -30,25 +30,25 @@ async function started(t: TestContext, keys: object = {}) {
   assert(reading.kind === "read");
   const wired = ["a", "b"].map((id) => ({ id, address: "", reaches: [] }));
   const launches = await prepareLaunches(reading.setup, wired);
-  const keeper = new FileKeeper(reading.setup, launches.scratchFolders);
-  await keeper.start();
+  const storage = new NodeFileStorage(reading.setup, launches.scratchFolders);
+  await storage.start();
   t.after(async () => {
-    await keeper.close();
+    await storage.close();
     await launches.remove();
     await rm(project, { recursive: true });
   });
   const at = (node: number, name: string) => join(launches.nodes[node - 1]?.folder ?? "", name);
-  return { keeper, at, project, kept: join(project, "raft-lab-runs", "run-10") };
+  return { storage, at, project, kept: join(project, "raft-lab-runs", "run-10") };
 }
 
 test("the files of raftos lie side by side in a new folder, and other files apart", async (t) => {
-  const { keeper, at, project, kept } = await started(t);
+  const { storage, at, project, kept } = await started(t);
   assert.deepEqual(await readdir(at(1, ".")), ["node.py"]);
   const names = ["logs/127.0.0.1_8000.log", "task3_node1.txt", "notes", "__pycache__/node.pyc"];
   for (const name of names) await write(at(1, name));
   for (const name of ["notes", "task3_node1.txt"]) await write(at(2, name));
   const folder = relative(project, kept);
-  assert.deepEqual(await keeper.close(), { folder, files: 5, problems: [] });
+  assert.deepEqual(await storage.close(), { folder, files: 5, problems: [] });
   assert.equal(
     (await namesIn(kept)).join(" "),
     "127.0.0.1_8000.log node1/notes node2/notes node2/task3_node1.txt task3_node1.txt",
@@ -57,39 +57,39 @@ test("the files of raftos lie side by side in a new folder, and other files apar
 });
 
 test("the files of another program are not taken for those of raftos", async (t) => {
-  const { keeper, at, kept } = await started(t, { wire: "grpc" });
+  const { storage, at, kept } = await started(t, { wire: "grpc" });
   await write(at(1, "a.storage"));
-  await keeper.close();
+  await storage.close();
   assert.deepEqual(await namesIn(kept), ["node1/a.storage"]);
 });
 
 test("without copies, only the files of raftos are kept, and no file means no folder", async (t) => {
-  const { keeper, at, kept } = await started(t, { copy: false });
+  const { storage, at, kept } = await started(t, { copy: false });
   await write(at(1, "essay.txt"));
-  assert.equal(await keeper.close(), undefined);
+  assert.equal(await storage.close(), undefined);
   await write(at(1, "a.storage"));
-  await keeper.close();
+  await storage.close();
   assert.deepEqual(await namesIn(kept), ["a.storage"]);
 });
 
 test("a copy follows its file during the run, unless the student has edited it", async (t) => {
-  const { keeper, at, kept } = await started(t);
+  const { storage, at, kept } = await started(t);
   const names = ["a.storage", "b.storage", "c.storage", "d.storage"];
   for (const name of names) await write(at(1, name));
   await until("the copies", () => readFile(join(kept, "d.storage")).catch(() => undefined));
   for (const name of ["a.storage", "c.storage"]) await write(join(kept, name), "edited");
   for (const name of ["a.storage", "b.storage"]) await write(at(1, name), "newer");
   for (const name of ["c.storage", "d.storage"]) await rm(at(1, name));
-  assert.match((await keeper.close())?.problems.join() ?? "", /changed a\.storage, so it stays/);
+  assert.match((await storage.close())?.problems.join() ?? "", /changed a\.storage, so it stays/);
   const texts = (await namesIn(kept)).map((name) => readFile(join(kept, name), "utf8"));
   assert.deepEqual(await Promise.all(texts), ["edited", "newer", "edited"]);
 });
 
 test("the limit is told, with a file that it has left out", async (t) => {
-  const { keeper, at, kept } = await started(t);
+  const { storage, at, kept } = await started(t);
   await truncate(await write(at(1, "film")), 50_000_000);
   await write(at(2, "b.storage"));
-  assert.deepEqual((await keeper.close())?.problems, [
+  assert.deepEqual((await storage.close())?.problems, [
     "The limit for a run is 500 files and 50 MB, and it was reached. Not saved, or saved only in part: node1/film.",
   ]);
   assert.deepEqual(await namesIn(kept), ["b.storage"]);

@@ -1,16 +1,16 @@
 /**
- * The program of the keeper: a small process of ours that starts one node and outlives us.
+ * The program of the watchdog: a small process of ours that starts one node and outlives us.
  *
- * The system closes the keeper's channel when we end, also if we are killed. The keeper then ends the node
+ * The system closes the watchdog's channel when we end, also if we are killed. The watchdog then ends the node
  * with all its children. We crash a node in the same way, by closing the channel. The node inherits the
- * keeper's stdin, stdout and stderr, so no message passes through the keeper.
+ * watchdog's stdin, stdout and stderr, so no message passes through the watchdog.
  *
- * Outside Windows the keeper leads a process group, and ends that group last. `ps` finds the children that
+ * Outside Windows the watchdog leads a process group, and ends that group last. `ps` finds the children that
  * have left the group, but only while their parents live. So the node also gets a random mark in its
- * environment. Its children inherit the mark, and on Linux the keeper ends every process that has it. On
+ * environment. Its children inherit the mark, and on Linux the watchdog ends every process that has it. On
  * Windows, `taskkill` finds the children.
  */
-export const keeperProgram = `
+export const watchdogProgram = `
 const { execFile, spawn } = require("node:child_process");
 const { readdir, readFile, readlink } = require("node:fs/promises");
 const mark = require("node:crypto").randomUUID();

@@ -212,7 +212,7 @@ function pageOptions(): BuildOptions {
       { in: "media/report.css", out: "report" },
       { in: "src/views/checklist/main.ts", out: "checklist" },
       { in: "media/checklist.css", out: "checklist" },
-      { in: "src/views/lab-answer/main.ts", out: "lab-answer" },
+      { in: "src/views/lab-result/main.ts", out: "lab-answer" },
       { in: "media/lab-answer.css", out: "lab-answer" },
       { in: "src/views/practice/main.ts", out: "practice" },
       { in: "media/practice.css", out: "practice" },

@@ -16,7 +16,7 @@ export interface LinearizabilityFigure {
   /** Processor time: the median of several rounds, each with another history. */
   readonly millis: number;
   /**
-   * The length of the history as text. Where text is appended, the answers get longer and longer.
+   * The length of the history as text. Where text is appended, the responses get longer and longer.
    */
   readonly characters: number;
   /** How many verdicts were wrong. */

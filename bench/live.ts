@@ -92,7 +92,7 @@ export async function measureLive(): Promise<LiveFigures> {
 }
 
 /**
- * Answers how late a look of the monitor was, in milliseconds. The monitor reports the nanoseconds
+ * Returns how late a look of the monitor was, in milliseconds. The monitor reports the nanoseconds
  * from one look to the next, which without a delay are `resolutionMillis` apart.
  */
 function held(nanoseconds: number): number {

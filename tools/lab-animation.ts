@@ -71,7 +71,7 @@ async function submit(panel: Frame, index: number): Promise<void> {
   await sleep(2000);
 }
 
-/** Waits until a leader has committed up to this index, shows that for a moment, and answers its name. */
+/** Waits until a leader has committed up to this index, shows that for a moment, and returns its name. */
 async function leaderWith(panel: Frame, index: number): Promise<string> {
   await panel
     .locator(`.ring [aria-label*=", leader"][aria-label$="committed up to ${index}"]`)

@@ -1,7 +1,7 @@
 /**
  * `npm run pictures`: takes new pictures for the README and for the pages under docs/.
  *
- * Six tests take them: lab.test.ts, journey.test.ts, practice.test.ts, seed.test.ts and answer.test.ts (which
+ * Six tests take them: lab.test.ts, journey.test.ts, practice.test.ts, seed.test.ts and lab-result.test.ts (which
  * need Go and Delve) in test/window, and test/panel/marks.test.ts. tour-pictures.ts takes those of the tour,
  * and lab-animation.ts films the animation, which needs ffmpeg.
  */
@@ -41,7 +41,7 @@ await timed("Doing the lab in VS Code", () => runQuietly(node, tests));
 await timed("Writing a report", () => runQuietly(node, ["--test", "test/window/lab.test.ts"]));
 await timed("Solving puzzles", () => runQuietly(node, ["--test", "test/window/practice.test.ts"]));
 await timed("Debugging a seed", () => runQuietly(node, ["--test", "test/window/seed.test.ts"]));
-await timed("Checking a lab", () => runQuietly(node, ["--test", "test/window/answer.test.ts"]));
+await timed("Checking a lab", () => runQuietly(node, ["--test", "test/window/lab-result.test.ts"]));
 const marks = ["--test", "--test-name-pattern", "by keys alone", "test/panel/marks.test.ts"];
 await timed("Marking a class", () => runQuietly(node, marks));
 await timed("Taking the tour", () => runQuietly(node, ["tools/tour-pictures.ts"]));

@@ -1,7 +1,7 @@
 import { context, type BuildOptions, type BuildResult, type Message, type Plugin } from "esbuild";
 
 /**
- * Runs each build now, and again whenever one of its files changes. Answers the function that ends this.
+ * Runs each build now, and again whenever one of its files changes. Returns the function that ends this.
  *
  * .vscode/tasks.json reads the printed lines. F5 waits for the line that ends a round, so that line comes only
  * when no build runs any more. VS Code forgets all problems when a round begins, so each round prints them all.

@@ -49,7 +49,7 @@ export async function openWindows() {
   }
 }
 
-/** Fetches Node for Windows if it is not there yet, and answers its path. */
+/** Fetches Node for Windows if it is not there yet, and returns its path. */
 export async function nodeForWindows() {
   const home = await keptFolder(
     `${release.name}-${release.version}`,

@@ -10,7 +10,7 @@ export interface Contender {
   /** Finds out which node leads now. */
   findLeader(): Promise<void>;
   /**
-   * Kills the leader, and waits until the other nodes have committed a command. Answers how many
+   * Kills the leader, and waits until the other nodes have committed a command. Returns how many
    * milliseconds that took.
    */
   replaceLeader(): Promise<number>;
@@ -36,8 +36,8 @@ export const value = "x".repeat(52);
 const askAgainMillis = 10;
 
 /**
- * Sends a command to every node again and again, without waiting for answers, because a node may
- * pass a command on to a leader that is gone. Resolves with the first commit, and answers how many
+ * Sends a command to every node again and again, without waiting for responses, because a node may
+ * pass a command on to a leader that is gone. Resolves with the first commit, and returns how many
  * milliseconds have passed since `start`.
  */
 export async function firstCommit(

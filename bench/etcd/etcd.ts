@@ -177,7 +177,7 @@ function putTo(member: Member): Promise<void> {
   });
   return new Promise((resolve, reject) => {
     let status: unknown;
-    // An answer without a body has its status among the first headers.
+    // A response without a body has its status among the first headers.
     stream.on("response", (headers) => (status = headers["grpc-status"]));
     stream.on("trailers", (headers) => (status = headers["grpc-status"]));
     stream.on("error", reject);

@@ -64,8 +64,8 @@ export class Ours implements Contender {
 
   async #putTo(port: number): Promise<void> {
     const client = await this.#connect(port, this.#state.token);
-    const { answer } = await client.request(`r${++this.#asked}`, `{"data": "${value}"}`);
-    if (answer.kind !== "committed") throw new Error(`ours answered ${answer.kind}`);
+    const { answer: response } = await client.request(`r${++this.#asked}`, `{"data": "${value}"}`);
+    if (response.kind !== "committed") throw new Error(`ours answered ${response.kind}`);
   }
 
   #connect(port: number, token: string): Promise<Client> {

@@ -30,7 +30,7 @@ export class ClientSessions {
 
   /**
    * `nameOne` returns a name that no client has had before. `logTime` returns the time of the log, as far as
-   * the program knows it. A program that cannot know it returns 0, and learns the time from the first answer.
+   * the program knows it. A program that cannot know it returns 0, and learns the time from the first response.
    */
   constructor(nameOne: () => string, logTime: () => Millis) {
     this.#nameOne = nameOne;
@@ -61,7 +61,7 @@ export class ClientSessions {
   }
 }
 
-/** What a client must do after the answer to a command. */
+/** What a client must do after the response to a command. */
 export type NextStep =
   | { readonly kind: "end" }
   /** Sends the same command again, to this node or another one, in the same session. */
@@ -70,11 +70,11 @@ export type NextStep =
   | { readonly kind: "anew"; readonly opened: Millis };
 
 /**
- * Decides what the client does after an answer. `isInDoubt` is true if a node has received the command
+ * Decides what the client does after a response. `isInDoubt` is true if a node has received the command
  * earlier, and nobody knows whether it was applied.
  */
-export function afterAnswer(answer: ClientAnswer, isInDoubt: boolean): NextStep {
-  switch (answer.kind) {
+export function afterAnswer(response: ClientAnswer, isInDoubt: boolean): NextStep {
+  switch (response.kind) {
     case "committed":
     case "confirmed":
     case "read":
@@ -88,12 +88,12 @@ export function afterAnswer(answer: ClientAnswer, isInDoubt: boolean): NextStep 
     case "sessionExpired":
       // In doubt, the command may have been applied already. Sending it in a new session could apply it
       // twice.
-      return isInDoubt ? { kind: "end" } : { kind: "anew", opened: answer.time };
+      return isInDoubt ? { kind: "end" } : { kind: "anew", opened: response.time };
     case "refused": {
-      const { kind } = answer.reason;
+      const { kind } = response.reason;
       return { kind: kind === "noLeader" || kind === "notRunning" ? "again" : "end" };
     }
     default:
-      return unreachable(answer);
+      return unreachable(response);
   }
 }

@@ -90,7 +90,7 @@ export function stringText(text: string): string {
 }
 
 /**
- * Whether the brackets of a JSON text are nested deeper than `levels`. For text that is no JSON, the answer
+ * Whether the brackets of a JSON text are nested deeper than `levels`. For text that is no JSON, the result
  * is only a guess. Call this before parsing, because a parser may run out of stack.
  */
 export function isDeeperThan(levels: number, text: string): boolean {

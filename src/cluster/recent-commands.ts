@@ -16,7 +16,7 @@ export class RecentCommands {
   #older = new Map<string, Members>();
   #characters = 0;
 
-  /** Answers the same as `membersOf`. */
+  /** Returns the same as `membersOf`. */
   membersOf(command: string): Members | undefined {
     const known = this.#newer.get(command) ?? this.#older.get(command);
     if (known !== undefined) return known;

@@ -40,7 +40,7 @@ export type {
   Stored,
   TourStanding,
   ValueRead,
-} from "./host/answers.ts";
+} from "./host/command-results.ts";
 export {
   entryArgument,
   fieldsOf,
@@ -55,7 +55,7 @@ export type {
   PickItem,
   PickOptions,
   PickOrTypeOptions,
-  TextAnswer,
+  TextInputResult,
   TextOptions,
   TextValidation,
 } from "./host/questions.ts";

@@ -10,7 +10,7 @@ export interface Application {
    */
   readonly sessions: Sessions;
   apply(command: string): void;
-  /** Reads the value of `name`, or everything if `name` is null. Answers null if there is no value. */
+  /** Reads the value of `name`, or everything if `name` is null. Returns null if there is no value. */
   read(name: string | null): string | null;
   /**
    * Makes the data of a snapshot, including the sessions (§7), in short steps. Commands that are applied
@@ -18,7 +18,7 @@ export interface Application {
    */
   snapshotting(): Generator<void, string>;
   /**
-   * Restores the state from the data of a snapshot. The state changes only in the last step. Answers false,
+   * Restores the state from the data of a snapshot. The state changes only in the last step. Returns false,
    * and changes nothing, if `data` is no snapshot.
    */
   restoring(data: string): Generator<void, boolean>;

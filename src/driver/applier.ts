@@ -60,7 +60,7 @@ const maxBatchCharacters = 500_000;
 
 /**
  * Applies the committed entries of a node to its state machine, in order. Each entry must be on disk first,
- * so that no crash of the node can remove it. Then the clients that wait for the entry get their answers.
+ * so that no crash of the node can remove it. Then the clients that wait for the entry get their responses.
  */
 export class Applier {
   readonly #lent: ApplierParts;
@@ -198,11 +198,11 @@ export class Applier {
   /** The read may be answered when everything up to `index` is applied. */
   readReady(id: ActionId, index: LogIndex): void {
     this.#reads.ready(id, index);
-    this.#answerReads();
+    this.#respondToReads();
   }
 
   readRefused(id: ActionId, leaderId: NodeId | null): void {
-    if (this.#reads.take(id)) this.#answer(id, { kind: "readRefused", leaderId });
+    if (this.#reads.take(id)) this.#respond(id, { kind: "readRefused", leaderId });
   }
 
   /** The actions that still wait for a read or a snapshot. */
@@ -247,7 +247,7 @@ export class Applier {
       if (!isState) return broken();
       done();
       this.#takeNext();
-      this.#answerReads();
+      this.#respondToReads();
       ready();
     });
   }
@@ -259,10 +259,10 @@ export class Applier {
     world.record({ kind: "applied", first, entries });
     world.apply(first, entries);
     this.#lastApplied = first + entries.length - 1;
-    for (const { action, answer } of proposals.applied(first, entries)) {
-      this.#answer(action, answer);
+    for (const { action, answer: response } of proposals.applied(first, entries)) {
+      this.#respond(action, response);
     }
-    this.#answerReads();
+    this.#respondToReads();
     return entries.length === maxBatchEntries || characters > maxBatchCharacters / 2;
   }
 
@@ -281,17 +281,17 @@ export class Applier {
     return characters;
   }
 
-  #answerReads(): void {
+  #respondToReads(): void {
     if (this.#isBecoming) return;
     const { application } = this.#lent;
     for (const { id, name } of this.#reads.answerable(this.#lastApplied)) {
       const value = application.read(name);
-      this.#answer(id, { kind: "read", index: this.#lastApplied, value });
+      this.#respond(id, { kind: "read", index: this.#lastApplied, value });
     }
   }
 
-  #answer(action: ActionId, answer: Answer): void {
-    this.#lent.world.record({ kind: "answered", action, answer });
+  #respond(action: ActionId, response: Answer): void {
+    this.#lent.world.record({ kind: "answered", action, answer: response });
   }
 }
 

@@ -187,11 +187,11 @@ export class Driver {
     const requests = decisions.map(({ request }) => request);
     this.#world.record({ kind: "requested", requests });
     this.#proposals.ask(requests);
-    for (const { request, answer, at } of decisions) {
+    for (const { request, response, at } of decisions) {
       if (at !== undefined) this.#proposals.accept([request], at.index, at.term);
-      if (answer === undefined) continue;
+      if (response === undefined) continue;
       this.#proposals.forget([request]);
-      this.#answer(request.id, answer);
+      this.#respond(request.id, response);
     }
     const proposal = proposalOf(requests);
     const proposed = requests.filter(({ withheld }) => withheld === undefined);
@@ -400,7 +400,7 @@ export class Driver {
         return this.#proposals.accept(requests, effect.first, effect.term);
       case "reject":
         this.#proposals.forget(requests);
-        for (const { id } of requests) this.#answer(id, effect.why);
+        for (const { id } of requests) this.#respond(id, effect.why);
         return;
       case "transferEnded":
       case "membershipEnded":
@@ -426,8 +426,8 @@ export class Driver {
     if (action !== undefined) this.#world.record({ kind: "membershipEnded", action, outcome });
   }
 
-  #answer(action: ActionId, answer: Answer): void {
-    this.#world.record({ kind: "answered", action, answer });
+  #respond(action: ActionId, response: Answer): void {
+    this.#world.record({ kind: "answered", action, answer: response });
   }
 
   #armWake(): void {

@@ -6,7 +6,7 @@ interface Place {
   readonly term: Term;
 }
 
-interface Answered {
+interface ClientResponse {
   readonly action: ActionId;
   readonly answer: Answer;
 }
@@ -43,39 +43,42 @@ export class Proposals {
     });
   }
 
-  /** Returns the answers to clients, now that `entries` are committed and applied. */
-  applied(first: LogIndex, entries: readonly Entry[]): readonly Answered[] {
+  /** Returns the responses to clients, now that `entries` are committed and applied. */
+  applied(first: LogIndex, entries: readonly Entry[]): readonly ClientResponse[] {
     const last = entries.at(-1);
     if (last === undefined) return [];
     const isNewTerm = last.term > this.#term;
     this.#term = last.term;
     if (this.#places.size === 0) return [];
-    const answers = this.#answersAt(first, entries);
+    const responses = this.#responsesAt(first, entries);
     return isNewTerm
-      ? [...answers, ...this.#outdated({ index: first + entries.length - 1, term: last.term })]
-      : answers;
+      ? [...responses, ...this.#outdated({ index: first + entries.length - 1, term: last.term })]
+      : responses;
   }
 
-  #answersAt(first: LogIndex, entries: readonly Entry[]): readonly Answered[] {
+  #responsesAt(first: LogIndex, entries: readonly Entry[]): readonly ClientResponse[] {
     return entries.flatMap((entry, offset) => {
       const index = first + offset;
       const places = this.#places.get(index) ?? [];
       this.#places.delete(index);
       return places.map(({ action, term }) => {
         this.#asked.delete(action);
-        const answer: Answer =
+        const response: Answer =
           term === entry.term ? { kind: "committed", index, term } : { kind: "superseded", index };
-        return { action, answer };
+        return { action, answer: response };
       });
     });
   }
 
   /**
-   * Answers for commands of older terms, after an entry of a newer term is committed. These commands can
+   * Responses for commands of older terms, after an entry of a newer term is committed. These commands can
    * never follow it in a log.
    */
-  #outdated(committed: { readonly index: LogIndex; readonly term: Term }): readonly Answered[] {
-    const answers: Answered[] = [];
+  #outdated(committed: {
+    readonly index: LogIndex;
+    readonly term: Term;
+  }): readonly ClientResponse[] {
+    const responses: ClientResponse[] = [];
     for (const [place, waiting] of this.#places) {
       const left = waiting.filter(({ term }) => term >= committed.term);
       if (left.length === waiting.length) continue;
@@ -84,10 +87,10 @@ export class Proposals {
       for (const { action, term } of waiting) {
         if (term >= committed.term) continue;
         this.#asked.delete(action);
-        answers.push({ action, answer: { kind: "superseded", index: committed.index } });
+        responses.push({ action, answer: { kind: "superseded", index: committed.index } });
       }
     }
-    return answers;
+    return responses;
   }
 
   /**

@@ -35,8 +35,8 @@ export interface ReceiverState {
 /** What happens to a command. It is proposed, unless the request is marked as `withheld`. */
 export interface RepeatDecision {
   readonly request: ClientRequest;
-  /** The answer, if the client can get it at once. */
-  readonly answer?: Answer;
+  /** The response, if the client can get it at once. */
+  readonly response?: Answer;
   /** The place of the same command in the log, if it is there already and not applied yet. */
   readonly at?: Session;
 }
@@ -100,7 +100,7 @@ export class Repeats {
   ): RepeatDecision {
     if (session === undefined) return { request: { id, command } };
     if (isLeading && !isReady) {
-      return { request: { id, command, withheld: "busy" }, answer: { kind: "busy" } };
+      return { request: { id, command, withheld: "busy" }, response: { kind: "busy" } };
     }
     const { client, sequence, opened } = session;
     const time = this.timeAt(now);
@@ -110,7 +110,7 @@ export class Repeats {
     const applied = this.#sessions.of(client);
     if (applied?.sequence === sequence) {
       const { index, term } = applied;
-      return { request: repeated, answer: { kind: "committed", index, term } };
+      return { request: repeated, response: { kind: "committed", index, term } };
     }
     const request = { id, command, session: mark };
     if (!isLeading) return { request };
@@ -121,7 +121,7 @@ export class Repeats {
     if (this.#isAlive(session, waiting.at(-1) ?? applied, time)) return { request };
     return {
       request: { ...request, withheld: "expired" },
-      answer: { kind: "sessionExpired", time },
+      response: { kind: "sessionExpired", time },
     };
   }
 

@@ -37,7 +37,7 @@ export function handlePreVote(step: Step, request: PreVoteRequest): void {
   const candidateLog = { term: request.lastLogTerm, index: request.lastLogIndex };
   // The sender would stand for election in the next term. Nobody has voted in that term yet, so only the logs
   // count.
-  answer(step, request, request.term === currentTerm && isUpToDate(candidateLog, log));
+  sendReply(step, request, request.term === currentTerm && isUpToDate(candidateLog, log));
 }
 
 export function handlePreVoteReply(step: Step, reply: PreVoteReply): void {
@@ -64,7 +64,7 @@ export function turnsAway(step: Step, message: Message): boolean {
   switch (message.kind) {
     case "PreVote":
       if (!hasLeader(step)) return false;
-      answer(step, message, false);
+      sendReply(step, message, false);
       return true;
     case "RequestVote":
       if (message.isTransfer === true || !hasLeader(step)) return false;
@@ -91,7 +91,7 @@ export function hasLeader(step: Step): boolean {
   return leaderHeard !== null && step.now - leaderHeard < timing.electionTimeoutMillis.min;
 }
 
-function answer(step: Step, { from: to }: PreVoteRequest, voteGranted: boolean): void {
+function sendReply(step: Step, { from: to }: PreVoteRequest, voteGranted: boolean): void {
   const { id: from, currentTerm: term } = step.state;
   send(step, { kind: "PreVoteReply", from, to, term, voteGranted });
 }

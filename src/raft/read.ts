@@ -60,10 +60,10 @@ export function proceedWithReads(step: Step): void {
   giveUpPending(step);
   fixIndexes(step);
   const isSure = hasLease(step) || ignores(step.state, "reads-confirm-the-leader");
-  if (isSure) return answer(step, ({ index }) => index !== null);
-  answerConfirmed(step);
+  if (isSure) return respond(step, ({ index }) => index !== null);
+  respondToConfirmed(step);
   // A leader that is a quorum by itself has confirmed the round just by sending it.
-  if (sendRound(step)) answerConfirmed(step);
+  if (sendRound(step)) respondToConfirmed(step);
 }
 
 /** When the oldest read is given up. All reads wait equally long, so the oldest is the first in its list. */
@@ -113,12 +113,12 @@ function sendRound(step: Step): boolean {
   return true;
 }
 
-function answerConfirmed(step: Step): void {
+function respondToConfirmed(step: Step): void {
   const confirmed = confirmedRound(step.state);
-  answer(step, ({ round }) => round !== null && round <= confirmed);
+  respond(step, ({ round }) => round !== null && round <= confirmed);
 }
 
-function answer(step: Step, isAnswered: (read: PendingRead) => boolean): void {
+function respond(step: Step, isAnswered: (read: PendingRead) => boolean): void {
   const answered = removePending(step, isAnswered);
   for (const { from, id, index } of answered) {
     if (from === step.state.id) tell(step, id, index);

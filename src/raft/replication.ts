@@ -17,7 +17,7 @@ import { charactersOf, fitting, type Limits } from "./limits.ts";
 import { progressOf, unknownProgress } from "./progress.ts";
 import { followLeader } from "./roles.ts";
 import { followsAllRules, ignores } from "./rules.ts";
-import { beginRound, noteRound, roundToAnswer, roundToSend, sendInRound } from "./rounds.ts";
+import { beginRound, noteRound, roundForReply, roundToSend, sendInRound } from "./rounds.ts";
 import type { LeaderRole, Progress } from "./state.ts";
 import { peers, writable, writableLeader, writeLog, type SavedUpTo, type Step } from "./step.ts";
 import { handOver } from "./transfer.ts";
@@ -99,7 +99,7 @@ function conflictAt(step: Step, { prevLogIndex }: AppendEntriesRequest): AppendO
 
 function reply(step: Step, request: AppendEntriesRequest, outcome: AppendOutcome): void {
   const { id, currentTerm } = step.state;
-  sendInRound(step, roundToAnswer(step, request), {
+  sendInRound(step, roundForReply(step, request), {
     kind: "AppendEntriesReply",
     from: id,
     to: request.from,
@@ -219,12 +219,12 @@ function sendTo(step: Step, peer: Progress, isEmpty = false): Progress {
   };
 }
 
-export function handleAppendEntriesReply(step: Step, answer: AppendEntriesReply): void {
+export function handleAppendEntriesReply(step: Step, response: AppendEntriesReply): void {
   const { role, currentTerm } = step.state;
-  if (role.kind !== "leader" || answer.term !== currentTerm) return;
-  if (answer.round !== undefined) noteRound(step, answer.from, answer.round);
-  if (answer.outcome.success) acknowledged(step, answer.from, answer.outcome.matchIndex);
-  else backtrack(step, answer.from, answer.outcome);
+  if (role.kind !== "leader" || response.term !== currentTerm) return;
+  if (response.round !== undefined) noteRound(step, response.from, response.round);
+  if (response.outcome.success) acknowledged(step, response.from, response.outcome.matchIndex);
+  else backtrack(step, response.from, response.outcome);
 }
 
 /** The time of a reply, for `Progress.heard`. Only check-quorum and changes of the membership need it. */

@@ -46,7 +46,7 @@ export function roundToSend({ state }: Step): number | undefined {
  * follows the leader. Rounds are counted within a term, so a reply to a request of an earlier term carries
  * none.
  */
-export function roundToAnswer(
+export function roundForReply(
   { state }: Step,
   { term, round }: { readonly term: Term; readonly round?: number },
 ): number | undefined {

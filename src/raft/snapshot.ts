@@ -7,7 +7,7 @@ import { progressOf } from "./progress.ts";
 import { acknowledged, heardNow, meetRival, note, noteHeard } from "./replication.ts";
 import { followsAllRules, ignores } from "./rules.ts";
 import { followLeader } from "./roles.ts";
-import { sendInRound, noteRound, roundToAnswer } from "./rounds.ts";
+import { noteRound, roundForReply, sendInRound } from "./rounds.ts";
 import type { Receiving, Snapshot } from "./state.ts";
 import { setRole, update, type Compaction, type SnapshotChange, type Step } from "./step.ts";
 
@@ -63,13 +63,13 @@ export function handleInstallSnapshot(step: Step, request: InstallSnapshotReques
 }
 
 /** The leader sends the next chunk, or continues with the entries after the snapshot. */
-export function handleInstallSnapshotReply(step: Step, answer: InstallSnapshotReply): void {
+export function handleInstallSnapshotReply(step: Step, response: InstallSnapshotReply): void {
   const { role, currentTerm } = step.state;
-  const { from, outcome, lastIncludedIndex } = answer;
-  if (role.kind !== "leader" || answer.term !== currentTerm) return;
+  const { from, outcome, lastIncludedIndex } = response;
+  if (role.kind !== "leader" || response.term !== currentTerm) return;
   const peer = progressOf(role, from);
   if (peer === undefined) return;
-  if (answer.round !== undefined) noteRound(step, from, answer.round);
+  if (response.round !== undefined) noteRound(step, from, response.round);
   if (outcome.kind === "installed") return acknowledged(step, from, lastIncludedIndex);
   const { installing } = peer;
   // A reply tells nothing new if it is about another snapshot, or asks for the chunk that we have already
@@ -138,7 +138,7 @@ type Outcome = InstallSnapshotReply["outcome"];
 function reply(step: Step, request: InstallSnapshotRequest, outcome: Outcome): void {
   const { id, currentTerm } = step.state;
   const { lastIncludedIndex } = request;
-  sendInRound(step, roundToAnswer(step, request), {
+  sendInRound(step, roundForReply(step, request), {
     kind: "InstallSnapshotReply",
     from: id,
     to: request.from,

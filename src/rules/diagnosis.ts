@@ -36,7 +36,7 @@ export interface ServiceDiagnosis {
   readonly requests: readonly RequestHistory[];
   /** Sentences about the groups that have served the key, and about what the rules have checked. */
   readonly notes: readonly string[];
-  /** Only in virtual time: where the wrong answer was given, and the number of that statement. */
+  /** Only in virtual time: where the wrong response was given, and the number of that statement. */
   readonly answer?: { readonly statement: number; readonly place: SourcePlace } | undefined;
 }
 

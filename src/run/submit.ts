@@ -162,9 +162,9 @@ class Client {
         this.#deadline = this.#newDeadline();
         return undefined;
       case "answered":
-        return await this.#afterAnswer(outcome.answer, outcome.node);
+        return await this.#handleResponse(outcome.answer, outcome.node);
       case "refused":
-        return await this.#afterAnswer(outcome, "");
+        return await this.#handleResponse(outcome, "");
       case "stopped":
         return outcome;
       case "done":
@@ -177,24 +177,24 @@ class Client {
     }
   }
 
-  async #afterAnswer(answer: ClientAnswer, node: NodeId): Promise<Submitted | undefined> {
-    if (answer.kind === "committed") return { ...answer, node };
-    if (answer.kind === "confirmed") return { kind: "confirmed", node };
-    const next = afterAnswer(answer, this.#doubt !== undefined);
+  async #handleResponse(response: ClientAnswer, node: NodeId): Promise<Submitted | undefined> {
+    if (response.kind === "committed") return { ...response, node };
+    if (response.kind === "confirmed") return { kind: "confirmed", node };
+    const next = afterAnswer(response, this.#doubt !== undefined);
     if (next.kind === "anew") this.#session = this.#target.sessions.beginAnew(next.opened);
-    if (answer.kind === "superseded") {
+    if (response.kind === "superseded") {
       this.#replaced = { kind: "replaced", node };
       this.#deadline = this.#newDeadline();
     }
-    if (answer.kind === "notLeader" && this.#node !== null)
-      return this.#replaced ?? { ...answer, node };
+    if (response.kind === "notLeader" && this.#node !== null)
+      return this.#replaced ?? { ...response, node };
     if (next.kind === "end" || this.#isImpatient)
-      return this.#doubt ?? this.#replaced ?? submitted(answer);
+      return this.#doubt ?? this.#replaced ?? submitted(response);
     if (next.kind === "again") await this.#patiently((signal) => sleep(lookAgainMillis, signal));
     return undefined;
   }
 
-  /** Waits for a leader. Answers why there is none. */
+  /** Waits for a leader. Returns why there is none. */
   async #withoutLeader(): Promise<Submitted | undefined> {
     const { watch } = this.#target;
     if (leaderIn(watch.view) === undefined) {
@@ -257,7 +257,9 @@ async function stoppable<T>(
 }
 
 /** The outcome if no node has taken the command and no other node is tried. */
-function submitted(answer: Exclude<ClientAnswer, { kind: "committed" | "confirmed" }>): Submitted {
-  if (answer.kind === "refused" || answer.kind === "busy") return answer;
+function submitted(
+  response: Exclude<ClientAnswer, { kind: "committed" | "confirmed" }>,
+): Submitted {
+  if (response.kind === "refused" || response.kind === "busy") return response;
   return { kind: "noLeader" };
 }

@@ -76,7 +76,7 @@ export class Watch {
     for (const tell of this.#awaitingLeader) tell(leader);
   }
 
-  /** The cluster has ended. All that still wait for something get their answer now. */
+  /** The cluster has ended. All that still wait for something get their result now. */
   end(): void {
     this.#isEnded = true;
     this.outcomes.end();
@@ -92,14 +92,14 @@ export class Watch {
     return () => void this.#awaitingLeader.delete(tell);
   }
 
-  /** Answers true when the run has ended, and false if `signal` aborts first. */
+  /** Returns true when the run has ended, and false if `signal` aborts first. */
   async ended(signal: AbortSignal): Promise<boolean> {
     await this.until(() => false, signal);
     return this.#isEnded;
   }
 
   /**
-   * Answers true as soon as `isSo` is true of the view. Answers false if the cluster ends or
+   * Returns true as soon as `isSo` is true of the view. Returns false if the cluster ends or
    * `signal` aborts first.
    */
   until(isSo: (view: ClusterView) => boolean, signal: AbortSignal): Promise<boolean> {

@@ -109,7 +109,7 @@ export class TraceEncoder {
   }
 }
 
-/** Reads a whole trace, and never throws. If there are problems, it answers all events that it could read. */
+/** Reads a whole trace, and never throws. If there are problems, it returns all events that it could read. */
 export function decodeTrace(text: string): DecodedTrace {
   const decoder = new TraceDecoder();
   const events: TraceEvent[] = [];
@@ -137,7 +137,7 @@ export interface TraceProblem {
 /**
  * Reads a trace line by line, which suits a trace that is long or still being written. Never throws.
  *
- * It answers every event once and in order. An event out of order is a problem and is left out. Missing
+ * It returns every event once and in order. An event out of order is a problem and is left out. Missing
  * events are a problem, too: what is computed from the later events may then be wrong.
  */
 export class TraceDecoder {

@@ -228,7 +228,7 @@ export type ObservedHappening =
   | Printed
   | VariablesChanged;
 
-/** What a node's driver did for it. Messages and answers leave only after the state behind them is saved. */
+/** What a node's driver did for it. Messages and responses leave only after the state behind them is saved. */
 export type DriverHappening =
   /** The driver gave the changes to the disk. `saved` follows when they are durable. */
   | { readonly kind: "saving"; readonly changes: readonly Change[] }

@@ -61,7 +61,7 @@ function rulesOfReceipt(step: NodeStep, message: Message): readonly FigureRule[]
     case "AppendEntries":
       return [...adopted, ...rulesOfEntries(step, message)];
     case "AppendEntriesReply":
-      return [...adopted, ...rulesOfAnswer(step, message.from)];
+      return [...adopted, ...rulesOfReply(step, message.from)];
     default:
       return adopted;
   }
@@ -91,7 +91,7 @@ function rulesOfEntries(
   return rules;
 }
 
-function rulesOfAnswer(step: NodeStep, from: NodeId): readonly FigureRule[] {
+function rulesOfReply(step: NodeStep, from: NodeId): readonly FigureRule[] {
   if (step.after.role.kind !== "leader") return [];
   if (confirmationIn(step) !== undefined) return ["note-agreement"];
   return wentBackTo(step, from) === undefined ? [] : ["go-back-on-refusal"];

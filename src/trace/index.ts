@@ -100,7 +100,7 @@ export { Recorder } from "./recorder.ts";
 export { changesLogs, Replacements, type Replacement } from "./replacements.ts";
 export { Replay } from "./replay.ts";
 export { isIdenticalEntry } from "./stored-logs.ts";
-export { answerSchema, messageIdSchema, messageSchema, refusalSchema } from "./schema.ts";
+export { messageIdSchema, messageSchema, refusalSchema, responseSchema } from "./schema.ts";
 export {
   recogniseVariables,
   variablesAfter,

@@ -25,7 +25,7 @@ export function readJson(text: string, lengthLimit: number): Json {
   }
 }
 
-/** The text may not be JSON. Then this answer does not matter, because `JSON.parse` will fail. */
+/** The text may not be JSON. Then this result does not matter, because `JSON.parse` will fail. */
 function isTooDeep(text: string): boolean {
   let depth = 0;
   for (let at = 0; at < text.length; at++) {

@@ -36,7 +36,7 @@ export function disturbanceOf(
   return disturbances.findLast((each) => touches(each, { from, to }));
 }
 
-/** The links after this event. If it changes no link, the answer is the same object. */
+/** The links after this event. If it changes no link, the result is the same object. */
 export function linksAfter(links: Links, happening: ClusterHappening): Links {
   const { cutLinks, disturbances } = links;
   switch (happening.kind) {

@@ -51,7 +51,7 @@ export class RecordWriter {
     yield JSON.stringify({ whole: light, parts });
   }
 
-  /** Writes the long texts and lists of the value first, and then answers the value without them. */
+  /** Writes the long texts and lists of the value first, and then returns the value without them. */
   *#lightened(value: unknown, path: Path, parts: PartPlace[]): Generator<string, unknown> {
     if (typeof value === "string" && value.length > partLength) {
       parts.push([path, yield* this.#text(value)]);

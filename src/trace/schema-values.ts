@@ -125,7 +125,7 @@ export const originalSchema = v.strictObject({
   ),
 });
 
-export const answerSchema = v.variant("kind", [
+export const responseSchema = v.variant("kind", [
   v.strictObject({ kind: v.literal("committed"), index: indexSchema, term: termSchema }),
   v.strictObject({ kind: v.literal("superseded"), index: indexSchema }),
   v.strictObject({ kind: v.literal("notLeader"), leaderId: v.nullable(nodeIdSchema) }),

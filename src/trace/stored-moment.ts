@@ -113,7 +113,7 @@ export class MomentReader {
     else this.#lost.set(id, { ...flight, lost });
   }
 
-  /** Takes the last record of the moment, and answers the whole moment. */
+  /** Takes the last record of the moment, and returns the whole moment. */
   end({ record: _record, view, ...moment }: RecordOf<"moment">): Moment {
     return {
       ...moment,

@@ -101,7 +101,7 @@ export class WebDriver {
     for (const url of ["about:blank", address]) await post(`${this.#session}/url`, { url });
   }
 
-  /** Waits until an element with this text is shown in any frame, and has stopped moving. Answers its middle. */
+  /** Waits until an element with this text is shown in any frame, and has stopped moving. Returns its middle. */
   find(selector: string, text = ""): Promise<Point> {
     let before: Point | null = null;
     return until(

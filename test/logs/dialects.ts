@@ -23,7 +23,7 @@ export type Happened =
   | { readonly kind: "commits"; readonly before: number; readonly index: number }
   | { readonly kind: "installs"; readonly index: number };
 
-/** The log format of a program. `line` answers null for what the program does not report. */
+/** The log format of a program. `line` returns null for what the program does not report. */
 export interface Dialect {
   readonly name: string;
   readonly line: (node: number, time: number, happened: Happened) => string | null;
@@ -209,8 +209,8 @@ export const dialects: readonly Dialect[] = [
         case "votes": {
           const { term, other } = happened;
           const asked = `Received a voteRequest &{term:${term} candidate:${peer(number(other))}}`;
-          const answer = `Sending a voteResponse &{term:${term} peer:${peer(node)} granted:true}`;
-          return `${line(asked)}\n${line(answer)}`;
+          const response = `Sending a voteResponse &{term:${term} peer:${peer(node)} granted:true}`;
+          return `${line(asked)}\n${line(response)}`;
         }
         case "counts": {
           const { term, other } = happened;

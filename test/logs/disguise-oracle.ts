@@ -1,7 +1,7 @@
 import type { Millis } from "../../src/raft/index.ts";
 import { LabFolder } from "../../src/sources/files/index.ts";
 import {
-  answerOf,
+  summarizeLeaders,
   type ClusterAccount,
   type LeaderHistory,
   type Leadership,
@@ -14,13 +14,13 @@ export interface DisguiseVerdict {
   /** Each begins with its kind and a colon, such as `end: …`. */
   readonly falsehoods: readonly string[];
   /** `full`: every leadership has its row, and no gap is shown. `none`: no leader was found. */
-  readonly answer: "full" | "gap" | "none";
+  readonly result: "full" | "gap" | "none";
 }
 
 /**
  * Reads disguised logs, and compares each statement about them with what happened.
  *
- * The logs answer only for their own time and terms: from their first line to their last one, and from their
+ * The logs are evidence only for their own time and terms: from their first line to their last one, and from their
  * lowest term to their highest one.
  */
 export function checkDisguise(logs: DisguisedLogs): DisguiseVerdict {
@@ -35,7 +35,7 @@ export function checkDisguise(logs: DisguisedLogs): DisguiseVerdict {
     ...histories.flatMap((history) => truth.falseRows(history)),
     ...accounts.flatMap(({ spells }) => truth.falseSpells(spells)),
     ...(runs > 1 ? [] : histories.flatMap((history) => truth.falseCounts(history))),
-    ...truth.falseAnswer(accounts),
+    ...truth.falseResult(accounts),
     ...accounts.flatMap((account) => truth.falseEndings(account)),
     ...[...folder.allProblems().values()].flat().flatMap((problem) => truth.falseFinding(problem)),
   ];
@@ -46,7 +46,7 @@ export function checkDisguise(logs: DisguisedLogs): DisguiseVerdict {
       ? history.isAtLeast.leaderships
       : history.leaderships.length < logs.leaderships.length,
   );
-  return { falsehoods, answer: hasRows ? (hasGap ? "gap" : "full") : "none" };
+  return { falsehoods, result: hasRows ? (hasGap ? "gap" : "full") : "none" };
 }
 
 /** A leader that only other lines show is seen at most this long after its win. */
@@ -155,8 +155,8 @@ class Truth {
   }
 
   /** The first and the last of the three lines. The second one chooses among the spells. */
-  falseAnswer(accounts: readonly ClusterAccount[]): readonly string[] {
-    const { leaders, standsOut } = answerOf(accounts);
+  falseResult(accounts: readonly ClusterAccount[]): readonly string[] {
+    const { leaders, standsOut } = summarizeLeaders(accounts);
     const won = this.#logs.leaderships.filter(({ term, from }) => this.#covers(term, from)).length;
     const count = Number(/^Leaders: (\d+) /.exec(leaders)?.[1] ?? Infinity);
     return [

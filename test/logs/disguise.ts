@@ -102,7 +102,7 @@ function runWithChanges(dialect: Dialect, chance: Chance) {
       if (event.kind === "sent" && event.message.kind === "AppendEntriesReply") {
         const { from, to, term } = event.message;
         const led = leaderships.findLast((each) => each.term === term);
-        // An answer may wait for the disk while its node goes on to a later term.
+        // A response may wait for the disk while its node goes on to a later term.
         const isCurrent = (terms.get(from) ?? 0) <= term;
         if (isCurrent && led?.node === Number(to.slice(1)) - 1) led.heard.set(from, event.time);
       }

@@ -21,15 +21,15 @@ if (!Number.isSafeInteger(count) || !Number.isSafeInteger(first)) {
   process.exit(2);
 }
 
-const answers = { false: 0, full: 0, gap: 0, none: 0 };
+const results = { false: 0, full: 0, gap: 0, none: 0 };
 const whole = { all: 0, withGap: 0 };
 const kinds = new Map<string, number>();
 for (let seed = first; seed < first + count; seed++) {
   const logs = disguisedLogs(seed);
-  const { falsehoods, answer } = checkDisguise(logs);
-  answers[falsehoods.length > 0 ? "false" : answer]++;
+  const { falsehoods, result } = checkDisguise(logs);
+  results[falsehoods.length > 0 ? "false" : result]++;
   if (logs.damage === "whole") whole.all++;
-  if (logs.damage === "whole" && answer === "gap") whole.withGap++;
+  if (logs.damage === "whole" && result === "gap") whole.withGap++;
   if (falsehoods.length === 0) continue;
   for (const kind of new Set(falsehoods.map((each) => each.slice(0, each.indexOf(":"))))) {
     kinds.set(kind, (kinds.get(kind) ?? 0) + 1);
@@ -41,9 +41,9 @@ for (let seed = first; seed < first + count; seed++) {
   for (const [file, lines] of logs.files) await writeFile(join(folder, file), textOfLines(lines));
 }
 const byKind = [...kinds].map(([kind, logs]) => `${kind} ${logs}`).join(", ");
-console.log(`${count} logs: ${answers.false} with a false statement${byKind && ` (${byKind})`}`);
+console.log(`${count} logs: ${results.false} with a false statement${byKind && ` (${byKind})`}`);
 console.log(
-  `of the others: ${answers.full} answered in full, ${answers.gap} with a gap, ${answers.none} without a leader`,
+  `of the others: ${results.full} answered in full, ${results.gap} with a gap, ${results.none} without a leader`,
 );
 console.log(`of ${whole.all} logs with all their lines, ${whole.withGap} show a gap`);
-if (answers.false > 0) process.exitCode = 1;
+if (results.false > 0) process.exitCode = 1;

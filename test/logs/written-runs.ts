@@ -44,7 +44,7 @@ export function writeRun(seed: number): WrittenRun {
 /** A bug may cause messages without end. A seed without a bug has far fewer events than this. */
 const eventLimit = 200_000;
 
-/** Answers false if the run had no end. */
+/** Returns false if the run had no end. */
 function run(seed: number, take: (event: TraceEvent) => void): boolean {
   let isEndless = false;
   try {

@@ -11,7 +11,7 @@ import { runStandardSeries } from "./standard-series.ts";
 
 interface Subject {
   readonly name: string;
-  /** Answers what was wrong with the run, and the aims that it has not reached. */
+  /** Returns what was wrong with the run, and the aims that it has not reached. */
   run(seed: number): Promise<{ miss: string | undefined; unreached: readonly string[] }>;
 }
 

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { repetition } from "../support/drawn.ts";
 import { openSample } from "../support/sample-pictures.ts";
-import { answering, clickInMenu, showSample, type Preview } from "./preview.ts";
+import { actAndRespond, clickInMenu, showSample, type Preview } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 const server = await serverOfPage("panel");
@@ -20,7 +20,7 @@ async function withPage(
   try {
     const shown = openSample(sample, null);
     await showSample(preview, shown);
-    await look(preview, (what) => answering(preview, shown, what));
+    await look(preview, (what) => actAndRespond(preview, shown, what));
     assert.deepEqual(preview.errors, []);
   } finally {
     await preview.page.close();

@@ -11,7 +11,7 @@ export interface FaintText {
  * Measures the contrast of every visible text, also in pictures, by the formula of WCAG 2.2 (§1.4.3). The
  * background of a text is the colour that is painted under its middle.
  *
- * Answers how many texts there are, and which ones have less contrast than `min`.
+ * Returns how many texts there are, and which ones have less contrast than `min`.
  */
 export function measureContrast(
   page: Page,

@@ -5,7 +5,7 @@ import type { Page } from "playwright-core";
 import type { Source } from "../../src/views/panel/index.ts";
 import { openSample } from "../support/sample-pictures.ts";
 import { faultsOf } from "./axe.ts";
-import { answering, drawn, showSample } from "./preview.ts";
+import { actAndRespond, drawn, showSample } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 const main = ".diagnosis .primary";
@@ -28,9 +28,9 @@ async function failure(context: { after(close: () => Promise<void>): void }) {
     source,
     seq: clock.seq,
     click: (selector: string) =>
-      answering(preview, sample, () => page.locator(selector).first().click()),
+      actAndRespond(preview, sample, () => page.locator(selector).first().click()),
     press: (...keys: readonly string[]) =>
-      answering(preview, sample, async () => {
+      actAndRespond(preview, sample, async () => {
         for (const key of keys) await page.keyboard.press(key);
       }),
     textOf: (selector: string) => page.locator(selector).innerText(),

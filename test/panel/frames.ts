@@ -17,7 +17,7 @@ export interface FrameFigures {
 
 const measuredMillis = 4000;
 
-/** Measures the two sizes of cluster for which there is a goal. Answers one line for each. */
+/** Measures the two sizes of cluster for which there is a goal. Returns one line for each. */
 export async function measureFrames(server: PreviewServer): Promise<readonly string[]> {
   const lines: string[] = [];
   for (const [sample, messages] of [

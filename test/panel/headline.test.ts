@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { openSample, SampleCluster } from "../support/sample-pictures.ts";
-import { answering, drawn, showSample } from "./preview.ts";
+import { actAndRespond, drawn, showSample } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 const server = await serverOfPage("panel");
@@ -48,13 +48,13 @@ test("by keys a row opens, leads to a moment and closes; and a paused cluster re
   assert.match(JSON.stringify(await preview.requests()), /"command":"resumeCluster"/);
   assert.equal(await page.locator(":is(.event, .events-head, .event-section):visible").count(), 0);
   const row = page.locator(".episode", { hasText: "x=0" });
-  await answering(preview, sample, () => row.press("Enter"));
+  await actAndRespond(preview, sample, () => row.press("Enter"));
   await page.keyboard.press("ArrowDown");
   await page.keyboard.press("ArrowDown");
-  await answering(preview, sample, () => page.keyboard.press("Enter"));
+  await actAndRespond(preview, sample, () => page.keyboard.press("Enter"));
   assert.match(await page.locator(".event.is-now:focus").innerText(), /appends x=0/);
   assert.match(await row.innerText(), /needs 1 more copy/);
-  await answering(preview, sample, () => row.click());
+  await actAndRespond(preview, sample, () => row.click());
   assert.equal(await row.getAttribute("aria-expanded"), "false");
 });
 

@@ -10,7 +10,7 @@ import {
 } from "../../src/views/panel/index.ts";
 import { ofTheHost } from "../support/host-commands.ts";
 import { loadSample, openSample, type Sample } from "../support/sample-pictures.ts";
-import { answering, drawn, showSample, type Preview } from "./preview.ts";
+import { actAndRespond, drawn, showSample, type Preview } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 interface Scene {
@@ -69,7 +69,9 @@ async function pressEverything(preview: Preview, sample: Sample, clicks: readonl
   if (clicks.length > 0) await showSample(preview, sample);
   else await preview.tell(sample.opened).then(() => drawn(page));
   for (const selector of clicks) {
-    await answering(preview, sample, () => page.locator(selector).first().dispatchEvent("click"));
+    await actAndRespond(preview, sample, () =>
+      page.locator(selector).first().dispatchEvent("click"),
+    );
   }
   await page.locator("main:not([hidden]) button:not([hidden])").evaluateAll((buttons) => {
     for (const button of buttons) button.dispatchEvent(new MouseEvent("click"));

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { decodePanelRequest } from "../../src/views/panel/index.ts";
 import { openSample, SampleCluster } from "../support/sample-pictures.ts";
-import { answering, drawn, showSample } from "./preview.ts";
+import { actAndRespond, drawn, showSample } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 const server = await serverOfPage("panel");
@@ -19,7 +19,7 @@ test("pointer and keys point at an entry, and a file's cursor brings its cell in
   const { page, tell, requests } = preview;
   const sample = openSample("normal", null);
   await showSample(preview, sample);
-  const act = (action: () => Promise<void>) => answering(preview, sample, action);
+  const act = (action: () => Promise<void>) => actAndRespond(preview, sample, action);
   const head = (index: number) => page.locator(`.log-table [data-index="${index}"]`);
   assert.deepEqual([await head(2).count(), await head(16).count()], [0, 1]);
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ClockPicture, PanelUpdate } from "../../src/views/panel/index.ts";
 import { openSample, SampleCluster, type Sample } from "../support/sample-pictures.ts";
-import { answering, drawn, showSample, type Preview, type PreviewOptions } from "./preview.ts";
+import { actAndRespond, drawn, showSample, type Preview, type PreviewOptions } from "./preview.ts";
 import { followToRefusal } from "./refusal.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
@@ -375,7 +375,7 @@ test("a refused vote says why: its request, and its event, also to who hears the
   });
 });
 
-test("the answers to a candidate cover no other node, however small the ring is", async () => {
+test("the replies to a candidate cover no other node, however small the ring is", async () => {
   await withPage(
     "election",
     async ({ page }) => {
@@ -412,7 +412,7 @@ test("the event that is clicked stays under the pointer, though the reason above
     const next = page.locator(".event.is-future").first();
     const place = await next.boundingBox();
     assert(place !== null);
-    await answering(preview, sample, () => next.click());
+    await actAndRespond(preview, sample, () => next.click());
     assert.deepEqual(await page.locator(".event[aria-current]").boundingBox(), place);
   });
 });

@@ -5,7 +5,7 @@ import type { BeatPicture } from "../../src/views/panel/index.ts";
 import { lessonRun, lessonText } from "../support/lesson-run.ts";
 import type { Sample } from "../support/sample-pictures.ts";
 import { faultsOf } from "./axe.ts";
-import { answering, drawn, showSample } from "./preview.ts";
+import { actAndRespond, drawn, showSample } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 const server = await serverOfPage("panel");
@@ -25,7 +25,7 @@ async function asked() {
   arrive();
   const sample: Sample = {
     opened: session.nextUpdate() ?? assert.fail(),
-    answer: (requests) => {
+    respond: (requests) => {
       for (const each of requests) {
         const asks = session.request(each);
         if (asks?.kind !== "run") continue;
@@ -42,7 +42,11 @@ async function asked() {
   const text = async (selector: string) =>
     (await page.locator(selector).innerText()).replace(/\s+/g, " ").trim();
   const words = async () => `${await text(".status-line")} | ${await text(".beat-words")}`;
-  return { ...preview, words, act: (act: () => Promise<void>) => answering(preview, sample, act) };
+  return {
+    ...preview,
+    words,
+    act: (act: () => Promise<void>) => actAndRespond(preview, sample, act),
+  };
 }
 
 test("the page asks and tells nothing else; a click on a node answers, and selects nothing", async () => {

@@ -129,21 +129,21 @@ export async function clickInMenu(page: Page, item: string): Promise<void> {
 
 /** Shows a sample, and answers the requests of the page until there are no more. */
 export async function showSample(preview: Preview, sample: Sample): Promise<void> {
-  await answering(preview, sample, () => preview.tell(sample.opened));
+  await actAndRespond(preview, sample, () => preview.tell(sample.opened));
 }
 
 /** Does something on the page, and answers the requests that follow. */
-export async function answering(
+export async function actAndRespond(
   preview: Preview,
   sample: Sample,
   act: () => Promise<void>,
 ): Promise<void> {
   const { length } = await preview.requests();
   await act();
-  await answerFrom(length, preview, sample);
+  await respondFrom(length, preview, sample);
 }
 
-async function answerFrom(
+async function respondFrom(
   first: number,
   { page, tell, requests }: Preview,
   sample: Sample,
@@ -156,7 +156,7 @@ async function answerFrom(
     const fresh = all.slice(heard).filter((request) => !isReady(request));
     if (fresh.length === 0) return;
     heard = all.length;
-    const update = sample.answer(fresh);
+    const update = sample.respond(fresh);
     if (update !== undefined) await tell(update);
   }
 }

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { drawsFewer } from "../support/drawn.ts";
 import { keptOf, loadSample } from "../support/sample-pictures.ts";
 import type { Selection } from "../../src/views/panel/index.ts";
-import { answering, clickInMenu, drawn, showSample, type Preview } from "./preview.ts";
+import { actAndRespond, clickInMenu, drawn, showSample, type Preview } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 const server = await serverOfPage("panel");
@@ -28,7 +28,7 @@ async function withPage(
   });
   try {
     await showSample(preview, shown);
-    await look(preview, (what) => answering(preview, shown, what));
+    await look(preview, (what) => actAndRespond(preview, shown, what));
     assert.deepEqual(preview.errors, []);
   } finally {
     await preview.page.close();

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { openSample, type Sample } from "../support/sample-pictures.ts";
 import { faultsOf } from "./axe.ts";
-import { answering, showSample, type Preview } from "./preview.ts";
+import { actAndRespond, showSample, type Preview } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 const server = await serverOfPage("panel");
@@ -102,7 +102,7 @@ test("a message shows the student's own field names, and leads to the method tha
   await withPage("recorded", async (preview, sample) => {
     const { page } = preview;
     const asks = page.locator(".ring [data-flight][aria-label^='RequestVote ']");
-    await answering(preview, sample, () => asks.dispatchEvent("click"));
+    await actAndRespond(preview, sample, () => asks.dispatchEvent("click"));
     const pane = page.locator(".inspector .pane");
     assert.match(await pane.innerText(), /Raft\.RequestVote\s+CandidateTerm\s+2\s+Candidate\s+2/);
     const id = Number(await asks.getAttribute("data-flight"));
@@ -114,7 +114,7 @@ test("a message shows the student's own field names, and leads to the method tha
 test("a finding leads to the method that it is about", async () => {
   await withPage("recorded", async (preview, sample) => {
     const { page } = preview;
-    await answering(preview, sample, () => page.locator(".chip.has-findings").click());
+    await actAndRespond(preview, sample, () => page.locator(".chip.has-findings").click());
     assert.match(
       await page.locator(".finding").innerText(),
       /node 4 votes for node 0 and for node 2/,
@@ -129,7 +129,7 @@ test("in virtual time the prints stand among the events and on the timeline, sta
   await withPage("virtual", async (preview, sample) => {
     const { page } = preview;
     const click = (selector: string) =>
-      answering(preview, sample, () => page.locator(selector).last().click());
+      actAndRespond(preview, sample, () => page.locator(selector).last().click());
     assert.match(await page.locator(".scenario").innerText(), /virtual time, seed 4711/);
     await page.getByRole("button", { name: "Run This Seed Again" }).click();
     assert.deepEqual(await ranLast(preview), { kind: "run", command: "runSeedAgain" });
@@ -155,7 +155,7 @@ test("the keys alone choose a variable of the student, travel to one of its chan
   await withPage("virtual", async (preview, sample) => {
     const { page } = preview;
     const press = (...keys: readonly string[]) =>
-      answering(preview, sample, async () => {
+      actAndRespond(preview, sample, async () => {
         for (const key of keys) await page.keyboard.press(key);
       });
     const variable = (name: string) => page.locator(".variable", { hasText: name });
@@ -179,7 +179,7 @@ test("the keys alone choose a variable of the student, travel to one of its chan
     assert.deepEqual(await ranLast(preview), { ...toCode, line: 287 });
     await press("ArrowDown", "Enter");
     assert.match(await page.locator(".change[aria-current]:focus").innerText(), /\[1, 3, 1\]/);
-    await answering(preview, sample, () => variable("matchIndex").click());
+    await actAndRespond(preview, sample, () => variable("matchIndex").click());
     await page.getByRole("button", { name: "raft.go:98" }).last().click();
     assert.deepEqual(await ranLast(preview), { ...toCode, line: 98 });
     assert.deepEqual(await faultsOf(page, "dark"), []);

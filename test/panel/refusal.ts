@@ -1,5 +1,5 @@
 import type { Sample } from "../support/sample-pictures.ts";
-import { answering, type Preview } from "./preview.ts";
+import { actAndRespond, type Preview } from "./preview.ts";
 
 /**
  * Selects a RequestVote while it is on its way, and then the event that refuses it. The page then shows
@@ -19,14 +19,14 @@ export async function followToRefusal(preview: Preview, sample: Sample): Promise
   const line = events.find(({ time, icon }) => time === refused?.sent && icon === "refuse");
   if (asked === undefined || line === undefined) throw new Error("no vote is refused there");
 
-  const update = sample.answer([{ kind: "seekTime", time: asked.sent + 1 }]);
+  const update = sample.respond([{ kind: "seekTime", time: asked.sent + 1 }]);
   if (update !== undefined) await tell(update);
   const flight = page.locator(`.ring [data-flight='${asked.id}']`);
-  await answering(preview, sample, () => flight.dispatchEvent("click"));
+  await actAndRespond(preview, sample, () => flight.dispatchEvent("click"));
   const row = page.locator(`.event[data-seq='${line.seq}']`);
   const begun = episodes?.findLast(({ seq, section }) => seq <= line.seq && section === "§5.2");
   const closed = page.locator(`.episode[data-episode='${begun?.seq}'][aria-expanded='false']`);
   if ((await closed.count()) > 0)
-    await answering(preview, sample, () => closed.dispatchEvent("click"));
-  await answering(preview, sample, () => row.dispatchEvent("click"));
+    await actAndRespond(preview, sample, () => closed.dispatchEvent("click"));
+  await actAndRespond(preview, sample, () => row.dispatchEvent("click"));
 }

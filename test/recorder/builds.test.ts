@@ -65,7 +65,7 @@ async function labWith(t: TestContext, text: string) {
   return { root, folder, write };
 }
 
-/** Runs tests, and answers what the user sees. Times are left out. */
+/** Runs tests, and returns what the user sees. Times are left out. */
 async function run(options: RecordOptions, builds?: Builds) {
   let output = "";
   const onOutput = (text: string) => void (output += text);
@@ -157,8 +157,8 @@ test("Go may not download another version, and the user learns which one the lab
   const { root, folder } = await labWith(t, endings);
   // Go 1.21 and later answer like this.
   const old = join(root, "old-go");
-  const answer = "go: go.work requires go >= 1.99 (running go 1.21.0; GOTOOLCHAIN=$GOTOOLCHAIN)";
-  await writeFile(old, `#!/bin/sh\necho "${answer}"\nexit 1\n`);
+  const goOutput = "go: go.work requires go >= 1.99 (running go 1.21.0; GOTOOLCHAIN=$GOTOOLCHAIN)";
+  await writeFile(old, `#!/bin/sh\necho "${goOutput}"\nexit 1\n`);
   await chmod(old, 0o755);
   const environment = { GOTOOLCHAIN: "auto" };
   const { output, missing } = await run({ folder, run: "TestPrints", go: old, environment });

@@ -5,7 +5,7 @@ import { cp, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { runCommandLine } from "../../src/hosts/cli/command-line.ts";
-import { labAnswerOf, type LabAnswer } from "../../src/rules/lab-check/index.ts";
+import { labResultOf, type LabCheckResult } from "../../src/rules/lab-check/index.ts";
 import {
   checkLab,
   digestOfLab,
@@ -37,9 +37,9 @@ async function plant(...rules: readonly string[]): Promise<void> {
 }
 
 async function checkUntil(
-  isEnough: (answer: LabAnswer) => boolean,
+  isEnough: (result: LabCheckResult) => boolean,
   more: Partial<CheckTask> = {},
-): Promise<LabAnswer> {
+): Promise<LabCheckResult> {
   const stopping = new AbortController();
   const only = ["TestBasicAgree2B", "TestRejoin2B"];
   const end = await checkLab(
@@ -47,12 +47,12 @@ async function checkUntil(
     {
       signal: stopping.signal,
       send(message) {
-        if (message.kind === "checking" && isEnough(labAnswerOf(message.check))) stopping.abort();
+        if (message.kind === "checking" && isEnough(labResultOf(message.check))) stopping.abort();
       },
     },
   );
   assert(end.kind === "checked", JSON.stringify(end));
-  return labAnswerOf(end.check);
+  return labResultOf(end.check);
 }
 
 async function command(path: string, ...flags: readonly string[]) {
@@ -63,7 +63,7 @@ async function command(path: string, ...flags: readonly string[]) {
   return { code, out };
 }
 
-function bugsOf({ bugs }: LabAnswer): readonly string[] {
+function bugsOf({ bugs }: LabCheckResult): readonly string[] {
   return bugs.map(({ reach, cause, isNew }) => `${reach} ${cause?.check} ${isNew}`);
 }
 
@@ -76,7 +76,7 @@ test("a check goes on after a hidden bug, finds the one that fails a test, and f
   assert.deepEqual(first.bugs[0].tests, ["TestRejoin2B"]);
   assert(bugsOf(first).includes("hidden entries-are-saved null"), bugsOf(first).join());
   assert.deepEqual(
-    labAnswerOf((await keptCheck(lab)) ?? assert.fail("not kept")).parts,
+    labResultOf((await keptCheck(lab)) ?? assert.fail("not kept")).parts,
     first.parts,
   );
 
@@ -115,7 +115,7 @@ test("a check names the rules that cannot read a vote, and ends as old when a fi
   assert.match(gap?.advice ?? JSON.stringify(end.check.unjudged), /raft-conventions\.jsonc/);
 });
 
-test("an answer is old after a change of the conventions, because the rules then read other values", async () => {
+test("a result is old after a change of the conventions, because the rules then read other values", async () => {
   const found = (await findLab(lab)) ?? assert.fail("no lab");
   const file = join(lab, "raft-conventions.jsonc");
   const digests = new Set([await digestOfLab(found)]);
@@ -127,7 +127,7 @@ test("an answer is old after a change of the conventions, because the rules then
   assert.equal(digests.size, 3);
 });
 
-test("code that Go cannot build gets the compiler's errors, and the last answer stays", async () => {
+test("code that Go cannot build gets the compiler's errors, and the last result stays", async () => {
   const kept = await keptCheck(lab);
   await writeFile(join(lab, "raft.go"), `${right}\nfunc unfinished() { nowhere() }\n`);
   const { code, out } = await command(lab);

@@ -4,10 +4,10 @@ import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import {
-  labAnswerOf,
+  labResultOf,
   shortTest,
-  type LabAnswer,
   type LabCheck,
+  type LabCheckResult,
 } from "../../src/rules/lab-check/index.ts";
 import {
   changeKeptCheck,
@@ -34,7 +34,7 @@ async function studentLab(context: TestContext, stored?: LabCheck) {
   /** Checks the right code with these edits, until the result is enough. */
   return async (
     edits: readonly Edit[],
-    isEnough: (result: LabAnswer) => boolean,
+    isEnough: (result: LabCheckResult) => boolean,
     more: Partial<CheckTask> = { only: [shortTest] },
   ) => {
     for (const [piece] of edits) assert(right.includes(piece), piece);
@@ -48,18 +48,18 @@ async function studentLab(context: TestContext, stored?: LabCheck) {
       {
         signal: stop.signal,
         send(message) {
-          if (message.kind === "checking" && isEnough(labAnswerOf(message.check))) stop.abort();
+          if (message.kind === "checking" && isEnough(labResultOf(message.check))) stop.abort();
         },
       },
     );
     assert(end.kind === "checked", JSON.stringify(end));
-    return labAnswerOf(end.check);
+    return labResultOf(end.check);
   };
 }
 
 const unsavedVote: Edit = ['broken == "vote-is-saved"', "true"];
 
-function violationsOf({ bugs }: LabAnswer): readonly string[] {
+function violationsOf({ bugs }: LabCheckResult): readonly string[] {
   return bugs.flatMap(({ failure }) => failure.diagnosis.harm?.kind ?? []).toSorted();
 }
 

@@ -6,7 +6,7 @@ import { parsedFiles } from "../support/parsed-go.ts";
 import { causeIn, failing, passing } from "../unit/rules/lab-check/checks.ts";
 import { lineMistakesIn } from "./planted/line-mistakes.ts";
 import type { PlantedResult } from "./planted/plant.ts";
-import { answersTable, placesTable } from "./planted/tally.ts";
+import { placesTable, resultsTable } from "./planted/tally.ts";
 
 test("mistakes are planted in Raft's statements, but not in comments, prints or the tester", () => {
   const source = `package raft
@@ -65,7 +65,7 @@ test("a guessed function is counted apart from one that was seen to answer", () 
 
 test("a mistake is named if one of its places is in the function, and has misled if none is", () => {
   const [own, other] = [failureAt("vote", 10), failureAt("tick", 90)];
-  const table = answersTable([
+  const table = resultsTable([
     resultOf(other, own),
     resultOf(other),
     resultOf(failing("TestA3A", null)),
@@ -78,6 +78,6 @@ test("a mistake is named if one of its places is in the function, and has misled
 
 test("a part that holds against the tester is false", () => {
   const own = failureAt("vote", 10);
-  const table = answersTable([resultOf(own), resultOf(own, ...passing("TestB3B", 1))]);
+  const table = resultsTable([resultOf(own), resultOf(own, ...passing("TestB3B", 1))]);
   assert.equal(table["the table of parts is false"], 1);
 });

@@ -15,7 +15,7 @@ import { grouped } from "../../src/platform/index.ts";
 import {
   emptyCheck,
   isViolation,
-  labAnswerOf,
+  labResultOf,
   shortTest,
   type LabCheck,
 } from "../../src/rules/lab-check/index.ts";
@@ -145,13 +145,13 @@ async function replay(lab: GoLab, before: LabCheck) {
   let decided: number | undefined;
   const task = { folder: lab.folder, go, way: "own", millis: 20_000, isReplayOnly: true } as const;
   const end = await worker.check(task, stop.signal, (message) => {
-    if (message.kind !== "checking" || labAnswerOf(message.check).verdicts[0]?.kind === "unsure")
+    if (message.kind !== "checking" || labResultOf(message.check).verdicts[0]?.kind === "unsure")
       return;
     decided ??= performance.now();
     stop.abort();
   });
   const seconds = ((decided ?? performance.now()) - begin) / 1000;
-  const [verdict] = end.kind === "checked" ? labAnswerOf(end.check).verdicts : [];
+  const [verdict] = end.kind === "checked" ? labResultOf(end.check).verdicts : [];
   return {
     verdict: verdict?.kind ?? end.kind,
     seconds,

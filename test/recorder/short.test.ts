@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { runCommandLine } from "../../src/hosts/cli/command-line.ts";
-import { labAnswerOf, shortTest, type LabAnswer } from "../../src/rules/lab-check/index.ts";
+import { labResultOf, shortTest, type LabCheckResult } from "../../src/rules/lab-check/index.ts";
 import { Builds, checkLab, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
 import { labIn } from "../../src/sources/go-tests/lab/lab.ts";
 import { scriptIn, scriptText } from "../../src/sources/go-tests/request/script.ts";
@@ -248,7 +248,10 @@ test("faults that are aimed at a broken rule leave the run as it is until then, 
   assert.equal(aimed.at(-1)?.violation, "twoCommands");
 });
 
-async function checked(bug: string, isEnough: (answer: LabAnswer) => boolean): Promise<LabAnswer> {
+async function checked(
+  bug: string,
+  isEnough: (result: LabCheckResult) => boolean,
+): Promise<LabCheckResult> {
   const { folder } = bench.lab;
   const code = await readFile(join(folder, "raft.go"), "utf8");
   await writeFile(
@@ -261,12 +264,12 @@ async function checked(bug: string, isEnough: (answer: LabAnswer) => boolean): P
     {
       signal: stopping.signal,
       send(message) {
-        if (message.kind === "checking" && isEnough(labAnswerOf(message.check))) stopping.abort();
+        if (message.kind === "checking" && isEnough(labResultOf(message.check))) stopping.abort();
       },
     },
   );
   assert(end.kind === "checked");
-  return labAnswerOf(end.check);
+  return labResultOf(end.check);
 }
 
 test("a check proves a bug that the course's test passes, its seed runs again, and after the fix it is gone", async () => {
@@ -300,7 +303,7 @@ test("a lab with which the short test cannot be built keeps its other tests", as
   await writeFile(join(root, "labrpc", "own.go"), "package labrpc\n\nvar raftlabPlaying int\n");
   const { short, parts, bugs } = await checked(
     "",
-    (answer) => answer.parts[1]?.tests[0]?.state === "passed",
+    (result) => result.parts[1]?.tests[0]?.state === "passed",
   );
   assert.match(short?.misfit ?? "", /^it cannot be built \(.*raftlabPlaying/);
   assert.deepEqual([parts[1]?.tests[0]?.state, bugs], ["passed", []]);

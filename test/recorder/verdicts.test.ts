@@ -9,7 +9,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, test } from "node:test";
 import { promisify } from "node:util";
-import { labAnswerOf, type EndedRun } from "../../src/rules/lab-check/index.ts";
+import { labResultOf, type EndedRun } from "../../src/rules/lab-check/index.ts";
 import { Run } from "../../src/run/index.ts";
 import {
   Builds,
@@ -198,7 +198,7 @@ function bugsOf(
     } finally {
       await builds.close();
     }
-    const { bugs } = labAnswerOf(checkOf(tests, runs));
+    const { bugs } = labResultOf(checkOf(tests, runs));
     return bugs.map(
       ({ reach, cause }) => `${reach} ${cause?.check} in ${cause?.places[0]?.function}`,
     );

@@ -54,11 +54,11 @@ async function pretendedGo({
 
 async function whyNot(how: Parameters<typeof pretendedGo>[0]): Promise<string> {
   const { ask } = await pretendedGo(how);
-  const answer = await ask();
-  assert.deepEqual(await ask(), answer, "a failed proof must not count as done");
-  if (answer.kind === "ready") assert.fail("it is ready");
-  assert.equal(answer.needsOtherGo === true, answer.why.includes(newest));
-  return answer.why;
+  const result = await ask();
+  assert.deepEqual(await ask(), result, "a failed proof must not count as done");
+  if (result.kind === "ready") assert.fail("it is ready");
+  assert.equal(result.needsOtherGo === true, result.why.includes(newest));
+  return result.why;
 }
 
 const unavailable = "Virtual time is not available with Go 1.22.4";
@@ -148,9 +148,9 @@ test("a kept file that was damaged is written again", async () => {
 
 test("a Go among the downloaded modules gets a second path, because Go replaces no file there", async () => {
   const { ask, home } = await pretendedGo({ modules: dirname(realRoot) });
-  for (const answer of [await ask(), await ask()]) {
-    if (answer.kind !== "ready") assert.fail(answer.why);
-    assert.equal(await realpath(answer.environment["GOROOT"] ?? ""), await realpath(realRoot));
-    assert(Object.keys(answer.replaced).every((path) => path.startsWith(home)));
+  for (const result of [await ask(), await ask()]) {
+    if (result.kind !== "ready") assert.fail(result.why);
+    assert.equal(await realpath(result.environment["GOROOT"] ?? ""), await realpath(realRoot));
+    assert(Object.keys(result.replaced).every((path) => path.startsWith(home)));
   }
 });

@@ -30,7 +30,7 @@ const withDelve = [
   "test/recorder/server-labs.test.ts",
 ];
 const goJourneys = [
-  "test/window/answer.test.ts",
+  "test/window/lab-result.test.ts",
   "test/window/go-folder.test.ts",
   "test/window/seed.test.ts",
 ];

@@ -92,7 +92,7 @@ export class Copy {
     return this.runTest(scenarioTests, `the scenario ${name}.raft passes`);
   }
 
-  /** Runs a program of the copy, and answers what it prints. Throws if the exit code is not 0. */
+  /** Runs a program of the copy, and returns what it prints. Throws if the exit code is not 0. */
   async run(...parameters: readonly string[]): Promise<string> {
     const { code, printed } = await this.#node(parameters);
     if (code !== 0) throw new Error(`the program ended with ${code}: ${printed.slice(-300)}`);

@@ -1,6 +1,6 @@
 import { sentence, type Bug } from "./bug.ts";
 
-// How much a leader may send before it has an answer (dissertation §10.2.1).
+// How much a leader may send before it has a reply (dissertation §10.2.1).
 
 const flow = (name: string) => sentence("raft/flow.test.ts", name);
 

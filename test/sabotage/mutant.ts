@@ -29,7 +29,7 @@ const mistakes: readonly (readonly [RegExp, string])[] = [
   [/(?<=^ +)[\w.#]+(?:\(.*\)| \+?= .*);$/g, ";"],
 ];
 
-/** Answers every possible mutant of a text: each has one mistake in one line. */
+/** Returns every possible mutant of a text: each has one mistake in one line. */
 export function mutantsIn(text: string): readonly Mutant[] {
   return text.split("\n").flatMap((before, i) => {
     if (/^\s*(?:\/?\*|\/\/)/.test(before)) return [];

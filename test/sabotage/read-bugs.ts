@@ -12,8 +12,8 @@ export const readBugs: readonly Bug[] = [
     name: "a leader answers reads without asking anybody whether it still leads",
     id: "M70",
     file: "raft/read.ts",
-    find: "if (isSure) return answer",
-    replace: "if (isSure || !isSure) return answer",
+    find: "if (isSure) return respond",
+    replace: "if (isSure || !isSure) return respond",
     caughtBy: [
       acknowledged,
       seeds("linearizability"),
@@ -62,7 +62,7 @@ export const readBugs: readonly Bug[] = [
     file: "raft/rounds.ts",
     find: "node === id ? round : (acknowledged.get(node) ?? 0)",
     replace: "node === id ? round : (acknowledged.get(node) ?? round)",
-    caughtBy: [acknowledged, read("of five nodes one answer is no quorum")],
+    caughtBy: [acknowledged, read("of five nodes one reply is no quorum")],
   },
   {
     name: "a new leader answers reads before an entry of its term is committed",
@@ -84,9 +84,9 @@ export const readBugs: readonly Bug[] = [
     name: "a reply of another term confirms a round",
     id: "",
     file: "raft/replication.ts",
-    find: '  if (role.kind !== "leader" || answer.term !== currentTerm) return;\n  if (answer.round !== undefined) noteRound(step, answer.from, answer.round);\n',
+    find: '  if (role.kind !== "leader" || response.term !== currentTerm) return;\n  if (response.round !== undefined) noteRound(step, response.from, response.round);\n',
     replace:
-      '  if (answer.round !== undefined) noteRound(step, answer.from, answer.round);\n  if (role.kind !== "leader" || answer.term !== currentTerm) return;\n',
+      '  if (response.round !== undefined) noteRound(step, response.from, response.round);\n  if (role.kind !== "leader" || response.term !== currentTerm) return;\n',
     caughtBy: [read("a reply of another term confirms nothing")],
   },
   {

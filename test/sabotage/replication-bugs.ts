@@ -1,7 +1,7 @@
 import { scenarioFile, seeds, sentence, type Bug } from "./bug.ts";
 
 /**
- * Bugs in the content of logs, the counting of copies, the commit index and the answers to clients (§5.3,
+ * Bugs in the content of logs, the counting of copies, the commit index and the responses to clients (§5.3,
  * §5.4.2, §8).
  */
 export const replicationBugs: readonly Bug[] = [
@@ -118,9 +118,9 @@ export const replicationBugs: readonly Bug[] = [
     name: "a leader takes any acknowledgement for one of all it has sent",
     id: "M30",
     file: "raft/replication.ts",
-    find: "acknowledged(step, answer.from, answer.outcome.matchIndex);",
+    find: "acknowledged(step, response.from, response.outcome.matchIndex);",
     replace:
-      "acknowledged(step, answer.from, (progressOf(role, answer.from)?.nextIndex ?? 1) - 1);",
+      "acknowledged(step, response.from, (progressOf(role, response.from)?.nextIndex ?? 1) - 1);",
     caughtBy: [seeds("quorum-holds-committed")],
   },
   {
@@ -141,8 +141,8 @@ export const replicationBugs: readonly Bug[] = [
     name: "a refusal is taken for an acknowledgement",
     id: "M32",
     file: "raft/replication.ts",
-    find: "else backtrack(step, answer.from, answer.outcome);",
-    replace: "else acknowledged(step, answer.from, answer.outcome.prevLogIndex);",
+    find: "else backtrack(step, response.from, response.outcome);",
+    replace: "else acknowledged(step, response.from, response.outcome.prevLogIndex);",
     caughtBy: [seeds("quorum-holds-committed")],
   },
   {
@@ -163,7 +163,7 @@ export const replicationBugs: readonly Bug[] = [
     name: "acknowledgements of an earlier leadership are counted",
     id: "M34",
     file: "raft/replication.ts",
-    find: " || answer.term !== currentTerm",
+    find: " || response.term !== currentTerm",
     replace: "",
     caughtBy: [
       scenarioFile("acknowledgement-of-an-earlier-leadership"),

@@ -61,7 +61,7 @@ function withoutBug({ by, caught, note, seconds }: Outcome): Omit<Outcome, "bug"
   return { by, caught, note, seconds };
 }
 
-/** Runs the same tests on the source without a bug. Answers what they find, which must be nothing. */
+/** Runs the same tests on the source without a bug. Returns what they find, which must be nothing. */
 async function runControl(): Promise<readonly string[]> {
   const copy = await Copy.make();
   const seeds = async (): Promise<readonly string[]> => {
@@ -69,12 +69,12 @@ async function runControl(): Promise<readonly string[]> {
     return Object.entries(first).map(([check, seed]) => `seed ${seed}: ${check}`);
   };
   const sentence = async (file: string, name: string): Promise<readonly string[]> => {
-    const answer = await copy.runTest(file, name);
-    return answer === "true" ? [] : [`"${name}" is ${answer}`];
+    const result = await copy.runTest(file, name);
+    return result === "true" ? [] : [`"${name}" is ${result}`];
   };
   const file = async (name: string): Promise<readonly string[]> => {
-    const answer = await copy.runScenarioFile(name);
-    return answer === "true" ? [] : [`that ${name}.raft passes is ${answer}`];
+    const result = await copy.runScenarioFile(name);
+    return result === "true" ? [] : [`that ${name}.raft passes is ${result}`];
   };
   const tasks = [
     seeds,
@@ -131,12 +131,12 @@ async function lookFor(copy: Copy, catcher: Catcher): Promise<Result> {
       return resultOf(watched, catcher.check, `by seed ${watched.seeds}`);
     }
     case "file": {
-      const answer = await copy.runScenarioFile(catcher.name);
-      return { caught: answer === "false", note: `that it passes is ${answer}` };
+      const result = await copy.runScenarioFile(catcher.name);
+      return { caught: result === "false", note: `that it passes is ${result}` };
     }
     case "sentence": {
-      const answer = await copy.runTest(catcher.file, catcher.name);
-      return { caught: answer === "false", note: `the sentence is ${answer}` };
+      const result = await copy.runTest(catcher.file, catcher.name);
+      return { caught: result === "false", note: `the sentence is ${result}` };
     }
     default:
       return unreachable(catcher);

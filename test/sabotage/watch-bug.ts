@@ -26,7 +26,7 @@ function runSeeds(check: string, maxSeeds: number): object {
   return { first, seeds: seed, events };
 }
 
-/** Answers null if the run had no end. */
+/** Returns null if the run had no end. */
 function runToItsEnd(seed: number): SeedReport | null {
   let isEndless = false;
   try {

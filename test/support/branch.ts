@@ -93,7 +93,7 @@ class Branch {
     return this.#next - this.#at;
   }
 
-  /** Runs the branch. Answers what went wrong; undefined if nothing did. */
+  /** Runs the branch. Returns what went wrong; undefined if nothing did. */
   run(): string | undefined {
     const simulator = this.#simulator;
     // The run may have been paused at this moment.

@@ -19,7 +19,7 @@ const timeoutMillis = 2000;
 
 /**
  * A client of a whole cluster. It may run in another process than the nodes. It finds the leader, and asks
- * again if it gets no answer. The cluster still stores each command only once (§8, dissertation §6.3).
+ * again if it gets no response. The cluster still stores each command only once (§8, dissertation §6.3).
  */
 export class ClusterClient {
   readonly #options: ClusterClientOptions;
@@ -58,7 +58,7 @@ export class ClusterClient {
     for (const connection of this.#connections.values()) end(connection);
   }
 
-  /** Asks one node. If the node cannot be reached or goes away, the answer is `unanswered`. */
+  /** Asks one node. If the node cannot be reached or goes away, the response is `unanswered`. */
   async #ask(question: (client: Client, id: string) => Promise<Told>): Promise<Told> {
     const port = this.#port ?? this.#nextPort();
     const connection = this.#connect(port);

@@ -5,8 +5,8 @@ import type { ActionId } from "../../src/trace/index.ts";
 import {
   decodeFrame,
   encodeFrame,
-  type AnswerFrame,
   type ClientFrame,
+  type ResponseFrame,
 } from "../../src/sources/live/sockets/frames.ts";
 import { dial, sendText } from "../../src/sources/live/sockets/sockets.ts";
 
@@ -18,7 +18,7 @@ export interface ClientOptions {
 /** A client of one node. It may run in another process than the node. */
 export interface Client {
   /**
-   * Asks the node to store a command, and resolves with its answer. Rejects if the connection breaks first.
+   * Asks the node to store a command, and resolves with its response. Rejects if the connection breaks first.
    * Then we do not know whether the command was or will be committed.
    */
   request(id: ActionId, command: string, session?: ClientSession): Promise<Told>;
@@ -27,8 +27,8 @@ export interface Client {
   close(): void;
 }
 
-/** The answer to a client, with the leader's port if the node knows it. */
-export type Told = Pick<AnswerFrame, "answer" | "leaderPort">;
+/** The response to a client, with the leader's port if the node knows it. */
+export type Told = Pick<ResponseFrame, "answer" | "leaderPort">;
 
 /** Connects to a node. Rejects if no node listens on the port, or if the node does not accept our token. */
 export async function connectClient(options: ClientOptions): Promise<Client> {

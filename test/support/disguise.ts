@@ -200,7 +200,7 @@ export class Disguise {
     };
     const flagged = (Trial: boolean) => (trial === "flag" ? { ...own, Trial } : own);
     const real = this.#call("RequestVote", flagged(false), (reply) => {
-      return this.#answer("VoteGranted", reply, term);
+      return this.#reply("VoteGranted", reply, term);
     });
     if (trial === "none") return [real];
     // A trial binds nobody, so a node may say yes to several candidates.
@@ -208,7 +208,7 @@ export class Disguise {
     const tried = this.#call(name, flagged(true), (reply) => {
       const isLate = Number(reply["Term"]) > term;
       const Term = isLate ? Number(reply["Term"]) : term - Math.round(this.chance("trial term"));
-      return this.#answer("VoteGranted", { Term, VoteGranted: !isLate }, term);
+      return this.#reply("VoteGranted", { Term, VoteGranted: !isLate }, term);
     });
     return [{ ...tried, isTrial: true }, real];
   }
@@ -227,8 +227,8 @@ export class Disguise {
       LeaderCommit: Number(args["LeaderCommit"]) + (count === "from0" ? -1 : 0),
     };
     const Entries = [...first, ...sent.map((entry, at) => this.#entry(entry, prev + 1 + at))];
-    const answer = (reply: Body) => this.#answer("Success", reply, Term);
-    const beatAnswer = (reply: Body) => {
+    const answer = (reply: Body) => this.#reply("Success", reply, Term);
+    const heartbeatReply = (reply: Body) => {
       return answer({ Term: Number(reply["Term"]), Success: Number(reply["Term"]) <= Term });
     };
     const forth = [
@@ -236,10 +236,10 @@ export class Disguise {
         ? this.#call("Heartbeat", place, answer)
         : this.#call("AppendEntries", { ...place, Entries }, answer),
     ];
-    if (heartbeat === "bare") forth.push(this.#call("Heartbeat", head, beatAnswer));
+    if (heartbeat === "bare") forth.push(this.#call("Heartbeat", head, heartbeatReply));
     if (heartbeat === "minus1" && this.#shift === 0) {
       const unset = { ...head, PrevLogIndex: -1, PrevLogTerm: -1, LeaderCommit: 0, Entries: [] };
-      forth.push(this.#call("AppendEntries", unset, beatAnswer));
+      forth.push(this.#call("AppendEntries", unset, heartbeatReply));
     }
     const isRare = sent.length > 0 && prev % 3 === 0;
     if (extra === "notice" && isRare) forth.push(extraCall("AnnounceVote", args, { For: 1 }));
@@ -260,7 +260,7 @@ export class Disguise {
     return this.#renamed("entry", entry);
   }
 
-  #answer(name: "Success" | "VoteGranted", reply: Body, term: number): Body {
+  #reply(name: "Success" | "VoteGranted", reply: Body, term: number): Body {
     const { [name]: said, ...rest } = reply;
     const [isYes, isLate] = [said === true, Number(reply["Term"]) > term];
     const flags = {

@@ -26,7 +26,7 @@ export async function show(path: string): Promise<vscode.TextEditor> {
   return vscode.window.showTextDocument(await vscode.workspace.openTextDocument(path));
 }
 
-/** Waits until VS Code shows `count` findings of Raft Lab in a file, and answers them. */
+/** Waits until VS Code shows `count` findings of Raft Lab in a file, and returns them. */
 export function findings(path: string, count: number): Promise<readonly vscode.Diagnostic[]> {
   return until(`${count} findings in ${basename(path)}`, () => {
     const all = vscode.languages.getDiagnostics(vscode.Uri.file(path));
@@ -35,13 +35,13 @@ export function findings(path: string, count: number): Promise<readonly vscode.D
   });
 }
 
-/** Asks again until there is an answer: the language server starts only with the first log. */
-export async function answered<T>(
+/** Asks again until there is a result: the language server starts only with the first log. */
+export async function retryUntilResult<T>(
   ask: () => Thenable<readonly T[] | undefined>,
 ): Promise<readonly T[]> {
   for (let turn = 0; turn < 100; turn++) {
-    const answer = await ask();
-    if (answer !== undefined && answer.length > 0) return answer;
+    const result = await ask();
+    if (result !== undefined && result.length > 0) return result;
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
   throw new Error("nothing was answered");

@@ -3,7 +3,7 @@ import { syncBuiltinESMExports } from "node:module";
 import type { TestContext } from "node:test";
 
 /**
- * Until the test ends, Node stands in for each program for which `wordsOfNode` answers Node's arguments. A
+ * Until the test ends, Node stands in for each program for which `nodeArgsFor` returns Node's arguments. A
  * script cannot stand in by itself, because Windows starts none without a shell.
  */
 export function replaceSpawn(

@@ -79,7 +79,7 @@ export async function hover(selector: string): Promise<void> {
   await ask({ kind: "hover", selector });
 }
 
-/** Waits until an element matches, and answers the texts of all matching elements. */
+/** Waits until an element matches, and returns the texts of all matching elements. */
 export function texts(selector: string): Promise<readonly string[]> {
   return ask({ kind: "texts", selector });
 }
@@ -89,19 +89,19 @@ async function ask(request: WindowRequest): Promise<readonly string[]> {
   if (folder === undefined) throw new Error("there is no window to ask");
   requests += 1;
   const question = join(folder, `${requests}.request`);
-  const answer = join(folder, `${requests}.answer`);
+  const response = join(folder, `${requests}.answer`);
   // The file gets its real name when it is complete, so that the launcher never reads half a request.
   await writeFile(`${question}.partial`, JSON.stringify(request));
   await rename(`${question}.partial`, question);
-  while (!(await exists(answer))) await new Promise((wake) => setTimeout(wake, 25));
-  const read = decodeAnswer(JSON.parse(await readFile(answer, "utf8")));
-  await rm(answer);
+  while (!(await exists(response))) await new Promise((wake) => setTimeout(wake, 25));
+  const read = decodeResponse(JSON.parse(await readFile(response, "utf8")));
+  await rm(response);
   if (typeof read === "string") throw new Error(`the window, asked for ${request.kind}: ${read}`);
   return read;
 }
 
 /** The texts that were asked for, or why the request failed. */
-function decodeAnswer(raw: unknown): readonly string[] | string {
+function decodeResponse(raw: unknown): readonly string[] | string {
   if (Array.isArray(raw)) return raw.map(String);
   return String(raw);
 }

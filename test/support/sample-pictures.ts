@@ -382,7 +382,7 @@ function played(): SampleRun {
     "000306 LEAD S1 has a majority for T1, becomes leader",
     "000900 LEAD S0 has a majority for T7, becomes leader",
   ];
-  // Only a described format gets the full answer, with its gap.
+  // Only a described format gets the full result, with its gap.
   const win = { line: "has a majority for T{term}, becomes leader", says: "leads" };
   folder.forms = readLineForms(JSON.stringify({ lines: [win] })).forms;
   folder.set("output.log", lines.join("\n"), "labLog");
@@ -429,8 +429,8 @@ export const samples: Readonly<Record<string, () => SampleRun>> = {
 export interface Sample {
   /** The first update that the page receives. */
   readonly opened: PanelUpdate;
-  /** The host's answer to all these requests; undefined if nothing has changed. */
-  answer(requests: readonly unknown[]): PanelUpdate | undefined;
+  /** The host's response to all these requests; undefined if nothing has changed. */
+  respond(requests: readonly unknown[]): PanelUpdate | undefined;
 }
 
 /** The state that the page saved when it last showed this sample with this selection. */
@@ -449,7 +449,7 @@ export function openSample(name: string, selection: unknown): Sample {
       hasLastRun: true,
       strings: {},
     };
-    return { opened, answer: () => undefined };
+    return { opened, respond: () => undefined };
   }
   const [base = "", look] = name.split("-");
   const make = samples[base];
@@ -458,7 +458,7 @@ export function openSample(name: string, selection: unknown): Sample {
   if (look !== "live" && isLive(cluster.source)) cluster.pause();
   if (look === "past") cluster.session.seek(Math.round(cluster.history.count * 0.7));
   if (selection !== null) cluster.session.request({ kind: "select", selection });
-  return { opened: cluster.update(), answer: answersOf(cluster.session) };
+  return { opened: cluster.update(), respond: answersOf(cluster.session) };
 }
 
 /** Each sample of the tour, or of the lesson in the paper's words, is the last beat that passes its test. */
@@ -478,10 +478,10 @@ export async function loadSample(name: string, selection: unknown): Promise<Samp
   const beats = await sampleTour(name.startsWith("tour") ? "tour" : "paper");
   const { opened, visit } =
     beats.findLast(({ beat }) => isWanted(beat)) ?? assert.fail(`no beat is like ${name}`);
-  return { opened, answer: answersOf(visit()) };
+  return { opened, respond: answersOf(visit()) };
 }
 
-function answersOf(session: PanelSession): Sample["answer"] {
+function answersOf(session: PanelSession): Sample["respond"] {
   return (requests) => {
     for (const request of requests) session.request(request);
     return session.nextUpdate();

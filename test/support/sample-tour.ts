@@ -11,7 +11,7 @@ export interface SampleBeat {
   readonly beat: BeatPicture;
   /** The whole panel at this beat. */
   readonly opened: PanelUpdate;
-  /** Goes to this beat, and answers the session that shows it. */
+  /** Goes to this beat, and returns the session that shows it. */
   readonly visit: () => PanelSession;
 }
 

@@ -2,7 +2,7 @@ import type { Operation } from "../../src/rules/linearizability/index.ts";
 import { unreachable } from "../../src/raft/index.ts";
 import { Chance } from "../../src/sources/simulator/index.ts";
 
-/** Applies an operation to a value. Answers the operation with its result, and the new value. */
+/** Applies an operation to a value. Returns the operation with its result, and the new value. */
 export function effectOf(
   operation: Operation,
   value: string | null,
@@ -48,7 +48,7 @@ class SingleCopy {
     return this.#values.get(key) ?? null;
   }
 
-  /** Does the operation, and answers it with its result. */
+  /** Does the operation, and returns it with its result. */
   do(operation: Operation): Operation {
     const { key, op } = operation;
     const fault = this.#fault !== undefined && this.#chance.happens(faultRate) ? this.#fault : null;
@@ -83,7 +83,7 @@ export interface Load {
 
 /**
  * Makes the history of clients that use a single copy at the same time. Without a fault the history is
- * always linearizable, because each operation takes effect at one moment between its call and its answer.
+ * always linearizable, because each operation takes effect at one moment between its call and its response.
  */
 export function useSingleCopy(load: Load): readonly Operation[] {
   const chance = new Chance(load.seed);

@@ -1,4 +1,4 @@
-/** Asks again and again until there is an answer. Fails after `seconds`. */
+/** Asks again and again until there is a result. Fails after `seconds`. */
 export async function until<T>(
   what: string,
   ask: () => Promise<T | undefined> | T | undefined,
@@ -6,8 +6,8 @@ export async function until<T>(
 ): Promise<T> {
   const end = performance.now() + seconds * 1000;
   for (;;) {
-    const answer = await ask();
-    if (answer !== undefined) return answer;
+    const result = await ask();
+    if (result !== undefined) return result;
     if (performance.now() > end) throw new Error(`waited in vain for ${what}`);
     await new Promise((wake) => setTimeout(wake, 50));
   }

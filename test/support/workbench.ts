@@ -347,8 +347,8 @@ export class Workbench {
     return await this.#frameWith("main .place", "practice");
   }
 
-  /** Waits for the page with the answer of Check My Lab. */
-  async labAnswer(): Promise<Frame> {
+  /** Waits for the page with the result of Check My Lab. */
+  async labResult(): Promise<Frame> {
     return await this.#frameWith("main header .lab", "answer");
   }
 
@@ -398,7 +398,7 @@ export class Workbench {
   }
 }
 
-/** Clicks a row of a list. Answers undefined if the row did not appear in time. */
+/** Clicks a row of a list. Returns undefined if the row did not appear in time. */
 function clicked(row: Locator): Promise<true | undefined> {
   // If the click waited for a reload that it has caused, it could seem to fail, and would be repeated.
   return row.click({ timeout: listMillis, noWaitAfter: true }).then(

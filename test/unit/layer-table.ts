@@ -180,7 +180,7 @@ export const layerTable: readonly Layer[] = [
     packages: ["lit", "valibot"],
   },
   {
-    folder: "views/lab-answer",
+    folder: "views/lab-result",
     job: "the page with the answer of Check My Lab",
     imports: ["views/wording", "views/frame", "views/counterexample"],
     packages: ["lit", "valibot"],

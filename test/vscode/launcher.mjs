@@ -15,7 +15,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { launchChromium } from "../../tools/chromium.mjs";
 import { installExtension, startServer, versionNamed } from "../../tools/vscode-server.mjs";
-import { answerRequests } from "./window.mjs";
+import { serveWindowRequests } from "./window.mjs";
 
 const environment = process.env;
 const version = versionNamed(environment["RAFT_LAB_VSCODE_VERSION"] ?? "newest");
@@ -112,7 +112,7 @@ async function launch() {
     page.exposeFunction("codeAutomationLog", onMessage).catch(fail);
     page.exposeFunction("codeAutomationExit", exit).catch(fail);
   });
-  endings.unshift(answerRequests({ page, rig, pictures }));
+  endings.unshift(serveWindowRequests({ page, rig, pictures }));
 
   const remote = (/** @type {string} */ path) =>
     `vscode-remote://127.0.0.1:${server.port}${resolve(path)}`;

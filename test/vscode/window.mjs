@@ -10,11 +10,11 @@ const timeoutMillis = 10_000;
 /**
  * @param {object} options
  * @param {Page} options.page
- * @param {string} options.rig the folder of requests and answers
+ * @param {string} options.rig the folder of requests and responses
  * @param {string} options.pictures where pictures go
  * @returns {() => Promise<void>} ends it
  */
-export function answerRequests({ page, rig, pictures }) {
+export function serveWindowRequests({ page, rig, pictures }) {
   const closing = new AbortController();
   const done = (async () => {
     while (!closing.signal.aborted) {

@@ -22,7 +22,7 @@ async function sentence(panel: Frame): Promise<string> {
 }
 
 /**
- * Waits until the sentence of status matches `wanted`. Answers its first group, or else the whole match.
+ * Waits until the sentence of status matches `wanted`. Returns its first group, or else the whole match.
  */
 function told(panel: Frame, wanted: RegExp): Promise<string> {
   return until(

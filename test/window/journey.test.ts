@@ -63,7 +63,7 @@ async function backBeforeCrash(panel: Frame, goBack: () => Promise<void>): Promi
   }
 }
 
-/** Answers undefined if the element does not appear within two seconds. */
+/** Returns undefined if the element does not appear within two seconds. */
 function isShownSoon(element: Locator): Promise<true | undefined> {
   return element.waitFor({ timeout: 2000 }).then(
     () => true,

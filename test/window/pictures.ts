@@ -467,7 +467,7 @@ async function submit(panel: Frame, text: string): Promise<void> {
   await workbench.page.waitForTimeout(1200);
 }
 
-/** Goes back from event to event until `isSo` answers true. */
+/** Goes back from event to event until `isSo` returns true. */
 async function jumpTo(panel: Frame, isSo: () => Promise<boolean>): Promise<void> {
   await until("that moment", async () => {
     await pressTool(panel, "previousEvent");

@@ -15,7 +15,7 @@ import { Workbench } from "../support/workbench.ts";
 const version = versionNamed(process.env["RAFT_LAB_VSCODE_VERSION"] ?? "newest");
 const file = "lesson.rafttrace";
 
-/** Waits until the sentence of status matches, and answers it. */
+/** Waits until the sentence of status matches, and returns it. */
 function said(panel: Frame, wanted: RegExp): Promise<string> {
   return until(`the panel to say ${wanted}`, async () => {
     const text = await panel

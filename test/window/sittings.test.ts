@@ -18,7 +18,7 @@ const root = join(import.meta.dirname, "..", "..");
 
 type Step = "leader" | "crash" | "submit" | "restart";
 
-/** Does the lab with an accident after each of these steps, and answers the text of the report. */
+/** Does the lab with an accident after each of these steps, and returns the text of the report. */
 async function labWith(
   workbench: Workbench,
   accident: "reload" | "killExtensionHost",

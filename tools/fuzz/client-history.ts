@@ -20,13 +20,13 @@ interface Write {
   attempts: number;
 }
 
-/** A read that has no answer yet. */
+/** A read that has no response yet. */
 interface Read {
   readonly name: string | null;
   readonly call: number;
 }
 
-/** After one of these answers the request is certain never to be committed. */
+/** After one of these responses the request is certain never to be committed. */
 const refusals: ReadonlySet<Answer["kind"]> = new Set([
   "superseded",
   "notLeader",
@@ -37,10 +37,10 @@ const refusals: ReadonlySet<Answer["kind"]> = new Set([
 /** The name of the client for commands that nodes had saved before the trace began. */
 const earlierRun = "an earlier run";
 
-type ReadAnswer = Extract<Answer, { readonly kind: "read" }>;
+type ReadResponse = Extract<Answer, { readonly kind: "read" }>;
 
 /**
- * The requests of a cluster's clients and their answers, read from its trace. The sequence number
+ * The requests of a cluster's clients and their responses, read from its trace. The sequence number
  * of an event serves as its time.
  *
  * A command that sets several names counts as one put for each name, and a read of all names as one
@@ -75,8 +75,8 @@ export class ClientHistory {
         for (const { id, name } of event.reads) this.#reads.set(id, { name, call: event.seq });
         return;
       case "answered":
-        return this.#answer(event.action, event.answer, event.seq);
-      // Without an answer, the outcome of a command stays unknown, and a read tells nothing.
+        return this.#onResponse(event.action, event.answer, event.seq);
+      // Without a response, the outcome of a command stays unknown, and a read tells nothing.
       default:
     }
   }
@@ -117,7 +117,7 @@ export class ClientHistory {
     return write;
   }
 
-  #answer(action: ActionId, answer: Answer, time: number): void {
+  #onResponse(action: ActionId, answer: Answer, time: number): void {
     const write = this.#attempts.get(action);
     if (write !== undefined) {
       if (answer.kind === "committed") write.ret ??= time;
@@ -128,7 +128,7 @@ export class ClientHistory {
     if (read !== undefined && answer.kind === "read") this.#get(action, read, answer, time);
   }
 
-  #get(client: string, { name, call }: Read, { value }: ReadAnswer, ret: number): void {
+  #get(client: string, { name, call }: Read, { value }: ReadResponse, ret: number): void {
     const all = name === null ? membersOfState(value ?? "") : undefined;
     // The response may also have names that nobody has set. These are wrong, so they must be checked,
     // too.

@@ -14,7 +14,7 @@ export interface ClientsOptions {
 }
 
 /**
- * In fair weather a node is asked to read up to `times` times, and has `millis` for each answer.
+ * In fair weather a node is asked to read up to `times` times, and has `millis` for each response.
  */
 const calmReads = { times: 5, millis: 400 };
 
@@ -49,7 +49,7 @@ export class Clients {
     return this.#acknowledged.get(this.#newest);
   }
 
-  /** The wrong answers to clients. `isJudged` is false if the search for them took too long. */
+  /** The wrong responses to clients. `isJudged` is false if the search for them took too long. */
   check(): { readonly failures: readonly string[]; readonly isChecked: boolean } {
     const verdict = checkClientHistory(this.#history);
     const wrong = verdict.kind === "violation" ? [`linearizability: ${verdict.text}`] : [];
@@ -59,7 +59,7 @@ export class Clients {
     };
   }
 
-  /** The requests and answers of all clients, in the form that other checkers can read. */
+  /** The requests and responses of all clients, in the form that other checkers can read. */
   operations(): readonly Operation[] {
     return this.#history.operations();
   }
@@ -86,7 +86,7 @@ export class Clients {
     this.#newest = command;
   }
 
-  /** Clients without an answer ask once more. */
+  /** Clients without a response ask once more. */
   askAgain(): void {
     for (const [id, command] of this.#patient?.askAgain(this.#simulator.now) ?? []) {
       this.#commands.set(id, command);
@@ -102,7 +102,7 @@ export class Clients {
 
   /**
    * In fair weather every node must answer a read. A node is asked again if it did not answer,
-   * because the leader may have changed meanwhile. Answers a failure for each node that stays
+   * because the leader may have changed meanwhile. Returns a failure for each node that stays
    * silent.
    */
   readEverywhere(members: readonly NodeId[]): readonly string[] {

@@ -197,7 +197,7 @@ function drawClockRates(hasLease: boolean, chance: Chance): TimeRange {
 }
 
 /**
- * How much a leader may send before it gets answers: often so little that it must wait for its
+ * How much a leader may send before it gets replies: often so little that it must wait for its
  * peers.
  */
 function drawLimits(chance: Chance): Limits {

@@ -194,7 +194,7 @@ export class FaultCounter {
         counts.commits += event.entries.length;
         return;
       case "answered":
-        return this.#countAnswer(event.action, event.answer, event.time);
+        return this.#countResponse(event.action, event.answer, event.time);
       case "requested":
         for (const { withheld } of event.requests) if (withheld !== undefined) counts[withheld]++;
         return;
@@ -209,7 +209,7 @@ export class FaultCounter {
     }
   }
 
-  #countAnswer(action: ActionId, { kind }: Answer, time: Millis): void {
+  #countResponse(action: ActionId, { kind }: Answer, time: Millis): void {
     const { counts } = this;
     if (kind === "committed") counts.acknowledged++;
     if (kind === "superseded") counts.superseded++;
@@ -217,7 +217,7 @@ export class FaultCounter {
     if (kind === "readRefused") counts.refusedReads++;
     if (kind === "read") {
       counts.answeredReads++;
-      // Without a lease the leader must first hear from its peers. An answer at once shows that it
+      // Without a lease the leader must first hear from its peers. A response at once shows that it
       // had one.
       if (this.#size > 1 && this.#readSince.get(action) === time) counts.leaseReads++;
     }

@@ -49,7 +49,7 @@ export function decodeHistory(text: string): DecodedHistory {
   return { operations, problems };
 }
 
-/** Answers the operation in the line, or a text that says what is wrong with the line. */
+/** Returns the operation in the line, or a text that says what is wrong with the line. */
 function decodeOperation(line: string): Operation | string {
   const json = readJson(line, lineLimit);
   if (json.kind === "bad") return json.reason;

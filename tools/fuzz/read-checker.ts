@@ -2,7 +2,7 @@ import { StateMachine } from "../../src/cluster/index.ts";
 import type { Entry, LogIndex, NodeId } from "../../src/raft/index.ts";
 import type { ActionId, Answer, TraceEvent } from "../../src/trace/index.ts";
 
-type ReadAnswer = Extract<Answer, { readonly kind: "read" }>;
+type ReadResponse = Extract<Answer, { readonly kind: "read" }>;
 
 interface State {
   /** The value of `x`. */
@@ -11,7 +11,7 @@ interface State {
   readonly all: string;
 }
 
-/** Compares the answers to reads with the entries that the cluster has applied. */
+/** Compares the responses to reads with the entries that the cluster has applied. */
 export class ReadChecker {
   readonly #failures: string[] = [];
   readonly #machine = new StateMachine();
@@ -20,7 +20,7 @@ export class ReadChecker {
   readonly #names = new Map<ActionId, string | null>();
   readonly #readers = new Set<NodeId>();
 
-  /** The wrong answers, as text. */
+  /** The wrong responses, as text. */
   get failures(): readonly string[] {
     return this.#failures;
   }
@@ -60,7 +60,7 @@ export class ReadChecker {
     this.#states.push({ x: this.#machine.values.get("x") ?? null, all: this.#machine.text() });
   }
 
-  #check(node: NodeId, action: ActionId, { index, value }: ReadAnswer): void {
+  #check(node: NodeId, action: ActionId, { index, value }: ReadResponse): void {
     this.#readers.add(node);
     const state = this.#states[index];
     const expected = this.#names.get(action) === null ? state?.all : state?.x;

@@ -27,7 +27,7 @@ export interface SeedReport {
   readonly partitions: Readonly<Record<Shape, number>>;
   /** The findings of the checks. */
   readonly findings: readonly Finding[];
-  /** What the cluster failed to do after the storm, and the wrong answers to clients. */
+  /** What the cluster failed to do after the storm, and the wrong responses to clients. */
   readonly failures: readonly string[];
   /** 1 if it takes too long to check whether the clients' history is linearizable; otherwise 0. */
   readonly unknown: number;

@@ -15,7 +15,7 @@ interface Submission {
   readonly since: Millis;
 }
 
-/** How long a client waits for an answer before it asks again. */
+/** How long a client waits for a response before it asks again. */
 const timeoutMillis = 700;
 
 /** The maximum number of requests under way. A client that would exceed this gives up. */
@@ -56,7 +56,7 @@ export class StormClients {
   }
 
   /**
-   * Repeats each request that failed or has waited long enough. Answers the command of each new
+   * Repeats each request that failed or has waited long enough. Returns the command of each new
    * request.
    */
   askAgain(now: Millis): ReadonlyMap<ActionId, string> {

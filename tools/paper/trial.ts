@@ -48,7 +48,7 @@ const atOnce: Weather = {
 };
 
 /**
- * The first leader gets no answers to its heartbeats, so it does not bring the other logs up to
+ * The first leader gets no replies to its heartbeats, so it does not bring the other logs up to
  * date.
  */
 const unanswered: Slowness = {
@@ -60,7 +60,7 @@ const unanswered: Slowness = {
 };
 
 /**
- * One trial of §9.3: crashes the leader of five servers, and answers for how many milliseconds the
+ * One trial of §9.3: crashes the leader of five servers, and returns for how many milliseconds the
  * others have no leader. Null if they find none within `maxTrialMillis`.
  *
  * The time ends when all remaining servers have heard from the new leader (dissertation, §9.4).

@@ -1,4 +1,4 @@
-import type { Refused } from "../host/answers.ts";
+import type { Refused } from "../host/command-results.ts";
 import type { CommandParts } from "../lab/command.ts";
 
 export function refuseBusy({ host, lab }: Pick<CommandParts, "host" | "lab">): Refused {

@@ -1,5 +1,5 @@
 import { inNames } from "../../views/wording/sentences/index.ts";
-import type { Checked } from "../host/answers.ts";
+import type { Checked } from "../host/command-results.ts";
 import type { Host } from "../host/host.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
 import { checkSummary, fileText, lineOf } from "./check-summary.ts";

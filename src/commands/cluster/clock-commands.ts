@@ -1,6 +1,6 @@
 import { refusalText } from "../../views/wording/sentences/index.ts";
 import { speedRange } from "../../cluster/index.ts";
-import type { Refused, SpeedSet } from "../host/answers.ts";
+import type { Refused, SpeedSet } from "../host/command-results.ts";
 import { speedArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 import type { TextValidation } from "../host/questions.ts";

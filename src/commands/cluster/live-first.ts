@@ -1,5 +1,5 @@
 import { unreachable } from "../../raft/index.ts";
-import type { Refused } from "../host/answers.ts";
+import type { Refused } from "../host/command-results.ts";
 import type { Host } from "../host/host.ts";
 import { kindOfOtherRun, type OtherRunKind } from "../lab/other-run.ts";
 import type { Panel } from "../lab/panel.ts";

@@ -1,7 +1,7 @@
 import type { NodeId } from "../../raft/index.ts";
 import { refusalText } from "../../views/wording/sentences/index.ts";
 import { leaderIn } from "../../trace/index.ts";
-import type { NodeChanged, Refused } from "../host/answers.ts";
+import type { NodeChanged, Refused } from "../host/command-results.ts";
 import { isConfirmedArgument, nodeArgument, standingArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";

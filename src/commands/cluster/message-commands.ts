@@ -1,7 +1,7 @@
 import { paperTiming } from "../../raft/index.ts";
 import { messageLabel } from "../../views/wording/sentences/index.ts";
 import type { MessageId } from "../../trace/index.ts";
-import type { MessageChanged, Refused } from "../host/answers.ts";
+import type { MessageChanged, Refused } from "../host/command-results.ts";
 import { hasJustReturned } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 import type { PickItem } from "../host/questions.ts";
@@ -35,7 +35,7 @@ function onMessage(
   titleOf: (host: Host) => string,
   actionOn: (message: MessageId, raw: unknown, running: RunningCluster) => ClusterChange,
 ) {
-  return async (raw: unknown, running: RunningCluster, host: Host, panel: Panel): Answer => {
+  return async (raw: unknown, running: RunningCluster, host: Host, panel: Panel): Result => {
     const title = titleOf(host);
     const message = await chosenMessage(raw, running, host, panel, title);
     if (typeof message !== "number") return message;
@@ -44,7 +44,7 @@ function onMessage(
   };
 }
 
-type Answer = Promise<MessageChanged | Refused | undefined>;
+type Result = Promise<MessageChanged | Refused | undefined>;
 
 /** The given message; else the one selected in the panel; else one that the user chooses. */
 async function chosenMessage(

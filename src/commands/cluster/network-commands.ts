@@ -1,7 +1,7 @@
 import { isolationOf } from "../../cluster/index.ts";
 import type { NodeId } from "../../raft/index.ts";
 import { cutLinksAmong, linkName } from "../../trace/index.ts";
-import type { NetworkStanding, Refused } from "../host/answers.ts";
+import type { NetworkStanding, Refused } from "../host/command-results.ts";
 import { hasJustReturned } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
@@ -12,13 +12,13 @@ import { chosenNode, isStillWanted } from "./node-commands.ts";
 import { performAll, type ClusterChange } from "./perform-action.ts";
 import { chosenTrouble } from "./trouble-choice.ts";
 
-type Answer = Promise<NetworkStanding | Refused | undefined>;
+type Result = Promise<NetworkStanding | Refused | undefined>;
 
 /**
  * Splits the network into the given groups, or cuts some nodes off from all others. In the second case, the
  * links that are cut already stay cut, so a user can split the network into more than two parts.
  */
-export async function partition(raw: unknown, running: RunningCluster, host: Host): Answer {
+export async function partition(raw: unknown, running: RunningCluster, host: Host): Result {
   const members = running.cluster.members.map(({ id }) => id);
   const named = (names: readonly string[]) => names.map((name) => nodeNamed(name, running));
   const given = groupsArgument(raw)?.map(named);
@@ -48,7 +48,7 @@ export async function partition(raw: unknown, running: RunningCluster, host: Hos
 }
 
 /** Cuts all links of a node. The other links stay as they are. */
-export async function isolateNode(raw: unknown, running: RunningCluster, host: Host): Answer {
+export async function isolateNode(raw: unknown, running: RunningCluster, host: Host): Result {
   const node = await chosenNode(raw, running, host, {
     title: host.t("Isolate Node"),
     among: allNodes,
@@ -76,11 +76,11 @@ function cutsAround(nodes: readonly NodeId[], { cluster, watch }: RunningCluster
 }
 
 /** Heals all cut links, and ends all delay and loss. */
-export function healEverything(_raw: unknown, running: RunningCluster, host: Host): Answer {
+export function healEverything(_raw: unknown, running: RunningCluster, host: Host): Result {
   return change([{ kind: "healAll" }], running, host);
 }
 
-export function cutLink(raw: unknown, running: RunningCluster, host: Host): Answer {
+export function cutLink(raw: unknown, running: RunningCluster, host: Host): Result {
   return changeLink(raw, running, host, {
     kind: "cutLink",
     title: host.t("Cut Link"),
@@ -89,7 +89,7 @@ export function cutLink(raw: unknown, running: RunningCluster, host: Host): Answ
   });
 }
 
-export function healLink(raw: unknown, running: RunningCluster, host: Host): Answer {
+export function healLink(raw: unknown, running: RunningCluster, host: Host): Result {
   return changeLink(raw, running, host, {
     kind: "healLink",
     title: host.t("Heal Link"),
@@ -99,7 +99,7 @@ export function healLink(raw: unknown, running: RunningCluster, host: Host): Ans
 }
 
 /** Delays or loses messages, on one link or on all. */
-export async function disturbNetwork(raw: unknown, running: RunningCluster, host: Host): Answer {
+export async function disturbNetwork(raw: unknown, running: RunningCluster, host: Host): Result {
   const title = host.t("Delay or Lose Messages");
   const given = linkArgument(raw);
   const trouble = troubleArgument(raw);
@@ -133,7 +133,7 @@ async function changeLink(
   running: RunningCluster,
   host: Host,
   options: LinkChange,
-): Answer {
+): Result {
   const { kind, title, none, label } = options;
   const isLeft = ({ from, to }: DirectedLink) => {
     return running.watch.view.cutLinks.has(linkName(from, to)) === (kind === "healLink");
@@ -181,12 +181,12 @@ function linkText(
   return `${words.nameOf(from)} ${isOneWay ? "→" : "–"} ${words.nameOf(to)}`;
 }
 
-/** Makes these changes, and answers which links are cut or disturbed afterwards. */
+/** Makes these changes, and returns which links are cut or disturbed afterwards. */
 async function change(
   actions: readonly ClusterChange[],
   running: RunningCluster,
   host: Host,
-): Answer {
+): Result {
   const refused = await performAll(running, actions, host.t("Changing the network"), host);
   return refused ?? standingOf(running);
 }

@@ -7,7 +7,7 @@ import type { RunningCluster } from "../lab/running-cluster.ts";
 import { nodeSummary } from "./node-summary.ts";
 
 /**
- * Finds the id of a node from its id, name or address. Answers an unknown text as it is, and the cluster
+ * Finds the id of a node from its id, name or address. Returns an unknown text as it is, and the cluster
  * refuses it.
  */
 export function nodeNamed(called: string, { cluster }: RunningCluster): NodeId {

@@ -1,6 +1,6 @@
 import type { NodeId } from "../../raft/index.ts";
 import { leaderIn, type NodeView } from "../../trace/index.ts";
-import type { NodeChanged, Refused } from "../host/answers.ts";
+import type { NodeChanged, Refused } from "../host/command-results.ts";
 import { hasJustReturned, nodeArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";

@@ -1,21 +1,21 @@
 import type { Action } from "../../cluster/index.ts";
 import { unreachable } from "../../raft/index.ts";
 import {
-  answerText,
+  clientResponseText,
   failureText,
   membershipText,
   refusalText,
   transferText,
 } from "../../views/wording/sentences/index.ts";
 import type { ActionOutcome } from "../../run/index.ts";
-import type { Refused } from "../host/answers.ts";
+import type { Refused } from "../host/command-results.ts";
 import { outputOffer, type Host } from "../host/host.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
 
-/** The actions that have no answer: they are carried out or not. */
+/** The actions that have no response: they are carried out or not. */
 export type ClusterChange = Exclude<Action, { readonly kind: "submit" | "read" }>;
 
-/** Lets the cluster carry out an action. If the action fails, tells the user why and answers the reason. */
+/** Lets the cluster carry out an action. If the action fails, tells the user why and returns the reason. */
 export async function performAction(
   running: RunningCluster,
   action: ClusterChange,
@@ -43,7 +43,7 @@ export async function performAll(
   return failed && refusedBy(failed, running, host);
 }
 
-/** If an action has failed, tells the user why and answers the reason. */
+/** If an action has failed, tells the user why and returns the reason. */
 export function refusedBy(
   outcome: ActionOutcome,
   { words, history }: RunningCluster,
@@ -72,7 +72,7 @@ export function refusedBy(
         ),
       );
     case "answered":
-      return host.refuse(answerText(outcome.answer, words));
+      return host.refuse(clientResponseText(outcome.answer, words));
     case "notTransferred":
       return host.refuse(transferText(outcome.why, words));
     case "membersNotChanged":

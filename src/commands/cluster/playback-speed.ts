@@ -1,5 +1,5 @@
 import { speedRange } from "../../cluster/index.ts";
-import type { Refused, SpeedSet } from "../host/answers.ts";
+import type { Refused, SpeedSet } from "../host/command-results.ts";
 import { speedArgument } from "../host/arguments.ts";
 import type { CommandParts } from "../lab/command.ts";
 import type { Panel } from "../lab/panel.ts";

@@ -2,7 +2,7 @@ import { memberTextsOf, valueText } from "../../cluster/index.ts";
 import { lastIndex, slice, type NodeId } from "../../raft/index.ts";
 import { leaderIn } from "../../trace/index.ts";
 import type { Words } from "../../views/wording/sentences/index.ts";
-import type { Confirmed, Refused, ValueRead } from "../host/answers.ts";
+import type { Confirmed, Refused, ValueRead } from "../host/command-results.ts";
 import { readArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 import type { PickItem } from "../host/questions.ts";
@@ -22,7 +22,7 @@ interface ReadRequest {
   readonly node: NodeId | null;
 }
 
-/** Reads a value from a node. The answer includes everything that was acknowledged before. */
+/** Reads a value from a node. The response includes everything that was acknowledged before. */
 export async function readValue(
   raw: unknown,
   running: RunningCluster,

@@ -1,9 +1,13 @@
 import { commandOf, commandOfObject, valueText, type ObjectCommand } from "../../cluster/index.ts";
 import { sleep } from "../../platform/index.ts";
 import { unreachable, type NodeId } from "../../raft/index.ts";
-import { answerText, refusalText, replacementText } from "../../views/wording/sentences/index.ts";
+import {
+  clientResponseText,
+  refusalText,
+  replacementText,
+} from "../../views/wording/sentences/index.ts";
 import { submit, type Submitted } from "../../run/index.ts";
-import type { Confirmed, Refused, Stored } from "../host/answers.ts";
+import type { Confirmed, Refused, Stored } from "../host/command-results.ts";
 import { nodeArgument, submitArgument } from "../host/arguments.ts";
 import type { CommandOffer, Host } from "../host/host.ts";
 import type { TextValidation } from "../host/questions.ts";
@@ -46,7 +50,12 @@ export async function submitEntry(
   if (read.kind !== "command") return host.refuse(problemText(read, host));
   const since = running.history.count;
   const submitted = await submitAndWait(node, read.command, running, host);
-  const stored = answer(submitted, { typed, command: read.command, since }, running, host);
+  const stored = reportSubmitResult(
+    submitted,
+    { typed, command: read.command, since },
+    running,
+    host,
+  );
   if (stored !== undefined && "index" in stored) {
     const said = host.t(
       "Your entry is committed at index {0}, in term {1}.",
@@ -224,8 +233,8 @@ interface Given {
   readonly since: number;
 }
 
-/** Tells the user how a submission has ended, and makes the answer for programs. */
-function answer(
+/** Tells the user how a submission has ended, and makes the result for programs. */
+function reportSubmitResult(
   submitted: Submitted,
   given: Given,
   running: RunningCluster,
@@ -273,7 +282,10 @@ function answer(
         submitAgain(host.t("Submit to the Leader"), typed),
       );
     case "busy":
-      return host.refuse(answerText(submitted, words), submitAgain(host.t("Submit Again"), typed));
+      return host.refuse(
+        clientResponseText(submitted, words),
+        submitAgain(host.t("Submit Again"), typed),
+      );
     case "unanswered":
       return host.refuse(
         host.t(

@@ -112,7 +112,7 @@ export function delayIn(text: string): Trouble["delay"] | undefined {
   return delay.min <= delay.max && delay.max <= longestDelay ? delay : undefined;
 }
 
-/** Reads a number in per cent, and answers the share of messages that are lost, from 0 to 1. */
+/** Reads a number in per cent, and returns the share of messages that are lost, from 0 to 1. */
 export function lossIn(text: string): number | undefined {
   const [, digits] = /^(\d{1,3}) ?%?$/.exec(text.trim()) ?? [];
   const loss = Number(digits) / 100;

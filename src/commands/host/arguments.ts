@@ -188,7 +188,7 @@ export interface ConditionArgument {
   readonly node: string | null;
 }
 
-/** Reads `{ until, term, index, node }`. Answers null if `until` is missing. */
+/** Reads `{ until, term, index, node }`. Returns null if `until` is missing. */
 export function conditionArgument(raw: unknown): ConditionArgument | null {
   const { until, term, index, node } = fieldsOf(raw);
   if (typeof until !== "string") return null;

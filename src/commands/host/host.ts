@@ -1,12 +1,12 @@
 import type { PanelCommand } from "../../views/panel/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
-import type { Played, Refused } from "./answers.ts";
+import type { Played, Refused } from "./command-results.ts";
 import type {
   Confirmation,
   PickItem,
   PickOptions,
   PickOrTypeOptions,
-  TextAnswer,
+  TextInputResult,
   TextOptions,
 } from "./questions.ts";
 
@@ -14,7 +14,7 @@ import type {
  * How commands reach the user. A host also provides a subclass of `Panel`.
  *
  * Texts may hold names and values from outside, so a host shows all of them as plain text. A question
- * answers undefined if the user closes it.
+ * returns undefined if the user closes it.
  */
 export interface Host {
   /** Translates a text, and fills in its values. */
@@ -27,8 +27,8 @@ export interface Host {
   ): Promise<readonly Item[] | undefined>;
   /** Lets the user choose an item or type another text. */
   pickOrType<Item extends PickItem>(options: PickOrTypeOptions<Item>): Promise<Item | undefined>;
-  askText(options: TextOptions): Promise<TextAnswer | undefined>;
-  /** Asks before something that cannot be undone. Answers true if the user confirms. */
+  askText(options: TextOptions): Promise<TextInputResult | undefined>;
+  /** Asks before something that cannot be undone. Returns true if the user confirms. */
   confirmed(confirmation: Confirmation): Promise<boolean>;
 
   /** Shows a text with buttons, and does not wait for the user. */
@@ -37,7 +37,7 @@ export interface Host {
     text: string,
     offers: readonly CommandOffer[],
   ): void;
-  /** Warns the user that nothing was done, and why. The command answers the result to its caller. */
+  /** Warns the user that nothing was done, and why. The command returns the result to its caller. */
   refuse(text: string, ...offers: readonly CommandOffer[]): Refused;
   /** Confirms for a moment a result that the user does not see. */
   showDoneStatus(text: string): void;

@@ -47,7 +47,7 @@ export interface TextValidation {
   readonly refusal?: string;
 }
 
-export type TextAnswer =
+export type TextInputResult =
   | { readonly kind: "text"; readonly text: string }
   /** The user pressed the button. `text` is what they had typed by then. */
   | { readonly kind: "button"; readonly text: string };

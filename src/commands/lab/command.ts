@@ -10,7 +10,7 @@ export interface CommandParts {
 }
 
 /**
- * Carries out a command. `raw` is its argument, which can be anything; answers.ts tells the answers.
+ * Carries out a command. `raw` is its argument, which can be anything; command-results.ts has the results.
  * `isByHand` is true if a user called the command and may be looking at the panel: see `isAskedByHand`.
  */
 export type CommandHandler<Parts = CommandParts> = (

@@ -201,11 +201,11 @@ export abstract class Panel {
     if (isRequest(raw, "ready")) this.#isUnattended = false;
     const { session } = this;
     if (session === undefined) return this.#onMessageWhileClosed(raw);
-    const answer = session.request(raw);
-    if (answer?.kind === "run") await this.#execute(answer.command, answer.target);
-    else if (answer?.kind === "showRun") this.#showRunById(answer.id);
-    else if (answer?.kind === "visit") (this.guide ?? session.beats).visit(answer.beat);
-    else if (answer !== undefined) await this.post(answer);
+    const response = session.request(raw);
+    if (response?.kind === "run") await this.#execute(response.command, response.target);
+    else if (response?.kind === "showRun") this.#showRunById(response.id);
+    else if (response?.kind === "visit") (this.guide ?? session.beats).visit(response.beat);
+    else if (response !== undefined) await this.post(response);
     // The page has loaded.
     else if (isRequest(raw, "ready")) this.#pump.reset();
     this.refresh();

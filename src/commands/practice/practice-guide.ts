@@ -14,7 +14,7 @@ import {
 } from "../../teaching/practice/index.ts";
 import type { Level } from "../../teaching/puzzles/index.ts";
 import type { PracticeAction, PracticeScreen } from "../../views/practice/index.ts";
-import type { Practised, Refused } from "../host/answers.ts";
+import type { Practised, Refused } from "../host/command-results.ts";
 import type { Host } from "../host/host.ts";
 import { askStudentName } from "./ask-student-name.ts";
 import { exerciseNamed, practiseArgument } from "./practise-argument.ts";
@@ -132,7 +132,7 @@ export class PracticeGuide {
     return item;
   }
 
-  /** Only the questions of a task need a name. Answers false if the student does not give it. */
+  /** Only the questions of a task need a name. Returns false if the student does not give it. */
   async #hasName(exercise: CourseExercise, standing: CourseStanding): Promise<boolean> {
     const isNeeded = exercise.kind === "questions" && standing.isAsked(exercise);
     if (!isNeeded || standing.answers.name !== "") return true;

@@ -1,7 +1,7 @@
 import { momentWorthSeeing } from "../../run/history/index.ts";
 import type { Run } from "../../run/index.ts";
 import type { OpenedRun } from "../../sources/saved/reading/index.ts";
-import type { Refused } from "../host/answers.ts";
+import type { Refused } from "../host/command-results.ts";
 import type { Host } from "../host/host.ts";
 import type { Panel } from "../lab/panel.ts";
 
@@ -13,7 +13,7 @@ type FileWork<Result> = (options: {
   readonly progress: (share: number) => void;
 }) => Promise<Result>;
 
-/** Reads a run, and shows the progress. Answers undefined if the user cancels. */
+/** Reads a run, and shows the progress. Returns undefined if the user cancels. */
 export async function whileOpening(
   host: Host,
   name: string,
@@ -24,7 +24,7 @@ export async function whileOpening(
   return host.refuse(host.t("{0} cannot be opened as a run. {1}", name, opened.problem.text));
 }
 
-/** Writes a run, and shows the progress. Answers undefined if the user cancels. */
+/** Writes a run, and shows the progress. Returns undefined if the user cancels. */
 export function whileSaving<Result>(
   host: Host,
   name: string,

@@ -13,7 +13,7 @@ interface ScenarioItem<Listed> extends PickItem {
 }
 
 /**
- * Lets the user choose one of their own scenarios, or one that Raft Lab has brought. Answers null if they
+ * Lets the user choose one of their own scenarios, or one that Raft Lab has brought. Returns null if they
  * want to look for another file. The lesson in the paper's words has no file, so it is started here.
  */
 export async function pickScenario<Listed extends OfferedScenario>(

@@ -6,10 +6,10 @@ import type {
   ScenarioTask,
 } from "../../sources/scenario/index.ts";
 import { readLevel, type Level } from "../../teaching/puzzles/index.ts";
-import type { Played, Refused } from "../host/answers.ts";
+import type { Played, Refused } from "../host/command-results.ts";
 import type { Host } from "../host/host.ts";
 import type { CommandParts } from "../lab/command.ts";
-import { playedAnswer, showScenario } from "./show-scenario.ts";
+import { showScenario, toPlayScenarioResult } from "./show-scenario.ts";
 
 /** The text of a scenario, and what its host does with it. */
 export interface ScenarioFile {
@@ -60,7 +60,7 @@ export async function playScenarioFile(
     showScenario(opened, panel, file.playedToEnd);
     file.showFailures?.(outcome.failures);
   }
-  return playedAnswer(opened);
+  return toPlayScenarioResult(opened);
 }
 
 /** The puzzle covers the editor, so its author would not see the underlined line. */

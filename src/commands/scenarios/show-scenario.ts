@@ -1,7 +1,7 @@
 import type { Run } from "../../run/index.ts";
 import type { PlayedScenario, Scenario } from "../../sources/scenario/index.ts";
 import type { PanelSession } from "../../views/presenter/index.ts";
-import type { Played } from "../host/answers.ts";
+import type { Played } from "../host/command-results.ts";
 import { kindOfOtherRun } from "../lab/other-run.ts";
 import type { Panel } from "../lab/panel.ts";
 
@@ -24,7 +24,7 @@ export function playFromStart({ size }: Scenario, session: PanelSession): void {
   if (!session.beats.isThere) session.playOrPause();
 }
 
-export function playedAnswer({ scenario, outcome }: Ran): Played {
+export function toPlayScenarioResult({ scenario, outcome }: Ran): Played {
   return {
     title: scenario.title,
     events: outcome.events,

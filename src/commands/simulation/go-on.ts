@@ -11,7 +11,7 @@ import {
   type Recipe,
   type Weather,
 } from "../../sources/simulator/index.ts";
-import type { Branched, Refused } from "../host/answers.ts";
+import type { Branched, Refused } from "../host/command-results.ts";
 import { goOnArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 import type { CommandParts } from "../lab/command.ts";

@@ -1,5 +1,5 @@
 import { rules, type RuleId } from "../../raft/index.ts";
-import type { Played, Refused, Simulated } from "../host/answers.ts";
+import type { Played, Refused, Simulated } from "../host/command-results.ts";
 import { ruleArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 import type { PickItem } from "../host/questions.ts";

@@ -36,7 +36,7 @@ const firstShare = 0.25;
 const eventsAtOnce = 2000;
 
 /**
- * Repeats a simulation with its whole past, and shows it. Answers why it cannot; rejects if it is aborted.
+ * Repeats a simulation with its whole past, and shows it. Returns why it cannot; rejects if it is aborted.
  * In both cases the open runs stay as they were.
  */
 export async function repeatSimulation(

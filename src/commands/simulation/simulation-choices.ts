@@ -20,7 +20,7 @@ const loss = 0.1;
 
 /**
  * Takes the given options, and the defaults for the rest. If the size is not given, asks the user for it,
- * and for more options if they want. Answers undefined if the user cancels, and a text if a given option is
+ * and for more options if they want. Returns undefined if the user cancels, and a text if a given option is
  * wrong.
  */
 export async function chosenSimulation(

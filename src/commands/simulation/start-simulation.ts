@@ -1,6 +1,6 @@
 import type { Action } from "../../cluster/index.ts";
 import { newRecipe, type SimulatorOptions } from "../../sources/simulator/index.ts";
-import type { Refused, Simulated } from "../host/answers.ts";
+import type { Refused, Simulated } from "../host/command-results.ts";
 import { simulationArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 import type { CommandParts } from "../lab/command.ts";

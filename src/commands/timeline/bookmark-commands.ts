@@ -1,6 +1,6 @@
 import type { Bookmark } from "../../run/index.ts";
 import type { PanelSession } from "../../views/presenter/index.ts";
-import type { Refused } from "../host/answers.ts";
+import type { Refused } from "../host/command-results.ts";
 import { bookmarkArgument } from "../host/arguments.ts";
 import type { CommandOffer, Host } from "../host/host.ts";
 import type { CommandParts } from "../lab/command.ts";

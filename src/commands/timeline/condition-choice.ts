@@ -17,7 +17,7 @@ const conditionKinds = [
   "role",
 ] as const satisfies readonly WaitCondition["kind"][];
 
-/** Reads the condition that a program wants to wait for. Answers a text if something is wrong with it. */
+/** Reads the condition that a program wants to wait for. Returns a text if something is wrong with it. */
 export function conditionNamed(
   { until, term, index, node }: ConditionArgument,
   members: readonly Member[],

@@ -2,7 +2,7 @@ import { Awaited, holdsAlready, newestTerm, type WaitCondition } from "../../run
 import { unreachable } from "../../raft/index.ts";
 import type { PanelSession } from "../../views/presenter/index.ts";
 import { search } from "../../run/index.ts";
-import type { Reached, Refused } from "../host/answers.ts";
+import type { Reached, Refused } from "../host/command-results.ts";
 import { conditionArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 import type { CommandParts } from "../lab/command.ts";
@@ -22,7 +22,7 @@ let over: Promise<unknown> = Promise.resolve();
 
 /**
  * Goes to the next moment at which a condition holds. If that has not happened yet, the cluster runs until
- * it does, and is then paused. A program gets its answer at that moment.
+ * it does, and is then paused. A program gets its result at that moment.
  */
 export async function runUntil(
   raw: unknown,

@@ -1,5 +1,5 @@
 import { timeText } from "../../views/wording/index.ts";
-import type { Refused, RunShown } from "../host/answers.ts";
+import type { Refused, RunShown } from "../host/command-results.ts";
 import type { Host } from "../host/host.ts";
 import type { CommandParts } from "../lab/command.ts";
 import type { ShownRun } from "../lab/open-runs.ts";

@@ -1,4 +1,4 @@
-import type { TourStanding } from "../host/answers.ts";
+import type { TourStanding } from "../host/command-results.ts";
 import { fieldsOf } from "../host/arguments.ts";
 import type { CommandTable } from "../lab/command.ts";
 import type { Panel } from "../lab/panel.ts";

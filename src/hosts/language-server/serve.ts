@@ -57,7 +57,7 @@ interface Abilities {
   readonly roots: readonly string[];
 }
 
-/** Answers an editor's requests about the files of labs. The caller must start the connection. */
+/** Responds to an editor's requests about the files of labs. The caller must start the connection. */
 export function serve(connection: Connection, timing: LabTiming = defaultLabTiming): void {
   let abilities: Abilities = {
     watches: false,
@@ -74,7 +74,7 @@ export function serve(connection: Connection, timing: LabTiming = defaultLabTimi
   });
   connection.onShutdown(() => labs.close());
   const documents = followDocuments(connection, labs, editor);
-  answerQuestions({ connection, labs, documents, abilities: () => abilities });
+  registerRequestHandlers({ connection, labs, documents, abilities: () => abilities });
 }
 
 function followDocuments(
@@ -132,14 +132,14 @@ interface Server {
   readonly abilities: () => Abilities;
 }
 
-function answerQuestions({ connection, labs, documents, abilities }: Server): void {
+function registerRequestHandlers({ connection, labs, documents, abilities }: Server): void {
   /**
-   * Answers a request about a document's current text. If `answer` fails, logs the error and returns null.
+   * Responds to a request about a document's current text. If `respond` fails, logs the error and returns null.
    */
   const about = async <T>(
     uri: string,
     cancelled: CancellationToken,
-    answer: (found: DocumentInLab) => T | Promise<T>,
+    respond: (found: DocumentInLab) => T | Promise<T>,
   ): Promise<T | null> => {
     const found = labs.find(uri);
     if (found === undefined) return null;
@@ -148,7 +148,7 @@ function answerQuestions({ connection, labs, documents, abilities }: Server): vo
     // We know the text on disk, whose lines are not those of the edited text.
     if (found.lab.freshnessOf(found.file) === "conflict") return null;
     try {
-      return await answer(found);
+      return await respond(found);
     } catch (error) {
       if (error instanceof ResponseError) throw error;
       connection.console.error(errorText(error));
@@ -210,15 +210,15 @@ function answerQuestions({ connection, labs, documents, abilities }: Server): vo
   );
   const { semanticTokens } = connection.languages;
   semanticTokens.on(async ({ textDocument: { uri } }, cancelled) => {
-    const answer = (found: DocumentInLab): Promise<SemanticTokens> =>
+    const respond = (found: DocumentInLab): Promise<SemanticTokens> =>
       tokensIn(found, { from: 0, to: Number.POSITIVE_INFINITY }, cancelled, documents);
-    return (await about(uri, cancelled, answer)) ?? { data: [] };
+    return (await about(uri, cancelled, respond)) ?? { data: [] };
   });
   semanticTokens.onRange(async ({ textDocument: { uri }, range }, cancelled) => {
     const lines = { from: range.start.line, to: range.end.line + 1 };
-    const answer = (found: DocumentInLab): Promise<SemanticTokens> =>
+    const respond = (found: DocumentInLab): Promise<SemanticTokens> =>
       tokensIn(found, lines, cancelled, documents);
-    return (await about(uri, cancelled, answer)) ?? { data: [] };
+    return (await about(uri, cancelled, respond)) ?? { data: [] };
   });
   connection.onRequest(checkFolderRequest, (raw: unknown) => {
     const folder = folderIn(raw);

@@ -31,7 +31,7 @@ import {
   oneLine,
 } from "../../sources/files/node/index.ts";
 
-// This file converts our answers to the types of the Language Server Protocol.
+// This file converts our results to the types of the Language Server Protocol.
 
 export const problemSource = "Raft Lab";
 

@@ -16,10 +16,10 @@ import { showWhereToBegin } from "./tour/first-start.ts";
 import { WalkthroughContexts } from "./tour/walkthrough-contexts.ts";
 import type { RaftLabApi } from "./ui/api.ts";
 import {
-  answerView,
-  nodeOutputViewId,
   checklistViewId,
   commandIds,
+  labResultViewType,
+  nodeOutputViewId,
   panelView,
   practiceView,
   reportEditor,
@@ -104,8 +104,9 @@ export function activate(extension: ExtensionContext): RaftLabApi {
     window.registerWebviewPanelSerializer(practiceView, {
       deserializeWebviewPanel: async (page) => (await features()).practice.adopt(page),
     }),
-    window.registerWebviewPanelSerializer(answerView, {
-      deserializeWebviewPanel: async (page, state) => (await features()).adoptAnswer(page, state),
+    window.registerWebviewPanelSerializer(labResultViewType, {
+      deserializeWebviewPanel: async (page, state) =>
+        (await features()).adoptLabResult(page, state),
     }),
     window.registerCustomEditorProvider(
       reportEditor,

@@ -104,8 +104,8 @@ export class Features {
     return this.#recordings === undefined ? this.#openRecordings().refresh() : Promise.resolve();
   }
 
-  adoptAnswer(page: WebviewPanel, state: unknown): Promise<void> {
-    return this.#openRecordings().adoptAnswer(page, state);
+  adoptLabResult(page: WebviewPanel, state: unknown): Promise<void> {
+    return this.#openRecordings().adoptResult(page, state);
   }
 
   /** Stops the tests that run. The last run is complete only when its cluster has been closed. */

@@ -18,7 +18,7 @@ export interface RetryOptions {
   /** With 0, there is only one attempt. */
   readonly timeoutMillis?: number | undefined;
   readonly signal?: AbortSignal | undefined;
-  /** Asked after an attempt has failed. If it answers true, waiting cannot help. */
+  /** Asked after an attempt has failed. If it returns true, waiting cannot help. */
   readonly isDenied?: () => Promise<boolean>;
 }
 

@@ -125,7 +125,7 @@ export async function readRegular(
 }
 
 /**
- * Writes the whole text at this position, even if the system needs several writes for it. Answers the
+ * Writes the whole text at this position, even if the system needs several writes for it. Returns the
  * position after the text.
  */
 export async function writeAt(
@@ -167,7 +167,7 @@ async function write(
   return written;
 }
 
-/** Fills the buffer from this position on, until the file ends. Answers how many bytes it has read. */
+/** Fills the buffer from this position on, until the file ends. Returns how many bytes it has read. */
 export async function readAt(file: FileHandle, position: number, into: Buffer): Promise<number> {
   let filled = 0;
   while (filled < into.length) {

@@ -51,7 +51,7 @@ type ThreadMessage<Word, Result> =
   | { readonly kind: "result"; readonly result: Result };
 
 /** The listener confirms each word with a message, so that the channel needs no shared memory. */
-type Answer<Order = unknown> = "ack" | "stop" | { readonly order: Order };
+type ParentMessage<Order = unknown> = "ack" | "stop" | { readonly order: Order };
 
 /** The job has filled its heap, and its thread has ended. The message is for the user. */
 export class ThreadOutOfMemory extends Error {
@@ -94,10 +94,10 @@ export async function runInThread<Word, Result>(
     workerData: { job, task },
     resourceLimits: limitsFor(heapMegabytes),
   });
-  connect?.((order) => worker.postMessage({ order } satisfies Answer));
+  connect?.((order) => worker.postMessage({ order } satisfies ParentMessage));
   let stopTimer: NodeJS.Timeout | undefined;
   const stop = (): void => {
-    worker.postMessage("stop" satisfies Answer);
+    worker.postMessage("stop" satisfies ParentMessage);
     stopTimer = setTimeout(() => void worker.terminate(), stopTimeoutMillis);
   };
   signal.addEventListener("abort", stop, { once: true });
@@ -107,7 +107,7 @@ export async function runInThread<Word, Result>(
       const said: ThreadMessage<Word, Result> = message;
       if (said.kind === "result") return said.result;
       onMessage?.(said.word);
-      worker.postMessage("ack" satisfies Answer);
+      worker.postMessage("ack" satisfies ParentMessage);
       await setImmediate();
     }
     throw new Error(`the thread of the job "${job}" ended too early`);
@@ -158,9 +158,9 @@ class PortLink implements ThreadChannel<unknown> {
 
   constructor(port: MessagePort) {
     this.#port = port;
-    port.on("message", (answer: Answer<never>) => {
-      if (answer === "stop") return this.#stopping.abort();
-      if (answer !== "ack") return this.#obey?.(answer.order);
+    port.on("message", (message: ParentMessage<never>) => {
+      if (message === "stop") return this.#stopping.abort();
+      if (message !== "ack") return this.#obey?.(message.order);
       this.#unheard--;
       this.#send();
     });

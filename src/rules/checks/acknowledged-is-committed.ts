@@ -8,7 +8,7 @@ interface Request {
   readonly event: TraceEvent;
 }
 
-/** §8: an answer to a client must be true for the whole cluster, not only for the node that gives it. */
+/** §8: a response to a client must be true for the whole cluster, not only for the node that gives it. */
 export const acknowledgedIsCommitted: Check = {
   id: "acknowledged-is-committed",
   needs: [...logKinds, "committed", "requested", "answered"],

@@ -13,7 +13,7 @@ interface Committed {
 const clientLimit = 4096;
 
 /**
- * §8: a client that gets no answer sends its command again, but the command must be applied only once. Our
+ * §8: a client that gets no response sends its command again, but the command must be applied only once. Our
  * nodes ensure this: no log ever holds the command twice (dissertation §6.3).
  *
  * Commands without a session are not checked, because nobody can tell whether two equal ones are the same

@@ -1,18 +1,18 @@
 export {
-  labAnswerOf,
   areTestsSound,
-  isLabSound,
   gradedCountOf,
+  isLabSound,
+  labResultOf,
   openTestsOf,
   passedRunsIn,
   restrictedTo,
   sumOfCounts,
-  type LabAnswer,
-  type PartAnswer,
-  type ShortAnswer,
-  type TestAnswer,
+  type LabCheckResult,
+  type LabPartResult,
+  type LabTestResult,
+  type ShortTestResult,
   type WayCount,
-} from "./answer.ts";
+} from "./lab-check-result.ts";
 export { bugKeyOf, causeKeyOf, isSameFailure } from "./causes.ts";
 export { failuresToReplay, openPastBugs, requiredPasses, type FixVerdict } from "./fix-verdicts.ts";
 export {

@@ -1,4 +1,4 @@
-/** Limits a search to a number of steps, and to the time until `isOver` answers true. */
+/** Limits a search to a number of steps, and to the time until `isOver` returns true. */
 export class Allowance {
   #steps: number;
   readonly #isOver: () => boolean;
@@ -14,7 +14,7 @@ export class Allowance {
     return this.#steps <= 0;
   }
 
-  /** Uses up this many steps. Answers whether any are left. */
+  /** Uses up this many steps. Returns whether any are left. */
   take(steps: number): boolean {
     this.#steps -= steps;
     this.#untilAsked -= steps;

@@ -11,7 +11,7 @@ export type HistoryVerdict =
   /** The budget ran out at this key, and no other key has a violation. */
   | { readonly kind: "unknown"; readonly key: string };
 
-/** No single copy of the data could have given these answers. */
+/** No single copy of the data could have given these responses. */
 export interface HistoryViolation {
   readonly kind: "violation";
   readonly key: string;
@@ -30,13 +30,13 @@ export interface SearchBudget {
    * most.
    */
   readonly steps: number;
-  /** Answers true when the time is over. The search calls this now and then. */
+  /** Returns true when the time is over. The search calls this now and then. */
   readonly isOver?: () => boolean;
 }
 
 /**
  * Checks whether every operation can have taken effect at one moment between its call and its
- * return, so that a single copy of the data would give the same answers (linearizability, Herlihy
+ * return, so that a single copy of the data would give the same responses (linearizability, Herlihy
  * and Wing).
  *
  * Each key is checked by itself: a history is linearizable if the history of every key is. An

@@ -39,7 +39,7 @@ const limits = { keys: 64, questionsForKey: 2000, findings: 5 };
  */
 const search = { quickSteps: 3000, lastSteps: 50_000, everyMillis: 500 };
 
-/** Checks whether one copy of the data could have given all answers that clients got (§8). */
+/** Checks whether one copy of the data could have given all responses that clients got (§8). */
 export class ClientHistoryChecker {
   readonly #nameOf: (node: number) => string;
   readonly #onFinding: (finding: Finding) => void;
@@ -52,7 +52,7 @@ export class ClientHistoryChecker {
   readonly #counts = { writes: 0, reads: 0, refused: 0, unanswered: 0 };
   /** The last reply of a leader that was no success. A follower's reply only says that it does not lead. */
   readonly #complaints = { read: "", write: "" };
-  /** Orders questions and answers exactly, also within one millisecond. */
+  /** Orders questions and responses exactly, also within one millisecond. */
   #ticks = 0;
   #findings = 0;
   /** True once a read has returned a written value. Until then we may be reading the replies wrongly. */
@@ -75,7 +75,7 @@ export class ClientHistoryChecker {
 
   /**
    * A client asks a node. Call this before the question leaves, and again for each redirect. Call the result
-   * with the answer, and with the event that shows it.
+   * with the response, and with the event that shows it.
    */
   asked(
     node: number,
@@ -95,13 +95,13 @@ export class ClientHistoryChecker {
       else this.#counts.refused++;
       if (outcome.kind === "refused" || (differs && !this.#hasCas) || this.#isStopped) return;
       this.#hasCas ||= "from" in question;
-      exchange.answer = { value: outcome.value ?? null, ret: this.#ticks++, at, differs };
+      exchange.response = { value: outcome.value ?? null, ret: this.#ticks++, at, differs };
       exchange.guess = outcome.guess;
       if (question.kind === "read") this.#afterRead(question.key, outcome.value, at);
     };
   }
 
-  /** Later answers are only counted. The caller says why. */
+  /** Later responses are only counted. The caller says why. */
   stop(): void {
     this.#isStopped = true;
   }
@@ -157,18 +157,18 @@ export class ClientHistoryChecker {
     if (this.#keys.delete(key)) this.#closed.set(key, "forgotten");
   }
 
-  /** Answers false if the steps were not enough. */
+  /** Returns false if the steps were not enough. */
   #check(key: string, steps: number): boolean {
     const exchanges = this.#keys.get(key)?.exchanges ?? [];
     const whole = keyHistoryOf(exchanges);
     if (whole.hasForeignValue) this.#gaps.add("foreignValue");
     if (![...whole.operations.keys()].some(({ op }) => op !== "put")) return true;
     this.#hasCheckedReads = true;
-    const wrong = wrongAnswersIn(whole, steps);
+    const wrong = wrongResponsesIn(whole, steps);
     if (typeof wrong === "string") return wrong === "none";
-    // An error must hold without the answers whose meaning we guess.
+    // An error must hold without the responses whose meaning we guess.
     const guess = [...wrong.part, ...exchanges].find((each) => each.guess)?.guess;
-    const proved = guess === undefined ? wrong : wrongAnswersIn(firmHistoryOf(exchanges), steps);
+    const proved = guess === undefined ? wrong : wrongResponsesIn(firmHistoryOf(exchanges), steps);
     if (typeof proved === "string") {
       if (!this.#gaps.has("guessed")) this.#report(wrong, guess);
       this.#gaps.add("guessed");
@@ -180,7 +180,7 @@ export class ClientHistoryChecker {
     return true;
   }
 
-  #report({ part, all }: WrongAnswers, guess?: StatedReading): void {
+  #report({ part, all }: WrongResponses, guess?: StatedReading): void {
     const found = wrongReadOf(part, all, this.#nameOf, this.#hasLed);
     const doubt = ". No read has returned a written value, so Raft Lab may misread the replies";
     this.#onFinding({
@@ -195,15 +195,15 @@ export class ClientHistoryChecker {
 }
 
 /** `part` has a few exchanges that no order explains, and `all` has all that were checked with them. */
-interface WrongAnswers {
+interface WrongResponses {
   readonly part: readonly Exchange[];
   readonly all: readonly Exchange[];
 }
 
-function wrongAnswersIn(
+function wrongResponsesIn(
   { operations }: ReturnType<typeof keyHistoryOf>,
   steps: number,
-): WrongAnswers | "none" | "undecided" {
+): WrongResponses | "none" | "undecided" {
   const verdict = checkHistory([...operations.keys()], { steps });
   if (verdict.kind !== "violation") return verdict.kind === "linearizable" ? "none" : "undecided";
   const part = verdict.operations.flatMap((operation) => operations.get(operation) ?? []);

@@ -19,20 +19,20 @@ export interface OperationOutcome {
   readonly reply?: string;
 }
 
-/** A question and its answer. `call` and `ret` count all questions and answers in their order. */
+/** A question and its response. `call` and `ret` count all questions and responses in their order. */
 export interface Exchange {
   readonly node: number;
   readonly question: ClientQuestion;
   readonly call: number;
   /** Missing unless the node has confirmed the operation. */
-  answer?: {
+  response?: {
     readonly value: string | null;
     readonly ret: number;
     readonly at: TraceEvent;
     /** The operation was a cas, and has found another value. */
     readonly differs?: boolean;
   };
-  /** The guess on which the answer rests. */
+  /** The guess on which the response rests. */
   guess?: StatedReading | undefined;
 }
 
@@ -51,7 +51,7 @@ export function valueWritten({ question }: Exchange): string | null {
  *
  * - The key may have a value from an earlier run, so reads count only after the first confirmed write.
  * - A refused write may still happen: a deposed leader often refuses a command that is in its log. So it has
- *   an unknown outcome, as a write without an answer has.
+ *   an unknown outcome, as a write without a response has.
  * - A value that nobody wrote may be the program's way to say "no value", so its read is left out.
  * - A cas may have found another value because of a write that nobody has seen. After such a write, a failed cas
  *   has an unknown outcome.
@@ -64,39 +64,45 @@ export function keyHistoryOf(
   readonly hasForeignValue: boolean;
 } {
   const written = new Set(exchanges.map(valueWritten));
-  const read = new Set(exchanges.map((each) => valueNeeded(each) ?? each.answer?.value));
+  const read = new Set(exchanges.map((each) => valueNeeded(each) ?? each.response?.value));
   const operations = new Map<Operation, Exchange>();
   let hasForeignValue = false;
   const isUnseen = (each: Exchange) => {
     const value = valueWritten(each);
-    return value !== null && each.answer === undefined && !read.has(value);
+    return value !== null && each.response === undefined && !read.has(value);
   };
   const firstUnseen = exchanges.find(isUnseen)?.call ?? Infinity;
   for (const exchange of exchanges) {
-    const { question, call, answer } = exchange;
+    const { question, call, response } = exchange;
     const request = { client: "", key: question.key, call };
     const [value, ret] = [valueWritten(exchange), confirmedAt(exchange)];
     const from = call > firstWrite ? valueNeeded(exchange) : undefined;
     if (value !== null && from !== undefined) {
       const cas = { ...request, op: "cas", value: { from, to: value } } as const;
-      if (answer?.differs === true && answer.ret < firstUnseen)
-        operations.set({ ...cas, ret: answer.ret, result: false }, exchange);
+      if (response?.differs === true && response.ret < firstUnseen)
+        operations.set({ ...cas, ret: response.ret, result: false }, exchange);
       else if (ret !== null || read.has(value))
         operations.set({ ...cas, ret, result: ret === null ? null : true }, exchange);
     } else if (value !== null) {
       // If nobody has seen a write of unknown outcome, it may as well never happen.
       if (ret === null && !read.has(value)) continue;
       operations.set({ ...request, op: "put", value, ret, result: null }, exchange);
-    } else if (answer !== undefined && call > firstWrite) {
-      const get = { ...request, op: "get", value, ret: answer.ret, result: answer.value } as const;
-      if (written.has(answer.value)) operations.set(get, exchange);
+    } else if (response !== undefined && call > firstWrite) {
+      const get = {
+        ...request,
+        op: "get",
+        value,
+        ret: response.ret,
+        result: response.value,
+      } as const;
+      if (written.has(response.value)) operations.set(get, exchange);
       else hasForeignValue = true;
     }
   }
   return { operations, hasForeignValue };
 }
 
-/** The history without the answers that rest on a guess. There, a write is known to be done once it is read. */
+/** The history without the responses that rest on a guess. There, a write is known to be done once it is read. */
 export function firmHistoryOf(exchanges: readonly Exchange[]): ReturnType<typeof keyHistoryOf> {
   const firm = exchanges.map((each): Exchange => {
     const { node, question, call, guess } = each;
@@ -104,13 +110,13 @@ export function firmHistoryOf(exchanges: readonly Exchange[]): ReturnType<typeof
   });
   const sent = new Map(firm.map((each) => [valueWritten(each), each.call]));
   const done = firm.map((each) => {
-    const { value = null, ret = Infinity } = each.answer ?? {};
+    const { value = null, ret = Infinity } = each.response ?? {};
     const showsWrite = value !== null && (sent.get(value) ?? Infinity) < ret;
     return confirmedAt(each) ?? (showsWrite ? ret : Infinity);
   });
   return keyHistoryOf(firm, Math.min(...done));
 }
 
-function confirmedAt({ question, answer }: Exchange): number | null {
-  return question.kind === "write" && answer?.differs !== true ? (answer?.ret ?? null) : null;
+function confirmedAt({ question, response }: Exchange): number | null {
+  return question.kind === "write" && response?.differs !== true ? (response?.ret ?? null) : null;
 }

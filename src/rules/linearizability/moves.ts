@@ -101,7 +101,7 @@ export function doSame(one: SearchMove, other: SearchMove): boolean {
 }
 
 /**
- * Links the moves in a ring. Answers the marker that stands before the first move and after the
+ * Links the moves in a ring. Returns the marker that stands before the first move and after the
  * last.
  */
 export function ringOf(all: readonly Waiting[]): Waiting {

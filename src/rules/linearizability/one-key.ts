@@ -9,7 +9,7 @@ import { Values } from "./values.ts";
  * Whether the operations, all on one key, can have taken effect one after another, each between its
  * call and its return. Undefined if the allowance ran out first.
  *
- * The call, the return and the answer of an operation in `leftOut` do not count. It may have
+ * The call, the return and the response of an operation in `leftOut` do not count. It may have
  * written its value any number of times within its span, or never. If each span covers the time
  * from the call to the return, leaving out operations can only allow more orders, never fewer.
  */

@@ -1,4 +1,4 @@
-/** One request of a client about one key, with its answer. */
+/** One request of a client about one key, with its response. */
 export type Operation = Get | Put | Append | Cas;
 
 /** The members that every operation has. */
@@ -7,7 +7,7 @@ interface Request {
   readonly key: string;
   /** When the client asked. All times of a history, `call` and `ret`, come from the same clock. */
   readonly call: number;
-  /** When the client got its answer. Null if it never got one: the outcome is unknown. */
+  /** When the client got its response. Null if it never got one: the outcome is unknown. */
   readonly ret: number | null;
 }
 

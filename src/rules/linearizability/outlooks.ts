@@ -2,7 +2,7 @@ import { invariant } from "../../raft/index.ts";
 import { isAnswered, type SearchMove } from "./moves.ts";
 import type { Value, Values } from "./values.ts";
 
-/** How the moves of a history use one of the values that occur in answers. */
+/** How the moves of a history use one of the values that occur in responses. */
 interface Outlook {
   /** How many waiting moves need exactly this value. */
   needing: number;

@@ -1,7 +1,7 @@
 /**
  * A value that a key can have. The same value is always the same object.
  *
- * The texts that occur in answers are numbered. This value is one of the texts from `start` up to
+ * The texts that occur in responses are numbered. This value is one of the texts from `start` up to
  * `end`, or can grow into them; `end` itself does not count.
  */
 export interface Value {
@@ -12,7 +12,7 @@ export interface Value {
 }
 
 /**
- * The values of one key, as far as answers can tell them apart. A value that occurs in no answer,
+ * The values of one key, as far as responses can tell them apart. A value that occurs in no response,
  * and cannot grow into one that does, is always `unseen`.
  */
 export class Values {
@@ -29,7 +29,7 @@ export class Values {
   readonly #byPlace = new Map<number, Value>();
   #made = 2;
 
-  /** `seen` are the texts that occur in answers. */
+  /** `seen` are the texts that occur in responses. */
   constructor(seen: Iterable<string>, grow: boolean) {
     this.grow = grow;
     const texts = [...new Set(seen)];
@@ -64,7 +64,7 @@ export class Values {
   }
 
   /**
-   * Takes the texts that begin with the value. Answers the next `wanted` characters of each,
+   * Takes the texts that begin with the value. Returns the next `wanted` characters of each,
    * without repetition.
    */
   following({ start, end, length }: Value, wanted: number): readonly string[] {
@@ -101,7 +101,7 @@ export class Values {
 }
 
 /**
- * The first place for which `holds` answers false, by binary search. It must answer false for all
+ * The first place for which `holds` returns false, by binary search. It must return false for all
  * later places, too.
  */
 export function firstNot(holds: (at: number) => boolean, start: number, end: number): number {

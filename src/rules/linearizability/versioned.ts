@@ -10,7 +10,7 @@ export interface VersionedOperation extends Pick<Operation, "client" | "key" | "
   /** What a get has returned, or what a put has asked for. */
   readonly value: string;
   readonly version: number;
-  /** `maybe`: the put may have taken effect, as after `ErrMaybe` or without an answer. */
+  /** `maybe`: the put may have taken effect, as after `ErrMaybe` or without a response. */
   readonly outcome: "read" | "written" | "refused" | "maybe";
 }
 

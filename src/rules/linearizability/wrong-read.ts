@@ -4,7 +4,7 @@ import type { Finding } from "../finding.ts";
 import { valueNeeded, valueWritten, type Exchange } from "./key-history.ts";
 import { shortText } from "./violation.ts";
 
-type Answered = Exchange & Required<Pick<Exchange, "answer">>;
+type Answered = Exchange & Required<Pick<Exchange, "response">>;
 type NameOf = (node: number) => string;
 /** Whether the node has led before this event. */
 export type HasLed = (node: number, before: TraceEvent) => boolean;
@@ -22,28 +22,30 @@ export function wrongReadOf(
   nameOf: NameOf,
   hasLed: HasLed,
 ): Pick<Finding, "text" | "at" | "because" | "node"> {
-  const answered = part.filter(isAnswered).toSorted((one, two) => one.answer.ret - two.answer.ret);
+  const answered = part
+    .filter(isAnswered)
+    .toSorted((one, two) => one.response.ret - two.response.ret);
   const reads = answered.filter(({ question }) => question.kind === "read");
   for (const read of reads) {
     const newer = newerThan(read, all);
     if (newer === undefined) continue;
-    const text = staleText(read, newer, nameOf, hasLed(read.node, read.answer.at));
-    return { text, at: read.answer.at, because: [newer.answer.at], node: read.node };
+    const text = staleText(read, newer, nameOf, hasLed(read.node, read.response.at));
+    return { text, at: read.response.at, because: [newer.response.at], node: read.node };
   }
   const last = answered.findLast((each) => reads.includes(each) || valueNeeded(each) !== undefined);
   invariant(last !== undefined, "writes alone always have an order");
   const listed = answered.slice(-listedLimit);
-  const answers = listed.map((each) => `${nameOf(each.node)} ${deedOf(each)} ${timeOf(each)}`);
+  const responses = listed.map((each) => `${nameOf(each.node)} ${deedOf(each)} ${timeOf(each)}`);
   return {
-    text: `no order of the writes explains the replies for the key ${quoted(last.question.key)}: ${answers.join("; ")}`,
-    at: last.answer.at,
-    because: listed.filter((each) => each !== last).map(({ answer }) => answer.at),
+    text: `no order of the writes explains the replies for the key ${quoted(last.question.key)}: ${responses.join("; ")}`,
+    at: last.response.at,
+    because: listed.filter((each) => each !== last).map(({ response }) => response.at),
   };
 }
 
-/** The last answer before the read began that shows a certainly newer value than the read has returned. */
+/** The last response before the read began that shows a certainly newer value than the read has returned. */
 function newerThan(read: Answered, all: readonly Exchange[]): Answered | undefined {
-  const { value } = read.answer;
+  const { value } = read.response;
   const sources = value === null ? [] : all.filter((each) => valueWritten(each) === value);
   if (sources.length > 1) return undefined;
   const answered = all.filter(isAnswered);
@@ -60,7 +62,7 @@ function newerThan(read: Answered, all: readonly Exchange[]): Answered | undefin
 }
 
 function staleText(read: Answered, newer: Answered, nameOf: NameOf, hasLed: boolean): string {
-  const { value } = read.answer;
+  const { value } = read.response;
   const [reader, other] = [nameOf(read.node), nameOf(newer.node)];
   const got = value === null ? "no value" : `the old value ${quoted(value)}`;
   const did = newer.question.kind === "read" ? "returned" : "confirmed the write of";
@@ -87,20 +89,20 @@ function deedOf(exchange: Answered): string {
 
 /** The value that was written or read. */
 function valueOf(exchange: Answered): string | null {
-  if (exchange.answer.differs === true) return null;
-  return valueWritten(exchange) ?? exchange.answer.value;
+  if (exchange.response.differs === true) return null;
+  return valueWritten(exchange) ?? exchange.response.value;
 }
 
 function isAnswered(exchange: Exchange): exchange is Answered {
-  return exchange.answer !== undefined;
+  return exchange.response !== undefined;
 }
 
-function retOf({ answer }: Answered): number {
-  return answer.ret;
+function retOf({ response }: Answered): number {
+  return response.ret;
 }
 
-function timeOf({ answer }: Answered): string {
-  return `at ${(answer.at.time / 1000).toFixed(3)} s`;
+function timeOf({ response }: Answered): string {
+  return `at ${(response.at.time / 1000).toFixed(3)} s`;
 }
 
 function quoted(text: string): string {

@@ -60,7 +60,7 @@ export type {
 } from "./model/program-faults.ts";
 export type { LogOf } from "./model/observed-cluster.ts";
 export { harshFaults, isAboutSafety } from "./safety.ts";
-export { twoAnswers } from "./two-answers.ts";
+export { selectFailureCauses } from "./failure-causes.ts";
 export { isSameCommand } from "./model/log-mistakes.ts";
 export { selectViolationCauses } from "./violation-causes.ts";
 export { isHeartbeatExcess } from "./progress/traffic.ts";

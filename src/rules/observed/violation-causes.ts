@@ -2,16 +2,16 @@ import { unreachable, type Millis } from "../../raft/index.ts";
 import type { Finding } from "../finding.ts";
 import type { ViolationKind } from "../violation.ts";
 import type { NodeNumber } from "./model/facts.ts";
-import { twoAnswers, type TwoAnswers } from "./two-answers.ts";
+import { selectFailureCauses, type FailureCauses } from "./failure-causes.ts";
 
 /** Chooses among the findings of a run that has ended in a violation. `restarts` has the time of each node's last restart. */
 export function selectViolationCauses(
   violation: ViolationKind,
   findings: readonly Finding[],
   restarts: ReadonlyMap<NodeNumber, Millis>,
-): TwoAnswers {
+): FailureCauses {
   const suspects = findings.filter((each) => mayCauseViolation(each, violation));
-  const { cause, earlier } = twoAnswers(suspects, restarts, []);
+  const { cause, earlier } = selectFailureCauses(suspects, restarts, []);
   // The run may end before the second leader has sent anything, so that no finding shows the effect.
   if (cause === undefined)
     return { cause: suspects.find(({ rule }) => rule === "vote-is-kept"), earlier };

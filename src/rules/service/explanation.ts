@@ -13,9 +13,9 @@ export interface ServiceExplanation extends Pick<FindingParts, "fact" | "cause" 
   readonly isAbandoned?: boolean;
   /** The requests whose histories show it. */
   readonly requests: readonly ServiceRequest[];
-  /** The try that has given the wrong answer, or that waits. */
+  /** The try that has given the wrong response, or that waits. */
   readonly tried: RequestTry | undefined;
-  /** Where the wrong answer was given. */
+  /** Where the wrong response was given. */
   readonly exit?: CodeExit | undefined;
   /** True if the servers have answered rightly, and the clerk has made the mistake. */
   readonly isOfClerk?: true;

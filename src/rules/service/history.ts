@@ -17,14 +17,14 @@ export interface ServiceRequest {
   readonly method: string;
   readonly values: readonly string[];
   readonly time: Millis;
-  /** Orders all calls and answers, also within one microsecond. */
+  /** Orders all calls and responses, also within one microsecond. */
   readonly order: number;
   /** Go's number of the goroutine that has made the call; 0 if it is not known. */
   readonly goroutine: number;
   readonly tries: RequestTry[];
   /** How many more tries it had. A clerk may try thousands of times. */
   omitted: number;
-  answer?: {
+  response?: {
     readonly time: Millis;
     readonly order: number;
     readonly values: readonly string[];

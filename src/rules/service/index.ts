@@ -15,4 +15,4 @@ export type {
 export { servingGroupsText } from "./serving-groups.ts";
 export { hasReturned, requestHistoryOf } from "./request-history.ts";
 export { waitingCallIn } from "./waiting-call.ts";
-export { minorityAnswerIn, wrongAnswerIn } from "./wrong-answer.ts";
+export { explainMinorityResponse, explainWrongResponse } from "./wrong-response.ts";

@@ -9,25 +9,25 @@ import type { ServiceRequest } from "./history.ts";
 /** Some seconds at most. Only a test that has failed is searched. */
 const budget = { steps: 1_000_000 };
 
-/** The fewest requests that we find whose answers cannot all be true, in the order of their calls. */
+/** The fewest requests that we find whose responses cannot all be true, in the order of their calls. */
 export function contradictionIn(
   requests: readonly ServiceRequest[],
 ): readonly ServiceRequest[] | undefined {
-  const keyed = requests.filter(({ clerk, method, answer }) => {
+  const keyed = requests.filter(({ clerk, method, response }) => {
     const isWrite = method === "Put" || method === "Append";
-    return clerk !== 0 && (isWrite || (method === "Get" && answer !== undefined));
+    return clerk !== 0 && (isWrite || (method === "Get" && response !== undefined));
   });
-  const isVersioned = keyed.some(({ values, answer }) => values[2] ?? answer?.values[2]);
+  const isVersioned = keyed.some(({ values, response }) => values[2] ?? response?.values[2]);
   return isVersioned ? versionedPart(keyed) : plainPart(keyed);
 }
 
-function spanOf({ clerk, values: [key = ""], order, answer }: ServiceRequest) {
-  return { client: String(clerk), key, call: order, ret: answer?.order ?? null };
+function spanOf({ clerk, values: [key = ""], order, response }: ServiceRequest) {
+  return { client: String(clerk), key, call: order, ret: response?.order ?? null };
 }
 
 function plainPart(requests: readonly ServiceRequest[]) {
   const origins = new Map(requests.map((request) => [plainOperation(request), request]));
-  // These stores answer "" for a key without a value, as if it had been written before the test.
+  // These stores return "" for a key without a value, as if it had been written before the test.
   const empty = [...new Set(requests.map((request) => spanOf(request).key))].map((key) => {
     return { op: "put", client: "", key, call: -2, ret: -1, value: "", result: null } as const;
   });
@@ -37,9 +37,10 @@ function plainPart(requests: readonly ServiceRequest[]) {
 }
 
 function plainOperation(request: ServiceRequest): Operation {
-  const { method, values, answer } = request;
+  const { method, values, response } = request;
   const span = spanOf(request);
-  if (method === "Get") return { ...span, op: "get", value: null, result: answer?.values[0] ?? "" };
+  if (method === "Get")
+    return { ...span, op: "get", value: null, result: response?.values[0] ?? "" };
   return { ...span, op: method === "Put" ? "put" : "append", value: values[1] ?? "", result: null };
 }
 
@@ -54,7 +55,7 @@ function versionedPart(requests: readonly ServiceRequest[]) {
   const origins = new Map<VersionedOperation, ServiceRequest>();
   for (const request of requests) {
     const operation = versionedOperation(request);
-    // An error such as ErrWrongLeader is no answer that a clerk may give.
+    // An error such as ErrWrongLeader is no response that a clerk may give.
     if (operation === undefined) return [request];
     origins.set(operation, request);
   }
@@ -64,13 +65,13 @@ function versionedPart(requests: readonly ServiceRequest[]) {
 }
 
 function versionedOperation(request: ServiceRequest): VersionedOperation | undefined {
-  const { method, values, answer } = request;
+  const { method, values, response } = request;
   if (method === "Put") {
-    const [[, value = "", version], [error = "ErrMaybe"]] = [values, answer?.values ?? []];
+    const [[, value = "", version], [error = "ErrMaybe"]] = [values, response?.values ?? []];
     const outcome = Object.hasOwn(outcomes, error) ? outcomes[error] : undefined;
     return outcome && { ...spanOf(request), value, version: Number(version), outcome };
   }
-  const [value = "", version, error] = answer?.values ?? [];
+  const [value = "", version, error] = response?.values ?? [];
   const read = { ...spanOf(request), outcome: "read" } as const;
   if (error === "ErrNoKey") return { ...read, value: "", version: 0 };
   return error === "OK" ? { ...read, value, version: Number(version) } : undefined;

@@ -12,7 +12,7 @@ const slowReply: Millis = 100;
 
 /** What has become of a request until the test failed. Tries that became no entry are only counted. */
 export function requestHistoryOf(request: ServiceRequest, history: ServiceHistory): RequestHistory {
-  const { time, answer, omitted } = request;
+  const { time, response, omitted } = request;
   const tries = request.tries.filter((tried) => tried.time <= history.end);
   const last = (hasReturned(request, history) && answeredTryOf(request)) || tries.at(-1);
   const proposing = tries.filter((tried) => tried.entries.length > 0 && tried !== last);
@@ -32,14 +32,14 @@ export function requestHistoryOf(request: ServiceRequest, history: ServiceHistor
       ),
     });
   const text =
-    answer !== undefined && hasReturned(request, history)
-      ? `${answeredText(request)} (${testTimeText(time)} to ${testTimeText(answer.time)})`
+    response !== undefined && hasReturned(request, history)
+      ? `${formatRequestWithResponse(request)} (${testTimeText(time)} to ${testTimeText(response.time)})`
       : `${requestText(request)} began at ${testTimeText(time)}, and has not returned`;
   return { text, steps };
 }
 
-export function hasReturned({ answer }: ServiceRequest, { end }: ServiceHistory): boolean {
-  return answer !== undefined && answer.time <= end;
+export function hasReturned({ response }: ServiceRequest, { end }: ServiceHistory): boolean {
+  return response !== undefined && response.time <= end;
 }
 
 function othersText(count: number, haveEntries: boolean): string {
@@ -67,7 +67,7 @@ function entryText(entry: ProposedEntry, tried: RequestTry, end: Millis): string
   const fate = entryFateOf(entry, tried.group);
   if (fate === "unknown") return made;
   if (fate === "committed") {
-    // The time matters only if the answer has not followed from it.
+    // The time matters only if the response has not followed from it.
     const applied = appliedTimeOf(tried, entry.index) ?? Infinity;
     const isTold = applied <= end && (tried.reply?.time ?? -1) < applied;
     return `${made}, which was committed${isTold ? `, and applied there at ${testTimeText(applied)}` : ""}`;
@@ -101,8 +101,8 @@ export function requestText({ clerk, method, values }: ServiceRequest): string {
 }
 
 /** Such as `clerk 3's Get("k") returned "v"`. */
-export function answeredText(request: ServiceRequest): string {
-  const values = request.answer?.values ?? [];
+export function formatRequestWithResponse(request: ServiceRequest): string {
+  const values = request.response?.values ?? [];
   const [value, version, error] = values;
   const returned = `${requestText(request)} returned`;
   if (value === undefined) return returned;

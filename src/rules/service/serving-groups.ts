@@ -12,9 +12,9 @@ export function servingGroupsText(
 ): string | undefined {
   const { method, values: [key] = [] } = requests[0] ?? {};
   if (key === undefined || !["Get", "Put", "Append"].includes(method ?? "")) return undefined;
-  const until = Math.max(...requests.map(({ answer }) => answer?.time ?? history.end));
+  const until = Math.max(...requests.map(({ response }) => response?.time ?? history.end));
   const firsts = history.requests
-    .filter(({ values, answer }) => values[0] === key && (answer?.time ?? Infinity) <= until)
+    .filter(({ values, response }) => values[0] === key && (response?.time ?? Infinity) <= until)
     .flatMap((request) => answeredTryOf(request) ?? [])
     .filter(({ group }) => group.name !== "")
     .toSorted((one, other) => replyTime(one) - replyTime(other))

@@ -12,8 +12,8 @@ export function ballotsOf(moment: Moment, node: NodeId): ReadonlyMap<NodeId, Bal
   const election = electionOf(moment, node);
   if (election === null) return null;
   const { term, members, votes } = election;
-  const answers = moment.refusals.get(node);
-  const refused = answers?.term === term ? answers.by : new Set<NodeId>();
+  const replies = moment.refusals.get(node);
+  const refused = replies?.term === term ? replies.by : new Set<NodeId>();
   return new Map(
     members.map((member) => {
       if (votes.has(member)) return [member, "granted"];
@@ -41,8 +41,8 @@ function observedElection(moment: Moment, node: NodeId): Election | null {
   const seen = moment.view.nodes.get(node);
   if (seen?.role !== "candidate" || !isUp(moment, node)) return null;
   const { currentTerm: term, votedFor, configuration } = seen;
-  const answers = moment.refusals.get(node);
-  const granted = answers?.term === term ? (answers.granted ?? []) : [];
+  const replies = moment.refusals.get(node);
+  const granted = replies?.term === term ? (replies.granted ?? []) : [];
   const own = votedFor === node ? [node] : [];
   const members = hasVoters(seen) ? membersIn(configuration) : [...moment.view.nodes.keys()];
   // A played log seldom shows a vote both when it is given and when it arrives.

@@ -31,7 +31,7 @@ export interface Foretold {
 
 /**
  * Predicts what the messages under way will do to a node if nothing else happens first. We give the
- * messages to a copy of the node, so Raft's own code answers.
+ * messages to a copy of the node, so Raft's own code decides.
  */
 export function foretold(state: RaftState, moment: Moment): Foretold {
   const node = RaftNode.at(state);

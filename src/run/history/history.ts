@@ -376,7 +376,7 @@ export class History {
 
   /**
    * The next moment after `seq` at which a node followed the rule. After the last one, the search begins
-   * again at the start of the run. If `seq` is the end of the run, the answer is the last one.
+   * again at the start of the run. If `seq` is the end of the run, the result is the last one.
    */
   nextFollowing(rule: FigureRule, seq: number): number | undefined {
     const eventBefore = (each: number) => this.eventBefore(each);

@@ -79,11 +79,11 @@ export class Members {
 
   /**
    * The members at the moment `seq`. `first` are the members before the first event. As long as the
-   * members do not change, the answer is the same array.
+   * members do not change, the result is the same array.
    */
   at(seq: number, first: readonly Member[]): readonly Member[] {
     const count = firstIndexAfter(this.#changes, (change) => change.seq > seq);
-    // A reader that goes through the run asks at each change, so we go on from the last answer.
+    // A reader that goes through the run asks at each change, so we go on from the last result.
     const told = this.#told?.first === first && this.#told.count <= count ? this.#told : undefined;
     let members = told === undefined ? first : this.#members;
     for (const change of this.#changes.slice(told?.count ?? 0, count))

@@ -16,7 +16,7 @@ import {
 
 type Vote = Extract<Message, { readonly kind: "RequestVoteReply" }>;
 
-/** Replays events from a moment on. After any event, `moment` answers the whole state of the cluster. */
+/** Replays events from a moment on. After any event, `moment` returns the whole state of the cluster. */
 export class Scene {
   readonly #replay: Replay;
   readonly #lost: Map<MessageId, LostFlight>;

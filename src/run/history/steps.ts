@@ -19,7 +19,7 @@ interface World {
 }
 
 /**
- * Call this before the event is replayed, and call its result after that. The result answers the step
+ * Call this before the event is replayed, and call its result after that. The result returns the step
  * that the event began, or undefined if the event was no input.
  */
 export function beginStep(event: TraceEvent, world: World): () => NodeStep | undefined {
@@ -33,7 +33,7 @@ export function beginStep(event: TraceEvent, world: World): () => NodeStep | und
   };
 }
 
-/** The event before `seq` belongs to a step of a node. Answers the moment before that step. */
+/** The event before `seq` belongs to a step of a node. Returns the moment before that step. */
 export function startOfStep(seq: number, eventBefore: EventBefore): number {
   const node = eventBefore(seq)?.node;
   let start = seq;
@@ -46,7 +46,7 @@ export function startOfStep(seq: number, eventBefore: EventBefore): number {
 }
 
 /**
- * The event before `seq` belongs to a step of a node. Answers the moment after the last change of that step.
+ * The event before `seq` belongs to a step of a node. Returns the moment after the last change of that step.
  * The event `saving` is left out, because it explains nothing.
  */
 export function endOfStep(seq: number, eventBefore: EventBefore): number {

@@ -218,7 +218,7 @@ export class NodeOutput {
     return `never answered the request to write ${this.#taken(id)}`;
   }
 
-  /** The name that an action wanted to read. It is forgotten now, because an action has only one answer. */
+  /** The name that an action wanted to read. It is forgotten now, because an action has only one response. */
   #takenRead(action: string): string {
     const what = this.#reads.get(action) ?? "a value";
     this.#reads.delete(action);
@@ -250,7 +250,7 @@ export class NodeOutput {
     }
   }
 
-  /** The name that an action wanted to write. It is forgotten now, because an action has only one answer. */
+  /** The name that an action wanted to write. It is forgotten now, because an action has only one response. */
   #taken(action: string): string {
     const name = this.#commands.get(action) ?? "an entry";
     this.#commands.delete(action);

@@ -51,7 +51,7 @@ export interface StoredLog {
 /**
  * The files of one folder, checked together. Files are named by their base names.
  *
- * Any text may be given: no method throws or hangs. For an unknown file the answer is empty. Give
+ * Any text may be given: no method throws or hangs. For an unknown file the result is empty. Give
  * `cluster.json`, too: it tells which name and which address are the same node. A log whose name tells
  * nothing can be given with its kind.
  */
@@ -78,7 +78,7 @@ export class LabFolder {
   }
 
   /**
-   * Does the same as `set`, in steps of some milliseconds, for long texts. Until the last step all answers
+   * Does the same as `set`, in steps of some milliseconds, for long texts. Until the last step all results
    * are about the old text. Another `set` or `delete` of the file stops the reading.
    */
   *setInSteps(file: string, text: string, kind?: FileKind): Generator<void, void> {

@@ -11,7 +11,7 @@
 //    Figure 2, if the run has recorded them. Their clue is the write itself.
 // 4. `diagnosis/witnessed-places.ts` finds the line that was seen to do it (`witnesses.ts`), or else the lines that
 //    did the jobs which the clues name (`clue-witnesses.ts`). Without lines, `diagnosis/source-places.ts`
-//    may guess a function, or `diagnosis/answering-places.ts` names the one that has answered.
+//    may guess a function, or `diagnosis/replying-function-locations.ts` names the one that has answered.
 //    `diagnosis/mistakes.ts` adds guesses from the source alone. They read statements in one form, whatever
 //    their layout (`lab/student-function.ts`).
 // 5. `diagnosis/diagnoses.ts` makes one diagnosis for each failed test, from the finding that
@@ -22,7 +22,7 @@
 // against the findings about Raft.
 //
 // Check My Lab is `check/`: it runs many seeds of all tests, and keeps their diagnoses. `rules/lab-check` makes
-// one answer from them. It also plays our own short test: `short/` draws and shrinks scripts of faults, and
+// one result from them. It also plays our own short test: `short/` draws and shrinks scripts of faults, and
 // `virtual/go/short` plays them.
 //
 // The debugger is `debugging/`, an adapter in front of `dlv dap` that knows no editor. A stop is the number of

@@ -115,7 +115,7 @@ export class AppendFile {
 }
 
 /**
- * Appends the text. Answers true only if the name surely still belongs to the file that we wrote to.
+ * Appends the text. Returns true only if the name surely still belongs to the file that we wrote to.
  *
  * We close the file at once, because on Windows nobody can replace or delete an open file.
  */

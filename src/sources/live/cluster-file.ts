@@ -133,7 +133,7 @@ function isNamedAlike({ id, name }: Member): boolean {
 }
 
 /**
- * Compares all nodes that the cluster has ever had. Answers what is wrong with them; undefined
+ * Compares all nodes that the cluster has ever had. Returns what is wrong with them; undefined
  * if nothing is.
  */
 function problemOf(known: readonly Member[], founders: readonly NodeId[]): string | undefined {

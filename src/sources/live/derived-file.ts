@@ -35,7 +35,7 @@ export async function keepAside(path: string): Promise<Kept> {
 const comparedBytes = 1024 * 1024;
 
 /**
- * Finds a file among `names` with the same text as the file at `path`, and answers its name. An empty file
+ * Finds a file among `names` with the same text as the file at `path`, and returns its name. An empty file
  * never counts as the same, because an editor may be about to fill it.
  */
 async function sameAmong(names: Iterable<string>, path: string): Promise<string | undefined> {
@@ -61,7 +61,7 @@ async function textOf(path: string): Promise<Buffer | undefined> {
 }
 
 /**
- * Like `keepAside`, but answers null if the file does not exist. An editor may be about to put its
+ * Like `moveAside`, but returns null if the file does not exist. An editor may be about to put its
  * new version there.
  */
 export async function keepAsideIfThere(path: string): Promise<Kept | null> {

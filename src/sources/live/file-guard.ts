@@ -64,7 +64,7 @@ export class FileGuard {
     this.#left = (found?.bytes ?? null) === bytes ? found : undefined;
   }
 
-  /** Call this when we no longer know what the file holds. The next look then answers "touched". */
+  /** Call this when we no longer know what the file holds. The next look then returns "touched". */
   doubt(): void {
     this.#left = undefined;
   }

@@ -58,7 +58,7 @@ export class LiveNetwork {
 
   /**
    * Records that the message was sent, and gives it to `put`, which puts it into a socket. If there is no
-   * socket, `put` answers false, and the message is dropped.
+   * socket, `put` returns false, and the message is dropped.
    */
   send(message: Message, put: (frame: MessageFrame) => boolean): void {
     const { recorder } = this.#options;

@@ -131,7 +131,7 @@ export class MemberChanges {
 
   /**
    * Stops each node that is out of the configuration by now. The request to remove it may never have
-   * got an answer.
+   * got a response.
    */
   #dismissWhoHasLeft(): void {
     const leader = this.#lent.leader()?.state;
@@ -185,8 +185,8 @@ function onceEnded(
   ended: (outcome: MembershipOutcome) => void,
 ): void {
   const unsubscribe = subscribe((event) => {
-    const isAnswer = event.kind === "membershipEnded" || event.kind === "unanswered";
-    if (!isAnswer || event.action !== action) return;
+    const isResponse = event.kind === "membershipEnded" || event.kind === "unanswered";
+    if (!isResponse || event.action !== action) return;
     unsubscribe();
     if (event.kind === "membershipEnded") ended(event.outcome);
   });

@@ -9,20 +9,20 @@ export {
   type AccountGuess,
   type ClusterAccount,
   type ToldSpell,
-} from "./answer/account.ts";
+} from "./result/account.ts";
 export {
-  answerLines,
-  answerOf,
   byImportance,
   clustersText,
   leadershipsText,
+  leaderSummaryLines,
+  summarizeLeaders,
   witnessText,
-  type LogAnswer,
-} from "./answer/answer.ts";
-export { leadsAtEnd, type Ending, type TimeWithoutLeader } from "./answer/endings.ts";
-export { historyGapText } from "./answer/gap-text.ts";
+  type LeaderSummary,
+} from "./result/leader-summary.ts";
+export { leadsAtEnd, type Ending, type TimeWithoutLeader } from "./result/endings.ts";
+export { historyGapText } from "./result/gap-text.ts";
 export { lineKey, logPlaceText } from "./lines/place-text.ts";
-export { signText, type ChangeSign } from "./answer/signs.ts";
+export { signText, type ChangeSign } from "./result/signs.ts";
 export { hoverOfLabLog } from "./editor/hover.ts";
 export { placeIn, receivesOf, sendOf, type LabLogs } from "./editor/messages.ts";
 export { outlineOfLabLog } from "./editor/outline.ts";

@@ -11,8 +11,8 @@ import {
   type UnknownSpan,
   type UnsureEnd,
 } from "../../trace/index.ts";
-import { accountsInSteps, type ClusterAccount } from "./answer/account.ts";
-import { answerLines, answerOf } from "./answer/answer.ts";
+import { accountsInSteps, type ClusterAccount } from "./result/account.ts";
+import { leaderSummaryLines, summarizeLeaders } from "./result/leader-summary.ts";
 import { timeToWin } from "./leaders/claims.ts";
 import { isGuessedRun } from "./leaders/guessed-leaders.ts";
 import { guessedLinesOf } from "./played/guessed-lines.ts";
@@ -61,7 +61,10 @@ export function* traceOf(
   const { events, lines, gaps, ends, clocks } = writer;
   const told = [...accounts.values()];
   const isGuessed = clusters.some(isGuessedRun);
-  const answer = [...answerLines(answerOf(told)), ...(isGuessed ? [guessedPictureText] : [])];
+  const answer = [
+    ...leaderSummaryLines(summarizeLeaders(told)),
+    ...(isGuessed ? [guessedPictureText] : []),
+  ];
   return { events, lines, logSummary: { answer, gaps, ends, clocks } };
 }
 

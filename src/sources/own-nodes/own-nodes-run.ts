@@ -38,11 +38,11 @@ export interface OwnNodesControl extends Control {
   /** Gives `listener` each event from now on, until the result is called. */
   listen(listener: (event: TraceEvent) => void): () => void;
   /**
-   * Keeps a request that was just delivered. The result delivers it again, and answers whether it has arrived.
+   * Keeps a request that was just delivered. The result delivers it again, and returns whether it has arrived.
    * Undefined if the request cannot be repeated.
    */
   keep(id: MessageId): (() => boolean) | undefined;
-  /** Does what `act` does, and answers the outcome. Never rejects. */
+  /** Does what `act` does, and returns the outcome. Never rejects. */
   perform(action: Action): Promise<ActionOutcome>;
   /**
    * Asks a node as a client, and follows its redirects. The request and the response are checked with the run.

@@ -62,7 +62,7 @@ export function nameOfId(id: string): string {
 
 /** The stdin and stdout of one process. */
 export interface NodePipes {
-  /** Writes to stdin. Answers false, and writes nothing, if the process has ended or has stopped reading. */
+  /** Writes to stdin. Returns false, and writes nothing, if the process has ended or has stopped reading. */
   write(text: string): boolean;
   /** Calls `listener` for each line of stdout. Only for a wire that has `readsStdout`. */
   onLine(listener: (line: string) => void): void;
@@ -96,10 +96,10 @@ export interface WireMessage {
   readonly values: unknown;
   /** The size on the wire. It counts towards the limits. */
   readonly bytes: number;
-  /** What `pass` answered for the request, if this is a reply and the wire knows its request. */
+  /** What `pass` returned for the request, if this is a reply and the wire knows its request. */
   readonly replyTo?: MessageId;
   /**
-   * Hands the message to its receiver. Answers false if that is impossible now; it then counts as lost. The
+   * Hands the message to its receiver. Returns false if that is impossible now; it then counts as lost. The
    * reply is passed only after this has returned.
    */
   deliver(id: MessageId): boolean | void;
@@ -121,7 +121,7 @@ export const messageBytesLimit = 4 * 1024 * 1024;
 export interface WireClient {
   /** The operations that the protocol has. */
   readonly operations: readonly OperationName[];
-  /** Asks once and follows no redirect. Answers `unknown` as soon as `signal` aborts. Never rejects. */
+  /** Asks once and follows no redirect. Returns `unknown` as soon as `signal` aborts. Never rejects. */
   perform(node: number, operation: ClientOperation, signal: AbortSignal): Promise<ClientOutcome>;
   /** Only for a wire on which each program has its own calls. */
   readonly learning?: ClientLearning;
@@ -148,7 +148,7 @@ export interface LearningView {
 
 /** What we have found out about the calls of a client. It is plain data. */
 export interface ClientReading {
-  /** The calls that were learned from the answers, in one sentence. */
+  /** The calls that were learned from the responses, in one sentence. */
   readonly learned?: string | undefined;
   /** What was not found or not understood, in whole sentences. */
   readonly problem?: string | undefined;

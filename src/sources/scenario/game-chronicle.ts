@@ -33,7 +33,7 @@ export interface Letter {
   readonly number: number;
   readonly fate: "waiting" | "delivered" | "lost";
   /** For a reply: the request, with the state in which the sender of the reply got it. */
-  readonly answers?: NodeInput | undefined;
+  readonly inReplyTo?: NodeInput | undefined;
 }
 
 /** What a client has asked of a node. */
@@ -41,7 +41,7 @@ export interface GameRequest {
   readonly id: ActionId;
   readonly node: NodeId;
   readonly operation: GameClientOperation;
-  /** Null while the client waits. `unanswered`: the node has crashed, so no answer will come. */
+  /** Null while the client waits. `unanswered`: the node has crashed, so no response will come. */
   readonly answer: Answer | { readonly kind: "unanswered" } | null;
   /** For a read: the newest write to its name that was confirmed before the read began. */
   readonly mustSee: ConfirmedCommand | undefined;
@@ -151,9 +151,9 @@ export class GameChronicle {
       case "readRequested":
         return this.#noteReads(event);
       case "answered":
-        return this.#noteAnswer(event, event.answer);
+        return this.#noteResponse(event, event.answer);
       case "unanswered":
-        return this.#noteAnswer(event, { kind: "unanswered" });
+        return this.#noteResponse(event, { kind: "unanswered" });
       case "started":
         this.#applied.set(event.node, new Map());
         return this.#noteLog(event.node, event.saved.log, 1);
@@ -197,11 +197,11 @@ export class GameChronicle {
     const link = `${message.from} ${message.to}`;
     const number = (this.#sent.get(link) ?? 0) + 1;
     this.#sent.set(link, number);
-    const answers = isReply(message)
+    const inReplyTo = isReply(message)
       ? this.#unreplied.find((taken) => causes(taken, message))
       : undefined;
-    this.#unreplied = this.#unreplied.filter((taken) => taken !== answers);
-    this.#letters.set(id, { message, number, fate: "waiting", answers });
+    this.#unreplied = this.#unreplied.filter((taken) => taken !== inReplyTo);
+    this.#letters.set(id, { message, number, fate: "waiting", inReplyTo });
   }
 
   #noteCommitted({ node, index: last }: EventOf<"committed">): void {
@@ -244,7 +244,7 @@ export class GameChronicle {
     }
   }
 
-  #noteAnswer(
+  #noteResponse(
     { node, action }: EventOf<"answered" | "unanswered">,
     answer: NonNullable<GameRequest["answer"]>,
   ): void {

@@ -9,7 +9,7 @@ interface Word {
 }
 
 /**
- * Reads one line from left to right. A method that cannot read what it needs answers undefined and
+ * Reads one line from left to right. A method that cannot read what it needs returns undefined and
  * reports a problem. The line keeps only its first problem.
  */
 export class Line {
@@ -60,7 +60,7 @@ export class Line {
     return word?.quoted === false ? word.text : undefined;
   }
 
-  /** Reads the next word if it is this one, and answers whether it was. */
+  /** Reads the next word if it is this one, and returns whether it was. */
   has(word: string): boolean {
     if (this.peek() !== word) return false;
     this.#at++;

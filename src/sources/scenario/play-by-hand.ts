@@ -2,7 +2,7 @@ import { unreachable, type NodeId } from "../../raft/index.ts";
 import type { HandStep } from "./scenario.ts";
 import type { Stage } from "./stage.ts";
 
-/** Carries out the step. If that is impossible, it answers why. */
+/** Carries out the step. If that is impossible, it returns why. */
 export function playByHand(step: HandStep, stage: Stage): string | undefined {
   const { hand } = stage;
   if (hand === null) return "this scenario is not played by hand";

@@ -99,7 +99,7 @@ export class PuzzleReader {
     return true;
   }
 
-  /** Reads the line if it belongs to the puzzle, and answers whether it does. */
+  /** Reads the line if it belongs to the puzzle, and returns whether it does. */
   take(line: Line, place: Place): boolean {
     const { column } = line;
     const word = line.peek() ?? "";

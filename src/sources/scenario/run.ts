@@ -39,9 +39,9 @@ export interface FailedLine {
 /** The limits for a whole scenario. Repeated blocks could otherwise run without an end in sight. */
 const limits = { steps: 100_000, millis: 600_000 };
 
-/** How long a client waits for an answer before it submits its command again. */
+/** How long a client waits for a response before it submits its command again. */
 const timeoutMillis = 2000;
-/** The client looks for an answer this often, and for a leader if there is none. */
+/** The client looks for a response this often, and for a leader if there is none. */
 const turnMillis = 20;
 
 /** Carries out the steps of a scenario on a stage, and keeps the lines that fail. */

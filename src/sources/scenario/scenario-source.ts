@@ -65,7 +65,7 @@ export function scenarioSpeed({ heartbeatMillis }: Scenario["timing"]): number {
 }
 
 /**
- * Runs the scenario. If something went wrong, answers the part in which that first happened and a while
+ * Runs the scenario. If something went wrong, returns the part in which that first happened and a while
  * after it; otherwise the beginning.
  */
 function* partWorthShowing(scenario: Scenario, keep: number) {

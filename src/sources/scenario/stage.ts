@@ -176,7 +176,7 @@ export class Stage {
     });
   }
 
-  /** Carries out an action at once. Answers its result, if it is known by then. */
+  /** Carries out an action at once. Returns its result, if it is known by then. */
   act(action: Action): ClientAnswer | undefined {
     const id = this.#nextAction();
     this.#simulator.act(id, action);
@@ -184,7 +184,7 @@ export class Stage {
     return this.witness.fateOf(id);
   }
 
-  /** Submits a command to a node. Answers a function that tells the result as soon as it is known. */
+  /** Submits a command to a node. Returns a function that tells the result as soon as it is known. */
   submit(
     node: NodeId,
     command: string,
@@ -245,7 +245,7 @@ export class Stage {
 
   /**
    * Cuts and heals links in the cluster until they match `links`. `isCutNow` names the links that are cut
-   * before that; the answer names those that are cut after it.
+   * before that; the result names those that are cut after it.
    */
   relink(isCutNow: ReadonlySet<string>): ReadonlySet<string> {
     const cut = new Set<string>();

@@ -51,7 +51,7 @@ export class ScenarioWitness {
     return this.#acknowledged;
   }
 
-  /** Remembers which command the action submits, so that its answer can be matched with it. */
+  /** Remembers which command the action submits, so that its response can be matched with it. */
   submitted(action: ActionId, command: string): void {
     this.#commands.set(action, command);
   }
@@ -83,7 +83,7 @@ export class ScenarioWitness {
       case "sent":
         return this.#count(event.message);
       case "answered":
-        return this.#answer(event.action, event.answer);
+        return this.#noteResponse(event.action, event.answer);
       case "unanswered":
         this.#fates.set(event.action, { kind: "unanswered" });
         return;
@@ -136,7 +136,7 @@ export class ScenarioWitness {
     this.#appliedSets.get(node)?.add(command);
   }
 
-  #answer(action: ActionId, answer: Answer): void {
+  #noteResponse(action: ActionId, answer: Answer): void {
     this.#fates.set(action, answer);
     const command = this.#commands.get(action);
     if (answer.kind === "committed" && command !== undefined) this.#acknowledged.add(command);

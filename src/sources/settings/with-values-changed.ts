@@ -1,6 +1,6 @@
 import { applyEdits, visit, type Edit, type JSONPath } from "jsonc-parser";
 
-/** Replaces each string value for which `change` answers a new one. Comments and the layout stay. */
+/** Replaces each string value for which `change` returns a new one. Comments and the layout stay. */
 export function withValuesChanged(
   text: string,
   change: (path: JSONPath, value: string) => string | undefined,

@@ -29,7 +29,7 @@ export class TimedAgenda implements Agenda {
     return this.#schedule.nextTime;
   }
 
-  /** Removes the next item and answers it, if its time is not later than `time`. */
+  /** Removes the next item and returns it, if its time is not later than `time`. */
   take(time: Millis): Appointment | undefined {
     return this.#schedule.take(time);
   }

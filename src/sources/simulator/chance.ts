@@ -21,7 +21,7 @@ export class Chance {
     return value;
   }
 
-  /** Answers true with this probability. For a probability of 0, it takes no random number. */
+  /** Returns true with this probability. For a probability of 0, it takes no random number. */
   happens(probability: number): boolean {
     return probability > 0 && this.next() < probability;
   }

@@ -103,7 +103,7 @@ export class Hand implements Agenda {
 
   /**
    * All messages that are under way over this link arrive, oldest first. Replies to them stay under way.
-   * Answers how many messages arrived.
+   * Returns how many messages arrived.
    */
   deliver(from: NodeId, to: NodeId): number {
     const underWay = this.#lettersOf(from, to).filter(({ appointment }) => !appointment.cancelled);

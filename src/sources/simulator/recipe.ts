@@ -54,7 +54,7 @@ export class Rerun {
   }
 
   /**
-   * Continues until the whole recipe was repeated, or until `enough` is true. Answers whether the whole
+   * Continues until the whole recipe was repeated, or until `enough` is true. Returns whether the whole
    * recipe was repeated.
    */
   goOn(enough: () => boolean): boolean {

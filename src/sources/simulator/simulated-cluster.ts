@@ -8,7 +8,7 @@ import { Simulator, type PlaceInRun } from "./simulator.ts";
 export interface RealTime {
   /** Milliseconds since any fixed moment. */
   now(): number;
-  /** Calls `act` once, after this many milliseconds. Answers a function that cancels this. */
+  /** Calls `act` once, after this many milliseconds. Returns a function that cancels this. */
   after(millis: number, act: () => void): () => void;
 }
 

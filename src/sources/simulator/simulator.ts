@@ -273,7 +273,7 @@ export class Simulator implements Cluster {
    * Continues everything that was under way in the run before this one. This comes before anything else.
    *
    * The nodes are continued one by one, because it can take long to rebuild a state machine. If `enough`
-   * is true before the last node, this stops and answers false. The next call goes on.
+   * is true before the last node, this stops and returns false. The next call goes on.
    */
   takeOver(enough: () => boolean = () => false): boolean {
     const past = this.#past;
@@ -296,7 +296,7 @@ export class Simulator implements Cluster {
     this.takeOver();
     this.#now = Math.max(this.#now, time);
     this.act(id, action);
-    this.#answerActions();
+    this.#processPendingActions();
   }
 
   /** Records that an action was refused. */
@@ -308,7 +308,7 @@ export class Simulator implements Cluster {
   runUntil(time: Millis, enough: () => boolean = () => false): void {
     this.takeOver();
     this.hand?.settle();
-    this.#answerActions();
+    this.#processPendingActions();
     while (!this.#paused && !enough()) {
       const due = this.#agenda.take(time);
       if (due === undefined) {
@@ -320,11 +320,11 @@ export class Simulator implements Cluster {
       this.#lastSteps.count = this.#lastSteps.time === due.time ? this.#lastSteps.count + 1 : 1;
       this.#lastSteps.time = due.time;
       due.act();
-      this.#answerActions();
+      this.#processPendingActions();
     }
   }
 
-  #answerActions(): void {
+  #processPendingActions(): void {
     while (this.#asked.length > 0) {
       const asked = this.#asked;
       this.#asked = [];
@@ -404,8 +404,8 @@ export class Simulator implements Cluster {
 
   #removeNode(action: ActionId, member: NodeId): void {
     const unsubscribe = this.#recorder.subscribe((event) => {
-      const isAnswer = event.kind === "membershipEnded" || event.kind === "unanswered";
-      if (!isAnswer || event.action !== action) return;
+      const isResponse = event.kind === "membershipEnded" || event.kind === "unanswered";
+      if (!isResponse || event.action !== action) return;
       unsubscribe();
       if (event.kind !== "membershipEnded" || event.outcome.kind !== "done") return;
       // We do not stop the node within this event, because the event may belong to a step of that node.

@@ -1,4 +1,4 @@
-export type { Fold, Hover, HoverPart, OutlineItem, Token, TokenKind } from "./answers.ts";
+export type { Fold, Hover, HoverPart, OutlineItem, Token, TokenKind } from "./editor-results.ts";
 export {
   addressOf,
   exampleNames,

@@ -7,7 +7,7 @@ import type {
   Reply,
   Request,
 } from "../../rules/observed/index.ts";
-import { AnswerFlag, type Caller } from "./answer-flag.ts";
+import { ReplyFlagInference, type Caller } from "./reply-flag-inference.ts";
 import { CallForms, type CallForm } from "./call-forms.ts";
 import { carriesSnapshot, absentFields, hidesField, requestOf, subjectsOf } from "./calls.ts";
 import {
@@ -18,7 +18,7 @@ import {
   type Corrections,
 } from "./corrections.ts";
 import { Entries, isBlank } from "./entries.ts";
-import { ExpectedAnswers } from "./expected-answers.ts";
+import { ReplyPredictor } from "./reply-predictor.ts";
 import type { ObservedState } from "./facts.ts";
 import type { FieldValue } from "./field-value.ts";
 import { shortFields } from "./figure-messages.ts";
@@ -71,7 +71,7 @@ export class Conventions {
   readonly #forms = new CallForms((form) => this.#stateForm(form));
   readonly #repeats = new RepeatedEntries();
   readonly #saved: SavedStates;
-  readonly #flags = new Map<string, AnswerFlag>();
+  readonly #flags = new Map<string, ReplyFlagInference>();
   readonly #missing = new Set<string>();
   /** The forms whose fields we have looked at. */
   readonly #seen = new Set<CallForm>();
@@ -86,7 +86,7 @@ export class Conventions {
   #provisional: (() => void)[] = [];
   #newestTerm: Term = 0;
   #entries: Entries;
-  #expected = new ExpectedAnswers();
+  #expected = new ReplyPredictor();
 
   constructor(corrections: Corrections) {
     this.#corrections = corrections;
@@ -133,7 +133,7 @@ export class Conventions {
   beginTest(): void {
     for (const flag of this.#flags.values()) flag.beginTest();
     this.#entries = new Entries(this.#corrections.entry);
-    this.#expected = new ExpectedAnswers();
+    this.#expected = new ReplyPredictor();
     for (const each of [this.counting, this.#forms, this.#repeats, this.#saved]) each.beginTest();
   }
 
@@ -198,7 +198,7 @@ export class Conventions {
       isGranted: undefined,
     };
     const { form, shown } = asked;
-    const expected = this.#expected.answer(call, shown, form.key, term);
+    const expected = this.#expected.predictReply(call, shown, form.key, term);
     const flag = this.#flagOf(form, request, values, names);
     if (flag !== undefined) {
       const hasEntries = "entries" in shown && shown.entries.length > 0;
@@ -281,7 +281,8 @@ export class Conventions {
     if (request.kind === "InstallSnapshot") return undefined;
     const { method } = form;
     const meaning = request.kind === "AppendEntries" ? "success" : "voteGranted";
-    const flag = this.#flags.get(flagKeyOf(form)) ?? AnswerFlag.in(method, meaning, values, names);
+    const flag =
+      this.#flags.get(flagKeyOf(form)) ?? ReplyFlagInference.in(method, meaning, values, names);
     if (flag !== undefined) this.#flags.set(flagKeyOf(form), flag);
     else if (names[meaning] === undefined) {
       const isNeeded =
@@ -291,7 +292,7 @@ export class Conventions {
     return flag;
   }
 
-  #noteProgress(meaning: AnswerFlag["meaning"], winner?: Caller): void {
+  #noteProgress(meaning: ReplyFlagInference["meaning"], winner?: Caller): void {
     const doubted = [...this.#flags.values()].filter((flag) => {
       return flag.meaning === meaning && flag.mayChange;
     });
@@ -299,7 +300,7 @@ export class Conventions {
     if (doubted.length > 0) for (const form of this.#seen) this.#stateForm(form);
   }
 
-  /** A trial binds nobody, so no rule rests on its term or its answers. An open form may still prove to be one. */
+  /** A trial binds nobody, so no rule rests on its term or its replies. An open form may still prove to be one. */
   #stateForm(form: CallForm): void {
     this.#readings.state("message", form.key, form);
     if (form.isOpen || form.choice === "other" || form.choice === "PreVote") return;

@@ -8,7 +8,7 @@ export {
   type MethodCorrection,
 } from "./corrections.ts";
 export { studentCommandText } from "./entries.ts";
-export { ExpectedAnswers } from "./expected-answers.ts";
+export { ReplyPredictor } from "./reply-predictor.ts";
 export type { ObservedFact, ObservedHappened, ObservedState } from "./facts.ts";
 export type { FieldValue } from "./field-value.ts";
 export { idOf, replyMessage, requestMessage, shortFields } from "./figure-messages.ts";
@@ -21,6 +21,6 @@ export {
   borrowedAmong,
   meaningsAlone,
   numberMeanings,
-  type AnswerMeaning,
   type NumberMeaning,
+  type ReplyFlagMeaning,
 } from "./vocabulary.ts";

@@ -109,7 +109,7 @@ export class TraceWriter {
         return;
       }
       case "answered":
-        return this.#answer(fact.call);
+        return this.#reply(fact.call);
       case "returned":
         return this.#return(fact.call);
       case "saved":
@@ -237,7 +237,7 @@ export class TraceWriter {
     }
   }
 
-  #answer(call: ObservedCall): void {
+  #reply(call: ObservedCall): void {
     const { to, reply } = call;
     if (reply === undefined) return;
     this.#states.reply(call, reply, this.#needsMessages(to));

@@ -131,17 +131,18 @@ export const numberMeanings = [
   "matchIndex",
   "lastLogIndex",
 ] as const;
-const answerMeanings = ["refusal", "voteGranted", "success", "general"] as const;
+const replyFlagMeanings = ["refusal", "voteGranted", "success", "general"] as const;
 
 export type NumberMeaning = (typeof numberMeanings)[number];
-export type AnswerMeaning = (typeof answerMeanings)[number];
+export type ReplyFlagMeaning = (typeof replyFlagMeanings)[number];
 
 /** What a name alone means: for a field with a number, for one with yes or no, and for one with a list. */
 export function meaningsAlone(text: string) {
-  const isSpelt = (meaning: NumberMeaning | AnswerMeaning) => vocabulary[meaning].alone.test(text);
+  const isSpelt = (meaning: NumberMeaning | ReplyFlagMeaning) =>
+    vocabulary[meaning].alone.test(text);
   return {
     number: numberMeanings.find(isSpelt),
-    answer: answerMeanings.find(isSpelt),
+    answer: replyFlagMeanings.find(isSpelt),
     isEntries: vocabulary.entries.alone.test(text) && !/prev|last|num/.test(text),
   };
 }

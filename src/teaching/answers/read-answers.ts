@@ -88,7 +88,7 @@ class AnswersReader {
   #end = 0;
   #isValid = true;
 
-  /** Answers why the text cannot be read at all; undefined if it can. */
+  /** Returns why the text cannot be read at all; undefined if it can. */
   read(text: string): string | undefined {
     const { root, syntaxError } = parseSettings(text);
     if (syntaxError?.isTooDeep === true) return "has lists that are nested too deep";

@@ -59,7 +59,7 @@ function noteOf({ state, disk, isWriting }: GameNode, t: Translate): string {
 function clientRequestOf(request: GameRequest, t: Translate): BoardRequest {
   const { operation } = request;
   const node = nodeName(request.node);
-  const told = answerWords(request, t);
+  const told = formatResponse(request, t);
   if (operation.kind === "read")
     return { asked: t("Read {0} from {1}", operation.name, node), told };
   const command = commandWords(operation.command);
@@ -70,7 +70,7 @@ function clientRequestOf(request: GameRequest, t: Translate): BoardRequest {
   return { asked, told };
 }
 
-function answerWords({ operation, answer }: GameRequest, t: Translate): string | null {
+function formatResponse({ operation, answer }: GameRequest, t: Translate): string | null {
   if (answer === null) return null;
   switch (answer.kind) {
     case "committed":

@@ -60,7 +60,7 @@ function saysOf(letter: Letter, showsCommands: boolean, t: Translate): string {
     case "AppendEntriesReply": {
       const { outcome } = message;
       if (!outcome.success) {
-        if (isAnswerToOlderTerm(letter)) return t("Rejected: I am already in term {0}", term);
+        if (isReplyToOlderTerm(letter)) return t("Rejected: I am already in term {0}", term);
         const { prevLogIndex, conflictTerm } = outcome;
         return conflictTerm === null
           ? t("Rejected: I have no entry {0}", prevLogIndex)
@@ -75,10 +75,12 @@ function saysOf(letter: Letter, showsCommands: boolean, t: Translate): string {
 }
 
 /** A refusal does not carry its cause. We take it from the state in which the voter got the request. */
-function refusalText({ message: { term, from }, answers }: Letter, t: Translate): string {
-  const request = answers?.input.kind === "receive" ? answers.input.message : undefined;
+function refusalText({ message: { term, from }, inReplyTo }: Letter, t: Translate): string {
+  const request = inReplyTo?.input.kind === "receive" ? inReplyTo.input.message : undefined;
   const reason =
-    answers && request?.kind === "RequestVote" ? voteReasonOf(answers.before, request) : undefined;
+    inReplyTo && request?.kind === "RequestVote"
+      ? voteReasonOf(inReplyTo.before, request)
+      : undefined;
   if (reason?.kind !== "refused") return t("No vote in term {0}", term);
   const [objection] = reason.objections;
   switch (objection.kind) {
@@ -95,10 +97,10 @@ function refusalText({ message: { term, from }, answers }: Letter, t: Translate)
   }
 }
 
-function isAnswerToOlderTerm({ message, answers }: Letter): boolean {
-  if (answers?.input.kind !== "receive") return false;
-  const isOlder = answers.input.message.term < message.term;
-  return isOlder && !ignores(answers.before, "old-terms-are-refused");
+function isReplyToOlderTerm({ message, inReplyTo }: Letter): boolean {
+  if (inReplyTo?.input.kind !== "receive") return false;
+  const isOlder = inReplyTo.input.message.term < message.term;
+  return isOlder && !ignores(inReplyTo.before, "old-terms-are-refused");
 }
 
 /** The message as the object of a sentence: `node1's vote request of term 2`. */

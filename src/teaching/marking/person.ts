@@ -36,7 +36,7 @@ function assignmentIn(names: readonly string[]): string {
 }
 
 /**
- * Reads `submission_metadata.yml`, the list of people that Gradescope adds to an export. Answers the name for
+ * Reads `submission_metadata.yml`, the list of people that Gradescope adds to an export. Returns the name for
  * each folder. If a group submitted together, these are the names of all its members.
  */
 export function peopleListed(text: string): ReadonlyMap<string, string> {

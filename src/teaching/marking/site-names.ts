@@ -13,7 +13,7 @@ export interface SiteName {
 }
 
 /**
- * Reads the names that course sites have made. Other names are missing in the answer. `folders` are those of
+ * Reads the names that course sites have made. Other names are missing from the result. `folders` are those of
  * the names that belong to folders.
  */
 export function siteNamesIn(

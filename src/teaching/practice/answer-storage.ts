@@ -15,7 +15,7 @@ export interface AnswersPlace {
   /** Null if nothing is stored yet. */
   read(): Promise<Uint8Array | string | null>;
   write(text: string): Promise<void>;
-  /** Copies what is stored, and answers the name of the copy. */
+  /** Copies what is stored, and returns the name of the copy. */
   keepCopy(): Promise<string>;
 }
 

@@ -125,7 +125,7 @@ export class PracticeSession {
     });
   }
 
-  /** Shows an exercise, after these moves or as the user left it. Answers false if there is no such puzzle. */
+  /** Shows an exercise, after these moves or as the user left it. Returns false if there is no such puzzle. */
   open(exercise: CourseExercise, moves?: readonly string[]): Promise<boolean> {
     return this.#inTurn(async () => {
       if (this.#latest === undefined) await this.#look();
@@ -147,7 +147,7 @@ export class PracticeSession {
     });
   }
 
-  /** Does what the user asks for on the screen of this turn. Answers the item to which they want to go, if any. */
+  /** Does what the user asks for on the screen of this turn. Returns the item to which they want to go, if any. */
   perform(action: PracticeAction, turn: number): Promise<CourseItem | undefined> {
     return this.#inTurn(async () => {
       const shown = this.#shown;

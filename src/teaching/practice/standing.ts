@@ -15,7 +15,7 @@ export interface PracticeSetting {
 }
 
 /** What the answers reach. */
-export interface AnswersReach {
+export interface PracticeScore {
   /** The teacher's own puzzles, by their ids. */
   readonly ownLevels: ReadonlyMap<string, Level>;
   /** The puzzles whose stored moves win. */
@@ -35,9 +35,9 @@ export class CourseStanding {
   readonly answers: PracticeAnswers;
   /** What the task asks for, in its order. */
   readonly asked: readonly CourseExercise[];
-  readonly #reached: AnswersReach;
+  readonly #reached: PracticeScore;
 
-  constructor(setting: PracticeSetting, answers: PracticeAnswers, reached: AnswersReach) {
+  constructor(setting: PracticeSetting, answers: PracticeAnswers, reached: PracticeScore) {
     const { puzzles = [], questions = [] } = setting.task ?? {};
     this.setting = setting;
     this.answers = answers;

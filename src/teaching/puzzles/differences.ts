@@ -44,7 +44,7 @@ export function differencesOf(
     (ofNodes.length > 0
       ? undefined
       : (changedMessage(boards, "request", t) ?? missingMessage(boards, t)));
-  return [...ofNodes, ofMessages ?? [], answerDifference(boards, t) ?? []].flat();
+  return [...ofNodes, ofMessages ?? [], responseDifference(boards, t) ?? []].flat();
 }
 
 function nodeDifference(nodes: RuleOutcomes<BoardNode>, t: Translate): RuleDifference | undefined {
@@ -146,7 +146,7 @@ function missingMessage(
   return { text, spots: [{ kind: "node", node: message.from }] };
 }
 
-function answerDifference(
+function responseDifference(
   { without, kept }: RuleOutcomes<Board>,
   t: Translate,
 ): RuleDifference | undefined {

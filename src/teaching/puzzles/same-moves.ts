@@ -36,9 +36,9 @@ export function isLeaderIn({ nodes }: Game, node: string): boolean {
 }
 
 /** A reply counts as the same if it answers the same request, whatever it says. */
-function topicOf({ message, answers }: Letter): string {
-  return answers?.input.kind === "receive"
-    ? `reply to ${requestTopic(answers.input.message)}`
+function topicOf({ message, inReplyTo }: Letter): string {
+  return inReplyTo?.input.kind === "receive"
+    ? `reply to ${requestTopic(inReplyTo.input.message)}`
     : requestTopic(message);
 }
 

@@ -167,7 +167,7 @@ function hasCaughtUp(
   return mine === undefined || theirs === undefined || mine === theirs;
 }
 
-/** What the node receives and does, up to the answer by which the leader learns that it has caught up. */
+/** What the node receives and does, up to the reply by which the leader learns that it has caught up. */
 function stepsOf(found: Return, details: ReportDetails, words: Words) {
   const { node, seq } = found.restart;
   // The rests between parts are not kept, so they do not count.

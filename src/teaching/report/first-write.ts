@@ -44,7 +44,7 @@ function firstWriteIn(part: ToldPart): Write | undefined {
 }
 
 /**
- * The events about the entry. The last one is the event after which the client has its answer, and every node
+ * The events about the entry. The last one is the event after which the client has its response, and every node
  * that holds the entry knows that it is committed.
  */
 function aboutEntry(

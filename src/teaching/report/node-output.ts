@@ -24,7 +24,7 @@ const importantSigns: ReadonlySet<LineSign> = new Set<LineSign>([
   "lost",
 ]);
 
-/** True for the lines that decide a run: elections, crashes, and answers to clients. */
+/** True for the lines that decide a run: elections, crashes, and responses to clients. */
 export function isImportant({ sign }: Pick<NodeOutputLine, "sign">): boolean {
   return sign !== null && importantSigns.has(sign);
 }

@@ -161,7 +161,7 @@ function* play(run: Recording): Generator<void, Pick<RecordedTour, "seqs" | "cas
   };
 }
 
-/** A running simulation and its events so far. Each method that waits answers what it has waited for. */
+/** A running simulation and its events so far. Each method that waits returns what it has waited for. */
 class Recording {
   readonly events: TraceEvent[] = [];
   readonly #simulator: Simulator;
@@ -211,7 +211,7 @@ class Recording {
     return this.count;
   }
 
-  /** Submits a command to the leader, and answers the index of its entry. */
+  /** Submits a command to the leader, and returns the index of its entry. */
   submit(node: NodeId, command: string): LogIndex {
     this.act({ kind: "submit", node, command });
     return this.node(node).log.length;
@@ -227,7 +227,7 @@ class Recording {
   }
 
   /**
-   * Waits until the first other node votes for the candidate, and answers that node. The other requests
+   * Waits until the first other node votes for the candidate, and returns that node. The other requests
    * are still under way.
    */
   untilVotes(candidate: NodeId, term: Term): NodeId {
@@ -241,7 +241,7 @@ class Recording {
     );
   }
 
-  /** Waits until the first vote of another node arrives at the candidate, and answers that node. */
+  /** Waits until the first vote of another node arrives at the candidate, and returns that node. */
   untilHeard(candidate: NodeId): NodeId {
     const votes = (): readonly NodeId[] => {
       const role = this.#simulator.stateOf(candidate)?.role;
@@ -264,7 +264,7 @@ class Recording {
     return this.count;
   }
 
-  /** Waits until another node has the leader's entry at `index`, and answers that node. */
+  /** Waits until another node has the leader's entry at `index`, and returns that node. */
   untilCopied(leader: NodeId, index: LogIndex): NodeId {
     const copy = (): NodeView | undefined =>
       [...this.#view.nodes.values()].find(({ id, log }) => id !== leader && log.length >= index);
@@ -272,7 +272,7 @@ class Recording {
     return copy()?.id ?? leader;
   }
 
-  /** Waits for the first new event for which `look` answers something, and answers that. */
+  /** Waits for the first new event for which `look` returns something, and returns that. */
   #untilEvent<Found>(look: (event: NodeEvent) => Found | undefined): Found {
     let looked = this.count;
     let found: Found | undefined;

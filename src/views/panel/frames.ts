@@ -37,7 +37,7 @@ export class Frames {
     this.#draw = draw;
   }
 
-  /** Draws in the next frame. Use this to answer the user. */
+  /** Draws in the next frame. Use this to respond to the user. */
   drawNext(): void {
     if (this.#isDue || this.#screen.isHidden()) return;
     this.#isDue = true;

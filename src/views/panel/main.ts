@@ -104,7 +104,7 @@ class Page {
     keepPlace();
     tellOfFocus((hasFocus) => this.#host.send({ kind: "focus", hasFocus }));
     this.#host.listen((update) => {
-      if (update.kind === "paint" || update.kind === "tellLanes") this.#answer(update);
+      if (update.kind === "paint" || update.kind === "tellLanes") this.#respond(update);
       else this.#take(update);
     });
   }
@@ -166,10 +166,10 @@ class Page {
     this.#host.send({ kind: "attention", isUnattended });
   }
 
-  /** Does what the host needs from the page for an export, and answers. */
-  #answer(order: PageOrder): void {
-    const answer = order.kind === "paint" ? painted(order.svg, order.scale) : this.#stage.lanes;
-    this.#host.send({ kind: "answered", ticket: order.ticket, answer });
+  /** Does what the host needs from the page for an export, and responds. */
+  #respond(order: PageOrder): void {
+    const response = order.kind === "paint" ? painted(order.svg, order.scale) : this.#stage.lanes;
+    this.#host.send({ kind: "answered", ticket: order.ticket, answer: response });
   }
 
   #select(selection: Selection | null): void {

@@ -23,7 +23,7 @@ export interface SavedState {
   readonly hadCluster: boolean;
 }
 
-/** Reads what an earlier page has saved. Answers an empty state if it cannot read that. */
+/** Reads what an earlier page has saved. Returns an empty state if it cannot read that. */
 export function readSavedState(raw: unknown): SavedState {
   const { success, output } = v.safeParse(state, raw);
   return success ? output : { run: null, selection: null, hadCluster: false };

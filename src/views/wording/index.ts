@@ -5,13 +5,13 @@
 // - Why a node did something: `narrator/long/votes.ts` for the panel, `narrator/short/votes.ts` for puzzles. The
 //   reasons are data in `trace/reasons`.
 // - The summary of a run: `summary.ts`, from `ObservedChecker.coverage`.
-// - The answer of Check My Lab: `lab-answer/`.
+// - The result of Check My Lab: `lab-result/`.
 // - A rule, and why it matters: `rules/book.ts`, under the id `one-vote-per-term`.
 // - What a node does without that rule: `raft/rules.ts` and `teaching/puzzles/left-out.ts`, under the same id.
 // - A finding is written by its detector: `rules/checks/one-vote-per-term.ts` for our own nodes,
 //   `rules/observed/elections/votes.ts` for a student's program, `sources/files/rules/node-output-rule.ts` for
 //   node files and node output, and `sources/logs/rules/votes.ts` for another program's log.
-// - The answer about logs, and what precedes a change of leader: `sources/logs/answer`.
+// - The result about logs, and what precedes a change of leader: `sources/logs/result`.
 
 export { createTranslator, type Strings, type Translate } from "./translate.ts";
 export { bareTimeText, minutesText, timeText } from "./time-text.ts";
@@ -48,7 +48,7 @@ export {
   testResultText,
   type FormattedLabPart,
   type FormattedLabResult,
-} from "./lab-answer/format-lab-result.ts";
+} from "./lab-result/format-lab-result.ts";
 export { aligned } from "./aligned.ts";
 export {
   counterexampleLines,
@@ -60,7 +60,7 @@ export {
   type FormattedStep,
 } from "./format-counterexample.ts";
 export type { FormattedLogs } from "./format-logs.ts";
-export type { FormattedBug } from "./lab-answer/format-bugs.ts";
+export type { FormattedBug } from "./lab-result/format-bugs.ts";
 export { ownNodesSummary, rowStatusText } from "./own-nodes-summary.ts";
 export { privatePartsText } from "./private-parts.ts";
 export { recordingSummary } from "./recording-summary.ts";

@@ -20,7 +20,7 @@ const wholeCluster = /Read 3 logs: 1 run with lines of 3 nodes, 2 leaderships/;
 const withUnreadFile = /Read 3 logs: 1 run with lines of 3 nodes, at least 2 leaderships/;
 
 for (const [name, pack] of Object.entries(packers)) {
-  test(`${name} gives the answer of a folder, with the lines of each file, and nothing is unpacked`, async (t) => {
+  test(`${name} gives the result of a folder, with the lines of each file, and nothing is unpacked`, async (t) => {
     for (const command of ["leaders", "check"]) {
       const plain = await commandOn(t, asFiles(inFolder(name)), command, name);
       assert.match(plain.printed, /n2\.log:3\b/);

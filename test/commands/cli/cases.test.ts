@@ -9,7 +9,7 @@ import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 const cases = join(import.meta.dirname, "../../fixtures/cases");
 
 /**
- * Runs `raft-lab check` on a case. Answers the findings as `FILE:LINE SEVERITY CODE`, and the last line as
+ * Runs `raft-lab check` on a case. Returns the findings as `FILE:LINE SEVERITY CODE`, and the last line as
  * `summary`.
  */
 async function checked(name: string, ...options: readonly string[]) {

@@ -179,8 +179,8 @@ const denseForms: Readonly<Record<string, Write>> = {
   },
 };
 
-/** The answer without the places of lines, and without the number of files. */
-async function answerOn(
+/** The result without the places of lines, and without the number of files. */
+async function resultOn(
   t: TestContext,
   files: Readonly<Record<string, string | Buffer>>,
   path = ".",
@@ -192,11 +192,11 @@ async function answerOn(
 const separate = Object.fromEntries(nodes.map((node) => [`${node}.log`, vaultLogOf(node)]));
 
 for (const [name, write] of Object.entries({ ...forms, ...denseForms })) {
-  test(`${name} gives the answer of a file for each node, in either order`, async (t) => {
-    const expected = await answerOn(t, separate);
+  test(`${name} gives the result of a file for each node, in either order`, async (t) => {
+    const expected = await resultOn(t, separate);
     assert.match(expected, /n1 leads term 2 [\s\S]*n2 leads term 3 /);
     for (const text of [write(vaultLines), write(vaultLines.toReversed())]) {
-      assert.equal(await answerOn(t, { [name]: text }), expected);
+      assert.equal(await resultOn(t, { [name]: text }), expected);
       const { printed } = await commandOn(t, { [name]: text }, "check", name);
       assert.match(printed, /1 file: 0 errors, 0 warnings/);
       if (name in denseForms) continue;
@@ -207,15 +207,15 @@ for (const [name, write] of Object.entries({ ...forms, ...denseForms })) {
 }
 
 test("an export may be compressed, or in UTF-16", async (t) => {
-  const [text, expected] = [inspector(vaultLines.toReversed()), await answerOn(t, separate)];
-  assert.equal(await answerOn(t, { "e.csv.gz": gzipSync(text) }), expected);
-  assert.equal(await answerOn(t, { "e.csv": Buffer.from(`\uFEFF${text}`, "utf16le") }), expected);
+  const [text, expected] = [inspector(vaultLines.toReversed()), await resultOn(t, separate)];
+  assert.equal(await resultOn(t, { "e.csv.gz": gzipSync(text) }), expected);
+  assert.equal(await resultOn(t, { "e.csv": Buffer.from(`\uFEFF${text}`, "utf16le") }), expected);
 });
 
 test("a table may have a title, spaces after its commas, and capital letters in its header", async (t) => {
   const header = ["Incident 42", "", "@Timestamp, @Message, @LogStream"];
   const write = rows(header, (line) => `${plain(line)}, ${quoted(line.text)}, ${line.node}`);
-  assert.equal(await answerOn(t, { "e.csv": write(vaultLines) }), await answerOn(t, separate));
+  assert.equal(await resultOn(t, { "e.csv": write(vaultLines) }), await resultOn(t, separate));
 });
 
 test("a line about a win that is not understood keeps its place in either order", async (t) => {
@@ -229,13 +229,13 @@ test("a line about a win that is not understood keeps its place in either order"
   const lines = [...vaultLines, ...later];
   const logOf = (node: string) =>
     rows([], ({ text }) => text)(lines.filter((line) => line.node === node));
-  const placeless = (answer: string) => answer.replaceAll(/\S+\.(?:log|csv):\d+/g, "");
+  const placeless = (result: string) => result.replaceAll(/\S+\.(?:log|csv):\d+/g, "");
   const expected = placeless(
-    await answerOn(t, Object.fromEntries(nodes.map((node) => [`${node}.log`, logOf(node)]))),
+    await resultOn(t, Object.fromEntries(nodes.map((node) => [`${node}.log`, logOf(node)]))),
   );
   assert.match(expected, /Leaderships may be missing/);
   for (const ordered of [lines, lines.toReversed()]) {
-    assert.equal(placeless(await answerOn(t, { "e.csv": inspector(ordered) })), expected);
+    assert.equal(placeless(await resultOn(t, { "e.csv": inspector(ordered) })), expected);
   }
 });
 
@@ -248,13 +248,13 @@ test("an export to S3 has a folder for each stream, whose lines are not sorted",
     )([...own.slice(2), ...own.slice(0, 2)]);
     return [`task/${node}/000000.gz`, gzipSync(text)] as const;
   });
-  assert.equal(await answerOn(t, Object.fromEntries(files)), await answerOn(t, separate));
+  assert.equal(await resultOn(t, Object.fromEntries(files)), await resultOn(t, separate));
 });
 
 test("a line without a time has that of the store", async (t) => {
   const lines = vaultLines.map((line) => ({ ...line, text: line.text.slice(25) }));
   assert.match(
-    await answerOn(t, { "e.csv": inspector(lines.toReversed()) }),
+    await resultOn(t, { "e.csv": inspector(lines.toReversed()) }),
     /09:00:06 n1 leads[\s\S]*09:01:30 n2 leads/,
   );
 });
@@ -262,11 +262,11 @@ test("a line without a time has that of the store", async (t) => {
 test("without labels, only the lines that name their node are used, and the user is told", async (t) => {
   const header = ['Common labels: {"app":"vault"}', "Line limit: 1000", "", ""];
   const write = rows(header, (line) => `${line.time.getTime()}\t${iso(line)}\t${line.text}`);
-  const answer = await answerOn(t, { "e.txt": write(vaultLines.toReversed()) });
-  assert.match(answer, /09:00:06 10\.4\.0\.1:8201 leads[\s\S]*09:01:30 10\.4\.0\.2:8201 leads/);
-  assert.match(answer, /does not say which one printed each line/);
-  assert.doesNotMatch(answer, /start(?:s|ed) again|left out/);
-  const ofOneNode = await answerOn(t, {
+  const result = await resultOn(t, { "e.txt": write(vaultLines.toReversed()) });
+  assert.match(result, /09:00:06 10\.4\.0\.1:8201 leads[\s\S]*09:01:30 10\.4\.0\.2:8201 leads/);
+  assert.match(result, /does not say which one printed each line/);
+  assert.doesNotMatch(result, /start(?:s|ed) again|left out/);
+  const ofOneNode = await resultOn(t, {
     "e.txt": write(vaultLines.filter(({ node }) => node === "n1")),
   });
   assert.doesNotMatch(ofOneNode, /does not say which/);
@@ -279,21 +279,21 @@ test("the lines that continue a row are named, also if they are most of the expo
   );
   const named = /skipped 30 lines without the export's time in front, first line 4\./;
   for (const name of ["logcli.txt", "aws-logs-tail.log"]) {
-    const answer = await answerOn(t, { [name]: forms[name]?.(lines) ?? "" });
-    assert.match(answer, /n1 leads term 2 [\s\S]*n2 leads term 3 /, name);
-    assert.match(answer, named, name);
+    const result = await resultOn(t, { [name]: forms[name]?.(lines) ?? "" });
+    assert.match(result, /n1 leads term 2 [\s\S]*n2 leads term 3 /, name);
+    assert.match(result, named, name);
   }
   const withoutLabels = rows([], (line) => `${line.time.getTime()}\t${line.text}`);
-  const answer = await answerOn(t, { "e.txt": withoutLabels(lines) });
-  assert.match(answer, named);
-  assert.match(answer, /does not say which one printed each line/);
+  const result = await resultOn(t, { "e.txt": withoutLabels(lines) });
+  assert.match(result, named);
+  assert.match(result, /does not say which one printed each line/);
 });
 
 test("an export that breaks off is read up to there, and the user is told", async (t) => {
   for (const name of ["insights.json", "grafana-inspector.csv"]) {
     const text = forms[name]?.(vaultLines) ?? "";
-    const answer = await answerOn(t, { [name]: text.slice(0, text.lastIndexOf("follower state")) });
-    assert.match(answer, /n2 leads term 3[\s\S]*This export is damaged or incomplete/);
+    const result = await resultOn(t, { [name]: text.slice(0, text.lastIndexOf("follower state")) });
+    assert.match(result, /n2 leads term 3[\s\S]*This export is damaged or incomplete/);
   }
 });
 
@@ -303,12 +303,12 @@ function withKeysReversed(_key: string, value: unknown): unknown {
 }
 
 test("the fields of JSON may be in any order, and have any spacing", async (t) => {
-  const expected = await answerOn(t, separate);
+  const expected = await resultOn(t, separate);
   for (const [name, write] of Object.entries({ ...forms, ...denseForms })) {
     if (!name.endsWith(".json")) continue;
     const reversed = JSON.stringify(JSON.parse(write(vaultLines)), withKeysReversed, "\t");
     const spaced = " ".repeat(30) + reversed.replaceAll('": ', '"  :\r\n');
-    assert.equal(await answerOn(t, { [name]: spaced }), expected, name);
+    assert.equal(await resultOn(t, { [name]: spaced }), expected, name);
   }
 });
 
@@ -321,9 +321,9 @@ test("an export may have been copied from a web page or a terminal, or saved by 
     "capitals.csv": textOf("insights-chosen-fields.csv").replace("log,@log", "LOG,@LOG"),
     "empty-column.csv": textOf("own-names.csv").replace("Message", "Message,"),
   };
-  const expected = await answerOn(t, separate);
+  const expected = await resultOn(t, separate);
   for (const [name, text] of Object.entries(files)) {
-    assert.equal(await answerOn(t, { [name]: text }), expected, name);
+    assert.equal(await resultOn(t, { [name]: text }), expected, name);
   }
 });
 
@@ -331,9 +331,9 @@ test("a row that lacks the label of the others is no further node", async (t) =>
   const lines = vaultLines.map((line) =>
     line.text.includes("won: term=3") ? { ...line, node: "" } : line,
   );
-  const answer = await answerOn(t, { "e.csv": inspector(lines) });
+  const result = await resultOn(t, { "e.csv": inspector(lines) });
   assert.match(
-    answer,
+    result,
     /does not say which one printed[\s\S]*lines of 3 nodes, at least 2 leaderships/,
   );
 });
@@ -345,23 +345,23 @@ const fillerOf = (length: number): VaultLine => ({
 });
 
 test("the first row may be longer than the part by which an export is recognised", async (t) => {
-  const expected = await answerOn(t, separate);
+  const expected = await resultOn(t, separate);
   for (const name of ["insights.csv", "insights.json", "filter-log-events.json"]) {
     const text = forms[name]?.([fillerOf(300_000), ...vaultLines]) ?? "";
-    assert.equal(await answerOn(t, { [name]: text }), expected, name);
+    assert.equal(await resultOn(t, { [name]: text }), expected, name);
   }
 });
 
 longTest("an export of more than 100 MB is sorted like any other", async (t) => {
   const filler = Array.from({ length: 201 }, () => fillerOf(500_000));
   const text = forms["logcli.txt"]?.([...filler, ...vaultLines.toReversed()]) ?? "";
-  assert.equal(await answerOn(t, { e: text }), await answerOn(t, separate));
+  assert.equal(await resultOn(t, { e: text }), await resultOn(t, separate));
 });
 
 longTest("a row that is too long ends the reading, and the limit is named", async (t) => {
   for (const name of ["insights.csv", "insights.json", "logcli.txt"]) {
     const text = forms[name]?.([...vaultLines, fillerOf(11_000_000)]) ?? "";
-    assert.match(await answerOn(t, { [name]: text }), /n2 leads[\s\S]*more than 10 MB/, name);
+    assert.match(await resultOn(t, { [name]: text }), /n2 leads[\s\S]*more than 10 MB/, name);
   }
 });
 
@@ -387,8 +387,8 @@ test("a table whose columns are unknown is not read, and says so", async (t) => 
 });
 
 test("a row that does not fit the header is left out, and its line is named", async (t) => {
-  const answer = await answerOn(t, { "e.csv": `${inspector(vaultLines)}\nTotal,16\n` });
-  assert.match(answer, /n2 leads[\s\S]*skipped 1 row .* in line 19\./);
+  const result = await resultOn(t, { "e.csv": `${inspector(vaultLines)}\nTotal,16\n` });
+  assert.match(result, /n2 leads[\s\S]*left out 1 row .* in line 19\./);
 });
 
 test("the rows that a program prints itself are no export, because their other fields matter", async () => {
@@ -410,18 +410,18 @@ test("the lines of syslog are no export, although they begin as those of aws log
     (line) => `${iso(line).slice(0, 19)}+00:00 ${line.node} vault[7]: ${line.text}`,
   );
   assert.match(
-    await answerOn(t, { syslog: write(vaultLines) }),
+    await resultOn(t, { syslog: write(vaultLines) }),
     /1 run with lines of 3 nodes, 2 leaderships/,
   );
 });
 
-const byAddress = (answer: string) => answer.replaceAll(/\bn(\d)\b/g, "10.4.0.$1:8201");
+const byAddress = (result: string) => result.replaceAll(/\bn(\d)\b/g, "10.4.0.$1:8201");
 
-test("files that were joined with cat give the answer of the separate files, in any order", async (t) => {
-  const expected = byAddress(await answerOn(t, separate));
+test("files that were joined with cat give the result of the separate files, in any order", async (t) => {
+  const expected = byAddress(await resultOn(t, separate));
   for (const order of ["123", "132", "213", "231", "312", "321"]) {
     const joined = order.replaceAll(/\d/g, (node) => vaultLogOf(`n${node}`));
-    assert.equal(await answerOn(t, { "all.log": joined }), expected, order);
+    assert.equal(await resultOn(t, { "all.log": joined }), expected, order);
   }
 });
 
@@ -429,8 +429,8 @@ test("a start is not told of the node before it, also if the time does not go ba
   const leading = vaultLines.filter(({ node }) => node === "n1").slice(0, -1);
   const later = vaultLines.filter(({ node }) => node === "n3").slice(2);
   for (const lines of [[...leading, ...later], vaultLines]) {
-    const answer = await answerOn(t, { "all.log": rows([], ({ text }) => text)(lines) });
-    assert.match(answer, /10\.4\.0\.1:8201 leads term 2/);
-    assert.doesNotMatch(answer, /10\.4\.0\.1:8201 (?:starts again|ended without)/);
+    const result = await resultOn(t, { "all.log": rows([], ({ text }) => text)(lines) });
+    assert.match(result, /10\.4\.0\.1:8201 leads term 2/);
+    assert.doesNotMatch(result, /10\.4\.0\.1:8201 (?:starts again|ended without)/);
   }
 });

@@ -178,10 +178,10 @@ test("check says what it has read, between the findings and the summary", async 
     'For a complete result, describe your wording: run "raft-lab teach FILES", which suggests a raft-lines.json.',
     "",
   ].join("\n");
-  const answer = "Leaders: S1 and S2, guessed from the wording. There may be more.\n";
+  const result = "Leaders: S1 and S2, guessed from the wording. There may be more.\n";
   assert.equal(
     (await ran(t, files, "check @")).out,
-    `${said.replace("\n", `\n${answer}`)}1 file in 1 folder: 0 errors, 0 warnings.\n`,
+    `${said.replace("\n", `\n${result}`)}1 file in 1 folder: 0 errors, 0 warnings.\n`,
   );
   const json = await ran(t, files, "check @ --format json");
   assert.deepEqual([json.out, json.err], ["[]\n", said]);

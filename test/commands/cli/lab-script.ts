@@ -20,7 +20,7 @@ const log: NonNullable<Values["entries"]>[number][] = [];
 const router = connect(Number(process.env["RAFT_LAB_ROUTER_PORT"]), host);
 const note = (line: string) => appendFileSync(`task3_node${number}.txt`, `${line}\n`);
 const ready = new Set<number>();
-let [term, answers] = [0, 0];
+let [term, responses] = [0, 0];
 
 function send(port: number, values: object, replyTo: number | null = null): void {
   const packed = Buffer.from(JSON.stringify(values)).toString("base64");
@@ -71,7 +71,7 @@ for await (const line of createInterface(router)) {
     if (number === 2) setTimeout(stand, 2200);
   } else if (values.type === "request_vote_response") {
     if (log.at(-1)?.term !== term) lead();
-  } else if (++answers === 3 - number) break;
+  } else if (++responses === 3 - number) break;
 }
 clearInterval(greeting);
 // The series must have time to see this leader.

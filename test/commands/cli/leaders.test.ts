@@ -15,7 +15,7 @@ async function leaders(...words: readonly string[]) {
     err: (text) => (err += text),
     version: () => Promise.reject(new Error("not asked for")),
   });
-  // The answer precedes the rows, and what was read follows them. Other files test these.
+  // The result precedes the rows, and what was read follows them. Other files test these.
   const rows = out.replace(/^Leaders: .*\n.*\n.*\n\n/, "").replace(/\nRead \d+ logs?: [^]*$/, "");
   return { code, out: rows, err };
 }

@@ -294,7 +294,7 @@ test("of two copies of a file one is read, and the other is named", async (t) =>
   assert.equal(code, 0);
 });
 
-test("the same folder gives the same answer", async () => {
+test("the same folder gives the same result", async () => {
   const words = ["check", join(fixtures, "d1_kill9_v0.2.6"), "-r", "--format", "json"];
   assert.deepEqual(await run(...words), await spawned(...words));
 });

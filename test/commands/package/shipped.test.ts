@@ -105,7 +105,7 @@ test("the README's lines give the command as they are typed, and leave the exten
 suite("the package that npm packs, installed where no other package is", () => {
   let archive: string;
   let user: string;
-  /** Runs a module in the user's folder, and answers what it prints as JSON. */
+  /** Runs a module in the user's folder, and returns what it prints as JSON. */
   const printedBy = async (module: string): Promise<unknown> => {
     const parameters = ["--no-experimental-strip-types", "--input-type=module", "--eval", module];
     return JSON.parse((await run(process.execPath, parameters, { cwd: user })).stdout);

@@ -12,7 +12,7 @@ const matcher = tasks.tasks.find(
   ({ label }) => label === launch.configurations[0]?.preLaunchTask,
 )?.problemMatcher;
 
-/** Waits for the end of a round as F5 does, and answers the problems that VS Code then shows. */
+/** Waits for the end of a round as F5 does, and returns the problems that VS Code then shows. */
 async function nextRound(printed: string[]): Promise<readonly string[]> {
   assert(typeof matcher === "object", "F5 has no task that reads the watch");
   const { background, pattern } = matcher;

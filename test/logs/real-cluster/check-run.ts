@@ -8,8 +8,8 @@ import type { TimeWindow, TrueFault, TrueLeadership, TrueRun } from "./true-run.
 
 /** What the product says about one run in one form, held against the truth. */
 export interface RunVerdict {
-  /** `doubted`: the product says that it cannot read the logs with certainty. That is no answer, but not false. */
-  readonly answer: "given" | "doubted" | "none";
+  /** `doubted`: the product says that it cannot read the logs with certainty. That is no result, but not false. */
+  readonly result: "given" | "doubted" | "none";
   readonly mistakes: readonly RunMistake[];
   /** One for each true leadership that has ended. */
   readonly ends: readonly CheckedEnd[];
@@ -19,7 +19,7 @@ export interface RunVerdict {
 
 export interface RunMistake {
   readonly kind: "span" | "kind" | "missing" | "invented" | "leader" | "wide" | "line" | "runs";
-  /** The leadership that it is about. Not set if it is about the whole answer. */
+  /** The leadership that it is about. Not set if it is about the whole result. */
   readonly about?: string;
   readonly text: string;
 }
@@ -37,7 +37,7 @@ const tolerance: Millis = 50;
 const widest: Millis = 1000;
 
 interface CheckedForm extends Pick<OperatorForm, "clocks" | "isLossy"> {
-  /** An excerpt answers only for its own time. */
+  /** An excerpt is evidence only for its own time. */
   readonly window?: TimeWindow | undefined;
 }
 
@@ -48,7 +48,7 @@ export function checkRun(
   { clocks = {}, isLossy, window }: CheckedForm = {},
 ): RunVerdict {
   const longest = printed.split("\n")[1] ?? "";
-  if (accounts.length === 0) return { answer: "none", mistakes: [], ends: [], longest: "" };
+  if (accounts.length === 0) return { result: "none", mistakes: [], ends: [], longest: "" };
   const isDoubted = printed.split("\n", 3).join(" ").includes("cannot be read with certainty");
   const mistakes = [...mistakesInLongest(longest, truth, window)];
   if (accounts.length > 1 && !isDoubted) {
@@ -85,7 +85,7 @@ export function checkRun(
   if (nodes > realNodeNames.length)
     mistakes.push({ kind: "leader", text: `counts ${nodes} nodes` });
   const counted = mistakes.filter(({ kind }) => kind !== "wide" || isLossy !== true);
-  return { answer: isDoubted ? "doubted" : "given", mistakes: counted, ends, longest };
+  return { result: isDoubted ? "doubted" : "given", mistakes: counted, ends, longest };
 }
 
 function isWithin(time: Millis | null, window: TimeWindow | undefined): boolean {

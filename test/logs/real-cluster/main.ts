@@ -10,7 +10,7 @@
  *   --form NAME       checks only the forms whose names begin so, such as `files` or `loki`; may be repeated
  *   --write FOLDER    keeps the files of each form, in this new folder
  *
- * The exit code is 1 if a statement is false, a span is too wide, or a form gets no certain answer. A form that lacks
+ * The exit code is 1 if a statement is false, a span is too wide, or a form gets no certain result. A form that lacks
  * lines, labels or a right clock must only get no false statement. The forms need
  * `tar` and `zip`. true-run.ts says what counts as the truth.
  */

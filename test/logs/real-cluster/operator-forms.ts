@@ -12,7 +12,7 @@ export interface OperatorForm {
   readonly name: string;
   /** By how much the clock of a node is ahead in this form. */
   readonly clocks?: Readonly<Record<string, Millis>>;
-  /** Set if the form lacks lines, labels or a right clock. The answer may then say less, but nothing false. */
+  /** Set if the form lacks lines, labels or a right clock. The result may then say less, but nothing false. */
   readonly isLossy?: true;
   /** The time that the form covers, if that is not the whole run. */
   readonly windowOf?: (run: KeptRun) => TimeWindow;
@@ -184,7 +184,7 @@ function logcliText(lines: readonly Collected[]): string {
   );
 }
 
-/** The answer to `/loki/api/v1/query_range`: one stream for each set of labels, with times in nanoseconds. */
+/** The response to `/loki/api/v1/query_range`: one stream for each set of labels, with times in nanoseconds. */
 function lokiResponse(lines: readonly Collected[]): string {
   const result = [...new Set(lines.map(({ node }) => node))].map((pod) => ({
     stream: { namespace: "default", pod },

@@ -11,7 +11,7 @@ import type { NodePlace, RealProgram } from "./real-program.ts";
 
 export const realNodeNames = ["n1", "n2", "n3"] as const;
 
-/** Three processes of a real program. Each signal and each new answer of their API goes into truth.txt. */
+/** Three processes of a real program. Each signal and each new response of their API goes into truth.txt. */
 export class RealNodes {
   readonly places: readonly NodePlace[];
   readonly #program: RealProgram;
@@ -19,9 +19,9 @@ export class RealNodes {
   readonly #data = mkdtempSync(join(tmpdir(), "real-cluster-"));
   readonly #processes = new Map<NodePlace, ChildProcess>();
   readonly #paused = new Set<NodePlace>();
-  /** The nodes whose last answer, since their last signal, was that they lead. */
+  /** The nodes whose last response, since their last signal, was that they lead. */
   readonly #leaders = new Set<NodePlace>();
-  readonly #lastAnswers = new Map<NodePlace, string>();
+  readonly #lastResponses = new Map<NodePlace, string>();
   #signalsSent = 0;
   #isEnded = false;
 
@@ -66,7 +66,7 @@ export class RealNodes {
     child.on("exit", (code, signal) => {
       this.#processes.delete(node);
       this.#leaders.delete(node);
-      this.#lastAnswers.delete(node);
+      this.#lastResponses.delete(node);
       this.record(`seen: ${node.name} has exited (${signal ?? code})`);
     });
     await once(child, "spawn");
@@ -83,7 +83,7 @@ export class RealNodes {
     if (signal === "SIGSTOP") this.#paused.add(node);
     else this.#paused.delete(node);
     this.#leaders.delete(node);
-    this.#lastAnswers.delete(node);
+    this.#lastResponses.delete(node);
   }
 
   async exited(node: NodePlace): Promise<void> {
@@ -103,9 +103,9 @@ export class RealNodes {
     await until("the leader to step down", () => this.#leaders.size === 0 || undefined, 180);
   }
 
-  /** Waits until the API of each node answers. */
-  async allAnswer(): Promise<void> {
-    const haveAnswered = () => this.#lastAnswers.size === this.places.length || undefined;
+  /** Waits until the API of each node responds. */
+  async allRespond(): Promise<void> {
+    const haveAnswered = () => this.#lastResponses.size === this.places.length || undefined;
     await until("all nodes to answer", haveAnswered, 180);
   }
 
@@ -127,20 +127,20 @@ export class RealNodes {
 
   async #watch(node: NodePlace): Promise<void> {
     // Once a node has ended, its port may belong to another program.
-    const canAnswer = () => this.#processes.has(node) && !this.#paused.has(node);
+    const canRespond = () => this.#processes.has(node) && !this.#paused.has(node);
     while (!this.#isEnded) {
       await sleep(200);
-      if (!canAnswer()) continue;
+      if (!canRespond()) continue;
       const signalsBefore = this.#signalsSent;
-      const answer = await this.#program.ask(node).catch(() => null);
-      const mayBeOutdated = this.#signalsSent > signalsBefore || !canAnswer();
-      if (answer === null || mayBeOutdated) continue;
-      if (answer.isLeader) this.#leaders.add(node);
+      const response = await this.#program.ask(node).catch(() => null);
+      const mayBeOutdated = this.#signalsSent > signalsBefore || !canRespond();
+      if (response === null || mayBeOutdated) continue;
+      if (response.isLeader) this.#leaders.add(node);
       else this.#leaders.delete(node);
-      const term = answer.term === null ? "" : ` (term ${answer.term})`;
-      const text = answer.isLeader ? `leads${term}` : "does not lead";
-      if (this.#lastAnswers.get(node) === text) continue;
-      this.#lastAnswers.set(node, text);
+      const term = response.term === null ? "" : ` (term ${response.term})`;
+      const text = response.isLeader ? `leads${term}` : "does not lead";
+      if (this.#lastResponses.get(node) === text) continue;
+      this.#lastResponses.set(node, text);
       this.record(`seen: ${node.name} says by its API that it ${text}`);
     }
   }

@@ -13,8 +13,8 @@ export interface RealProgram {
   afterStart?(node: NodePlace, all: readonly NodePlace[]): Promise<void>;
   /** Resolves when all nodes vote. The first fault comes after that. */
   formed?(all: readonly NodePlace[]): Promise<void>;
-  /** Asks the node's own API. Rejects if the node does not answer. */
-  ask(node: NodePlace): Promise<ApiAnswer>;
+  /** Asks the node's own API. Rejects if the node does not respond. */
+  ask(node: NodePlace): Promise<ApiResponse>;
 }
 
 export interface NodePlace {
@@ -24,7 +24,7 @@ export interface NodePlace {
   readonly folder: string;
 }
 
-export interface ApiAnswer {
+export interface ApiResponse {
   readonly isLeader: boolean;
   /** Null if the API has no terms. */
   readonly term: number | null;
@@ -39,7 +39,7 @@ export function valueAtPath(json: unknown, ...path: readonly string[]): unknown 
   );
 }
 
-/** Sends a request to a node on loopback, and decodes the answer. */
+/** Sends a request to a node on loopback, and decodes the response. */
 export async function askLoopback(
   port: number | undefined,
   path: string,

@@ -11,8 +11,8 @@ import { disagreementsWithApi, trueRunOf } from "./true-run.ts";
 interface CheckedRun extends RunVerdict {
   readonly program: string;
   readonly form: string;
-  /** True if a form with all lines gets no certain answer. */
-  readonly lacksAnswer: boolean;
+  /** True if a form with all lines gets no certain result. */
+  readonly lacksResult: boolean;
 }
 
 /** Checks each run in each form, and prints the result. Returns true if nothing is wrong, doubted or unanswered. */
@@ -43,9 +43,9 @@ export async function reportOnRuns(
         return { accounts: [], printed: "" };
       });
       const verdict = checkRun(truth, told, { ...form, window: form.windowOf?.(run) });
-      const lacksAnswer =
-        verdict.answer !== "given" && (form.isLossy !== true || told.printed === "");
-      checked.push({ ...verdict, program: truth.program, form: form.name, lacksAnswer });
+      const lacksResult =
+        verdict.result !== "given" && (form.isLossy !== true || told.printed === "");
+      checked.push({ ...verdict, program: truth.program, form: form.name, lacksResult });
     }
     console.log(`  ${checked[0]?.form}: ${checked[0]?.longest}`);
     for (const line of problemLines(checked)) console.log(`  ${line}`);
@@ -56,16 +56,16 @@ export async function reportOnRuns(
   console.log(widthTable(all.filter(({ form }) => form === first)).join("\n"));
   console.log(`\n${formTable(all).join("\n")}`);
   return (
-    hasTruth && all.every(({ lacksAnswer, mistakes }) => !lacksAnswer && mistakes.length === 0)
+    hasTruth && all.every(({ lacksResult, mistakes }) => !lacksResult && mistakes.length === 0)
   );
 }
 
 /** Each problem once, with the forms that have it. The numbers are those of the first such form. */
 function problemLines(checked: readonly CheckedRun[]): readonly string[] {
-  const problems = checked.flatMap(({ form, answer, lacksAnswer, mistakes }) => [
-    ...(answer === "given" || !lacksAnswer
+  const problems = checked.flatMap(({ form, result, lacksResult, mistakes }) => [
+    ...(result === "given" || !lacksResult
       ? []
-      : [{ form, key: answer, text: answerTexts[answer] }]),
+      : [{ form, key: result, text: resultTexts[result] }]),
     ...mistakes.map(({ kind, about = "the answer", text }) => {
       const key = `${kind.toUpperCase()}: ${about}`;
       return { form, key, text: `${key} ${text}` };
@@ -80,7 +80,7 @@ function problemLines(checked: readonly CheckedRun[]): readonly string[] {
   });
 }
 
-const answerTexts = { none: "no answer", doubted: "read without certainty" };
+const resultTexts = { none: "no answer", doubted: "read without certainty" };
 
 function widthTable(checked: readonly CheckedRun[]): readonly string[] {
   const ends = checked.flatMap(({ program, ends: all }) => all.map((end) => ({ ...end, program })));
@@ -103,8 +103,8 @@ function formTable(checked: readonly CheckedRun[]): readonly string[] {
     const ends = all.flatMap((each) => each.ends);
     const counts = [
       all.length,
-      all.filter(({ answer }) => answer === "none").length,
-      all.filter(({ answer }) => answer === "doubted").length,
+      all.filter(({ result }) => result === "none").length,
+      all.filter(({ result }) => result === "doubted").length,
       mistakes.length - wide,
       wide,
       ends.filter(({ kind }) => kind === "unknown").length,

@@ -17,7 +17,7 @@ export async function runFaults(program: RealProgram, seed: number, folder: stri
     await program.formed?.(nodes.places);
     const left = [...faults];
     for (;;) {
-      await nodes.allAnswer();
+      await nodes.allRespond();
       await nodes.leader();
       await rest();
       const leader = await nodes.leader();

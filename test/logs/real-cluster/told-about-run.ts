@@ -5,8 +5,8 @@ import { leadersSubcommand } from "../../../src/hosts/cli/leaders/leaders.ts";
 import { findInFolders, findNamed } from "../../../src/sources/files/node/index.ts";
 import {
   accountsOf,
-  answerOf,
   clustersIn,
+  summarizeLeaders,
   type ClusterAccount,
   type LabLog,
 } from "../../../src/sources/logs/index.ts";
@@ -28,7 +28,7 @@ export async function toldAbout(path: string): Promise<ToldAboutRun> {
   const isAlike =
     accounts.length === 0
       ? !printed.startsWith("Leaders:")
-      : printed.startsWith(answerOf(accounts).leaders);
+      : printed.startsWith(summarizeLeaders(accounts).leaders);
   if (!isAlike) throw new Error("the judge does not read the files as the command does");
   return { accounts, printed };
 }

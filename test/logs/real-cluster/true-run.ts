@@ -181,7 +181,7 @@ function aloneSince(leader: string, truth: readonly TimedText[], time: Millis): 
   return downSince.size < 2 ? Infinity : Math.max(...downSince.values());
 }
 
-/** Where the winners' lines and the answers of the API disagree. If they do, the run has no truth. */
+/** Where the winners' lines and the responses of the API disagree. If they do, the run has no truth. */
 export function disagreementsWithApi(
   { truth }: KeptRun,
   leaderships: readonly TrueLeadership[],

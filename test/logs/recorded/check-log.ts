@@ -20,7 +20,7 @@ interface ToldLeader {
   readonly line: number;
 }
 
-/** Holds the answer for a log against its recording. "There may be more" does not excuse a false statement. */
+/** Holds the result for a log against its recording. "There may be more" does not excuse a false statement. */
 export function checkLog(
   { answer, runs, findings }: ToldAboutLog,
   log: string,

@@ -5,7 +5,7 @@
  * Each LAB is the folder with the Raft tests of a solution of MIT's lab. A copy of it is run, so read its code first.
  * Its logs and recordings are kept in a folder below STORE, and are made only once. All logs in STORE are checked.
  *
- * The exit code is 1 if `check` gives a false error, or if more than 1 of 100 answers has a false statement.
+ * The exit code is 1 if `check` gives a false error, or if more than 1 of 100 results has a false statement.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";

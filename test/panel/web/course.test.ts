@@ -18,7 +18,7 @@ async function raftLab(...words: readonly string[]): Promise<string> {
   return printed;
 }
 
-/** Writes `NAME.html`, with a task of 8 points. Answers the path of the task. */
+/** Writes `NAME.html`, with a task of 8 points. Returns the path of the task. */
 async function publish(name: string, puzzle: string): Promise<string> {
   const task = join(siteFolder, name, "lab.jsonc");
   const puzzles = { "./puzzles/own.raft": 3, "two-leaders": 2 };

@@ -16,7 +16,7 @@ import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { findGo } from "../../../src/sources/go-tests/index.ts";
 import { hasFailure, plantAgain, plantMistakes, type PlantedResult } from "./plant.ts";
-import { answersTable, placesTable } from "./tally.ts";
+import { placesTable, resultsTable } from "./tally.ts";
 
 const shortTests =
   "ReElection|TestFailAgree|Rejoin|Persist[13]|SnapshotInstallCrash|SnapshotAllCrash";
@@ -57,11 +57,11 @@ await plantAgain(resultsIn(values.again), planting);
 for (const folder of folders) await plantMistakes(resolve(folder), planting);
 
 const failing = results.filter(hasFailure);
-const answers = answersTable(failing);
+const resultRows = resultsTable(failing);
 console.table(placesTable(failing));
-console.table(answers);
+console.table(resultRows);
 const solutions = new Set(failing.map(({ folder }) => folder)).size;
 console.log(
   `${failing.length} of ${results.length} mistakes have failed, in ${solutions} solutions.`,
 );
-if (failing.length === 0 || answers["the table of parts is false"] > 0) process.exitCode = 1;
+if (failing.length === 0 || resultRows["the table of parts is false"] > 0) process.exitCode = 1;

@@ -58,7 +58,7 @@ export async function withMistake<Result>(
   }
 }
 
-/** Answers undefined if the lab cannot be built for virtual time. */
+/** Returns undefined if the lab cannot be built for virtual time. */
 export async function withBuild<Result>(
   lab: GoLab,
   go: string,

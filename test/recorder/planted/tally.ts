@@ -1,6 +1,10 @@
 import { grouped } from "../../../src/platform/index.ts";
 import type { Cause, SourcePlace } from "../../../src/rules/index.ts";
-import { labAnswerOf, type EndedRun, type LabAnswer } from "../../../src/rules/lab-check/index.ts";
+import {
+  labResultOf,
+  type EndedRun,
+  type LabCheckResult,
+} from "../../../src/rules/lab-check/index.ts";
 import { formatLabResult } from "../../../src/views/wording/index.ts";
 import { inEnglish } from "../../../src/views/wording/sentences/index.ts";
 import { checkOf } from "../../unit/rules/lab-check/checks.ts";
@@ -73,14 +77,14 @@ function isInFunction(place: SourcePlace, mistake: LineMistake): boolean {
 }
 
 /** For how many mistakes each sentence is true. */
-export function answersTable(results: readonly PlantedResult[]) {
+export function resultsTable(results: readonly PlantedResult[]) {
   const all = results.map((result) => {
     const placesOf = (causes: readonly Cause[]) => causes.flatMap(({ places }) => places);
-    const answer = answerOf(Object.keys(result.verdicts), withUnreadRuns(result));
+    const labResult = labResultOfRuns(Object.keys(result.verdicts), withUnreadRuns(result));
     const isRight = (place: SourcePlace) => isInFunction(place, result.mistake);
-    const first = answer.bugs[0]?.cause?.places.slice(0, 1) ?? [];
+    const first = labResult.bugs[0]?.cause?.places.slice(0, 1) ?? [];
     return {
-      isFalse: hasFalseRow(answer, result),
+      isFalse: hasFalseRow(labResult, result),
       first: first.map(isRight),
       named: placesOf(causesIn(result)).map(isRight),
     };
@@ -106,14 +110,14 @@ function withUnreadRuns({ verdicts, runs }: PlantedResult): readonly EndedRun[] 
   return [...runs, ...unread];
 }
 
-function answerOf(tests: readonly string[], runs: readonly EndedRun[]): LabAnswer {
-  return labAnswerOf(checkOf(tests, runs));
+function labResultOfRuns(tests: readonly string[], runs: readonly EndedRun[]): LabCheckResult {
+  return labResultOf(checkOf(tests, runs));
 }
 
 /** Compares the words that a student reads with what the tester alone has said. */
-function hasFalseRow(answer: LabAnswer, { verdicts }: PlantedResult): boolean {
-  const rows = formatLabResult(answer, inEnglish).parts;
-  return answer.parts.some(({ tests }, at) => {
+function hasFalseRow(labResult: LabCheckResult, { verdicts }: PlantedResult): boolean {
+  const rows = formatLabResult(labResult, inEnglish).parts;
+  return labResult.parts.some(({ tests }, at) => {
     const [text, own] = [rows[at]?.text ?? "", tests.map(({ name }) => verdicts[name])];
     if (text.startsWith("fails")) return !own.includes("failed");
     return /^(?:holds|passes)/.test(text) && own.some((verdict) => verdict !== "passed");

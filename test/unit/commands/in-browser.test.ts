@@ -19,7 +19,7 @@ const nodeGlobals = [
   "__filename",
 ];
 
-/** Bundles this code for a browser, and answers the globals of Node that it uses. Rejects if it imports a module of Node. */
+/** Bundles this code for a browser, and returns the globals of Node that it uses. Rejects if it imports a module of Node. */
 async function nodeGlobalsIn(contents: string): Promise<readonly string[]> {
   const { outputFiles } = await build({
     stdin: { contents, resolveDir: join(root, "src"), loader: "ts" },

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
 import { sharedCommands } from "../../../src/commands/commands.ts";
-import type { Refused } from "../../../src/commands/host/answers.ts";
+import type { Refused } from "../../../src/commands/host/command-results.ts";
 import { isAskedByHand } from "../../../src/commands/host/arguments.ts";
 import type { CancellableTask, CommandOffer, Host } from "../../../src/commands/host/host.ts";
 import type {
@@ -9,7 +9,7 @@ import type {
   PickItem,
   PickOptions,
   PickOrTypeOptions,
-  TextAnswer,
+  TextInputResult,
   TextOptions,
 } from "../../../src/commands/host/questions.ts";
 import type { CommandHandler } from "../../../src/commands/lab/command.ts";
@@ -75,7 +75,7 @@ export class ScriptedHost implements Host {
     return this.pickOne(options);
   }
 
-  askText({ title, validate }: TextOptions): Promise<TextAnswer | undefined> {
+  askText({ title, validate }: TextOptions): Promise<TextInputResult | undefined> {
     this.shown.push({ kind: "input", text: title, choices: [] });
     const text = this.#typed;
     return Promise.resolve(

@@ -28,7 +28,7 @@ test("a read is answered by the application, and a snapshot of it brings back wo
   first.driver.read([{ id: "r", name: null }]);
   first.driver.compact("s");
   first.world.sync();
-  assert(first.world.answers.includes("r read one"), first.world.answers.join("; "));
+  assert(first.world.responses.includes("r read one"), first.world.responses.join("; "));
 
   const { currentTerm, votedFor, log, snapshot } = first.driver.state;
   assert(snapshot !== null);

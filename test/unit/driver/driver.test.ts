@@ -56,7 +56,7 @@ class HeldWorld implements World {
     assert(write, "nothing was written");
     write.saved();
   }
-  answers(): Record<string, string> {
+  responses(): Record<string, string> {
     return Object.fromEntries(
       this.happened.flatMap((each) =>
         each.kind === "answered" ? [[each.action, each.answer.kind]] : [],
@@ -106,12 +106,12 @@ test("while the disk is at work everything waits, and then goes to it at once", 
   driver.request([{ id: "b", command: '{"x": 2}' }]);
   driver.request([{ id: "c", command: '{"x": 3}' }]);
   assert.equal(world.writes.length, under, "a second write began before the first was done");
-  assert.deepEqual(world.answers(), {});
+  assert.deepEqual(world.responses(), {});
   world.sync();
-  assert.deepEqual(world.answers(), { a: "committed" });
+  assert.deepEqual(world.responses(), { a: "committed" });
   assert.equal(world.writes.at(-1)?.changes.length, 2);
   world.sync();
-  assert.deepEqual(world.answers(), { a: "committed", b: "committed", c: "committed" });
+  assert.deepEqual(world.responses(), { a: "committed", b: "committed", c: "committed" });
 });
 
 test("a request is answered when its entry is applied, and not before it is saved", () => {
@@ -147,7 +147,7 @@ for (const { what, count, value, pieces } of [
     for (const turn of world.works) turn();
     assert.deepEqual(applied(), pieces);
     world.sync();
-    assert.deepEqual(world.answers(), { a: "committed" });
+    assert.deepEqual(world.responses(), { a: "committed" });
   });
 }
 
@@ -166,8 +166,8 @@ test("a request to a node that does not lead is answered with whom it follows", 
   });
   driver.request([{ id: "a", command: "{}" }]);
   world.sync();
-  const answer = world.happened.findLast((each) => each.kind === "answered");
-  assert.deepEqual(answer, {
+  const response = world.happened.findLast((each) => each.kind === "answered");
+  assert.deepEqual(response, {
     kind: "answered",
     action: "a",
     answer: { kind: "notLeader", leaderId: "n2" },

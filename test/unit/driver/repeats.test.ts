@@ -50,9 +50,9 @@ const committedAt = (index: number) => ({ kind: "committed", index, term: 2 });
 
 test("a command that the log does not hold is proposed, with the time as the log has it", () => {
   const node = repeats();
-  const { request, answer, at } = node.ask("a.1", { at: 40 });
+  const { request, response, at } = node.ask("a.1", { at: 40 });
   assert.deepEqual(request.session, { client: "a", sequence: 1, time: 40 });
-  assert.deepEqual([request.withheld, answer, at], [undefined, undefined, undefined]);
+  assert.deepEqual([request.withheld, response, at], [undefined, undefined, undefined]);
 });
 
 test("a command that was applied is answered at once, by whichever node (dissertation §6.3)", () => {
@@ -60,17 +60,17 @@ test("a command that was applied is answered at once, by whichever node (dissert
   node.append("a.1");
   node.apply(1, "a.1");
   for (const leads of [true, false]) {
-    const { request, answer } = node.ask("a.1", { leads });
+    const { request, response } = node.ask("a.1", { leads });
     assert.equal(request.withheld, "repeated");
-    assert.deepEqual(answer, committedAt(1));
+    assert.deepEqual(response, committedAt(1));
   }
 });
 
 test("one that waits in the leader's log is answered with that, and not appended again", () => {
   const node = repeats();
   node.append("b.1", "a.1");
-  const { request, answer, at } = node.ask("a.1");
-  assert.deepEqual([request.withheld, answer, at?.index], ["repeated", undefined, 2]);
+  const { request, response, at } = node.ask("a.1");
+  assert.deepEqual([request.withheld, response, at?.index], ["repeated", undefined, 2]);
   // A follower cannot know whether its entry will stay, so it lets the client ask the leader.
   assert.equal(node.ask("a.1", { leads: false }).request.withheld, undefined);
 });
@@ -91,15 +91,15 @@ test("a node that starts again knows what its log holds", () => {
 test("an earlier command than the newest of a client comes too late", () => {
   const node = repeats();
   node.append("a.5");
-  const { request, answer } = node.ask("a.4");
+  const { request, response } = node.ask("a.4");
   assert.equal(request.withheld, "expired");
-  assert.deepEqual(answer, { kind: "sessionExpired", time: 0 });
+  assert.deepEqual(response, { kind: "sessionExpired", time: 0 });
 });
 
 test("a client that is not known, and began before sessions were forgotten, is told to begin anew", () => {
   const node = repeats();
   assert.equal(node.ask("a.1", { at: 99 }).request.withheld, undefined);
-  assert.deepEqual(node.ask("a.1", { at: 100 }).answer, { kind: "sessionExpired", time: 100 });
+  assert.deepEqual(node.ask("a.1", { at: 100 }).response, { kind: "sessionExpired", time: 100 });
   assert.equal(node.ask("a.1", { at: 100, opened: 100 }).request.withheld, undefined);
 });
 
@@ -118,7 +118,7 @@ test("a client that began after our time takes us there, but not far", () => {
 
 test("a leader that is still reading its snapshot does not know its clients, and has them wait", () => {
   const node = repeats();
-  assert.deepEqual(node.ask("a.1", { ready: false }).answer, { kind: "busy" });
+  assert.deepEqual(node.ask("a.1", { ready: false }).response, { kind: "busy" });
   // A node that does not lead proposes nothing anyway.
   assert.equal(node.ask("a.1", { ready: false, leads: false }).request.withheld, undefined);
 });

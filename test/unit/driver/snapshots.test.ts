@@ -133,7 +133,7 @@ test("a snapshot holds what was applied when it was begun, and nothing waits for
   driver.compact("c");
   driver.request([{ id: "b", command: '{"x": 2}' }]);
   world.finishWrites();
-  assert.deepEqual(world.answers, ["a committed", "b committed"]);
+  assert.deepEqual(world.responses, ["a committed", "b committed"]);
   assert.equal(snapshotOf(driver), "none");
   world.sync();
   assert.equal(snapshotOf(driver), '{"x": 1} at 2');
@@ -195,7 +195,7 @@ test("who waits for a snapshot of a node that stops is told so", () => {
   const { world, driver } = single();
   driver.compact("c");
   driver.crash(null);
-  assert.deepEqual(world.answers, ["a committed", "c unanswered"]);
+  assert.deepEqual(world.responses, ["a committed", "c unanswered"]);
   world.sync();
 });
 
@@ -207,9 +207,9 @@ test("a read waits while the state machine is on the way to be what a snapshot s
   driver.wake();
   world.finishWrites();
   driver.read([{ id: "r", name: "x" }]);
-  assert.deepEqual(world.answers, []);
+  assert.deepEqual(world.responses, []);
   world.sync();
-  assert.deepEqual(world.answers, ["r read 7"]);
+  assert.deepEqual(world.responses, ["r read 7"]);
 });
 
 function snapshotOf({ state: { snapshot } }: Driver): string {

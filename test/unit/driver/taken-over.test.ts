@@ -47,7 +47,7 @@ test("a node that is taken over has the state machine that it had, and does not 
   world.sync();
   driver.read([{ id: "a", name: "x" }]);
   // The second command is committed with the first entry of the new term.
-  assert.deepEqual(world.answers, ["a read 2"]);
+  assert.deepEqual(world.responses, ["a read 2"]);
   const applied = world.happened.flatMap((each) => (each.kind === "applied" ? [each.first] : []));
   assert.deepEqual(applied, [2]);
 });

@@ -10,7 +10,7 @@ export class ToldWorld implements World {
   time = 0;
   wakeTime = 0;
   readonly told: string[] = [];
-  readonly answers: string[] = [];
+  readonly responses: string[] = [];
   readonly happened: NodeHappening[] = [];
   readonly #writes: (() => void)[] = [];
   readonly #works: (() => void)[] = [];
@@ -39,11 +39,11 @@ export class ToldWorld implements World {
   }
   record(happening: NodeHappening): void {
     this.happened.push(happening);
-    if (happening.kind === "unanswered") this.answers.push(`${happening.action} unanswered`);
+    if (happening.kind === "unanswered") this.responses.push(`${happening.action} unanswered`);
     if (happening.kind !== "answered") return;
-    const { action, answer } = happening;
-    const value = answer.kind === "read" ? ` ${answer.value}` : "";
-    this.answers.push(`${action} ${answer.kind}${value}`);
+    const { action, answer: response } = happening;
+    const value = response.kind === "read" ? ` ${response.value}` : "";
+    this.responses.push(`${action} ${response.kind}${value}`);
   }
   stopped(): void {
     this.told.push("stopped");

@@ -53,7 +53,7 @@ function starts(node: string, ...values: readonly number[]): Line {
 
 const sets = (value: number): string => `{"x": ${value}}`;
 
-test("a command that is committed is a put from its request to its answer", () => {
+test("a command that is committed is a put from its request to its response", () => {
   const lines = [n1.starts(), n1.isAsked("a", sets(1)), n1.answersCommitted("a", 1, 1)];
   assert.deepEqual(told(...lines), ["a put x 1 1-2"]);
 });
@@ -95,7 +95,7 @@ test("what is no command changes nothing", () => {
   assert.deepEqual(told(n1.isAsked("a", "x"), n1.answersCommitted("a", 1, 1)), []);
 });
 
-test("a read is a get, and tells nothing if it has no answer", () => {
+test("a read is a get, and tells nothing if it has no response", () => {
   const lines = [
     reads("r", "x"),
     reads("s", "x"),

@@ -78,11 +78,11 @@ for (const [program, name, what] of lossyCases) {
     const run = readKeptRun(folder);
     const form = operatorForms.find((each) => each.name === name) ?? assert.fail(name);
     const told = await toldAbout(form.write(run, mkdtempSync(join(folder, "form-"))));
-    const { answer, mistakes } = checkRun(trueRunOf(run), told, {
+    const { result, mistakes } = checkRun(trueRunOf(run), told, {
       ...form,
       window: form.windowOf?.(run),
     });
     assert.deepEqual(mistakes, []);
-    assert.notEqual(answer, "none");
+    assert.notEqual(result, "none");
   });
 }

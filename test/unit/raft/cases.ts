@@ -161,7 +161,7 @@ export function voteRequest(from: NodeId, term: Term, written: string): Message 
   };
 }
 
-/** Lets `from` ask for the node's vote; answers with the node's reply. */
+/** Lets `from` ask for the node's vote; returns the node's reply. */
 export function requestVote(node: RaftNode, from: NodeId, term: Term, written: string) {
   return replyIn(receive(node, voteRequest(from, term, written)), "RequestVoteReply");
 }
@@ -194,7 +194,7 @@ export function appendRequest(previous: string, added: string, details: AppendDe
   };
 }
 
-/** Lets B, the leader of the node's term, append to the node's log. Answers with the reply. */
+/** Lets B, the leader of the node's term, append to the node's log. Returns the reply. */
 export function append(
   node: RaftNode,
   previous: string,
@@ -266,7 +266,7 @@ export function leaderRole(node: RaftNode): Extract<Role, { kind: "leader" }> {
 
 /**
  * Lets the leader A and B exchange messages until none is left. Every message arrives, in order.
- * Answers how many requests it took.
+ * Returns how many requests it took.
  */
 export function talk(a: RaftNode, b: RaftNode, first: readonly Message[]): number {
   const underWay = first.filter(({ to }) => to === b.state.id);
@@ -274,8 +274,8 @@ export function talk(a: RaftNode, b: RaftNode, first: readonly Message[]): numbe
   for (let message = underWay.shift(); message !== undefined; message = underWay.shift()) {
     if (message.kind === "AppendEntries") requests++;
     const receiver = message.to === a.state.id ? a : b;
-    const answers = messagesIn(receive(receiver, message));
-    underWay.push(...answers.filter(({ to }) => to === a.state.id || to === b.state.id));
+    const replies = messagesIn(receive(receiver, message));
+    underWay.push(...replies.filter(({ to }) => to === a.state.id || to === b.state.id));
     assert(requests < 1000, "the two come to an end");
   }
   return requests;

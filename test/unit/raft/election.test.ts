@@ -268,11 +268,11 @@ for (const [name, made] of Object.entries(roles)) {
     for (const message of messagesOf(2)) {
       const node = made();
       const before = node.state;
-      const answers = messagesIn(receive(node, message));
+      const replies = messagesIn(receive(node, message));
       assert.equal(node.state, before, message.kind);
       const isRequest = message.kind === "RequestVote" || message.kind === "AppendEntries";
       assert.deepEqual(
-        answers.map(({ to, term }) => [to, term]),
+        replies.map(({ to, term }) => [to, term]),
         isRequest ? [["B", 3]] : [],
       );
     }

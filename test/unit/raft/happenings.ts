@@ -34,7 +34,7 @@ export const happenings: fc.Arbitrary<readonly Happening[]> = fc.array(
 type Watch = (node: RaftNode, input: Input, at: Millis) => readonly Effect[];
 
 /**
- * Runs three nodes and does to them what `list` says. `watch` gets each step and answers its
+ * Runs three nodes and does to them what `list` says. `watch` gets each step and returns its
  * effects.
  *
  * A disk writes at once, but reports its writes only when it is its turn, in the order of writing.

@@ -44,7 +44,7 @@ function isAnswered(effects: readonly Effect[]): boolean {
   return effects.some(({ kind }) => kind === "readReady");
 }
 
-function answerRound(node: RaftNode, from: NodeId, round: number, at: Millis) {
+function replyToRound(node: RaftNode, from: NodeId, round: number, at: Millis) {
   const outcome = { success: true, matchIndex: 2 } as const;
   const reply: Message = { kind: "AppendEntriesReply", from, to: "A", term: 2, outcome, round };
   return receive(node, reply, at);
@@ -55,7 +55,7 @@ function leasing(sent: Millis, answered: Millis, changes = {}): RaftNode {
   const node = settledLeader("1", 2, { extensions, ...changes });
   const [message] = messagesIn(wake(node, sent));
   assert(message?.kind === "AppendEntries" && message.round !== undefined);
-  answerRound(node, "B", message.round, answered);
+  replyToRound(node, "B", message.round, answered);
   return node;
 }
 
@@ -95,7 +95,7 @@ test("a reply to an early round gives no lease of a later one", () => {
   const first = roundIn(wake(node, now + heartbeatMillis));
   const second = roundIn(wake(node, now + 3 * heartbeatMillis));
   assert(second > first);
-  answerRound(node, "B", first, now + 3 * heartbeatMillis + 10);
+  replyToRound(node, "B", first, now + 3 * heartbeatMillis + 10);
   assert(!isAnswered(read(node, now + heartbeatMillis + leaseMillis)));
 });
 
@@ -130,7 +130,7 @@ test("who has told another to stand uses no lease any more in its term", () => {
   // still arrive.
   const after = now + 2000;
   for (let at = now + 170; at <= after; at += heartbeatMillis) {
-    answerRound(node, "B", roundIn(wake(node, at)), at);
+    replyToRound(node, "B", roundIn(wake(node, at)), at);
   }
   assert(node.state.role.kind === "leader" && node.state.role.transfer === null);
   assert(!isAnswered(read(node, after + 1)));
@@ -157,7 +157,7 @@ test("a node that starts with leases on votes for nobody for the shortest electi
 test("a follower keeps its vote back through a newer term of which its leader may not know", () => {
   const node = follower("1", 2, { extensions });
   append(node, "1", "");
-  // A late answer to a question that the node asked before it heard the leader.
+  // A late reply to a question that the node asked before it heard the leader.
   const late: Message = { kind: "PreVoteReply", from: "C", to: "A", term: 3, voteGranted: false };
   receive(node, late);
   assert.equal(node.state.currentTerm, 3);
@@ -171,14 +171,14 @@ test("leases rest on check-quorum: without it there are none", () => {
   const [message] = messagesIn(wake(node, now + 100));
   assert(message?.kind === "AppendEntries");
   assert.equal(message.round, undefined);
-  for (const from of ["B", "C"]) answerRound(node, from, 1, now + 110);
+  for (const from of ["B", "C"]) replyToRound(node, from, 1, now + 110);
   assert(!isAnswered(read(node, now + 120)));
 });
 
 test("what a leader keeps of its rounds does not grow with them", () => {
   const node = settledLeader("1", 2, { extensions });
   for (let at = now + 50; at < now + 5000; at += heartbeatMillis) {
-    answerRound(node, "B", roundIn(wake(node, at)), at + 1);
+    replyToRound(node, "B", roundIn(wake(node, at)), at + 1);
     saved(node);
   }
   const { role } = node.state;

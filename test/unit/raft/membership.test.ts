@@ -295,8 +295,8 @@ test("a node that answers is waited for, however long it takes", () => {
     conflictTerm: null,
     conflictIndex: 1,
   } as const;
-  const answer = { kind: "AppendEntriesReply", from: "D", to: "A", term: 2, outcome } as const;
-  receive(node, answer, now + timeout);
+  const reply = { kind: "AppendEntriesReply", from: "D", to: "A", term: 2, outcome } as const;
+  receive(node, reply, now + timeout);
   wake(node, now + timeout + 1);
   assert.equal(written(node), "ABC +D");
 });

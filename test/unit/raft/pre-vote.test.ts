@@ -39,8 +39,8 @@ function preVoteReply(from: string, term: number, voteGranted = true): Message {
   return { kind: "PreVoteReply", from, to: "A", term, voteGranted };
 }
 
-/** Whether the node would vote for B, and the term in its answer. */
-function answerTo(node: RaftNode, request: Message, at = now) {
+/** Whether the node would vote for B, and the term in its reply. */
+function replyTo(node: RaftNode, request: Message, at = now) {
   const { voteGranted, term } = replyIn(receive(node, request, at), "PreVoteReply");
   return { voteGranted, term };
 }
@@ -115,7 +115,7 @@ test("a node would vote for whoever's log is as up-to-date as its own, and commi
   ] as const) {
     const node = follower("1 2", 2, { extensions });
     const deadline = node.nextDeadline;
-    assert.equal(answerTo(node, preVote("B", 2, written)).voteGranted, granted, written);
+    assert.equal(replyTo(node, preVote("B", 2, written)).voteGranted, granted, written);
     assert.deepEqual([node.state.votedFor, node.state.currentTerm], [null, 2]);
     assert.equal(node.nextDeadline, deadline, "what is not a vote puts nothing off");
   }
@@ -123,7 +123,7 @@ test("a node would vote for whoever's log is as up-to-date as its own, and commi
 
 test("a vote that was given in this term does not matter: it would be for the next one", () => {
   const node = follower("1 2", 2, { extensions, votedFor: "C" });
-  assert.equal(answerTo(node, preVote("B", 2, "1 2")).voteGranted, true);
+  assert.equal(replyTo(node, preVote("B", 2, "1 2")).voteGranted, true);
   assert.equal(node.state.votedFor, "C");
 });
 
@@ -131,8 +131,8 @@ test("a leader would vote for nobody, whatever the term, and keeps its own", () 
   const node = leading();
   const { role } = node.state;
   for (const term of [2, 3, 9]) {
-    const answer = answerTo(node, preVote("B", term, "1 2 3 9"));
-    assert.deepEqual(answer, { voteGranted: false, term: 3 });
+    const reply = replyTo(node, preVote("B", term, "1 2 3 9"));
+    assert.deepEqual(reply, { voteGranted: false, term: 3 });
   }
   assert.equal(node.state.role, role);
 });
@@ -140,9 +140,9 @@ test("a leader would vote for nobody, whatever the term, and keeps its own", () 
 test("who has heard a leader within the shortest election timeout would vote for nobody", () => {
   const node = follower("1 2", 3, { extensions });
   append(node, "1 2", "");
-  const early = answerTo(node, preVote("C", 9, "1 2 3"), now + min - 1);
+  const early = replyTo(node, preVote("C", 9, "1 2 3"), now + min - 1);
   assert.deepEqual(early, { voteGranted: false, term: 3 });
-  const late = answerTo(node, preVote("C", 3, "1 2 3"), now + min);
+  const late = replyTo(node, preVote("C", 3, "1 2 3"), now + min);
   assert.deepEqual(late, { voteGranted: true, term: 3 });
 });
 
@@ -158,7 +158,7 @@ test("of two that hear no leader the one in the older term learns of the newer o
   const other = asking();
   receive(other, refused);
   assert.equal(other.state.currentTerm, 7);
-  assert.equal(answerTo(ahead, preVote("B", 7, "1 2")).voteGranted, true);
+  assert.equal(replyTo(ahead, preVote("B", 7, "1 2")).voteGranted, true);
 });
 
 test("a leader that lost its quorum asks, wins and leads again", () => {
@@ -204,7 +204,7 @@ test("a candidate whose election failed asks again before it stands again", () =
 
 test("without the extension a node stands at once, and still answers who asks", () => {
   const node = follower("1 2", 2);
-  assert.equal(answerTo(node, preVote("B", 2, "1 2")).voteGranted, true);
+  assert.equal(replyTo(node, preVote("B", 2, "1 2")).voteGranted, true);
   wake(node, node.nextDeadline);
   assert.equal(node.state.role.kind, "candidate");
   assert.equal(node.state.log.length, log("1 2").length);

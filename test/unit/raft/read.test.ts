@@ -67,7 +67,7 @@ function inRound(from: NodeId, round: number, term = 2, matchIndex: LogIndex = 2
   return { kind: "AppendEntriesReply", from, to: "A", term, outcome, round };
 }
 
-function answerRound(node: RaftNode, from: NodeId, round: number, at: Millis = now) {
+function replyToRound(node: RaftNode, from: NodeId, round: number, at: Millis = now) {
   return receive(node, inRound(from, round), at);
 }
 
@@ -91,16 +91,16 @@ test("a leader answers once a quorum, with itself, has answered a round that was
   const asked = read(node, "a");
   assert.deepEqual(roundsIn(asked), ["B 1", "C 1"], "at once, not at the next heartbeat");
   assert.deepEqual(toldIn(asked), []);
-  assert.deepEqual(toldIn(answerRound(node, "C", 1)), ["a at 2"]);
-  assert.deepEqual(toldIn(answerRound(node, "B", 1)), [], "and once only");
+  assert.deepEqual(toldIn(replyToRound(node, "C", 1)), ["a at 2"]);
+  assert.deepEqual(toldIn(replyToRound(node, "B", 1)), [], "and once only");
 });
 
-test("of five nodes one answer is no quorum", () => {
+test("of five nodes one reply is no quorum", () => {
   const node = settledLeader("1", 2, { members: members(5) });
   read(node, "a");
-  assert.deepEqual(toldIn(answerRound(node, "B", 1)), []);
-  assert.deepEqual(toldIn(answerRound(node, "B", 1)), [], "one node counts once");
-  assert.deepEqual(toldIn(answerRound(node, "E", 1)), ["a at 2"]);
+  assert.deepEqual(toldIn(replyToRound(node, "B", 1)), []);
+  assert.deepEqual(toldIn(replyToRound(node, "B", 1)), [], "one node counts once");
+  assert.deepEqual(toldIn(replyToRound(node, "E", 1)), ["a at 2"]);
 });
 
 test("replies to what was sent before the read came confirm nothing", () => {
@@ -109,7 +109,7 @@ test("replies to what was sent before the read came confirm nothing", () => {
   read(node, "a");
   assert.deepEqual(toldIn(acknowledge(node, "B", 2)), []);
   assert.deepEqual(toldIn(acknowledge(node, "C", 2)), []);
-  assert.deepEqual(toldIn(answerRound(node, "B", 1)), ["a at 2"]);
+  assert.deepEqual(toldIn(replyToRound(node, "B", 1)), ["a at 2"]);
 });
 
 test("reads that come while a round is under way share the next one, which begins when that is confirmed", () => {
@@ -117,36 +117,36 @@ test("reads that come while a round is under way share the next one, which begin
   read(node, "a");
   assert.deepEqual(roundsIn(read(node, "b")), []);
   assert.deepEqual(roundsIn(read(node, "c", "d")), []);
-  const confirmed = answerRound(node, "B", 1);
+  const confirmed = replyToRound(node, "B", 1);
   assert.deepEqual(toldIn(confirmed), ["a at 2"]);
   assert.deepEqual(roundsIn(confirmed), ["B 2", "C 2"]);
-  assert.deepEqual(toldIn(answerRound(node, "C", 1)), [], "C has answered the round before");
-  assert.deepEqual(toldIn(answerRound(node, "B", 2)), ["b at 2", "c at 2", "d at 2"]);
+  assert.deepEqual(toldIn(replyToRound(node, "C", 1)), [], "C has answered the round before");
+  assert.deepEqual(toldIn(replyToRound(node, "B", 2)), ["b at 2", "c at 2", "d at 2"]);
 });
 
-test("a heartbeat begins the next round for those who wait, and its answers count for the earlier one, too", () => {
+test("a heartbeat begins the next round for those who wait, and its replies count for the earlier one, too", () => {
   const node = settledLeader("1", 2);
   read(node, "a");
   read(node, "b");
   assert.deepEqual(roundsIn(wake(node, now + heartbeatMillis)), ["B 2", "C 2"]);
-  assert.deepEqual(toldIn(answerRound(node, "C", 2)), ["a at 2", "b at 2"]);
+  assert.deepEqual(toldIn(replyToRound(node, "C", 2)), ["a at 2", "b at 2"]);
 });
 
 test("a heartbeat asks again for a round that was lost", () => {
   const node = settledLeader("1", 2);
   read(node, "a");
   assert.deepEqual(roundsIn(wake(node, now + heartbeatMillis)), ["B 1", "C 1"]);
-  assert.deepEqual(toldIn(answerRound(node, "C", 1)), ["a at 2"]);
+  assert.deepEqual(toldIn(replyToRound(node, "C", 1)), ["a at 2"]);
 });
 
 test("a reply that comes late, twice or is replayed confirms no later read: numbers grow through a term", () => {
   const node = settledLeader("1", 2);
   read(node, "a");
-  answerRound(node, "B", 1);
+  replyToRound(node, "B", 1);
   const asked = read(node, "b");
   assert.deepEqual(roundsIn(asked), ["B 2", "C 2"]);
-  for (const from of ["B", "C"]) assert.deepEqual(toldIn(answerRound(node, from, 1)), []);
-  assert.deepEqual(toldIn(answerRound(node, "B", 2)), ["b at 2"]);
+  for (const from of ["B", "C"]) assert.deepEqual(toldIn(replyToRound(node, from, 1)), []);
+  assert.deepEqual(toldIn(replyToRound(node, "B", 2)), ["b at 2"]);
 });
 
 test("a reply of another term confirms nothing", () => {
@@ -154,7 +154,7 @@ test("a reply of another term confirms nothing", () => {
   read(node, "a");
   assert.deepEqual(toldIn(receive(node, inRound("B", 1, 1))), []);
   assert.deepEqual(toldIn(receive(node, inRound("C", 9, 1))), []);
-  assert.deepEqual(toldIn(answerRound(node, "B", 1)), ["a at 2"]);
+  assert.deepEqual(toldIn(replyToRound(node, "B", 1)), ["a at 2"]);
 });
 
 test("a refusal in the term confirms as well: its sender follows", () => {
@@ -204,7 +204,7 @@ test("before an entry of its own term is committed a leader does not know what i
   const committed = acknowledge(node, "B", 3);
   assert.deepEqual(toldIn(committed), [], "and then they need a round like any other");
   assert.deepEqual(roundsIn(committed).slice(-2), ["B 1", "C 1"]);
-  assert.deepEqual(toldIn(answerRound(node, "B", 1)), ["a at 3"]);
+  assert.deepEqual(toldIn(replyToRound(node, "B", 1)), ["a at 3"]);
 });
 
 test("a read sees what was committed when it came, and need not see what comes after", () => {
@@ -215,7 +215,7 @@ test("a read sees what was committed when it came, and need not see what comes a
   assert.deepEqual(toldIn(receive(node, inRound("B", 1, 2, 3))), ["a at 2"]);
   assert.equal(node.state.commitIndex, 3);
   read(node, "b");
-  assert.deepEqual(toldIn(answerRound(node, "B", 2)), ["b at 3"]);
+  assert.deepEqual(toldIn(replyToRound(node, "B", 2)), ["b at 3"]);
 });
 
 test("a cluster of one node reads at once, after its no-op is committed", () => {
@@ -237,7 +237,7 @@ test("who loses the leadership refuses its own reads and forgets those of others
   read(again, "a");
   receive(again, readIndex("b"));
   assert.deepEqual(toldIn(receive(again, inRound("C", 1, 3))), ["a refused"]);
-  assert.deepEqual(toldIn(answerRound(again, "B", 1)), []);
+  assert.deepEqual(toldIn(replyToRound(again, "B", 1)), []);
 });
 
 test("a leader without a quorum refuses its own reads after an election timeout, and with check-quorum when it steps down", () => {
@@ -271,7 +271,7 @@ test("a follower asks its leader, and may answer once it has applied as far as t
   assert.deepEqual(node.state.forwarded, []);
 });
 
-test("a follower may wait for several reads, and an answer is for the one that it names", () => {
+test("a follower may wait for several reads, and a reply is for the one that it names", () => {
   const node = following();
   read(node, "a");
   read(node, "b");
@@ -287,14 +287,14 @@ test("a read keeps the index as of which it came, however much is committed unti
   saved(node);
   acknowledge(node, "B", 3);
   read(node, "b");
-  assert.deepEqual(toldIn(answerRound(node, "B", 1)), ["a at 2"]);
-  assert.deepEqual(toldIn(answerRound(node, "B", 2)), ["b at 3"]);
+  assert.deepEqual(toldIn(replyToRound(node, "B", 1)), ["a at 2"]);
+  assert.deepEqual(toldIn(replyToRound(node, "B", 2)), ["b at 3"]);
 });
 
 test("a leader confirms a follower's read by a round as its own, and tells it how far to apply", () => {
   const node = settledLeader("1", 2);
   assert.deepEqual(roundsIn(receive(node, readIndex("a"))), ["B 1", "C 1"]);
-  const confirmed = answerRound(node, "C", 1);
+  const confirmed = replyToRound(node, "C", 1);
   assert.deepEqual(repliesIn(confirmed), ["a to B: 2"]);
   assert.deepEqual(toldIn(confirmed), []);
 });
@@ -348,7 +348,7 @@ test("while nobody reads no message is any different", () => {
   const node = settledLeader("1", 2);
   assert.deepEqual(roundsIn(wake(node, now + heartbeatMillis)), ["B -", "C -"]);
   read(node, "a");
-  answerRound(node, "B", 1, now + heartbeatMillis);
+  replyToRound(node, "B", 1, now + heartbeatMillis);
   assert.deepEqual(roundsIn(wake(node, now + 2 * heartbeatMillis)), ["B -", "C -"]);
   assert.equal(lastIndex(node.state.log), 2, "and nothing is written");
 });

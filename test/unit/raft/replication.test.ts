@@ -178,9 +178,9 @@ test("who knows no leader rejects commands and names nobody (§8)", () => {
 test("until a peer has answered it gets one request at a time (§5.3)", () => {
   const node = leader("1", 2);
   assert.deepEqual(messagesIn(propose(node, "x")), []);
-  const answer = acknowledge(node, "B", 2);
-  assert.deepEqual(appendsTo("B", answer), [{ after: 2, of: 2, entries: "2", leaderCommit: 0 }]);
-  assert.deepEqual(appendsTo("C", answer), []);
+  const reply = acknowledge(node, "B", 2);
+  assert.deepEqual(appendsTo("B", reply), [{ after: 2, of: 2, entries: "2", leaderCommit: 0 }]);
+  assert.deepEqual(appendsTo("C", reply), []);
 });
 
 test("a peer that keeps up gets entries as they come, ahead of its acknowledgements (§5.3)", () => {

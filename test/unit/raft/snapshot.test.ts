@@ -110,7 +110,7 @@ test("late words of a follower that is sent a snapshot do not begin it anew", ()
   assert.deepEqual(refuse(node, "C", { ...refusal, prevLogIndex: 0 }), []);
   wants(node, "C", 3);
   assert.deepEqual(chunksTo("C", acknowledge(node, "C", 1)), []);
-  assert.deepEqual(chunksTo("C", answer(node, "C", 4, { kind: "wanted", offset: 0 })), []);
+  assert.deepEqual(chunksTo("C", response(node, "C", 4, { kind: "wanted", offset: 0 })), []);
   assert.deepEqual(chunksTo("C", wake(node, node.nextDeadline)), ["3 def"]);
 });
 
@@ -125,7 +125,7 @@ test("a follower that keeps up but for what was cut is sent one chunk at a time,
   assert.deepEqual(chunksTo("C", proposeMany(node, 1)), []);
 });
 
-test("a late answer about a chunk begets no other chunk", () => {
+test("a late reply about a chunk begets no other chunk", () => {
   const node = compactedLeader();
   refuse(node, "C", { prevLogIndex: 6, conflictTerm: null, conflictIndex: 1 });
   wants(node, "C", 3);
@@ -234,7 +234,7 @@ test("one that leads contradicts a snapshot of its own term: there is one leader
   assert.throws(() => chunk(node, 0, "abc"), /one leader per term/);
 });
 
-test("who gets a snapshot follows its sender: its answer confirms a read (dissertation §6.4)", () => {
+test("who gets a snapshot follows its sender: its reply confirms a read (dissertation §6.4)", () => {
   const node = compactedLeader();
   refuse(node, "C", { prevLogIndex: 6, conflictTerm: null, conflictIndex: 1 });
   const asked = step(node, { kind: "read", ids: ["a"] });
@@ -330,14 +330,14 @@ function chunksTo(peer: string, effects: readonly Effect[]): readonly string[] {
 }
 
 function wants(node: RaftNode, from: string, offset: number): readonly Effect[] {
-  return answer(node, from, 5, { kind: "wanted", offset });
+  return response(node, from, 5, { kind: "wanted", offset });
 }
 
 function installed(node: RaftNode, from: string, index: number): readonly Effect[] {
-  return answer(node, from, index, { kind: "installed" });
+  return response(node, from, index, { kind: "installed" });
 }
 
-function answer(
+function response(
   node: RaftNode,
   from: string,
   lastIncludedIndex: number,

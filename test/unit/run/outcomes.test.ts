@@ -14,7 +14,7 @@ function inCluster(happening: ClusterHappening): TraceEvent {
   return { seq: seq++, time: 0, node: null, ...happening };
 }
 
-test("the answer to a submission is its outcome, with the node that gave it", async () => {
+test("the response to a submission is its outcome, with the node that gave it", async () => {
   const outcomes = new Outcomes();
   const outcome = outcomes.of("a1", never);
   outcomes.take(at("n2", { kind: "requested", requests: [{ id: "a1", command: "{}" }] }));

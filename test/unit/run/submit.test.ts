@@ -7,7 +7,7 @@ import { ClientSessions } from "../../../src/cluster/index.ts";
 import { emptyLog, paperTiming, type NodeId } from "../../../src/raft/index.ts";
 import type { NodeHappening } from "../../../src/trace/index.ts";
 
-/** A cluster of three that gives these answers to submissions, one after the other. */
+/** A cluster of three that gives these responses to submissions, one after the other. */
 function cluster(...outcomes: (ActionOutcome | "silence")[]) {
   const watch = new Watch(() => {});
   const asked: (NodeId | null)[] = [];

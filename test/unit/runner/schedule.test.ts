@@ -7,7 +7,7 @@ const timed = (name: string, ...after: readonly string[]): Job => ({ name, kind:
 const computing = (name: string): Job => ({ name, kind: "computing" });
 
 /**
- * Schedules the jobs on two cores. Then it ends the named jobs one by one, and answers which jobs ran at the
+ * Schedules the jobs on two cores. Then it ends the named jobs one by one, and returns which jobs ran at the
  * start and after each of these steps. The step `prepare NAME` ends the preparation of a job.
  */
 async function runningAfter(jobs: readonly Job[], ...steps: readonly string[]) {

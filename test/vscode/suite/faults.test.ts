@@ -66,7 +66,7 @@ suite("faults at the user's hand", function () {
     await vscode.commands.executeCommand("notifications.clearAll");
   });
 
-  /** Waits until all running nodes agree on a leader, and answers it. */
+  /** Waits until all running nodes agree on a leader, and returns it. */
   const agreed = () =>
     until("a leader on whom all agree", () => {
       const leader = leaderIn(view)?.id;

@@ -59,7 +59,7 @@ class Watched {
     return this.#api.members;
   }
 
-  /** Waits until all running nodes agree on a leader, and answers it. */
+  /** Waits until all running nodes agree on a leader, and returns it. */
   async leader(): Promise<NodeId> {
     return await until("a leader on whom all agree", () => {
       const { view } = this;
@@ -142,8 +142,8 @@ function idsOf({ members }: Watched): readonly NodeId[] {
 }
 
 /**
- * Submits entries one after the other. If there is no answer, it tries again, as a user does. `stop`
- * answers every acknowledged entry with its index.
+ * Submits entries one after the other. If there is no response, it tries again, as a user does. `stop`
+ * returns every acknowledged entry with its index.
  */
 function submitOneByOne(): { stop(): Promise<ReadonlyMap<string, number>> } {
   const acknowledged = new Map<string, number>();

@@ -5,7 +5,14 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite, teardown, test } from "mocha";
 import * as vscode from "vscode";
-import { answered, findings, folderWith, good, names, show } from "../../support/logs-in-editor.ts";
+import {
+  findings,
+  folderWith,
+  good,
+  names,
+  retryUntilResult,
+  show,
+} from "../../support/logs-in-editor.ts";
 import { click, hasWindow, screenshot, texts } from "../../support/rig.ts";
 import { until } from "../../support/until.ts";
 
@@ -30,7 +37,7 @@ function servers(): readonly ChildProcess[] {
 /** Kills the language server as soon as it answers, and repeats this `times` times. */
 async function killServer(log: vscode.Uri, times: number): Promise<void> {
   for (let time = 0; time < times; time++) {
-    await answered(() =>
+    await retryUntilResult(() =>
       vscode.commands.executeCommand<vscode.DocumentSymbol[]>(
         "vscode.executeDocumentSymbolProvider",
         log,

@@ -7,11 +7,11 @@ import * as vscode from "vscode";
 import type { LogsChecked, SameEntry } from "../../../src/hosts/vscode/ui/api.ts";
 import { hasWindow, press, screenshot, texts } from "../../support/rig.ts";
 import {
-  answered,
   findings,
   folderWith,
   good,
   names,
+  retryUntilResult,
   show,
   threeLogs,
 } from "../../support/logs-in-editor.ts";
@@ -91,7 +91,7 @@ suite("the logs of nodes", () => {
     const ask = async <T>(command: string, ...more: unknown[]): Promise<T> =>
       vscode.commands.executeCommand<T>(`vscode.${command}`, uri, ...more);
 
-    const symbols = await answered(() =>
+    const symbols = await retryUntilResult(() =>
       ask<vscode.DocumentSymbol[]>("executeDocumentSymbolProvider"),
     );
     assert.equal(symbols.length, 2);
@@ -126,7 +126,7 @@ suite("the logs of nodes", () => {
       [names[1] ?? ""]: `${entry}\n`,
     });
     const editor = await show(join(folder, names[0] ?? ""));
-    await answered(() =>
+    await retryUntilResult(() =>
       vscode.commands.executeCommand<vscode.Hover[]>(
         "vscode.executeHoverProvider",
         editor.document.uri,

@@ -232,7 +232,7 @@ async function focused(): Promise<void> {
 }
 
 /**
- * Starts a cluster of three, and answers its leader with its id `n2` and its name in the panel, `node2`.
+ * Starts a cluster of three, and returns its leader with its id `n2` and its name in the panel, `node2`.
  */
 async function start(): Promise<{ readonly id: NodeId; readonly name: string }> {
   const { members } = await run<Started>("startCluster", { size: 3, startAnew: true });

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { join, sep } from "node:path";
 import { suite, teardown, test } from "mocha";
 import * as vscode from "vscode";
-import type { TourStanding } from "../../../src/commands/host/answers.ts";
+import type { TourStanding } from "../../../src/commands/host/command-results.ts";
 import type {
   NodeChanged,
   Opened,
@@ -65,7 +65,7 @@ async function isDone(name: string): Promise<void> {
 const atBeat = (at: number) =>
   `.beat-foot:not(:has(.is-passing)):has(.beat-count:text-matches("^${at + 1} of"))`;
 
-/** Waits until the panel has reached a beat, and answers its sentence. */
+/** Waits until the panel has reached a beat, and returns its sentence. */
 async function arrived(at: number): Promise<string> {
   return (await texts(`${atBeat(at)} .beat-text`)).join();
 }

@@ -51,7 +51,7 @@ export class Cutter {
   }
 
   /**
-   * Answers the shortened schedule. Null if the full schedule, played by hand, does not lead to the
+   * Returns the shortened schedule. Null if the full schedule, played by hand, does not lead to the
    * finding.
    */
   cut(): Schedule | null {

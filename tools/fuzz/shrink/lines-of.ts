@@ -41,7 +41,7 @@ function lineOf(deed: Deed, commands: Map<string, string>, clients: Map<string, 
   }
 }
 
-/** Answers the name of a thing. Makes a new name when the thing is new. */
+/** Returns the name of a thing. Makes a new name when the thing is new. */
 function named(names: Map<string, string>, thing: string, make: (count: number) => string): string {
   let name = names.get(thing);
   if (name === undefined) names.set(thing, (name = make(names.size + 1)));

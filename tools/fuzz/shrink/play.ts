@@ -72,7 +72,7 @@ class Play {
   }
 
   /**
-   * Does the deed, and answers it with its time and message of this run. Null if it could not
+   * Does the stimulus, and returns it with its time and message of this run. Null if it could not
    * happen.
    */
   #do(deed: Deed): Deed | null {

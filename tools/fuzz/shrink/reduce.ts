@@ -1,6 +1,6 @@
 /**
- * Tries whether these items still fail. If so, answers the items that are left, which may be fewer.
- * Otherwise answers null.
+ * Tries whether these items still fail. If so, returns the items that are left, which may be fewer.
+ * Otherwise returns null.
  */
 export type Attempt<T> = (items: readonly T[]) => readonly T[] | null;
 

@@ -1,7 +1,11 @@
 import { join } from "node:path";
 import { counted } from "../../../cluster/index.ts";
 import { grouped } from "../../../platform/index.ts";
-import { answerLines, answerOf, type ClusterAccount } from "../../../sources/logs/index.ts";
+import {
+  leaderSummaryLines,
+  summarizeLeaders,
+  type ClusterAccount,
+} from "../../../sources/logs/index.ts";
 import { shownJson, type Severity } from "../../../sources/text/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import type { PrintedFinding } from "./check-folder.ts";
@@ -21,7 +25,7 @@ export interface CheckReport extends LogsRead {
 
 /**
  * Prints each cause and then each finding on a line, in the form of a compiler's message. Indented lines name the
- * places that it refers to. Of printed logs, it then says what was read, and gives the answer about their
+ * places that it refers to. Of printed logs, it then says what was read, and gives the result about their
  * leaders. A summary ends the text. Unless `isWhole`, long series of one finding are folded.
  */
 export function textReport(report: CheckReport, folder: string, isWhole = false): string {
@@ -32,20 +36,20 @@ export function textReport(report: CheckReport, folder: string, isWhole = false)
   // "0 errors" would read as if all were well.
   const said = files === 0 ? "nothing was checked" : counts;
   const looked = `${counted(files, "file")}${folders === undefined ? "" : ` in ${counted(folders, "folder")}`}`;
-  // Programs read the first line, which says what was read if there is no finding. So the answer follows it.
+  // Programs read the first line, which says what was read if there is no finding. So the result follows it.
   const reading = readingText(report);
   const end = reading.indexOf("\n") + 1;
-  const summary = `${reading.slice(0, end)}${answerText(accounts)}${reading.slice(end)}`;
+  const summary = `${reading.slice(0, end)}${resultText(accounts)}${reading.slice(end)}`;
   const shown = (all: readonly PrintedFinding[]) => (isWhole ? all : folded(all));
   const list = findingsText(shown(causes), folder, "cause") + findingsText(shown(findings), folder);
   return `${list}${summary}${looked}: ${said}.\n`;
 }
 
-function answerText(accounts: readonly ClusterAccount[]): string {
+function resultText(accounts: readonly ClusterAccount[]): string {
   if (accounts.length === 0) return "";
   // "Nothing stands out" would contradict the findings.
   const isPlain = accounts.every(({ standsOut }) => standsOut === null);
-  return `${answerLines(answerOf(accounts))
+  return `${leaderSummaryLines(summarizeLeaders(accounts))
     .slice(0, isPlain ? 2 : 3)
     .join("\n")}\n`;
 }

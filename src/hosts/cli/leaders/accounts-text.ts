@@ -50,7 +50,7 @@ export function accountsText(told: readonly AccountsOfLogs[], isAll: boolean): s
   return texts.join("\n");
 }
 
-/** For a guessed run without a name and without rows, the first line of the answer says all. */
+/** For a guessed run without a name and without rows, the first line of the result says all. */
 function isWorthTable({ history, guess }: ClusterAccount): boolean {
   return guess?.quotes.length !== 0 || history.name !== "";
 }

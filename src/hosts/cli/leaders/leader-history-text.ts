@@ -106,7 +106,7 @@ function notesBetween(
   return notes;
 }
 
-/** The first and the last rows, those that the answer speaks of, and those after the first gaps. */
+/** The first and the last rows, those that the result speaks of, and those after the first gaps. */
 function shownRows(
   { leaderships, gaps }: LeaderHistory,
   { standsOut }: Remarks,

@@ -1,15 +1,15 @@
 import {
-  answerLines,
-  answerOf,
+  leaderSummaryLines,
   leadsAtEnd,
+  summarizeLeaders,
   type ClusterAccount,
   type Leadership,
 } from "../../../sources/logs/index.ts";
 import { shownJson } from "../../../sources/text/index.ts";
 
-/** The answer of `leaders` for other programs, as docs/formats.md describes it. It says no more than the text. */
+/** The result of `leaders` for other programs, as docs/formats.md describes it. It says no more than the text. */
 export function leadersJson(accounts: readonly ClusterAccount[]): string {
-  const answer = accounts.length === 0 ? [] : answerLines(answerOf(accounts));
+  const answer = accounts.length === 0 ? [] : leaderSummaryLines(summarizeLeaders(accounts));
   return shownJson({ version: 1, answer, runs: accounts.map(runOf) });
 }
 

@@ -3,10 +3,10 @@ import { dirname, join } from "node:path";
 import { errorName } from "../../../cluster/index.ts";
 import {
   accountsOf,
-  answerLines,
-  answerOf,
   clustersIn,
+  leaderSummaryLines,
   noLinesRead,
+  summarizeLeaders,
   whatWasRead,
   type InputDoubt,
   type LabLog,
@@ -116,8 +116,8 @@ async function leaders(
   if (accounts.length > 0) {
     if (isJson) terminal.err(remarks);
     else {
-      const answer = `${answerLines(answerOf(accounts)).join("\n")}\n`;
-      const parts = [answer, accountsText(told, isAll), remarks];
+      const summary = `${leaderSummaryLines(summarizeLeaders(accounts)).join("\n")}\n`;
+      const parts = [summary, accountsText(told, isAll), remarks];
       terminal.out(parts.filter((part) => part !== "").join("\n"));
     }
     return 0;

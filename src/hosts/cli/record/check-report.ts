@@ -1,14 +1,14 @@
 import {
   areTestsSound,
   isLabSound,
-  labAnswerOf,
+  labResultOf,
   openTestsOf,
   partOf,
   restrictedTo,
   serviceOfBug,
   violationOfBug,
-  type LabAnswer,
   type LabCheck,
+  type LabCheckResult,
 } from "../../../rules/lab-check/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import {
@@ -22,7 +22,7 @@ import {
 import { inEnglish } from "../../../views/wording/sentences/index.ts";
 import { shellWord } from "./virtual-report.ts";
 
-/** What the report says about one call of the command, besides the lab's answer. */
+/** What the report says about one call of the command, besides the lab's result. */
 export interface CheckCall {
   /** Whether the code has changed during the check. */
   readonly isOld?: boolean;
@@ -33,26 +33,29 @@ export interface CheckCall {
 }
 
 /** Whether the command exits with 0. */
-export function isCheckPassed(answer: LabAnswer, { isOld = false, chosen }: CheckCall): boolean {
+export function isCheckPassed(
+  result: LabCheckResult,
+  { isOld = false, chosen }: CheckCall,
+): boolean {
   if (isOld) return false;
-  return chosen === undefined ? isLabSound(answer) : areTestsSound(chosen, answer);
+  return chosen === undefined ? isLabSound(result) : areTestsSound(chosen, result);
 }
 
 const oldSentence =
   "Your code has changed during the check, so this result is out of date. Check again.";
 
 /** The result of `raft-lab record --check`, as text. `folder` is as the user has typed it. */
-export function labAnswerText(check: LabCheck, folder: string, call: CheckCall = {}): string {
-  const answer = chosenAnswerOf(check, call);
-  const formatted = formatLabResult(answer, inEnglish);
+export function labResultText(check: LabCheck, folder: string, call: CheckCall = {}): string {
+  const result = chosenResultOf(check, call);
+  const formatted = formatLabResult(result, inEnglish);
   const { sentence, parts, short, bugs, warnings, summary, limits, last } = formatted;
   const command = (...words: readonly string[]) =>
     `raft-lab record ${[folder, ...words].map(shellWord).join(" ")}`;
   const seed = bugs.find((each) => each.seed !== null)?.seed;
-  const flags = nextFlags(answer);
+  const flags = nextFlags(result);
   const advice = seed
     ? [`To see a seed's whole run: ${command("--virtual", "--seed", seed)}`]
-    : call.chosen !== undefined && openTestsOf(answer).length === 0
+    : call.chosen !== undefined && openTestsOf(result).length === 0
       ? []
       : [flags === undefined ? last : `${last} Next: ${command("--check", ...flags)}`];
   const table = [...parts.flatMap(partLines), ...(short === null ? [] : [rowLine(short)])];
@@ -77,21 +80,21 @@ export function labAnswerText(check: LabCheck, folder: string, call: CheckCall =
 }
 
 /** With `--run`, the text is about the chosen tests. A part keeps its name only if all its tests are chosen. */
-function chosenAnswerOf(check: LabCheck, { chosen }: CheckCall): LabAnswer {
-  const whole = labAnswerOf(check);
+function chosenResultOf(check: LabCheck, { chosen }: CheckCall): LabCheckResult {
+  const whole = labResultOf(check);
   if (chosen === undefined) return whole;
-  const answer = labAnswerOf(restrictedTo(chosen, check));
-  const parts = answer.parts.flatMap((part) => {
+  const result = labResultOf(restrictedTo(chosen, check));
+  const parts = result.parts.flatMap((part) => {
     const isWhole = check.tests.every(
       ({ name }) => partOf(name) !== part.name || chosen.includes(name),
     );
     if (isWhole && part.name !== "") return [part];
     return part.tests.flatMap(({ name }) =>
-      labAnswerOf(restrictedTo([name], check)).parts.map((each) => ({ ...each, name })),
+      labResultOf(restrictedTo([name], check)).parts.map((each) => ({ ...each, name })),
     );
   });
   // The other tests decide which parts the short tests leave out.
-  return { ...answer, parts, short: answer.short && whole.short };
+  return { ...result, parts, short: result.short && whole.short };
 }
 
 function verdictLines({ verdicts }: Pick<FormattedLabResult, "verdicts">): readonly string[] {
@@ -99,11 +102,11 @@ function verdictLines({ verdicts }: Pick<FormattedLabResult, "verdicts">): reado
 }
 
 /** The flags of the check that the result's last sentence asks for. */
-function nextFlags(answer: LabAnswer): readonly string[] | undefined {
-  const [open, ...others] = openTestsOf(answer);
+function nextFlags(result: LabCheckResult): readonly string[] | undefined {
+  const [open, ...others] = openTestsOf(result);
   if (others.length > 0) return [];
   if (open !== undefined) return ["--run", `^${open.name}$`];
-  const [way] = answer.lastSteps;
+  const [way] = result.lastSteps;
   return way && [way === "race" ? "--race" : "--real-time"];
 }
 
@@ -154,7 +157,7 @@ const maxResultLines = 12;
 /** What is shown while the check runs. `resultLines` has the verdicts and the failures so far. */
 export function checkProgress(check: LabCheck, millis: number, call: CheckCall) {
   const { sentence, summary, bugs, verdicts } = formatLabResult(
-    chosenAnswerOf(check, call),
+    chosenResultOf(check, call),
     inEnglish,
   );
   const resultLines = [
@@ -169,19 +172,19 @@ export function checkProgress(check: LabCheck, millis: number, call: CheckCall) 
 }
 
 /** The same result for other programs: the sentences, and the numbers behind them. It has all tests of the lab. */
-export function labAnswerJson(check: LabCheck, call: CheckCall = {}): object {
+export function labResultJson(check: LabCheck, call: CheckCall = {}): object {
   const { isOld = false, chosen } = call;
-  const answer = labAnswerOf(check);
-  const { sentence, bugs, verdicts, warnings, limits } = formatLabResult(answer, inEnglish);
+  const result = labResultOf(check);
+  const { sentence, bugs, verdicts, warnings, limits } = formatLabResult(result, inEnglish);
   return {
     sentence: isOld ? oldSentence : sentence,
     isBuilt: true,
-    isSound: !isOld && isLabSound(answer),
+    isSound: !isOld && isLabSound(result),
     isOld,
-    chosen: chosen === undefined ? null : { tests: chosen, isSound: isCheckPassed(answer, call) },
-    parts: answer.parts,
-    short: answer.short,
-    bugs: answer.bugs.map((bug, at) => {
+    chosen: chosen === undefined ? null : { tests: chosen, isSound: isCheckPassed(result, call) },
+    parts: result.parts,
+    short: result.short,
+    bugs: result.bugs.map((bug, at) => {
       const { reach, cause, tests, shown, runs, failure, isNew } = bug;
       const { seed, seconds } = failure;
       const about = {
@@ -202,15 +205,15 @@ export function labAnswerJson(check: LabCheck, call: CheckCall = {}): object {
         service: serviceOfBug(bug) ?? null,
       };
     }),
-    verdicts: answer.verdicts.map(({ kind, passed, before, failure: { seed } }, at) => {
+    verdicts: result.verdicts.map(({ kind, passed, before, failure: { seed } }, at) => {
       return { kind, fact: verdicts[at]?.fact, seed, passed, before };
     }),
     absent: verdicts
       .filter(({ kind }) => kind !== "stillFails")
       .map(({ fact, kind }) => ({ fact, isGone: kind === "noLongerFails" })),
-    unread: answer.unread,
-    unjudged: answer.unjudged,
-    lastSteps: answer.lastSteps,
+    unread: result.unread,
+    unjudged: result.unjudged,
+    lastSteps: result.lastSteps,
     limits: [...limits, ...warnings],
   };
 }

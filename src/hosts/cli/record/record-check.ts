@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { labAnswerOf, shortTest } from "../../../rules/lab-check/index.ts";
+import { labResultOf, shortTest } from "../../../rules/lab-check/index.ts";
 import {
   checkLab,
   testsInSource,
@@ -8,12 +8,12 @@ import {
 import { shownJson } from "../../../sources/text/index.ts";
 import { UsageError } from "../failure.ts";
 import type { Terminal } from "../terminal.ts";
-import { checkProgress, isCheckPassed, labAnswerJson, labAnswerText } from "./check-report.ts";
+import { checkProgress, isCheckPassed, labResultJson, labResultText } from "./check-report.ts";
 import { ProgressLine } from "./progress-line.ts";
 import type { CheckAsked, TestPattern } from "./record-arguments.ts";
 import { buildingLine } from "./virtual-report.ts";
 
-/** Runs `raft-lab record --check`, and prints the answer. True if the chosen tests hold and show no bug. */
+/** Runs `raft-lab record --check`, and prints the result. True if the chosen tests hold and show no bug. */
 export async function recordCheck(
   asked: CheckAsked,
   go: string,
@@ -58,8 +58,8 @@ export async function recordCheck(
   }
   const { check, isOld } = end;
   const call = { isOld, chosen, isVerbose };
-  terminal.out(isJson ? shownJson(labAnswerJson(check, call)) : labAnswerText(check, folder, call));
-  return isCheckPassed(labAnswerOf(check), call);
+  terminal.out(isJson ? shownJson(labResultJson(check, call)) : labResultText(check, folder, call));
+  return isCheckPassed(labResultOf(check), call);
 }
 
 async function testsChosenBy(run: TestPattern, folder: string): Promise<readonly string[]> {

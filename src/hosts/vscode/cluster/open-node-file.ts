@@ -58,7 +58,7 @@ function openLogsOfLab(raw: unknown, parts: Parts): Promise<Opened | Refused | u
 }
 
 /**
- * Opens a file of a cluster that has not run since VS Code was started. Answers `noCluster` if the lab's
+ * Opens a file of a cluster that has not run since VS Code was started. Returns `noCluster` if the lab's
  * folder holds none, and undefined if the user was asked for a node and chose none.
  */
 export async function openStoredFile(

@@ -5,7 +5,7 @@ const spanMillis = 3 * 60_000;
 export class Crashes {
   #times: readonly number[] = [];
 
-  /** Adds a crash. Answers true if this is the fifth within three minutes, which is too many. */
+  /** Adds a crash. Returns true if this is the fifth within three minutes, which is too many. */
   add(now: number): boolean {
     this.#times = [...this.#times.filter((time) => now - time <= spanMillis), now];
     return this.#times.length > maxCrashes;

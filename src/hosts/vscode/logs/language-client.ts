@@ -74,7 +74,7 @@ export class LanguageClient implements Disposable {
   async close(): Promise<void> {
     this.dispose();
     const stopped = this.#server?.then((server) => server.stop(stopTimeoutMillis)).catch(() => {});
-    // A server that does not answer in time ends by itself after VS Code has ended.
+    // A server that does not respond in time ends by itself after VS Code has ended.
     const timeout = new Promise((resolve) => setTimeout(resolve, stopTimeoutMillis));
     if (stopped !== undefined) await Promise.race([stopped, timeout]);
   }

@@ -2,7 +2,7 @@ import { runInThread, type Thread } from "../../../platform/node/index.ts";
 import type { JobName } from "../ui/thread.ts";
 import type { ClassToMark, Marking, MarkingProgress } from "./mark-job.ts";
 
-/** Marks the class in a folder, in a thread of its own. Answers undefined if the signal stopped it. */
+/** Marks the class in a folder, in a thread of its own. Returns undefined if the signal stopped it. */
 export async function markInThread(
   thread: Thread,
   folder: string,

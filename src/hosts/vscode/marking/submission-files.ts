@@ -19,7 +19,7 @@ interface InZip {
 /** Lets VS Code open the files of submissions, also those in zips and reports. */
 export class SubmissionFiles implements Disposable {
   /**
-   * The files in zips that the user has opened, by their URIs. Other URIs get no answer, because a link
+   * The files in zips that the user has opened, by their URIs. Other URIs get no response, because a link
    * from outside could name any path.
    */
   readonly #inZips = new Map<string, InZip>();

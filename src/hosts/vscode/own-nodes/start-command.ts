@@ -35,10 +35,10 @@ import { drawSeed, NodesInThread, NodesNotStarted } from "./nodes-in-thread.ts";
 import { canTryPythonUnasked, settlePython } from "./python-choice.ts";
 import { chosenSetupFile } from "./setup-choice.ts";
 
-type Answer = Promise<OwnNodesStarted | Refused | undefined>;
+type StartResult = Promise<OwnNodesStarted | Refused | undefined>;
 
 /** Starts the nodes that a `raft-nodes.jsonc` describes. If there is no such file, it helps to write one. */
-export async function startOwnNodes(raw: unknown, parts: Parts): Answer {
+export async function startOwnNodes(raw: unknown, parts: Parts): StartResult {
   if (!workspace.isTrusted) {
     return refuseUntrusted(
       l10n.t("Your nodes run code from this workspace. Trust the workspace to start them."),
@@ -78,7 +78,7 @@ async function startFrom(
   task: number | undefined,
   parts: Parts,
   isPythonChosen = false,
-): Answer {
+): StartResult {
   const reading = await loadSetup(Uri.joinPath(file, "..").fsPath, { task });
   if (reading === undefined) {
     return refuse(l10n.t("{0} does not exist.", workspace.asRelativePath(file)));
@@ -107,7 +107,7 @@ async function startFrom(
 }
 
 /** Starts the very setup that the user has seen. The file is not read again. */
-async function start(setup: Setup, file: Uri, parts: Parts): Answer {
+async function start(setup: Setup, file: Uri, parts: Parts): StartResult {
   const { lab, panel, extension, channel } = parts;
   await rememberSetup(file, setup.tasks?.chosen, extension);
   if (setup.wire === "raftos") await keepTaskBefore(parts);

@@ -20,7 +20,7 @@ export interface DebuggedMoment {
 /**
  * Reads the argument of Debug This Moment: the `{ seq }`, `{ message }` or `{ diagnosis }` of the panel, the
  * `{ problem }` of a quick fix, the `{ test, message }` of the Test Explorer, or the
- * `{ diagnosis, isEarlier }` of a bug in the answer. By default, it means the
+ * `{ diagnosis, isEarlier }` of a bug in the result. By default, it means the
  * selected message, or else the moment that the panel shows.
  */
 export function momentMeant(

@@ -14,7 +14,7 @@ export interface Lens {
 
 type OurCommand = Command & { readonly command: CommandId };
 
-/** The commands in a file of tests: the check of the whole lab and its answer at the top, and a few above each test. */
+/** The commands in a file of tests: the check of the whole lab and its result at the top, and a few above each test. */
 export function lensesIn(
   text: string,
   folder: string,

@@ -45,7 +45,7 @@ export interface RecordingProblem {
   readonly diagnostic: Diagnostic;
 }
 
-/** A bug in the answer of Check My Lab, with its place in VS Code's Problems. */
+/** A bug in the result of Check My Lab, with its place in VS Code's Problems. */
 export type BugProblem = Pick<RecordingProblem, "bug" | "diagnostic" | "uri">;
 
 /** What a problem says, before its places are looked up. */
@@ -64,12 +64,12 @@ export class Problems {
   #problems: readonly RecordingProblem[] = [];
   /** The id of the newest problem for each key. A test shows a broken rule only once at each line. */
   readonly #seen = new Map<string, number>();
-  /** The bugs of each lab's answer, by the lab's folder. */
+  /** The bugs of each lab's result, by the lab's folder. */
   readonly #bugs = new Map<string, readonly BugProblem[]>();
   readonly #comingBugs = new Map<string, Promise<readonly BugProblem[]>>();
   #count = 0;
 
-  /** Shows the bugs of a lab's answer in place of its earlier ones. */
+  /** Shows the bugs of a lab's result in place of its earlier ones. */
   async showBugs({ folder }: StudentLab, coming: Promise<readonly BugProblem[]>): Promise<void> {
     this.#comingBugs.set(folder, coming);
     const bugs = await coming;
@@ -202,7 +202,7 @@ export class Problems {
       if (diagnostic.severity === DiagnosticSeverity.Error)
         diagnostic.severity = DiagnosticSeverity.Warning;
     }
-    // A recorded problem has quick fixes, so it stands in place of the same bug of the answer.
+    // A recorded problem has quick fixes, so it stands in place of the same bug of the result.
     const all = [
       ...this.#problems.toSorted(
         (one, other) => Number(other.isDiagnosis) - Number(one.isDiagnosis),

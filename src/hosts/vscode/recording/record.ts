@@ -39,7 +39,7 @@ export interface RecorderWindow extends Pick<Parts, "extension" | "panel"> {
   readonly progress: VirtualProgress;
   /** Keeps a recording in memory, so that its problems can show it again. */
   readonly keep: (run: Run) => void;
-  /** Adds the result to the lab's answer. Answers what all runs of this code hold against a test. */
+  /** Adds this run to the lab's check result. Returns what all runs of this code hold against a test. */
   readonly note: (result: TestsResult) => Promise<KnownComplaint>;
 }
 
@@ -55,7 +55,7 @@ const stopTimeoutMillis = 5000;
 /** While events arrive, the panel is refreshed at most once in this time. */
 const restMillis = 33;
 
-/** Runs tests and shows on the panel what the nodes do. Answers undefined if the run was stopped. */
+/** Runs tests and shows on the panel what the nodes do. Returns undefined if the run was stopped. */
 export async function record(
   order: RecordingOrder,
   recorder: RecorderWindow,

@@ -47,8 +47,8 @@ import {
   type WayItem,
 } from "./way-choice.ts";
 
-/** The answer of a command that runs tests; undefined if the user has stopped it. */
-type Answer = Promise<TestRecorded | Refused | undefined>;
+/** The result of a command that runs tests; undefined if the user has stopped it. */
+type TestCommandResult = Promise<TestRecorded | Refused | undefined>;
 
 /** While the user types, the labs and their tests are read at most once in this time. */
 const restMillis = 1000;
@@ -137,11 +137,11 @@ export class Recordings implements Disposable {
       return refuse(l10n.t("This folder contains no tests of the Raft lab."));
     const lab = await chosenLab(named ?? this.tests, l10n.t("Check My Lab"));
     if (lab === undefined) return undefined;
-    return await (isShown === true ? this.#checks.showAnswer(lab) : this.#checks.check(lab, mode));
+    return await (isShown === true ? this.#checks.showResult(lab) : this.#checks.check(lab, mode));
   }
 
-  /** Takes the editor of an answer that VS Code has restored. */
-  async adoptAnswer(page: WebviewPanel, state: unknown): Promise<void> {
+  /** Takes the editor of a result that VS Code has restored. */
+  async adoptResult(page: WebviewPanel, state: unknown): Promise<void> {
     const folder = folderNamed(state);
     if (folder !== null) this.#named.set(folder.toString(), folder);
     await this.refresh();
@@ -149,21 +149,21 @@ export class Recordings implements Disposable {
   }
 
   /** `raftLab.recordTest`. */
-  record(raw: unknown): Answer {
+  record(raw: unknown): TestCommandResult {
     return this.#runNamed(raw, l10n.t("Record Test"), (areNamed) =>
       areNamed ? wayNamed(raw) : chosenWay(),
     );
   }
 
   /** `raftLab.findFailure`. */
-  async findFailure(raw: unknown): Answer {
+  async findFailure(raw: unknown): TestCommandResult {
     const way = searchingWay(raw);
     if ("refused" in way) return way;
     return await this.#runNamed(raw, l10n.t("Find a Failure"), () => Promise.resolve(way));
   }
 
   /** `raftLab.runSeedAgain`. */
-  async runSeedAgain(raw: unknown): Answer {
+  async runSeedAgain(raw: unknown): TestCommandResult {
     const meant = this.#seedMeant(raw);
     if (meant === undefined) {
       return refuse(l10n.t("There is no seed to run again. Find a failure first."), offerSearch());
@@ -172,7 +172,7 @@ export class Recordings implements Disposable {
   }
 
   /** `raftLab.debugSeed`. For a test without a seed, it takes the seed with which that test has failed. */
-  async debugSeed(raw: unknown): Answer {
+  async debugSeed(raw: unknown): TestCommandResult {
     const { label, ask } = debuggingWay();
     const { seed, test } = fieldsOf(raw);
     const meant = seed === undefined && test !== undefined ? undefined : this.#seedMeant(raw);
@@ -217,7 +217,11 @@ export class Recordings implements Disposable {
     return fieldsOf(raw)["seed"] === undefined ? (this.#runs.shownSeed ?? this.#seeds.newest) : raw;
   }
 
-  async #runSeed(meant: unknown, title: string, mode: Pick<TestMode, "isDebugged">): Answer {
+  async #runSeed(
+    meant: unknown,
+    title: string,
+    mode: Pick<TestMode, "isDebugged">,
+  ): TestCommandResult {
     const seed = seedNamed(meant);
     if ("refused" in seed) return seed;
     if (this.#labs.length === 0) await this.refresh();
@@ -237,7 +241,7 @@ export class Recordings implements Disposable {
     title: string,
     ask: (areNamed: boolean) => Promise<TestMode | Refused | undefined>,
     among = () => this.tests,
-  ): Answer {
+  ): TestCommandResult {
     const obstacle = await this.#lookFor(raw);
     if (obstacle !== undefined) return refuse(obstacle);
     const named = testsNamed(raw, among());
@@ -267,7 +271,7 @@ export class Recordings implements Disposable {
     return way.isDebugged === true ? this.#debugging.fromStart(tests, way, run) : run(way);
   }
 
-  /** Looks for the tests that a command's arguments name. Answers why no test can run, if that is so. */
+  /** Looks for the tests that a command's arguments name. Returns why no test can run, if that is so. */
   async #lookFor(raw: unknown): Promise<string | undefined> {
     const folder = folderNamed(raw);
     if (folder !== null) this.#named.set(folder.toString(), folder);

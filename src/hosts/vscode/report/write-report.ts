@@ -32,13 +32,13 @@ interface Writing extends Parts {
   readonly editors: ReportEditors;
 }
 
-type Answer = ReportWritten | Refused | undefined;
+type Result = ReportWritten | Refused | undefined;
 
 /**
- * Writes a lab report. A program names the file and gets an answer. `{ lab: true }` writes the lab's own report
+ * Writes a lab report. A program names the file and gets a result. `{ lab: true }` writes the lab's own report
  * and opens it, and so does a user who looks at the lab's cluster. Anybody else chooses the subject and the file.
  */
-export async function writeReportCommand(raw: unknown, parts: Writing): Promise<Answer> {
+export async function writeReportCommand(raw: unknown, parts: Writing): Promise<Result> {
   const given = reportArgument(raw);
   if (given === null) {
     const { lab } = fieldsOf(raw);
@@ -58,10 +58,10 @@ export async function writeReportCommand(raw: unknown, parts: Writing): Promise<
   }
   const about = { ...(title !== null && { title }), ...(name !== null && { name }) };
   const wanted = { subject, out: uriOf(out), replaces, ...about };
-  return refusalOf(wanted) ?? answerOf(await write(wanted, parts), wanted);
+  return refusalOf(wanted) ?? toResult(await write(wanted, parts), wanted);
 }
 
-async function writeOfLab(subject: ReportSubject | undefined, parts: Writing): Promise<Answer> {
+async function writeOfLab(subject: ReportSubject | undefined, parts: Writing): Promise<Result> {
   const out = labReportOf(parts.extension);
   if (subject === undefined) {
     // The student may have brought the report from another computer.
@@ -74,10 +74,10 @@ async function writeOfLab(subject: ReportSubject | undefined, parts: Writing): P
   const result = await writeAfterAsking(wanted, parts);
   // If the report is open already, it may look just as before.
   if (result?.kind === "written") showDoneStatus(l10n.t("The lab report is up to date."));
-  return await shown(answerOf(result, wanted), out, parts);
+  return await shown(toResult(result, wanted), out, parts);
 }
 
-async function writeByHand(parts: Writing): Promise<Answer> {
+async function writeByHand(parts: Writing): Promise<Result> {
   const answers = ownAnswers();
   const hasPractised = answers !== undefined && (await isThere(answers));
   const subject = await chooseSubject(parts, hasPractised, await labSubject(parts));
@@ -92,7 +92,7 @@ async function writeByHand(parts: Writing): Promise<Answer> {
   const wanted = { subject, out, replaces, ...(isOwn && ownWork()) };
   const refusal = refusalOf(wanted);
   if (refusal !== undefined) return refusal;
-  return await shown(answerOf(await writeAfterAsking(wanted, parts), wanted), out, parts);
+  return await shown(toResult(await writeAfterAsking(wanted, parts), wanted), out, parts);
 }
 
 /** Writes a user's report, but asks before it replaces pictures or a better report. Undefined if they decline. */
@@ -139,11 +139,11 @@ function ownWork(): Pick<Wanted, "answers"> {
   return answers ? { answers: answers.fsPath } : {};
 }
 
-async function shown(answer: Answer, out: Uri, { editors }: Writing): Promise<Answer> {
-  if (answer === undefined || "refused" in answer) return answer;
+async function shown(result: Result, out: Uri, { editors }: Writing): Promise<Result> {
+  if (result === undefined || "refused" in result) return result;
   if (!/\.pdf$/i.test(out.path)) await editors.show(out);
   else notify("information", l10n.t("The PDF is saved as {0}.", workspace.asRelativePath(out)), []);
-  return answer;
+  return result;
 }
 
 /** Refuses a report that cannot be written; undefined if it can. */
@@ -188,7 +188,7 @@ function write(wanted: Wanted, parts: Writing): Promise<ReportResult | undefined
   });
 }
 
-function answerOf(result: ReportResult | undefined, { out }: Wanted): Answer {
+function toResult(result: ReportResult | undefined, { out }: Wanted): Result {
   if (result === undefined) return undefined;
   switch (result.kind) {
     case "written":

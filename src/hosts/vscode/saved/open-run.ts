@@ -97,7 +97,7 @@ async function stateOf(uri: Uri, { id }: RunDescription): Promise<string | undef
   );
 }
 
-/** Reads a run, and keeps it open. Answers undefined if the user cancels. */
+/** Reads a run, and keeps it open. Returns undefined if the user cancels. */
 async function open(
   uri: Uri,
   { name, missing }: RunDescription,

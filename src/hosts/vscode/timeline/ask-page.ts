@@ -5,7 +5,7 @@ import {
   type PanelRequest,
 } from "../../../views/panel/index.ts";
 
-type Answer = Extract<PanelRequest, { readonly kind: "answered" }>["answer"];
+type PageResponse = Extract<PanelRequest, { readonly kind: "answered" }>["answer"];
 /**
  * An order without its ticket. Each kind is treated alone, because `Omit` on all kinds together would drop
  * the fields that only one kind has.
@@ -23,14 +23,14 @@ let tickets = 0;
 export function askPage(
   { webview }: Pick<WebviewPanel, "webview">,
   order: Untold<PageOrder>,
-): Promise<Answer | undefined> {
+): Promise<PageResponse | undefined> {
   const ticket = ++tickets;
   const ask = () => void webview.postMessage({ ...order, ticket });
   return new Promise((resolve) => {
-    const end = (answer: Answer | undefined) => {
+    const end = (response: PageResponse | undefined) => {
       clearTimeout(timer);
       listening.dispose();
-      resolve(answer);
+      resolve(response);
     };
     const timer = setTimeout(() => end(undefined), timeoutMillis);
     const listening = webview.onDidReceiveMessage((raw: unknown) => {

@@ -29,7 +29,7 @@ export function isLog(name: string): boolean {
 
 /**
  * Makes an exercise of a lab's logs. It looks for the last entry that two logs share: if the user changes
- * it in one log, this log contradicts the other. Answers undefined if the logs share none.
+ * it in one log, this log contradicts the other. Returns undefined if the logs share none.
  */
 export function exerciseOf(logs: readonly NamedText[]): Exercise | undefined {
   const files = logs

@@ -16,7 +16,7 @@ export interface RaftLabApi {
   readonly members: readonly Member[];
 }
 
-// The answers of the commands to the program that calls them. A command may also answer `Refused`, if it
+// The results of the commands to the program that calls them. A command may also return `Refused`, if it
 // did nothing and has told the user why, or `undefined`, if the user cancelled it.
 
 export type {
@@ -61,7 +61,7 @@ export interface SeriesRun {
 }
 
 /**
- * The commands for bookmarks answer the bookmark. `raftLab.addBookmark`, called with the note or
+ * The commands for bookmarks return the bookmark. `raftLab.addBookmark`, called with the note or
  * `{ text, seq? }`, sets one after `seq` events, or else at the moment shown. `raftLab.removeBookmark` and
  * `raftLab.goToBookmark` are called with `seq` or `{ seq }`, `raftLab.nextBookmark` and
  * `raftLab.previousBookmark` without an argument.
@@ -71,7 +71,7 @@ export type { Bookmark } from "../../../run/index.ts";
 /**
  * `raftLab.openNodeAccount` and `raftLab.openReplicatedLog`, called with a node's id, name or address.
  * `raftLab.openReplicatedLog` also takes `{ node, index }`, to show an entry. With `{ all: true, folder? }` it
- * opens the logs of the lab, or of the folder at this path, beside the panel, and answers the first. Of more than
+ * opens the logs of the lab, or of the folder at this path, beside the panel, and returns the first. Of more than
  * three logs, it opens the three that differ most.
  */
 export interface Opened {
@@ -160,10 +160,10 @@ export interface FormTaught {
 
 /**
  * `raftLab.checkLab`, called with `{ folder?, way?, minutes?, isShown? }`. `way` is `own`, `race` or `real`. With
- * `isShown`, it only shows the answer that is kept.
+ * `isShown`, it only shows the result that is kept.
  */
 export interface LabChecked {
-  /** Null if the lab has no answer, because Go has never built its tests. */
+  /** Null if the lab has no result, because Go has never built its tests. */
   readonly sentence: string | null;
   /** Whether all parts of today's code hold, and no bug was found. */
   readonly isSound: boolean;
@@ -178,7 +178,7 @@ export interface LabChecked {
  * group that the panel shows; without it, the user is asked.
  *
  * `raftLab.findFailure` takes `{ folder?, test?, isRace?, seeds?, minutes?, group? }`, and
- * `raftLab.runSeedAgain` and `raftLab.debugSeed` take `{ seed?, folder?, test?, group? }`. They answer this too.
+ * `raftLab.runSeedAgain` and `raftLab.debugSeed` take `{ seed?, folder?, test?, group? }`. They return this too.
  */
 export interface TestRecorded {
   readonly tests: readonly {

@@ -20,7 +20,7 @@ export function startArgument(raw: unknown): StartArgument {
   };
 }
 
-/** Reads `{ all: true, folder }` of Open Replicated Log. Answers null if the log of one node is meant. */
+/** Reads `{ all: true, folder }` of Open Replicated Log. Returns null if the log of one node is meant. */
 export function allLogsArgument(raw: unknown): { readonly folder: string | null } | null {
   const { all, folder } = fieldsOf(raw);
   return all === true ? { folder: typeof folder === "string" ? folder : null } : null;
@@ -41,7 +41,7 @@ export function uriArgument(raw: unknown): string | null {
 }
 
 /**
- * Reads the URI of a file, alone or as `{ uri }`. Answers null for the buttons of the panel: they pass the
+ * Reads the URI of a file, alone or as `{ uri }`. Returns null for the buttons of the panel: they pass the
  * panel's own URI.
  */
 export function fileArgument(raw: unknown): string | null {
@@ -57,7 +57,7 @@ export interface ReportArgument {
   readonly replaces: boolean;
 }
 
-/** Reads `{ out, from, title, name, replaces }`. Answers null if `out` is missing. */
+/** Reads `{ out, from, title, name, replaces }`. Returns null if `out` is missing. */
 export function reportArgument(raw: unknown): ReportArgument | null {
   const { out, from, title, name, replaces } = fieldsOf(raw);
   const file = uriArgument(out);

@@ -12,7 +12,7 @@ import type {
   PickItem,
   PickOptions,
   PickOrTypeOptions,
-  TextAnswer,
+  TextInputResult,
   TextOptions,
 } from "../../../commands/index.ts";
 import { choose } from "./notifications.ts";
@@ -82,7 +82,7 @@ function shown<Item extends PickItem>(item: Item): Shown<Item> {
   };
 }
 
-/** Shows the list and answers the chosen item, or undefined if the user closes the list. */
+/** Shows the list and returns the chosen item, or undefined if the user closes the list. */
 function chosen<Item>(pick: QuickPick<Shown<Item>>): Promise<Item | undefined> {
   return accepted(pick, () => pick.selectedItems[0]?.item);
 }
@@ -111,7 +111,7 @@ function accepted<Item extends QuickPickItem, Answer>(
   });
 }
 
-export function askText(options: TextOptions): Promise<TextAnswer | undefined> {
+export function askText(options: TextOptions): Promise<TextInputResult | undefined> {
   const box = window.createInputBox();
   box.title = options.title;
   box.prompt = plainText(options.prompt);
@@ -132,7 +132,7 @@ export function askText(options: TextOptions): Promise<TextAnswer | undefined> {
   };
   validate();
   return new Promise((resolve) => {
-    const answer = (kind: TextAnswer["kind"]) => {
+    const answer = (kind: TextInputResult["kind"]) => {
       resolve({ kind, text: box.value });
       box.hide();
     };
@@ -151,7 +151,7 @@ export function askText(options: TextOptions): Promise<TextAnswer | undefined> {
   });
 }
 
-/** Asks the user to confirm something that cannot be undone. Answers true if they do. */
+/** Asks the user to confirm something that cannot be undone. Returns true if they do. */
 export async function confirmed({ question, detail, yes }: Confirmation): Promise<boolean> {
   const answer = await choose("warning", question, [{ label: yes }], { modal: true, detail });
   return answer !== undefined;

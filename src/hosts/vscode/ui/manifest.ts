@@ -114,8 +114,8 @@ export const panelView = "raftLab.panel";
 /** The webview of puzzles and questions. */
 export const practiceView = "raftLab.practice";
 
-/** The webview with the answer of Check My Lab. */
-export const answerView = "raftLab.answer";
+/** The webview with the result of Check My Lab. */
+export const labResultViewType = "raftLab.answer";
 
 /** The editor of saved runs, which hands them to the panel. */
 export const runEditor = "raftLab.run";

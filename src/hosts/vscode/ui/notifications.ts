@@ -59,7 +59,7 @@ export function notify(
 }
 
 /**
- * Shows a text with buttons. Answers the button that the user pressed, or undefined if they closed the
+ * Shows a text with buttons. Returns the button that the user pressed, or undefined if they closed the
  * text.
  */
 export async function choose<Button extends { readonly label: string }>(

@@ -15,7 +15,7 @@ export class PanelFocus {
     return this.#isHere;
   }
 
-  /** Takes in where the focus is now. Answers whether that is new. */
+  /** Takes in where the focus is now. Returns whether that is new. */
   take(isHere: boolean, isActive: boolean): boolean {
     const isNew = isHere !== this.#isHere;
     this.#isHere = isHere;

@@ -76,7 +76,7 @@ export class WebCourse {
     }
   }
 
-  /** Shows the teacher's task. Answers false if the page has none that can be read. */
+  /** Shows the teacher's task. Returns false if the page has none that can be read. */
   async showTask(): Promise<boolean> {
     if (typeof (await this.#packedTask()) !== "object") return false;
     // The outline must be there while a question asks for the name, and if the student gives none.

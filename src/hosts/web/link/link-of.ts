@@ -15,7 +15,7 @@ export interface LinkParts extends CommandParts {
   /** The name of the lesson that has this run, if the page brings that lesson. */
   readonly lessonOf: (run: Run) => string | undefined;
   readonly isPacked: (run: Run) => boolean;
-  /** Shows the run that is packed into the page. Answers false if there is none. */
+  /** Shows the run that is packed into the page. Returns false if there is none. */
   readonly showPacked: () => Promise<boolean>;
 }
 

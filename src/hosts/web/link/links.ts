@@ -15,7 +15,7 @@ export interface LinkedFeatures extends Pick<
     | { readonly kind: "puzzle" | "questions"; readonly id: string }
     | undefined;
   readonly onDidPractise: (listener: () => void) => unknown;
-  /** Shows the run that was put into this page. Answers false if there is none. */
+  /** Shows the run that was put into this page. Returns false if there is none. */
   readonly showOwnRun: () => Promise<boolean>;
 }
 

@@ -19,7 +19,7 @@ export interface LinkOpening {
   readonly runName?: string | undefined;
 }
 
-/** Shows the place and the moment of a link. If it cannot, it says why and answers false. */
+/** Shows the location and the moment of a link. If it cannot, it says why and returns false. */
 export async function openLink(
   link: Link,
   parts: LinkParts,
@@ -201,6 +201,6 @@ function hasActionsOf({ running }: ShownRun, { do: wanted = [] }: Link): boolean
   return done === linkText({ do: isRunning ? wanted.slice(0, -1) : wanted });
 }
 
-function isRefused(answer: unknown): boolean {
-  return typeof answer === "object" && answer !== null && "refused" in answer;
+function isRefused(result: unknown): boolean {
+  return typeof result === "object" && result !== null && "refused" in result;
 }

@@ -9,7 +9,7 @@ import { openLink, linkProblemText } from "./open-link.ts";
 export interface AddressParts extends LinkParts {
   /** The link of the exercise, while the practice is in front. */
   readonly exercise: () => Link | NoLink | undefined;
-  /** Shows the teacher's task. Answers false if the page has none. */
+  /** Shows the teacher's task. Returns false if the page has none. */
   readonly showTask: () => Promise<boolean>;
   /** Where the visitor was before the page was loaded; undefined for a new visitor. */
   readonly lastPlace: Link | undefined;

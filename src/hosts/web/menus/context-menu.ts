@@ -6,7 +6,7 @@ import type { MenuItem } from "./contributed.ts";
 const edge = 4;
 
 /**
- * Shows a menu at a point of the panel's page, and answers the chosen command. The menu is a dialog, so the
+ * Shows a menu at a point of the panel's page, and returns the chosen command. The menu is a dialog, so the
  * browser closes it on Escape, gives the focus back, and keeps a click beside it from the page.
  */
 export function chooseInMenu(

@@ -12,7 +12,7 @@ export interface MenuRequest {
 /** A finger that rests this long, and moves less than this many pixels, asks for the menu. */
 const longPress = { millis: 500, slack: 10 };
 
-/** Listens for a right click, the menu key and a long press. `open` answers false if there is no menu. */
+/** Listens for a right click, the menu key and a long press. `open` returns false if there is no menu. */
 export function onMenuRequest(page: Document, open: (request: MenuRequest) => boolean): void {
   page.addEventListener("contextmenu", (event) => {
     const about = aboutOf(elementOf(event, page));

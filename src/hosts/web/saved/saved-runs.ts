@@ -39,7 +39,7 @@ export function addSavedRuns(parts: WebParts): void {
   });
 }
 
-/** Shows the run that was put into this page. Answers false if there is none, or if it was not opened. */
+/** Shows the run that was put into this page. Returns false if there is none, or if it was not opened. */
 export async function showOwnRun(parts: WebParts): Promise<boolean> {
   try {
     const { run } = await ownData();

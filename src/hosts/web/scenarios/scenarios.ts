@@ -16,7 +16,7 @@ import { partText } from "../ui/parts-of-file.ts";
 import type { BarItem } from "../window/bar.ts";
 import type { WebParts } from "../window/parts.ts";
 
-type Answer = Promise<Played | Refused | undefined>;
+type Result = Promise<Played | Refused | undefined>;
 
 /** The language allows fewer characters. A larger file is not even read. */
 const maxBytes = 4 * 1024 * 1024;
@@ -57,7 +57,7 @@ export class WebScenarios {
     return run && this.#names.get(run);
   }
 
-  async #choose(): Answer {
+  async #choose(): Result {
     const brought = Array.from(broughtTexts(), ([name, text]) => {
       return { name, title: name, shows: "", ...scenarioHeadings(text) };
     });
@@ -67,21 +67,21 @@ export class WebScenarios {
     return file && (await this.#playFile(file));
   }
 
-  async #playBrought(name: string): Answer {
+  async #playBrought(name: string): Result {
     const { host } = this.#parts;
     const text = broughtTexts().get(name);
     if (text === undefined) return host.refuse(host.t("There is no lesson “{0}”.", name));
     return await this.#play(`${name}.raft`, text, name);
   }
 
-  async #playFile(file: File): Answer {
+  async #playFile(file: File): Result {
     const { host } = this.#parts;
     if (file.size > maxBytes)
       return host.refuse(host.t("{0} is too large for a scenario.", file.name));
     return await this.#play(file.name, textOfUserFile(new Uint8Array(await file.arrayBuffer())));
   }
 
-  async #play(name: string, text: string, brought?: string): Answer {
+  async #play(name: string, text: string, brought?: string): Result {
     // A long scenario must not appear later, in place of the one that the user has chosen since.
     this.#running.abort();
     const { signal: replaced } = (this.#running = new AbortController());

@@ -5,7 +5,7 @@ import type {
   PickItem,
   PickOptions,
   PickOrTypeOptions,
-  TextAnswer,
+  TextInputResult,
   TextOptions,
 } from "../../../commands/index.ts";
 import { inEnglish as t } from "../../../views/wording/sentences/index.ts";
@@ -107,10 +107,10 @@ export function chooseSome<Item extends PickItem>(
   });
 }
 
-export function enterText(options: TextOptions): Promise<TextAnswer | undefined> {
+export function enterText(options: TextOptions): Promise<TextInputResult | undefined> {
   const { title, prompt, placeholder, value, validate, button } = options;
   let [text, wasRefused] = [value, false];
-  const answered = showDialog<TextAnswer>(title, (answer, draw) => {
+  const answered = showDialog<TextInputResult>(title, (answer, draw) => {
     const { isAcceptable, message, refusal } = validate(text);
     const change = (next: string) => {
       [text, wasRefused] = [next, false];

@@ -1,7 +1,7 @@
 import { inEnglish as t } from "../../../views/wording/sentences/index.ts";
 import { showNotice } from "./notices.ts";
 
-/** Opens a file. Answers false, and tells the user nothing, if the file is not of its kind. */
+/** Opens a file. Returns false, and tells the user nothing, if the file is not of its kind. */
 export type FileTaker = (file: File) => boolean | Promise<boolean>;
 
 const takers: FileTaker[] = [];

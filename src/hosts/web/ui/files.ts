@@ -6,7 +6,7 @@ const downloadMillis = 60_000;
 
 /**
  * Hands the user a file. `type` is its media type. Inside another site's frame, the download may be forbidden,
- * and not every browser shows us that. So there it always offers `otherWays`, and answers false.
+ * and not every browser shows us that. So there it always offers `alternatives`, and returns false.
  */
 export function download(
   name: string,

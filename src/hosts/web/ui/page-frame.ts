@@ -58,7 +58,7 @@ function connect(
     if (event.isTrusted) event.stopImmediatePropagation();
   });
   const api = {
-    // The page must have finished its step before it gets the answer.
+    // The page must have finished its step before it gets the response.
     postMessage: (request: unknown) => queueMicrotask(() => onMessage(structuredClone(request))),
     // A frame lives as long as the host, so it has nothing to restore.
     getState: () => undefined,

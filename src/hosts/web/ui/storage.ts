@@ -7,7 +7,7 @@ export function storedText(key: string): string | null {
   }
 }
 
-/** Undefined removes the key. Answers false if the storage is blocked or full. */
+/** Undefined removes the key. Returns false if the storage is blocked or full. */
 export function storeText(key: string, text: string | undefined): boolean {
   try {
     if (text === undefined) localStorage.removeItem(key);

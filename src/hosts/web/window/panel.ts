@@ -9,15 +9,15 @@ import { PageFrame } from "../ui/page-frame.ts";
 import { storedText, storeText } from "../ui/storage.ts";
 import type { Shell } from "./shell.ts";
 
-type Answer = Extract<PanelRequest, { readonly kind: "answered" }>["answer"];
+type PageResponse = Extract<PanelRequest, { readonly kind: "answered" }>["answer"];
 
 const detailsKey = "raftLab.prefersDetails";
 
 /** The panel of the cluster, in a frame of the web page. */
 export class PanelInFrame extends Panel {
   readonly #shell: Shell;
-  /** The page answers orders at once, and so in their order. */
-  readonly #waiting: ((answer: Answer) => void)[] = [];
+  /** The page responds to requests at once, and so in their order. */
+  readonly #waiting: ((response: PageResponse) => void)[] = [];
   readonly frame: PageFrame;
   readonly isOpen = true;
 
@@ -53,7 +53,7 @@ export class PanelInFrame extends Panel {
   }
 
   /** Asks the page for something that only it can do. */
-  ask(order: PageOrder): Promise<Answer> {
+  ask(order: PageOrder): Promise<PageResponse> {
     return new Promise((resolve) => {
       this.#waiting.push(resolve);
       this.frame.post(order);

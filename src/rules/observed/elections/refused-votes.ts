@@ -52,7 +52,7 @@ export const upToDateLogGetsVote: ObservedDetector = {
       refusals = refusals.filter(({ call }) => call.to !== node || call.request.term !== term);
     }
 
-    function noteAnswer(call: CallOf<"RequestVote">): void {
+    function noteReply(call: CallOf<"RequestVote">): void {
       const { to, request, reply } = call;
       const [log, theirs] = [cluster.logs.settled(to, call), cluster.logs.claimIn(call)];
       const [own, advantage] = [log?.oldestEnd, log && theirs && advantageOf(theirs, log)];
@@ -72,7 +72,7 @@ export const upToDateLogGetsVote: ObservedDetector = {
         refusals = refusals.filter(({ call }) => call.request.term > led);
       }
       const answered = callIn(fact, "answered", "RequestVote");
-      if (answered !== undefined) noteAnswer(answered);
+      if (answered !== undefined) noteReply(answered);
       if (!isFailedTest(fact) || !cluster.audit.isSound) return;
       const refusal = neverGranted(refusals, granted);
       if (refusal !== undefined) found(refusalFinding(refusal));

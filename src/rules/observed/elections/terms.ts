@@ -101,7 +101,7 @@ class RestartedTerms {
     return Math.max(this.#namedAtArrival.get(call) ?? Infinity, call.reply?.term ?? 0);
   }
 
-  /** Gets every fact. Answers if the fact shows that a node has lost its term. */
+  /** Gets every fact. Returns a result if the fact shows that a node has lost its term. */
   take(fact: ClusterFact, cluster: ObservedCluster): ForgottenTerm | undefined {
     if (fact.kind === "appeared" && cluster.termOf(fact.node) > 0) {
       this.#reached.set(fact.node, cluster.termOf(fact.node));
@@ -118,7 +118,7 @@ class RestartedTerms {
     this.#named.set(node, Math.max(named, isRequest ? request.term : (reply?.term ?? 0)));
     // What a node does after it has named the term again has another cause than its restart.
     const hasRegainedTerm = named >= term;
-    const showsLoss = isRequest ? asksInUsedTerm : answersInOlderTerm;
+    const showsLoss = isRequest ? asksInUsedTerm : repliesInOlderTerm;
     if (hasRegainedTerm || !showsLoss(call, term)) return undefined;
     const act = isRequest ? "asks for votes in" : `accepts ${method} of`;
     const text = `node ${node} was in term ${term}, but after its restart it ${act} term ${request.term}`;
@@ -132,7 +132,7 @@ function asksInUsedTerm({ request }: Call, reached: Term): boolean {
 }
 
 /** A node whose reply names the term has not forgotten it. It accepts the old request for another reason. */
-function answersInOlderTerm(call: Call, reached: Term): boolean {
+function repliesInOlderTerm(call: Call, reached: Term): boolean {
   const namesReachedTerm = (call.reply?.term ?? 0) >= reached;
   return acceptsOlderTerm(call, reached) && !namesReachedTerm;
 }

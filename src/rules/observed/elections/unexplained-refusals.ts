@@ -29,7 +29,7 @@ export const refusalHasReason: ObservedDetector = {
       used.add(`${node} ${term}`);
       voters.add(node);
     };
-    /** The last answer of each node, if it was a refusal that neither its term nor its log explains. */
+    /** The last reply of each node, if it was a refusal that neither its term nor its log explains. */
     const refusals = new Map<
       NodeNumber,
       { call: CallOf<"RequestVote">; possibleCauses: readonly PossibleCause[] }

@@ -107,13 +107,13 @@ export class Footing {
   }
 }
 
-function hasUnreadAnswer({ reply }: Call): boolean {
+function hasUnreadReply({ reply }: Call): boolean {
   return reply?.isGranted === undefined && reply?.mayGrant === undefined;
 }
 
 function unreadVoteIn(fact: ClusterFact): EvidenceGap | undefined {
   const call = callIn(fact, "returned", "RequestVote");
-  if (call?.returned?.isOk !== true || !hasUnreadAnswer(call)) return undefined;
+  if (call?.returned?.isOk !== true || !hasUnreadReply(call)) return undefined;
   const text = `Raft Lab could not read whether some replies to ${call.method} grant the vote.`;
   return { text, about: call.method, mayBe: ["votes"], readings: ["voteGranted"] };
 }
@@ -122,7 +122,7 @@ function unreadVoteIn(fact: ClusterFact): EvidenceGap | undefined {
 function hiddenEntriesIn(fact: ClusterFact): EvidenceGap | undefined {
   const call = callIn(fact, "answered", "AppendEntries");
   if (call === undefined || isHeartbeat(call)) return undefined;
-  if (hasUnreadAnswer(call)) {
+  if (hasUnreadReply(call)) {
     const text = `Raft Lab could not read whether some replies to ${call.method} accept the entries.`;
     return { text, about: call.method, mayBe: ["successes"], readings: ["success"] };
   }

@@ -35,7 +35,7 @@ interface OddReply {
   count: number;
 }
 
-/** A wrong answer to a request explains a failed test only if the node has kept giving it, this often. */
+/** A wrong reply to a request explains a failed test only if the node has kept giving it, this often. */
 const minRepeats = 3;
 
 /** At most this many applied entries wait for a handler to end. */

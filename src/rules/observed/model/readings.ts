@@ -81,7 +81,7 @@ export interface Exercised {
   readonly requests: number;
   /** Terms in which a node has asked for votes. */
   readonly elections: number;
-  /** Answers to requests for a vote. */
+  /** Replies to requests for a vote. */
   readonly votes: number;
   /** Terms in which a node has led. */
   readonly leaderships: number;

@@ -22,7 +22,7 @@ export const noDeadlock: ObservedDetector = {
       past.take(fact);
       for (const { node, blockage, isCertain } of faultsIn(fact, "hang")) {
         if (!isCertain && !isFailedTest(fact)) continue;
-        const { text, details, lines } = explained(blockage, past.lastAnswerOf(node));
+        const { text, details, lines } = explained(blockage, past.lastReplyOf(node));
         const suspicion =
           blockage.kind === "twice" ? "seems to hang" : "does not respond for several seconds";
         found({
@@ -55,7 +55,7 @@ interface Explained {
   readonly lines: readonly BlamedLine[];
 }
 
-function explained(blockage: Blockage, lastAnswer: string | undefined): Explained {
+function explained(blockage: Blockage, lastReply: string | undefined): Explained {
   switch (blockage.kind) {
     case "held": {
       const { holder, isGuess, taken, wait, waiter, service } = blockage;
@@ -89,7 +89,7 @@ function explained(blockage: Blockage, lastAnswer: string | undefined): Explaine
       return { text, lines: [call, waiter] };
     }
     case "abandoned":
-      return abandoned(blockage.waiter, blockage.leaks, lastAnswer);
+      return abandoned(blockage.waiter, blockage.leaks, lastReply);
     case "left": {
       const { taken, leaks, heldFor, waiter } = blockage;
       const ways = leaks.slice(0, maxLeaks);
@@ -128,11 +128,11 @@ const maxLeaks = 3;
 function abandoned(
   waiter: ProgramLine,
   leaks: readonly LockLeak[],
-  lastAnswer: string | undefined,
+  lastReply: string | undefined,
 ): Explained {
   if (leaks.length === 0) {
     const details =
-      lastAnswer === undefined ? [] : [`the last handler that returned was ${lastAnswer}`];
+      lastReply === undefined ? [] : [`the last handler that returned was ${lastReply}`];
     return {
       text: `${functionText(waiter)} waits for the lock, and Raft Lab cannot tell which function has taken it`,
       details,
@@ -140,7 +140,7 @@ function abandoned(
     };
   }
   // A handler that keeps the lock is the last one that its node finishes.
-  const isLast = ({ taken }: LockLeak) => Number(taken.name === lastAnswer);
+  const isLast = ({ taken }: LockLeak) => Number(taken.name === lastReply);
   const likeliest = leaks.toSorted((one, other) => isLast(other) - isLast(one)).slice(0, maxLeaks);
   const ways = likeliest.map((leak) => {
     return `${functionText(leak.taken)} takes the lock and ${leavingText(leak)} without Unlock`;

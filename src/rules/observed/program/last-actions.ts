@@ -6,14 +6,14 @@ const maxEvents = 3;
 /** What each node did last. */
 export class LastActions {
   readonly #facts = new Map<NodeNumber, ClusterFact[]>();
-  readonly #answers = new Map<NodeNumber, string>();
+  readonly #replies = new Map<NodeNumber, string>();
   /** The nodes that have applied no entry since they crashed. */
   readonly #restarted = new Set<NodeNumber>();
 
   take(fact: ClusterFact): void {
     if (fact.kind === "crashed") this.#restarted.add(fact.node);
     if (fact.kind === "applied") this.#restarted.delete(fact.node);
-    if (fact.kind === "answered") this.#answers.set(fact.call.to, fact.call.method);
+    if (fact.kind === "answered") this.#replies.set(fact.call.to, fact.call.method);
     const node = nodeOf(fact);
     if (node === undefined) return;
     // Only the newest of each kind stays. Otherwise heartbeats would push out all other events.
@@ -28,8 +28,8 @@ export class LastActions {
   }
 
   /** The handler that the node has finished last. */
-  lastAnswerOf(node: NodeNumber | undefined): string | undefined {
-    return node === undefined ? undefined : this.#answers.get(node);
+  lastReplyOf(node: NodeNumber | undefined): string | undefined {
+    return node === undefined ? undefined : this.#replies.get(node);
   }
 
   eventsOf(node: NodeNumber | undefined): readonly (TraceEvent | undefined)[] {

@@ -12,7 +12,7 @@ import { stretchIn } from "../model/rebuilt-logs.ts";
 import { earlyCommitText, highMatchIndex, wrongCount } from "./early-commit.ts";
 
 /** What a follower has told the leader of one term. */
-interface Answers {
+interface Replies {
   /** The last index that it has said success to, whether or not the leader got the reply. */
   accepted: LogIndex;
   /** The last call that has returned to the leader. */
@@ -29,26 +29,26 @@ export const onlySuccessIsCounted: ObservedDetector = {
   id: "only-success-is-counted",
   needs: ofHolders,
   watch(cluster) {
-    const leaders = new Map<NodeNumber, { term: Term; answers: Map<NodeNumber, Answers> }>();
+    const leaders = new Map<NodeNumber, { term: Term; replies: Map<NodeNumber, Replies> }>();
 
-    function answersTo({ from, to, request: { term } }: Call): Answers | undefined {
+    function repliesTo({ from, to, request: { term } }: Call): Replies | undefined {
       let leader = leaders.get(from);
-      if (term > (leader?.term ?? 0)) leaders.set(from, (leader = { term, answers: new Map() }));
+      if (term > (leader?.term ?? 0)) leaders.set(from, (leader = { term, replies: new Map() }));
       if (leader?.term !== term) return undefined;
-      return getOrInsert(leader.answers, to, () => ({ accepted: 0, refused: 0 }));
+      return getOrInsert(leader.replies, to, () => ({ accepted: 0, refused: 0 }));
     }
 
     function noteSuccess(call: Call): void {
-      const answers = answersTo(call);
-      if (answers !== undefined) answers.accepted = Math.max(answers.accepted, reachOf(call));
+      const replies = repliesTo(call);
+      if (replies !== undefined) replies.accepted = Math.max(replies.accepted, reachOf(call));
     }
 
     function noteReturn(call: Call): void {
-      const answers = answersTo(call);
-      if (answers === undefined) return;
-      answers.returned = call;
+      const replies = repliesTo(call);
+      if (replies === undefined) return;
+      replies.returned = call;
       if (call.reply?.isGranted === false)
-        answers.refused = Math.max(answers.refused, reachOf(call));
+        replies.refused = Math.max(replies.refused, reachOf(call));
     }
 
     return (fact, found) => {
@@ -62,7 +62,7 @@ export const onlySuccessIsCounted: ObservedDetector = {
       const call = placedAppendIn(fact, "called");
       const leader = call && leaders.get(call.from);
       if (call === undefined || leader?.term !== call.request.term) return;
-      const finding = miscounted(call, leader.answers, cluster);
+      const finding = miscounted(call, leader.replies, cluster);
       if (finding !== undefined) found(finding);
     };
   },
@@ -71,7 +71,7 @@ export const onlySuccessIsCounted: ObservedDetector = {
 /** The request commits an entry of its own term, and only replies that do not confirm it make the majority. */
 function miscounted(
   call: PlacedAppend,
-  followers: ReadonlyMap<NodeNumber, Answers>,
+  followers: ReadonlyMap<NodeNumber, Replies>,
   cluster: ObservedCluster,
 ): ObservedFinding | undefined {
   const { term, leaderCommit: index = 0 } = call.request;
@@ -85,11 +85,11 @@ function miscounted(
   const othersMakeMajority = holders + others.length >= majorityOf(cluster.members);
   const other = others.find(([, { refused }]) => refused >= index) ?? others[0];
   if (!isOfOwnTerm || !othersMakeMajority || other === undefined) return undefined;
-  const [node, answers] = other;
+  const [node, replies] = other;
   const text = earlyCommitText(call, index, holders, cluster.members);
-  const because = [answers.returned?.replyEvent];
+  const because = [replies.returned?.replyEvent];
   const blame = { about: `${call.from} ${term}`, call, node: call.from, because };
-  const { text: reply, ...why } = whatWasCounted(call, index, node, answers);
+  const { text: reply, ...why } = whatWasCounted(call, index, node, replies);
   return { ...blame, text: text + reply, ...why };
 }
 
@@ -97,12 +97,12 @@ function whatWasCounted(
   call: Call,
   index: LogIndex,
   node: NodeNumber,
-  answers: Answers,
+  replies: Replies,
 ): Allegation {
   const [high, count] = [highMatchIndex(call, index), wrongCount(index)];
   // Where replies are messages, nothing shows how the leader counts. It may simply commit alone.
-  const showsCounting = answers.returned?.reply?.mayGrant === undefined;
-  if (answers.refused >= index && showsCounting) {
+  const showsCounting = replies.returned?.reply?.mayGrant === undefined;
+  if (replies.refused >= index && showsCounting) {
     const refusal = {
       ...high,
       ...maybe("a refusal raises matchIndex", replyClue(call)),
@@ -110,9 +110,9 @@ function whatWasCounted(
     return { text: `; node ${node} has refused it`, possibleCauses: [refusal, high, count] };
   }
   const text =
-    answers.accepted === 0
+    replies.accepted === 0
       ? ""
-      : `; node ${node} has replied with success only up to entry ${answers.accepted}`;
+      : `; node ${node} has replied with success only up to entry ${replies.accepted}`;
   if (!showsCounting) {
     const advice = "A leader must wait until a majority has the entry";
     return { text, advice, clues: [...count.clues, ...high.clues] };

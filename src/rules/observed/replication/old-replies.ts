@@ -107,7 +107,7 @@ class Leaderships {
     return leadership?.term === term ? leadership : undefined;
   }
 
-  /** Gets every fact. Answers if it is an old success. */
+  /** Gets every fact. Returns a result if it is an old success. */
   take(fact: ClusterFact): OldSuccess | undefined {
     if (fact.kind === "crashed") this.#leaderships.delete(fact.node);
     if (!("call" in fact)) return undefined;
@@ -119,8 +119,7 @@ class Leaderships {
       this.#leaderships.set(from, { term: request.term, followers: new Map() });
     }
     if (leadership === undefined) return undefined;
-    if (fact.kind === "answered")
-      noteAnswer(fact.call, followerIn(leadership, to), leadership.term);
+    if (fact.kind === "answered") noteReply(fact.call, followerIn(leadership, to), leadership.term);
     if (fact.kind !== "returned") return undefined;
     return noteReturn(fact.call, followerIn(leadership, to), leadership.term);
   }
@@ -151,13 +150,13 @@ function followerIn({ followers }: Leadership, node: NodeNumber): Follower {
 }
 
 /** A reply that we cannot read may be a success, and a request that we cannot place may reach any index. */
-function noteAnswer(call: Call, follower: Follower, term: Term): void {
+function noteReply(call: Call, follower: Follower, term: Term): void {
   if (call.request.term !== term || call.reply?.isGranted === false) return;
   const reach = isPlacedAppend(call) ? endOf(call.request) : Infinity;
   follower.accepted = Math.max(follower.accepted, reach);
 }
 
-/** The call returns to the leader of `term`. Answers if it is an old success. */
+/** The call returns to the leader of `term`. Returns a result if it is an old success. */
 function noteReturn(call: Call, follower: Follower, term: Term): OldSuccess | undefined {
   if (call.returned?.isOk !== true) {
     follower.hasFailedCall ||= call.request.term === term;

@@ -68,7 +68,7 @@ class SavedConflicts {
     this.#cluster = cluster;
   }
 
-  /** Gets every fact, and answers the conflicts that it settles. */
+  /** Gets every fact, and returns the conflicts that it settles. */
   take(fact: ClusterFact): readonly SettledConflict[] {
     if (fact.kind === "arrived") this.#applied.delete(fact.call.to);
     if (fact.kind === "applied") {

@@ -32,7 +32,7 @@ export function condensedProblems(folder: LabFolder): ProblemsByFile {
   return resultOf(condenseInSteps(folder));
 }
 
-/** Does the same in steps of some milliseconds. The answer is about the files as they were at the first step. */
+/** Does the same in steps of some milliseconds. The result is about the files as they were at the first step. */
 export function* condenseInSteps(folder: LabFolder): Generator<void, ProblemsByFile> {
   const analysis = folder.analysis();
   if (analysis.twoRuns === undefined) return yield* condenseRun(analysis);

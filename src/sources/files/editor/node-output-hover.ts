@@ -124,7 +124,7 @@ function meaningOf(
   }
 }
 
-/** The scripts of the lab ask the nodes every few seconds. They print the answers without a term. */
+/** The scripts of the lab ask the nodes every few seconds. They print the responses without a term. */
 const belief = " This is what the node believed when it was last asked; the line names no term.";
 
 function text(words: string): HoverPart {

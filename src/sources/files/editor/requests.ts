@@ -13,7 +13,7 @@ export interface CheckFolderParameters {
   readonly folder: string;
 }
 
-/** The answer to `checkFolderRequest`. */
+/** The response to `checkFolderRequest`. */
 export interface FolderChecked {
   /** The number of files that Raft Lab can check. */
   readonly files: number;

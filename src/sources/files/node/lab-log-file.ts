@@ -407,7 +407,7 @@ class Reading implements ReadSoFar {
       const placed = { line: this.#line, length, statement: this.#texts.of(own) };
       this.#kept.add(placed);
       this.#holes.add(placed, () => this.#textUpTo(text, done, main));
-      // The answer quotes the wins, also those that come late in a long log.
+      // The result quotes the wins, also those that come late in a long log.
       const room = statement.said.kind === "leads" ? 2 * maxQuotes : maxQuotes;
       const isQuoted = statement.isGuess && this.#quotes.size < room;
       if (isQuoted) this.#quotes.set(this.#line, quoteOf(decoded));

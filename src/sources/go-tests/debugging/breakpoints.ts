@@ -31,7 +31,7 @@ export class StudentBreakpoints {
     this.#built = built;
   }
 
-  /** Replaces those of a file, and answers as DAP does. A line without a statement stands for the next one. */
+  /** Replaces those of a file, and responds as DAP does. A line without a statement stands for the next one. */
   async set(path: string, wanted: readonly WantedBreakpoint[]): Promise<readonly object[]> {
     const real = (each: string) => realpath(each).catch(() => each);
     const file = relative(await real(this.#built.lab.folder), await real(path)).replaceAll(
@@ -42,7 +42,7 @@ export class StudentBreakpoints {
       ([, each]) => each.file === file,
     );
     const placed: PlacedBreakpoint[] = [];
-    const answers = wanted.map(({ line, condition = "", logMessage = "" }) => {
+    const responses = wanted.map(({ line, condition = "", logMessage = "" }) => {
       const [site, statement] =
         own.find(([, each]) => each.line === line) ??
         own.find(([, each]) => each.lastLine >= line) ??
@@ -63,7 +63,7 @@ export class StudentBreakpoints {
       return { verified: true, line: statement?.line };
     });
     this.#byFile.set(file, placed);
-    return answers;
+    return responses;
   }
 
   /** The sites, as an order has them. */
@@ -79,13 +79,13 @@ export class StudentBreakpoints {
   async hitAt(run: DebuggedRun, halt: Halt): Promise<BreakpointHit | undefined> {
     for (const { condition } of this.#all.filter(({ site }) => site === halt.site)) {
       if (condition === "") return {};
-      const answer = await run.evaluate(condition, await run.frameOf(halt)).then(
+      const response = await run.evaluate(condition, await run.frameOf(halt)).then(
         ({ result }) => result,
         (error: unknown) => ({ why: errorText(error) }),
       );
-      if (answer === "true") return {};
-      if (answer === "false") continue;
-      const why = typeof answer === "string" ? `Its value is ${answer}` : answer.why;
+      if (response === "true") return {};
+      if (response === "false") continue;
+      const why = typeof response === "string" ? `Its value is ${response}` : response.why;
       return { note: `The condition "${condition}" is neither true nor false here. ${why}.` };
     }
     return undefined;

@@ -53,7 +53,7 @@ const differenceTexts: Readonly<Record<SeedDifference, string>> = {
 
 const goingBack = "Running the seed again";
 
-/** Answers the requests of DAP. One move through the run is under way at a time. */
+/** Handles the requests of DAP. One move through the run is under way at a time. */
 class SeedSession implements DebugAdapter {
   readonly #launch: DebugLaunch;
   readonly #client: DebugClient;
@@ -77,7 +77,7 @@ class SeedSession implements DebugAdapter {
   }
 
   take(message: unknown): void {
-    void this.#client.answer(message, (request) => this.#handle(request));
+    void this.#client.handleRequest(message, (request) => this.#handle(request));
   }
 
   close(): Promise<void> {
@@ -144,7 +144,7 @@ class SeedSession implements DebugAdapter {
         if (!this.#traveller.pause() && this.#stop !== undefined) this.#work?.cancel.abort();
         return undefined;
       case "cancel":
-        // A client also cancels questions whose answers it no longer needs.
+        // A client also cancels requests whose responses it no longer needs.
         if (read(v.object({ progressId: text })).progressId !== undefined)
           this.#work?.cancel.abort();
         return undefined;
@@ -191,7 +191,7 @@ class SeedSession implements DebugAdapter {
    * Undefined if a move has left the stop. VS Code asks for the variables a moment after a stop, even if the
    * user has stepped on since, and it would show an error in their place.
    */
-  async #whileStopped<Answer>(ask: (stop: Inspection) => Promise<Answer>) {
+  async #whileStopped<Body>(ask: (stop: Inspection) => Promise<Body>) {
     const stop = this.#stop;
     if (stop === undefined) return undefined;
     try {

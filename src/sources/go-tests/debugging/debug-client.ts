@@ -5,7 +5,7 @@ import type { DapEvent, DapMessage, DapResponse } from "./debug-protocol.ts";
 export interface DapRequest {
   readonly command: string;
   readonly parameters: unknown;
-  /** Answers before the work is done. The handler's own result then no longer counts. */
+  /** Responds before the work is done. The handler's own result then no longer counts. */
   readonly respond: () => void;
 }
 
@@ -33,23 +33,26 @@ export class DebugClient {
   }
 
   /** Gives a request exactly one response: the handler's result, or its error. */
-  async answer(message: unknown, handle: (request: DapRequest) => Promise<unknown>): Promise<void> {
+  async handleRequest(
+    message: unknown,
+    handle: (request: DapRequest) => Promise<unknown>,
+  ): Promise<void> {
     const parsed = v.safeParse(requestSchema, message);
     if (!parsed.success) return;
     const { seq, command, arguments: parameters } = parsed.output;
     let isAnswered = false;
-    const answer = (outcome: Pick<DapResponse, "body" | "message" | "success">): void => {
+    const sendResponse = (outcome: Pick<DapResponse, "body" | "message" | "success">): void => {
       if (!isAnswered) this.#post({ type: "response", request_seq: seq, command, ...outcome });
       isAnswered = true;
     };
     try {
-      const respond = () => answer({ success: true, body: {} });
-      answer({ success: true, body: await handle({ command, parameters, respond }) });
+      const respond = () => sendResponse({ success: true, body: {} });
+      sendResponse({ success: true, body: await handle({ command, parameters, respond }) });
     } catch (error) {
       const text = errorText(error);
       // Otherwise VS Code answers the user's own click on Cancel with a dialog about an error.
       const quiet = { body: { error: { id: 1, format: text, showUser: false } } };
-      answer({ success: false, message: text, ...(error instanceof WorkCancelled && quiet) });
+      sendResponse({ success: false, message: text, ...(error instanceof WorkCancelled && quiet) });
     }
   }
 

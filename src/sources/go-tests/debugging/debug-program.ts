@@ -83,7 +83,7 @@ export async function prepareRun({ folder: parent, lab, launch }: DebugProgram, 
   return { folder, orders, reports, environment: { ...launch.environment, ...own } };
 }
 
-/** Runs the seed without Delve, and answers the last thing that it finds and that is wanted. */
+/** Runs the seed without Delve, and returns the last thing that it finds and that is wanted. */
 export async function scout<Found>(
   built: DebugProgram,
   order: ScoutOrder,

@@ -17,7 +17,7 @@ export interface DebugLaunch {
   readonly environment?: Readonly<Record<string, string>> | undefined;
   /** The first stop. No breakpoint counts on the way there. */
   readonly place: DebugPlace;
-  /** What `digestOfLab` answered when the run was recorded. Without it, only later edits are noticed. */
+  /** What `digestOfLab` returned when the run was recorded. Without it, only later edits are noticed. */
   readonly digest?: string | undefined;
 }
 

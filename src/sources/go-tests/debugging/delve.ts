@@ -43,7 +43,7 @@ export class Delve {
   readonly #socket: Socket;
   readonly #closed: Promise<unknown>;
   readonly #kill: () => void;
-  readonly #waiting = new Map<number, (answer: v.InferOutput<typeof messageSchema>) => void>();
+  readonly #waiting = new Map<number, (response: v.InferOutput<typeof messageSchema>) => void>();
   #onStop: ((stop: DelveStop | undefined) => void) | undefined;
   #unread: Buffer = Buffer.alloc(0);
   #seq = 0;
@@ -95,23 +95,23 @@ export class Delve {
     });
     socket.on("error", () => {});
     socket.on("close", () => {
-      for (const answer of this.#waiting.values()) answer({ message: gone });
+      for (const response of this.#waiting.values()) response({ message: gone });
       this.#onStop?.(undefined);
     });
   }
 
-  /** Answers the body of the response. If Delve refuses, the error has its words. */
+  /** Returns the body of the response. If Delve refuses, the error has its words. */
   async request(command: string, parameters: object = {}): Promise<unknown> {
     if (!this.#socket.writable) throw new Error(gone);
     const seq = ++this.#seq;
     const text = JSON.stringify({ seq, type: "request", command, arguments: parameters });
     this.#socket.write(`Content-Length: ${Buffer.byteLength(text)}\r\n\r\n${text}`);
-    const answer = await new Promise<v.InferOutput<typeof messageSchema>>((resolve) => {
+    const response = await new Promise<v.InferOutput<typeof messageSchema>>((resolve) => {
       this.#waiting.set(seq, resolve);
     });
     this.#waiting.delete(seq);
-    if (answer.success === true) return answer.body;
-    const error = v.is(errorSchema, answer.body) ? answer.body.error.format : answer.message;
+    if (response.success === true) return response.body;
+    const error = v.is(errorSchema, response.body) ? response.body.error.format : response.message;
     throw new Error(command === "launch" ? withMacAdvice(error) : error);
   }
 

@@ -13,7 +13,7 @@ export async function findDelve(go: Go, hint?: string): Promise<FoundDelve> {
   let unfit: string | undefined;
   for (const path of new Set(await candidates(go, hint))) {
     const version = /^Version: (\d{1,3}\.\d{1,3}\.\d{1,3})/m.exec(
-      await answerOf(path, "version"),
+      await outputOf(path, "version"),
     )?.[1];
     if (version === undefined) continue;
     if (delveFits(version, go.version)) return { kind: "found", path, version };
@@ -43,8 +43,8 @@ function minorOf(version: string): number {
 
 async function candidates(go: Go, hint = ""): Promise<readonly string[]> {
   // These two may also be stored in Go's own settings.
-  const goBin = await answerOf(go.path, "env", "GOBIN");
-  const goPath = await answerOf(go.path, "env", "GOPATH");
+  const goBin = await outputOf(go.path, "env", "GOBIN");
+  const goPath = await outputOf(go.path, "env", "GOPATH");
   const folders = [
     ...(process.env["PATH"] ?? "").split(delimiter),
     goBin,
@@ -56,7 +56,7 @@ async function candidates(go: Go, hint = ""): Promise<readonly string[]> {
 }
 
 /** What a program prints; empty if it fails. */
-async function answerOf(program: string, ...parameters: readonly string[]): Promise<string> {
+async function outputOf(program: string, ...parameters: readonly string[]): Promise<string> {
   let output = "";
   const ended = await runProcess({
     program,

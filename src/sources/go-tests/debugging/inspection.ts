@@ -31,7 +31,7 @@ type ShownVariable = v.InferOutput<typeof variablesSchema>["variables"][number];
 
 const noCalls = "The debugger cannot call functions, because that would change the run.";
 
-/** Answers DAP's questions about one stop. Delve's numbers for frames and variables hold only that long. */
+/** Handles DAP's requests about one stop. Delve's numbers for frames and variables hold only that long. */
 export class Inspection {
   readonly run: DebuggedRun;
   readonly halt: Halt;

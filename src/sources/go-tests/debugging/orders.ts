@@ -1,4 +1,4 @@
-/** What the program is told, and what it answers. `virtual/go/debugging/stops.go` explains the fields. */
+/** The requests to the debugged program, and its responses. `virtual/go/debugging/stops.go` explains the fields. */
 import * as v from "valibot";
 
 export interface StopOrder {

@@ -49,9 +49,9 @@ export class SeedTraveller {
   }
 
   async setBreakpoints(path: string, wanted: readonly WantedBreakpoint[]) {
-    const answers = await this.#breakpoints.set(path, wanted);
+    const responses = await this.#breakpoints.set(path, wanted);
     await this.#forwards?.run.order({ ...this.#forwards.goal, ...this.#breakpoints.sites });
-    return answers;
+    return responses;
   }
 
   async begin(place: DebugPlace, signal: AbortSignal): Promise<MoveResult> {

@@ -14,14 +14,14 @@ import {
   isPanicOnIndex,
   leadsToPanic,
   repeatsIn,
+  selectFailureCauses,
   selectViolationCauses,
-  twoAnswers,
   withoutExcludedCauses,
   withParts,
   withRemark,
 } from "../../../rules/observed/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
-import { answeringPlaces } from "./answering-places.ts";
+import { replyingFunctionLocations } from "./replying-function-locations.ts";
 import { LastEvents, nodeNumberOf } from "./last-events.ts";
 import { LinesThatRan } from "./lines-that-ran.ts";
 import { cluePlaces, witnessedPlaces } from "./witnessed-places.ts";
@@ -168,7 +168,7 @@ export class Diagnoses {
       // A hint is the cause only if it explains a panic. Nothing else has failed that it could explain.
       const suspects = proved.some(isPanicOnIndex) ? test.findings : proved;
       const cause = firstCause(suspects, test.events.restarts) ?? proved[0];
-      // Nothing has stopped the test, so there is only one answer.
+      // Nothing has stopped the test, so there is only one cause.
       return cause === undefined ? [] : [diagnosisOf(test, "", { cause, earlier: undefined })];
     });
   }
@@ -176,7 +176,7 @@ export class Diagnoses {
   /** The lines of a stack come first, then other lines that ran, and then whole functions. */
   #placesByClues(finding: Finding): readonly SourcePlace[] {
     const named = sourcePlacesOf(finding, this.#code, this.#withService);
-    const known = named.length > 0 ? named : answeringPlaces(finding, this.#code);
+    const known = named.length > 0 ? named : replyingFunctionLocations(finding, this.#code);
     const isOfStack = known.some(({ precision }) => precision === "exact");
     const seen = cluePlaces(finding, this.#lines, this.#code);
     return distinctPlaces(isOfStack ? [...known, ...seen] : [...seen, ...known]);
@@ -249,7 +249,11 @@ function placesOf({ owner }: FoundMistake) {
 function diagnosisOf(
   test: FollowedTest,
   complaint: string,
-  { cause, earlier } = twoAnswers(test.findings, test.events.restarts, complaintsIn(complaint)),
+  { cause, earlier } = selectFailureCauses(
+    test.findings,
+    test.events.restarts,
+    complaintsIn(complaint),
+  ),
 ): Diagnosis {
   const { began, events, lastMoment } = test;
   const origin = earlier && cause && leadsToPanic(earlier, cause) && { isOrigin: true };

@@ -14,12 +14,12 @@ import {
   type Coverage,
 } from "../../../rules/observed/index.ts";
 import {
+  explainMinorityResponse,
+  explainWrongResponse,
   hasReturned,
-  minorityAnswerIn,
   requestHistoryOf,
   servingGroupsText,
   waitingCallIn,
-  wrongAnswerIn,
   type CodeExit,
   type ServiceExplanation,
   type ServiceHistory,
@@ -76,7 +76,7 @@ export function withServiceDiagnosis(diagnosis: Diagnosis, evidence: ServiceEvid
   };
 }
 
-/** With these, the services get wrong entries or snapshots, so their answers say nothing about their own code. */
+/** With these, the services get wrong entries or snapshots, so their responses say nothing about their own code. */
 const feedingRules: readonly Finding["rule"][] = [
   "applied-in-order",
   "snapshot-matches-index",
@@ -104,12 +104,12 @@ const tooMany = "The test had too many calls, so Raft Lab has not followed them 
 
 function explanationOf(text: string, history: ServiceHistory): ServiceExplanation | undefined {
   const complaint = serviceComplaintIn(text);
-  if (complaint?.kind === "minority") return minorityAnswerIn(history, complaint.method);
+  if (complaint?.kind === "minority") return explainMinorityResponse(history, complaint.method);
   if (complaint?.kind === "wait") return waitingCallIn(history, complaint.isAfterShutdown);
-  return complaint && wrongAnswerIn(history);
+  return complaint && explainWrongResponse(history);
 }
 
-/** The tester of rsm checks each answer as it comes, so its complaint is about the last one. */
+/** The tester of rsm checks each response as it comes, so its complaint is about the last one. */
 function lastRequestIn(complaint: string, history: ServiceHistory | undefined) {
   if (history === undefined || serviceComplaintIn(complaint)?.kind !== "value") return [];
   const last = history.requests.findLast((each) => hasReturned(each, history));

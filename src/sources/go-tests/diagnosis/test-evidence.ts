@@ -22,7 +22,7 @@ export class TestEvidence {
   readonly #tests = new Map<string, MadeNodes>();
   #test: MadeNodes | undefined;
 
-  /** `seenIn` answers undefined for a test that has not failed. */
+  /** `seenIn` returns undefined for a test that has not failed. */
   constructor(code: StudentCode, seenIn: (test: string) => readonly SeenFact[] | undefined) {
     [this.#code, this.#seenIn] = [code, seenIn];
   }

@@ -107,7 +107,7 @@ export class HangWatch {
     return (running.toSorted((one, other) => one.lastSign - other.lastSign)[0] ?? lives[0])?.node;
   }
 
-  /** The lives in a process as they are now. Later facts do not change the answer. */
+  /** The lives in a process as they are now. Later facts do not change the result. */
   livesIn(process: number): RecordedLives<LifeAtLook> {
     const lives = this.#lives
       .filter((life) => life.process === process)

@@ -110,7 +110,7 @@ async function addRaft(patched: Map<string, Patched>, folder: string, module: st
 
 /** Adds the calls that record how a test stands when it fails. They come last, on top of all others. */
 async function addWitness(patched: Map<string, Patched>, lab: GoLab): Promise<void> {
-  // Since 2025, the labs on top of Raft check their clients' answers in a package that they share.
+  // Since 2025, the labs on top of Raft check their clients' responses in a package that they share.
   const shared = lab.folder === lab.raftFolder ? [] : [join(lab.root, "kvtest1")];
   for (const folder of new Set([lab.raftFolder, lab.folder, ...lab.serviceFolders, ...shared])) {
     const names = await readdir(folder).catch(() => []);

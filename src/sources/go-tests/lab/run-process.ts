@@ -29,7 +29,7 @@ export interface Ended {
 const stopTimeoutMillis = 2000;
 
 /**
- * Runs Go or a test program, and answers how it ended; null if it was stopped. Stopping also ends the
+ * Runs Go or a test program, and returns how it ended; null if it was stopped. Stopping also ends the
  * processes that it has started, and so does our own end.
  */
 export function runProcess(run: ProcessRun): Promise<Ended | null> {

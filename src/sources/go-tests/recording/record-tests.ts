@@ -219,7 +219,7 @@ interface Starter {
   readonly statements?: readonly ProbedStatement[];
 }
 
-/** Builds what can be built in advance, and answers how the tests are started. */
+/** Builds what can be built in advance, and returns how the tests are started. */
 async function starterFor(
   lab: GoLab,
   folder: string,

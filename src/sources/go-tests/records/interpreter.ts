@@ -293,7 +293,7 @@ export class Interpreter {
     const open = this.#calls.get(record.id);
     if (open === undefined) return [];
     const { call, read, lives } = open;
-    // A handler may still run after its node has crashed. Its answer no longer counts.
+    // A handler may still run after its node has crashed. Its reply no longer counts.
     const isGone = this.#lifeOf(call.to) !== lives.to;
     switch (record.kind) {
       case "arrived":

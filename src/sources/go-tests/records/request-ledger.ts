@@ -169,7 +169,7 @@ export class RequestLedger {
     const request = this.#requests.get(record.id);
     if (record.step !== "answered" || request === undefined) return [];
     const [time, { values }, exit] = [this.#now, record, { ...record.exit, statement }];
-    request.answer = { time, order: this.#order++, values, exit };
+    request.response = { time, order: this.#order++, values, exit };
     this.#size += values.join("").length;
     // Only a Submit of the test itself is its own try.
     if (open === undefined) return [];
@@ -254,8 +254,10 @@ export class RequestLedger {
 
   #reply(tried: RequestTry, fields: string, isRefusal: boolean): readonly ServiceFact[] {
     tried.reply = { time: this.#now, fields };
-    const answer = tried.group.name === this.#shown ? answerTo(tried, isRefusal) : undefined;
-    return answer ? [{ kind: "clientAnswered", node: tried.node, id: tried.id, answer }] : [];
+    const response = tried.group.name === this.#shown ? responseTo(tried, isRefusal) : undefined;
+    return response
+      ? [{ kind: "clientAnswered", node: tried.node, id: tried.id, answer: response }]
+      : [];
   }
 
   #propose({ id, life: number, isLeader, index, term, command }: Proposed): readonly ServiceFact[] {
@@ -317,7 +319,7 @@ function saysWrongLeader(reply: FieldValue): boolean {
 }
 
 /** The reply in the words of a trace; undefined if neither the reply nor its entry says what it means. */
-function answerTo({ entries, group, life }: RequestTry, isRefusal: boolean): Answer | undefined {
+function responseTo({ entries, group, life }: RequestTry, isRefusal: boolean): Answer | undefined {
   const entry = entries.at(-1);
   const isApplied = entry?.isSure === true && life?.applied.has(entry.index) === true;
   const fate = isApplied ? entryFateOf(entry, group) : undefined;

@@ -37,7 +37,7 @@ async function settingsOf({ go, folder, environment = {}, signal }: RecordOption
     signal,
     onOutput: (text) => void (output += text),
   });
-  // Warnings may stand among the answers, so each answer is found by its form.
+  // Warnings may appear among the values, so each value is found by its form.
   const lines = ended?.code === 0 ? output.split("\n").map((line) => line.trim()) : [];
   const flags = lines.find((line) => /^["']?-/.test(line))?.split(" ") ?? [];
   const chosen = lines.findLast((line) => isAbsolute(line));

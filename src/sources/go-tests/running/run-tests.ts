@@ -77,7 +77,7 @@ export async function realTimeOverlay(lab: GoLab, folder: string): Promise<Overl
   return { path: await writePlainOverlay(lab, folder), missing: [plainRunText] };
 }
 
-/** Answers the exit code of the first build that fails, or else 0. */
+/** Returns the exit code of the first build that fails, or else 0. */
 export async function buildServers(
   lab: GoLab,
   { builds }: ServerPrograms,
@@ -101,7 +101,7 @@ export function buildFlags({ isRace = false }: RecordOptions, overlay: string | 
   ];
 }
 
-/** Runs `go test`, and answers its exit code; null if it was stopped. */
+/** Runs `go test`, and returns its exit code; null if it was stopped. */
 export function goTest(
   lab: GoLab,
   { run, isVerbose = false }: RecordOptions,

@@ -31,7 +31,7 @@ export interface TestProgram {
  * Builds the tests with the recorder into `folder`. Go does everything that `go test` does, such as
  * `go vet`, but in place of the tests it starts a script. The script keeps the program and its parameters.
  *
- * Answers undefined if this fails, for example because the student's code has an error.
+ * Returns undefined if this fails, for example because the student's code has an error.
  */
 export async function buildTests(
   lab: GoLab,

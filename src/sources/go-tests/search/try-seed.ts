@@ -65,8 +65,8 @@ export interface TriedSeed {
 const largestRead = 16 * 1024 * 1024;
 
 /**
- * Reads the lab's source once, and answers a function that tries one seed. That function reads the recording after
- * the run, so it needs one core. It answers undefined if it was stopped. It calls `onRefused` as soon as the tester
+ * Reads the lab's source once, and returns a function that tries one seed. That function reads the recording after
+ * the run, so it needs one core. It returns undefined if it was stopped. It calls `onRefused` as soon as the tester
  * has failed the seed, which may be long before the recording is read.
  *
  * Some seeds of a costly test are not recorded, and the tester alone checks them. If it fails such a seed, the seed

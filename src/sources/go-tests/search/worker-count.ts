@@ -28,7 +28,7 @@ export function realTimeWorkerCount(room = ownRoom()): number {
 }
 
 function ownRoom(): MachineResources {
-  // A container may have less memory than its computer. Without a limit, Node answers 0 or a huge number.
+  // A container may have less memory than its computer. Without a limit, Node returns 0 or a huge number.
   const bytes = Math.min(totalmem(), process.constrainedMemory() || Infinity);
   return {
     processors: availableParallelism(),

@@ -22,7 +22,7 @@ export interface PlayedRound extends Round {
   readonly mismatch: string;
 }
 
-/** Plays rounds until one shows a violation, and answers those that it has played. A round that was stopped is left out. */
+/** Plays rounds until one shows a violation, and returns those that it has played. A round that was stopped is left out. */
 export type RoundPlayer = (rounds: readonly Round[]) => Promise<readonly PlayedRound[]>;
 
 interface PlayerBench {

@@ -10,7 +10,7 @@ const seedsOfScript = 10;
 const seedsOfFrequent = 4;
 
 /**
- * Takes steps away while the same violation remains, for at most `millis`. Answers a round that shows the violation in a
+ * Takes steps away while the same violation remains, for at most `millis`. Returns a round that shows the violation in a
  * process of its own; undefined if there is none, because the violation rests on what earlier rounds have left behind.
  *
  * A long script may show by luck what one of the `examples` shows in a few steps. A script that fails often is never

@@ -7,7 +7,7 @@ import { goFile } from "./go-file.ts";
 type Replaced = Readonly<Record<string, string>>;
 
 /**
- * Makes the seeds of a lab on top of Raft cheap; `network/pace.go` says how. Answers entries to be laid over
+ * Makes the seeds of a lab on top of Raft cheap; `network/pace.go` says how. Returns entries to be laid over
  * `replaced`, the `Replace` of the overlay so far. The copies are written into `folder`.
  */
 export async function clientPaceFor(

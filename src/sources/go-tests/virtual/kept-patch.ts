@@ -20,7 +20,7 @@ function cacheOfUser(environment: Environment): string {
   return environment["LOCALAPPDATA"] ?? join(homedir(), "AppData", "Local");
 }
 
-/** Writes the patched files into the folder. Answers the entries for an overlay of the Go in `goRoot`. */
+/** Writes the patched files into the folder. Returns the entries for an overlay of the Go in `goRoot`. */
 export async function keepPatch(
   patched: ReadonlyMap<string, string>,
   folder: string,

@@ -135,7 +135,7 @@ export async function inOneProcess(
 
 /**
  * Makes each program of a server a function, which our stand-in for `exec.Command` calls. It lies in the
- * external package of the tests, because that may import all others. Answers a difference if it cannot.
+ * external package of the tests, because that may import all others. Returns a difference if it cannot.
  */
 async function addPrograms(files: Map<string, string>, lab: GoLab): Promise<string | undefined> {
   const programs = await serverProgramsOf(lab);

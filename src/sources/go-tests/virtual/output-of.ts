@@ -1,6 +1,6 @@
 import { runProcess, type ProcessRun } from "../lab/run-process.ts";
 
-/** Runs a program that prints little, and answers all that it has printed. */
+/** Runs a program that prints little, and returns all that it has printed. */
 export async function outputOf(
   program: string,
   parameters: readonly string[],

@@ -29,7 +29,7 @@ const selfTestTimeoutMillis = 30_000;
 
 /**
  * Builds a small test with the patch, and runs it: one seed twice, the second time with prints, and then
- * another seed. Answers what went wrong, as the end of a sentence; undefined if all is well.
+ * another seed. Returns what went wrong, as the end of a sentence; undefined if all is well.
  *
  * Go keeps the library that it compiles here, so the lab's own tests are built in seconds afterwards.
  */
@@ -71,7 +71,7 @@ export async function flawOfPatch(order: ProofOrder): Promise<string | undefined
   }
 }
 
-/** Answers Go's error; undefined if the program is built. */
+/** Returns Go's error; undefined if the program is built. */
 async function build(program: string, folder: string, order: ProofOrder) {
   const { go, isRace, replaced, signal, onProgress } = order;
   onProgress({ step: "building", fraction: 0 });

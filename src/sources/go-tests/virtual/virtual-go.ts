@@ -16,7 +16,7 @@ export interface VirtualGoOrder {
   readonly isRace?: boolean | undefined;
   readonly environment?: Readonly<Record<string, string>> | undefined;
   readonly signal?: AbortSignal | undefined;
-  /** Is called only if this Go is new to us, and so the answer takes long. */
+  /** Is called only if this Go is new to us, and so the call takes long. */
   readonly onProgress?: ((progress: VirtualGoProgress) => void) | undefined;
 }
 
@@ -123,9 +123,9 @@ async function factsOf(
 ) {
   const names = ["GOVERSION", "GOOS", "GOARCH", "GOROOT", "GOMODCACHE"];
   const { isOk, output } = await outputOf(go, ["env", ...names], tmpdir(), { environment, signal });
-  // Warnings come before the answers.
-  const answers = output.split(/\r?\n/).slice(-names.length - 1);
-  const [fullVersion = "", os, processor, root = "", moduleCache = ""] = answers;
+  // Warnings come before the values.
+  const values = output.split(/\r?\n/).slice(-names.length - 1);
+  const [fullVersion = "", os, processor, root = "", moduleCache = ""] = values;
   const version = /go(\d{1,3}\.[\w.]{1,20})/.exec(fullVersion)?.[1];
   if (!isOk || version === undefined) throw new Error(`${go} does not report its version`);
   return { version, system: `${os}-${processor}`, root, moduleCache };

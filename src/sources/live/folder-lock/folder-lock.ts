@@ -13,13 +13,13 @@ import { identityOf, KeptHold } from "./kept-hold.ts";
 import { isSamePlace, thisMachine, type Machine } from "./machine.ts";
 import { holderOf } from "./process-file.ts";
 import {
-  answerMillis,
-  answers,
   createExclusively,
   encodeMark,
   newMark,
+  pingHolder,
   readMark,
   removeStale,
+  responseTimeoutMillis,
   useOf,
   type FoundMark,
   type RunningMark,
@@ -72,8 +72,8 @@ export interface LockOptions {
   /** Called once, if another process has taken the folder from us. That can happen while a laptop sleeps. */
   readonly lost?: (error: FolderLost) => void;
   readonly told?: FolderListener;
-  /** How long we wait for the answer of a process that we cannot look for. */
-  readonly answerMillis?: number;
+  /** How long we wait for the response of a process that we cannot look for. */
+  readonly responseTimeoutMillis?: number;
   /**
    * Called when another process asks us to stop. It should stop the cluster and unlock. The folder stays ours
    * until it settles, so it can finish other files first. If it does not unlock, it may be called again.
@@ -103,7 +103,12 @@ const markFile = ".running.json";
  */
 export async function lockFolder(folder: string, options: LockOptions = {}): Promise<Unlock> {
   const { machine = await thisMachine(), lost = () => {}, told = nobodyListens } = options;
-  const { answerMillis: millis = answerMillis, signal, askedToStop, stopsHolder = false } = options;
+  const {
+    responseTimeoutMillis: millis = responseTimeoutMillis,
+    signal,
+    askedToStop,
+    stopsHolder = false,
+  } = options;
   const paths = { process: join(folder, processFile), mark: join(folder, markFile) };
   const mark = await newMark(machine, askedToStop !== undefined);
   if (isHeldHere(folder))
@@ -195,7 +200,7 @@ export interface LockPaths {
   readonly mark: string;
 }
 
-/** Who wants a folder, and how long it waits for an answer of the process that may have it. */
+/** Who wants a folder, and how long it waits for a response of the process that may have it. */
 interface Taker extends StopAsker {
   readonly millis: number;
   readonly stopsHolder: boolean;
@@ -239,7 +244,7 @@ async function isInUse(path: string, found: FoundMark, taker: Taker): Promise<bo
   const { machine } = taker;
   if (isGivenUp(found, machine)) return false;
   const use = await useOf(path, found, machine);
-  return use === "running" || (use === "silent" && (await answers(path, found, taker)));
+  return use === "running" || (use === "silent" && (await pingHolder(path, found, taker)));
 }
 
 /**

@@ -15,12 +15,12 @@ import {
 import type { Machine } from "./machine.ts";
 import { holderOf } from "./process-file.ts";
 import {
-  answerMillis,
   createExclusively,
   decodeMark,
   encodeMark,
   isQuestion,
   readMark,
+  responseTimeoutMillis,
   type RunningMark,
 } from "./running-mark.ts";
 import { takeStopRequest } from "./stop-request.ts";
@@ -39,10 +39,10 @@ export interface KeptHoldOptions {
 }
 
 /** How often we look at our mark, and so how soon we answer another process that asks about it. */
-const lookMillis = answerMillis / 3;
+const lookMillis = responseTimeoutMillis / 3;
 
 /**
- * After we have seen our mark, we do not look again for this time. Other processes wait longer for our answer
+ * After we have seen our mark, we do not look again for this time. Other processes wait longer for our response
  * before they take the folder.
  */
 const sureMillis = 2 * lookMillis;
@@ -163,7 +163,7 @@ export class KeptHold implements FolderHold {
   }
 
   /**
-   * Checks the process file, and answers who has taken the folder, if anybody has. Version 0.1.0
+   * Checks the process file, and returns who has taken the folder, if anybody has. Version 0.1.0
    * ignores our mark: it reads only the process id, and thinks that the id of a process on another
    * computer is a leftover.
    */
@@ -214,7 +214,7 @@ async function renew(path: string, renewal: Renewal): Promise<MarkState> {
     const isAsked = found === "asked";
     if (!isAsked && !(found === "unchanged" && renewal.isDue)) return found;
     try {
-      // Without an answer, the other process takes the folder. Any other renewal can wait for the next look.
+      // Without a response, the other process takes the folder. Any other renewal can wait for the next look.
       const opened = await openRegular(path, "write", isAsked ? essential : 0);
       return await withMark(opened, renewal, async (file) => {
         // The new mark is never shorter than the old one, so the file is a mark at any time.

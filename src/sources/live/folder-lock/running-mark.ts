@@ -41,7 +41,7 @@ export interface RunningMark {
 export const staleMillis = 60_000;
 
 /** How long a process waits for an answer before it takes the folder, see `answers`. */
-export const answerMillis = 6000;
+export const responseTimeoutMillis = 6000;
 
 /** How often it asks in this time. */
 const questions = 6;
@@ -158,12 +158,12 @@ export async function useOf(path: string, found: FoundMark, machine: Machine): P
 
 /**
  * Asks the process that made this mark whether it still holds the folder. The question is that
- * the mark gets a time long ago, and the answer is that the process renews the mark.
+ * the mark gets a time long ago, and the response is that the process renews the mark.
  *
  * We ask several times, because the process may write over a question without having read it. The question is
  * no file of its own, because on a network drive the process could see a new file much later.
  */
-export async function answers(
+export async function pingHolder(
   path: string,
   { mark, key }: FoundMark,
   { millis, signal }: { readonly millis: number; readonly signal: AbortSignal | undefined },
@@ -179,7 +179,7 @@ export async function answers(
   return false;
 }
 
-/** Whether another process has asked since a mark was written at this time, see `answers`. */
+/** Whether another process has asked since a mark was written at this time, see `pingHolder`. */
 export function isQuestion(mtime: Date): boolean {
   // Some disks keep times only to two seconds, and in the local time.
   return Math.abs(mtime.getTime() - questionTime.getTime()) < dayMillis;

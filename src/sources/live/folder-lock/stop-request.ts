@@ -33,7 +33,7 @@ export interface StopAsker {
 }
 
 /**
- * Asks the process that made this mark to stop its cluster. Answers true when that process no longer holds
+ * Asks the process that made this mark to stop its cluster. Returns true when that process no longer holds
  * the folder, and false if it still does after `stopMillis`. Either way, the request is taken back.
  */
 export async function askToStop(
@@ -57,7 +57,7 @@ export async function askToStop(
   }
 }
 
-/** Removes the request to the holder with this mark. Answers true if there was one, and it was fresh. */
+/** Removes the request to the holder with this mark. Returns true if there was one, and it was fresh. */
 export async function takeStopRequest(markPath: string, id: string): Promise<boolean> {
   const request = requestPath(markPath, id);
   if ((await find(lstat(request))).kind !== "found") return false;

@@ -13,9 +13,9 @@ import {
 
 /**
  * Gives a `.log` our line ends back, if Git or an editor has changed them to CRLF. The wal's checksum and our
- * positions in the file count on \n. Answers whether it has replaced the file.
+ * positions in the file count on \n. Returns whether it has replaced the file.
  *
- * `isOurs` gets the converted copy. If it answers false, more than the line ends differ, and the file stays as it is.
+ * `isOurs` gets the converted copy. If it returns false, more than the line ends differ, and the file stays as it is.
  */
 export async function restoreLineEnds(
   path: string,

@@ -34,7 +34,7 @@ interface ReadFile {
 
 /**
  * Compares the file, from `base` on, with the lines of the log. The file may end early, even in the middle
- * of a line. Answers where each whole line ends; undefined if the file differs from the log.
+ * of a line. Returns where each whole line ends; undefined if the file differs from the log.
  */
 export async function endsIfPrefix(
   { path, file, size }: ReadFile,
@@ -69,7 +69,7 @@ interface LinesHistory {
   readonly earlierLog: Log | null;
 }
 
-/** Answers where each line ends that can stay in the file. Undefined if we cannot have written this file. */
+/** Returns where each line ends that can stay in the file. Undefined if we cannot have written this file. */
 export async function endsOfLines(
   read: ReadFile,
   { log, earlierLog, beginning }: LinesHistory,

@@ -291,7 +291,7 @@ export class RaftosFiles implements WalFollower {
     if (notice !== undefined) this.#options.onNotice(notice);
   }
 
-  /** Until it has once succeeded, this first compares the old file with `storage`, and may answer a notice. */
+  /** Until it has once succeeded, this first compares the old file with `storage`, and may return a notice. */
   #writeStorage(storage: RaftosStorage): Promise<Notice | undefined> {
     const path = this.#options.paths.storage;
     this.#unwritten = storage;
@@ -366,7 +366,7 @@ export class RaftosFiles implements WalFollower {
    * Opens the `.log` again if the last write to it has failed. The reason may be gone by now: another
    * program may have kept the file open, or made it read-only for a while.
    *
-   * Answers whether it has opened the file. If so, the file already holds all of this content.
+   * Returns whether it has opened the file. If so, the file already holds all of this content.
    */
   async #mendLog({ log, beginning }: LogFileContent): Promise<boolean> {
     if (this.#brokenLog === undefined) return false;
@@ -395,7 +395,7 @@ export class RaftosFiles implements WalFollower {
   };
 
   /**
-   * Writes the `.log` again if somebody has changed it. Answers whether it has done so. If so, the file
+   * Writes the `.log` again if somebody has changed it. Returns whether it has done so. If so, the file
    * already holds all of this content.
    */
   async #renewIfChanged(content: LogFileContent): Promise<boolean> {

@@ -190,7 +190,7 @@ export class RaftosLogFile {
 
   /**
    * An editor may have put another file with the same text in place of ours. Then we write to that file
-   * from now on. Answers false if it is gone before we can open it.
+   * from now on. Returns false if it is gone before we can open it.
    */
   async #goOnWith(file: FileHandle, ours: FileHandle): Promise<boolean> {
     if (await isSameFile(file, ours)) return true;

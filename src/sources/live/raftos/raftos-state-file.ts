@@ -142,7 +142,7 @@ export class RaftosStateFile {
     }
   }
 
-  /** Writes the file if the state has changed, and answers whether it has. */
+  /** Writes the file if the state has changed, and returns whether it has. */
   async #write(): Promise<boolean> {
     if (!this.#isDue) return false;
     this.#isDue = false;
@@ -188,7 +188,7 @@ async function readState(path: string, source: StateSource): Promise<string | un
 }
 
 /**
- * Answers the index of the last command after which the state machine has exactly this state. If already
+ * Returns the index of the last command after which the state machine has exactly this state. If already
  * the snapshot holds the state, that is the index of the snapshot. For the empty state without a snapshot
  * it is 0. Undefined if no point in the log has this state.
  */

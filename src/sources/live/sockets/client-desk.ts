@@ -10,7 +10,7 @@ interface Open {
   readonly id: ActionId;
 }
 
-/** Passes the requests of clients on sockets to the cluster, and sends each client its answer. */
+/** Passes the requests of clients on sockets to the cluster, and sends each client its response. */
 export class ClientDesk {
   readonly #act: (id: ActionId, action: Action) => void;
   readonly #portOf: (node: NodeId) => number | null;
@@ -43,16 +43,16 @@ export class ClientDesk {
   take(event: TraceEvent): void {
     switch (event.kind) {
       case "answered":
-        return this.#answer(event.action, event.answer);
+        return this.#respond(event.action, event.answer);
       case "unanswered":
-        return this.#answer(event.action, { kind: "unanswered" });
+        return this.#respond(event.action, { kind: "unanswered" });
       case "refused":
-        return this.#answer(event.action, { kind: "refused", reason: event.reason });
+        return this.#respond(event.action, { kind: "refused", reason: event.reason });
       default:
     }
   }
 
-  #answer(action: ActionId, answer: ClientAnswer): void {
+  #respond(action: ActionId, answer: ClientAnswer): void {
     const open = this.#open.get(action);
     if (open === undefined) return;
     this.#open.delete(action);

@@ -3,10 +3,10 @@ import { unreachable } from "../../../raft/index.ts";
 import {
   decodeFrame,
   encodeFrame,
-  type AnswerFrame,
-  type SocketFrame,
   type MessageFrame,
   type Opening,
+  type ResponseFrame,
+  type SocketFrame,
 } from "./frames.ts";
 import { bufferLimit, closeFollows, end, sendText } from "./sockets.ts";
 
@@ -33,7 +33,7 @@ const policyViolation = 1008;
 
 /**
  * A connection to a node's server that has shown the right token. The other end is a peer or a client. A
- * peer sends messages and gets nothing back. A client sends requests and gets answers.
+ * peer sends messages and gets nothing back. A client sends requests and gets responses.
  */
 export class Connection {
   readonly #socket: WebSocket;
@@ -58,12 +58,12 @@ export class Connection {
     return this.#opening;
   }
 
-  /** Sends an answer. False if that is impossible because the client is gone or does not read. */
-  send(frame: AnswerFrame): boolean {
+  /** Sends a response. False if that is impossible because the client is gone or does not read. */
+  send(frame: ResponseFrame): boolean {
     const socket = this.#socket;
     if (this.#ended || socket.readyState !== socket.OPEN) return false;
     if (socket.bufferedAmount > bufferLimit) {
-      // The client would wait for this answer for ever. If we close the connection, it notices.
+      // The client would wait for this response for ever. If we close the connection, it notices.
       socket.terminate();
       return false;
     }

@@ -2,17 +2,17 @@ import * as v from "valibot";
 import type { ClientAnswer, ClientSession } from "../../../cluster/index.ts";
 import type { Message, NodeId } from "../../../raft/index.ts";
 import {
-  answerSchema,
   messageIdSchema,
   messageSchema,
   readJson,
   refusalSchema,
+  responseSchema,
   type ActionId,
   type MessageId,
 } from "../../../trace/index.ts";
 
 /** Everything that goes over a socket. Each frame is a JSON text of its own. */
-export type SocketFrame = Opening | MessageFrame | AnswerFrame;
+export type SocketFrame = Opening | MessageFrame | ResponseFrame;
 
 /** The first frame of a connection. It shows whether a node or a client has connected. */
 export type Opening = HelloFrame | ClientFrame;
@@ -34,7 +34,7 @@ export interface MessageFrame {
   readonly message: Message;
 }
 
-/** A client asks the node to store a command. The client chooses the `id`, and the answer repeats it. */
+/** A client asks the node to store a command. The client chooses the `id`, and the response repeats it. */
 export interface RequestFrame {
   readonly kind: "request";
   readonly id: ActionId;
@@ -49,12 +49,12 @@ export interface ReadFrame {
   readonly name: string | null;
 }
 
-/** The answer to the request with this id. */
-export interface AnswerFrame {
+/** The response to the request with this id. */
+export interface ResponseFrame {
   readonly kind: "answer";
   readonly id: ActionId;
   readonly answer: ClientAnswer;
-  /** The port of the leader, if the answer names a leader and its port is known. */
+  /** The port of the leader, if the response names a leader and its port is known. */
   readonly leaderPort?: number;
 }
 
@@ -68,8 +68,8 @@ const nameLimit = 64;
 
 const nameSchema = v.pipe(v.string(), v.minLength(1), v.maxLength(nameLimit));
 
-const clientAnswerSchema = v.variant("kind", [
-  answerSchema,
+const clientResponseSchema = v.variant("kind", [
+  responseSchema,
   v.strictObject({ kind: v.literal("refused"), reason: refusalSchema }),
   v.strictObject({ kind: v.literal("unanswered") }),
 ]);
@@ -104,7 +104,7 @@ const schemas = {
   answer: v.strictObject({
     kind: v.literal("answer"),
     id: nameSchema,
-    answer: clientAnswerSchema,
+    answer: clientResponseSchema,
     leaderPort: v.exactOptional(countSchema),
   }),
 } as const;

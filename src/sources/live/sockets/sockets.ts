@@ -53,7 +53,7 @@ export function isCarriedBy(websocket: WebSocket, stream: Duplex): void {
 }
 
 /**
- * Sends a text. All texts that our code sends without a pause leave in one write: with many answers under
+ * Sends a text. All texts that our code sends without a pause leave in one write: with many responses under
  * way, a write for each would take a tenth of the time.
  */
 export function sendText(websocket: WebSocket, text: string): void {

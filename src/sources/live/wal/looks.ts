@@ -18,7 +18,7 @@ export class Looks {
     this.#look = look;
   }
 
-  /** Call this before each write. If it answers true, look now. */
+  /** Call this before each write. If it returns true, look now. */
   isDue(): boolean {
     const wait = this.#looked + apartMillis - performance.now();
     if (wait <= 0) {

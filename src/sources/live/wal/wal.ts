@@ -310,7 +310,7 @@ export class WalReader {
     return write <= this.#nextNumber && n > this.#nextNumber;
   }
 
-  /** Applies the record. Answers what is wrong if that is impossible; otherwise undefined. */
+  /** Applies the record. Returns what is wrong if that is impossible; otherwise undefined. */
   #follow(record: WalRecord): Exclude<Recovery, RecoveredWal> | undefined {
     const { n, write = n } = record;
     if (write === n) this.#write = { first: n, start: this.#length };

@@ -1,5 +1,5 @@
 import { resultOf } from "../../../cluster/index.ts";
-import { accountsInSteps, type ClusterAccount } from "../answer/account.ts";
+import { accountsInSteps, type ClusterAccount } from "../result/account.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 
 type Accounts = ReadonlyMap<LoggedCluster, ClusterAccount>;

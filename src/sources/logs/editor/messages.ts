@@ -25,8 +25,8 @@ export function sendOf(at: LabLogLine, logs: LabLogs): LabLogLine | null {
 /** Finds the lines that receive the message which this line sends. */
 export function receivesOf(at: LabLogLine, logs: LabLogs): readonly LabLogLine[] {
   const found = statementAt(at, logs);
-  const answers = found?.all.filter((other) => isSendOf(other, found.statement)) ?? [];
-  const lines = [...answers.slice(0, maxReceivers), ...receivingLines(at, logs.logs)];
+  const responses = found?.all.filter((other) => isSendOf(other, found.statement)) ?? [];
+  const lines = [...responses.slice(0, maxReceivers), ...receivingLines(at, logs.logs)];
   return lines
     .filter((each, place) => lines.findIndex((other) => isSameLine(each, other)) === place)
     .filter((each) => isSameLine(at, sendOf(each, logs)));

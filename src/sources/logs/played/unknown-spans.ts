@@ -1,9 +1,9 @@
 import type { Millis, NodeId } from "../../../raft/index.ts";
 import type { UnknownSpan, UnsureEnd } from "../../../trace/index.ts";
-import type { ClusterAccount } from "../answer/account.ts";
-import { leadsAtEnd } from "../answer/endings.ts";
-import { historyGapText } from "../answer/gap-text.ts";
-import { ChangeSigns } from "../answer/signs.ts";
+import type { ClusterAccount } from "../result/account.ts";
+import { leadsAtEnd } from "../result/endings.ts";
+import { historyGapText } from "../result/gap-text.ts";
+import { ChangeSigns } from "../result/signs.ts";
 import { successionOf } from "../leaders/leaderships.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import type { LinesAhead } from "./lines-ahead.ts";

@@ -1,6 +1,6 @@
 import type { PrintedLogEnd, PrintedState, StatementContent } from "../lines/statement.ts";
 
-/** Adds the state that a sentence of etcd's raft library prints beside a start or an answer to a candidate. */
+/** Adds the state that a sentence of etcd's raft library prints beside a start or a response to a candidate. */
 export function withPrintedState(said: StatementContent, sentence: string): StatementContent {
   const state = sentence.startsWith("newRaft ") ? stateAtStart(sentence) : stateAtVote(sentence);
   return state === null ? said : { ...said, state };

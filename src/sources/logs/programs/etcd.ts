@@ -243,12 +243,12 @@ function voteIn(text: string, term: Term | null): StatementContent | null {
     return { kind: "knowsLeader", leader: null, term, isOfCandidate: true };
   const chosen = /\] (?:cast (?:MsgVote|vote)|voted) for ([\da-f]{1,16})\b/.exec(text)?.[1];
   if (chosen !== undefined) return { kind: "votes", candidate: chosen, term };
-  const [, answer, request, candidate] =
+  const [, response, request, candidate] =
     /\b(rejected|ignored) (MsgPreVote|MsgVote|vote) from ([\da-f]{1,16})\b/.exec(text) ?? [];
   if (candidate === undefined) return null;
   const isPreVote = request === "MsgPreVote";
   const ignoredFor = text.includes("learner") ? "since it is a learner" : refused.hasLeader;
-  const why = answer === "ignored" ? ignoredFor : reasonIn(text, isPreVote);
+  const why = response === "ignored" ? ignoredFor : reasonIn(text, isPreVote);
   return { kind: "refuses", candidate, why, ...(isPreVote && { isPreVote }) };
 }
 

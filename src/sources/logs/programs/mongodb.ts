@@ -104,7 +104,7 @@ function saidIn(id: string, text: string): Statement["said"] | null {
     }
     // "Responding to vote request"
     case "23980":
-      return answerIn(text);
+      return responseIn(text);
     default:
       return text.includes('"Stepping down from primary, because a new term has begun"')
         ? seesNewerTerm
@@ -197,7 +197,7 @@ function hostIn(text: string): string | null {
   return /"hostAndPort":"([^"]{1,255})"/.exec(text)?.[1] ?? null;
 }
 
-function answerIn(text: string): Statement["said"] | null {
+function responseIn(text: string): Statement["said"] | null {
   const [, trial, term, member] =
     /\bdryRun: (true|false), term: (\d{1,15}), candidateIndex: (\d{1,3})\b/.exec(text) ?? [];
   const [, granted, reason = ""] =

@@ -99,9 +99,9 @@ function saidIn(text: string): Statement["said"] | null {
   const [, term, candidate] =
     /^Received a voteRequest &?\{term:(\d{1,15}) .{0,100}\bcandidate:(\w{1,40})/.exec(text) ?? [];
   if (candidate !== undefined) return { kind: "isAsked", candidate, term: Number(term) };
-  const answer = /^Sending a voteResponse .{0,100}\bgranted:(true|false)/.exec(text)?.[1];
-  if (answer !== undefined) return { kind: "answers", isGranted: answer === "true" };
-  // Older versions answer with the term that the voter had before the election, so it is not read.
+  const response = /^Sending a voteResponse .{0,100}\bgranted:(true|false)/.exec(text)?.[1];
+  if (response !== undefined) return { kind: "answers", isGranted: response === "true" };
+  // Older versions respond with the term that the voter had before the election, so it is not read.
   const voter = /^Received a voteResponse .{0,40}\bpeer:(\w{1,40}) granted:true/.exec(text)?.[1];
   if (voter !== undefined) return { kind: "counts", voter, term: null };
   const leader =

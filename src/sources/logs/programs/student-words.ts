@@ -63,7 +63,7 @@ function senderIn(sentence: Sentence): StatementContent | null {
   const isAccepted = clause.before.at(-1)?.text.startsWith("accept") === true;
   const isReceived =
     clause.before.at(-1)?.word === "receive" || clause.after[0]?.word === "receive";
-  // A leader may call an answer a heartbeat, too. Such a line says how the call went.
+  // A leader may call a response a heartbeat, too. Such a line says how the call went.
   const isRequest = isAccepted || (isReceived && !holds(words, "success", "yes", "entry"));
   const sender = words.find((token, place) => {
     const isFrom = place > at && words[place - 1]?.word === "from";

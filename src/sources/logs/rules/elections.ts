@@ -7,8 +7,8 @@ import {
   spellText,
   type LeaderlessSpell,
   type Period,
-} from "../answer/leaderless.ts";
-import { stormPaceText, stormsIn, type LeaderStorm } from "../answer/storms.ts";
+} from "../result/leaderless.ts";
+import { stormPaceText, stormsIn, type LeaderStorm } from "../result/storms.ts";
 import { claimsIn } from "../leaders/claims.ts";
 import { successionOf } from "../leaders/leaderships.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";

@@ -42,7 +42,7 @@ interface KnownElections {
 }
 
 /**
- * Reports each node that tries again and again to become leader, and does not get a majority. The answers of
+ * Reports each node that tries again and again to become leader, and does not get a majority. The responses of
  * the other nodes tell why. Returns the tries of each finding.
  */
 export function checkFailingCandidates(
@@ -66,10 +66,10 @@ export function checkFailingCandidates(
           ? `, every ${secondsText(seconds / (tries.length - 1))} for ${secondsText(seconds)}`
           : "";
       const isAlone = cluster.statements.every(({ node }) => node === first.node);
-      const answers = refusalsOf(allRefusals, first, last);
+      const responses = refusalsOf(allRefusals, first, last);
       // Nodes that come back refuse the last tries. That does not explain the tries before.
-      const areLate = seconds > 0 && (answers[0]?.time ?? NaN) >= (tries.at(-3)?.time ?? NaN);
-      const refusals = areLate ? [] : answers;
+      const areLate = seconds > 0 && (responses[0]?.time ?? NaN) >= (tries.at(-3)?.time ?? NaN);
+      const refusals = areLate ? [] : responses;
       const failure =
         first.isGuess || mayHideWin
           ? "no recognised line shows that one of these tries wins"

@@ -160,10 +160,10 @@ export function readReceivedVote(clause: Clause): ReadEvent | null {
 
 export function readVote(clause: Clause): ReadEvent | null {
   const { phrase, before, sentence } = clause;
-  const isAnswer = holds(phrase, "requestvote");
-  if (isAnswer && !/^(?:grant|accept)/.test(phrase[0]?.text ?? "")) return null;
+  const isResponse = holds(phrase, "requestvote");
+  if (isResponse && !/^(?:grant|accept)/.test(phrase[0]?.text ?? "")) return null;
   if (
-    (!isAnswer && isRequest(clause)) ||
+    (!isResponse && isRequest(clause)) ||
     isDenied(clause) ||
     holds(before, "send", "request", "receive", "reply", "requestvote")
   )
@@ -180,7 +180,7 @@ export function readVote(clause: Clause): ReadEvent | null {
     ({ role }, at) => role === "candidate" || sentence.words[at - 1]?.word === "->",
   );
   const candidate =
-    clause.nodeAfter("for", "to", ...(isAnswer ? ["from"] : [])) ??
+    clause.nodeAfter("for", "to", ...(isResponse ? ["from"] : [])) ??
     clause.named ??
     clause.nameOf(field);
   const term = clause.term("other");
@@ -196,9 +196,9 @@ export function readRefusal(clause: Clause): ReadEvent | null {
   if (clause.otherSubject !== null || holds(clause.before, "receive", "not", "might")) return null;
   const isPassive = /^(?:request)?vote$/.test(clause.phrase[0]?.word ?? "");
   const [by, from] = [clause.nodeAfter("by"), clause.nodeAfter("from")];
-  // `denied vote from S2` is printed by voters, and by candidates that get the answer of S2.
-  const mayBeAnswer = clause.phrase[0]?.text.endsWith("ed") === true && !isRequest(clause);
-  const candidate = clause.nodeAfter("for", "to") ?? (isPassive || mayBeAnswer ? null : from);
+  // `denied vote from S2` is printed by voters, and by candidates that get the response of S2.
+  const mayBeResponse = clause.phrase[0]?.text.endsWith("ed") === true && !isRequest(clause);
+  const candidate = clause.nodeAfter("for", "to") ?? (isPassive || mayBeResponse ? null : from);
   if (candidate === null || clause.isWriter(candidate)) return null;
   const said = { kind: "refuses", candidate, why: "" } as const;
   // The candidate may print `vote denied for S1 by S2`. So S2 is not taken for the writer.

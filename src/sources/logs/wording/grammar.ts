@@ -254,10 +254,10 @@ const rules: readonly Rule[] = [
         writer !== null ||
         ownTerm !== null ||
         clause.mentions("leader", "followers", "appendentries");
-      const isAnswer =
+      const isResponse =
         clause.mentions("reply", "receive", "not", "stop") || holds(clause.after, "leader");
       const isToLeader = clause.after.some((token) => token.role === "leader" && !token.isField);
-      if (!isOfRaft || isAnswer || isToLeader || (role ?? "leader") !== "leader") return null;
+      if (!isOfRaft || isResponse || isToLeader || (role ?? "leader") !== "leader") return null;
       return ownEvent(clause, { kind: "actsAsLeader", term: clause.term("other") });
     },
   },

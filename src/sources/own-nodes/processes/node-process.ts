@@ -75,7 +75,7 @@ export class NodeProcess {
     return this.#printed.last;
   }
 
-  /** Writes to stdin. Answers false, and writes nothing, if the process has ended or has stopped reading. */
+  /** Writes to stdin. Returns false, and writes nothing, if the process has ended or has stopped reading. */
   write(text: string): boolean {
     const stdin = this.#watchdog?.stdin;
     if (this.#isKilled || stdin?.writable !== true) return false;

@@ -16,7 +16,7 @@ export class FieldSets {
     return this.#doubt?.name;
   }
 
-  /** Takes a message, and answers whether both votes and appends have had its set of fields. */
+  /** Takes a message, and returns whether both votes and appends have had its set of fields. */
   share(name: string, fields: MessageFields): boolean {
     if (requestByFields(fields) === undefined) return false;
     const set = setOf(fields);

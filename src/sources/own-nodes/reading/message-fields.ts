@@ -2,9 +2,9 @@ import {
   borrowedAmong,
   meaningsAlone,
   numberMeanings,
-  type AnswerMeaning,
   type MethodCorrection,
   type NumberMeaning,
+  type ReplyFlagMeaning,
 } from "../../translation/index.ts";
 import { isJsonObject } from "../is-json-object.ts";
 import {
@@ -24,7 +24,7 @@ export interface MessageFields {
   /** Undefined if no field is for entries. */
   readonly entries: readonly unknown[] | undefined;
   /** The fields that may say yes or no, by what their names tell. */
-  readonly answers: ReadonlyMap<AnswerMeaning, boolean>;
+  readonly answers: ReadonlyMap<ReplyFlagMeaning, boolean>;
   readonly texts: ReadonlyMap<TextMeaning, string>;
   /** A flag says that this election is only a trial. */
   readonly isTrial: boolean;
@@ -60,7 +60,7 @@ const meaningsOf = byName((name) => {
 export function fieldsOfMessage(values: unknown, named: FieldNames = {}): MessageFields {
   const payload = withoutWrappers(values);
   const numbers = new Map<NumberMeaning, number | undefined>();
-  const answers = new Map<AnswerMeaning, boolean>();
+  const answers = new Map<ReplyFlagMeaning, boolean>();
   const texts = new Map<TextMeaning, string>();
   let entries: readonly unknown[] | undefined;
   let isTrial = false;

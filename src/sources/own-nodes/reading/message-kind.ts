@@ -35,7 +35,7 @@ export const hintsOfName = byName((name) => {
   };
 });
 
-/** Whether a message that is none of Raft seems to be a client's question, or the answer to one. */
+/** Whether a message that is none of Raft seems to be a client's request, or the response to one. */
 export function isForClient(name: string, { payload, numbers }: MessageFields): boolean {
   const { subject, isOfClient, isForwarded } = hintsOfName(name);
   const hasKey = Object.keys(payload).some((field) => /^key$/i.test(field));

@@ -10,7 +10,7 @@ import {
   type MethodCorrection,
 } from "../../translation/index.ts";
 import { setupName } from "../setup/index.ts";
-import { Answers, type ReplyMeaning } from "./answers.ts";
+import { ReplyInterpreter, type ReplyMeaning } from "./reply-interpreter.ts";
 import { Exchanges } from "./exchanges.ts";
 import { FieldSets } from "./field-sets.ts";
 import { Gaps } from "./gaps.ts";
@@ -60,7 +60,7 @@ export class MessageReader {
   readonly #corrections: Corrections;
   readonly #gaps: Gaps = new Gaps((fact) => this.#verdicts.state(fact));
   readonly #guesses = new Guesses();
-  readonly #answers = new Answers();
+  readonly #replyInterpreter = new ReplyInterpreter();
   readonly #flags = new ReplyFlags((fact) => this.#verdicts.state(fact));
   readonly #pairs = new Pairs();
   readonly #fieldSets = new FieldSets();
@@ -153,7 +153,7 @@ export class MessageReader {
   }
 
   /**
-   * Records the message, and what it shows of its sender. Answers false if it is no message of Raft: then it is
+   * Records the message, and what it shows of its sender. Returns false if it is no message of Raft: then it is
    * not in the trace. For every message, `arrived` or `lost` must follow.
    */
   sent(seen: SeenMessage): boolean {
@@ -277,7 +277,7 @@ export class MessageReader {
     this.#gaps.cut("unelected", name);
   }
 
-  /** Whether the sender of a bare heartbeat or commit is a leader. A follower may answer with such a message. */
+  /** Whether the sender of a bare heartbeat or commit is a leader. A follower may reply with such a message. */
   #leads({ from, fields }: Opened): boolean {
     const term = fields.numbers.get("term") ?? 0;
     if (this.#led.get(from) === term || this.#verdicts.elections.mayHaveWon(from, term))
@@ -362,7 +362,7 @@ export class MessageReader {
     asked: Term,
     learnFrom?: OpenRequest,
   ): ReplyMeaning {
-    const byName = this.#answers.answerOf(name, fields, to, correction?.answer);
+    const byName = this.#replyInterpreter.meaningOf(name, fields, to, correction?.answer);
     const { voteGranted, success, refusal } = correction?.reply ?? {};
     const isGiven = [correction?.answer, voteGranted, success, refusal].some(
       (each) => each !== undefined,
@@ -379,7 +379,7 @@ export class MessageReader {
     const isToBeat = this.#unnamedBeats.has(request);
     const learnFrom = isToBeat || pair.tie === "unsure" ? undefined : pair.asked;
     const { isYes, isSure } = this.#answerIn(message, shown.kind, shown.term, learnFrom);
-    const term = this.#answers.termOf(fields, isYes && isSure ? shown.term : undefined);
+    const term = this.#replyInterpreter.termOf(fields, isYes && isSure ? shown.term : undefined);
     // An error or an empty reply only ends the call. The answer may come as a call of its own.
     const isBare =
       !isSure && term === undefined && (isNamedAfter(name, request.method) || name === "error");

@@ -42,10 +42,10 @@ const maxWaiting = 48;
 /** If a node is silent about a request for a vote for so long, it has probably dropped the request. */
 const maxVoteDelayMillis: Millis = 1000;
 
-/** Ties replies to requests on a wire that does not. A node may answer in any order, or not at all. */
+/** Ties replies to requests on a wire that does not. A node may reply in any order, or not at all. */
 export class Pairs {
   readonly #links = new Map<string, Link>();
-  /** Whether a yes has the term of its request. Some nodes answer with the term that they had before. */
+  /** Whether a yes has the term of its request. Some nodes reply with the term that they had before. */
   #isTermTrue: boolean | undefined;
   /** The match in a reply, less the end of its request. Null if that varies. */
   #matchOffset: number | null | undefined;
@@ -55,7 +55,7 @@ export class Pairs {
     return this.#link(from, to).waiting;
   }
 
-  /** Answers the request that is forgotten to make room. */
+  /** Returns the request that is forgotten to make room. */
   add(asked: OpenRequest): OpenRequest | undefined {
     const { waiting } = this.#link(asked.call.from, asked.call.to);
     waiting.push(asked);
@@ -71,7 +71,7 @@ export class Pairs {
     if (at !== -1) waiting.splice(at, 1);
   }
 
-  /** The node has restarted, so it answers nothing that it got before. Answers these requests. */
+  /** The node has restarted, so it answers nothing that it got before. Returns these requests. */
   clear(node: NodeNumber): readonly OpenRequest[] {
     const links = [...this.#links.values()].filter(({ to }) => to === node);
     return links.flatMap(({ waiting }) => waiting.splice(0));

@@ -94,7 +94,7 @@ export function wordsOfIdentifier(name: string): readonly string[] {
   return spaced.toLowerCase().match(/[a-z]+/g) ?? [];
 }
 
-/** Remembers what a function answers for the newest names. Programs use few names, again and again. */
+/** Remembers what a function returns for the newest names. Programs use few names, again and again. */
 export function byName<Value extends object>(
   compute: (name: string) => Value,
 ): (name: string) => Value {

@@ -21,7 +21,7 @@ export class Pings {
     this.#counts.get(node)?.clear();
   }
 
-  /** Takes every request, and answers whether it is only a ping. */
+  /** Takes every request, and returns whether it is only a ping. */
   take({ id, from, to }: SeenMessage, kind: RequestKind, fields: MessageFields): boolean {
     const isEmpty = kind === "AppendEntries" && (fields.entries?.length ?? 0) === 0;
     if (isEmpty && fields.numbers.get("term") === 0 && !this.#active.has(from)) {

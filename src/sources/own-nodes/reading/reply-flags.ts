@@ -5,8 +5,8 @@ import type {
   NodeNumber,
   ReadingFact,
 } from "../../../rules/observed/index.ts";
-import { ExpectedAnswers } from "../../translation/index.ts";
-import type { ReplyMeaning } from "./answers.ts";
+import { ReplyPredictor } from "../../translation/index.ts";
+import type { ReplyMeaning } from "./reply-interpreter.ts";
 import { messageAdvice } from "./gaps.ts";
 import type { MessageFields } from "./message-fields.ts";
 import { hintsOfName, type RequestKind } from "./message-kind.ts";
@@ -52,7 +52,7 @@ const enough = 8;
 export class ReplyFlags {
   readonly #state: (fact: ReadingFact) => void;
   readonly #flags = new Map<string, Flag>();
-  readonly #expected = new ExpectedAnswers();
+  readonly #expected = new ReplyPredictor();
   readonly #commits = new Map<NodeNumber, { readonly term: Term; readonly commit: LogIndex }>();
 
   constructor(state: (fact: ReadingFact) => void) {
@@ -80,7 +80,12 @@ export class ReplyFlags {
   /** Takes a reply to this call. */
   learn(reply: FlaggedReply, call: Call, form: string): void {
     const { from, request } = call;
-    const expected = this.#expected.answer(call, request, form, reply.fields.numbers.get("term"));
+    const expected = this.#expected.predictReply(
+      call,
+      request,
+      form,
+      reply.fields.numbers.get("term"),
+    );
     const flag =
       this.#flags.get(keyOf(reply.name, request.kind)) ?? this.#newFlag(reply, request.kind);
     const value = flag && valueIn(reply, flag);

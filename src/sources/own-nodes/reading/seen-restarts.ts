@@ -32,11 +32,11 @@ export class SeenRestarts {
     if (restart !== undefined) restart.mayHaveLearned = true;
   }
 
-  answer({ to, request, reply }: Call): void {
+  onReply({ to, request, reply }: Call): void {
     if (request.kind !== "PreVote" && reply?.isGranted === true) this.#reach(to, request.term);
   }
 
-  /** Answers what the caller has kept, if this is its first request for votes since a restart, and shows that. */
+  /** Returns what the caller has kept, if this is its first request for votes since a restart, and shows that. */
   send({ from, request }: Call): "nothing" | "term" | undefined {
     if (request.kind !== "PreVote") this.#reach(from, request.term);
     const restart = this.#restarts.get(from);

@@ -26,7 +26,7 @@ export class Senders {
   }
 
   /**
-   * Takes a request, and answers false if it shows a term's second leader, which has never asked for a vote.
+   * Takes a request, and returns false if it shows a term's second leader, which has never asked for a vote.
    * Even a wrong Raft elects its leaders, so we have rather misread a reply, a relayed request or a vote.
    */
   admit(from: NodeNumber, kind: RequestKind, term: Term): boolean {

@@ -60,7 +60,7 @@ export class ShownNodes {
     if (first <= told.log.lastIndex) this.#states.change(node, told.log.replace(first, []));
   }
 
-  /** Makes the node's log reach up to the entries of the request. Answers whether they can be added. */
+  /** Makes the node's log reach up to the entries of the request. Returns whether they can be added. */
   #prepare(node: NodeNumber, { shown }: ShownCall): boolean {
     if (shown.kind !== "AppendEntries" || shown.entries.length === 0) return false;
     const { prevLogIndex: index, prevLogTerm: term = 0, entries } = shown;

@@ -277,7 +277,7 @@ export class MessageVerdicts {
     const { restarts } = this;
     if (happened.kind === "crashed") restarts.crash(happened.node);
     if (happened.kind === "appeared") restarts.appear(happened.node);
-    if (happened.kind === "answered") restarts.answer(happened.call);
+    if (happened.kind === "answered") restarts.onReply(happened.call);
     if (happened.kind !== "called") return;
     const kept = restarts.send(happened.call);
     if (kept === "term") happened.call.hasKeptTerm = true;

@@ -67,7 +67,7 @@ export class Backlog {
     this.#wake?.();
   }
 
-  /** Answers false if there is no room. */
+  /** Returns false if there is no room. */
   addMessage(id: MessageId, sent: WireMessage, time: Millis, arrival: Millis | null): boolean {
     if (this.#hasRoom()) {
       // The wire's message holds its connection and its bytes, so only these fields are kept.

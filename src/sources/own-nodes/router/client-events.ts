@@ -20,7 +20,7 @@ export function askedHappening({ action: id, operation }: SightedQuestion): Node
   return { kind: "requested", requests: [{ id, command }] };
 }
 
-/** The event in which the client gets the answer, or stops waiting for it. */
+/** The event in which the client gets the response, or stops waiting for it. */
 export function toldHappening(
   {
     question: { action, operation },

@@ -32,7 +32,7 @@ export class Clients {
     }
   }
 
-  /** Stops waiting for the answers of a node that has ended. */
+  /** Stops waiting for the responses of a node that has ended. */
   giveUpOn(node: number): void {
     for (const [question, waiting] of this.#open) if (question.node === node) waiting.abort();
   }

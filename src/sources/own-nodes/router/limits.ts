@@ -12,8 +12,8 @@ export interface RouterLimits {
   readonly unreadBytes: number;
   /** If no node has sent a message after this time, the user is told. Some wait 10 s before an election. */
   readonly silenceMillis: Millis;
-  /** How long a user's submit or read waits for the node's answer. */
-  readonly answerMillis: Millis;
+  /** How long a user's submit or read waits for the node's response. */
+  readonly responseTimeoutMillis: Millis;
 }
 
 export const routerLimits: RouterLimits = {
@@ -23,7 +23,7 @@ export const routerLimits: RouterLimits = {
   unread: 50_000,
   unreadBytes: 64 * 2 ** 20,
   silenceMillis: 15_000,
-  answerMillis: 5000,
+  responseTimeoutMillis: 5000,
 };
 
 export function megabytes(bytes: number): string {

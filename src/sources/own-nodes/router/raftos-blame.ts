@@ -9,7 +9,7 @@ export class RaftosBlame {
     return this.#isProved ? [raftosExcuse] : [];
   }
 
-  /** Answers the finding as the student should read it. */
+  /** Returns the finding as the student should read it. */
   take(finding: Finding): Finding {
     if (finding.rule === "node-keeps-running") return finding;
     this.#codes.add(finding.code);

@@ -380,7 +380,7 @@ export class Router implements Switchboard, OwnNodesControl {
     if (operation === undefined) return this.#refuse(id, { kind: "notOneKey" });
     const node = this.#ids.indexOf(action.node ?? this.leader() ?? "");
     const timeout = new AbortController();
-    const timer = setTimeout(() => timeout.abort(), this.#options.limits.answerMillis);
+    const timer = setTimeout(() => timeout.abort(), this.#options.limits.responseTimeoutMillis);
     void this.#clients
       ?.ask({ node, action: id, operation }, timeout.signal)
       .finally(() => clearTimeout(timer));

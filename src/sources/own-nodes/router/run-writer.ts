@@ -28,7 +28,7 @@ export class RunWriter {
   readonly #progress = new ProgressWatch();
   readonly #clientFindings: Finding[] = [];
   readonly #deaths: Finding[] = [];
-  readonly #answers = new Map<
+  readonly #responseHandlers = new Map<
     SightedQuestion,
     readonly ReturnType<ClientHistoryChecker["asked"]>[]
   >();
@@ -125,16 +125,18 @@ export class RunWriter {
         const { question } = sighting;
         if (question.operation.kind === "write") this.#progress.noteWrite(question.operation.value);
         const checkers = [this.#checker, this.#loneWrites];
-        const answers = checkers.map((checker) => checker.asked(question.node, question.operation));
-        this.#answers.set(question, answers);
+        const responseHandlers = checkers.map((checker) =>
+          checker.asked(question.node, question.operation),
+        );
+        this.#responseHandlers.set(question, responseHandlers);
         this.#atNode(this.#idOf(question.node), askedHappening(question));
         return;
       }
       case "told": {
         const { question, outcome } = sighting;
         const at = this.#atNode(this.#idOf(question.node), toldHappening(sighting, this.#nodes));
-        for (const told of this.#answers.get(question) ?? []) told(outcome, at);
-        this.#answers.delete(question);
+        for (const told of this.#responseHandlers.get(question) ?? []) told(outcome, at);
+        this.#responseHandlers.delete(question);
         if (question.operation.kind === "write" && outcome.kind === "ok")
           this.#progress.noteSuccess();
         return;

@@ -46,7 +46,7 @@ export class MessageWatch {
     return [...this.#votes].find(([, { voters }]) => voters.size > size / 2)?.[0];
   }
 
-  /** Looks at each message from now on, until `pick` answers something. The result then answers that, too. */
+  /** Looks at each message from now on, until `pick` returns something. The result then returns that, too. */
   expect<Found>(pick: (sent: Sent) => Found | false | undefined): () => Found | undefined {
     let found: Found | undefined;
     this.#expected.add((sent) => {

@@ -2,7 +2,7 @@
 import type { Millis, NodeId } from "../../../raft/index.ts";
 import type { SeriesStage } from "./stage.ts";
 
-/** A node that answers at all does so within this time. Many ignore what they must refuse. */
+/** A node that responds at all does so within this time. Many ignore what they must refuse. */
 const replyTimeout: Millis = 500;
 
 /** A leader may send new entries only with its next heartbeat, and that may take seconds. */
@@ -14,7 +14,7 @@ const loneWrites = 4;
 /**
  * Cuts off the leader. It gets a read of a value that the next leader has replaced, which shows a read without
  * a majority. Writes come only afterwards, because an open write may keep a leader from reading. They show a
- * commit without a majority. Answers the old leader, if a new one was elected.
+ * commit without a majority. Returns the old leader, if a new one was elected.
  */
 export async function cutLeader(stage: SeriesStage): Promise<NodeId | undefined> {
   const { clients, messages, reached } = stage;
@@ -131,7 +131,7 @@ export async function repeatRequest(stage: SeriesStage): Promise<void> {
   await stage.begin({ kind: "repeat", node });
   if (!old.repeat()) return;
   stage.reached.add("late-request");
-  // The follower's answers to the next entries show what is left of its log.
+  // The follower's responses to the next entries show what is left of its log.
   const end = messages.sentBy(leader);
   const goesOn = messages.expect(({ message }) => {
     if (message.kind !== "AppendEntriesReply" || message.from !== node) return false;

@@ -3,7 +3,7 @@ import { nodeStartTimeoutMillis, type SeriesStage } from "./stage.ts";
 
 /**
  * Kills the leader, and restarts it where no other node can reach it. Its first request for votes then shows
- * the term and the log that it has kept, and it can do no harm if it has kept nothing. Answers whether it has
+ * the term and the log that it has kept, and it can do no harm if it has kept nothing. Returns whether it has
  * kept its state.
  */
 export async function restartOne(stage: SeriesStage): Promise<boolean> {

@@ -91,7 +91,7 @@ export class SeriesStage {
     this.clients.resume();
   }
 
-  /** Answers what `look` answers, as soon as that is something. Undefined if the time or the series is over. */
+  /** Returns what `look` returns, as soon as that is something. Undefined if the time or the series is over. */
   async until<Found>(
     look: () => Found | false | undefined,
     millis: Millis,

@@ -29,7 +29,7 @@ const pace: Millis = 40;
 const hushedPace: Millis = 500;
 const knockPace: Millis = 3000;
 
-/** A program that commits only with its heartbeats may need some seconds for an answer. */
+/** A program that commits only with its heartbeats may need some seconds for a response. */
 const responseTimeout: Millis = 4000;
 
 /** The clients take new keys after this many questions, so the search for an order stays short. */
@@ -43,7 +43,7 @@ export class Workload {
   readonly #control: SeriesControl;
   readonly #chance: Chance;
   readonly #signal: AbortSignal;
-  /** The questions that wait for an answer, each with the means to give it up. */
+  /** The requests that wait for a response, each with the means to give it up. */
   readonly #open = new Map<AbortController, Promise<unknown>>();
   /** A node gets only one question of a kind at a time, so a slow program is not flooded. */
   readonly #busy = new Set<string>();
@@ -116,13 +116,13 @@ export class Workload {
     await this.#giveUp();
   }
 
-  /** Writes a new value at the leader, and answers whether it was confirmed. */
+  /** Writes a new value at the leader, and returns whether it was confirmed. */
   async confirm(): Promise<boolean> {
     if (++this.#probes % questionsForKeys === 0) this.#probeKey = this.#newKey();
     return this.canWrite && (await this.#insist(() => this.#write(this.#probeKey)));
   }
 
-  /** Reads the value of `confirm` at the leader, and answers whether that was answered. */
+  /** Reads the value of `confirm` at the leader, and returns whether that was answered. */
   async readBack(): Promise<boolean> {
     return this.canRead && (await this.#insist(() => ({ kind: "read", key: this.#probeKey })));
   }

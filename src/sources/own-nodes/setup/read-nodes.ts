@@ -112,7 +112,7 @@ function blankIn(words: readonly string[]): string | undefined {
 /** The ways in which programs spell this computer. */
 const ownHost = /^(?:localhost|127\.\d{1,3}\.\d{1,3}\.\d{1,3}|0\.0\.0\.0|\[::1?\])$/;
 
-/** Reads `host:port`, a URL or a port alone. Answers a sentence if that is no address on this computer. */
+/** Reads `host:port`, a URL or a port alone. Returns a sentence if that is no address on this computer. */
 function nodeAddressIn(text: string): NodeAddress | string {
   const [, host = "127.0.0.1", digits] =
     /^(?:http:\/\/)?(?:(\[[\da-f:]{2,40}\]|[\w.-]{1,100})?:)?(\d{1,5})\/?$/.exec(text) ?? [];

@@ -25,7 +25,7 @@ import { diagnosis, gap, logs, scenario, user } from "./remark-authors.ts";
 export interface RunFile {
   readonly name: string;
   readonly size: number;
-  /** Fills the buffer from this position on. Answers the number of bytes; 0 at the end. */
+  /** Fills the buffer from this position on. Returns the number of bytes; 0 at the end. */
   readonly read: (into: Uint8Array, position: number) => Promise<number>;
 }
 
@@ -123,7 +123,7 @@ class Reading {
     return this.#end(name);
   }
 
-  /** Takes all whole lines, and answers the text after the last newline. */
+  /** Takes all whole lines, and returns the text after the last newline. */
   async #takeLines(text: string): Promise<string> {
     let start = 0;
     for (;;) {

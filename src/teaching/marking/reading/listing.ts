@@ -70,7 +70,7 @@ class OpenListing implements Listing {
   }
 
   /**
-   * Keeps the plain files, and answers the files in the zips among them. A file without a path is the zip
+   * Keeps the plain files, and returns the files in the zips among them. A file without a path is the zip
    * that is the submission.
    */
   async #take(files: readonly HeldFile[], depth: number): Promise<readonly HeldFile[]> {

@@ -49,7 +49,7 @@ export interface ReadFiles extends Evidence {
 
 export interface ReadOptions {
   /**
-   * Called with the node files. Answers whether a saved run could add something to them. If not, the run is
+   * Called with the node files. Returns whether a saved run could add something to them. If not, the run is
    * not read, because it may be long.
    */
   readonly needsRun: (files: Evidence) => boolean;

@@ -14,7 +14,7 @@ export async function readReportFile(path: string): Promise<Buffer | null> {
     : await retryRead(path, () => readFile(path));
 }
 
-/** Copies a file to a free name beside it, and answers that path. Marking does not look at such a copy. */
+/** Copies a file to a free name beside it, and returns that path. Marking does not look at such a copy. */
 export async function keepBeside(path: string): Promise<string> {
   for (let number = 1; ; number++) {
     const copy = number === 1 ? `${path}.bak` : `${path}.${number}.bak`;

@@ -69,7 +69,7 @@ export interface EarlierTask {
   readonly text: RunText;
 }
 
-/** Reads the text of a saved run, or answers null if it is too long. */
+/** Reads the text of a saved run, or returns null if it is too long. */
 type RunText = () => Promise<string | null>;
 
 interface OpenedTask extends Omit<EarlierTask, "run"> {

@@ -34,7 +34,7 @@ export class ReportFile {
     this.#unsaved = [...this.#unsaved.filter((each) => !isSameField(each.key, key)), { key, text }];
   }
 
-  /** Writes what was typed, and answers the HTML as it is now. If that fails, the next call tries again. */
+  /** Writes what was typed, and returns the HTML as it is now. If that fails, the next call tries again. */
   save(): Promise<string> {
     return this.#inTurn(() => this.#save());
   }

@@ -148,7 +148,7 @@ export class NodeOutputGrid {
     this.#keepInPlace(anchor);
   }
 
-  /** Brings the line of the panel's moment into sight. Answers true if the page had to scroll. */
+  /** Brings the line of the panel's moment into sight. Returns true if the page had to scroll. */
   #showNow(): boolean {
     const now = [...this.#grid.querySelectorAll<HTMLElement>(".is-now")].at(-1);
     if (now === undefined) return false;

@@ -76,7 +76,7 @@ export interface NodeEntry {
 }
 
 /**
- * What the host asks from the page when it exports a picture. The page answers with `answered` and
+ * What the host asks from the page when it exports a picture. The page responds with `answered` and
  * the same ticket.
  */
 export type PageOrder =

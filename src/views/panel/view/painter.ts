@@ -1,5 +1,5 @@
 /**
- * Paints one of our own SVG files and answers it as the URL of a PNG. These files have only shapes
+ * Paints one of our own SVG files and returns it as the URL of a PNG. These files have only shapes
  * and texts with plain attributes.
  *
  * A browser could show such a file as an image. But the policy of the page allows only images that

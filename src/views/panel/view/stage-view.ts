@@ -140,7 +140,7 @@ export class StageView implements View {
   }
 
   /**
-   * Puts each part where it fits. Makes a new plan only if the available room has changed. Answers whether
+   * Puts each part where it fits. Makes a new plan only if the available room has changed. Returns whether
    * there is a new plan.
    */
   #arrange(): boolean {

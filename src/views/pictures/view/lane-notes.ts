@@ -29,7 +29,7 @@ interface Note {
 }
 
 /**
- * The texts above the lanes of a picture: what each node becomes, in which term, and which answers
+ * The texts above the lanes of a picture: what each node becomes, in which term, and which replies
  * a candidate gets. In the panel, users see this when they point at a lane. Nobody can point at a
  * picture.
  */

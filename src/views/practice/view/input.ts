@@ -25,7 +25,7 @@ export function listenToInput(main: HTMLElement): void {
   });
 }
 
-/** Answers whether the key was used. */
+/** Returns whether the key was used. */
 function handleKey(main: HTMLElement, event: KeyboardEvent): boolean {
   const { key, ctrlKey, metaKey, altKey, shiftKey, repeat } = event;
   if (altKey || shiftKey) return false;

@@ -58,7 +58,7 @@ export class NodeOutputLines {
     return this.#end;
   }
 
-  /** Reads the events before the moment `horizon`, until `isLate` answers true. Answers true if all are read. */
+  /** Reads the events before the moment `horizon`, until `isLate` returns true. Returns true if all are read. */
   read(isLate: () => boolean, horizon = Infinity): boolean {
     const history = this.#history;
     const end = Math.min(history.count, horizon);

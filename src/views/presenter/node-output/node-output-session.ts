@@ -56,7 +56,7 @@ export class NodeOutputSession {
     this.#lines = new NodeOutputLines(options.history, options.members, options);
   }
 
-  /** Reads new events before the moment `horizon`, until `isLate` answers true. Answers true if all are read. */
+  /** Reads new events before the moment `horizon`, until `isLate` returns true. Returns true if all are read. */
   read(isLate: () => boolean, horizon?: number): boolean {
     return this.#lines.read(isLate, horizon);
   }

@@ -22,7 +22,7 @@ export class Bookmarks {
     this.#items = [...others, bookmark].toSorted((one, other) => one.seq - other.seq);
   }
 
-  /** Answers the removed bookmark; undefined if the moment was not marked. */
+  /** Returns the removed bookmark; undefined if the moment was not marked. */
   remove(seq: number): Bookmark | undefined {
     const removed = this.at(seq);
     this.#items = this.#items.filter((each) => each !== removed);

@@ -242,7 +242,7 @@ export class PanelSession {
     return commandText(entry.command, Infinity);
   }
 
-  /** Handles a request from the panel. Answers what the extension must still do, or a refusal. */
+  /** Handles a request from the panel. Returns what the extension must still do, or a refusal. */
   request(raw: unknown): PanelUpdate | RunCommand | ShowRun | undefined {
     const request = decodePanelRequest(raw);
     if (request === undefined) {
@@ -352,7 +352,7 @@ export class PanelSession {
   }
 
   /**
-   * Starts or stops playing the past, up to the next beat. At a question, this skips it. Answers false if the
+   * Starts or stops playing the past, up to the next beat. At a question, this skips it. Returns false if the
    * panel is live and has no past to play.
    */
   playOrPause(): boolean {

@@ -158,7 +158,7 @@ export class Playhead {
 
   /**
    * Starts or stops playing. It plays to the next moment with a finding, to `latest`, or to the end. A
-   * scenario or a saved run starts again if it is at its end. Answers false if there was nothing to play
+   * scenario or a saved run starts again if it is at its end. Returns false if there was nothing to play
    * or to pause.
    */
   playOrPause(latest: PlayGoal | null = null): boolean {

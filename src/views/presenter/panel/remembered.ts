@@ -2,14 +2,14 @@
 export class Remembered<Parts extends object> {
   readonly #told = new Map<string, string>();
 
-  /** Answers all parts, and remembers that the panel is told them now. */
+  /** Returns all parts, and records them as sent. */
   tell(parts: Parts): Parts {
     this.changes(parts);
     return parts;
   }
 
   /**
-   * Answers the parts that changed since the panel was last told, and remembers that it is told
+   * Returns the parts that changed since they were last sent, and records
    * them now.
    */
   changes(parts: Parts): Partial<Parts> {

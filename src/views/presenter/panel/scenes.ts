@@ -179,8 +179,8 @@ export class Scenes {
         text,
       };
       if (end === undefined) return [asked];
-      const answer = end.isConfirmed ? this.#t("OK") : this.#t("failed");
-      return [asked, { ...way(`from ${id}`, end.time), from: node, to: client, text: answer }];
+      const response = end.isConfirmed ? this.#t("OK") : this.#t("failed");
+      return [asked, { ...way(`from ${id}`, end.time), from: node, to: client, text: response }];
     });
     return messages.filter(({ sent }) => sent < time && time < sent + 2 * clientWayMillis);
   }

@@ -17,7 +17,7 @@ import {
 import { roleText, logLengthText } from "../index.ts";
 import { messageText, dropText } from "./message-text.ts";
 import type { Words } from "./words.ts";
-import { answerText, membershipText, transferText } from "./answer-text.ts";
+import { clientResponseText, membershipText, transferText } from "./response-text.ts";
 import { submittedCount } from "../../../cluster/index.ts";
 import { entriesText, configurationText } from "./entry-text.ts";
 import { mentionText } from "./fact-text.ts";
@@ -216,7 +216,7 @@ function nodeEventText(event: NodeEvent, node: string, words: Words): string {
       return messageText(event.message, event.id, words);
     case "answered":
       if (event.answer.kind !== "confirmed") {
-        return words.t("{0} answers: {1}", node, answerText(event.answer, words));
+        return words.t("{0} answers: {1}", node, clientResponseText(event.answer, words));
       }
       return event.answer.value === undefined
         ? words.t("{0} confirms a write", node)

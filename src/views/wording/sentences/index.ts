@@ -1,4 +1,4 @@
-export { answerText, membershipText, transferText } from "./answer-text.ts";
+export { clientResponseText, membershipText, transferText } from "./response-text.ts";
 export { commandText, configurationText, entryText } from "./entry-text.ts";
 export { eventLevelOf, eventText, isGranted, type EventLevel } from "./event-text.ts";
 export { failureText, ownerText } from "./failure-text.ts";

@@ -53,7 +53,7 @@ test("an entry that was submitted to a cut-off leader is said to be replaced aft
   ]);
 });
 
-/** A simulation with a leader. `stored` answers the commands in the leader's log. */
+/** A simulation with a leader. `stored` returns the commands in the leader's log. */
 async function withLeader(context: TestContext) {
   const { host, lab, run } = scriptedParts(context);
   await run("raftLab.startSimulation", { size: 3, seed: 7, speed: 100 });

@@ -11,7 +11,7 @@ async function started(context: TestContext) {
   const { panel, guide, run, beat } = parts;
   await run("raftLab.startTour", { inPapersWords: true });
   const [session, tour] = [panel.session ?? assert.fail(), guide.tour ?? assert.fail()];
-  /** Plays until the session stops by itself. Answers how long that took, in real milliseconds. */
+  /** Plays until the session stops by itself. Returns how long that took, in real milliseconds. */
   const arrive = (): number => {
     let millis = 0;
     for (; session.isPlaying && millis < 30_000; millis += 33) session.tick(33);

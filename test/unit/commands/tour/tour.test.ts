@@ -6,7 +6,7 @@ import { scriptedParts } from "../scripted-host.ts";
 
 const [next, back, space] = ["raftLab.tourNext", "raftLab.tourBack", "raftLab.playOrPause"];
 
-/** The tour at its first beat. `press` calls a command, lets the run arrive, and answers the beat there. */
+/** The tour at its first beat. `press` calls a command, lets the run arrive, and returns the beat there. */
 async function started(context: TestContext) {
   const parts = scriptedParts(context);
   const { panel, run, beat } = parts;

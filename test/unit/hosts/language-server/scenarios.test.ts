@@ -82,7 +82,7 @@ test("whatever stands in a scenario, no more problems are told than an editor sh
 
 test("while a long scenario is read, questions are answered, and only its last text is told of", async (t) => {
   const editor = await TestEditor.open(t);
-  // Nearly as long as a scenario may be, so that a fast computer is still reading when the answer comes.
+  // Nearly as long as a scenario may be, so that a fast computer is still reading when the response comes.
   const long = whole + "run 1 s\n".repeat(120_000);
   await editor.show(uri, `${long}first\n`, "raft-scenario");
   await editor.ask("textDocument/hover", uri, { position: { line: 0, character: 1 } });

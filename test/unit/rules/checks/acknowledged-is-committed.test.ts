@@ -9,7 +9,7 @@ function findings(...lines: readonly Line[]) {
 
 const starts = [n1.starts({ log: "1 1:x" }), n1.isAsked("a1", "x")];
 
-test("an answer about an entry that nobody has committed is found", () => {
+test("a response about an entry that nobody has committed is found", () => {
   assert.deepEqual(findings(...starts, n1.commits(1), n1.answersCommitted("a1", 2, 1)), [
     {
       text: "n1 told a client that entry 2 is committed, but the cluster has committed only up to 1.",
@@ -19,7 +19,7 @@ test("an answer about an entry that nobody has committed is found", () => {
   ]);
 });
 
-test("an answer is found that names another term than that of the committed entry", () => {
+test("a response is found that names another term than that of the committed entry", () => {
   assert.deepEqual(findings(...starts, n1.commits(2), n1.answersCommitted("a1", 2, 3)), [
     {
       text: "n1 told a client that “x” is committed at index 2 in term 3, but the entry committed there is “x” of term 1.",
@@ -29,7 +29,7 @@ test("an answer is found that names another term than that of the committed entr
   ]);
 });
 
-test("an answer is found that names the place of another client's command", () => {
+test("a response is found that names the place of another client's command", () => {
   assert.deepEqual(
     findings(
       ...starts,
@@ -52,7 +52,7 @@ test("a client must not be told that its command is superseded while all is open
   assert.equal(findings(...starts, n1.commits(1), n1.answersSuperseded("a1", 2)).length, 1);
 });
 
-test("an answer about what is committed is true, whoever committed it", () => {
+test("a response about what is committed is true, whoever committed it", () => {
   assert.deepEqual(
     findings(
       ...starts,

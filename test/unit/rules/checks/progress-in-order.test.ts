@@ -58,7 +58,7 @@ test("who leads a later term begins anew with each follower", () => {
   const told = [n2.acknowledges("n1", 2, 3, 7), n1.receives(7), n1.entersTerm(3), n1.leads(3)];
   const again = n1.replicates("n2", 3, { prevLogIndex: 0 });
   assert.deepEqual(findings(...leading, ...told, again), []);
-  // The late answer is from the term before, so it tells nothing about the new term.
+  // The late reply is from the term before, so it tells nothing about the new term.
   const late = [n2.acknowledges("n1", 2, 3, 8), n1.receives(8)];
   assert.deepEqual(findings(...leading, ...told, ...late, again), []);
 });

@@ -1,10 +1,10 @@
-/** Holds the answer against the runs that it was made of. The truth is counted here, from the runs alone. */
+/** Holds the result against the runs that it was made of. The truth is counted here, from the runs alone. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as fc from "fast-check";
 import {
   isLabSound,
-  labAnswerOf,
+  labResultOf,
   partOf,
   type EndedRun,
 } from "../../../../src/rules/lab-check/index.ts";
@@ -12,15 +12,15 @@ import { createTranslator, formatLabResult } from "../../../../src/views/wording
 import { checkOf } from "./checks.ts";
 import { drawnTests, randomRuns } from "./random-runs.ts";
 
-function answersTo(runs: readonly EndedRun[], stopped: readonly string[]) {
+function resultsFor(runs: readonly EndedRun[], stopped: readonly string[]) {
   const unread = stopped.map((name) => ({ test: name, way: "own", seed: "1" }) as const);
-  const answer = labAnswerOf(checkOf(drawnTests, runs, { unread }));
-  return { runs, stopped, answer, formatted: formatLabResult(answer, createTranslator({})) };
+  const result = labResultOf(checkOf(drawnTests, runs, { unread }));
+  return { runs, stopped, result, formatted: formatLabResult(result, createTranslator({})) };
 }
 
-function always(holds: (drawn: ReturnType<typeof answersTo>) => void): void {
+function always(holds: (drawn: ReturnType<typeof resultsFor>) => void): void {
   const stopped = fc.subarray(drawnTests, { maxLength: 1 });
-  const property = fc.property(randomRuns, stopped, (...drawn) => holds(answersTo(...drawn)));
+  const property = fc.property(randomRuns, stopped, (...drawn) => holds(resultsFor(...drawn)));
   fc.assert(property, { seed: 72, numRuns: 300 });
 }
 
@@ -83,14 +83,14 @@ test("a row counts the passed runs, the excused ones, and the tests that have no
 });
 
 test("the runs add up", () => {
-  always(({ runs, answer, formatted }) => {
+  always(({ runs, result, formatted }) => {
     const [, total = "0", shares = ""] =
       /tester checked (\d+) runs?: ([^.]*)/.exec(formatted.limits.join(" ")) ?? [];
     const sum = [...shares.matchAll(/\d+/g)].reduce((all, [share]) => all + Number(share), 0);
     assert.deepEqual([Number(total), sum], [runs.length, runs.length]);
     const passed = runs.filter(({ way, failure }) => way !== "harsh" && failure === null);
     assert.equal(numberIn(shares, /(\d+) passed/), passed.length);
-    for (const bug of answer.bugs) assert(bug.shown <= bug.runs);
+    for (const bug of result.bugs) assert(bug.shown <= bug.runs);
   });
 });
 
@@ -104,9 +104,9 @@ test("each rule that could not be checked is named", () => {
 });
 
 test("no all-clear is given after a failure without an excuse", () => {
-  always(({ runs, stopped, answer, formatted }) => {
+  always(({ runs, stopped, result, formatted }) => {
     if (stopped.length === 0 && !runs.some(({ failure }) => failure?.isDoubtful === false)) return;
-    assert(!isLabSound(answer));
+    assert(!isLabSound(result));
     assert.doesNotMatch(formatted.sentence, /No bug/);
   });
 });

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as fc from "fast-check";
-import { labAnswerText } from "../../../../src/hosts/cli/record/check-report.ts";
+import { labResultText } from "../../../../src/hosts/cli/record/check-report.ts";
 import {
   failuresToReplay,
   isLabSound,
-  labAnswerOf,
+  labResultOf,
   shortScopeOf,
   withRun,
   withShortRun,
@@ -28,11 +28,11 @@ function checkWith(ofCourse: readonly EndedRun[], ofShort: readonly ShortRun[] =
   return checkOf([b, c, d], ofCourse, { short });
 }
 
-const textOf = (check: LabCheck) => labAnswerText(check, "raft");
+const textOf = (check: LabCheck) => labResultText(check, "raft");
 
 test("a violation changes no part, has one row, and comes before its cause", () => {
   const check = checkWith(allPass, [failedShortRun(unsaved)]);
-  assert(!isLabSound(labAnswerOf(check)));
+  assert(!isLabSound(labResultOf(check)));
   assert.match(
     textOf(check),
     /\nA bug was found\. 3B, 3C and 3D pass\.\n.*Short tests: 1 of 100 runs failed\./,
@@ -48,7 +48,7 @@ test("a violation comes before a hint and before a broken rule, which says what 
   const hinted = failing(b, causeIn("send", "next-index-finds-match", { isHint: true }));
   const check = checkWith([...allPass, hidden, hinted], [failedShortRun(unsaved)]);
   assert.deepEqual(
-    labAnswerOf(check).bugs.map(({ cause }) => cause?.check),
+    labResultOf(check).bugs.map(({ cause }) => cause?.check),
     ["vote-is-saved", "next-index-finds-match", "entries-are-saved"],
   );
   assert.equal(
@@ -71,7 +71,7 @@ test("one kind of violation has one row, with all its runs, its best cause, and 
       failedShortRun(unsaved, null),
     ],
   );
-  const rows = labAnswerOf(check).bugs.map(({ cause, failure, shown, runs, tests }) => [
+  const rows = labResultOf(check).bugs.map(({ cause, failure, shown, runs, tests }) => [
     cause?.check,
     failure.diagnosis.harm?.kind,
     shown,
@@ -117,7 +117,7 @@ test("no order of results removes a proven failure, and the counts add up", () =
           violations.set(run.symptom, 1 + (violations.get(run.symptom) ?? 0));
         else if (run.kind !== "inconclusive") others++;
       }
-      const { bugs, short } = labAnswerOf(check);
+      const { bugs, short } = labResultOf(check);
       const rows = bugs.flatMap(
         ({
           failure: {
@@ -139,7 +139,7 @@ test("short tests that do not fit say so, and report no bug", () => {
   const check = checkOf([b, c, d], allPass, {
     short: { ...shortRecordOf([]), misfit: "it fails" },
   });
-  assert(isLabSound(labAnswerOf(check)) && !shortScopeOf(check).mayRun);
+  assert(isLabSound(labResultOf(check)) && !shortScopeOf(check).mayRun);
   assert.match(
     textOf(check),
     /say nothing about your Raft: it fails\.[^]*Short tests: cannot run\./,
@@ -151,7 +151,7 @@ test("no progress is a hint, and no bug", () => {
     allPass,
     ["7-long", "8-x"].map((seed) => ({ kind: "stalled", seed, isRead: false })),
   );
-  assert(isLabSound(labAnswerOf(check)));
+  assert(isLabSound(labResultOf(check)));
   assert.match(textOf(check), /A hint: in 2 of 101 short runs, .* One such seed is 8-x\./);
 });
 
@@ -215,7 +215,7 @@ test("a fixed counterexample is replayed at each save until a whole check has ru
 
 test("a counterexample with only a hint, or without a place, leaves the course's test its own row", () => {
   const rowsWith = (more: object) =>
-    labAnswerOf(checkWith([failing(b, unsaved)], [failedShortRun({ ...unsaved, ...more })])).bugs
+    labResultOf(checkWith([failing(b, unsaved)], [failedShortRun({ ...unsaved, ...more })])).bugs
       .length;
   assert.deepEqual([{}, { isHint: true }, { places: [] }].map(rowsWith), [1, 2, 2]);
 });

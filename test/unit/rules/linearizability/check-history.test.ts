@@ -256,7 +256,7 @@ test("each key is checked by itself, and a violation is told with its key", () =
 });
 
 /**
- * Adds these operations to a history of 400 right ones on the same key. Answers the explanation of the
+ * Adds these operations to a history of 400 right ones on the same key. Returns the explanation of the
  * violation.
  */
 function explanationAfterMuch(values: number | undefined, ...lines: readonly string[]): string {
@@ -309,7 +309,7 @@ function hasAnyOrder(left: readonly Operation[], value: string | null = null): b
 }
 
 /**
- * Small histories. The answers come from a single copy, so that most histories are linearizable, or
+ * Small histories. The responses come from a single copy, so that most histories are linearizable, or
  * are random, so that most are not.
  */
 function smallHistory(ops: readonly Operation["op"][]): fc.Arbitrary<readonly Operation[]> {

@@ -57,7 +57,7 @@ test("a confirmed write that has disappeared is reported", () => {
   assert.match(findings[0]?.text ?? "", /with no value at 3\.000 s.* only when it is committed/);
 });
 
-test("a read may not go back behind another read, even if the newer write got no answer", () => {
+test("a read may not go back behind another read, even if the newer write got no response", () => {
   const { findings, write, beginWrite, read } = clients();
   write(1, "1");
   beginWrite(1, "2")("unknown");
@@ -66,7 +66,7 @@ test("a read may not go back behind another read, even if the newer write got no
   assert.match(findings[0]?.text ?? "", /^n1 answered .* n2 had returned the newer value "2"/);
 });
 
-test("if no single write proves a read wrong, the answers are listed", () => {
+test("if no single write proves a read wrong, the responses are listed", () => {
   const { findings, write, read, checker } = clients();
   write(1, "1");
   read(2, "2");
@@ -224,7 +224,7 @@ test("a cas must succeed exactly if the key has its value", () => {
   assert.match(afterCas(({ cas }) => cas("2", "3", "differs")).join(), /the value was not "2"/);
 });
 
-test("an operation without an answer excuses what a cas has found", () => {
+test("an operation without a response excuses what a cas has found", () => {
   const findings = afterCas(({ cas, beginWrite }) => {
     cas("2", "3", "unknown");
     cas("3", "4", "ok");
@@ -242,7 +242,7 @@ test("a node that refuses every cas is not accused", () => {
   assert.equal(checker.end().verdict, "linearizable");
 });
 
-test("answers after a stop are counted, but not checked", () => {
+test("responses after a stop are counted, but not checked", () => {
   const { checker, findings, write, read } = clients();
   write(0, "1");
   read(0, "1");

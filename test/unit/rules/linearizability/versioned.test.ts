@@ -7,7 +7,7 @@ import {
 
 type Outcome = VersionedOperation["outcome"];
 
-/** Each line is `NAME CALL-RETURN OUTCOME VALUE VERSION`. Answers the names of the operations that contradict. */
+/** Each line is `NAME CALL-RETURN OUTCOME VALUE VERSION`. Returns the names of the operations that contradict. */
 function contradicting(...lines: readonly string[]): string | undefined {
   const history = lines.map((line): VersionedOperation => {
     const [client = "", span = "", word, value = "", version] = line.split(" ");

@@ -9,7 +9,7 @@ import type { MessageId, TraceEvent } from "../../../../src/trace/index.ts";
 
 /**
  * Turns the trace of our own nodes into the facts that a recording of them would have. Our nodes send messages
- * and make no calls, so a reply is taken for the answer to the request that has caused it.
+ * and make no calls, so a reply is matched with the request that has caused it.
  */
 export function stormFacts(onFact: (fact: ClusterFact) => void): (event: TraceEvent) => void {
   let members: readonly NodeId[] = [];
@@ -56,7 +56,7 @@ export function stormFacts(onFact: (fact: ClusterFact) => void): (event: TraceEv
       tell({ kind: "called", call });
     }
     const waiting = open.get(event.node) ?? [];
-    const at = waiting.findIndex((call) => call.from === other && answers(message, call.request));
+    const at = waiting.findIndex((call) => call.from === other && isReplyTo(message, call.request));
     const [call] = at === -1 ? [] : waiting.splice(at, 1);
     if (call === undefined) return;
     call.reply = { term: message.term, isGranted: isGranted(message) };
@@ -65,7 +65,7 @@ export function stormFacts(onFact: (fact: ClusterFact) => void): (event: TraceEv
   };
 }
 
-function answers(reply: Message, request: Request): boolean {
+function isReplyTo(reply: Message, request: Request): boolean {
   if (reply.kind !== `${request.kind}Reply` || reply.term < request.term) return false;
   if (isGranted(reply) && reply.term !== request.term) return false;
   if (reply.kind !== "AppendEntriesReply" || request.kind !== "AppendEntries") return true;

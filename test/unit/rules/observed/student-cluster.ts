@@ -287,7 +287,7 @@ export class StudentCluster {
         if (caller.term === request.term) onReply(reply.isGranted === true);
       });
     };
-    const answer = (): void => {
+    const respond = (): void => {
       this.#adopt(callee, request.term);
       const reply = { term: callee.term, isGranted: request.term === callee.term && handle() };
       this.#later(to, 2, () => {
@@ -301,7 +301,7 @@ export class StudentCluster {
       if (!caller.isConnected || !callee.isConnected || this.#chance.happens(0.1)) return end();
       this.#later(to, this.#chance.happens(0.05) ? 150 : 8, () => {
         this.#tell({ kind: "arrived", call });
-        this.#later(to, 2, answer);
+        this.#later(to, 2, respond);
       });
     });
   }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  minorityAnswerIn,
+  explainMinorityResponse,
   requestHistoryOf,
   servingGroupsText,
   waitingCallIn,
@@ -145,7 +145,7 @@ test("the groups that have served a key are named in their order", () => {
     );
     return {
       ...request,
-      answer: { time, order: at, values: [], exit: { file: "", line: 0, statement: 0 } },
+      response: { time, order: at, values: [], exit: { file: "", line: 0, statement: 0 } },
     };
   });
   assert.equal(
@@ -154,12 +154,17 @@ test("the groups that have served a key are named in their order", () => {
   );
 });
 
-test("an answer without an entry is wrong only if no earlier try was committed", () => {
+test("a response without an entry is wrong only if no earlier try was committed", () => {
   const causeWith = (applied?: string) => {
     const request = put([led], applied);
     request.tries.push(...put([led], applied, refused).tries);
-    const answer = { time: 1001, order: 1, values: [], exit: { file: "", line: 0, statement: 0 } };
-    return minorityAnswerIn(historyOf({ ...request, answer }), "Put")?.cause;
+    const response = {
+      time: 1001,
+      order: 1,
+      values: [],
+      exit: { file: "", line: 0, statement: 0 },
+    };
+    return explainMinorityResponse(historyOf({ ...request, response }), "Put")?.cause;
   };
   assert.equal(causeWith(), "node 0 answered this Put, but it became no committed entry");
   assert.equal(causeWith("{own}"), undefined);

@@ -93,7 +93,7 @@ test("who is no candidate has no ballots", () => {
   assert.equal(ballotsOf(history.moment(1), "nobody"), null);
 });
 
-/** The answers that the trace shows for a node in a term, since the node last started. */
+/** The replies that the trace shows for a node in a term, since the node last started. */
 function answersTo(
   node: string,
   term: number,

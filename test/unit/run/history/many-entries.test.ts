@@ -59,7 +59,7 @@ longTest("a run of many entries keeps the newest ones, but the values of all", (
   assert.deepEqual(decoder.from?.snapshots, end.snapshots);
 });
 
-/** Runs a cluster. After many entries, n1 crashes. The answer has the command at each index. */
+/** Runs a cluster. After many entries, n1 crashes. The result has the command at each index. */
 function run(history: History) {
   const simulator = new Simulator({ ...options, seed: 1, size: 3 });
   const commands: string[] = [];

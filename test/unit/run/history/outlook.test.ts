@@ -113,7 +113,7 @@ test("an entry needs a majority of copies of which the leader knows", () => {
   assert.deepEqual(saved.missing, { count: 2, of: followers });
 });
 
-test("once the answers are on their way, it is known when the entry will be committed", () => {
+test("once the replies are on their way, it is known when the entry will be committed", () => {
   const trial = new Trial(5).elect();
   const { leader } = trial;
   trial.act({ kind: "submit", node: leader, command: '{"x": 1}' });

@@ -97,7 +97,7 @@ longTest("after any edits everything is as if all files had been read anew", () 
         texts.set(name, text);
         folder.set(name, text);
       }
-      assert.deepEqual(answersOf(folder, texts), answersOf(folderOf(texts), texts));
+      assert.deepEqual(resultsOf(folder, texts), resultsOf(folderOf(texts), texts));
     }),
     { numRuns: drawn(400) },
   );
@@ -185,8 +185,8 @@ function folderOf(texts: ReadonlyMap<string, string>): LabFolder {
   return folder;
 }
 
-/** The answers to all questions that the editor can ask about the files. */
-function answersOf(folder: LabFolder, texts: ReadonlyMap<string, string>): unknown {
+/** The results of all requests that the editor can make about the files. */
+function resultsOf(folder: LabFolder, texts: ReadonlyMap<string, string>): unknown {
   return [...texts].map(([file, text]) => ({
     file,
     problems: [...folder.problems(file), ...(condensedProblems(folder).get(file) ?? [])],

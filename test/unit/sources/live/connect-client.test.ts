@@ -5,7 +5,7 @@ import type { ClientAnswer } from "../../../../src/cluster/index.ts";
 import { encodeFrame } from "../../../../src/sources/live/sockets/frames.ts";
 import { opened, serve, token, until } from "./socket-cases.ts";
 
-test("a client gets the answer to each of its requests, in whichever order", async (t) => {
+test("a client gets the response to each of its requests, in whichever order", async (t) => {
   const answers: (() => void)[] = [];
   const { server } = await serve(t, 0, (connection, frame) => {
     if (frame.kind !== "request") return;
@@ -38,7 +38,7 @@ test("a client that was let go connects again when it next asks", async (t) => {
   }
 });
 
-test("an answer arrives even if the node ends right after it", async (t) => {
+test("a response arrives even if the node ends right after it", async (t) => {
   const { server } = await serve(t, 0, (connection, frame) => {
     if (frame.kind !== "request") return;
     connection.send({ kind: "answer", id: frame.id, answer: { kind: "unanswered" } });
@@ -49,7 +49,7 @@ test("an answer arrives even if the node ends right after it", async (t) => {
   assert.deepEqual((await client.request("r1", "x=1")).answer, { kind: "unanswered" });
 });
 
-test("a client that does not read its answers is let go", async (t) => {
+test("a client that does not read its responses is let go", async (t) => {
   const leaderId = "x".repeat(500_000);
   let sent = 0;
   const { server, closed } = await serve(t, 0, (connection, { kind }) => {

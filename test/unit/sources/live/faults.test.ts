@@ -93,7 +93,7 @@ class User {
     return event;
   }
 
-  /** Waits until one of these nodes leads, and answers it. */
+  /** Waits until one of these nodes leads, and returns it. */
   leader(nodes = this.#world.cluster.members.map(({ id }) => id)): Promise<string> {
     return this.#world.until("a leader", () => {
       const leader = leaderIn(this.view)?.id;
@@ -123,7 +123,7 @@ class User {
 }
 
 /**
- * Breaks everything that a user can break. Answers, for each action, the kinds of events that it
+ * Breaks everything that a user can break. Returns, for each action, the kinds of events that it
  * caused.
  */
 async function breakAll(world: World): Promise<Readonly<Record<ActionId, readonly string[]>>> {

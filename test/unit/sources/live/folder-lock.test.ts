@@ -60,7 +60,7 @@ function spelt(path: string, way: number): string {
 }
 
 /** For a process whose question nobody answers: the other process has ended without a word. */
-const answerMillis = 30;
+const responseTimeoutMillis = 30;
 
 const alive = (start: string | null = "100"): FoundProcess => ({ kind: "alive", start });
 
@@ -88,7 +88,7 @@ test("of many that start at once, one gets the folder, whatever was left behind"
       paths.map((each, at) =>
         lockFolder(each, {
           machine: machine(`host ${at % 4}`, 1000 + at, { lookFor }),
-          answerMillis,
+          responseTimeoutMillis,
         }),
       ),
     );
@@ -110,9 +110,9 @@ test("a folder that another computer runs is refused, unless it does not answer"
   const take = async (more: LockOptions = {}): Promise<Unlock> =>
     lockFolder(await path(), { machine: here, ...more });
   const refusal = { name: "FolderInUse", host: "desk", processId: 7 };
-  await assert.rejects(take({ answerMillis }), refusal);
+  await assert.rejects(take({ responseTimeoutMillis }), refusal);
   await age(2);
-  const asked = take({ answerMillis: 3000 });
+  const asked = take({ responseTimeoutMillis: 3000 });
   while (JSON.parse(await readFile(mark, "utf8")).beats === 0) t.mock.timers.tick(10_000);
   await assert.rejects(asked, refusal);
   await age(2);
@@ -120,7 +120,7 @@ test("a folder that another computer runs is refused, unless it does not answer"
 
   const cancelled = take({ signal: AbortSignal.timeout(10) });
   await assert.rejects(cancelled, { name: "AbortError" });
-  await take({ answerMillis });
+  await take({ responseTimeoutMillis });
   assert.notEqual(await readFile(mark, "utf8"), answered);
   await unlock();
 });
@@ -153,7 +153,7 @@ test("a clock that was wrong keeps nobody out for ever", async (t) => {
   const { path, age } = await sharedFolder(t);
   await lockFolder(await path(), { machine: machine("desk", 7) });
   await age(-60 * 24 * 365);
-  await lockFolder(await path(), { machine: machine("laptop", 8), answerMillis });
+  await lockFolder(await path(), { machine: machine("laptop", 8), responseTimeoutMillis });
 });
 
 test("of a killed process nothing is left, even if another program has its id", async (t) => {
@@ -183,7 +183,7 @@ test("where a system does not tell such a program apart, the mark does, a minute
   const { path, age } = await sharedFolder(t);
   const lookFor = async (): Promise<FoundProcess> => alive(null);
   await lockFolder(await path(), { machine: machine("desk", 7, { lookFor }) });
-  const next = { machine: machine("desk", 8, { lookFor }), answerMillis };
+  const next = { machine: machine("desk", 8, { lookFor }), responseTimeoutMillis };
   await assert.rejects(lockFolder(await path(), next), { host: null, isUncertain: false });
   await age(2);
   await lockFolder(await path(), next);
@@ -214,7 +214,10 @@ test("who slept while another took the folder writes nothing more, and is told o
   const before = await readFile(join(folder, "a.wal"), "utf8");
 
   await age(2);
-  const other = await lockFolder(await path(), { machine: machine("desk", 8), answerMillis });
+  const other = await lockFolder(await path(), {
+    machine: machine("desk", 8),
+    responseTimeoutMillis,
+  });
   now += 2 * 60_000;
   await assert.rejects(opened.wal.append(vote(2)), {
     name: "FolderLost",

@@ -18,7 +18,7 @@ function failure(code: string): Error {
 }
 
 /**
- * Makes every wait end at once. Answers a function that tells how many seconds the waits would have
+ * Makes every wait end at once. Returns a function that tells how many seconds the waits would have
  * taken.
  */
 function countWaiting(t: TestContext): () => number {

@@ -31,7 +31,7 @@ async function read(t: TestContext, contents: Contents): Promise<RaftosFolder> {
 }
 
 /**
- * Imports the files of a single node and answers its entries. Its `.storage` has term 9, so it
+ * Imports the files of a single node and returns its entries. Its `.storage` has term 9, so it
  * allows any log.
  */
 async function logOfOne(t: TestContext, log: string | Uint8Array): Promise<unknown> {
@@ -356,7 +356,7 @@ test("logs that agree on an entry agree on the term before it (Figure 3)", async
   assert.equal(folder.problems[0]?.line, 2);
 });
 
-test("any text is an answer, never an error", () => {
+test("any text gives a result, never an error", () => {
   const json = fc.json().map((text) => `{"term": 1, "command": ${text}}`);
   fc.assert(
     fc.property(fc.oneof(fc.string({ unit: codePoint }), fc.json(), json), (text) => {

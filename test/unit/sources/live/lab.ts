@@ -79,7 +79,7 @@ export class Lab {
     return new Lab(cluster, events);
   }
 
-  /** Calls `ask` now and after every event, until it answers something other than undefined. */
+  /** Calls `ask` now and after every event, until it returns something other than undefined. */
   async until<T>(what: string, ask: () => T | undefined, millis = 120_000): Promise<T> {
     const now = ask();
     if (now !== undefined) return now;
@@ -100,12 +100,12 @@ export class Lab {
     });
   }
 
-  /** Waits until a node leads, and answers it. */
+  /** Waits until a node leads, and returns it. */
   leader(): Promise<string> {
     return this.until("a leader", () => leaderIn(this.events.reduce(viewAfter, emptyView))?.id);
   }
 
-  /** Does an action, and answers the event that carries its id. */
+  /** Does an action, and returns the event that carries its id. */
   async act(
     action: Parameters<LiveCluster["act"]>[1],
     kind: TraceEvent["kind"] | null = null,

@@ -357,7 +357,7 @@ longTest(
       if (event.kind === "answered" && event.action.startsWith("busy")) submit();
     });
     for (let i = 0; i < 64; i++) submit();
-    // On a busy machine the first answers may need more than three rounds.
+    // On a busy machine the first responses may need more than three rounds.
     const isBusy = (): boolean => count > 64;
     for (let round = 0; round < 3 || (!isBusy() && round < 300); round++) {
       assert.deepEqual(await lab.cluster.compareFiles(), []);

@@ -60,7 +60,7 @@ export function assertNothingFound({ events }: Lab): void {
 
 /**
  * Writes entries one after the other, until the function that this returns is called. That function
- * answers which entries were acknowledged.
+ * returns which entries were acknowledged.
  */
 export function load(lab: Lab): () => Promise<ReadonlyMap<string, number>> {
   const acknowledged = new Map<string, number>();

@@ -16,7 +16,7 @@ interface Content {
 
 type Names = ReadonlyMap<string, Content>;
 
-/** Answers whether the next unsynced write is on the disk all the same. */
+/** Returns whether the next unsynced write is on the disk all the same. */
 export type Chance = () => boolean;
 
 /**

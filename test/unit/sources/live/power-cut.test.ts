@@ -210,7 +210,7 @@ function isVital(step: DiskStep): boolean {
   return /wal|snapshot|syncFolder|sync log/.test(`${step.kind} ${"file" in step ? step.file : ""}`);
 }
 
-/** Lets one call fail, after `calls` others. Answers false if there are not so many calls. */
+/** Lets one call fail, after `calls` others. Returns false if there are not so many calls. */
 async function failsWell(t: TestContext, calls: number, code: string): Promise<boolean> {
   const folder = await newNode(t);
   const platter = await Platter.of(folder);
@@ -252,7 +252,7 @@ async function failsWell(t: TestContext, calls: number, code: string): Promise<b
 }
 
 /**
- * Runs the node until a failure stops it for good. Answers the states that it may have saved by
+ * Runs the node until a failure stops it for good. Returns the states that it may have saved by
  * then.
  */
 async function liveUntilFailure(folder: string): Promise<readonly Persistent[]> {

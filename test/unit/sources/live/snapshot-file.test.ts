@@ -90,7 +90,7 @@ test("another node's, another cluster's and another version's are told apart", (
   assert.deepEqual(read(later), { kind: "unsupported", line: 1 });
 });
 
-test("any text is an answer, never an error", () => {
+test("any text gives a result, never an error", () => {
   fc.assert(
     fc.property(fc.array(fc.string({ unit: "binary" })), (texts) => {
       const reader = new SnapshotReader(owner);

@@ -284,7 +284,7 @@ test("a record that would be too long to be read is not written", () => {
   assert.throws(() => encodeChanges([change], 1), /too short to fill a record/);
 });
 
-test("any text is an answer, never an error", () => {
+test("any text gives a result, never an error", () => {
   const start = wal([voted(1, null), written(1, "1 1a")]);
   fc.assert(
     fc.property(

@@ -68,7 +68,7 @@ export function logsOf(files: Readonly<Record<string, readonly string[]>>): read
   });
 }
 
-/** With this file beside it, a student's log gets the full answer. */
+/** With this file beside it, a student's log gets the full result. */
 export const describedWins = {
   "raft-lines.json": JSON.stringify({
     lines: ["T", "term "].map((word) => ({

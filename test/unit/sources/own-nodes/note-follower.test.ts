@@ -7,7 +7,7 @@ import { NoteFollower } from "../../../../src/sources/own-nodes/note-follower.ts
 
 const note = "task2_node1.txt";
 
-/** Follows a folder with a line of an earlier run. The result writes a text, and answers the new lines. */
+/** Follows a folder with a line of an earlier run. The result writes a text, and returns the new lines. */
 async function following(context: TestContext, owner?: string) {
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-notes-"));
   context.after(() => rm(folder, { recursive: true }));

@@ -57,7 +57,7 @@ class Run {
     this.simulator.runUntil(this.simulator.now + millis, enough);
   }
 
-  /** Does an action, and answers the events that carry its id. */
+  /** Does an action, and returns the events that carry its id. */
   act(action: Action): readonly TraceEvent[] {
     const id = `a${++this.#actions}`;
     this.simulator.act(id, action);
@@ -70,7 +70,7 @@ class Run {
     return event?.kind === "refused" ? event.reason.kind : undefined;
   }
 
-  /** Runs until a message is in flight, and answers its id and when it arrives. */
+  /** Runs until a message is in flight, and returns its id and when it arrives. */
   message(): { readonly id: number; readonly arrival: number } {
     const count = this.events.length;
     const sent = () => this.events.slice(count).find((event) => event.kind === "sent");

@@ -39,7 +39,7 @@ class Played {
     this.cluster.start();
   }
 
-  /** Does an action without letting time pass. Answers its outcome. */
+  /** Does an action without letting time pass. Returns its outcome. */
   act(action: Action): TraceEvent | undefined {
     const id = `a${this.#actions++}`;
     this.cluster.act(id, action);

@@ -16,7 +16,7 @@ function started(size: number, seed = 1): Run {
   return { simulator, events };
 }
 
-/** Runs until all running nodes agree on the leader, and answers it. */
+/** Runs until all running nodes agree on the leader, and returns it. */
 function elect({ simulator }: Run): string {
   const believed = (): string | undefined => {
     const states = simulator.members.flatMap(({ id }) => simulator.stateOf(id) ?? []);

@@ -6,7 +6,7 @@ import { readCorrections } from "../../../../src/sources/translation/corrections
 import type { Fields } from "../../../../src/sources/translation/figure-names.ts";
 import type { FieldValue } from "../../../../src/sources/translation/field-value.ts";
 
-/** A solution whose node 0 leads term 1. Each function answers what the rules get. */
+/** A solution whose node 0 leads term 1. Each function returns what the rules get. */
 function solution(corrections = "{}") {
   const conventions = new Conventions(readCorrections(corrections));
   const send = (method: string, values: Fields, reply?: Fields, from = 0, to = 1) => {

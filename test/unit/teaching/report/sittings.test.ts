@@ -280,7 +280,7 @@ test("a report does not go on from one whose partition it lacks", async (context
   assert(!(await continues(await page(), old)));
 });
 
-/** Plays random sittings. Answers whether a file was lost or torn. */
+/** Plays random sessions. Returns whether a file was lost or torn. */
 async function play(lab: Sittings, below: (count: number) => number): Promise<boolean> {
   for (let sittings = 1 + below(4); sittings > 0; sittings--) {
     await lab.start();

@@ -4,7 +4,7 @@ import { Attention } from "../../../../src/views/panel/attention.ts";
 import { loading, modelAfter } from "../../../../src/views/panel/model.ts";
 import { SampleCluster } from "../../../support/sample-pictures.ts";
 
-/** A cluster with a leader, and a page that gets its updates. `pass` answers the level at the end. */
+/** A cluster with a leader, and a page that gets its updates. `pass` returns the level at the end. */
 function watched() {
   const cluster = new SampleCluster(3, 7);
   cluster.elect();

@@ -22,7 +22,7 @@ function moving(t: TestContext, costOf: (frame: number) => number) {
     state.now += millis;
     t.mock.timers.tick(millis);
   };
-  /** Lets time pass, and answers how many frames the page has drawn meanwhile. */
+  /** Lets time pass, and returns how many frames the page has drawn meanwhile. */
   const pass = (millis: number): number => {
     const [end, before] = [state.now + millis, state.drawn];
     while (state.now < end) {
@@ -51,7 +51,7 @@ test("a fast page pauses too if it is asked to", (t) => {
   assert.equal(pass(960), 30);
 });
 
-test("a slow page answers the user in the next frame", (t) => {
+test("a slow page responds to the user in the next frame", (t) => {
   const { frames, pass } = moving(t, () => 14);
   while (pass(1) === 0);
   frames.drawNext();

@@ -10,7 +10,7 @@ import { locationOf, movedLocationOf } from "../place-location.ts";
 import type { BugProblem } from "../problems.ts";
 import type { LabTest } from "../test-tree.ts";
 
-/** One problem for each bug. A bug of an old answer stays as long as its line does. */
+/** One problem for each bug. A bug of an old result stays as long as its line does. */
 export async function bugProblems(
   tests: readonly LabTest[],
   bugs: readonly FormattedBug[],

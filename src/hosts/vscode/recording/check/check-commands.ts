@@ -12,7 +12,7 @@ import {
 import { fieldsOf } from "../../../../commands/index.ts";
 import { isLabSound, openTestsOf } from "../../../../rules/lab-check/index.ts";
 import { checkMinutes } from "../../../../sources/go-tests/index.ts";
-import type { AnswerRequest } from "../../../../views/lab-answer/index.ts";
+import type { LabResultRequest } from "../../../../views/lab-result/index.ts";
 import type { LabChecked } from "../../ui/api.ts";
 import type { CommandId } from "../../ui/manifest.ts";
 import { refuse, showStatusWhile, type Refused } from "../../ui/notifications.ts";
@@ -23,7 +23,7 @@ import { locationOf, movedLocationOf } from "../place-location.ts";
 import type { Problems } from "../problems.ts";
 import { readyFor } from "../readiness.ts";
 import type { LabTest, TestTree } from "../test-tree.ts";
-import { AnswerPanel } from "./answer-panel.ts";
+import { LabResultPanel } from "./lab-result-panel.ts";
 import { bugProblems } from "./bug-problems.ts";
 import type { CheckedLab } from "./checked-lab.ts";
 import type { CheckedLabs, CheckRequest } from "./checked-labs.ts";
@@ -43,15 +43,15 @@ export function checkNamed(raw: unknown): CheckMode | Refused {
   return { way, millis: minutes * 60_000 };
 }
 
-/** After files have changed, the labs are compared with their answers at most once in this time. */
+/** After files have changed, the labs are compared with their results at most once in this time. */
 const restMillis = 500;
 
-/** Check My Lab in a window: its editor, and the same answer in the Problems and in the Test Explorer. */
+/** Check My Lab in a window: its editor, and the same result in the Problems and in the Test Explorer. */
 export class CheckCommands implements Disposable {
   readonly #checked: CheckedLabs;
   readonly #tree: TestTree;
   readonly #problems: Problems;
-  readonly #panel: AnswerPanel;
+  readonly #panel: LabResultPanel;
   readonly #reading = new Throttle(restMillis, () => void this.#checked.read(this.#labs));
   readonly #disposables: readonly Disposable[];
   /** The states that the Test Explorer has got for each lab. */
@@ -67,7 +67,9 @@ export class CheckCommands implements Disposable {
     this.#checked = checked;
     this.#tree = tree;
     this.#problems = problems;
-    this.#panel = new AnswerPanel(parts, checked, (request, shown) => this.#obey(request, shown));
+    this.#panel = new LabResultPanel(parts, checked, (request, shown) =>
+      this.#obey(request, shown),
+    );
     const files = workspace.createFileSystemWatcher("**/*.go");
     const read = () => this.#reading.ask();
     this.#disposables = [
@@ -100,10 +102,10 @@ export class CheckCommands implements Disposable {
     else this.#panel.adopt(page, folder);
   }
 
-  async showAnswer(lab: StudentLab): Promise<LabChecked> {
+  async showResult(lab: StudentLab): Promise<LabChecked> {
     await this.#checked.read([lab]);
     this.#panel.show(lab.uri.toString());
-    return this.#answerAbout(lab);
+    return this.#resultAbout(lab);
   }
 
   async check(
@@ -122,7 +124,7 @@ export class CheckCommands implements Disposable {
     this.#panel.show(lab.uri.toString());
     showStatusWhile(l10n.t("Checking {0}", lab.name), running);
     await running.finally(() => listening?.dispose());
-    return this.#answerAbout(lab);
+    return this.#resultAbout(lab);
   }
 
   dispose(): void {
@@ -133,12 +135,12 @@ export class CheckCommands implements Disposable {
     return this.#tree.tests.filter(({ lab }) => lab.folder === folder);
   }
 
-  #answerAbout(lab: StudentLab): LabChecked {
+  #resultAbout(lab: StudentLab): LabChecked {
     const { result, isOld = false } = this.#checked.of(lab.uri.toString()) ?? {};
     if (!result) return { sentence: null, isSound: false, isOld };
     return {
       sentence: result.formatted.sentence,
-      isSound: !isOld && isLabSound(result.answer),
+      isSound: !isOld && isLabSound(result.checkResult),
       isOld,
     };
   }
@@ -147,15 +149,20 @@ export class CheckCommands implements Disposable {
     if (result === null) return;
     const tests = this.#testsOf(lab);
     await this.#problems.showBugs(lab, bugProblems(tests, result.formatted.bugs, isOld));
-    const states = result.answer.parts.flatMap((part) => part.tests.map(({ state }) => state));
+    const states = result.checkResult.parts.flatMap((part) => part.tests.map(({ state }) => state));
     const isRunning = this.#checked.isRunning(lab);
     // Each marking is a run in VS Code's list of results, so the states are marked when the check has ended.
-    const mark = JSON.stringify([result.check.digest, states, isOld, result.answer.isReplayOnly]);
+    const mark = JSON.stringify([
+      result.check.digest,
+      states,
+      isOld,
+      result.checkResult.isReplayOnly,
+    ]);
     if (isRunning || tests.length === 0 || this.#marked.get(lab.folder) === mark) return;
     this.#marked.set(lab.folder, mark);
     const { controller } = this.#tree;
     const items = tests.map(({ item }) => item);
-    if (result.answer.isReplayOnly) return controller.invalidateTestResults(items);
+    if (result.checkResult.isReplayOnly) return controller.invalidateTestResults(items);
     const request = new TestRunRequest(items, [], undefined, false, true);
     const run = controller.createTestRun(request, l10n.t("Check My Lab"), false);
     await markVerdicts(run, tests, result);
@@ -164,19 +171,19 @@ export class CheckCommands implements Disposable {
   }
 
   async #obey(
-    request: Exclude<AnswerRequest, { kind: "ready" }>,
+    request: Exclude<LabResultRequest, { kind: "ready" }>,
     { lab, result }: CheckedLab,
   ): Promise<void> {
     if (request.kind === "press") {
       const { action } = request;
-      const open = result === null ? [] : openTestsOf(result.answer).map(({ name }) => name);
+      const open = result === null ? [] : openTestsOf(result.checkResult).map(({ name }) => name);
       // Real time is slow, so it is spent on the tests without a result, if there are any.
       const only = action === "real" && open.length > 0 ? open : undefined;
       if (action === "stop") await this.#checked.stop(lab);
       else await this.check(lab, { ...defaultCheckMode, way: action, only });
       return;
     }
-    const bug = result?.answer.bugs.find(({ key }) => key === request.bug);
+    const bug = result?.checkResult.bugs.find(({ key }) => key === request.bug);
     if (bug === undefined) return;
     if (request.kind === "open" || request.kind === "openMistake") {
       const place =

@@ -1,4 +1,8 @@
-import { labAnswerOf, type LabAnswer, type LabCheck } from "../../../../rules/lab-check/index.ts";
+import {
+  labResultOf,
+  type LabCheck,
+  type LabCheckResult,
+} from "../../../../rules/lab-check/index.ts";
 import { formatLabResult, type FormattedLabResult } from "../../../../views/wording/index.ts";
 import { t } from "../../ui/translate.ts";
 import type { StudentLab } from "../labs.ts";
@@ -20,11 +24,11 @@ export interface CheckedLab {
 
 export interface LabResult {
   readonly check: LabCheck;
-  readonly answer: LabAnswer;
+  readonly checkResult: LabCheckResult;
   readonly formatted: FormattedLabResult;
 }
 
 export function resultOfCheck(check: LabCheck): LabResult {
-  const answer = labAnswerOf(check);
-  return { check, answer, formatted: formatLabResult(answer, t) };
+  const checkResult = labResultOf(check);
+  return { check, checkResult, formatted: formatLabResult(checkResult, t) };
 }

@@ -24,7 +24,7 @@ export type CheckRequest = Pick<CheckTask, "go" | "isReplayOnly" | "millis" | "o
 /** After a save, the course's tests that failed before get this long. */
 const replayMillis = 20_000;
 
-/** Runs the checks of a window's labs, and holds their answers. Every view of an answer listens here. */
+/** Runs the checks of a window's labs, and holds their results. Every view of a result listens here. */
 export class CheckedLabs implements Disposable {
   readonly #changed = new EventEmitter<CheckedLab>();
   readonly onDidChange = this.#changed.event;
@@ -97,7 +97,7 @@ export class CheckedLabs implements Disposable {
     await running?.end;
   }
 
-  /** Adds the runs of another button to the answer. Undefined unless the answer is about the same code. */
+  /** Adds the runs of another button to the result. Undefined unless the result is about the same code. */
   async note(
     lab: StudentLab,
     digest: string,
@@ -139,7 +139,7 @@ export class CheckedLabs implements Disposable {
       this.#endStart(lab, request);
       const result = resultOfCheck(message.check);
       // The old result stays until there is a verdict, so that the page does not go blank at each save.
-      if (isReplay && result.answer.verdicts.every(({ kind }) => kind === "unsure")) return;
+      if (isReplay && result.checkResult.verdicts.every(({ kind }) => kind === "unsure")) return;
       const progress = isReplay
         ? first
         : progressText(message.millis, message.isRealTime ? null : request.millis);

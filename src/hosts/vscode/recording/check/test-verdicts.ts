@@ -8,12 +8,12 @@ import type { LabTest } from "../test-tree.ts";
 import type { TestMode } from "../way-choice.ts";
 import type { LabResult } from "./checked-lab.ts";
 
-/** What the answer holds against a test; undefined if it has passed, or has not run. */
+/** What the result holds against a test; undefined if it has passed, or has not run. */
 export async function complaintAbout(
   { name, lab }: LabTest,
-  { answer, formatted }: LabResult,
+  { checkResult, formatted }: LabResult,
 ): Promise<TestMessage | undefined> {
-  const test = answer.parts.flatMap(({ tests }) => tests).find((each) => each.name === name);
+  const test = checkResult.parts.flatMap(({ tests }) => tests).find((each) => each.name === name);
   if (test?.state !== "fails" && test?.state !== "breaksRule") return undefined;
   const bugs = formatted.bugs.filter(
     ({ tests, reach }) => reach !== "harsh" && tests.includes(name),
@@ -29,13 +29,13 @@ export async function complaintAbout(
   return message;
 }
 
-/** Gives each test that has run the verdict of the answer. The others keep the one that they have. */
+/** Gives each test that has run the verdict of the result. The others keep the one that they have. */
 export async function markVerdicts(
   run: TestRun,
   tests: readonly LabTest[],
   result: LabResult,
 ): Promise<void> {
-  const all = result.answer.parts.flatMap((part) => part.tests);
+  const all = result.checkResult.parts.flatMap((part) => part.tests);
   for (const test of tests) {
     const complaint = await complaintAbout(test, result);
     if (complaint !== undefined) run.failed(test.item, complaint);
@@ -44,7 +44,7 @@ export async function markVerdicts(
   }
 }
 
-/** What a run of another button adds to the answer. A search or a repetition adds only the run that it shows. */
+/** What a run of another button adds to the result. A search or a repetition adds only the run that it shows. */
 export function endedRunsOf(
   result: TestsResult,
   { isRace }: Pick<TestMode, "isRace">,

@@ -58,7 +58,7 @@ export class SeedDebugger {
     });
   }
 
-  /** Ends the session before, and waits for the first stop. Answers false if it was cancelled or has failed. */
+  /** Ends the session before, and waits for the first stop. Returns false if it was cancelled or has failed. */
   async start(order: DebugOrder): Promise<boolean> {
     await this.#stop();
     const { panel } = this.#parts;

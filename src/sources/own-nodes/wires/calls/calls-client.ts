@@ -2,18 +2,18 @@ import { randomInt } from "node:crypto";
 import type { ClientOperation, ClientOutcome, WireClient } from "../../wire.ts";
 import type { Callees } from "./callees.ts";
 import {
-  quotedAnswer,
   leaderNamesIn,
+  possibleValuesIn,
+  quotedResponse,
   saysNoSuchKey,
   saysNotLeader,
   successIn,
   valueFieldIn,
-  possibleValuesIn,
-  type WireAnswer,
-} from "./client-answer.ts";
+  type WireResponse,
+} from "./client-response.ts";
 import { portOfCall, type ClientCall, type ClientCalls } from "./client-calls.ts";
 import { CallsLearning } from "./calls-learning.ts";
-import { answerWithStatus, receiptGuessOf, unseenWriteGuessOf } from "./client-reading.ts";
+import { formatResponseWithStatus, receiptGuessOf, unseenWriteGuessOf } from "./client-reading.ts";
 import {
   askByGrpc,
   askByHttp,
@@ -28,12 +28,12 @@ import type { ValueWatch } from "./value-watch.ts";
 
 const rememberedWrites = 50_000;
 
-/** What programs answer for a key without a value. */
+/** What programs return for a key without a value. */
 const nothing: readonly unknown[] = [null, "", "None", "null", "nil"];
 
 /**
- * Writes and reads by the program's own calls. Each program answers in its own way, and a misread answer
- * would accuse it falsely. So an answer that leaves a doubt has an unknown outcome.
+ * Writes and reads by the program's own calls. Each program responds in its own way, and a misread response
+ * would cause a false positive. So a response that leaves a doubt has an unknown outcome.
  */
 export class CallsClient implements WireClient {
   readonly learning: CallsLearning;
@@ -41,7 +41,7 @@ export class CallsClient implements WireClient {
   readonly #nodes: readonly { readonly place: ListeningPort; readonly port2: number }[];
   readonly #callees: Callees;
   readonly #doors: Doors;
-  /** The newest keys and values that we have sent. Any other text in an answer may be a remark. */
+  /** The newest keys and values that we have sent. Any other text in a response may be a remark. */
   readonly #written = new Set<string>();
   /** A program may remember the numbers of an earlier run. */
   #serial = randomInt(1, 900_000_000);
@@ -97,28 +97,28 @@ export class CallsClient implements WireClient {
     const result = await this.#ask(node, call, { key, value }, signal);
     if (result.kind === "notSent") return { kind: "refused" };
     if (result.kind === "unanswered") return { kind: "unknown" };
-    const { answer } = result;
-    const success = successIn(answer, call);
-    const leader = this.#leaderIn(answer, node);
-    const reply = answerWithStatus(answer);
+    const { response } = result;
+    const success = successIn(response, call);
+    const leader = this.#leaderIn(response, node);
+    const reply = formatResponseWithStatus(response);
     const { found } = this.learning;
-    const form = found && formOf(answer, { key, value }, this.#callees.ids);
+    const form = found && formOf(response, { key, value }, this.#callees.ids);
     const isKnownRefusal = form !== undefined && form === found?.refusal;
     const isSentAway =
-      isKnownRefusal || (success !== true && (saysNotLeader(answer) || leader !== undefined));
+      isKnownRefusal || (success !== true && (saysNotLeader(response) || leader !== undefined));
     const isRefusal = isKnownRefusal || (isSentAway && success === false);
     const refusal = { kind: "refused", reply, ...(leader !== undefined && { leader }) } as const;
     const isUnseen = !this.#areGiven && found?.isInAppends === false;
     const doubt = isUnseen && { guess: unseenWriteGuessOf(found.write) };
-    const isUnclear = answer.status !== "failed" && success !== false && !isSentAway;
+    const isUnclear = response.status !== "failed" && success !== false && !isSentAway;
     if (operation.kind === "read") {
       if (isRefusal) return refusal;
-      const read = this.#valueRead(key, answer, call, isSentAway ? false : success, form);
+      const read = this.#valueRead(key, response, call, isSentAway ? false : success, form);
       if (read !== undefined) return { kind: "ok", value: read, ...doubt };
-      if (isUnclear && this.#hidesWrittenValue(key, answer)) this.learning.notePuzzlingReply();
+      if (isUnclear && this.#hidesWrittenValue(key, response)) this.learning.notePuzzlingReply();
       return { kind: "unknown", reply };
     }
-    const confirmation = this.#confirmationIn(answer, call, form);
+    const confirmation = this.#confirmationIn(response, call, form);
     if (confirmation !== undefined) return { ...confirmation, ...doubt };
     if (isUnclear && call.ok === undefined) this.learning.notePuzzlingReply();
     // A leader that is deposed while it waits also says "not the leader", and its entry may still be committed.
@@ -127,22 +127,22 @@ export class CallsClient implements WireClient {
     return isRefusal && wasSilent ? refusal : { kind: "unknown", reply };
   }
 
-  /** Undefined if the answer does not confirm the write. */
-  #confirmationIn(answer: WireAnswer, call: ClientCall, form: string | undefined) {
-    const success = successIn(answer, call);
+  /** Undefined if the response does not confirm the write. */
+  #confirmationIn(response: WireResponse, call: ClientCall, form: string | undefined) {
+    const success = successIn(response, call);
     const isBareSuccess =
-      answer.protocol === "http" && answer.status === "ok" && answer.values === "";
+      response.protocol === "http" && response.status === "ok" && response.values === "";
     if (this.#areGiven && (success ?? (isBareSuccess && call.ok === undefined)))
       return { kind: "ok" } as const;
     const receipt = this.learning.found?.receipt;
     const isReceipt = receipt?.forms.includes(form ?? "") === true;
     if (isReceipt && receipt.isAfterMajority) return { kind: "ok" } as const;
-    const mayConfirm = isReceipt || (success === true && !saysPending(answer));
-    return mayConfirm ? ({ kind: "ok", guess: receiptGuessOf(answer) } as const) : undefined;
+    const mayConfirm = isReceipt || (success === true && !saysPending(response));
+    return mayConfirm ? ({ kind: "ok", guess: receiptGuessOf(response) } as const) : undefined;
   }
 
-  #hidesWrittenValue(key: string, { values }: WireAnswer): boolean {
-    const words = quotedAnswer(values).split(/\W/);
+  #hidesWrittenValue(key: string, { values }: WireResponse): boolean {
+    const words = quotedResponse(values).split(/\W/);
     return words.some((word) => this.#written.has(JSON.stringify([key, word])));
   }
 
@@ -183,34 +183,34 @@ export class CallsClient implements WireClient {
     this.#written.delete(oldest);
   }
 
-  /** Null if the key has no value, and undefined if the answer is not understood. */
+  /** Null if the key has no value, and undefined if the response is not understood. */
   #valueRead(
     key: string,
-    answer: WireAnswer,
+    response: WireResponse,
     call: ClientCall,
     success: boolean | undefined,
     form: string | undefined,
   ): string | null | undefined {
-    const isGood = success ?? (answer.status === "ok" && call.ok === undefined);
-    const [text, other] = possibleValuesIn(answer, call, key).filter((each) =>
+    const isGood = success ?? (response.status === "ok" && call.ok === undefined);
+    const [text, other] = possibleValuesIn(response, call, key).filter((each) =>
       this.#written.has(JSON.stringify([key, each])),
     );
     if (isGood && text !== undefined && other === undefined) return text;
     // A node that cannot answer may send an empty value, too. So it must say what it said of an unknown key.
     if (!this.#areGiven && form !== this.learning.found?.read?.absent) return undefined;
-    const value = valueFieldIn(answer, call, key);
+    const value = valueFieldIn(response, call, key);
     // An empty field is also what a node sends that refuses without a word.
     const isEmpty =
       success === true
         ? nothing.includes(value)
-        : isGood && value === null && answer.protocol === "http";
-    return isEmpty || saysNoSuchKey(answer) ? null : undefined;
+        : isGood && value === null && response.protocol === "http";
+    return isEmpty || saysNoSuchKey(response) ? null : undefined;
   }
 
-  /** The other node that the answer names as the leader. */
-  #leaderIn(answer: WireAnswer, asked: number): number | undefined {
+  /** The other node that the response names as the leader. */
+  #leaderIn(response: WireResponse, asked: number): number | undefined {
     const { ids } = this.#callees;
-    const nodes = leaderNamesIn(answer).map((name) => {
+    const nodes = leaderNamesIn(response).map((name) => {
       const address = name.replace(/^http:\/\//, "").split("/")[0] ?? "";
       const place = this.#doors.placeAt(address) ?? this.#doors.placeAt(`:${name}`);
       return place?.node ?? ids.findIndex((id) => id === name || id === `node${name}`);

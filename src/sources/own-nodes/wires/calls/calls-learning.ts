@@ -26,7 +26,7 @@ export class CallsLearning implements ClientLearning {
   found: FoundCalls | undefined;
   readonly #calls: ClientCalls;
   readonly #means: Means;
-  /** The nodes that have got a guessed call, and when the last one without an answer has ended. */
+  /** The nodes that have got a guessed call, and when the last one without a response has ended. */
   readonly #tried = new Map<number, number>();
   #isPuzzled = false;
 

@@ -1,7 +1,7 @@
 import type { StatedReading } from "../../../../rules/index.ts";
 import { setupName, type ClientCallSetup } from "../../setup/index.ts";
 import type { ClientReading } from "../../wire.ts";
-import { quotedAnswer, successIn, type WireAnswer } from "./client-answer.ts";
+import { quotedResponse, successIn, type WireResponse } from "./client-response.ts";
 import type { ClientCall } from "./client-calls.ts";
 import type { FoundCalls, TrialReply, TrialsResult } from "./client-trials.ts";
 import { likelyOkOf, saysPending } from "./reply-forms.ts";
@@ -18,8 +18,8 @@ export function clientReadingOf(result: TrialsResult, givenRead?: ClientCall): C
         example && linesOf(setupOf(example.call, okOf(example)), givenRead && setupOf(givenRead)),
     };
   }
-  const { write, answer, receipt, read, unreadExample } = result;
-  const reply = answer && { call: write, answer };
+  const { write, response, receipt, read, unreadExample } = result;
+  const reply = response && { call: write, response };
   const readCall = read?.call ?? givenRead;
   const example = receipt === undefined ? reply : unreadExample;
   const problems = [
@@ -34,8 +34,8 @@ export function clientReadingOf(result: TrialsResult, givenRead?: ClientCall): C
   ].filter((problem) => problem !== false);
   const reads = read === undefined ? "" : `, and reads with ${read.call.name}`;
   const confirms =
-    receipt?.isAfterMajority === true && answer !== undefined
-      ? `; the reply ${replyText(answer)} confirms a write, because it came only after a majority had the entry`
+    receipt?.isAfterMajority === true && response !== undefined
+      ? `; the reply ${replyText(response)} confirms a write, because it came only after a majority had the entry`
       : "";
   return {
     learned: `Trial calls have shown that a client writes with ${write.name}${reads}${confirms}.`,
@@ -46,16 +46,16 @@ export function clientReadingOf(result: TrialsResult, givenRead?: ClientCall): C
 }
 
 /** The guess on which a confirmed write rests, if its reply may only mean "accepted". */
-export function receiptGuessOf(answer: WireAnswer): StatedReading {
+export function receiptGuessOf(response: WireResponse): StatedReading {
   return {
     name: "receipt",
     strength: "guessed",
-    text: `Raft Lab takes the reply ${replyText(answer)} to mean that the write is committed, but it may only mean "accepted".`,
+    text: `Raft Lab takes the reply ${replyText(response)} to mean that the write is committed, but it may only mean "accepted".`,
     advice: `If it does promise a commit, name it with "ok" under "client" in ${setupName}.`,
   };
 }
 
-/** The guess on which every answer rests, if the write may be no command of Raft at all. */
+/** The guess on which every response rests, if the write may be no command of Raft at all. */
 export function unseenWriteGuessOf({ name }: ClientCall): StatedReading {
   return {
     name: "write",
@@ -70,31 +70,31 @@ export const noLikelyCall: ClientReading = {
   problem: "Raft Lab found no call in the project that looks like a client's write.",
 };
 
-function guessText({ write, answer, isInAppends }: FoundCalls): string {
+function guessText({ write, response, isInAppends }: FoundCalls): string {
   if (!isInAppends)
     return `${unseenWriteGuessOf(write).text} So a wrong reply is reported only as a hint.`;
-  const reply = answer === undefined ? "The leader's reply" : `The reply ${replyText(answer)}`;
+  const reply = response === undefined ? "The leader's reply" : `The reply ${replyText(response)}`;
   return `${reply} may only mean "accepted", because the leader did not always wait until a majority had the entry. So a lost or late write is reported only as a hint. If the reply does promise a commit, put the lines for "client" into ${setupName}.`;
 }
 
-function okOf({ call, answer }: TrialReply): string | undefined {
-  const isUnclear = answer.status === "ok" && successIn(answer, call) === undefined;
+function okOf({ call, response }: TrialReply): string | undefined {
+  const isUnclear = response.status === "ok" && successIn(response, call) === undefined;
   // "ok" must mean "committed".
-  return call.ok ?? (isUnclear && !saysPending(answer) ? likelyOkOf(answer) : undefined);
+  return call.ok ?? (isUnclear && !saysPending(response) ? likelyOkOf(response) : undefined);
 }
 
-function exampleText({ call, answer }: TrialReply): string {
-  return `${call.name} ${answerWithStatus(answer)}`;
+function exampleText({ call, response }: TrialReply): string {
+  return `${call.name} ${formatResponseWithStatus(response)}`;
 }
 
-export function answerWithStatus(answer: WireAnswer): string {
+export function formatResponseWithStatus(response: WireResponse): string {
   const status =
-    answer.status === "ok" || answer.code === undefined ? "" : `status ${answer.code}, `;
-  return `answered ${status}${replyText(answer)}`;
+    response.status === "ok" || response.code === undefined ? "" : `status ${response.code}, `;
+  return `answered ${status}${replyText(response)}`;
 }
 
-function replyText({ values }: WireAnswer): string {
-  return quotedAnswer(values).replaceAll(/[\s\p{Cc}]{1,200}/gu, " ") || "(empty)";
+function replyText({ values }: WireResponse): string {
+  return quotedResponse(values).replaceAll(/[\s\p{Cc}]{1,200}/gu, " ") || "(empty)";
 }
 
 function setupOf({ name, request, value, ok: given }: ClientCall, ok = given): ClientCallSetup {

@@ -1,7 +1,7 @@
 import { constants, type ClientHttp2Session, type IncomingHttpHeaders } from "node:http2";
 import { unescape } from "node:querystring";
 import { isJsonObject } from "../../is-json-object.ts";
-import type { WireAnswer } from "./client-answer.ts";
+import type { WireResponse } from "./client-response.ts";
 import type { ClientCall } from "./client-calls.ts";
 import { GrpcFrames, grpcFrameOf, messageInFrame } from "./grpc-frames.ts";
 import type { GrpcMethod } from "./grpc-methods.ts";
@@ -18,7 +18,7 @@ export interface KeyAndValue {
 }
 
 export type ClientResult =
-  | { readonly kind: "answered"; readonly answer: WireAnswer }
+  | { readonly kind: "answered"; readonly response: WireResponse }
   | { readonly kind: "notSent" }
   | { readonly kind: "unanswered" };
 
@@ -41,7 +41,7 @@ export async function askByHttp(
   const { location } = result.headers;
   return {
     kind: "answered",
-    answer: { protocol: "http", status, code: result.status, values, location },
+    response: { protocol: "http", status, code: result.status, values, location },
   };
 }
 
@@ -72,7 +72,7 @@ function contentOf(call: Exclude<ClientCall, { kind: "grpc" }>, words: KeyAndVal
   return { method: verb, path, headers, body: Buffer.from(body) };
 }
 
-function statusOf(status: number): WireAnswer["status"] {
+function statusOf(status: number): WireResponse["status"] {
   if (status === 202) return "accepted";
   if (status < 300) return "ok";
   // After 303, and often after 302, the request has been carried out.
@@ -119,13 +119,13 @@ export async function askByGrpc(
     const text = unescape(String(ending["grpc-message"] ?? `status ${String(status)}`));
     return {
       kind: "answered",
-      answer: { protocol: "grpc", status: "failed", code: Number(status), values: text },
+      response: { protocol: "grpc", status: "failed", code: Number(status), values: text },
     };
   }
   const message = status === "0" && frame !== undefined ? await messageInFrame(frame) : undefined;
   const reply = message && method.reply.decode(message);
   if (reply === undefined) return { kind: "unanswered" };
-  return { kind: "answered", answer: { protocol: "grpc", status: "ok", values: reply } };
+  return { kind: "answered", response: { protocol: "grpc", status: "ok", values: reply } };
 }
 
 /** The library would send 0 for a text that is no number, and two keys would become one. */

@@ -1,7 +1,12 @@
 import { randomInt } from "node:crypto";
 import { sleep } from "../../../../platform/index.ts";
 import type { LearningView } from "../../wire.ts";
-import { saysNotLeader, successIn, possibleValuesIn, type WireAnswer } from "./client-answer.ts";
+import {
+  possibleValuesIn,
+  saysNotLeader,
+  successIn,
+  type WireResponse,
+} from "./client-response.ts";
 import type { ClientCall } from "./client-calls.ts";
 import type { ClientResult, KeyAndValue } from "./client-request.ts";
 import { formOf, placeOfValue, saysPending } from "./reply-forms.ts";
@@ -36,7 +41,7 @@ export interface TrialWorld extends LearningView {
 
 export interface TrialReply {
   readonly call: ClientCall;
-  readonly answer: WireAnswer;
+  readonly response: WireResponse;
 }
 
 /** What the trial calls have shown. */
@@ -48,7 +53,7 @@ export type TrialsResult =
       /** False if only a read has shown that the call writes. */
       readonly isInAppends: boolean;
       /** The leader's reply to the write. */
-      readonly answer: WireAnswer | undefined;
+      readonly response: WireResponse | undefined;
       readonly receipt: Receipt | undefined;
       /** The form in which a follower refuses. */
       readonly refusal: string | undefined;
@@ -77,7 +82,7 @@ export interface LearnedRead {
 interface TrialWrite {
   readonly call: ClientCall;
   readonly words: KeyAndValue;
-  readonly answer: WireAnswer | undefined;
+  readonly response: WireResponse | undefined;
   readonly spread: ValueSpread;
   readonly isAfterMajority: boolean;
 }
@@ -92,7 +97,7 @@ export class ClientTrials {
   readonly #firstLeader: number | undefined;
   readonly #began = performance.now();
   readonly #replies: TrialReply[] = [];
-  readonly #readReplies = new Map<ClientCall, WireAnswer>();
+  readonly #readReplies = new Map<ClientCall, WireResponse>();
   #calls = 0;
   #wasDisturbed = false;
 
@@ -133,13 +138,17 @@ export class ClientTrials {
         const leader = await this.#leader();
         if (leader === undefined) return;
         const write = await this.#write(call, newKey(), leader);
-        const { answer, spread } = write;
+        const { response, spread } = write;
         if (isWelcome(write)) await this.#awaitSpread(spread, leader);
         if (spread.appends.size > 0 || isWelcome(write)) {
           isTaken = true;
           yield write;
-        } else if (answer !== undefined && isNoSuchCall(answer)) missing.add(routeOf(call));
-        else if (answer === undefined || mayBeTooEarly(answer) || this.#world.leader() !== leader)
+        } else if (response !== undefined && isNoSuchCall(response)) missing.add(routeOf(call));
+        else if (
+          response === undefined ||
+          mayBeTooEarly(response) ||
+          this.#world.leader() !== leader
+        )
           again.push(call);
       }
       calls = isTaken || this.#millis > trialLimits.retryMillis ? [] : again.slice(0, 4);
@@ -167,13 +176,13 @@ export class ClientTrials {
       const leader = await this.#leader();
       if (leader === undefined) break;
       for (const call of calls) {
-        const answer = await this.#ask(leader, call, { key: words.key, value: "" });
-        if (answer === undefined) continue;
-        this.#readReplies.set(call, answer);
-        const value = isGood(answer, call) ? placeOfValue(answer, words) : undefined;
+        const response = await this.#ask(leader, call, { key: words.key, value: "" });
+        if (response === undefined) continue;
+        this.#readReplies.set(call, response);
+        const value = isGood(response, call) ? placeOfValue(response, words) : undefined;
         if (value === undefined) continue;
         const read = { ...call, value };
-        if (possibleValuesIn(answer, read, words.key).includes(words.value)) return read;
+        if (possibleValuesIn(response, read, words.key).includes(words.value)) return read;
       }
       if (this.#millis >= end) break;
       calls = calls.filter((call) => this.#readReplies.has(call));
@@ -198,16 +207,16 @@ export class ClientTrials {
     const receipt = this.#receiptOf(writes, aside);
     const asideForm = aside && this.#formOf(aside);
     const isRefusal =
-      aside?.answer !== undefined &&
+      aside?.response !== undefined &&
       aside.spread.appends.size === 0 &&
-      successIn(aside.answer, call) !== true &&
+      successIn(aside.response, call) !== true &&
       writes.every((write) => this.#formOf(write) !== asideForm);
-    const unread = [...this.#readReplies].map(([each, answer]) => ({ call: each, answer }));
+    const unread = [...this.#readReplies].map(([each, response]) => ({ call: each, response }));
     return {
       kind: "found",
       write: call,
       isInAppends: writes.some(({ spread }) => spread.appends.size > 0),
-      answer: first.answer,
+      response: first.response,
       receipt,
       refusal: isRefusal ? asideForm : undefined,
       read: learnedRead,
@@ -229,39 +238,44 @@ export class ClientTrials {
     const leader = await this.#leader();
     if (again?.value !== call.value || leader === undefined) return undefined;
     const words = { key: newKey(), value: "" };
-    const answer = await this.#ask(leader, call, words);
+    const response = await this.#ask(leader, call, words);
     // A call that ignores its key returns the value here, too.
-    if (answer !== undefined && placeOfValue(answer, newer.words) !== undefined) return undefined;
-    return { call, absent: answer && formOf(answer, words, this.#world.ids) };
+    if (response !== undefined && placeOfValue(response, newer.words) !== undefined)
+      return undefined;
+    return { call, absent: response && formOf(response, words, this.#world.ids) };
   }
 
   #receiptOf(writes: readonly TrialWrite[], aside: TrialWrite | undefined): Receipt | undefined {
     const welcome = writes.filter(isWelcome);
     const [first] = welcome;
     const forms = welcome.flatMap((write) => this.#formOf(write) ?? []);
-    if (first?.answer === undefined) return undefined;
-    const isPending = saysPending(first.answer);
-    if (isPending && successIn(first.answer, first.call) !== true) return undefined;
+    if (first?.response === undefined) return undefined;
+    const isPending = saysPending(first.response);
+    if (isPending && successIn(first.response, first.call) !== true) return undefined;
     // A follower that says the same without a majority shows that the reply promises nothing.
     const alike = aside !== undefined && forms.includes(this.#formOf(aside) ?? "") ? [aside] : [];
     const isAlwaysLate = [...welcome, ...alike].every(({ isAfterMajority }) => isAfterMajority);
     return { forms, isAfterMajority: isAlwaysLate && welcome.length > 2 && !isPending };
   }
 
-  #formOf({ answer, words }: TrialWrite): string | undefined {
-    return answer && formOf(answer, words, this.#world.ids);
+  #formOf({ response, words }: TrialWrite): string | undefined {
+    return response && formOf(response, words, this.#world.ids);
   }
 
   async #write(call: ClientCall, key: string, leader: number, node = leader): Promise<TrialWrite> {
     const words = { key, value: String(randomInt(100_000_000, 900_000_000)) };
     const spread = this.#world.watch.watch(words.value, leader);
-    const answer = await this.#ask(node, call, words);
-    if (answer !== undefined) this.#replies.push({ call, answer });
+    const response = await this.#ask(node, call, words);
+    if (response !== undefined) this.#replies.push({ call, response });
     const isAfterMajority = 2 * spread.holders.size > this.#world.ids.length;
-    return { call, words, answer, spread, isAfterMajority };
+    return { call, words, response, spread, isAfterMajority };
   }
 
-  async #ask(node: number, call: ClientCall, words: KeyAndValue): Promise<WireAnswer | undefined> {
+  async #ask(
+    node: number,
+    call: ClientCall,
+    words: KeyAndValue,
+  ): Promise<WireResponse | undefined> {
     if (this.#isOver) return undefined;
     this.#calls++;
     const timeout = new AbortController();
@@ -270,7 +284,7 @@ export class ClientTrials {
     const result = await this.#world.ask(node, call, words, signal);
     clearTimeout(timer);
     this.#wasDisturbed ||= timeout.signal.aborted || this.#world.leader() !== this.#firstLeader;
-    return result.kind === "answered" ? result.answer : undefined;
+    return result.kind === "answered" ? result.response : undefined;
   }
 
   /** Undefined if no further call may be made. */
@@ -304,30 +318,32 @@ function routeOf({ name }: ClientCall): string {
   return name.split("?")[0] ?? "";
 }
 
-function isWelcome({ answer, call }: TrialWrite): boolean {
-  return answer !== undefined && isGood(answer, call);
+function isWelcome({ response, call }: TrialWrite): boolean {
+  return response !== undefined && isGood(response, call);
 }
 
-function isGood(answer: WireAnswer, call: ClientCall): boolean {
-  return successIn(answer, call) ?? !saysNotLeader(answer);
+function isGood(response: WireResponse, call: ClientCall): boolean {
+  return successIn(response, call) ?? !saysNotLeader(response);
 }
 
 /** 12 is gRPC's "unimplemented". */
-function isNoSuchCall({ protocol, code = 0 }: WireAnswer): boolean {
+function isNoSuchCall({ protocol, code = 0 }: WireResponse): boolean {
   return (protocol === "grpc" ? [12] : [404, 405, 501]).includes(code);
 }
 
 /** 9 and 14 are gRPC's "failed precondition" and "unavailable". */
-function mayBeTooEarly(answer: WireAnswer): boolean {
+function mayBeTooEarly(response: WireResponse): boolean {
   return (
-    answer.status !== "failed" || saysNotLeader(answer) || [9, 14, 503].includes(answer.code ?? 0)
+    response.status !== "failed" ||
+    saysNotLeader(response) ||
+    [9, 14, 503].includes(response.code ?? 0)
   );
 }
 
 function mostTelling(replies: readonly TrialReply[]): TrialReply | undefined {
   return (
-    replies.find(({ answer }) => answer.status !== "failed") ??
-    replies.find(({ answer }) => !isNoSuchCall(answer)) ??
+    replies.find(({ response }) => response.status !== "failed") ??
+    replies.find(({ response }) => !isNoSuchCall(response)) ??
     replies[0]
   );
 }

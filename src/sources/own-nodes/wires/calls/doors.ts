@@ -64,7 +64,7 @@ export class Doors {
     });
   }
 
-  /** Opens a door for a node, and answers its port. Without `to` it is the node's proxy. */
+  /** Opens a relay for a node, and returns its port. Without `to` it is the node's proxy. */
   async open(from: number, to?: ListeningPort): Promise<number> {
     const listener = createServer({ noDelay: true }, (socket) => {
       socket.on("error", () => socket.destroy());

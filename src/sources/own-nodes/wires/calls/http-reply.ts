@@ -8,7 +8,7 @@ import { passOn, warnOfFailure, warnOfSize, type CallRoute } from "./route.ts";
 import { StreamOrder } from "./stream-order.ts";
 
 /** A call of HTTP whose request has arrived. */
-export interface AnsweredCall {
+export interface DeliveredHttpCall {
   readonly route: CallRoute;
   readonly name: string;
   readonly replyTo: MessageId | undefined;
@@ -21,7 +21,10 @@ export interface AnsweredCall {
 }
 
 /** Carries a reply to its caller. Each message of a stream goes through the router as soon as it is whole. */
-export async function carryHttpReply(call: AnsweredCall, reply: IncomingMessage): Promise<void> {
+export async function carryHttpReply(
+  call: DeliveredHttpCall,
+  reply: IncomingMessage,
+): Promise<void> {
   if (mayBeStreamed(reply)) return carryStream(call, reply);
   const { route, name, response } = call;
   const body = await wholeBody(reply);
@@ -33,7 +36,7 @@ export async function carryHttpReply(call: AnsweredCall, reply: IncomingMessage)
   );
 }
 
-async function carryStream(call: AnsweredCall, reply: IncomingMessage): Promise<void> {
+async function carryStream(call: DeliveredHttpCall, reply: IncomingMessage): Promise<void> {
   const { route, name, response } = call;
   const [parts, order] = [new ReplyParts(reply), new StreamOrder()];
   const { "content-length": _, ...headers } = headersToSend({
@@ -42,7 +45,7 @@ async function carryStream(call: AnsweredCall, reply: IncomingMessage): Promise<
   });
   // A caller may not understand chunks if its peers never send them.
   if (!("transfer-encoding" in reply.headers)) response.useChunkedEncodingByDefault = false;
-  // Any other head waits for the first message: a caller may take the status alone for the answer.
+  // Any other head waits for the first message: a caller may take the status alone for the response.
   response.writeHead(200, headers);
   if (announcesStream(reply)) response.flushHeaders();
   const inTurn = (bytes: Buffer) => order.add(() => response.write(bytes));
@@ -71,7 +74,7 @@ async function carryStream(call: AnsweredCall, reply: IncomingMessage): Promise<
 }
 
 async function pass(
-  { route, name, replyTo, left, lose }: AnsweredCall,
+  { route, name, replyTo, left, lose }: DeliveredHttpCall,
   { statusCode: status = 0, headers }: IncomingMessage,
   body: Buffer,
   send: () => void,

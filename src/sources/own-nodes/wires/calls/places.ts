@@ -57,7 +57,7 @@ export async function listeningHost({
   return undefined;
 }
 
-/** Starts to listen, and answers the port. Port 0 asks for a free one. */
+/** Starts to listen, and returns the port. Port 0 asks for a free one. */
 export function listenOn(server: Server, host: string, port: number): Promise<number> {
   return new Promise((resolve, reject) => {
     server.on("error", reject);
@@ -79,7 +79,7 @@ export function stopListening(server: Server): Promise<void> {
 export class HeldPorts {
   readonly #servers: Server[] = [];
 
-  /** Answers the port, which is a free one if `wanted` is 0. */
+  /** Returns the port, which is a free one if `wanted` is 0. */
   async hold(host: string, wanted: number, id: string): Promise<number> {
     const port = wanted === 0 ? await portForNode() : wanted;
     if (wanted !== 0 && (await listeningHost({ host, port })) !== undefined)

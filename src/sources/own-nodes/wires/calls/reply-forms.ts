@@ -1,5 +1,5 @@
 import { isJsonObject } from "../../is-json-object.ts";
-import type { WireAnswer } from "./client-answer.ts";
+import type { WireResponse } from "./client-response.ts";
 import type { KeyAndValue } from "./client-request.ts";
 
 /** In these fields, and in a reply that is only a number, each number has a meaning of its own. */
@@ -9,9 +9,9 @@ const codeField = /^$|code|status|result|err|succe|^ok$|^ret$/i;
  * A reply without what differs from call to call: the key, the value, the ids of nodes, and words with digits.
  * Two replies with the same form say the same.
  */
-export function formOf(answer: WireAnswer, words: KeyAndValue, ids: readonly string[]): string {
+export function formOf(response: WireResponse, words: KeyAndValue, ids: readonly string[]): string {
   const varying = new Set([words.key, words.value, ...ids]);
-  const parts = leavesOf(answer.values).map(([path, leaf]) => {
+  const parts = leavesOf(response.values).map(([path, leaf]) => {
     const text = String(leaf);
     const isCode = typeof leaf === "number" && codeField.test(path) && text !== words.value;
     if (isCode) return [path, text];
@@ -21,11 +21,11 @@ export function formOf(answer: WireAnswer, words: KeyAndValue, ids: readonly str
       ),
     );
   });
-  return JSON.stringify([answer.status, answer.code, parts]);
+  return JSON.stringify([response.status, response.code, parts]);
 }
 
 /** Whether a reply says that the write is not done yet. */
-export function saysPending({ status, values }: WireAnswer): boolean {
+export function saysPending({ status, values }: WireResponse): boolean {
   const isPending = (leaf: unknown) =>
     /queued|pending|scheduled|will be|not yet/i.test(String(leaf));
   return status === "accepted" || leavesOf(values).some(([, leaf]) => isPending(leaf));
@@ -33,7 +33,7 @@ export function saysPending({ status, values }: WireAnswer): boolean {
 
 /** Where a reply has the value, as `value` of the setup says it: a field, and the words around the value. */
 export function placeOfValue(
-  { values }: WireAnswer,
+  { values }: WireResponse,
   { key, value }: KeyAndValue,
 ): string | undefined {
   const holding = leavesOf(values).filter(([, leaf]) => String(leaf).includes(value));
@@ -48,7 +48,7 @@ export function placeOfValue(
 }
 
 /** A field with constant words that may stand for success, as `ok` of the setup says it. */
-export function likelyOkOf({ values }: WireAnswer): string | undefined {
+export function likelyOkOf({ values }: WireResponse): string | undefined {
   const [path, leaf] =
     leavesOf(values).find(
       ([name, each]) =>

@@ -53,7 +53,7 @@ export function warnOfSize(route: CallRoute, direction: CallDirection, name: str
   );
 }
 
-/** Says that a handler has failed. Such an answer is no reply of Raft, so no rule may read it as one. */
+/** Says that a handler has failed. Such a response is no reply of Raft, so no rule may read it as one. */
 export function warnOfFailure(route: CallRoute, name: string, failure: string): void {
   const { node } = route.to;
   route.switchboard.warn(

@@ -2,7 +2,7 @@
 export class StreamOrder {
   readonly #waiting: { readonly send: () => void; isDue: boolean }[] = [];
 
-  /** Gives a part its place. It is sent when the answered function was called for it and for all before it. */
+  /** Gives a part its position. It is sent when the returned function was called for it and for all before it. */
   add(send: () => void): () => void {
     const part = { send, isDue: false };
     this.#waiting.push(part);

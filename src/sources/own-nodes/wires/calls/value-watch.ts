@@ -50,8 +50,8 @@ export class ValueWatch implements Switchboard {
     const text = replyTo === undefined ? textOf(message.values) : "";
     for (const [value, { leader, appends, receivers, holders }] of this.#watched) {
       // On a stream, nothing ties a reply to its request.
-      const isAnswer = replyTo === undefined ? receivers.has(from) : appends.has(replyTo);
-      if (isAnswer) holders.add(from);
+      const isResponse = replyTo === undefined ? receivers.has(from) : appends.has(replyTo);
+      if (isResponse) holders.add(from);
       if (from !== leader || !text.includes(value)) continue;
       appends.add(id);
       receivers.add(to);

@@ -1,7 +1,7 @@
 import type { ClientOutcome } from "../../wire.ts";
 
 /**
- * The operations of clients that wait for an answer, by the number of their client.
+ * The operations of clients that wait for a response, by the number of their client.
  *
  * A client asks one thing at a time, because a program may remember only the newest request of each
  * client. For the same reason a client whose last outcome is unknown never asks again.
@@ -12,7 +12,7 @@ export class OpenQuestions<Question> {
   #clients = 0;
 
   /**
-   * Chooses a client, and waits until `answer` is called for it. `send` answers false if the node cannot be
+   * Chooses a client, and waits until `respond` is called for it. `send` returns false if the node cannot be
    * reached.
    */
   ask(
@@ -40,12 +40,12 @@ export class OpenQuestions<Question> {
     for (const [client, { question }] of this.#open) yield [client, question];
   }
 
-  answer(client: number, outcome: ClientOutcome): void {
+  respond(client: number, outcome: ClientOutcome): void {
     this.#open.get(client)?.end(outcome);
   }
 
   close(): void {
-    for (const client of this.#open.keys()) this.answer(client, unanswered);
+    for (const client of this.#open.keys()) this.respond(client, unanswered);
   }
 }
 

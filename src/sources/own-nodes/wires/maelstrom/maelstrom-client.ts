@@ -23,11 +23,11 @@ export class MaelstromClient implements WireClient {
     );
   }
 
-  /** Takes a message to a client. Any node may answer, because a node may forward a request. */
+  /** Takes a message to a client. Any node may respond, because a node may forward a request. */
   receive(reply: Envelope): void {
     for (const [client, { id, kind }] of this.#questions) {
       if (reply.dest !== `c${client}` || reply.body["in_reply_to"] !== id) continue;
-      this.#questions.answer(client, outcomeOf(kind, reply));
+      this.#questions.respond(client, outcomeOf(kind, reply));
     }
   }
 

@@ -71,11 +71,11 @@ export class UdpClient implements WireClient {
     return /^[C-E][\dA-F]{3}$/.test(id);
   }
 
-  /** Takes a message to a client. Any node may answer, because a node may forward a request. */
+  /** Takes a message to a client. Any node may respond, because a node may forward a request. */
   receive(node: number, reply: Datagram): void {
     for (const [client, question] of this.#questions) {
       if (reply.values["MID"] !== question.mid) continue;
-      this.#questions.answer(client, this.#outcomeOf(question, node, reply));
+      this.#questions.respond(client, this.#outcomeOf(question, node, reply));
     }
   }
 
@@ -90,12 +90,12 @@ export class UdpClient implements WireClient {
       if (!("value" in values)) return { kind: "unknown" };
       const { value } = values;
       // The course asks for an empty text if the key has no value, but its tests never read such a key. So
-      // programs also answer [], null or -1. Clients write only texts.
+      // programs also return [], null or -1. Clients write only texts.
       return { kind: "ok", value: typeof value === "string" && value !== "" ? value : null };
     }
     const reply = `answered ${quotedStartOf(type)}.`;
     const isUntouched = type === "redirect" && node === question.node && !question.mayBeLogged;
-    // The course lets a node answer `fail` for a write that is committed later.
+    // The course lets a node return `fail` for a write that is committed later.
     if (!isUntouched && !isRead) return { kind: "unknown", reply };
     const leader = this.#ids.findIndex((id) => id === values["leader"]);
     return { kind: "refused", reply, ...(leader < 0 || leader === node ? {} : { leader }) };

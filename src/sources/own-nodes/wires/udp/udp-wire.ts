@@ -136,7 +136,7 @@ class UdpWire implements Wire {
     }
   }
 
-  /** Answers false if the receiver is unknown. */
+  /** Returns false if the receiver is unknown. */
   #route(from: number, datagram: Datagram, bytes: Buffer): boolean {
     const { dst, type: name, values } = datagram;
     const pass = (to: number): void => {

@@ -33,14 +33,14 @@ export function runHead(
     ${about === "" ? null : html`<p class="muted">${about}${seedPart(of, t)}</p>`}
     ${againButton(source, t, surroundings)} ${rulesLeftOut(without, t)}
     ${isObserved && logSummary === undefined ? unrecorded(t, of) : null}
-    ${logSummary && answerPart(logSummary.answer, source, t, surroundings)}
+    ${logSummary && renderLogResult(logSummary.answer, source, t, surroundings)}
     ${missingPart(missing, t)} ${problemLine(file)}
   `;
   return headOf({ label: t("Saved Run"), name, words, close: t("Close the Run") }, surroundings);
 }
 
 /** Who led in a played log, in the words of `raft-lab leaders`. */
-function answerPart(
+function renderLogResult(
   answer: readonly string[],
   { logFiles = [] }: Source,
   t: Translate,

@@ -6,7 +6,7 @@ import { sectionMark } from "../../drawing/view/section-mark.ts";
 import type { InspectorScene } from "./parts.ts";
 
 /**
- * What must happen before something changes. Empty while the host's answer is still about another
+ * What must happen before something changes. Empty while the host's response is still about another
  * selection.
  */
 export function outlookBox(

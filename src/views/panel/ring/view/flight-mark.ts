@@ -46,7 +46,7 @@ export class FlightMark {
   #reachPart = 0;
   #opacity = "";
 
-  /** Answers the space that the message covers; null if it is not visible. */
+  /** Returns the space that the message covers; null if it is not visible. */
   draw(flight: FlightPicture, look: FlightLook, time: number): Box | null {
     const { lane, cutAt, isStepped, fadeMillis } = look;
     const place = flightPlace(flight, time, fadeMillis, cutAt);

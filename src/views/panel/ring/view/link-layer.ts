@@ -157,7 +157,7 @@ class HullMark {
     this.element.append(this.#outline, this.#plate, this.#name);
   }
 
-  /** Answers the place of the side's name. */
+  /** Returns the position of the side's name. */
   draw({ nodes, isMajority }: Side, field: Box, members: number, t: Translate): Box {
     const long = isMajority
       ? t("majority: {0} of {1}", nodes.length, members)

@@ -59,7 +59,7 @@ export class CutMark {
     this.element.append(this.#line, this.#rest, this.#bar, this.#name);
   }
 
-  /** Answers the place of its text. */
+  /** Returns the position of its text. */
   draw(lane: LinkLane, name: string): Box {
     const { from, to, along } = lane;
     const [stop, go] = [pointOn(lane, cutPart), pointOn(lane, cutPart + 0.08)];

@@ -256,10 +256,10 @@ export class NodeMark {
     if (this.#name.parentNode !== holder) holder.append(this.#name);
   }
 
-  /** Puts the answer of each peer on the side of the node that points to that peer. */
+  /** Puts the reply of each peer on the side of the node that points to that peer. */
   #drawBallots(node: NodePicture, at: Point, { layout, picture }: NodeScene): void {
     const isCandidate = node.role === "candidate" && node.life === "running";
-    // A played log does not show that an answer is missing.
+    // A played log does not show that a reply is missing.
     const shown = Object.entries(isCandidate ? (node.ballots ?? {}) : {}).filter(
       ([, ballot]) => ballot !== "none" || node.logged === undefined,
     );
@@ -269,7 +269,7 @@ export class NodeMark {
         if (peer === node.id || there === undefined) return [];
         const [dx, dy] = [there.x - at.x, there.y - at.y];
         const angle = Math.atan2(dy, dx);
-        // In a small ring, the answer stands in the middle between the nodes, so that it covers no name.
+        // In a small ring, the reply stands in the middle between the nodes, so that it covers no name.
         const away = Math.min(layout.radius * 1.16 + 14, Math.hypot(dx, dy) / 2);
         return [[peer, { ballot, x: away * Math.cos(angle), y: away * Math.sin(angle) }]];
       },
@@ -334,7 +334,7 @@ function shortOf(role: string): string {
 
 /**
  * A vote: a filled dot with a tick if it was granted, a hollow dot with a cross if it was refused,
- * or an empty dot while there is no answer.
+ * or an empty dot while there is no reply.
  */
 export class BallotMark {
   readonly element = svg("g");

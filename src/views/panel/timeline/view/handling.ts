@@ -17,7 +17,7 @@ interface Timeline {
   readonly setZoom: (zoom: Zoom) => void;
   /** The time that the playhead shows. */
   readonly time: () => number | undefined;
-  /** Called when the pointer has moved the playhead. The host answers later. */
+  /** Called when the pointer has moved the playhead. The host responds later. */
   readonly moved: () => void;
 }
 
@@ -28,8 +28,8 @@ const seekMillis = 1000 / 30;
  * than `slack` pixels is a drag and not a click.
  */
 const [edge, slack] = [5, 3];
-/** How long the playhead stays where the user put it if the host does not answer. */
-const answerMillis = 700;
+/** How long the playhead stays where the user put it if the host does not respond. */
+const responseTimeoutMillis = 700;
 
 type Drag =
   | { readonly kind: "seek"; readonly scale: Scale }
@@ -71,7 +71,10 @@ export class TimelineHandling {
     const put = this.#put;
     if (put === null) return null;
     const isAnswered = this.#drag.kind === "none" && put.clock !== clock;
-    if (isAnswered || (this.#drag.kind === "none" && performance.now() - put.at > answerMillis)) {
+    if (
+      isAnswered ||
+      (this.#drag.kind === "none" && performance.now() - put.at > responseTimeoutMillis)
+    ) {
       this.#put = null;
       return null;
     }

@@ -250,7 +250,7 @@ function quietChip({ source, nodes }: Picture, t: Translate): TemplateResult {
   if (isPlayedLog(source) && nodes.length === 0) return chip("question", t("nothing known"));
   // The run says nothing about the files, which another program may have changed.
   if (isWithFiles(source)) return chip("check", t("no rule broken"), "chip is-quiet");
-  // The answer above may warn of something that breaks no rule.
+  // The result above may warn of something that breaks no rule.
   return chip(
     "check",
     isPlayedLog(source) ? t("no broken rule seen") : t("no findings"),

@@ -39,8 +39,8 @@ function standingText({ before, input, after, now }: NodeStep): string {
   }
   if (input.kind === "timeOut") return `${stands}: the user forced it to time out.`;
   if (input.kind === "receive") {
-    const answers = shareText(newestConfiguration(before), preVoters(before, input.message.from));
-    return `${stands}: ${answers} would vote for it.`;
+    const replies = shareText(newestConfiguration(before), preVoters(before, input.message.from));
+    return `${stands}: ${replies} would vote for it.`;
   }
   if (before.role.kind === "candidate") {
     return `${stands}: it timed out without a majority in term ${before.currentTerm}.`;

@@ -29,7 +29,7 @@ export function explainReadRequest(
   ids: readonly string[],
 ): readonly Explanation[] {
   const { after } = step;
-  if (after.role.kind === "leader") return [leadersAnswer(step, ids)];
+  if (after.role.kind === "leader") return [leadersResponse(step, ids)];
   const leader = leaderOf(after);
   const text =
     from !== after.id || leader === null
@@ -39,7 +39,7 @@ export function explainReadRequest(
 }
 
 /** Explains why a leader answers a read at once, or why it waits. */
-function leadersAnswer({ after }: NodeStep, ids: readonly string[]): Explanation {
+function leadersResponse({ after }: NodeStep, ids: readonly string[]): Explanation {
   const { id, currentTerm } = after;
   const read = pendingOf(after).find((each) => ids.includes(each.id));
   if (read === undefined) return bySection(section, `${id} answers at once: ${whyAtOnce(after)}.`);

@@ -26,7 +26,7 @@ export function remark(text: string, section: string): Remark {
   return { text, section, weight: 1 };
 }
 
-/** A change of leader, a commit, a deletion or an answer: a summary of many moves must have it. */
+/** A change of leader, a commit, a deletion or a response: a summary of many moves must have it. */
 export function turningPoint(text: string, section: string): Remark {
   return { text, section, weight: 2 };
 }

@@ -9,11 +9,11 @@ import { runCommandLine } from "../../../../../src/hosts/cli/command-line.ts";
 import {
   checkProgress,
   isCheckPassed,
-  labAnswerJson,
-  labAnswerText,
+  labResultJson,
+  labResultText,
 } from "../../../../../src/hosts/cli/record/check-report.ts";
 import { ProgressLine } from "../../../../../src/hosts/cli/record/progress-line.ts";
-import { labAnswerOf, shortTest } from "../../../../../src/rules/lab-check/index.ts";
+import { labResultOf, shortTest } from "../../../../../src/rules/lab-check/index.ts";
 import {
   causeIn,
   checkOf,
@@ -25,7 +25,7 @@ import {
 const [a, b] = ["TestA3A", "TestB3B"] as const;
 const cause = causeIn("AppendEntries", "conflict-is-removed", { text: "node 1 \u001B[2Jkeeps it" });
 const check = checkOf([a, b], [...passing(a, 12), failing(b, cause), ...passing(b, 1)]);
-const answer = labAnswerOf(check);
+const result = labResultOf(check);
 
 function terminalInto(printed: string[]) {
   const print = (text: string) => void printed.push(text);
@@ -33,7 +33,7 @@ function terminalInto(printed: string[]) {
 }
 
 test("the text has each bug, and then three lines with the parts, the runs and the next command", () => {
-  const lines = labAnswerText(check, "my lab/raft").split("\n");
+  const lines = labResultText(check, "my lab/raft").split("\n");
   assert.equal(lines[0], "Fails 3B");
   assert.deepEqual(lines.slice(lines.indexOf("") + 1, -2), [
     "A bug was found. 3A passes. 3B fails sometimes.",
@@ -44,7 +44,7 @@ test("the text has each bug, and then three lines with the parts, the runs and t
 });
 
 test("--verbose adds the table of parts and the caveats", () => {
-  const text = labAnswerText(check, "raft", { isVerbose: true });
+  const text = labResultText(check, "raft", { isVerbose: true });
   assert(
     text.includes(
       "3A  passes: 12 runs passed\n3B  fails its test\n      TestB3B  fails in 1 of 2 seeds\n",
@@ -60,13 +60,13 @@ test("the progress gives no all-clear while a failed seed is being diagnosed", (
 });
 
 test("when all parts pass, the text gives the command for -race, and then that for real time", () => {
-  const after = (way: "own" | "race") => labAnswerText(checkOf([a], passing(a, 1, way)), "raft");
+  const after = (way: "own" | "race") => labResultText(checkOf([a], passing(a, 1, way)), "raft");
   assert.match(after("own"), /hand in.*raft --check --race\n$/);
   assert.match(after("race"), /hand in.*raft --check --real-time\n$/);
 });
 
 test("the JSON has the same sentence, and the numbers behind it", () => {
-  const { sentence, isSound, parts, bugs } = JSON.parse(JSON.stringify(labAnswerJson(check)));
+  const { sentence, isSound, parts, bugs } = JSON.parse(JSON.stringify(labResultJson(check)));
   assert.deepEqual([sentence, isSound], ["A bug was found. 3A passes. 3B fails sometimes.", false]);
   assert.deepEqual(parts[1].tests[0].own, {
     runs: 2,
@@ -79,39 +79,39 @@ test("the JSON has the same sentence, and the numbers behind it", () => {
   assert.deepEqual([reach, shown, runs, seed, mayBeBug], ["fails", 1, 2, "7-k3f9-B3B", null]);
 });
 
-test("an answer about code that has changed says so first, and does not pass", () => {
+test("a result about code that has changed says so first, and does not pass", () => {
   const sound = checkOf([a], passing(a, 1));
   const call = { isOld: true };
   assert.deepEqual(
-    [{}, call].map((each) => isCheckPassed(labAnswerOf(sound), each)),
+    [{}, call].map((each) => isCheckPassed(labResultOf(sound), each)),
     [true, false],
   );
-  assert.match(labAnswerText(sound, "raft", call), /^Your code has changed during the check/);
-  assert.doesNotMatch(labAnswerText(sound, "raft", call), /hand in|No bug/);
-  assert.match(JSON.stringify(labAnswerJson(sound, call)), /"isSound":false,"isOld":true/);
+  assert.match(labResultText(sound, "raft", call), /^Your code has changed during the check/);
+  assert.doesNotMatch(labResultText(sound, "raft", call), /hand in|No bug/);
+  assert.match(JSON.stringify(labResultJson(sound, call)), /"isSound":false,"isOld":true/);
 });
 
 test("with --run, only the chosen tests decide the exit code, and the text speaks of them", () => {
   const ofA = { chosen: [a] };
   const ofBoth = { chosen: [a, b] };
-  assert.deepEqual([isCheckPassed(answer, ofA), isCheckPassed(answer, ofBoth)], [true, false]);
+  assert.deepEqual([isCheckPassed(result, ofA), isCheckPassed(result, ofBoth)], [true, false]);
   assert.match(
-    labAnswerText(check, "raft", ofA),
+    labResultText(check, "raft", ofA),
     /^3A passes\. No bug was found\.\n.*12 of 12 runs.*\n$/,
   );
   const short = shortRecordOf([{ kind: "passed", seed: "1", isRead: false }]);
   const partly = checkOf([a, "TestOther3A"], passing(a, 1), { short });
-  assert.match(labAnswerText(partly, "raft", ofA), /^TestA3A passes\./);
+  assert.match(labResultText(partly, "raft", ofA), /^TestA3A passes\./);
   assert.match(
-    labAnswerText(partly, "raft", { chosen: [shortTest] }),
+    labResultText(partly, "raft", { chosen: [shortTest] }),
     /^The short tests found no bug\.\nShort.*\n$/,
   );
   const unsafe = checkOf([a], [...passing(a, 1), failing(a, cause, { way: "harsh" })]);
-  assert(!isCheckPassed(labAnswerOf(unsafe), ofA));
+  assert(!isCheckPassed(labResultOf(unsafe), ofA));
 });
 
 test("a test without a result gets the command that runs it", () => {
-  const text = labAnswerText(checkOf([a, b], passing(a, 1)), "raft");
+  const text = labResultText(checkOf([a, b], passing(a, 1)), "raft");
   assert.match(text, /no result yet\..*in real time\. Next: .*--check --run .\^TestB3B\$.\n$/);
 });
 
@@ -120,12 +120,12 @@ test("a bug in a key/value lab says whose it is and lists the tries, but an earl
   const service = { raft: "brokenToo", requests, notes: [] } as const;
   const run = failing(b, cause, { service, earlier: causeIn("RequestVote", "vote-is-saved") });
   const ofService = checkOf([b], [run]);
-  const [first = "", second = assert.fail("one row")] = labAnswerText(ofService, "kvraft").split(
+  const [first = "", second = assert.fail("one row")] = labResultText(ofService, "kvraft").split(
     "Breaks a rule",
   );
   assert.match(first, /this bug is in the service:\n[^]*clerk 1's Put\n +- try 1 was lost\n/);
   assert.doesNotMatch(second, /service|clerk/);
-  assert.deepEqual(JSON.parse(JSON.stringify(labAnswerJson(ofService))).bugs[0].service, service);
+  assert.deepEqual(JSON.parse(JSON.stringify(labResultJson(ofService))).bugs[0].service, service);
 });
 
 test("a table of progress erases all its rows", () => {

@@ -54,9 +54,9 @@ test("a wrong argument gets a sentence that names it", async () => {
     ["--faults --", /^name a COMMAND after --$/],
   ] as const;
   for (const [line, sentence] of cases) {
-    const answer = await read(line);
-    assert(typeof answer === "string", line);
-    const [exitCode, first = "", ...rest] = answer.split("\n");
+    const result = await read(line);
+    assert(typeof result === "string", line);
+    const [exitCode, first = "", ...rest] = result.split("\n");
     assert.match(first.slice("raft-lab: ".length), sentence);
     assert.deepEqual([exitCode, ...rest], ["2", "See raft-lab run --help.", ""]);
   }

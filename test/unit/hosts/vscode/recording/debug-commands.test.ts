@@ -24,8 +24,8 @@ async function refusalOf(raw: unknown, about?: About, origin?: object): Promise<
     { originOf: () => origin },
     problems,
   ]);
-  const answer = await commands.atMoment(raw);
-  assert(answer !== undefined && "refused" in answer);
+  const result = await commands.atMoment(raw);
+  assert(result !== undefined && "refused" in result);
   return calls.shown.map(({ text, choices }) => [text, ...choices].join(" | ")).join("\n");
 }
 

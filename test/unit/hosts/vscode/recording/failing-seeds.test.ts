@@ -10,7 +10,7 @@ const { FailingSeeds, labSeed } =
 const folder = "file:///lab/raft";
 const seedWith = (change: Partial<typeof seed>) => labSeed(folder, { ...seed, ...change }, "101");
 
-/** Each call of the answer stands for a new window on the same workspace. */
+/** Each call of the returned function stands for a new window on the same workspace. */
 function workspaceWith(stored?: unknown): () => InstanceType<typeof FailingSeeds> {
   let json = JSON.stringify(stored ?? null);
   return () =>

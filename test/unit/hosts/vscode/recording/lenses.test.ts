@@ -47,7 +47,7 @@ test("the check of the lab stands above the package's name, in a file that has t
   assert.deepEqual(lensesIn("package raft\n", folder, seeds), []);
 });
 
-test("the answer stands beside it, and says if it is old", () => {
+test("the result stands beside it, and says if it is old", () => {
   const result = resultOfCheck(checkOf(["TestA3A"], passing("TestA3A", 1)));
   const beside = (isOld: boolean) => lensesIn(text, folder, seeds, { result, isOld })[1]?.command;
   assert.equal(beside(false)?.title, "3A passes. No bug was found.");

@@ -32,7 +32,7 @@ async function played(text: string, keep?: number) {
   let ends = 0;
   const session = new PanelSession({ ...sessionOptionsOf(run.run), playedToEnd: () => ends++ });
   playFromStart(run.scenario, session);
-  /** Plays until the session stops by itself. Answers how long that took, in real milliseconds. */
+  /** Plays until the session stops by itself. Returns how long that took, in real milliseconds. */
   const arrive = (): number => {
     let millis = 0;
     for (; session.isPlaying && millis < 600_000; millis += 33) session.tick(33);

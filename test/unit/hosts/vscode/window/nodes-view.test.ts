@@ -35,7 +35,7 @@ function busyWindow(context: TestContext) {
   const queue: (Member[] | undefined)[] = [undefined];
   tree.onDidChangeTreeData((change) => queue.push(change));
   const rows = new Map<string, string | undefined>();
-  /** Fetches the oldest change, and answers the first word of each row. */
+  /** Fetches the oldest change, and returns the first word of each row. */
   const work = () => {
     assert.notEqual(queue.length, 0);
     const change = queue.shift();

@@ -62,7 +62,7 @@ function windowWith(context: TestContext, { isTrusted = true, opensWithCluster =
     tab.visible = false;
     viewState.fire();
   };
-  /** Answers a function that tells whether the start still waits. */
+  /** Returns a function that tells whether the start still waits. */
   const startCluster = (signal = new AbortController().signal) => {
     let isWaiting = true;
     void panel.showForCluster(signal).then(() => (isWaiting = false));

@@ -19,12 +19,12 @@ function append(
   term: number,
   terms: readonly number[],
   fields: Partial<Append> = {},
-  answer: { readonly isGranted: boolean | undefined } = { isGranted: true },
+  reply: { readonly isGranted: boolean | undefined } = { isGranted: true },
 ): readonly UntimedFact[] {
   const entries = terms.map((each) => ({ kind: "noOp", term: each }) as const);
   const start = { prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 0 };
   const request = { kind: "AppendEntries", term, entries, ...start, ...fields } as const;
-  const call: Call = { from, to, method: "Append", request, reply: { term, ...answer } };
+  const call: Call = { from, to, method: "Append", request, reply: { term, ...reply } };
   return (["called", "arrived", "answered"] as const).map((kind) => ({ kind, call }));
 }
 
@@ -160,7 +160,7 @@ test("a command that the nodes hold at different indexes is not said to be on a 
   assert.match(texts.join(), /the command 7 is entry 2 on node 2 only/);
 });
 
-/** Node 0 asks for a vote. `asked` ends with the answer, and `heard` hands it to node 0 unless it is lost. */
+/** Node 0 asks for a vote. `asked` ends with the reply, and `heard` hands it to node 0 unless it is lost. */
 function ballot(
   to: number,
   term: number,

@@ -12,7 +12,7 @@ import { append, digest, exchange, requestVote } from "../timeline.ts";
 
 type Steps = readonly UntimedFact[];
 
-/** Node 0 calls node 1. `sent` ends with the answer, and `returned` hands it to node 0. */
+/** Node 0 calls node 1. `sent` ends with the reply, and `returned` hands it to node 0. */
 function call(request: Call["request"], isGranted: boolean | null) {
   const made: Call = { from: 0, to: 1, method: "AppendEntries", request };
   made.returned = { time: 0, isOk: isGranted !== null };

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { labAnswerOf, type EndedRun } from "../../../../../src/rules/lab-check/index.ts";
+import { labResultOf, type EndedRun } from "../../../../../src/rules/lab-check/index.ts";
 import { CheckPlan } from "../../../../../src/sources/go-tests/check/check-plan.ts";
 import { Dispatcher } from "../../../../../src/sources/go-tests/check/dispatcher.ts";
 import { SharedCheck } from "../../../../../src/sources/go-tests/check/shared-check.ts";
@@ -24,7 +24,7 @@ function running(check = checkOf([name], passing(name, 5))) {
     worker.report({ kind: "ended", run, test: name, millis: 1 });
     return worker.nextOrder();
   };
-  const state = () => labAnswerOf(shared.check).parts[0]?.state;
+  const state = () => labResultOf(shared.check).parts[0]?.state;
   return { shared, dispatcher, worker, order, end, state };
 }
 

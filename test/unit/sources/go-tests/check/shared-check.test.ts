@@ -6,7 +6,7 @@ import { test, type TestContext } from "node:test";
 import * as fc from "fast-check";
 import {
   emptyCheck,
-  labAnswerOf,
+  labResultOf,
   withRun,
   type EndedRun,
 } from "../../../../../src/rules/lab-check/index.ts";
@@ -15,7 +15,7 @@ import { SharedCheck } from "../../../../../src/sources/go-tests/check/shared-ch
 import { checkOf, passing } from "../../../rules/lab-check/checks.ts";
 import { drawnTests, randomRuns } from "../../../rules/lab-check/random-runs.ts";
 
-/** A lab with a cache of its own, and the file of its answer. */
+/** A lab with a cache of its own, and the file of its result. */
 async function labFor(context: TestContext) {
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-kept-"));
   const cache = process.env["XDG_CACHE_HOME"];
@@ -51,7 +51,7 @@ test("two checks at once lose no run, and count none twice", async (context) => 
     await rm(file);
     await Promise.all(both.map(async (runs) => finish(await open(), runs)));
     const alone = checkOf(drawnTests, both.flat());
-    assert.deepEqual(labAnswerOf(await kept()).parts, labAnswerOf(alone).parts);
+    assert.deepEqual(labResultOf(await kept()).parts, labResultOf(alone).parts);
   });
   await fc.assert(property, { seed: 72, numRuns: 4, endOnFailure: true });
 });
@@ -64,7 +64,7 @@ test("a check of old code does not replace that of the new code", async (context
   assert.deepEqual(await kept(), newer);
 });
 
-test("an answer of a newer version is not replaced, and the check says so", async (context) => {
+test("a result of a newer version is not replaced, and the check says so", async (context) => {
   const { open, file } = await labFor(context);
   await writeFile(file, '{"version":4}');
   const { tests, notes } = await finish(await open(), onePass);
@@ -81,7 +81,7 @@ test("a damaged file and the lock of a killed check hold up no later one", async
   assert.deepEqual(await finish(await open(), onePass), await kept());
 });
 
-test("an answer of version 1 opens whole, but does not claim that all rules were checked", async (context) => {
+test("a result of version 1 opens whole, but does not claim that all rules were checked", async (context) => {
   const { open, kept, file } = await labFor(context);
   const released = new URL(
     "../../../../released/393e0ce/2-lab-answer/answer.json",
@@ -115,7 +115,7 @@ test("the short tests of version 2 become one row, which is replayed after an ed
   const [failure] = old.failures;
   const before = [{ key: "", failure, isEarlier: false, tests: [failure.test], shown: 1, runs: 9 }];
   await writeFile(file, JSON.stringify({ ...old, before }));
-  const { bugs, verdicts } = labAnswerOf(await kept());
+  const { bugs, verdicts } = labResultOf(await kept());
   assert.deepEqual(
     bugs.map(({ shown, runs }) => [shown, runs]),
     [[2, 24]],

@@ -3,9 +3,9 @@ import { test } from "node:test";
 import type { Cause } from "../../../../../src/rules/index.ts";
 import {
   failuresToReplay,
-  labAnswerOf,
-  type LabAnswer,
+  labResultOf,
   type LabCheck,
+  type LabCheckResult,
 } from "../../../../../src/rules/lab-check/index.ts";
 import { SharedCheck } from "../../../../../src/sources/go-tests/check/shared-check.ts";
 import { mismatchOf } from "../../../../../src/sources/go-tests/check/short-fit.ts";
@@ -57,8 +57,8 @@ function runnerOf(raft: Raft, cause: Cause | null = unsaved, brokenRule = ""): S
 
 function running(runner: ShortRunner, more: Partial<LabCheck> = {}) {
   const shared = new SharedCheck("", checkOf([], [], { short: shortRecordOf([]), ...more }));
-  const updates: LabAnswer[] = [];
-  const result = () => labAnswerOf(shared.check);
+  const updates: LabCheckResult[] = [];
+  const result = () => labResultOf(shared.check);
   const tests = new ShortTests({
     shared,
     runner,

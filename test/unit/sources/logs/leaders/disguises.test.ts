@@ -22,9 +22,9 @@ longTest(
     const seeds = Array.from({ length: count }, (_, at) => at + 1);
     let full = 0;
     for (const seed of seeds.filter((each) => !stillFalse.has(each))) {
-      const { falsehoods, answer } = checkDisguise(disguisedLogs(seed));
+      const { falsehoods, result } = checkDisguise(disguisedLogs(seed));
       assert.deepEqual(falsehoods, [], `seed ${seed}`);
-      if (answer === "full") full++;
+      if (result === "full") full++;
     }
     // Doubting every log would say nothing false, either.
     assert(full > 0.5 * count, `only ${full} of ${count} logs are answered in full`);

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { answerLines, answerOf } from "../../../../../src/sources/logs/index.ts";
+import { leaderSummaryLines, summarizeLeaders } from "../../../../../src/sources/logs/index.ts";
 import { hovered, lab, toldOfAll } from "../../files/lab.ts";
 import { a, b, formsOfWins, foundIn, wins } from "../operations.ts";
 
@@ -10,17 +10,17 @@ const inTest = (lines: string, nodes = 3) =>
   `Test (3A): election ...\n${lines}  ... Passed --   3.0  ${nodes}   58\n`;
 const lawful = elected(0, 1) + elected(1, 2) + elected(2, 3);
 
-function answerFor(files: Readonly<Record<string, string>>, forms?: typeof formsOfWins): string {
-  return answerLines(answerOf(lab(files, forms).accounts())).join("\n");
+function resultFor(files: Readonly<Record<string, string>>, forms?: typeof formsOfWins): string {
+  return leaderSummaryLines(summarizeLeaders(lab(files, forms).accounts())).join("\n");
 }
 
-test("a guessed format gets only its leaders, and a described one the full answer", () => {
+test("a guessed format gets only its leaders, and a described one the full result", () => {
   assert.equal(
-    answerFor({ "out.log": lawful }),
+    resultFor({ "out.log": lawful }),
     "Leaders: node 0, node 1 and node 2, guessed from the wording. There may be more.",
   );
   assert.match(
-    answerFor({ "out.log": lawful }, formsOfWins),
+    resultFor({ "out.log": lawful }, formsOfWins),
     /^Leaders: 3 leaderships .*\nLongest .*\nStands out/,
   );
 });
@@ -35,7 +35,7 @@ const misread = {
 for (const [why, log] of Object.entries(misread)) {
   test(`answer, outline and hover name no leader if ${why}`, () => {
     const folder = lab({ "out.log": log });
-    assert.match(answerFor({ "out.log": log }), new RegExp(`^Leaders: unknown, .*: ${why}`));
+    assert.match(resultFor({ "out.log": log }), new RegExp(`^Leaders: unknown, .*: ${why}`));
     assert.deepEqual(
       folder.accounts().flatMap(({ guess }) => guess?.quotes.map(({ text }) => text)),
       log.split("\n").filter((line) => line.includes("becomes leader")),
@@ -46,11 +46,11 @@ for (const [why, log] of Object.entries(misread)) {
 }
 
 test("one node is enough in that node's own file", () => {
-  assert.match(answerFor({ "node0.log": elected(0, 1) }), /^Leaders: node 0, guessed/);
+  assert.match(resultFor({ "node0.log": elected(0, 1) }), /^Leaders: node 0, guessed/);
 });
 
 test("one misread test takes the leaders of the whole log away", () => {
-  assert.match(answerFor({ "out.log": inTest(lawful) + inTest(lawful, 2) }), /^Leaders: unknown/);
+  assert.match(resultFor({ "out.log": inTest(lawful) + inTest(lawful, 2) }), /^Leaders: unknown/);
 });
 
 test("two leaders of one term are still an error", () => {
@@ -60,27 +60,27 @@ test("two leaders of one term are still an error", () => {
 });
 
 test("guessed leaders are not counted with those of a known program", () => {
-  const answer = answerFor({ "etcd.log": wins(1, a, 2, b).join("\n"), "out.log": inTest(lawful) });
+  const result = resultFor({ "etcd.log": wins(1, a, 2, b).join("\n"), "out.log": inTest(lawful) });
   assert.match(
-    answer,
+    result,
     /^Leaders: 1 leadership .* In the other runs: node 0, .*\n.* are left out\./,
   );
 });
 
 test("the third leader cannot be that of term 2, also if the others have no term", () => {
-  const answer = (term: number) =>
-    answerFor({
+  const result = (term: number) =>
+    resultFor({
       "out.log": `S0 sends heartbeats\nS1 sends heartbeats\nS2 sends heartbeats in T${term}\n`,
     });
-  assert.match(answer(2), /^Leaders: unknown, .* before term 2/);
-  assert.match(answer(3), /^Leaders: S0, S1 and S2/);
+  assert.match(result(2), /^Leaders: unknown, .* before term 2/);
+  assert.match(result(3), /^Leaders: S0, S1 and S2/);
 });
 
 test("a number that never changes is no leader, also if the lines have no writer", () => {
-  const answer = (...nodes: readonly number[]) =>
-    answerFor({ "out.log": nodes.map((node) => `the current leader is ${node}\n`).join("") });
-  assert.match(answer(2, 2), /^Leaders: unknown, .* one node/);
-  assert.match(answer(2, 1), /^Leaders: node 2 and node 1/);
+  const result = (...nodes: readonly number[]) =>
+    resultFor({ "out.log": nodes.map((node) => `the current leader is ${node}\n`).join("") });
+  assert.match(result(2, 2), /^Leaders: unknown, .* one node/);
+  assert.match(result(2, 1), /^Leaders: node 2 and node 1/);
 });
 
 test("a node that has lost its term and wins an old one again is reported", () => {

@@ -17,11 +17,11 @@ test("a start shows the node's log and what it has committed and applied", () =>
   );
 });
 
-test("an answer to a candidate shows the ends of both logs", () => {
-  for (const answer of ["cast MsgVote for", "rejected MsgVote from"]) {
+test("a response to a candidate shows the ends of both logs", () => {
+  for (const response of ["cast MsgVote for", "rejected MsgVote from"]) {
     assert.deepEqual(
       stateIn(
-        `a1 [logterm: 5, index: 990, vote: 0] ${answer} c3 [logterm: 4, index: 995] at term 6`,
+        `a1 [logterm: 5, index: 990, vote: 0] ${response} c3 [logterm: 4, index: 995] at term 6`,
       ),
       { term: 6, logEnd: { index: 990, term: 5 }, candidateLogEnd: { index: 995, term: 4 } },
     );

@@ -23,7 +23,7 @@ const wins = (seconds: number, term: number, voter: string) => [
   mongo(seconds + 0.2, 21450, { term }),
 ];
 
-function answers(seconds: number, place: number, term: number, reason = "", isTrial = false) {
+function responds(seconds: number, place: number, term: number, reason = "", isTrial = false) {
   return mongo(seconds, 23980, {
     request: `{ replSetRequestVotes: 1, setName: "abc", dryRun: ${isTrial}, term: ${term}, candidateIndex: ${place}, configVersion: 1 }`,
     response: `{ term: ${term}, voteGranted: ${reason === ""}, reason: "${reason}" }`,
@@ -57,8 +57,8 @@ test("the primaries of two shards may have the same term", () => {
 
 test("a replica set that is initiated again may have another primary in term 1", () => {
   const files = {
-    "1.log": [...begins("a"), ...wins(1, 1, "b"), ...begins("a"), answers(60, 1, 1)],
-    "2.log": [...begins("b"), answers(1, 0, 1), ...begins("b"), ...wins(60, 1, "a")],
+    "1.log": [...begins("a"), ...wins(1, 1, "b"), ...begins("a"), responds(60, 1, 1)],
+    "2.log": [...begins("b"), responds(1, 0, 1), ...begins("b"), ...wins(60, 1, "a")],
   };
   assert.deepEqual(codes(files), []);
 });
@@ -75,8 +75,8 @@ test("two primaries of one election are an error also in term 1", () => {
 test("a member that votes for two others in one term is reported, but not a dry run", () => {
   const twice = (isTrial: boolean) => [
     ...begins("c"),
-    answers(1, 0, 5, "", isTrial),
-    answers(2, 1, 5),
+    responds(1, 0, 5, "", isTrial),
+    responds(2, 1, 5),
   ];
   const [found, ...others] = foundIn({ "3.log": twice(false) });
   assert.deepEqual(others, []);
@@ -89,7 +89,7 @@ test("a member that votes for two others in one term is reported, but not a dry 
 test("the others tell why a member does not become primary", () => {
   const tries = Array.from({ length: 8 }, (_, at) => mongo(10 * at, 21438, { currentTerm: 4 }));
   const stale = "candidate's data is staler than mine. candidate's last applied OpTime: { t: 3 }";
-  const refusals = tries.map((_, at) => answers(10 * at + 1, 0, 4, stale, true));
+  const refusals = tries.map((_, at) => responds(10 * at + 1, 0, 4, stale, true));
   const [found, ...others] = foundIn({
     "1.log": [...begins("a"), ...tries],
     "2.log": [...begins("b"), ...refusals],

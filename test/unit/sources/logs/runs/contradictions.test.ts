@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accountsOf, answerOf, clustersIn } from "../../../../../src/sources/logs/index.ts";
+import { accountsOf, clustersIn, summarizeLeaders } from "../../../../../src/sources/logs/index.ts";
 import { a, b, c, consul, etcd, foundIn, logsOf, wins } from "../operations.ts";
 
 type Files = Readonly<Record<string, readonly string[]>>;
 
-/** The leaderships as `S0@1`, and why the logs cannot be read with certainty, if the answer says so. */
+/** The leaderships as `S0@1`, and why the logs cannot be read with certainty, if the result says so. */
 function read(files: Files): { readonly leaders: string; readonly why: string } {
   const accounts = accountsOf(clustersIn(logsOf(files)));
-  const { leaders, standsOut } = answerOf(accounts);
+  const { leaders, standsOut } = summarizeLeaders(accounts);
   const why =
     /the logs cannot be read with certainty: (.*)\./.exec(`${leaders}\n${standsOut}`)?.[1] ?? "";
   assert.equal(leaders.includes("cannot be read with certainty"), why !== "");

@@ -75,7 +75,7 @@ test("a trial that only a word or a number marks gives no error, and the guess i
   }
 });
 
-test("a double vote is still an error if the voter answers with the term that it had before", () => {
+test("a double vote is still an error if the voter replies with the term that it had before", () => {
   const talk = twoYeses(new Talk(), "request_vote");
   talk.copy(0, 2, appendOf(1, [0, 0], []));
   assert.deepEqual(talk.broken, ["one-vote-per-term"]);

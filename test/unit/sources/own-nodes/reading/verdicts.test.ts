@@ -381,7 +381,7 @@ test("pings of term 0 make no leader, but the steady heartbeats of one node do",
   }
 });
 
-test("the first cause is not later than a wrong answer to a client", () => {
+test("the first cause is not later than a wrong response to a client", () => {
   const talk = withEntries(3);
   const at = talk.events.at(-1);
   assert(at !== undefined);

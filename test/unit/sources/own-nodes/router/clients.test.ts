@@ -10,7 +10,7 @@ const forever = new AbortController().signal;
 /** Nodes that a leads. A node for which `answer` has no outcome stays silent. */
 async function answering(
   context: TestContext,
-  answer: (node: number, operation: ClientOperation) => ClientOutcome | undefined,
+  respond: (node: number, operation: ClientOperation) => ClientOutcome | undefined,
   limits: MemoryOptions["limits"] = {},
 ) {
   const asked: [number, ClientOperation][] = [];
@@ -19,7 +19,7 @@ async function answering(
     async perform(node, operation, signal) {
       asked.push([node, operation]);
       return (
-        answer(node, operation) ??
+        respond(node, operation) ??
         (await stopped(signal).then(() => ({ kind: "unknown" }) as const))
       );
     },
@@ -50,7 +50,7 @@ test("a submission goes to the leader as a key and a text", async (context) => {
   ]);
 });
 
-test("a read follows a redirect, and answers the value as JSON", async (context) => {
+test("a read follows a redirect, and returns the value as JSON", async (context) => {
   const nodes = await answering(context, (node) =>
     node === 0 ? { kind: "ok", value: "Bern" } : { kind: "refused", leader: 0 },
   );
@@ -81,13 +81,13 @@ test("redirects end in a circle, and at a node that is down", async (context) =>
   assert.equal(nodes.asked.length, 3);
 });
 
-test("a write without an answer is not sent again, because the nodes would store it twice", async (context) => {
-  const nodes = await answering(context, () => undefined, { answerMillis: 1 });
+test("a write without a response is not sent again, because the nodes would store it twice", async (context) => {
+  const nodes = await answering(context, () => undefined, { responseTimeoutMillis: 1 });
   assert.deepEqual(await submitTo(nodes, null, '{"x": 1}'), { kind: "unknown", node: "a" });
   assert.equal(nodes.asked.length, 1);
 });
 
-test("a crash ends the wait for the node's answer", async (context) => {
+test("a crash ends the wait for the node's response", async (context) => {
   const nodes = await answering(context, () => undefined);
   const read = { kind: "read", key: "x" } as const;
   const outcome = nodes.control.ask("a", read, forever);
@@ -113,7 +113,7 @@ test("without a client, submit and read are not offered", async (context) => {
   });
 });
 
-test("a stale answer to a user's read is a finding of the run", async (context) => {
+test("a stale response to a user's read is a finding of the run", async (context) => {
   const nodes = await answering(context, () => ({ kind: "ok", value: "1" }));
   await submitTo(nodes, null, '{"x": 1}');
   await submitTo(nodes, null, '{"x": 2}');

@@ -126,7 +126,7 @@ export async function memoryNodes(context: TestContext, options: MemoryOptions =
   };
   context.after(() => stop().catch(() => {}));
 
-  /** The answer's `fate` changes when the router decides. */
+  /** The result's `fate` changes when the router decides. */
   const send = (
     from: string,
     to: string,

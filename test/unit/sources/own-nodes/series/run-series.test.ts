@@ -33,7 +33,7 @@ interface Program {
 
 /**
  * Nodes that replace a leader after a set time. Each write is one entry, and a leader sends its entries at once.
- * A node that is cut off never answers, and asks for votes unless it leads.
+ * A node that is cut off never responds, and asks for votes unless it leads.
  */
 class Nodes implements SeriesControl {
   readonly members;

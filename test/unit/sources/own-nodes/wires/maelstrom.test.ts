@@ -25,14 +25,14 @@ async function cluster() {
     return process;
   };
   const [n0, n1, n2] = [ready(0), ready(1), ready(2)];
-  /** Asks n0, and answers the outcome and the request that n0 has got. */
+  /** Asks n0, and returns the outcome and the request that n0 has got. */
   const ask = (operation: ClientOperation, signal = new AbortController().signal) => {
     assert(wire.client !== undefined);
     const outcome = wire.client.perform(0, operation, signal);
     const request: { src: string; body: { msg_id: number } } = JSON.parse(n0.stdin.at(-1) ?? "");
-    const answer = (body: object, by = n0) =>
+    const respond = (body: object, by = n0) =>
       by.print(line("n0", request.src, { ...body, in_reply_to: request.body.msg_id }));
-    return { outcome, request, answer };
+    return { outcome, request, respond };
   };
   return { board, wire, start, n0, n1, n2, ask };
 }
@@ -213,22 +213,22 @@ test("only an error that promises it counts as an operation that has not happene
     [write, { type: "read_ok" }, { kind: "unknown", reply: "answered “read_ok”." }],
   ];
   for (const [operation, body, expected] of cases) {
-    const { outcome, answer } = ask(operation);
-    answer(body);
+    const { outcome, respond } = ask(operation);
+    respond(body);
     assert.deepEqual(await outcome, expected);
   }
 });
 
-test("a forwarded request goes through the router, and its receiver may answer", async () => {
+test("a forwarded request goes through the router, and its receiver may respond", async () => {
   const { board, n0, n2, ask } = await cluster();
-  const { outcome, request, answer } = ask(write);
+  const { outcome, request, respond } = ask(write);
   n0.print(line(request.src, "n2", request.body));
   assert.deepEqual(board.routes, ["0>2 write"]);
-  answer({ type: "write_ok" }, n2);
+  respond({ type: "write_ok" }, n2);
   assert.deepEqual(await outcome, { kind: "ok" });
 });
 
-test("a client that got no answer never asks again, and its late answer is ignored", async () => {
+test("a client that got no response never asks again, and its late response is ignored", async () => {
   const { wire, ask } = await cluster();
   const timeout = new AbortController();
   const first = ask(write, timeout.signal);
@@ -236,7 +236,7 @@ test("a client that got no answer never asks again, and its late answer is ignor
   assert.equal((await first.outcome).kind, "unknown");
   const second = ask(write);
   assert.notEqual(second.request.src, first.request.src);
-  first.answer({ type: "write_ok" });
+  first.respond({ type: "write_ok" });
   await wire.close();
   assert.equal((await second.outcome).kind, "unknown");
 });

@@ -44,15 +44,15 @@ async function cluster(t: TestContext) {
     assert(wire.client !== undefined);
     return wire.client.perform(0, operation, t.signal);
   };
-  /** Asks 0000, and answers the outcome and the request that 0000 has got. */
+  /** Asks 0000, and returns the outcome and the request that 0000 has got. */
   const ask = async (operation: ClientOperation) => {
     const outcome = perform(operation);
     const request: { src: string; MID: string } = JSON.parse(await a.next());
-    const answer = (type: string, fields: object = {}, by = a) => {
+    const respond = (type: string, fields: object = {}, by = a) => {
       by.send(request.src, type, { MID: request.MID, ...fields });
       return outcome;
     };
-    return { request, answer };
+    return { request, respond };
   };
   return { board, wire, socketFor, start, a, b, c, perform, ask };
 }
@@ -137,34 +137,34 @@ test("a client of the course puts and gets, and an empty value means none", asyn
   const envelope = { src, dst: "0000", leader: "FFFF", MID };
   assert.deepEqual(put.request, { ...envelope, type: "put", key: "k", value: "7" });
   assert.match(src, /^[\dA-F]{4}$/);
-  assert.deepEqual(await put.answer("ok"), { kind: "ok" });
-  const answerRead = async (fields: object) => (await ask(read)).answer("ok", fields);
-  assert.deepEqual(await answerRead({ value: "7" }), { kind: "ok", value: "7" });
+  assert.deepEqual(await put.respond("ok"), { kind: "ok" });
+  const respondToRead = async (fields: object) => (await ask(read)).respond("ok", fields);
+  assert.deepEqual(await respondToRead({ value: "7" }), { kind: "ok", value: "7" });
   for (const value of ["", [], null, -1]) {
-    assert.deepEqual(await answerRead({ value }), { kind: "ok", value: null });
+    assert.deepEqual(await respondToRead({ value }), { kind: "ok", value: null });
   }
-  assert.equal((await answerRead({})).kind, "unknown");
+  assert.equal((await respondToRead({})).kind, "unknown");
 });
 
 test("a follower's redirect refuses a write, and names the leader", async (t) => {
   const { ask } = await cluster(t);
-  const outcome = await (await ask(write)).answer("redirect", { leader: "0002" });
+  const outcome = await (await ask(write)).respond("redirect", { leader: "0002" });
   const reply = "answered “redirect”.";
   assert.deepEqual(outcome, { kind: "refused", leader: 2, reply });
 });
 
 test("a write may still happen after fail, or after a redirect by a node that has led", async (t) => {
   const { a, b, ask } = await cluster(t);
-  assert.equal((await (await ask(write)).answer("fail")).kind, "unknown");
-  assert.equal((await (await ask(read)).answer("fail")).kind, "refused");
-  assert.equal((await (await ask(write)).answer("redirect", {}, b)).kind, "unknown");
+  assert.equal((await (await ask(write)).respond("fail")).kind, "unknown");
+  assert.equal((await (await ask(read)).respond("fail")).kind, "refused");
+  assert.equal((await (await ask(write)).respond("redirect", {}, b)).kind, "unknown");
 
   const beforeLeading = await ask(write);
   a.send("0001", "beat", { leader: "0000" });
   await a.settle();
   const whileLeading = await ask(write);
-  assert.equal((await whileLeading.answer("redirect", { leader: "0001" })).kind, "unknown");
-  assert.equal((await beforeLeading.answer("redirect", { leader: "0001" })).kind, "unknown");
+  assert.equal((await whileLeading.respond("redirect", { leader: "0001" })).kind, "unknown");
+  assert.equal((await beforeLeading.respond("redirect", { leader: "0001" })).kind, "unknown");
 });
 
 test("a write that the course's protocol cannot carry is refused", async (t) => {

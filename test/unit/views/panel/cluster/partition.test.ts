@@ -59,7 +59,7 @@ test("what a voter can reach tells how many may still be lost", () => {
   assert.equal(spareNodes(apart("n1", "n2"), all), 0);
   // n1 hears n2 but cannot answer it. The other nodes still reach all.
   assert.equal(spareNodes(cuts("n1>n2"), all), 2);
-  // No node hears n1, so n1 cannot help a leader: its answers never arrive.
+  // No node hears n1, so n1 cannot help a leader: its replies never arrive.
   assert.equal(spareNodes(cuts("n1>n2", "n1>n3", "n1>n4", "n1>n5"), all), 1);
   const down = ids.map((id) => node(id, { life: id === "n5" ? "crashed" : "running" }));
   assert.equal(spareNodes(picture(down), all), 1);

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { lessonRun } from "../../../../support/lesson-run.ts";
 
 /**
- * A lesson of three nodes at its first beat. `after` makes moves, and answers the text that is then shown,
+ * A lesson of three nodes at its first beat. `after` makes moves, and returns the text that is then shown,
  * with "…" after it between two beats.
  */
 async function begun(steps: string) {

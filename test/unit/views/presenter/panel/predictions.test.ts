@@ -25,7 +25,7 @@ function askingIn({ description: { beats = [] } }: Run): readonly Beat[] {
   return beats.filter((beat) => beat.question !== undefined || beat.isAnswer);
 }
 
-/** A lesson on its way to the question. `page` answers what the page knows after the next update. */
+/** A lesson on its way to the question. `page` returns what the page knows after the next update. */
 async function begun(text = lesson) {
   const { run, session, arrive } = await lessonRun(text);
   let model = loading;

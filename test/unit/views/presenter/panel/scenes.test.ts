@@ -26,7 +26,7 @@ test("the values are right after a snapshot, and only the end of a long log is s
   assert.equal(facts?.logs.split(", ")[0]?.split(" ").length, 20);
 });
 
-test("a client's command travels before its submit, and the answer after the commit", async () => {
+test("a client's command travels before its submit, and the response after the commit", async () => {
   const facts =
     await factsOf(`draw clients\ncaption "A"\nrun 5 ms\ncaption "B"\nrun 5 ms\nsubmit "x=1"
     expect committed "x=1" on 1 within 1 s\nrun 5 ms\ncaption "C"\nrun 5 ms\ncaption "D"`);

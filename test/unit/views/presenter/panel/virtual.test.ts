@@ -19,7 +19,7 @@ import { historyOf } from "../../../run/history/runs.ts";
 
 // Tests what the panel shows of a test in virtual time.
 
-/** A page and its host. `ask` answers the page's picture after these requests. */
+/** A page and its host. `ask` returns the page's picture after these requests. */
 function panelOf(events: readonly TraceEvent[]) {
   const history = historyOf(events);
   const session = new PanelSession({ history, members: [], source: () => virtualSource });

@@ -25,7 +25,7 @@ async function learned(
     await once(call.end(JSON.stringify({ entries: [value] })), "response");
     call.destroy();
   };
-  const answer = async (url: string) => {
+  const respond = async (url: string) => {
     const [, verb = "", key = "", value = ""] = url.split("/");
     verbs.add(verb);
     const [firstKey] = data.keys();
@@ -45,7 +45,7 @@ async function learned(
   await lab.run(
     0,
     createServer(({ url = "" }, response) => {
-      void answer(url).then((body) =>
+      void respond(url).then((body) =>
         response.writeHead(sends === "never" ? 400 : 200).end(JSON.stringify(body)),
       );
     }),

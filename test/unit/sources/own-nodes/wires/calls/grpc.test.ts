@@ -44,13 +44,13 @@ const grpcNodes = (context: TestContext, options: WiredOptions = {}) =>
   wiredNodes(context, { wire: "grpc", files: { "protos/raft.proto": proto }, ...options });
 
 /** A node that answers each message. */
-function answering(answer: (frame: Buffer, headers: IncomingHttpHeaders) => object = () => ({})) {
+function answering(respond: (frame: Buffer, headers: IncomingHttpHeaders) => object = () => ({})) {
   return createServer().on("stream", (stream, headers) => {
     const frames = new GrpcFrames();
     stream.respond({ "content-type": "application/grpc" }, { waitForTrailers: true });
     stream.on("data", (chunk: Buffer) => {
       for (const frame of frames.take(chunk) ?? [])
-        stream.write(frameOf("Verdict", answer(frame, headers)));
+        stream.write(frameOf("Verdict", respond(frame, headers)));
     });
     stream.on("end", () => stream.end());
     stream.on("wantTrailers", () => stream.sendTrailers({ "grpc-status": "0" }));

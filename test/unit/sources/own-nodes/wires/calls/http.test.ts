@@ -27,7 +27,7 @@ import { until } from "../../../../../support/until.ts";
 import { listenAsOnMac } from "../../listen-as-on-mac.ts";
 import { serve, wiredNodes } from "./wired-nodes.ts";
 
-/** The status and the body of the answer, or `broken`. */
+/** The status and the body of the response, or `broken`. */
 function post(
   port: number,
   path: string,
@@ -38,7 +38,7 @@ function post(
     request(
       { host: "127.0.0.1", port, path, method: "POST", agent: false, ...options },
       (response) => {
-        resolve(text(response).then((answer) => `${response.statusCode} ${answer}`));
+        resolve(text(response).then((reply) => `${response.statusCode} ${reply}`));
       },
     )
       .on("error", () => resolve("broken"))
@@ -359,9 +359,9 @@ const brief = (outcome: ClientOutcome) =>
     .flatMap(([name, value]) => (name === "reply" ? [] : [String(value)]))
     .join(" ");
 
-test("a client is told ok or refused only by an answer that leaves no doubt", async (context) => {
+test("a client is told ok or refused only by a response that leaves no doubt", async (context) => {
   const lab = await wiredNodes(context, { client });
-  let answer: readonly [number, string] = [200, ""];
+  let reply: readonly [number, string] = [200, ""];
   const heard = new Set<string>();
   assert.equal(brief(await lab.perform(0, write)), "refused");
   await lab.run(
@@ -369,7 +369,7 @@ test("a client is told ok or refused only by an answer that leaves no doubt", as
     createServer((incoming, response) => {
       void text(incoming).then((body) => {
         heard.add(`${incoming.method} ${incoming.url} ${body}`);
-        return response.writeHead(answer[0]).end(answer[1]);
+        return response.writeHead(reply[0]).end(reply[1]);
       });
     }),
     lab.nodeAt(0).port2,
@@ -397,7 +397,7 @@ test("a client is told ok or refused only by an answer that leaves no doubt", as
     ["read", 200, '{"success":true,"value":"a b = 7"}', "unknown"],
     ["read", 200, '{"success":false,"value":"7"}', "unknown"],
   ] as const) {
-    answer = [status, body];
+    reply = [status, body];
     assert.equal(
       brief(await lab.perform(0, { ...write, kind })),
       expected,
@@ -408,7 +408,7 @@ test("a client is told ok or refused only by an answer that leaves no doubt", as
   assert.deepEqual(lab.seen(), []);
 });
 
-test("the setup names the fields of an answer, and a refused value is never reported as read", async (context) => {
+test("the setup names the fields of a response, and a refused value is never reported as read", async (context) => {
   const fields = { ok: "head.code=0", value: "found.text" };
   const calls = {
     write: { call: "POST /set", request: "k={key}&v={value}", ...fields },
@@ -436,7 +436,7 @@ test("the setup names the fields of an answer, and a refused value is never repo
   assert.deepEqual([...bodies], ["k=a%20b&v=7", ""]);
 });
 
-test("a write may have happened if the node called others before it refused, or never answers", async (context) => {
+test("a write may have happened if the node called others before it refused, or never responds", async (context) => {
   const lab = await wiredNodes(context, { client });
   await lab.run(
     0,

@@ -79,7 +79,7 @@ export async function wiredNodes(context: TestContext, { files = {}, ...setup }:
   };
 }
 
-/** Listens until the test ends, and answers the port. */
+/** Listens until the test ends, and returns the port. */
 export async function serve(context: TestContext, server: Server, port = 0, host = "127.0.0.1") {
   const sockets: Socket[] = [];
   server.on("connection", (socket) => sockets.push(socket));

@@ -31,8 +31,8 @@ import { told, toldOf } from "./explained.ts";
 const { max } = paperTiming.electionTimeoutMillis;
 
 /**
- * The peers acknowledge the whole log of A, one after the other. Answers the explanation of the
- * answer that commits it, or else of the last one.
+ * The peers acknowledge the whole log of A, one after the other. Returns the explanation of the
+ * reply that commits it, or else of the last one.
  */
 function toldOfCommit(node: RaftNode, ...others: readonly string[]): readonly string[] {
   saved(node);

@@ -167,7 +167,7 @@ test("§5.3: a leader goes back to where the logs may agree, unless the refusal 
   ]);
 });
 
-test("an answer changes nothing if it is of an older term, to who leads no more, or of who has left", () => {
+test("a reply changes nothing if it is of an older term, to who leads no more, or of who has left", () => {
   assert.deepEqual(toldOf(settledLeader("1", 3), acknowledgement("B", 2, 1)), [
     "§5.1 A ignores the AppendEntriesReply from B: it is from term 2, and A is in term 3.",
   ]);

@@ -5,7 +5,7 @@ import { now, step } from "../../../../raft/cases.ts";
 
 // Steps are written as in the tests of the algorithm: see test/unit/raft/cases.ts.
 
-/** Gives the node an input, and answers the explanations of that step. */
+/** Gives the node an input, and returns the explanations of that step. */
 export function explained(node: RaftNode, input: Input, at = now): readonly Explanation[] {
   const before = node.state;
   step(node, input, at);

@@ -134,7 +134,7 @@ longTest(
 );
 
 longTest(
-  "a vote is said to be given if it is, and a request to get no answer if it gets none",
+  "a vote is said to be given if it is, and a request to get no reply if it gets none",
   () => {
     const counts = { given: 0, silent: 0 };
     for (const seen of steps().votes) {

@@ -1,0 +1,240 @@
+import type { ServiceExplanation } from "./explanation.ts";
+import {
+  answeredTryOf,
+  appliedTimeOf,
+  committedEntriesOf,
+  entryFateOf,
+  type TriedEntry,
+} from "./fate.ts";
+import type { RequestTry, ServiceHistory, ServiceRequest } from "./history.ts";
+import { contradictionIn } from "./operations.ts";
+import {
+  formatRequestWithResponse,
+  hasReturned,
+  isWithoutEntry,
+  quotedValue,
+  serverText,
+  testTimeText,
+} from "./request-history.ts";
+
+type Part = readonly ServiceRequest[];
+
+/** What the histories add to the contradiction. `wrong` is the request that has got the wrong response. */
+type Insight = Partial<ServiceExplanation> & { readonly wrong: ServiceRequest };
+
+const list = new Intl.ListFormat("en-GB");
+
+/** The tester has rejected a history or a value. Undefined if we find no requests that contradict each other. */
+export function explainWrongResponse(history: ServiceHistory): ServiceExplanation | undefined {
+  const part = contradictionIn(history.requests) ?? [];
+  const answered = part.filter(({ response }) => response !== undefined);
+  const last = answered.toSorted((one, other) => responseOrder(one) - responseOrder(other)).at(-1);
+  if (last === undefined) return undefined;
+  const { wrong, ...insight } = retriedPut(part) ??
+    repeatedWrite(part, last) ??
+    unbackedResponse(part, last, history) ??
+    forgottenWrite(part, last) ?? { wrong: last };
+  return { ...responseOf(wrong), fact: contradictionText(part, wrong), requests: part, ...insight };
+}
+
+/** The tester has got a response from nodes that have no majority. */
+export function explainMinorityResponse(
+  history: ServiceHistory,
+  method: string,
+): ServiceExplanation | undefined {
+  const wrong = history.requests
+    .filter((each) => each.method === method && hasReturned(each, history))
+    .toSorted((one, other) => responseOrder(one) - responseOrder(other))
+    .at(-1);
+  const insight = wrong && unbacked(wrong, history);
+  if (wrong === undefined || insight === undefined) return undefined;
+  const fact = `${formatRequestWithResponse(wrong)}, although it could reach only a minority`;
+  return { ...responseOf(wrong), fact, requests: [wrong], ...insight };
+}
+
+function responseOrder({ response }: ServiceRequest): number {
+  return response?.order ?? Infinity;
+}
+
+function responseOf(wrong: ServiceRequest) {
+  const tried = answeredTryOf(wrong);
+  return {
+    rule: "answers-are-linearizable",
+    tried,
+    exit: tried?.exit ?? wrong.response?.exit,
+  } as const;
+}
+
+function contradictionText(part: Part, wrong: ServiceRequest): string {
+  const others = part.filter((each) => each !== wrong);
+  const told = formatRequestWithResponse(wrong);
+  if (others.length === 0) return `${told}, which no write of this test explains`;
+  if (others.length > 2 || others.some(({ response }) => response === undefined)) {
+    return `${told}, which does not fit ${others.length === 1 ? "another call" : `${others.length} other calls`} for that key`;
+  }
+  const areEarlier = others.every((each) => responseOrder(each) < wrong.order);
+  const although = list.format(others.map(formatRequestWithResponse));
+  return `${told}, although ${although}${areEarlier ? " before it began" : ""}`;
+}
+
+/** Since 2025 a server keeps no table of duplicates. It refuses a Put that is sent again, and the clerk must know. */
+function retriedPut(part: Part): Insight | undefined {
+  for (const wrong of part.filter(({ response }) => response?.values[0] === "ErrVersion")) {
+    const tried = answeredTryOf(wrong);
+    const earlier = committedEntriesOf(wrong).find((each) => each.tried !== tried);
+    if (wrong.method !== "Put" || earlier === undefined || tried === undefined) continue;
+    return {
+      wrong,
+      cause: `try ${earlier.tried.number} of this Put was committed as ${entriesText([earlier])}, and the clerk got the answer to try ${tried.number}`,
+      advice:
+        "After an attempt that may have taken effect, the clerk must turn ErrVersion into ErrMaybe",
+      exit: wrong.response?.exit,
+      isOfClerk: true,
+    };
+  }
+  return undefined;
+}
+
+/** An Append is in a value twice, or a Put has overwritten a later write with its second entry. */
+function repeatedWrite(part: Part, wrong: ServiceRequest): Insight | undefined {
+  const [read, version] = wrong.response?.values ?? [];
+  if (wrong.method !== "Get" || read === undefined || version !== undefined) return undefined;
+  const write = part.find(({ method, values: [, value = ""] }) => {
+    const sources = part.filter((each) => each.values[1]?.includes(value));
+    return method === "Append" && value !== "" && read.split(value).length - 1 > sources.length;
+  });
+  if (write !== undefined) {
+    const fact = `clerk ${wrong.clerk}'s Get returned a value that has ${quotedValue(write.values[1] ?? "")} more than once, although it was appended once`;
+    return { wrong, fact, ...repetitionOf(write, answeredTryOf(wrong)) };
+  }
+  const put = part.find((each) => {
+    const isRead = each.method === "Put" && read.startsWith(each.values[1] ?? "");
+    return isRead && part.length > 1 && hasWriteBetween(committedEntriesOf(each), part);
+  });
+  return put && { wrong, ...repetitionOf(put, answeredTryOf(wrong)) };
+}
+
+function hasWriteBetween([first, ...later]: readonly TriedEntry[], part: Part): boolean {
+  const last = later.at(-1);
+  if (first === undefined || last === undefined) return false;
+  const writes = part.filter(({ method }) => method !== "Get").flatMap(committedEntriesOf);
+  return writes.some(({ entry, tried }) => {
+    const isInGroup = tried.group === first.tried.group && tried.group === last.tried.group;
+    return isInGroup && first.entry.index < entry.index && entry.index < last.entry.index;
+  });
+}
+
+function repetitionOf(write: ServiceRequest, reader: RequestTry | undefined): Partial<Insight> {
+  const entries = committedEntriesOf(write);
+  const [first, last] = [entries[0], entries.at(-1)];
+  if (first === undefined || last === undefined) return {};
+  if (first === last) {
+    const perhaps = [
+      `the service has executed ${entriesText(entries)} twice, for example after a snapshot`,
+    ];
+    return { perhaps, job: "apply" };
+  }
+  const became = `that one ${write.method} became ${entriesText(entries)}`;
+  // The groups differ only if the key has moved, and we do not check how it moves.
+  if (entries.some(({ tried }) => tried.group !== first.tried.group)) return { cause: became };
+  if (entries.some(({ tried }) => tried.fields() !== first.tried.fields())) {
+    const advice =
+      "Its tries have different fields, so check that a retry keeps the number of its request";
+    return { cause: became, advice, job: "apply" };
+  }
+  // The state of the reader goes back to its last snapshot before the second entry.
+  const load = reader?.life?.loads.findLast(({ index }) => index < last.entry.index);
+  if (reader === undefined || load === undefined || load.index < first.entry.index) {
+    const advice =
+      "When the service applies an entry, it must skip a request that it has executed before";
+    return { cause: became, advice, job: "apply" };
+  }
+  return {
+    cause: `${became}, and between them ${serverText(reader)} loaded a snapshot up to entry ${load.index}`,
+    perhaps: [
+      "the snapshot lacks the table of duplicates",
+      "the service does not check for duplicates at all",
+    ],
+    job: "snapshot",
+  };
+}
+
+/** A write that the log lacks, or a read from a node that has not applied the newer write. */
+function unbackedResponse(
+  part: Part,
+  last: ServiceRequest,
+  history: ServiceHistory,
+): Insight | undefined {
+  const reader = answeredTryOf(last);
+  const lags = part.flatMap(committedEntriesOf).some(({ entry, tried }) => {
+    const applied = reader && appliedTimeOf(reader, entry.index);
+    return tried.group === reader?.group && (applied ?? Infinity) > (reader.reply?.time ?? 0);
+  });
+  // A right service may read without the log, so a Get is a suspect only if its node lags behind.
+  const writes = part.filter(({ method }) => method !== "Get");
+  const lost = writes.filter((each) => committedEntriesOf(each).length === 0);
+  const hasOwnEntry = (reader?.entries.length ?? 0) > 0;
+  for (const wrong of [...lost, ...(lags || hasOwnEntry ? [last] : [])]) {
+    const insight = unbacked(wrong, history);
+    if (insight !== undefined) return { wrong, ...insight };
+  }
+  return undefined;
+}
+
+/** Says why the response to a request has no committed entry behind it; undefined if it has one, or may have. */
+function unbacked(request: ServiceRequest, history: ServiceHistory) {
+  const { method, tries, response } = request;
+  const tried = answeredTryOf(request);
+  if (response === undefined || tried?.reply === undefined) return undefined;
+  const [node, entry] = [serverText(tried), tried.entries.at(-1)];
+  if (entry === undefined) {
+    // A right service answers a retry from its table of duplicates, if an earlier try is committed.
+    const isLost = (each: RequestTry) =>
+      isWithoutEntry(each, history) ||
+      (each.entries.length > 0 &&
+        each.entries.every((own) => ["open", "replaced"].includes(entryFateOf(own, each.group))));
+    if (!isWithoutEntry(tried, history) || !tries.every(isLost)) return undefined;
+    const cause = `${node} answered this ${method}, but it became no ${tries.some(({ entries }) => entries.length > 0) ? "committed " : ""}entry`;
+    const advice =
+      "A leader may be cut off without knowing it, so a read needs the log or a majority, too";
+    return { cause, ...(method === "Get" && { advice }) };
+  }
+  const fate = entryFateOf(entry, tried.group);
+  const isEarly = (appliedTimeOf(tried, entry.index) ?? Infinity) > tried.reply.time;
+  if (!entry.isSure || fate === "unknown" || (fate === "committed" && !isEarly)) return undefined;
+  if (isEarly)
+    return {
+      cause: `${node} answered this ${method} before it had applied its entry ${entry.index}`,
+    };
+  return {
+    cause: `${node} answered this ${method}, although another leader had replaced its entry ${entry.index}`,
+    advice: "Before it replies, the service must check that the entry at that index is its own",
+  };
+}
+
+/** The node that has answered knows the write only from a snapshot. */
+function forgottenWrite(part: Part, wrong: ServiceRequest): Insight | undefined {
+  const reader = answeredTryOf(wrong);
+  const load = reader?.life?.loads.findLast(({ time }) => time <= (reader.reply?.time ?? 0));
+  if (reader === undefined || load === undefined) return undefined;
+  const covered = part
+    .filter((each) => each !== wrong)
+    .flatMap(committedEntriesOf)
+    .filter(({ entry, tried }) => tried.group === reader.group && entry.index <= load.index);
+  if (covered.length === 0) return undefined;
+  const loaded = `at ${testTimeText(load.time)}, ${serverText(reader)} loaded a snapshot that covers ${entriesText(covered)}`;
+  return {
+    wrong,
+    perhaps: [`the service has lost a part of its state: ${loaded}`],
+    job: "snapshot",
+  };
+}
+
+function entriesText(entries: readonly TriedEntry[]): string {
+  const isSpread = entries.some(({ tried }) => tried.group !== entries[0]?.tried.group);
+  const names = entries.map(({ entry, tried }) => {
+    return `${entry.index}${isSpread ? ` of group ${tried.group.name}` : ""}`;
+  });
+  const doubt = entries.every(({ entry }) => entry.isSure) ? "" : " (judging by its key and value)";
+  return `${entries.length === 1 ? "entry" : "entries"} ${list.format(names)}${doubt}`;
+}

@@ -1,0 +1,210 @@
+import { counted } from "../../../cluster/index.ts";
+import type { Millis } from "../../../raft/index.ts";
+import { listed, shownText } from "../../text/index.ts";
+import {
+  boundsText,
+  elapsedText,
+  logTimeText,
+  periodText,
+  usefulUpperBound,
+} from "../lines/shown-time.ts";
+import { afterEndingText, longestOf, type ClusterAccount, type ToldSpell } from "./account.ts";
+import { nodeNamesText } from "./leaderless.ts";
+import { uncertainText, type RunDoubt } from "./run-doubts.ts";
+
+/** What a reader of logs wants to know first. Each is one line, in which outside text is escaped. */
+export interface LeaderSummary {
+  /** How many leaders there were in which time. */
+  readonly leaders: string;
+  /** The longest time without a leader, or that the logs cannot show it. Empty if all wording is guessed. */
+  readonly leaderless: string;
+  /** Empty if all wording is guessed, and nothing stands out. */
+  readonly standsOut: string;
+}
+
+/** The result for all these runs and Raft groups together. If there are several, it names the one it means. */
+export function summarizeLeaders(accounts: readonly ClusterAccount[]): LeaderSummary {
+  const known = accounts.filter(({ guess }) => guess === undefined);
+  const guessed = accounts.filter(({ guess }) => guess !== undefined);
+  const standsOut = `Stands out: ${standsOutText(accounts)}.`;
+  if (guessed.length === 0) return { ...summarizeKnownLeaders(known), standsOut };
+  const ofInput = guessed.flatMap(({ doubts }) => doubts).filter(({ kind }) => kind === "input");
+  const guesses = `${guessedLeadersText(guessed)}${ofInput.length > 0 ? ` Also, ${summaryOf(ofInput)}.` : ""}`;
+  if (known.length === 0) {
+    const isRemarkable = guessed.some((each) => each.standsOut !== null);
+    return {
+      leaders: `Leaders: ${guesses}`,
+      leaderless: "",
+      standsOut: isRemarkable ? standsOut : "",
+    };
+  }
+  const { leaders, leaderless } = summarizeKnownLeaders(known);
+  return {
+    leaders: `${leaders} In the other runs: ${guesses}`,
+    leaderless: `${leaderless} Runs whose wording is guessed are left out.`,
+    standsOut,
+  };
+}
+
+function guessedLeadersText(accounts: readonly ClusterAccount[]): string {
+  const leaders = new Set(
+    accounts.flatMap(({ history }) => history.leaderships.map(({ leader }) => leader)),
+  );
+  const [doubt] = accounts.flatMap(({ guess }) => guess?.doubt ?? []);
+  const why = `cannot be read with certainty: ${doubt}.`;
+  if (leaders.size === 0) {
+    return doubt === undefined
+      ? "unknown, because no recognised line shows one."
+      : `unknown, because the logs ${why}`;
+  }
+  const found = `${nodeNamesText([...leaders])}, guessed from the wording. There may be more.`;
+  return doubt === undefined ? found : `${found} Some logs ${why}`;
+}
+
+function summarizeKnownLeaders(
+  accounts: readonly ClusterAccount[],
+): Omit<LeaderSummary, "standsOut"> {
+  const doubts = accounts.flatMap((account) => account.doubts);
+  const uncertain = doubts.filter(({ kind }) => kind === "reading").length;
+  const isUnknown = uncertain > 0 && uncertain === accounts.length;
+  return {
+    leaders: `Leaders: ${leadersText(accounts)}${doubts.length > 0 ? `, but ${summaryOf(doubts)}` : ""}.`,
+    leaderless: `Longest time without a leader: ${isUnknown ? `unknown, because ${uncertainText}` : leaderlessText(accounts)}.`,
+  };
+}
+
+/** Names each kind of doubt once, however many runs have it. */
+function summaryOf(doubts: readonly RunDoubt[]): string {
+  return listed([...new Map(doubts.map(({ kind, summary }) => [kind, summary])).values()]);
+}
+
+/** The lines of the result, in their order. */
+export function leaderSummaryLines({
+  leaders,
+  leaderless,
+  standsOut,
+}: LeaderSummary): readonly string[] {
+  return [leaders, leaderless, standsOut].filter((line) => line !== "");
+}
+
+/** The one that stands out most is first. Of the others, those with more leaderships come earlier. */
+export function byImportance(one: ClusterAccount, other: ClusterAccount): number {
+  return (
+    (other.standsOut?.rank ?? 0) - (one.standsOut?.rank ?? 0) ||
+    (other.standsOut?.size ?? 0) - (one.standsOut?.size ?? 0) ||
+    other.history.leaderships.length - one.history.leaderships.length
+  );
+}
+
+/** `3 leaderships`, or `at least 3 leaderships` if some may be missing. */
+export function leadershipsText(accounts: readonly ClusterAccount[]): string {
+  const count = accounts.reduce((sum, { history }) => sum + history.leaderships.length, 0);
+  if (count === 0) return "no known leader";
+  const isAtLeast = accounts.some(({ history }) => history.isAtLeast.leaderships);
+  return `${isAtLeast ? "at least " : ""}${counted(count, "leadership")}`;
+}
+
+/** What these are, and how many: `run`, `Raft group`, or `history` if they are of both kinds. */
+export function clustersText(accounts: readonly ClusterAccount[], more = ""): string {
+  const groups = new Set(accounts.map(({ raftGroup }) => raftGroup));
+  const [one, many] =
+    !groups.has(null) && groups.size === accounts.length
+      ? ["Raft group", "Raft groups"]
+      : groups.size === 1
+        ? ["run", "runs"]
+        : ["run or Raft group", "runs and Raft groups"];
+  return counted(accounts.length, `${more}${one}`, `${more}${many}`);
+}
+
+function leadersText(accounts: readonly ClusterAccount[]): string {
+  const [first] = accounts;
+  const count = leadershipsText(accounts);
+  if (first === undefined) return count;
+  const spans = accounts.flatMap(({ history }) => history.span ?? []);
+  const from = spans.reduce((min, span) => Math.min(min, span.from), Infinity);
+  const to = spans.reduce((max, span) => Math.max(max, span.to), -Infinity);
+  const isTimed = spans.length === accounts.length && to > from;
+  const time = isTimed ? spanText(from, to, first.history.offset) : "";
+  if (accounts.length === 1) {
+    const leaders = [...new Set(first.history.leaderships.map(({ leader }) => leader))];
+    return `${count}${leaders.length === 0 ? "" : ` (${nodeNamesText(leaders)})`}${time}`;
+  }
+  const [max, second] = accounts.toSorted(
+    (one, other) => other.history.leaderships.length - one.history.leaderships.length,
+  );
+  const top = max?.history.leaderships.length ?? 0;
+  const which =
+    max !== undefined && top > (second?.history.leaderships.length ?? 0)
+      ? `; ${titleOf(max)} has the most (${top})`
+      : "";
+  if (accounts.every(({ raftGroup }) => raftGroup !== null)) {
+    return `${count} of ${clustersText(accounts)}${time}${which}`;
+  }
+  // The clock may begin again with each run.
+  const sum = spans.reduce((all, span) => all + Math.max(0, span.to - span.from), 0);
+  const together = isTimed ? `, whose Raft lines cover ${elapsedText(0, sum)} in all` : "";
+  return `${count} in ${clustersText(accounts)}${together}${which}`;
+}
+
+function spanText(from: Millis, to: Millis, offset: number): string {
+  const start = logTimeText(from, offset);
+  return start === logTimeText(to, offset)
+    ? ` in less than 1 s of Raft lines, at ${start}`
+    : ` in ${elapsedText(from, to)} of Raft lines, ${periodText(from, to, offset)}`;
+}
+
+function leaderlessText(accounts: readonly ClusterAccount[]): string {
+  const spells = accounts.flatMap((account) =>
+    account.spells.map((spell) => ({ spell, account, millis: spell.millis })),
+  );
+  const { spell, account } = longestOf(spells) ?? {};
+  const mayHide = accounts.some(({ mayHideSpells }) => mayHideSpells);
+  const length = boundsText(spell?.millis ?? 0, spell?.max ?? null);
+  const isOpenEnded = usefulUpperBound(spell?.millis ?? 0, spell?.max ?? null) === null;
+  const saysLittle = (spell?.millis ?? 0) < (mayHide ? 1000 : isOpenEnded ? 100 : 0);
+  if (spell === undefined || account === undefined || (saysLittle && spell.endsWith !== "log")) {
+    if (accounts.every(({ history }) => history.span === null))
+      return "unknown, because the lines have no timestamp that Raft Lab can read";
+    if (!mayHide && spell === undefined) return "no line shows such a period";
+    return accounts.some(({ history }) => history.gaps.length > 0)
+      ? "unknown, because the history has a gap"
+      : "unknown, because the lines do not show when each leader was lost and the next one was found";
+  }
+  const { from, millis, endsWith, row } = spell;
+  const { offset, leaderships } = account.history;
+  const where = accounts.length === 1 ? "" : ` in ${titleOf(account)}`;
+  const start = `from ${logTimeText(from, offset)}`;
+  if (endsWith === "log" && millis < 1000)
+    return `unknown, because the log ends without a known leader${where}, ${start}${witnessText(spell)}`;
+  if (row === undefined)
+    return `${length}${where}, ${start}${endsWith === "log" ? " to the end of the log" : ""}${witnessText(spell)}`;
+  // Only the end of such a spell has a line.
+  const end = logTimeText(leaderships[row + 1]?.from ?? from, offset);
+  // A wide span of another change may hide a longer time than the one that has surely lasted longest.
+  const mayBeLonger = ({ spell: other }: { spell: ToldSpell }) =>
+    other.row !== undefined && (other.max ?? Infinity) > (spell.max ?? Infinity);
+  const more =
+    !isOpenEnded && (mayHide || spells.some(mayBeLonger)) ? "; another may have been longer" : "";
+  return `${length}${where}, until ${end}${witnessText(spell) || afterEndingText(account, row)}${more}`;
+}
+
+/** Whose lines show the spell, if that matters. */
+export function witnessText({ nodes, mayHaveHadLeader }: ToldSpell): string {
+  const who = nodeNamesText(nodes.toSorted());
+  return mayHaveHadLeader ? `, as far as ${who} knew; other nodes may have had one` : "";
+}
+
+function standsOutText(accounts: readonly ClusterAccount[]): string {
+  const [first, ...others] = accounts
+    .filter(({ standsOut }) => standsOut !== null)
+    .toSorted(byImportance);
+  if (first?.standsOut == null) return "nothing in the recognised lines";
+  if (accounts.length === 1) return first.standsOut.text;
+  const alike = others.filter(({ standsOut }) => standsOut?.rank === first.standsOut?.rank);
+  const more = alike.length === 0 ? "" : `. It is similar in ${clustersText(alike, "more ")}`;
+  return `in ${titleOf(first)}, ${first.standsOut.text}${more}`;
+}
+
+function titleOf({ title }: ClusterAccount): string {
+  return `"${shownText(title, 200)}"`;
+}

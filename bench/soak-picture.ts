@@ -76,8 +76,8 @@ function drawChart(chart: Chart, samples: readonly Sample[], top: number): reado
     }),
     ...(limit === undefined ? [] : [level(limit, 'stroke="#b3261e" stroke-dasharray="6 4"')]),
     ...curves.map(({ colour, of }) => {
-      const places = samples.map((sample) => `${across(sample.minutes)} ${up(of(sample))}`);
-      return `<path d="M${places.join("L")}" fill="none" stroke="${colour}" stroke-width="2"/>`;
+      const points = samples.map((sample) => `${across(sample.minutes)} ${up(of(sample))}`);
+      return `<path d="M${points.join("L")}" fill="none" stroke="${colour}" stroke-width="2"/>`;
     }),
   ];
 }

@@ -58,7 +58,7 @@ function problemsOf({ errors, warnings }: BuildResult): readonly string[] {
 }
 
 function lineOf(severity: "error" | "warning", { location, text }: Message): string {
-  // A problem without a place, such as a missing entry, is one of the build itself.
+  // A problem without a location, such as a missing entry, is one of the build itself.
   const { file, line, column } = location ?? { file: "build.ts", line: 1, column: 0 };
   return `${file}:${line}:${column + 1}: ${severity}: ${text}`;
 }

@@ -33,7 +33,7 @@ export function reformat(text: string): string | undefined {
 
 /**
  * The members of a JSON object, in the order in which their keys first appear. Each value is reformatted. If
- * a key appears twice, it keeps its first place and gets its last value, as in a Python dict. `undefined` for
+ * a key appears twice, it keeps its first position and gets its last value, as in a Python dict. `undefined` for
  * text that `reformat` refuses, and for JSON that is no object.
  */
 export function memberTextsOf(text: string): ReadonlyMap<string, string> | undefined {

@@ -4,7 +4,7 @@ import { readJson } from "../trace/index.ts";
 /** A session is forgotten when its client has been silent for this long, in the time of the log. */
 export const sessionMillis = 60 * 60 * 1000;
 
-/** The newest command of a client, and its place in the log. */
+/** The newest command of a client, and its position in the log. */
 export interface Session {
   readonly sequence: number;
   readonly index: LogIndex;
@@ -13,7 +13,7 @@ export interface Session {
 }
 
 /**
- * Remembers the last applied command of each client, and its place in the log (dissertation §6.3). A client
+ * Remembers the last applied command of each client, and its position in the log (dissertation §6.3). A client
  * has one command under way at a time, so its newest command is the only one that it may repeat.
  *
  * This is part of the state machine: nodes that have applied the same entries have the same sessions.

@@ -7,7 +7,7 @@ import { recentCommands } from "./recent-commands.ts";
 /**
  * The result of all commands that a node has applied: every name that was ever set, with its last value.
  *
- * A command works like `dict.update` in raftos: a new name goes to the end, and a known name keeps its place.
+ * A command works like `dict.update` in raftos: a new name goes to the end, and a known name keeps its position.
  * Values are kept as the texts from the commands, because converting them to numbers could change them.
  */
 export class StateMachine {

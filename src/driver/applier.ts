@@ -297,7 +297,7 @@ export class Applier {
 
 function* nothing(): Generator<void, void> {}
 
-/** How many entries, from place `at` on, are applied in one turn. */
+/** How many entries, from position `at` on, are applied in one turn. */
 function countAtOnce(entries: readonly Entry[], at: number): number {
   let characters = 0;
   let count = 0;

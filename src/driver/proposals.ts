@@ -1,7 +1,7 @@
 import type { Entry, LogIndex, Term } from "../raft/index.ts";
 import type { ActionId, Answer, ClientRequest } from "../trace/index.ts";
 
-interface Place {
+interface Proposal {
   readonly action: ActionId;
   readonly term: Term;
 }
@@ -21,7 +21,7 @@ interface ClientResponse {
  */
 export class Proposals {
   /** The waiting actions, by the index of their command. Two terms may have used the same index. */
-  readonly #places = new Map<LogIndex, Place[]>();
+  readonly #byIndex = new Map<LogIndex, Proposal[]>();
   readonly #asked = new Set<ActionId>();
   /** The term of the last entry that was applied. */
   #term: Term = 0;
@@ -37,9 +37,9 @@ export class Proposals {
   /** The commands are in the log now, from index `first` on. */
   accept(requests: readonly ClientRequest[], first: LogIndex, term: Term): void {
     requests.forEach(({ id: action }, offset) => {
-      const places = this.#places.get(first + offset);
-      if (places === undefined) this.#places.set(first + offset, [{ action, term }]);
-      else places.push({ action, term });
+      const proposals = this.#byIndex.get(first + offset);
+      if (proposals === undefined) this.#byIndex.set(first + offset, [{ action, term }]);
+      else proposals.push({ action, term });
     });
   }
 
@@ -49,7 +49,7 @@ export class Proposals {
     if (last === undefined) return [];
     const isNewTerm = last.term > this.#term;
     this.#term = last.term;
-    if (this.#places.size === 0) return [];
+    if (this.#byIndex.size === 0) return [];
     const responses = this.#responsesAt(first, entries);
     return isNewTerm
       ? [...responses, ...this.#outdated({ index: first + entries.length - 1, term: last.term })]
@@ -59,9 +59,9 @@ export class Proposals {
   #responsesAt(first: LogIndex, entries: readonly Entry[]): readonly ClientResponse[] {
     return entries.flatMap((entry, offset) => {
       const index = first + offset;
-      const places = this.#places.get(index) ?? [];
-      this.#places.delete(index);
-      return places.map(({ action, term }) => {
+      const proposals = this.#byIndex.get(index) ?? [];
+      this.#byIndex.delete(index);
+      return proposals.map(({ action, term }) => {
         this.#asked.delete(action);
         const response: Answer =
           term === entry.term ? { kind: "committed", index, term } : { kind: "superseded", index };
@@ -79,11 +79,11 @@ export class Proposals {
     readonly term: Term;
   }): readonly ClientResponse[] {
     const responses: ClientResponse[] = [];
-    for (const [place, waiting] of this.#places) {
+    for (const [proposedIndex, waiting] of this.#byIndex) {
       const left = waiting.filter(({ term }) => term >= committed.term);
       if (left.length === waiting.length) continue;
-      if (left.length === 0) this.#places.delete(place);
-      else this.#places.set(place, left);
+      if (left.length === 0) this.#byIndex.delete(proposedIndex);
+      else this.#byIndex.set(proposedIndex, left);
       for (const { action, term } of waiting) {
         if (term >= committed.term) continue;
         this.#asked.delete(action);
@@ -99,9 +99,9 @@ export class Proposals {
    */
   passed(index: LogIndex): readonly ActionId[] {
     const lost: ActionId[] = [];
-    for (const [place, waiting] of this.#places) {
-      if (place > index) continue;
-      this.#places.delete(place);
+    for (const [proposedIndex, waiting] of this.#byIndex) {
+      if (proposedIndex > index) continue;
+      this.#byIndex.delete(proposedIndex);
       for (const { action } of waiting) {
         this.#asked.delete(action);
         lost.push(action);

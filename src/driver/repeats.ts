@@ -37,7 +37,7 @@ export interface RepeatDecision {
   readonly request: ClientRequest;
   /** The response, if the client can get it at once. */
   readonly response?: Answer;
-  /** The place of the same command in the log, if it is there already and not applied yet. */
+  /** The position of the same command in the log, if it is there already and not applied yet. */
   readonly at?: Session;
 }
 

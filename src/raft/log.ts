@@ -56,7 +56,7 @@ export interface Log {
 type Leaf = readonly Entry[];
 type Branch = readonly (Branch | Leaf)[];
 
-/** A number with this many bits tells the place in a leaf or in a branch. */
+/** A number with this many bits tells the position in a leaf or in a branch. */
 const bits = 5;
 const width = 1 << bits;
 
@@ -210,7 +210,7 @@ export function firstDifference(one: Log, other: Log): LogIndex {
   while (leaf > 0 && leafAt(one, leaf - 1) !== leafAt(other, leaf - 1)) leaf--;
   for (; leaf * width < length; leaf++) {
     const others = leafAt(other, leaf);
-    const at = leafAt(one, leaf).findIndex((entry, place) => entry !== others[place]);
+    const at = leafAt(one, leaf).findIndex((entry, offset) => entry !== others[offset]);
     if (at !== -1) return one.start + leaf * width + at + 1;
   }
   return one.start + length + 1;

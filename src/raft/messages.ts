@@ -70,7 +70,7 @@ export interface InstallSnapshotRequest extends Envelope {
   readonly lastIncludedIndex: LogIndex;
   readonly lastIncludedTerm: Term;
   readonly configuration: Configuration;
-  /** The place of this chunk in the data of the snapshot, in characters. */
+  /** The position of this chunk in the data of the snapshot, in characters. */
   readonly offset: number;
   readonly data: string;
   /** True for the last chunk. */

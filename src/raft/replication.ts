@@ -308,7 +308,7 @@ function backtrack(step: Step, from: NodeId, refusal: Refusal): void {
 
 /**
  * The next index to try. If our log has entries of the conflicting term, we try after the last of them. If
- * not, we try the place where that term begins in the peer's log.
+ * not, we try the position where that term begins in the peer's log.
  */
 function whereToTry(step: Step, { conflictTerm, conflictIndex }: Refusal): LogIndex {
   const { log } = step.state;

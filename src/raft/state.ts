@@ -110,7 +110,7 @@ export interface Progress {
   /** How many characters of commands were sent to the peer and are not acknowledged yet. */
   readonly underWay: number;
   /**
-   * The snapshot that the peer gets, and the place of the present chunk in it. Null if the peer needs no
+   * The snapshot that the peer gets, and the position of the present chunk in it. Null if the peer needs no
    * entries that are gone from our log.
    */
   readonly installing: { readonly snapshot: Snapshot; readonly offset: number } | null;

@@ -1,4 +1,4 @@
-import type { ExportedFinding, FindingParts, SourcePlace } from "./finding.ts";
+import type { ExportedFinding, FindingParts, SourceLocation } from "./finding.ts";
 import type { Violation } from "./violation.ts";
 
 /** Why a test of an observed program has failed. It is plain data, and every view shows the same one. */
@@ -37,7 +37,7 @@ export interface ServiceDiagnosis {
   /** Sentences about the groups that have served the key, and about what the rules have checked. */
   readonly notes: readonly string[];
   /** Only in virtual time: where the wrong response was given, and the number of that statement. */
-  readonly answer?: { readonly statement: number; readonly place: SourcePlace } | undefined;
+  readonly answer?: { readonly statement: number; readonly place: SourceLocation } | undefined;
 }
 
 /** One call of a client, and its tries. A try has a moment if the trace has its group. */
@@ -49,7 +49,7 @@ export interface RequestHistory {
 export interface EndFact {
   readonly text: string;
   /** The line that completes the sentence. */
-  readonly place?: SourcePlace | undefined;
+  readonly place?: SourceLocation | undefined;
 }
 
 export interface Cause extends ExportedFinding {
@@ -63,7 +63,7 @@ export interface Cause extends ExportedFinding {
   readonly seconds: number;
   /** How many more findings of the test show the same mistake. It may have happened more often. */
   readonly repeats: number;
-  readonly places: readonly SourcePlace[];
+  readonly places: readonly SourceLocation[];
 }
 
 export interface EarlierCause extends Cause {

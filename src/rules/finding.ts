@@ -8,18 +8,21 @@ import {
   type RuleFoundIn,
 } from "./book.ts";
 
-/** A broken rule, whatever evidence shows it. A place is an event of a trace, or a range in a file. */
-export interface Finding<Place = TraceEvent, Proof = Place> extends Citation<BookRuleId | null> {
+/** A broken rule, whatever evidence shows it. A location is an event of a trace, or a range in a file. */
+export interface Finding<
+  Location = TraceEvent,
+  Proof = Location,
+> extends Citation<BookRuleId | null> {
   readonly certainty: Certainty;
   /** Says what happened, with the nodes, terms and entries of this case. */
   readonly text: string;
   /** What `text` is made of, for a finding about an observed program. */
   readonly parts?: FindingParts;
-  /** The place at which the detector noticed that the rule is broken. */
-  readonly at: Place;
+  /** The location at which the detector noticed that the rule is broken. */
+  readonly at: Location;
   /** The real event, if it is of a Raft group that the trace lacks. `at` then only gives the moment. */
   readonly movedFrom?: TraceEvent;
-  /** The other places that prove it. */
+  /** The other locations that prove it. */
   readonly because: readonly Proof[];
   /** A longer text about the same case. */
   readonly details?: string;
@@ -29,10 +32,10 @@ export interface Finding<Place = TraceEvent, Proof = Place> extends Citation<Boo
   readonly node?: number;
   /** The words with which the observed program has panicked, or has ended itself. */
   readonly panic?: string;
-  /** Where to look in the source of the observed program. The most important place comes first. */
+  /** Where to look in the source of the observed program. The most important location comes first. */
   readonly clues?: readonly Clue[];
-  /** The places in that source to which the clues have led. */
-  readonly places?: readonly SourcePlace[];
+  /** The locations in that source to which the clues have led. */
+  readonly places?: readonly SourceLocation[];
 }
 
 /** The parts of a finding's text, in their order. None ends with a full stop. */
@@ -72,7 +75,7 @@ export type Premise =
   | { readonly variable: "log" };
 
 /** A line in the source of an observed program. */
-export interface SourcePlace {
+export interface SourceLocation {
   /** The path from the folder of the tests, with forward slashes. */
   readonly file: string;
   /** Counted from 1. */
@@ -106,16 +109,19 @@ export interface SourcePlace {
   readonly related?: readonly SupportingLine[];
 }
 
-export interface SupportingLine extends Pick<SourcePlace, "file" | "line" | "function" | "code"> {
+export interface SupportingLine extends Pick<
+  SourceLocation,
+  "file" | "line" | "function" | "code"
+> {
   /**
-   * `condition`: the `if` or `case` around the place. `else`: the `if` in whose other branch it is. `write`: the
-   * assignment in a function that the place calls. `caller`: the call of the place's function. `unreached`: a line
-   * after the place that has never run.
+   * `condition`: the `if` or `case` around the location. `else`: the `if` in whose other branch it is. `write`: the
+   * assignment in a function that the location calls. `caller`: the call of the location's function. `unreached`: a line
+   * after the location that has never run.
    */
   readonly role: "condition" | "else" | "write" | "caller" | "unreached";
 }
 
-/** A place in the source of an observed program. A rule knows no source, so it describes the place. */
+/** A location in the source of an observed program. A rule knows no source, so it describes the location. */
 export type Clue =
   /** The program itself has named the line, in a stack. A guess comes from reading the source instead. */
   | {
@@ -194,7 +200,7 @@ export function hasRaftosViolation(
 }
 
 /**
- * A finding without its places, as released formats have it: saved runs, the JSON of `raft-lab record`, and
+ * A finding without its locations, as released formats have it: saved runs, the JSON of `raft-lab record`, and
  * the results of commands.
  */
 export interface ExportedFinding {
@@ -212,11 +218,11 @@ export function exportedFinding(finding: Finding): ExportedFinding {
 }
 
 /** Reads a finding of a saved run. It keeps the code and the section with which it was saved. */
-export function importedFinding<Place>(
+export function importedFinding<Location>(
   { check: code, text, isHint, section, method }: ExportedFinding,
-  at: Place,
-  because: readonly Place[],
-): Finding<Place> {
+  at: Location,
+  because: readonly Location[],
+): Finding<Location> {
   const rule = ruleOfExported({ check: code, section });
   const certainty = isHint ? "likely" : "proved";
   // The format has no field for the node, so these words of the no-deadlock detector must not change.

@@ -1,5 +1,5 @@
 import type { violationKinds } from "../trace/index.ts";
-import type { SourcePlace } from "./finding.ts";
+import type { SourceLocation } from "./finding.ts";
 
 /** What our own short test has seen a Raft do to its service. Only `mistake` and `logs` rest on a recording. */
 export interface Violation {
@@ -17,7 +17,7 @@ interface MarkedStep {
   readonly step: number;
   /** As in the cause whose fact the step states. */
   readonly check: string;
-  readonly place?: SourcePlace | undefined;
+  readonly place?: SourceLocation | undefined;
 }
 
 /** The nodes' logs as they were last seen. A node may have other entries in its memory. */

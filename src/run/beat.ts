@@ -11,7 +11,7 @@ export interface Beat {
   readonly chapter?: string;
   /** How long the way to this beat takes in real time. If missing, it is played at the run's speed. */
   readonly playMillis?: number;
-  /** The text is a question. `right` is the place of the right choice, from 0. */
+  /** The text is a question. `right` is the position of the right choice, from 0. */
   readonly question?: { readonly choices: readonly BeatChoice[]; readonly right: number };
   /** The run has now shown the answer to the last question. */
   readonly isAnswer?: true;

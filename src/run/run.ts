@@ -131,10 +131,10 @@ export class Run<Result = unknown> {
 
   /** Leaves out events that are named by number and no longer kept. */
   #note(finding: Finding<TraceEvent | number>): void {
-    const eventAt = (place: TraceEvent | number) =>
-      typeof place === "number" ? this.#history.eventBefore(place + 1) : place;
+    const eventAt = (reference: TraceEvent | number) =>
+      typeof reference === "number" ? this.#history.eventBefore(reference + 1) : reference;
     const at = eventAt(finding.at);
-    const because = finding.because.flatMap((place) => eventAt(place) ?? []);
+    const because = finding.because.flatMap((reference) => eventAt(reference) ?? []);
     if (at !== undefined) this.#found({ ...finding, at, because });
   }
 

@@ -342,10 +342,10 @@ function decodeEvent(json: unknown): TraceEvent | string {
   return { ...event, saved: { ...saved, log: append(start, log) } };
 }
 
-/** The text of a decoding error, with the place of the wrong value. */
+/** The text of a decoding error, with the location of the wrong value. */
 export function issueText(issue: v.BaseIssue<unknown>): string {
-  const place = v.getDotPath(issue);
-  const text = place === null ? issue.message : `${place}: ${issue.message}`;
+  const path = v.getDotPath(issue);
+  const text = path === null ? issue.message : `${path}: ${issue.message}`;
   // The text quotes the wrong value, which can be very long.
   return text.length > 200 ? `${text.slice(0, 199)}…` : text;
 }

@@ -9,7 +9,7 @@ const list = <Item extends v.GenericSchema>(item: Item) => v.pipe(v.array(item),
 const sourceLine = { file: v.string(), line: countSchema, function: v.string(), code: v.string() };
 const roleSchema = v.picklist(["condition", "else", "write", "caller", "unreached"]);
 
-const sourcePlaceSchema = v.object({
+const sourceLocationSchema = v.object({
   ...sourceLine,
   precision: v.picklist(["exact", "probable", "function"]),
   did: v.exactOptional(
@@ -55,7 +55,7 @@ const causeSchema = v.object({
   node: v.nullable(countSchema),
   seconds: v.number(),
   repeats: countSchema,
-  places: list(sourcePlaceSchema),
+  places: list(sourceLocationSchema),
 });
 
 const earlierSchema = v.object({
@@ -75,7 +75,7 @@ const serviceSchema = v.object({
   symptom: v.optional(v.string()),
   requests: list(v.object({ text: v.string(), steps: list(stepSchema) })),
   notes: list(v.string()),
-  answer: v.optional(v.object({ statement: countSchema, place: sourcePlaceSchema })),
+  answer: v.optional(v.object({ statement: countSchema, place: sourceLocationSchema })),
 });
 
 export const violationKinds = [
@@ -101,7 +101,7 @@ const violationSchema = v.object({
   kind: v.picklist(violationKinds),
   steps: list(v.string()),
   mistake: v.optional(
-    v.object({ step: countSchema, check: v.string(), place: v.optional(sourcePlaceSchema) }),
+    v.object({ step: countSchema, check: v.string(), place: v.optional(sourceLocationSchema) }),
   ),
   logs: v.optional(
     v.object({ source: v.picklist(["saves", "messages"]), nodes: list(nodeLogSchema) }),
@@ -116,7 +116,9 @@ export const diagnosisSchema = v.object({
   seq: countSchema,
   complaint: v.string(),
   lastEvents: list(v.string()),
-  evidence: v.optional(list(v.object({ text: v.string(), place: v.optional(sourcePlaceSchema) }))),
+  evidence: v.optional(
+    list(v.object({ text: v.string(), place: v.optional(sourceLocationSchema) })),
+  ),
   harm: v.optional(violationSchema),
   service: v.optional(serviceSchema),
   library: v.optional(v.string()),

@@ -22,13 +22,13 @@ const textLimit = 256 * 1024 * 1024;
 /** A writer remembers this many long texts, so that it does not write them again. */
 const rememberedTexts = 4;
 
-/** The place in a record where a part belongs. */
+/** The location in a record where a part belongs. */
 type Path = readonly (string | number)[];
-type PartPlace = readonly [Path, number];
+type PartLocation = readonly [Path, number];
 
 /**
  * Writes records as lines of JSON. A record takes one line, unless it is long. Then its long texts and
- * lists come first, in parts, and the record names the places where they belong:
+ * lists come first, in parts, and the record names the locations where they belong:
  *
  *     {"part":0,"first":"65,536 characters"}
  *     {"part":0,"next":"the others"}
@@ -46,13 +46,13 @@ export class RecordWriter {
       yield JSON.stringify(record);
       return;
     }
-    const parts: PartPlace[] = [];
+    const parts: PartLocation[] = [];
     const light = yield* this.#lightened(record, [], parts);
     yield JSON.stringify({ whole: light, parts });
   }
 
   /** Writes the long texts and lists of the value first, and then returns the value without them. */
-  *#lightened(value: unknown, path: Path, parts: PartPlace[]): Generator<string, unknown> {
+  *#lightened(value: unknown, path: Path, parts: PartLocation[]): Generator<string, unknown> {
     if (typeof value === "string" && value.length > partLength) {
       parts.push([path, yield* this.#text(value)]);
       return "";
@@ -90,7 +90,7 @@ export class RecordWriter {
     let isFirst = true;
     for (let at = 0; at < list.length;) {
       const items: unknown[] = [];
-      const parts: PartPlace[] = [];
+      const parts: PartLocation[] = [];
       let weight = 0;
       for (; at < list.length && weight < partLength; at++) {
         const item = yield* this.#lightened(list[at], [items.length], parts);
@@ -153,9 +153,9 @@ export class RecordReader {
     return { kind: "part" };
   }
 
-  /** Puts the parts into the record. False if a part is missing, or if the record has no place for it. */
-  #isFilled(record: unknown, places: readonly PartPlace[]): boolean {
-    return places.every(([path, part]) => {
+  /** Puts the parts into the record. False if a part is missing, or if the record has no location for it. */
+  #isFilled(record: unknown, locations: readonly PartLocation[]): boolean {
+    return locations.every(([path, part]) => {
       const value = this.#parts.get(part);
       const key = path.at(-1);
       let parent = record;
@@ -174,16 +174,16 @@ export class RecordReader {
 const broken: LineContent = { kind: "bad", reason: "no part of a record" };
 const missing: LineContent = { kind: "bad", reason: "a part of this record is missing" };
 
-const placesSchema = v.array(
+const locationsSchema = v.array(
   v.strictTuple([v.array(v.union([v.string(), countSchema])), countSchema]),
 );
-const wholeSchema = v.strictObject({ whole: v.unknown(), parts: placesSchema });
+const wholeSchema = v.strictObject({ whole: v.unknown(), parts: locationsSchema });
 const pieceSchema = v.union([v.string(), v.array(v.unknown())]);
 const partSchema = v.strictObject({
   part: countSchema,
   first: v.exactOptional(pieceSchema),
   next: v.exactOptional(pieceSchema),
-  parts: v.exactOptional(placesSchema),
+  parts: v.exactOptional(locationsSchema),
 });
 
 function memberOf(parent: unknown, key: string | number): unknown {

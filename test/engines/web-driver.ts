@@ -20,7 +20,7 @@ export interface Point {
   readonly y: number;
 }
 
-/** The start of a script: the page's document and those of all its frames, each with its place in the window. */
+/** The start of a script: the page's document and those of all its frames, each with its position in the window. */
 const withFrames = `
   const framesIn = (page, x, y) => [
     { page, x, y },

@@ -46,7 +46,7 @@ function inCluster({ running, cutOff }: StudentLab): readonly string[] {
     .map(({ id }) => `${id} has not caught up`);
 }
 
-function inFiles({ files, view, truth, places }: StudentLab): readonly string[] {
+function inFiles({ files, view, truth, paths: labPaths }: StudentLab): readonly string[] {
   const wrong: string[] = [];
   for (const { id, log, savedIndex, lastApplied } of view?.nodes.values() ?? []) {
     const paths = files?.filesOf(id);
@@ -73,7 +73,7 @@ function inFiles({ files, view, truth, places }: StudentLab): readonly string[] 
     wrong.push(...lost.map((command) => `the committed entry ${command} is lost`));
   }
   for (const [name, count] of truth.outputLines) {
-    const lines = textOf(join(places.folder, name)).split("\n").length - 1;
+    const lines = textOf(join(labPaths.folder, name)).split("\n").length - 1;
     if (lines !== count) wrong.push(`${name} has ${lines} of ${count} lines`);
   }
   return wrong;

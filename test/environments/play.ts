@@ -52,7 +52,7 @@ async function passes(seed: number): Promise<boolean> {
   const workspace = mkdtempSync(join(temporary, `raft-lab-${name}-${seed}-`));
   const lab = new StudentLab(workspace);
   const endings: (() => Promise<void>)[] = [];
-  const editor = await ImitatedEditor.open(lab.places.folder, imitation, {
+  const editor = await ImitatedEditor.open(lab.paths.folder, imitation, {
     after: (end) => endings.unshift(end),
   });
   const student = new RandomStudent(seed, lab, editor, imitation);

@@ -54,7 +54,7 @@ export class RandomStudent {
     }
     await this.#stop();
     await this.#rest();
-    await this.#checkMarks(this.#lab.places.folder, this.#lab.list?.points ?? 0);
+    await this.#checkMarks(this.#lab.paths.folder, this.#lab.list?.points ?? 0);
     this.#check();
   }
 
@@ -145,12 +145,12 @@ export class RandomStudent {
 
   async #report(): Promise<void> {
     this.moves.push("report");
-    const { places, list } = this.#lab;
+    const { paths, list } = this.#lab;
     await this.#lab.save();
-    const request = { source: places.folder, folder: null, out: places.report, replaces: true };
+    const request = { source: paths.folder, folder: null, out: paths.report, replaces: true };
     const outcome = await writeReport({ ...request, strings: {} });
     if (outcome.kind !== "written") throw new Error(`no report: ${JSON.stringify(outcome)}`);
-    await this.#checkMarks(places.report, list?.points ?? 0);
+    await this.#checkMarks(paths.report, list?.points ?? 0);
   }
 
   /** The teacher must give at least the points that the list has shown. */
@@ -175,7 +175,7 @@ export class RandomStudent {
         if (this.#happens(0.2)) this.#imitation.hold(path, 300, this.#happens(0.7));
       if (this.#happens(0.1)) {
         this.moves.push("(.running.json is held)");
-        this.#imitation.hold(join(this.#lab.places.folder, ".running.json"), 4500, true);
+        this.#imitation.hold(join(this.#lab.paths.folder, ".running.json"), 4500, true);
       }
     }
     if (isSynced === true && this.#happens(0.2)) {
@@ -185,7 +185,7 @@ export class RandomStudent {
         ),
       );
       const copy = original.replace(/\.\w+$/, `${this.#pick([" 2", "-LAPTOP4T7"])}$&`);
-      this.moves.push(`(a conflict copy ${copy.slice(this.#lab.places.folder.length + 1)})`);
+      this.moves.push(`(a conflict copy ${copy.slice(this.#lab.paths.folder.length + 1)})`);
       copyFileSync(original, copy);
       this.#imitation.changed(copy);
     }
@@ -197,7 +197,7 @@ export class RandomStudent {
 
   /** The paths of the cluster's files, without the temporary ones and those of earlier clusters. */
   #files(withHistory: boolean): readonly string[] {
-    const { folder } = this.#lab.places;
+    const { folder } = this.#lab.paths;
     const folders = [folder, ...(withHistory ? [join(folder, "kept-runs")] : [])];
     return folders
       .filter((each) => existsSync(each))

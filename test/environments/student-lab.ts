@@ -8,7 +8,7 @@ import { NodeOutput } from "../../src/run/node-output/index.ts";
 import { openLiveSource, type LiveCluster } from "../../src/sources/live/index.ts";
 import { ClusterHistoryStorage } from "../../src/sources/saved/index.ts";
 import { checklistOf, needsSecondLook } from "../../src/teaching/checklist/index.ts";
-import { checkLabProgress, type LabPlaces } from "../../src/teaching/checklist/node/index.ts";
+import { checkLabProgress, type LabWorkPaths } from "../../src/teaching/checklist/node/index.ts";
 import type { ClusterView, TraceEvent } from "../../src/trace/index.ts";
 import { createTranslator } from "../../src/views/wording/index.ts";
 
@@ -42,7 +42,7 @@ interface Started {
 
 /** A student's workspace with its cluster, saved history and list, connected as the extension connects them. */
 export class StudentLab {
-  readonly places: LabPlaces;
+  readonly paths: LabWorkPaths;
   /** Everything so far that must never happen. */
   readonly violations: string[] = [];
   truth = new Truth();
@@ -60,7 +60,7 @@ export class StudentLab {
   constructor(workspace: string) {
     const at = (name: string) => join(workspace, name);
     const [folder, run, report] = [at("raft-lab"), at("last.rafttrace"), at("lab-report.html")];
-    this.places = { workspace, folder, run, report };
+    this.paths = { workspace, folder, run, report };
   }
 
   get running(): RunningCluster | undefined {
@@ -82,7 +82,7 @@ export class StudentLab {
   }
 
   async start(size: number, startAnew: boolean): Promise<void> {
-    const { folder } = this.places;
+    const { folder } = this.paths;
     const failed = (what: string) => (error: unknown) =>
       void this.violations.push(`${what}: ${String(error)}`);
     this.#isBusy = true;
@@ -163,7 +163,7 @@ export class StudentLab {
     const cluster = running ? clusterNow(running.watch.view, running.words.nameOf) : "none";
     try {
       await Promise.all([this.cluster?.settled(), this.#started?.storage.keep()]);
-      const progress = await checkLabProgress(this.places);
+      const progress = await checkLabProgress(this.paths);
       if (this.truth !== truth || this.#isBusy) return;
       if (this.#refresher.isAsked && needsSecondLook(progress, false)) return;
       const { items } = checklistOf(

@@ -10,7 +10,7 @@ export interface Change {
   readonly file: string;
   /** The line in the original file, counted from 0. */
   readonly line: number;
-  /** The lines of the new text at which a problem is in the right place. */
+  /** The lines of the new text at which a problem is at the right location. */
   readonly from: number;
   readonly to: number;
   readonly text: string;
@@ -64,7 +64,7 @@ function otherThan(value: string, chance: Chance): string {
 }
 
 /**
- * True if two other nodes agree: for a log, they have the changed lines at the same place; for another file, the
+ * True if two other nodes agree: for a log, they have the changed lines at the same position; for another file, the
  * folder has at least three nodes.
  */
 export function hasTwoWitnesses({ file, line, kind }: Change, files: Files): boolean {

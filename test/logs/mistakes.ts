@@ -1,6 +1,6 @@
 /**
  * `npm run trial -- logs:mistakes [N] [--seed S] [--misses]`: makes one mistake in a correct folder for each of N
- * seeds, and compares all findings with the problems of the editor. A second table shows which place the editor,
+ * seeds, and compares all findings with the problems of the editor. A second table shows which location the editor,
  * `raft-lab check`, the report and the marks name first. `--misses` prints each miss.
  *
  * The folders are from live clusters, from raftos and from simulated storms. The exit code is 1 if the editor loses
@@ -12,7 +12,7 @@ import { Chance } from "../../src/sources/simulator/index.ts";
 import { kindOf, type Problem } from "../../src/sources/text/index.ts";
 import { figuresLine } from "../../tools/fuzz/figures.ts";
 import { drawChange, hasTwoWitnesses, type Change } from "./change-line.ts";
-import { firstPlacesIn } from "./first-places.ts";
+import { firstLocationsIn } from "./first-locations.ts";
 import {
   blamesOtherFile,
   changedFolder,
@@ -60,7 +60,7 @@ const figures = {
 };
 const rows = new Map<string, Outcome[]>();
 const readers = new Map<string, { named: number; atChange: number; inUntouchedFile: number }>();
-/** For each folder, the last change that the editor showed in the right place. */
+/** For each folder, the last change that the editor showed at the right location. */
 const lastShown = new Map<Files, Change>();
 
 for (let seed = first; seed < first + seeds; seed++) {
@@ -83,7 +83,7 @@ for (let seed = first; seed < first + seeds; seed++) {
       ]
     : ["without two witnesses"];
   for (const name of names) rows.set(name, [...(rows.get(name) ?? []), { change, check, editor }]);
-  countFirstPlaces(files, { change, check, editor }, seed);
+  countFirstLocations(files, { change, check, editor }, seed);
   if (isFirstRight(editor, change) && editor.length <= 2) tryWithLast(files, change, seed);
   else printMiss(`seed ${seed}, ${names[0]}`, [change], editor);
 }
@@ -111,26 +111,26 @@ function isFirstRight([problem]: readonly Problem[], change: Change): boolean {
   return problem !== undefined && isAtChange(problem, change);
 }
 
-function countFirstPlaces(
+function countFirstLocations(
   files: Files,
   { change, editor: [problem] }: Outcome,
   seed: number,
 ): void {
   const editor = problem && `${problem.at.file}:${problem.at.range.start.line + 1}`;
   const group = hasTwoWitnesses(change, files) ? "two witnesses" : "without";
-  const places = { editor, ...firstPlacesIn(changedFolder(files, change)) };
-  for (const [reader, place] of Object.entries(places)) {
-    if (place === undefined) continue;
+  const locations = { editor, ...firstLocationsIn(changedFolder(files, change)) };
+  for (const [reader, location] of Object.entries(locations)) {
+    if (location === undefined) continue;
     const name = `${group}: ${reader}`;
     const counts = readers.get(name) ?? { named: 0, atChange: 0, inUntouchedFile: 0 };
     readers.set(name, counts);
-    const [file, number] = place.split(":");
+    const [file, number] = location.split(":");
     const line = Number(number) - 1;
     counts.named++;
     if (file !== change.file) counts.inUntouchedFile++;
     else if (change.from <= line && line <= change.to) counts.atChange++;
-    if (place !== editor)
-      printMiss(`seed ${seed}, ${reader} names ${place}, not ${editor}:`, [change], []);
+    if (location !== editor)
+      printMiss(`seed ${seed}, ${reader} names ${location}, not ${editor}:`, [change], []);
   }
 }
 

@@ -50,7 +50,7 @@ function ofWire(wire: TestedWire): Subject {
 
 function ofSample(bug: MarkedBug | undefined): Subject {
   return {
-    name: bug === undefined ? "the right sample" : `the bug in ${bug.place}`,
+    name: bug === undefined ? "the right sample" : `the bug in ${bug.functionName}`,
     async run(seed) {
       const ended = await runSample(bug, seed);
       const unreached = ended.series.aims?.filter(({ isReached }) => !isReached) ?? [];

@@ -9,7 +9,7 @@ import { loadSetup, setupName } from "../../src/sources/own-nodes/index.ts";
 
 export interface MarkedBug {
   /** The function that has the mark. */
-  readonly place: string;
+  readonly functionName: string;
   readonly right: string;
   readonly wrong: string;
   /** The diagnosis must name one of these rules. */
@@ -18,24 +18,29 @@ export interface MarkedBug {
 
 export const markedBugs: readonly MarkedBug[] = [
   {
-    place: "handle_request_vote",
+    functionName: "handle_request_vote",
     right: "= its_log >= my_log",
     wrong: "= True",
     breaks: ["vote-for-up-to-date-log", "committed-stays"],
   },
   {
-    place: "advance_commit_index",
+    functionName: "advance_commit_index",
     right: "first[self.majority - 1]",
     wrong: "first[0]",
     breaks: ["only-success-is-counted", "quorum-holds-committed"],
   },
   {
-    place: "handle_client",
+    functionName: "handle_client",
     right: "log = False",
     wrong: 'log = request["type"] == "read"',
     breaks: ["answers-are-linearizable"],
   },
-  { place: "load", right: 'self.log = state["log"]', wrong: "", breaks: ["log-survives-restart"] },
+  {
+    functionName: "load",
+    right: 'self.log = state["log"]',
+    wrong: "",
+    breaks: ["log-survives-restart"],
+  },
 ];
 
 const sample = join(import.meta.dirname, "../../media/sample");

@@ -81,10 +81,10 @@ const server = await serverOfPage("panel");
 /** Only the release scans every look in all its sizes and themes. The other runs take these in every theme. */
 const colourful = new Set(["normal-live", "disturbed", "diagnosed", "tour"]);
 
-for (const [place, look] of looks.entries()) {
+for (const [index, look] of looks.entries()) {
   const { sample, selection = null, isRefusal = false, showsDetails = false } = look;
   // The looks take turns, so that narrow and wide pages are both scanned.
-  const sizes = look.sizes.filter((_, at) => !drawsFewer || at === place % look.sizes.length);
+  const sizes = look.sizes.filter((_, at) => !drawsFewer || at === index % look.sizes.length);
   const worn = drawsFewer && !colourful.has(sample) ? (["dark"] as const) : themes;
   const selected = isRefusal ? "a refused request" : (selection?.kind ?? "nothing");
   test(`${sample}, with ${selected} selected, can be read by all: ${worn.join(", ")}`, async () => {

@@ -108,7 +108,7 @@ test("all else unfolds by the keys, and an earlier mistake leads to its moment a
 test("a counterexample marks its mistake, links its line, and ends with the logs", async (context) => {
   const { page, source, click, describe, ran, textOf } = await failure(context);
   const diagnosis = source.diagnoses?.[0] ?? assert.fail();
-  const place = {
+  const location = {
     file: "vote.go",
     line: 7,
     function: "vote",
@@ -119,7 +119,7 @@ test("a counterexample marks its mistake, links its line, and ends with the logs
   const violation = {
     kind: "twoCommands",
     steps: ["Node 0 is cut off.", "Node 1 votes twice.", "Node 1 applies B."],
-    mistake: { step: 1, check: "one-vote-per-term", place },
+    mistake: { step: 1, check: "one-vote-per-term", place: location },
     logs: { source: "saves", nodes: [{ node: 0, snapshotIndex: 1, entries }] },
   } as const;
   await describe({ diagnoses: [{ ...diagnosis, harm: violation }] });

@@ -145,13 +145,13 @@ test("what is drawn over in a column holds the lines of that node alone", async 
   await tell(sampleNodeOutput(3));
   const lines = page.locator(".cell:nth-child(2) > .line");
   await lines.first().waitFor();
-  const places = await lines.evaluateAll((all) =>
+  const positions = await lines.evaluateAll((all) =>
     all
       .map((line) => line.getBoundingClientRect())
       .filter(({ top, bottom }) => top > 40 && bottom < innerHeight)
       .map(({ left, top, bottom }) => ({ x: left + 30, y: (top + bottom) / 2 })),
   );
-  const [from, to] = [places[0], places.at(-1)];
+  const [from, to] = [positions[0], positions.at(-1)];
   assert(from && to);
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
@@ -165,7 +165,7 @@ test("what is drawn over in a column holds the lines of that node alone", async 
   });
   const names = new Set(copied.split("\n").map((line) => line.split(" | ")[1]));
   assert.deepEqual([...names], ["node1"]);
-  assert(copied.split("\n").length >= places.length - 1);
+  assert(copied.split("\n").length >= positions.length - 1);
   // Selecting text over several lines must not move the panel to another moment.
   assert(!JSON.stringify(await requestsOf(preview)).includes("travel"));
   await page.close();

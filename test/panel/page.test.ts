@@ -410,10 +410,10 @@ test("the event that is clicked stays under the pointer, though the reason above
   await atRefusal(async (preview, sample) => {
     const { page } = preview;
     const next = page.locator(".event.is-future").first();
-    const place = await next.boundingBox();
-    assert(place !== null);
+    const position = await next.boundingBox();
+    assert(position !== null);
     await actAndRespond(preview, sample, () => next.click());
-    assert.deepEqual(await page.locator(".event[aria-current]").boundingBox(), place);
+    assert.deepEqual(await page.locator(".event[aria-current]").boundingBox(), position);
   });
 });
 
@@ -437,17 +437,17 @@ test("a message moves from frame to frame, but hops where motion is reduced", as
       async (preview) => {
         const update = onItsWay(openSample("normal-live", null).opened);
         await preview.tell(update);
-        const places = await placesOf(preview, update.picture.clock);
-        if (reducesMotion) assert.equal(places.size, 1, [...places].join(" / "));
-        else assert(places.size >= enoughPlaces, `${places.size} places`);
+        const positions = await positionsOf(preview, update.picture.clock);
+        if (reducesMotion) assert.equal(positions.size, 1, [...positions].join(" / "));
+        else assert(positions.size >= enoughPositions, `${positions.size} places`);
       },
       { reducesMotion },
     );
   }
 });
 
-/** A message moves if the test has seen it in this many places. */
-const enoughPlaces = 5;
+/** A message moves if the test has seen it at this many positions. */
+const enoughPositions = 5;
 
 /** The same update with only one message, which is on its way for a minute. */
 function onItsWay(update: PanelUpdate): Extract<PanelUpdate, { readonly kind: "opened" }> {
@@ -461,11 +461,11 @@ function onItsWay(update: PanelUpdate): Extract<PanelUpdate, { readonly kind: "o
 }
 
 /**
- * The places where the page draws the message while the clock runs. Stops after enough places, or after 120
+ * The positions where the page draws the message while the clock runs. Stops after enough of them, or after 120
  * frames.
  */
-async function placesOf({ page }: Preview, clock: ClockPicture): Promise<ReadonlySet<string>> {
-  const places = await page.evaluate(
+async function positionsOf({ page }: Preview, clock: ClockPicture): Promise<ReadonlySet<string>> {
+  const positions = await page.evaluate(
     async ([enough, first]) => {
       const found = new Set<string>();
       let ringSize = "";
@@ -476,7 +476,7 @@ async function placesOf({ page }: Preview, clock: ClockPicture): Promise<Readonl
         const change = { clock: { ...first, time, end: time } };
         Reflect.get(globalThis, "raftLabPost")({ kind: "changed", change });
         await new Promise((resolve) => requestAnimationFrame(resolve));
-        // The page may still change its size. Then the ring moves the message, so earlier places do not
+        // The page may still change its size. Then the ring moves the message, so earlier positions do not
         // count.
         const ring = document.querySelector(".ring")?.getBoundingClientRect();
         const isSettled = ringSize === (ringSize = `${ring?.width} ${ring?.height}`);
@@ -486,10 +486,10 @@ async function placesOf({ page }: Preview, clock: ClockPicture): Promise<Readonl
       }
       return [...found];
     },
-    [enoughPlaces, clock] as const,
+    [enoughPositions, clock] as const,
   );
-  assert(places.length > 0, "the message is nowhere to be seen");
-  return new Set(places);
+  assert(positions.length > 0, "the message is nowhere to be seen");
+  return new Set(positions);
 }
 
 test("when no node is left to restart, Restart keeps its place and the focus", async () => {
@@ -503,7 +503,7 @@ test("when no node is left to restart, Restart keeps its place and the focus", a
   });
 });
 
-test("the menu has no empty key cap, and the page without a cluster has the lab's three places", async () => {
+test("the menu has no empty key cap, and the page without a cluster has the lab's three placeholders", async () => {
   await withPage("normal", async (preview) => {
     const { page } = preview;
     await page.locator(".toolbar .more").click();

@@ -347,7 +347,7 @@ test("a dead end is shown and spoken, with Undo beside it", async () => {
 });
 
 test("the buttons stay put when messages, a client and a longer caption come", async () => {
-  const places = () =>
+  const positions = () =>
     preview.page
       .locator(".move")
       .evaluateAll((buttons) =>
@@ -361,12 +361,12 @@ test("the buttons stay put when messages, a client and a longer caption come", a
     [5, large],
   ] as const) {
     await begin(sampleScreen(samplePuzzle({ ...sampleBoard(nodes, 1), requests: [] })), size);
-    const earlier = await places();
+    const earlier = await positions();
     const puzzle = samplePuzzle(sampleBoard(nodes, 2), { made: ["one", "two"] });
     await show(
       sampleScreen({ ...puzzle, frame: { ...puzzle.frame, move: "A long move. ".repeat(40) } }),
     );
-    assert.deepEqual((await places()).slice(0, -2), earlier);
+    assert.deepEqual((await positions()).slice(0, -2), earlier);
   }
 });
 
@@ -428,9 +428,9 @@ test("a film waits at its stop until it is played on, and one button skips to ea
   await page.locator("[data-name=playOn]").press("Enter");
   assert.equal(await textOf(".primary"), "Next: A Stale Log");
   await press("ArrowLeft", "ArrowLeft");
-  for (const place of ["Move 1 of 2", "Move 2 of 2"]) {
+  for (const position of ["Move 1 of 2", "Move 2 of 2"]) {
     await page.locator("[data-name=skip]").press("Enter");
-    assert.equal(await textOf(".player .tally"), place);
+    assert.equal(await textOf(".player .tally"), position);
   }
   await begin(sampleScreen(sampleQuestion(mistake), filmAtEnd.film));
   assert.equal(await textOf(".primary"), "Another Question");
@@ -488,7 +488,7 @@ test("outside text stays text", async () => {
     "label",
     "description",
     "move",
-    "place",
+    "coursePosition",
     "lesson",
     "prompt",
     "situation",

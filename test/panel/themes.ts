@@ -21,7 +21,7 @@ export type PreviewTheme = "dark" | "light" | "hc-dark" | "hc-light";
 
 const sheet = readFileSync(join(import.meta.dirname, "../../media/web/theme.css"), "utf8");
 
-/** The web page has the light and the dark theme. `side` is the place of a theme's colour in `light-dark(…)`. */
+/** The web page has the light and the dark theme. `side` is the position of a theme's colour in `light-dark(…)`. */
 function ofWebPage(side: 0 | 1): Readonly<Record<string, string>> {
   const [root = ""] = sheet.split("@media");
   const declared = [...root.matchAll(/--vscode-([\w-]+):\s*([^;]+);/g)];

@@ -72,17 +72,17 @@ test("record prints the output of go test, then the findings, and returns the ex
   assert.deepEqual(await readdir(folder), []);
 });
 
-test("record prints the diagnosis and the places of each finding as JSON", async (t) => {
+test("record prints the diagnosis and the locations of each finding as JSON", async (t) => {
   const words = [lab, "--run", "TestRejoin2B", "--format", "json"];
   const ended = await run(await emptyFolder(t), words, { rule: "conflict-is-removed" });
   const { diagnoses, findings } = JSON.parse(ended.out);
   const [{ test: name, cause, complaint }, ...others] = diagnoses;
   assert.deepEqual([name, cause.isHint, others], ["TestRejoin2B", false, []]);
   assert.match(complaint, /^config\.go:\d+: /);
-  const [place] = cause.places;
-  assert.deepEqual(Object.keys(place), ["file", "line", "precision", "function", "code", "did"]);
-  const source = await readFile(join(lab, place.file), "utf8");
-  assert.equal(source.split("\n")[place.line - 1]?.trim(), place.code);
+  const [location] = cause.places;
+  assert.deepEqual(Object.keys(location), ["file", "line", "precision", "function", "code", "did"]);
+  const source = await readFile(join(lab, location.file), "utf8");
+  assert.equal(source.split("\n")[location.line - 1]?.trim(), location.code);
   const listed = findings.find(({ text }: { text: string }) => text === cause.text);
   assert.deepEqual(listed.places, cause.places);
 });

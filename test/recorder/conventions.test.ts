@@ -59,7 +59,7 @@ describe("conventions", { concurrency: 3 }, () => {
     });
   }
 
-  test("a log with unused places has no finding, and the result says what was not checked", async () => {
+  test("a log with unused slots has no finding, and the result says what was not checked", async () => {
     const { findings, missing } = await record("allocated-log", agreeing);
     assert.equal(findings, "");
     assert.match(missing, /^The saved log has 100 places/);

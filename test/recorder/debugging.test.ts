@@ -20,10 +20,10 @@ import {
   findDelve,
   findGo,
   lastWriteRequest,
-  placeOfDiagnosis,
-  placeOfMoment,
+  locationOfDiagnosis,
+  locationOfMoment,
   type DebugLaunch,
-  type DebugPlace,
+  type DebugLocation,
 } from "../../src/sources/go-tests/index.ts";
 import { shortSeed } from "../../src/sources/go-tests/request/seed.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
@@ -36,7 +36,7 @@ const layout = process.env["RAFT_LAB_LAYOUT"] ?? "module";
 const seed = { number: 1, faults: "own", test: "TestRestart2C" } as const;
 const builds = new Builds();
 let [root, source, temporary, code] = ["", "", "", ""];
-let launch: Omit<DebugLaunch, "place">;
+let launch: Omit<DebugLaunch, "location">;
 let plain: Awaited<ReturnType<typeof recordedSeed>>;
 
 const additions = `
@@ -84,9 +84,9 @@ async function laidOutLab(): Promise<string> {
   return join(root, "src", "raft");
 }
 
-async function session(t: TestContext, place: DebugPlace | undefined, bug = "") {
-  assert(place !== undefined);
-  const driver = new DebugDriver({ ...launch, place, environment: { RAFT_BREAK: bug } });
+async function session(t: TestContext, location: DebugLocation | undefined, bug = "") {
+  assert(location !== undefined);
+  const driver = new DebugDriver({ ...launch, location, environment: { RAFT_BREAK: bug } });
   t.after(() => driver.close());
   await driver.launch();
   return driver;
@@ -109,7 +109,7 @@ function isGrant(event: TraceEvent): boolean {
   );
 }
 
-const placeOfGrant = () => placeOfMoment(plain.history, eventOf(isGrant).seq + 1);
+const locationOfGrant = () => locationOfMoment(plain.history, eventOf(isGrant).seq + 1);
 
 /** The processes and temporary folders of sessions. */
 async function leftovers(): Promise<readonly string[]> {
@@ -129,7 +129,7 @@ const nothingIsLeft = () =>
 
 test("steps, steps back, breakpoints and a pause leave the run as it is, and nothing behind", async (t) => {
   const files = await readdir(root, { recursive: true });
-  const driver = await session(t, placeOfGrant());
+  const driver = await session(t, locationOfGrant());
   const first = driver.stop;
   assert.equal(first.thread, `node ${first.node} · RequestVote`);
   assert.deepEqual([first.frames[0]?.source.path, first.difference], [source, null]);
@@ -154,9 +154,9 @@ test("steps, steps back, breakpoints and a pause leave the run as it is, and not
   );
   assert.equal(textOf(await driver.move("stepOut")), "reply.Term = rf.currentTerm");
   const look = async () => {
-    const { place, statement, threadId } = driver.stop;
+    const { location, statement, threadId } = driver.stop;
     const values = await driver.value("rf.currentTerm*100 + rf.votedFor*10 + args.CandidateId");
-    return { place, statement, threadId, values };
+    return { location, statement, threadId, values };
   };
   const there = await look();
   assert.equal(textOf(await driver.move("stepBack")), "isOld := rf.adopt(args.Term)");
@@ -175,13 +175,13 @@ test("steps, steps back, breakpoints and a pause leave the run as it is, and not
   await driver.setBreakpoints(source, [{ line, condition: "rf.currentTerm == 2" }]);
   assert.equal((await driver.move("reverseContinue"))?.reason, "breakpoint");
   assert.deepEqual(
-    [driver.stop.place, await driver.value("rf.currentTerm")],
+    [driver.stop.location, await driver.value("rf.currentTerm")],
     [`raft.go:${line}`, "2"],
   );
   await driver.setBreakpoints(source, [{ line, condition: "rf.currentTerm == 4" }]);
   await driver.move("continue");
   assert.deepEqual(
-    [driver.stop.place, await driver.value("rf.currentTerm")],
+    [driver.stop.location, await driver.value("rf.currentTerm")],
     [`raft.go:${line}`, "4"],
   );
 
@@ -207,7 +207,7 @@ test("steps, steps back, breakpoints and a pause leave the run as it is, and not
 });
 
 test("the last write leads from a value to its line, and a value set by hand or an edit is another run", async (t) => {
-  const driver = await session(t, placeOfGrant());
+  const driver = await session(t, locationOfGrant());
   const { node } = driver.stop;
   await assert.rejects(driver.lastWrite("args.Term"), /needs a field of your Raft/);
   await assert.rejects(driver.value("rf.last()"), /cannot call functions/);
@@ -256,7 +256,7 @@ test("the stop for an event is in its node and its handler, and goes on to a lin
   const { signal } = new AbortController();
   const folder = await mkdtemp(join(temporary, "places-"));
   const built = await buildForDebugger(
-    { ...launch, place: { kind: "start" } },
+    { ...launch, location: { kind: "start" } },
     folder,
     signal,
     () => {},
@@ -286,7 +286,7 @@ test("the stop for an event is in its node and its handler, and goes on to a lin
   for (const [isWanted, job, text] of cases) {
     const event = eventOf(isWanted);
     const result = await traveller.begin(
-      placeOfMoment(plain.history, event.seq + 1) ?? assert.fail(job),
+      locationOfMoment(plain.history, event.seq + 1) ?? assert.fail(job),
       signal,
     );
     assert(result.kind === "stopped");
@@ -305,7 +305,10 @@ test("the stop for an event is in its node and its handler, and goes on to a lin
   const [grant, elsewhere] = [lineOf("reply.VoteGranted = true"), lineOf("rf := &Raft{")];
   const stopFor = async (line: number, isAssignment = false) => {
     const shown = { file: "raft.go", line, precision: "probable", isAssignment } as const;
-    const result = await traveller.begin({ ...(placeOfGrant() ?? assert.fail()), shown }, signal);
+    const result = await traveller.begin(
+      { ...(locationOfGrant() ?? assert.fail()), shown },
+      signal,
+    );
     await traveller.keepOnly();
     assert(result.kind === "stopped");
     return [built.program.statements[result.halt.site]?.line, result.warning];
@@ -321,7 +324,7 @@ test("the stop for an event is in its node and its handler, and goes on to a lin
   assert(start.kind === "stopped");
   assert.equal(built.program.statements[start.halt.site]?.line, lineOf("rf := &Raft{"));
   assert.equal(
-    placeOfMoment(plain.history, eventOf(({ kind }) => kind === "linkCut").seq + 1),
+    locationOfMoment(plain.history, eventOf(({ kind }) => kind === "linkCut").seq + 1),
     undefined,
   );
 });
@@ -333,10 +336,10 @@ test("the diagnosis of a panic stops at its line, and so does a run that goes on
   );
   const driver = await session(
     t,
-    diagnoses[0] && placeOfDiagnosis(history, diagnoses[0]),
+    diagnoses[0] && locationOfDiagnosis(history, diagnoses[0]),
     "panics",
   );
-  assert.equal(driver.stop.place, `raft.go:${diagnoses[0]?.cause?.places[0]?.line}`);
+  assert.equal(driver.stop.location, `raft.go:${diagnoses[0]?.cause?.places[0]?.line}`);
   assert.equal(textOf(driver.stop), "rf.termAt(rf.last() + 7)");
   const panic = await driver.move("continue");
   assert.deepEqual([panic?.reason, await driver.value("index - len(rf.log)")], ["exception", "6"]);
@@ -355,12 +358,12 @@ test("the diagnosis of a wrong leader stops at its line after the vote, and not 
     builds,
   );
   const diagnosis = diagnoses[0] ?? assert.fail("no diagnosis");
-  const place = placeOfDiagnosis(history, diagnosis);
-  const driver = new DebugDriver({ ...launch, seed: electionsSeed, place, environment });
+  const location = locationOfDiagnosis(history, diagnosis);
+  const driver = new DebugDriver({ ...launch, seed: electionsSeed, location, environment });
   t.after(() => driver.close());
   const stop = await driver.launch();
   assert.deepEqual(
-    [stop.thread, stop.place, textOf(stop), await driver.value("reply.VoteGranted")],
+    [stop.thread, stop.location, textOf(stop), await driver.value("reply.VoteGranted")],
     [
       `node ${diagnosis.cause?.node} · elect`,
       `raft.go:${diagnosis.cause?.places[0]?.line}`,
@@ -373,7 +376,7 @@ test("the diagnosis of a wrong leader stops at its line after the vote, and not 
 
 test("a loop without statements can be paused, and if we are killed in it, nothing is left", async (t) => {
   const driver = pathToFileURL(join(import.meta.dirname, "../support/debug-driver.ts")).href;
-  const order = { ...launch, place: { kind: "start" }, environment: { RAFT_BREAK: "spins" } };
+  const order = { ...launch, location: { kind: "start" }, environment: { RAFT_BREAK: "spins" } };
   const script = `
     const driver = new (await import(${JSON.stringify(driver)})).DebugDriver(${JSON.stringify(order)});
     await driver.launch();
@@ -381,10 +384,10 @@ test("a loop without statements can be paused, and if we are killed in it, nothi
     await driver.move("continue");
     const running = driver.move("continue");
     await driver.request("pause");
-    const { place } = await running;
+    const { location } = await running;
     await driver.request("continue");
     await driver.request("setBreakpoints", { source: { path: "" } });
-    console.log(place);`;
+    console.log(location);`;
   const child = spawn(process.execPath, ["--input-type=module", "-e", script], {
     stdio: ["ignore", "pipe", "inherit"],
   });
@@ -401,8 +404,8 @@ test("the debugger stops at the line of a mistake in a seed of our own short tes
   const short = { ...launch, environment, seed: shortSeed(1, "N3vL2ww") };
   const { history, diagnoses } = await recordedSeed(short, builds);
   const [diagnosis = assert.fail("no diagnosis")] = diagnoses;
-  const place = placeOfDiagnosis(history, diagnosis) ?? assert.fail("no place");
-  const driver = new DebugDriver({ ...short, place });
+  const location = locationOfDiagnosis(history, diagnosis) ?? assert.fail("no place");
+  const driver = new DebugDriver({ ...short, location });
   t.after(() => driver.close());
   await driver.launch();
   const { frames, difference } = driver.stop;

@@ -153,8 +153,8 @@ function* disguised({ records }: LabRun, disguise: Disguise): Generator<RawRecor
         log: entriesIn(list),
         start: Number(start),
       };
-      for (const [place, { Term, Command }] of state.log.entries()) {
-        if (Command !== null) commands.set(`${state.start + place} ${Term}`, Command);
+      for (const [location, { Term, Command }] of state.log.entries()) {
+        if (Command !== null) commands.set(`${state.start + location} ${Term}`, Command);
       }
       yield { ...record, data: blobOf(record.data.stream, disguise.saved(state), at, false) };
     } else if (record.kind === "call") {
@@ -165,23 +165,23 @@ function* disguised({ records }: LabRun, disguise: Disguise): Generator<RawRecor
       const Command = commands.get(`${Number(args["PrevLogIndex"])} ${Term}`) ?? null;
       const calls = disguise.calls(method, args, { Term, Command });
       open.set(record.id, { ...calls, end: record.end });
-      for (const [place, { method: own, request }] of calls.forth.entries()) {
+      for (const [location, { method: own, request }] of calls.forth.entries()) {
         const data = blobOf(record.data.stream, [request], at);
-        yield { ...record, id: record.id + place * idStep, method: `Raft.${own}`, data };
+        yield { ...record, id: record.id + location * idStep, method: `Raft.${own}`, data };
       }
     } else if (record.kind === "arrived") {
       const { forth = [] } = open.get(record.id) ?? {};
       // The added handlers run just after the reply, so that they overlap with no other one.
-      if (forth.length > 0) yield { ...record, id: record.id + mainPlaceIn(forth) * idStep };
+      if (forth.length > 0) yield { ...record, id: record.id + mainLocationIn(forth) * idStep };
     } else if (record.kind === "answered") {
       const { forth = [], back = [], end = "" } = open.get(record.id) ?? {};
-      const main = mainPlaceIn(forth);
+      const main = mainLocationIn(forth);
       const order = [...forth.entries()].toSorted(
         ([one], [other]) => Number(other === main) - Number(one === main),
       );
-      for (const [place, call] of order) {
-        const id = record.id + place * idStep;
-        if (place !== main) yield { process, micros, kind: "arrived", id };
+      for (const [location, call] of order) {
+        const id = record.id + location * idStep;
+        if (location !== main) yield { process, micros, kind: "arrived", id };
         const data = record.isOk ? blobOf("", [call.reply(bodyOf(record))], at) : record.data;
         yield { ...record, id, data };
       }
@@ -193,13 +193,13 @@ function* disguised({ records }: LabRun, disguise: Disguise): Generator<RawRecor
         yield { process, micros, kind: "returned", id, isOk: false };
       }
     } else if (record.kind === "returned") {
-      for (const place of open.get(record.id)?.forth.keys() ?? []) {
-        yield { ...record, id: record.id + place * idStep };
+      for (const location of open.get(record.id)?.forth.keys() ?? []) {
+        yield { ...record, id: record.id + location * idStep };
       }
     } else yield record;
   }
 }
 
-function mainPlaceIn(calls: readonly DisguisedCall[]): number {
+function mainLocationIn(calls: readonly DisguisedCall[]): number {
   return calls[0]?.isTrial === true ? 1 : 0;
 }

@@ -37,7 +37,7 @@ suite("go vet", () => {
   async function applyOverlay(lab: string): Promise<readonly string[]> {
     const build = await mkdtemp(join(folder, "build-"));
     const seed = { number: 1, faults: "own", test: "" } as const;
-    const launch = { folder: lab, go, delve: "", seed, place: { kind: "start" } } as const;
+    const launch = { folder: lab, go, delve: "", seed, location: { kind: "start" } } as const;
     await buildForDebugger(launch, build, new AbortController().signal, () => {});
     const overlay: { readonly Replace: Readonly<Record<string, string>> } = JSON.parse(
       await readFile(join(build, "virtual.json"), "utf8"),

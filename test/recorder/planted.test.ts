@@ -6,7 +6,7 @@ import { parsedFiles } from "../support/parsed-go.ts";
 import { causeIn, failing, passing } from "../unit/rules/lab-check/checks.ts";
 import { lineMistakesIn } from "./planted/line-mistakes.ts";
 import type { PlantedResult } from "./planted/plant.ts";
-import { placesTable, resultsTable } from "./planted/tally.ts";
+import { locationsTable, resultsTable } from "./planted/tally.ts";
 
 test("mistakes are planted in Raft's statements, but not in comments, prints or the tester", () => {
   const source = `package raft
@@ -38,9 +38,9 @@ function failureAt(name: string, line: number) {
   return failing("TestA3A", causeIn(name, `rule of ${name}`, {}, line));
 }
 
-test("a place counts once for each mistake, and is near only within three lines", () => {
+test("a location counts once for each mistake, and is near only within three lines", () => {
   const runs = [13, 13, 14].map((line) => failureAt("vote", line));
-  const table = placesTable([resultOf(...runs, failureAt("tick", 90))]);
+  const table = locationsTable([resultOf(...runs, failureAt("tick", 90))]);
   assert.deepEqual(table["guessed line"], { said: 3, "within 3 lines": 1, "in the function": 2 });
 });
 
@@ -54,7 +54,7 @@ test("a guessed function is counted apart from one that was seen to answer", () 
   } as const;
   const seen = { ...guessed, function: "tick", did: { kind: "returned" } } as const;
   const cause = causeIn("vote", "a rule", { places: [guessed, seen] });
-  const table = placesTable([resultOf(failing("TestA3A", cause))]);
+  const table = locationsTable([resultOf(failing("TestA3A", cause))]);
   assert.deepEqual(table["guessed function"], {
     said: 1,
     "within 3 lines": 0,
@@ -63,7 +63,7 @@ test("a guessed function is counted apart from one that was seen to answer", () 
   assert.equal(table["function seen to run"]?.["in the function"], 0);
 });
 
-test("a mistake is named if one of its places is in the function, and has misled if none is", () => {
+test("a mistake is named if one of its locations is in the function, and has misled if none is", () => {
   const [own, other] = [failureAt("vote", 10), failureAt("tick", 90)];
   const table = resultsTable([
     resultOf(other, own),

@@ -8,11 +8,11 @@ import {
   Builds,
   findDelve,
   findGo,
-  placeOfMoment,
+  locationOfMoment,
   recordTests,
   virtualSource,
   type DebugLaunch,
-  type DebugPlace,
+  type DebugLocation,
 } from "../../src/sources/go-tests/index.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
 import { DebugDriver, recordedSeed } from "../support/debug-driver.ts";
@@ -21,7 +21,7 @@ import { serversLab } from "./servers-lab.ts";
 const builds = new Builds();
 const seed = { number: 1, faults: "own", test: "TestGroups5A" } as const;
 let root = "";
-let launch: Omit<DebugLaunch, "place">;
+let launch: Omit<DebugLaunch, "location">;
 let plain: Awaited<ReturnType<typeof recordedSeed>>;
 
 before(async () => {
@@ -85,12 +85,12 @@ test("a test that measures memory is left to real time, after the others", async
   }
 });
 
-function placeOf(event: TraceEvent | undefined): DebugPlace | undefined {
-  return placeOfMoment(plain.history, (event ?? assert.fail("no such event")).seq + 1);
+function locationOf(event: TraceEvent | undefined): DebugLocation | undefined {
+  return locationOfMoment(plain.history, (event ?? assert.fail("no such event")).seq + 1);
 }
 
-async function session(t: TestContext, place: DebugPlace | undefined) {
-  const driver = new DebugDriver({ ...launch, place: place ?? assert.fail("no place") });
+async function session(t: TestContext, location: DebugLocation | undefined) {
+  const driver = new DebugDriver({ ...launch, location: location ?? assert.fail("no place") });
   t.after(() => driver.close());
   await driver.launch();
   return driver;
@@ -99,7 +99,7 @@ async function session(t: TestContext, place: DebugPlace | undefined) {
 test("the debugger stops in the handler of a client's call, in the service's goroutines and in the clerk", async (t) => {
   // Three clerks call each server. This is the second call to the first one.
   const arrival = eventsOf(plain).filter((event) => event.kind === "requested")[1];
-  const driver = await session(t, placeOf(arrival));
+  const driver = await session(t, locationOf(arrival));
   assert.deepEqual([driver.stop.thread, driver.stop.difference], ["node 0 · Put", null]);
   const fields = `Key: ${JSON.parse(await driver.value("args.Key"))}`;
   assert.match(
@@ -121,8 +121,11 @@ test("the debugger stops in the handler of a client's call, in the service's gor
   assert.equal(driver.schedule, plain.schedule);
 });
 
-test("a print of the clerk is a place for the debugger, and one of the tester is not", () => {
+test("a print of the clerk is a location for the debugger, and one of the tester is not", () => {
   const prints = eventsOf(plain).filter((event) => event.kind === "printed");
-  assert.equal(placeOf(prints[0])?.kind, "step");
-  assert.deepEqual([prints.at(-1)?.text, placeOf(prints.at(-1))], ["the tester prints", undefined]);
+  assert.equal(locationOf(prints[0])?.kind, "step");
+  assert.deepEqual(
+    [prints.at(-1)?.text, locationOf(prints.at(-1))],
+    ["the tester prints", undefined],
+  );
 });

@@ -45,12 +45,12 @@ async function diagnosed(name: string, KV_BUG: string, more = {}) {
   assert.deepEqual([findings, service?.raft], [[], "held"]);
   const plain = (text = "") =>
     text.replaceAll(/\b(node|try) \d+/g, "$1 N").replaceAll(/\d+\.\d{3} s/g, "T");
-  const place = cause?.places[0];
+  const location = cause?.places[0];
   return {
     diagnosis,
     events,
     text: plain(cause?.text),
-    place: `${place?.function} ${place?.precision === "exact" ? place.code : ""}`.trim(),
+    place: `${location?.function} ${location?.precision === "exact" ? location.code : ""}`.trim(),
     stories: (service?.requests ?? []).map(({ text, steps }) =>
       [text, ...steps.map((step) => step.text)].map(plain).join("\n"),
     ),

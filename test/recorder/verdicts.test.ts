@@ -23,7 +23,7 @@ import {
 import { shortSeed } from "../../src/sources/go-tests/request/seed.ts";
 import { checkOf } from "../unit/rules/lab-check/checks.ts";
 
-/** For each wrong variant: its test, what the cause says, and one of its first two places as `function: code`. */
+/** For each wrong variant: its test, what the cause says, and one of its first two locations as `function: code`. */
 const wrong: Readonly<Record<string, readonly [test: string, text: RegExp, place: RegExp]>> = {
   "wrong-counts-one-follower-for-all": [
     "TestManyCommands2C",
@@ -69,7 +69,7 @@ const wrong: Readonly<Record<string, readonly [test: string, text: RegExp, place
 
 type Replay = readonly [test: string, text: RegExp, place: RegExp];
 
-/** The variables and the lines that ran decide these. For each: its test, the cause, and all its places. */
+/** The variables and the lines that ran decide these. For each: its test, the cause, and all its locations. */
 const replayed: Readonly<Record<string, Replay>> = {
   "wrong-commits-by-a-tally-of-replies": [
     "TestManyCommands2C",
@@ -118,7 +118,7 @@ const replayed: Readonly<Record<string, Replay>> = {
   ],
 };
 
-/** For each variant that needs a short test: its script, the cause, and its first place. */
+/** For each variant that needs a short test: its script, the cause, and its first location. */
 const scripted: Readonly<Record<string, readonly [script: string, text: RegExp, place: string]>> = {
   "wrong-tail-behind-a-snapshot-begins-too-early": [
     "N3E4wS2aP4S9cS2cHS1a",
@@ -229,19 +229,19 @@ function firstSeedOf(variant: string, name: string) {
 }
 
 describe("variants of the lab", { concurrency: 2, timeout: 600_000 }, () => {
-  for (const [variant, [name, text, place]] of Object.entries(wrong)) {
+  for (const [variant, [name, text, location]] of Object.entries(wrong)) {
     test(`the diagnosis of ${variant} names the mistake`, async () => {
       const result = await searched(variant, name, 40);
       assert(result.kind === "ran", JSON.stringify(result));
       const [diagnosis] = result.recorded.diagnoses;
       const cause = diagnosis?.cause ?? assert.fail(JSON.stringify(diagnosis));
       assert.match(cause.text, new RegExp(text, "i"));
-      const places = cause.places.slice(0, 2).map((each) => `${each.function}: ${each.code}`);
-      assert.match(places.join("\n"), new RegExp(place, "m"));
+      const locations = cause.places.slice(0, 2).map((each) => `${each.function}: ${each.code}`);
+      assert.match(locations.join("\n"), new RegExp(location, "m"));
     });
   }
 
-  for (const [variant, [name, text, place]] of Object.entries(replayed)) {
+  for (const [variant, [name, text, location]] of Object.entries(replayed)) {
     test(`seed 1 of ${variant} shows the line that did it, and no other`, async () => {
       const result = await inVariant(variant, (lab) => {
         const aim = { kind: "seed", seed: seedIn("1") ?? assert.fail() } as const;
@@ -252,7 +252,10 @@ describe("variants of the lab", { concurrency: 2, timeout: 600_000 }, () => {
       const { diagnoses, findings } = result.recorded;
       const cause = diagnoses[0]?.cause ?? assert.fail(JSON.stringify(diagnoses));
       assert.match(cause.text, text);
-      assert.match(cause.places.map((each) => `${each.function}: ${each.code}`).join("\n"), place);
+      assert.match(
+        cause.places.map((each) => `${each.function}: ${each.code}`).join("\n"),
+        location,
+      );
       assert(!findings.some((each) => each.text.includes("LeaderCommit stays")));
     });
   }
@@ -274,11 +277,11 @@ describe("variants of the lab", { concurrency: 2, timeout: 600_000 }, () => {
     assert.deepEqual(bugs, ["fails no-deadlock in Start"]);
   });
 
-  for (const [variant, [script, text, place]] of Object.entries(scripted)) {
+  for (const [variant, [script, text, location]] of Object.entries(scripted)) {
     test(`a short test of ${variant} shows the line that did it first`, async () => {
       const cause = (await firstCauseOf(variant, script)) ?? assert.fail("no cause is known");
       assert.match(cause.text, text);
-      assert.equal(`${cause.places[0]?.function}: ${cause.places[0]?.code}`, place);
+      assert.equal(`${cause.places[0]?.function}: ${cause.places[0]?.code}`, location);
     });
   }
 

@@ -71,7 +71,7 @@ test("a Go before 1.19 is too old", async () => {
   );
 });
 
-test("a library that lacks a place of the patch is named by its file", async () => {
+test("a library that lacks a location of the patch is named by its file", async () => {
   assert.equal(
     await whyNot({ root: folder }),
     `${unavailable} ${newest}: Raft Lab does not know this version of Go's runtime/time_nofake.go.`,

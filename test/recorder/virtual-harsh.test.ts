@@ -28,7 +28,7 @@ const changes = inRaft([
   ],
 ]);
 
-/** For each bug: the words of its diagnosis. Without the lines that ran, these rules name no place. */
+/** For each bug: the words of its diagnosis. Without the lines that ran, these rules name no location. */
 const bugs: Readonly<Record<string, RegExp>> = {
   "old reply": /acts on a late reply/,
   "old vote": /Perhaps it counts \d late votes? of an earlier term/,

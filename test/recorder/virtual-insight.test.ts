@@ -88,9 +88,9 @@ test("a print has its node, and the line that called the wrapper", async () => {
   const lines = (await readFile(join(root, "raft", "raft.go"), "utf8")).split("\n");
   const prints = seen.events.filter((event) => event.kind === "printed");
   for (const { node, text } of prints) assert.equal(node, `n${/^S(\d) /.exec(text)?.[1]}`, text);
-  const places = prints.map(({ file, line }) => `${file} ${lines[line - 1]?.trim()}`);
+  const locations = prints.map(({ file, line }) => `${file} ${lines[line - 1]?.trim()}`);
   const expected = Object.values(statements).map((statement) => `raft.go ${statement}`);
-  assert.deepEqual(new Set(places), new Set(expected));
+  assert.deepEqual(new Set(locations), new Set(expected));
 });
 
 test("a print stands at its moment: after the deciding vote, and before the first heartbeat", () => {

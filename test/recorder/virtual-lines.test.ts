@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import type { SourcePlace } from "../../src/rules/index.ts";
+import type { SourceLocation } from "../../src/rules/index.ts";
 import { Builds, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
 import type { RunnableSeed } from "../../src/sources/go-tests/request/seed.ts";
 import { diagnosisIn, type TraceEvent } from "../../src/trace/index.ts";
 import { inEnglish } from "../../src/views/wording/sentences/index.ts";
-import { placeText, relatedText } from "../../src/views/wording/index.ts";
+import { formatSourceLocation, relatedText } from "../../src/views/wording/index.ts";
 import { drawsFewer } from "../support/drawn.ts";
 import { changedLab, inRaft } from "./changed-lab.ts";
 
@@ -88,24 +88,24 @@ async function writesIn(events: readonly TraceEvent[]) {
     .map((write) => ({ ...write, code: files.get(write.file)?.[write.line - 1]?.trim() ?? "" }));
 }
 
-/** The places of the first finding of a rule, as a user reads them, but without numbers of lines. */
-async function placesOf(bug: string, rule: string, name: string): Promise<readonly string[]> {
+/** The locations of the first finding of a rule, as a user reads them, but without numbers of lines. */
+async function locationsOf(bug: string, rule: string, name: string): Promise<readonly string[]> {
   for (let number = 1; number <= 40; number++) {
     const { findings, diagnoses } = await ran(bug, { number, test: name });
-    const places = findings.find((each) => each.rule === rule)?.places;
-    if (places === undefined) continue;
+    const locations = findings.find((each) => each.rule === rule)?.places;
+    if (locations === undefined) continue;
     for (const each of diagnoses)
       assert.deepEqual(diagnosisIn(JSON.stringify(each))?.cause, each.cause);
-    return places.flatMap(textsOf).map((text) => text.replace(/\.go:\d{1,4}/, ""));
+    return locations.flatMap(textsOf).map((text) => text.replace(/\.go:\d{1,4}/, ""));
   }
   return assert.fail(`${rule} is not broken`);
 }
 
-function textsOf(place: SourcePlace): readonly string[] {
-  const related = (place.related ?? []).map(
+function textsOf(location: SourceLocation): readonly string[] {
+  const related = (location.related ?? []).map(
     (each) => `${relatedText(each, inEnglish)}: ${each.code}`,
   );
-  return [`${placeText(place, inEnglish)}: ${place.code}`, ...related];
+  return [`${formatSourceLocation(location, inEnglish)}: ${location.code}`, ...related];
 }
 
 test("the probes change neither the program nor the run, whichever faults it has", async () => {
@@ -193,15 +193,18 @@ test("a loop that spins is counted, but makes the recording no longer", async ()
 });
 
 test("a wrong vote leads to the line that wrote the reply, with its condition", async () => {
-  assert.deepEqual(await placesOf("newer term wins", "vote-for-up-to-date-log", "TestBehind2B"), [
-    "set VoteGranted to true at raft, in RequestVote: rf.votedFor, reply.Term, reply.VoteGranted = args.CandidateId, args.Term, true",
-    "under the condition at raft: if isNews {",
-  ]);
+  assert.deepEqual(
+    await locationsOf("newer term wins", "vote-for-up-to-date-log", "TestBehind2B"),
+    [
+      "set VoteGranted to true at raft, in RequestVote: rf.votedFor, reply.Term, reply.VoteGranted = args.CandidateId, args.Term, true",
+      "under the condition at raft: if isNews {",
+    ],
+  );
 });
 
 test("of two lines that grant a vote, only the one that ran is named", async () => {
   const rule = "vote-for-up-to-date-log";
-  const [first, second, ...rest] = await placesOf(rule, rule, "TestBehind2B");
+  const [first, second, ...rest] = await locationsOf(rule, rule, "TestBehind2B");
   assert.equal(first, "set VoteGranted to true at raft, in RequestVote: reply.VoteGranted = true");
   assert.match(second ?? "", /^under the condition at raft: if isFree/);
   assert.deepEqual(rest, []);
@@ -209,9 +212,9 @@ test("of two lines that grant a vote, only the one that ran is named", async () 
 
 test("a write in a function that decides nothing is shown at its call", async () => {
   const rule = "majority-holds-committed";
-  const places = await placesOf(rule, "quorum-holds-committed", "TestBasicAgree2B");
-  const at = places.findIndex((text) => text.startsWith("set"));
-  assert.deepEqual(places.slice(at, at + 3), [
+  const locations = await locationsOf(rule, "quorum-holds-committed", "TestBasicAgree2B");
+  const at = locations.findIndex((text) => text.startsWith("set"));
+  assert.deepEqual(locations.slice(at, at + 3), [
     "set commitIndex to 1 at raft, in Start: rf.commit(rf.last())",
     `under the condition at raft: if broken == "${rule}" {`,
     "through raft, in commit: rf.commitIndex = index",
@@ -219,32 +222,36 @@ test("a write in a function that decides nothing is shown at its call", async ()
 });
 
 test("two votes in a term lead to the line that cleared the first", async () => {
-  const places = await placesOf("clears the vote", "one-vote-per-term", "TestManyElections2A");
+  const locations = await locationsOf(
+    "clears the vote",
+    "one-vote-per-term",
+    "TestManyElections2A",
+  );
   assert(
-    places.includes("set votedFor to -1 at raft, in RequestVote: rf.forget()"),
-    places.join("\n"),
+    locations.includes("set votedFor to -1 at raft, in RequestVote: rf.forget()"),
+    locations.join("\n"),
   );
 });
 
 test("an unsaved vote leads to the line that noted it", async () => {
-  const [first = ""] = await placesOf("vote-is-saved", "vote-is-saved", "TestRestart2C");
+  const [first = ""] = await locationsOf("vote-is-saved", "vote-is-saved", "TestRestart2C");
   assert.match(first, /^set votedFor to \d at raft, in RequestVote: rf\.votedFor = args/);
 });
 
 test("an unsaved entry leads to the line that appended it", async () => {
-  const [first = ""] = await placesOf("entries-are-saved", "entries-are-saved", "TestRestart2C");
+  const [first = ""] = await locationsOf("entries-are-saved", "entries-are-saved", "TestRestart2C");
   assert.match(first, /^set log to 2 items at raft, in AppendEntries: rf\.log = append/);
 });
 
 test("a leader that falls silent leads to the line at which it stepped down", async () => {
-  assert.deepEqual(await placesOf("steps down", "leader-sends-heartbeats", "TestBasicAgree2B"), [
+  assert.deepEqual(await locationsOf("steps down", "leader-sends-heartbeats", "TestBasicAgree2B"), [
     "set role to follower at raft, in send: rf.role = follower",
     'under the condition at raft: if broken == "steps down" {',
   ]);
 });
 
 test("a panic on an index has the lines of its stack, and no guess at where the index comes from", async () => {
-  const places = (await ran("stumbles")).diagnoses[0]?.cause?.places ?? [];
-  assert.equal(places.at(-1)?.code, "_ = rf.log[rf.lastApplied]");
-  assert(places.every(({ precision }) => precision === "exact"));
+  const locations = (await ran("stumbles")).diagnoses[0]?.cause?.places ?? [];
+  assert.equal(locations.at(-1)?.code, "_ = rf.log[rf.lastApplied]");
+  assert(locations.every(({ precision }) => precision === "exact"));
 });

@@ -16,10 +16,10 @@ export function jsonPatterns(path: string, kind: JsonKind, json: unknown): Colle
   const found: Pattern[] = [];
   const unreadable: string[] = [];
   const engine = kind === "grammar" ? "Oniguruma" : "JavaScript";
-  const visit = (value: unknown, place: readonly string[]): void => {
+  const visit = (value: unknown, location: readonly string[]): void => {
     if (typeof value !== "object" || value === null) return;
     for (const [key, member] of Object.entries(value)) {
-      const at = [...place, key];
+      const at = [...location, key];
       const where = `${path} ${at.join(".")}`;
       if (typeof member === "string" && isPattern(kind, key)) {
         const { flags = "" } = value as { flags?: unknown };

@@ -1,6 +1,6 @@
 /** One of our regular expressions. */
 export interface Pattern {
-  /** The path of the file from the root of the project, and the place in the file. */
+  /** The path of the file from the root of the project, and the location in the file. */
   readonly where: string;
   /** The pattern as the engine receives it. For a JSON file, JSON's own escapes are already removed. */
   readonly source: string;
@@ -9,7 +9,7 @@ export interface Pattern {
   readonly engine: "JavaScript" | "Oniguruma";
 }
 
-/** The patterns that were found, and the places where a pattern may stand that cannot be read. */
+/** The patterns that were found, and the locations where a pattern may stand that cannot be read. */
 export interface Collected {
   readonly patterns: readonly Pattern[];
   readonly unreadable: readonly string[];

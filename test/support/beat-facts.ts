@@ -3,7 +3,7 @@ import { sceneNodeWords } from "../../src/views/panel/beats/scene-words.ts";
 import { timerOf } from "../../src/views/panel/cluster/node-look.ts";
 import { sidesOf } from "../../src/views/panel/cluster/partition.ts";
 import type { Picture } from "../../src/views/panel/index.ts";
-import { flightPlace } from "../../src/views/panel/ring/flight-place.ts";
+import { messagePosition } from "../../src/views/panel/ring/message-position.ts";
 import { PanelSession, sessionOptionsOf } from "../../src/views/presenter/index.ts";
 import { inEnglish } from "../../src/views/wording/sentences/index.ts";
 
@@ -32,10 +32,10 @@ function factsOf(picture: Picture) {
     nodes.map(text).join(between);
   const [side] = sidesOf(picture);
   const seen = messages.flatMap((message) => {
-    const place = flightPlace(message, clock.time, message.text === "" ? 4 : Infinity);
+    const position = messagePosition(message, clock.time, message.text === "" ? 4 : Infinity);
     const { from, to, text } = message;
-    const fate = place?.isLost === true || message.end?.how === "cut" ? " lost" : "";
-    return place === null ? [] : `${from}>${to} ${text || "heartbeat"}${fate}`;
+    const fate = position?.isLost === true || message.end?.how === "cut" ? " lost" : "";
+    return position === null ? [] : `${from}>${to} ${text || "heartbeat"}${fate}`;
   });
   const timers = nodes
     .flatMap((node) => {

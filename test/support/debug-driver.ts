@@ -34,7 +34,7 @@ export interface SeenStop extends DebugStop {
   readonly thread: string;
   readonly frames: readonly SeenFrame[];
   /** Such as `raft.go:120`. */
-  readonly place: string;
+  readonly location: string;
 }
 
 /** The parts of DAP's bodies that the driver reads. */
@@ -56,7 +56,7 @@ interface Body extends DebugStop {
 
 /** Records a seed as the editor does before it can be debugged. */
 export async function recordedSeed(
-  { folder, go, seed, environment = {} }: Omit<DebugLaunch, "delve" | "place">,
+  { folder, go, seed, environment = {} }: Omit<DebugLaunch, "delve" | "location">,
   builds?: Builds,
 ) {
   const history = new History();
@@ -130,8 +130,8 @@ export class DebugDriver {
     const { threads } = await this.request("threads");
     const { stackFrames: frames } = await this.request("stackTrace", { threadId });
     const thread = threads.find(({ id }) => id === threadId)?.name ?? "";
-    const place = `${basename(frames[0]?.source.path ?? "")}:${frames[0]?.line}`;
-    return (this.#stop = { ...this.messages, reason, threadId, thread, frames, place });
+    const location = `${basename(frames[0]?.source.path ?? "")}:${frames[0]?.line}`;
+    return (this.#stop = { ...this.messages, reason, threadId, thread, frames, location });
   }
 
   lastWrite(expression: string): Promise<SeenStop | undefined> {

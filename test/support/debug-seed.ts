@@ -9,7 +9,12 @@ import { readFile } from "node:fs/promises";
 import { basename, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { errorText } from "../../src/platform/node/index.ts";
-import { findDelve, findGo, placeOfDiagnosis, seedIn } from "../../src/sources/go-tests/index.ts";
+import {
+  findDelve,
+  findGo,
+  locationOfDiagnosis,
+  seedIn,
+} from "../../src/sources/go-tests/index.ts";
 import { DebugDriver, recordedSeed } from "./debug-driver.ts";
 
 const help = `Commands: next, in, out, continue, back, reverse, write FIELD, print EXPRESSION, locals,
@@ -38,8 +43,8 @@ const [diagnosis] = diagnoses;
 console.log(
   diagnosis ? `Diagnosis: ${diagnosis.cause?.text ?? diagnosis.complaint}` : "No diagnosis.",
 );
-const place = diagnosis ? placeOfDiagnosis(history, diagnosis) : ({ kind: "start" } as const);
-const driver = new DebugDriver({ ...run, delve: delve.path, place });
+const location = diagnosis ? locationOfDiagnosis(history, diagnosis) : ({ kind: "start" } as const);
+const driver = new DebugDriver({ ...run, delve: delve.path, location });
 const breakpoints = new Map<string, { line: number; condition: string }[]>();
 
 try {

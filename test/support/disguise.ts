@@ -220,7 +220,7 @@ export class Disguise {
     const repeats = repeat === "always" || (repeat === "withEntries" && sent.length > 0);
     const first = repeats && prev + this.#shift >= 0 ? [this.#entry(previous, prev)] : [];
     const head = { Term, LeaderId: Number(args["LeaderId"]) };
-    const place = {
+    const position = {
       ...head,
       PrevLogIndex: prev + this.#shift + (count === "prevIsNext" ? 1 : 0),
       PrevLogTerm: this.#termAt(prev, args["PrevLogTerm"]),
@@ -233,8 +233,8 @@ export class Disguise {
     };
     const forth = [
       heartbeat === "moved" && sent.length === 0
-        ? this.#call("Heartbeat", place, answer)
-        : this.#call("AppendEntries", { ...place, Entries }, answer),
+        ? this.#call("Heartbeat", position, answer)
+        : this.#call("AppendEntries", { ...position, Entries }, answer),
     ];
     if (heartbeat === "bare") forth.push(this.#call("Heartbeat", head, heartbeatReply));
     if (heartbeat === "minus1" && this.#shift === 0) {

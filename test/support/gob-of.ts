@@ -14,7 +14,7 @@ export function gobOf(values: readonly FieldValue[], isUntyped = false): Buffer 
   const send = (bytes: readonly number[]) => void out.push(...uint(bytes.length), ...bytes);
   let lastId = 64;
 
-  /** `field` is the place of the kind of type in Go's `wireType`. */
+  /** `field` is the position of the kind of type in Go's `wireType`. */
   function define(field: number, rest: readonly number[]): number {
     const id = ++lastId;
     send(int(-id).concat(field, 1, 2, int(id), 0, rest, 0, 0));

@@ -109,9 +109,9 @@ export function messageRun(seed: number, bug?: MessageBug): readonly CallStep[] 
   function replicate(node: Node, from: number, follower: Node, to: number): void {
     const prev = Math.min(node.next[to] ?? 1, node.log.length) - 1;
     const [previous = placeholder, ...entries] = node.log.slice(prev);
-    const place = { PrevLogIndex: prev, PrevLogTerm: previous.Term, LeaderCommit: node.commit };
+    const position = { PrevLogIndex: prev, PrevLogTerm: previous.Term, LeaderCommit: node.commit };
     const Entries = entries.map(({ Term, Command }) => ({ Term, Command }));
-    const args = { Term: node.term, LeaderId: from, ...place, Entries };
+    const args = { Term: node.term, LeaderId: from, ...position, Entries };
     const end = prev + entries.length;
     const handle = () => {
       if (args.Term < follower.term && bug !== "old-terms-are-refused") return false;
@@ -119,7 +119,7 @@ export function messageRun(seed: number, bug?: MessageBug): readonly CallStep[] 
       if (follower.termAt(prev) !== previous.Term) return false;
       if (entries.some(({ Term }, at) => follower.termAt(prev + 1 + at) !== Term))
         follower.log = [...follower.log.slice(0, prev + 1), ...entries];
-      follower.commit = Math.max(follower.commit, Math.min(place.LeaderCommit, end));
+      follower.commit = Math.max(follower.commit, Math.min(position.LeaderCommit, end));
       return true;
     };
     send({ from, to, method: "AppendEntries", args, previous }, handle, (isYes) => {

@@ -105,9 +105,9 @@ export class SampleCluster extends SampleRun {
   }
 
   /** The id of a node that does not lead. */
-  follower(place: number): NodeId {
+  follower(position: number): NodeId {
     const others = this.simulator.members.map(({ id }) => id).filter((id) => id !== this.leader);
-    return others.at(place % others.length) ?? "n1";
+    return others.at(position % others.length) ?? "n1";
   }
 }
 
@@ -352,13 +352,13 @@ function diagnosed(): SampleRun {
   const fact = "node 0 commits entry 6, although only <b>1 node</b> of 3 is known to hold it";
   const at = { file: "raft.go", function: "advance" };
   const condition = { ...at, line: 304, code: "if copies >= 1 {", role: "condition" } as const;
-  const place = { ...at, line: 305, code: "rf.commitIndex = n", precision: "exact" } as const;
+  const position = { ...at, line: 305, code: "rf.commitIndex = n", precision: "exact" } as const;
   const known = diagnosis.cause ?? assert.fail();
   const remark = "Perhaps it counts itself twice";
   const words = { fact, text: `${fact}. ${remark}`, parts: { fact, remarks: [remark] } };
-  const cause = { ...known, ...words, node: 0, places: [{ ...place, related: [condition] }] };
+  const cause = { ...known, ...words, node: 0, places: [{ ...position, related: [condition] }] };
   const earlier = { ...known, seq: seq - 40 };
-  const evidence = [{ text: "node 1 holds its lock, which it took", place }];
+  const evidence = [{ text: "node 1 holds its lock, which it took", place: position }];
   const own = { ...diagnosis, test: "TestBackup3B", seq, cause, earlier, evidence };
   run.source = {
     ...virtualSource,

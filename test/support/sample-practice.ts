@@ -225,7 +225,7 @@ export function sampleScreen(
 ): PracticeScreen {
   return {
     turn: 7,
-    place: "Elections · Puzzle 2 of 12",
+    coursePosition: "Elections · Puzzle 2 of 12",
     lesson: "Split Vote",
     next: "A Stale Log",
     offersDownload: false,

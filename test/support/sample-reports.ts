@@ -39,6 +39,6 @@ export async function countingServer(context: TestContext) {
   }).listen(0, "127.0.0.1");
   await once(server, "listening");
   context.after(() => server.close().closeAllConnections());
-  const place = server.address();
-  return { asked, address: `http://127.0.0.1:${typeof place === "object" ? place?.port : 0}` };
+  const address = server.address();
+  return { asked, address: `http://127.0.0.1:${typeof address === "object" ? address?.port : 0}` };
 }

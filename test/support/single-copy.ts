@@ -90,9 +90,9 @@ export function useSingleCopy(load: Load): readonly Operation[] {
   const copy = new SingleCopy(load.fault, chance);
   const history: Operation[] = [];
   /**
-   * For each client, the operation for which it waits: its place in the history, and whether it is done.
+   * For each client, the operation for which it waits: its position in the history, and whether it is done.
    */
-  const busy = new Map<string, { readonly place: number; isDone: boolean }>();
+  const busy = new Map<string, { readonly position: number; isDone: boolean }>();
   let unanswered: Operation[] = [];
 
   for (let now = 0; history.length < load.operations || busy.size > 0; now++) {
@@ -103,18 +103,18 @@ export function useSingleCopy(load: Load): readonly Operation[] {
     });
     const client = `c${chance.below(load.clients)}`;
     const turn = busy.get(client);
-    const operation = turn === undefined ? undefined : history[turn.place];
+    const operation = turn === undefined ? undefined : history[turn.position];
     if (turn === undefined || operation === undefined) {
       if (history.length === load.operations) continue;
       const drawn = draw(load, chance, { client, call: now, number: history.length, copy });
       if (chance.happens(load.unknown)) unanswered.push(drawn);
-      else busy.set(client, { place: history.length, isDone: false });
+      else busy.set(client, { position: history.length, isDone: false });
       history.push(drawn);
     } else if (turn.isDone) {
-      history[turn.place] = { ...operation, ret: now };
+      history[turn.position] = { ...operation, ret: now };
       busy.delete(client);
     } else {
-      history[turn.place] = copy.do(operation);
+      history[turn.position] = copy.do(operation);
       turn.isDone = true;
     }
   }

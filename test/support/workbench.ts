@@ -184,13 +184,13 @@ export class Workbench {
         await wanted.or(startOver).or(other).first().waitFor({ timeout: listMillis });
         const isNew = (await wanted.count()) === 0;
         if (isNew) {
-          if ((await startOver.count()) > 0) await this.#clickPlaceOf("Start Over…");
-          await this.#clickPlaceOf("Other…");
+          if ((await startOver.count()) > 0) await this.#clickPositionOf("Start Over…");
+          await this.#clickPositionOf("Other…");
           await other.waitFor({ state: "detached", timeout: listMillis });
         }
         const every = "Start Every Node";
         const hasCrashed = !isNew && (await this.#row(every).count()) > 0;
-        await this.#clickPlaceOf(hasCrashed ? every : size);
+        await this.#clickPositionOf(hasCrashed ? every : size);
         return true;
       } catch {
         // A window that has just been loaded still moves the focus, and that closes the list. We ask again.
@@ -200,10 +200,10 @@ export class Workbench {
   }
 
   /**
-   * Clicks the place in an unfiltered list at which a row holds `text`. Whenever VS Code draws a list again,
+   * Clicks the position in an unfiltered list at which a row holds `text`. Whenever VS Code draws a list again,
    * it gives the elements of the rows to other items. So a click on the row's element can choose another item.
    */
-  async #clickPlaceOf(text: string): Promise<void> {
+  async #clickPositionOf(text: string): Promise<void> {
     const timeout = listMillis;
     await this.#row(text).waitFor({ timeout });
     const list = this.page.locator(".quick-input-list .monaco-list-rows");

@@ -34,9 +34,9 @@ export function zipOf(files: readonly Zipped[], form: ZipForm = {}): Buffer {
     about.writeUInt32LE(saidBytes ?? bytes.length, 18);
     about.writeUInt16LE(nameBytes.length, 22);
     const body = Buffer.concat([Buffer.from("PK\x03\x04"), about, nameBytes, packed]);
-    const place = Buffer.alloc(14);
-    place.writeUInt32LE(offset, 10);
-    directory.push(Buffer.from("PK\x01\x02\x14\x00", "latin1"), about, place, nameBytes);
+    const location = Buffer.alloc(14);
+    location.writeUInt32LE(offset, 10);
+    directory.push(Buffer.from("PK\x01\x02\x14\x00", "latin1"), about, location, nameBytes);
     bodies.push(body);
     offset += body.length;
   }

@@ -164,8 +164,8 @@ suite(`Check My Lab in VS Code ${version}`, () => {
 
   test("Debug This Moment stops at the line of the bug", inRelease, async () => {
     const result = await workbench.labResult();
-    const place = await result.locator(".bug .link").first().innerText();
-    const line = /raft\.go:(\d+)/.exec(place)?.[1] ?? assert.fail(place);
+    const location = await result.locator(".bug .link").first().innerText();
+    const line = /raft\.go:(\d+)/.exec(location)?.[1] ?? assert.fail(location);
     await result.getByRole("button", { name: "Debug This Moment" }).first().click();
     const { page } = workbench;
     const top = page.locator(".debug-call-stack .stack-frame .line-number").first();

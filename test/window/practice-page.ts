@@ -40,7 +40,7 @@ export class PracticeMouse {
   readonly #page: Frame;
   readonly #corner: { readonly x: number; readonly y: number };
 
-  /** The page must keep its place in the window from now on. */
+  /** The page must keep its position in the window from now on. */
   static async on(page: Frame): Promise<PracticeMouse> {
     const box = await (await page.frameElement()).boundingBox();
     assert(box !== null, "the page is hidden");
@@ -53,8 +53,8 @@ export class PracticeMouse {
   }
 
   async click(wanted: WantedButton): Promise<void> {
-    const place = await lookFor(this.#page, wanted);
-    await this.#page.page().mouse.click(this.#corner.x + place.x, this.#corner.y + place.y);
+    const position = await lookFor(this.#page, wanted);
+    await this.#page.page().mouse.click(this.#corner.x + position.x, this.#corner.y + position.y);
   }
 
   /** Makes the moves of our solution, or only the first ones. */

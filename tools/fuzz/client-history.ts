@@ -146,9 +146,9 @@ export class ClientHistory {
       this.#write(earlierRun, machine.values, time).attempts++;
     }
     for (const [offset, entry] of slice(log, log.start + 1).entries()) {
-      const place = `${log.start + 1 + offset} ${entry.term}`;
-      if (entry.kind !== "command" || this.#inherited.has(place)) continue;
-      this.#inherited.add(place);
+      const position = `${log.start + 1 + offset} ${entry.term}`;
+      if (entry.kind !== "command" || this.#inherited.has(position)) continue;
+      this.#inherited.add(position);
       this.#write(earlierRun, memberTextsOf(entry.command) ?? new Map(), time).attempts++;
     }
   }

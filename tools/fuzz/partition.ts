@@ -26,10 +26,10 @@ export interface Partition {
 export function drawPartition(members: readonly NodeId[], chance: Chance): Partition {
   const shape = chance.pick(shapes) ?? "isolated";
   const order = shuffled(members, chance);
-  const place = new Map(order.map((node, i) => [node, i]));
+  const positions = new Map(order.map((node, i) => [node, i]));
   const half = Math.floor(order.length / 2);
   const isCut = (from: NodeId, to: NodeId): boolean => {
-    const [a, b] = [place.get(from) ?? 0, place.get(to) ?? 0];
+    const [a, b] = [positions.get(from) ?? 0, positions.get(to) ?? 0];
     switch (shape) {
       case "isolated":
         return a === 0 || b === 0;

@@ -3,7 +3,7 @@
  * scenarios in scenarios/. A name may also be the path of a file.
  *
  * Prints one line for each scenario that says what it shows, and below it each step that failed,
- * with its place. Exits with code 1 if a scenario failed, and with 2 if a file cannot be read.
+ * with its location. Exits with code 1 if a scenario failed, and with 2 if a file cannot be read.
  */
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
@@ -23,7 +23,7 @@ interface Report {
   readonly name: string;
   readonly shows: string;
   readonly passed: boolean;
-  /** Each problem, with its place in the file or its events. */
+  /** Each problem, with its location in the file or its events. */
   readonly problems: readonly string[];
   readonly events: number;
   readonly millis: number;

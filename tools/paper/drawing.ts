@@ -19,7 +19,7 @@ export interface Axis {
 
 export interface Curve {
   readonly name: string;
-  /** The place of its look in `looks`. */
+  /** The position of its look in `looks`. */
   readonly look: number;
   readonly points: readonly Point[];
   /** The points that are known of the paper's own curve. */
@@ -60,7 +60,7 @@ const area = { left: 78, right: 648, height: 232 };
 const legendLeft = area.right + 28;
 
 /** Where something stands in the picture. */
-type Place = readonly [x: number, y: number];
+type Position = readonly [x: number, y: number];
 
 /**
  * Draws the plots above each other, as an SVG with its own background. The page around the picture
@@ -84,22 +84,22 @@ export function draw(plots: readonly Plot[], texts: Texts): string {
 
 function drawPlot({ title, axis, curves }: Plot, top: number): readonly string[] {
   const highest = top + 30;
-  const placeOf = ({ time, part }: Point): Place => [
+  const positionOf = ({ time, part }: Point): Position => [
     area.left + (area.right - area.left) * alongAxis(axis, time),
     highest + area.height * (1 - part),
   ];
-  const shown = (points: readonly Point[]): readonly Place[] =>
-    points.filter(({ time }) => time >= axis.from && time <= axis.to).map(placeOf);
+  const shown = (points: readonly Point[]): readonly Position[] =>
+    points.filter(({ time }) => time >= axis.from && time <= axis.to).map(positionOf);
 
   return [
     text([area.left, top + 10], title, ' class="title"'),
-    ...drawGrid(axis, placeOf),
+    ...drawGrid(axis, positionOf),
     ...curves.map(({ look, points }) => line(`curve look${look}`, shown(points))),
-    ...curves.flatMap(({ look, known }) => shown(known).map((place) => mark(place, look))),
+    ...curves.flatMap(({ look, known }) => shown(known).map((position) => mark(position, look))),
     text([legendLeft, highest + 4], "election timeout"),
     ...curves.flatMap(({ name, look }, row) => {
       const y = highest + 26 + row * 22;
-      const sample: readonly Place[] = [
+      const sample: readonly Position[] = [
         [legendLeft, y],
         [legendLeft + 38, y],
       ];
@@ -108,41 +108,41 @@ function drawPlot({ title, axis, curves }: Plot, top: number): readonly string[]
   ];
 }
 
-function drawGrid(axis: Axis, placeOf: (point: Point) => Place): readonly string[] {
+function drawGrid(axis: Axis, positionOf: (point: Point) => Position): readonly string[] {
   const { from, to, ticks } = axis;
   const middle = (area.left + area.right) / 2;
-  const [, bottom] = placeOf({ time: from, part: 0 });
-  const side: Place = [area.left - 50, bottom - area.height / 2];
+  const [, bottom] = positionOf({ time: from, part: 0 });
+  const side: Position = [area.left - 50, bottom - area.height / 2];
   const centred = ' text-anchor="middle"';
   return [
     ...[0, 0.2, 0.4, 0.6, 0.8, 1].flatMap((part) => {
-      const [start, end] = [placeOf({ time: from, part }), placeOf({ time: to, part })];
+      const [start, end] = [positionOf({ time: from, part }), positionOf({ time: to, part })];
       return [
         line("grid", [start, end]),
         text([area.left - 8, start[1] + 4], percentText(part), ' text-anchor="end"'),
       ];
     }),
     ...ticks.flatMap((time) => {
-      const [start, end] = [placeOf({ time, part: 0 }), placeOf({ time, part: 1 })];
+      const [start, end] = [positionOf({ time, part: 0 }), positionOf({ time, part: 1 })];
       return [line("grid", [start, end]), text([start[0], bottom + 18], thousands(time), centred)];
     }),
     text([middle, bottom + 38], "time without leader (ms)", centred),
-    // Turned about its own place, so that it reads from bottom to top.
+    // Turned about its own position, so that it reads from bottom to top.
     text(side, "cumulative percent", `${centred} transform="rotate(-90 ${side.join(" ")})"`),
   ];
 }
 
-function line(names: string, places: readonly Place[]): string {
-  const path = places.map(([x, y]) => `${short(x)} ${short(y)}`).join("L");
-  return places.length === 0 ? "" : `<path class="${names}" d="M${path}"/>`;
+function line(names: string, positions: readonly Position[]): string {
+  const path = positions.map(([x, y]) => `${short(x)} ${short(y)}`).join("L");
+  return positions.length === 0 ? "" : `<path class="${names}" d="M${path}"/>`;
 }
 
-function mark([x, y]: Place, look?: number): string {
+function mark([x, y]: Position, look?: number): string {
   const names = look === undefined ? "mark" : `mark look${look}`;
   return `<circle class="${names}" cx="${short(x)}" cy="${short(y)}" r="4"/>`;
 }
 
-function text([x, y]: Place, words: string, attributes = ""): string {
+function text([x, y]: Position, words: string, attributes = ""): string {
   return `<text x="${short(x)}" y="${short(y)}"${attributes}>${escaped(words)}</text>`;
 }
 
@@ -168,15 +168,15 @@ function style(): string {
       `.ground{fill:${grounds[theme]};stroke:${faint}}`,
       `text{fill:${quiet}}.title{fill:${ink}}.grid{stroke:${faint}}`,
       `.mark{fill:${grounds[theme]};stroke:${quiet}}`,
-      ...looks.map((look, place) => `.look${place}{stroke:${look[theme]}}`),
+      ...looks.map((look, position) => `.look${position}{stroke:${look[theme]}}`),
     ].join("");
   };
   return [
     `text{font:13px system-ui,-apple-system,"Segoe UI",sans-serif}`,
     `.title{font-size:15px;font-weight:600}`,
     `.curve{fill:none;stroke-width:2;stroke-linejoin:round}.mark{stroke-width:1.5}`,
-    ...looks.map(({ dashes }, place) => {
-      return dashes === "" ? "" : `.curve.look${place}{stroke-dasharray:${dashes}}`;
+    ...looks.map(({ dashes }, position) => {
+      return dashes === "" ? "" : `.curve.look${position}{stroke-dasharray:${dashes}}`;
     }),
     colours("light"),
     `@media (prefers-color-scheme:dark){${colours("dark")}}`,

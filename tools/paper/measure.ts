@@ -34,8 +34,8 @@ export function measure(
  * one.
  */
 export function timeOf({ trials, times }: Measured, part: number): Millis {
-  const place = Math.min(Math.floor(part * trials), trials - 1);
-  return times[place] ?? Number.POSITIVE_INFINITY;
+  const position = Math.min(Math.floor(part * trials), trials - 1);
+  return times[position] ?? Number.POSITIVE_INFINITY;
 }
 
 export function median(measured: Measured): Millis {

@@ -25,8 +25,8 @@ export function pictureOf(figure: Figure16): string {
   const last = figure.upper.length - 1;
   const upper = figure.upper.map(curveOf);
   // The last line is the same in both plots, so it looks the same.
-  const lower = figure.lower.map((line, place, { length }) =>
-    curveOf(line, place === length - 1 ? last : place),
+  const lower = figure.lower.map((line, position, { length }) =>
+    curveOf(line, position === length - 1 ? last : position),
   );
   const plots: readonly Plot[] = [
     { title: "Randomness keeps votes from splitting", axis: upperAxis, curves: upper },

@@ -126,8 +126,8 @@ function isLedAnew(simulator: Simulator): boolean {
 function savedLogs(logs: Conditions["logs"]): ReadonlyMap<NodeId, Persistent> {
   const all = [crashing, ...others];
   return new Map(
-    all.map((id, place) => {
-      const length = logs === "same" ? 1 : all.length - place;
+    all.map((id, position) => {
+      const length = logs === "same" ? 1 : all.length - position;
       const entries = Array.from({ length }, () => ({ kind: "noOp", term: 1 }) as const);
       return [id, { currentTerm: 1, votedFor: null, log: logOf(entries) }];
     }),

@@ -11,7 +11,7 @@ import {
   type Watch,
 } from "../../run/index.ts";
 import type { LiveCluster } from "../../sources/live/index.ts";
-import type { PlaceInRun, Recipe } from "../../sources/simulator/index.ts";
+import type { Recipe, RunPosition } from "../../sources/simulator/index.ts";
 import { namesOf, type Words } from "../../views/wording/sentences/index.ts";
 
 /** A cluster that runs in step with real time until it is closed. */
@@ -22,8 +22,8 @@ export interface HostedCluster extends Cluster, Control {
   readonly logTime: Millis;
   /** The recipe with which a simulated run can be repeated. A real cluster has none. */
   readonly recipe?: Recipe;
-  /** The place in a simulated run at which an action would take effect now. */
-  readPlace?(): PlaceInRun;
+  /** The position in a simulated run at which an action would take effect now. */
+  readPosition?(): RunPosition;
   /** Stops the time of a simulated cluster while the user does not look at it; `goOn` lets it run again. */
   standStill?(): void;
   goOn?(): void;

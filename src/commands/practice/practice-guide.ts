@@ -10,7 +10,7 @@ import {
   type LessonId,
   type OutlineRow,
   type PracticeOptions,
-  type PracticePlace,
+  type SavedPracticeState,
 } from "../../teaching/practice/index.ts";
 import type { Level } from "../../teaching/puzzles/index.ts";
 import type { PracticeAction, PracticeScreen } from "../../views/practice/index.ts";
@@ -34,7 +34,7 @@ export interface PracticeSurface extends Pick<PracticeOptions, "ownStorage" | "l
   /** Opens the task at its mistake. */
   showMistake?(): Promise<void>;
   /** What the page showed before a reload, if it has shown nothing since. */
-  lastPlace?(): PracticePlace | undefined;
+  lastState?(): SavedPracticeState | undefined;
 }
 
 /** Leads a student through the lessons, puzzles and questions of the course. */
@@ -123,7 +123,7 @@ export class PracticeGuide {
       const again = { label: host.t("Enter My Name"), command: "raftLab.practise" } as const;
       return host.refuse(text, { ...again, argument: item.id });
     }
-    const last = surface.lastPlace?.();
+    const last = surface.lastState?.();
     const made = last?.exercise.id === item.id ? last.moves : undefined;
     if (!(await this.session.open(item, made))) {
       return host.refuse(host.t("There is no puzzle and no kind of question “{0}”.", item.id));

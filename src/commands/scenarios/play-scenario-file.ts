@@ -23,7 +23,7 @@ export interface ScenarioFile {
   readonly openPuzzle: (level: Level) => Promise<void>;
   /** Called when the panel has played the run to its end. */
   readonly playedToEnd: () => void;
-  /** A host with an editor shows the place of a mistake, and the lines that have failed. */
+  /** A host with an editor shows the location of a mistake, and the lines that have failed. */
   readonly showProblem?: (problem: ScenarioProblem) => Promise<void>;
   readonly showFailures?: (failures: readonly FailedLine[]) => void;
 }

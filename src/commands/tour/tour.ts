@@ -18,7 +18,7 @@ export interface TourOptions {
 /** Joins the beats of several runs into one tour. Within a run, the player of its session does the work. */
 export class Tour implements Guide {
   readonly #options: TourOptions;
-  /** Each beat of the tour: its run, and its place among that run's beats. */
+  /** Each beat of the tour: its run, and its position among that run's beats. */
   readonly #stops: readonly { readonly run: Run; readonly at: number }[];
   readonly #chapters: BeatPicture["chapters"];
   readonly #players = new Map<Run, Beats>();

@@ -37,7 +37,7 @@ export async function saveOut(
   }
 }
 
-/** Returns the path of the file; undefined if no place can take it. A later run does not remove this folder. */
+/** Returns the path of the file; undefined if no folder can take it. A later run does not remove this folder. */
 async function saveElsewhere(saveAs: (file: string) => Promise<void>): Promise<string | undefined> {
   for (const parent of [".", tmpdir()]) {
     const folder = await mkdtemp(join(parent, "raft-lab-saved-")).catch(() => undefined);

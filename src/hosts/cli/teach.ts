@@ -69,8 +69,8 @@ async function teach(
     asked.out ?? (existing === null ? join(folder, linesFileName) : shown(existing.path));
   const [problem] = existing?.problems ?? [];
   if (problem !== undefined) {
-    const place = `${path}:${problem.range.start.line + 1}`;
-    return fail(terminal, `${place}: ${problem.message} Nothing was added to this file.`);
+    const location = `${path}:${problem.range.start.line + 1}`;
+    return fail(terminal, `${location}: ${problem.message} Nothing was added to this file.`);
   }
   const { sample, unread } = await sampledLogs(logs, { forms: existing?.forms ?? [], folder });
   for (const name of unread) fail(terminal, `${name} cannot be read to its end`);

@@ -28,7 +28,7 @@ function markdownPart(part: HoverPart, uriOf: (file: string) => string): string 
     case "section":
       return `*${escaped(sectionText(part.section))}*`;
     case "place": {
-      const { file, range } = part.place;
+      const { file, range } = part.location;
       // Spaces, brackets and the like would end the link.
       const uri = uriOf(file).replace(/[\s()<>[\]\\"`]/g, percentEncoded);
       return `[${escaped(part.text)}](${uri}#L${range.start.line + 1})`;

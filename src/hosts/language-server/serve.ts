@@ -196,8 +196,8 @@ function registerRequestHandlers({ connection, labs, documents, abilities }: Ser
   };
   connection.onDefinition(({ textDocument: { uri }, position }, cancelled) =>
     about(uri, cancelled, ({ lab, file, uriOf }) => {
-      const place = lab.folder.sameEntry(file, position);
-      return place === null ? printAt(uri, position.line) : toLocation(place, uriOf);
+      const location = lab.folder.sameEntry(file, position);
+      return location === null ? printAt(uri, position.line) : toLocation(location, uriOf);
     }),
   );
   connection.onImplementation(({ textDocument: { uri }, position }, cancelled) =>
@@ -205,7 +205,7 @@ function registerRequestHandlers({ connection, labs, documents, abilities }: Ser
   );
   connection.onReferences(({ textDocument: { uri }, position }, cancelled) =>
     about(uri, cancelled, ({ lab, file, uriOf }) =>
-      lab.folder.allPlaces(file, position).map((place) => toLocation(place, uriOf)),
+      lab.folder.allLocations(file, position).map((location) => toLocation(location, uriOf)),
     ),
   );
   const { semanticTokens } = connection.languages;

@@ -2,7 +2,7 @@ import {
   hasOnlyNodeName,
   problemLimit,
   type Problem,
-  type RelatedPlace,
+  type RelatedLocation,
 } from "../../sources/text/index.ts";
 import type { FolderView, ProblemsByFile } from "../../sources/files/index.ts";
 
@@ -33,8 +33,8 @@ export function shownProblems(
     if (!isClosedLog(file)) continue;
     for (const problem of problems) {
       const { because, severity } = problem;
-      const place = because.find((each) => isOpen(each.file));
-      if (place !== undefined) add(place.file, shownAt(place, problem));
+      const location = because.find((each) => isOpen(each.file));
+      if (location !== undefined) add(location.file, shownAt(location, problem));
       else if (severity === "error" && because.some((each) => each.file !== file)) {
         add(file, problem);
       }
@@ -48,7 +48,7 @@ export function shownProblems(
 }
 
 /** The same problem, at one of its related lines. */
-function shownAt({ file, range }: RelatedPlace, problem: Problem): Problem {
+function shownAt({ file, range }: RelatedLocation, problem: Problem): Problem {
   const { at, text, because } = problem;
   return {
     ...problem,

@@ -14,10 +14,10 @@ import type {
   Fold,
   Hover,
   OutlineItem,
-  TextPlace,
   Problem,
-  TextRange,
   Severity,
+  TextLocation,
+  TextRange,
   Token,
   TokenKind,
 } from "../../sources/text/index.ts";
@@ -89,7 +89,7 @@ export function toFoldingRange({ startLine, endLine }: Fold): FoldingRange {
   return { startLine, endLine };
 }
 
-export function toLocation({ file, range }: TextPlace, uriOf: UriOf): Location {
+export function toLocation({ file, range }: TextLocation, uriOf: UriOf): Location {
   return { uri: uriOf(file), range };
 }
 

@@ -45,7 +45,7 @@ showReady();
 followLinks(parts, {
   guide,
   lessonOf: (run) => scenarios.nameOf(run),
-  exercise: () => course.guide.session.place?.exercise,
+  exercise: () => course.guide.session.savedState?.exercise,
   onDidPractise: course.onDidChange,
   showTask: () => course.showTask(),
   showDoor: () => door.open(),

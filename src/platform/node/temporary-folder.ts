@@ -14,14 +14,14 @@ import { isAbsence } from "./find.ts";
  * @throws NoTemporaryFolder
  */
 export async function makeTemporaryFolder(purpose: string, parent = tmpdir()): Promise<string> {
-  const place = await thisPlace();
+  const machineId = await thisMachineId();
   const names = await readdir(parent).catch(() => []);
-  for (const name of names.filter((each) => isAbandoned(each, place))) {
+  for (const name of names.filter((each) => isAbandoned(each, machineId))) {
     // A folder that cannot be removed must not stop the work.
     await removeIfOurs(join(parent, name)).catch(() => {});
   }
   try {
-    const start = `raft-lab-${purpose}-${place}-${process.pid}-`;
+    const start = `raft-lab-${purpose}-${machineId}-${process.pid}-`;
     return await realpath(await mkdtemp(join(parent, start)));
   } catch (error) {
     throw new NoTemporaryFolder(parent, error);
@@ -44,7 +44,7 @@ export class NoTemporaryFolder extends Error {
  * A short name for the processes that this one can see. Containers and computers may share a temporary
  * folder, and the id of a process in one of them means nothing in another.
  */
-async function thisPlace(): Promise<string> {
+async function thisMachineId(): Promise<string> {
   const onLinux = await Promise.all([
     readFile("/proc/sys/kernel/random/boot_id", "utf8").catch(() => ""),
     readlink("/proc/self/ns/pid").catch(() => ""),
@@ -53,11 +53,11 @@ async function thisPlace(): Promise<string> {
   return createHash("sha256").update(text).digest("hex").slice(0, 8);
 }
 
-function isAbandoned(name: string, place: string): boolean {
+function isAbandoned(name: string, machineId: string): boolean {
   const parts = name.split("-");
   const [, , , madeIn, owner, unique] = parts;
   const isMadeByUs = name.startsWith("raft-lab-") && parts.length === 6 && unique?.length === 6;
-  return isMadeByUs && madeIn === place && isGone(Number(owner));
+  return isMadeByUs && madeIn === machineId && isGone(Number(owner));
 }
 
 function isGone(processId: number): boolean {

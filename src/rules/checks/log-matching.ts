@@ -16,13 +16,13 @@ import { firstChangedAtStart } from "./seen-node.ts";
 /**
  * An entry at its index: the term of the entry before it, and the node and the event that showed it first.
  */
-interface Place {
+interface IndexedEntry {
   readonly entry: Entry;
   readonly previousTerm: Term;
   readonly node: NodeId;
   readonly event: TraceEvent;
   /** An entry of another term at the same index. */
-  readonly other: Place | undefined;
+  readonly other: IndexedEntry | undefined;
 }
 
 /**
@@ -36,14 +36,14 @@ export const logMatching: Check = {
   id: "log-matching",
   needs: logKinds,
   watch(seen) {
-    const places = new ByIndex<Place>(seen);
+    const entriesByIndex = new ByIndex<IndexedEntry>(seen);
 
-    function look(at: Omit<Place, "other">, index: LogIndex, found: Found): void {
-      const first = places.get(index);
+    function look(at: Omit<IndexedEntry, "other">, index: LogIndex, found: Found): void {
+      const first = entriesByIndex.get(index);
       let known = first;
       while (known !== undefined && known.entry.term !== at.entry.term) known = known.other;
       if (known === undefined) {
-        places.set(index, { ...at, other: first });
+        entriesByIndex.set(index, { ...at, other: first });
       } else if (!sameEntry(known.entry, at.entry)) {
         found({
           about: index,
@@ -81,6 +81,6 @@ export const logMatching: Check = {
   },
 };
 
-function predecessor({ previousTerm }: Pick<Place, "previousTerm">): string {
+function predecessor({ previousTerm }: Pick<IndexedEntry, "previousTerm">): string {
   return previousTerm === 0 ? "nothing" : `an entry of term ${previousTerm}`;
 }

@@ -33,7 +33,7 @@ export const progressInOrder: Check = {
   needs: [...logKinds, "termChanged", "roleChanged", "configurationChanged", "sent", "received"],
   watch(seen) {
     /**
-     * Acknowledgements that are under way. Their place is the remainder of their id, divided by
+     * Acknowledgements that are under way. Their slot is the remainder of their id, divided by
      * `flightLimit`.
      */
     const flights: (Sent | undefined)[] = [];

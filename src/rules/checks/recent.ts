@@ -3,26 +3,26 @@ export const termLimit = 256;
 
 /**
  * Holds values for the newest keys, at most `limit` of them. The oldest key is forgotten first, so a long run
- * fits into memory. With `placesOf`, a large value takes several places. The newest value always stays.
+ * fits into memory. With `slotsOf`, a large value takes several slots. The newest value always stays.
  */
 export class Recent<Key, Value> {
   readonly #values = new Map<Key, Value>();
   readonly #limit: number;
-  readonly #placesOf: (value: Value) => number;
+  readonly #slotsOf: (value: Value) => number;
   #taken = 0;
 
-  constructor(limit: number, placesOf: (value: Value) => number = () => 1) {
+  constructor(limit: number, slotsOf: (value: Value) => number = () => 1) {
     this.#limit = limit;
-    this.#placesOf = placesOf;
+    this.#slotsOf = slotsOf;
   }
 
   get(key: Key): Value | undefined {
     return this.#values.get(key);
   }
 
-  /** If the key is known already, it keeps its place and does not become newer. */
+  /** If the key is known already, it keeps its position and does not become newer. */
   set(key: Key, value: Value): void {
-    this.#taken += this.#placesOf(value) - this.#placesAt(key);
+    this.#taken += this.#slotsOf(value) - this.#slotsAt(key);
     this.#values.set(key, value);
     if (this.#taken <= this.#limit) return;
     for (const oldest of this.#values.keys()) {
@@ -32,12 +32,12 @@ export class Recent<Key, Value> {
   }
 
   delete(key: Key): void {
-    this.#taken -= this.#placesAt(key);
+    this.#taken -= this.#slotsAt(key);
     this.#values.delete(key);
   }
 
-  #placesAt(key: Key): number {
+  #slotsAt(key: Key): number {
     const value = this.#values.get(key);
-    return value === undefined ? 0 : this.#placesOf(value);
+    return value === undefined ? 0 : this.#slotsOf(value);
   }
 }

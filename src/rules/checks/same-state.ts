@@ -10,7 +10,7 @@ import { Recent } from "./recent.ts";
 export const rememberedSnapshots = 64;
 
 /** A longer snapshot counts as several, so that the remembered ones fit into 8 MB. */
-const placeCharacters = 125_000;
+const charactersPerSlot = 125_000;
 
 type Written = Pick<Snapshot, "index" | "data">;
 
@@ -30,7 +30,7 @@ export const sameState: Check = {
     /** For each index, the first snapshot that was seen. */
     const states = new Recent<LogIndex, State>(
       rememberedSnapshots,
-      ({ data }) => 1 + Math.floor(data.length / placeCharacters),
+      ({ data }) => 1 + Math.floor(data.length / charactersPerSlot),
     );
 
     function look({ index, data }: Written, event: NodeEvent, found: Found): void {

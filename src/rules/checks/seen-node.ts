@@ -91,7 +91,7 @@ export function seenAt({ seq, time, timing }: Moment, node: NodeView): SeenNode 
 
 /**
  * Shortens the logs of a node: they lose the entries that are forgotten. A log with another entry at that
- * place stays whole. The event `started` loses its entries, too.
+ * index stays whole. The event `started` loses its entries, too.
  */
 export function withoutOld(node: SeenNode, committed: Log): SeenNode {
   const cut = (log: Log): Log =>

@@ -52,9 +52,9 @@ function withTestsOf(ofCourse: readonly LabBug[], bug: ShortBug): ShortBug {
 
 /** A row that says more about the cause than the counterexample does is not given up for it. */
 function standsFor(violation: LabBug, other: LabBug): boolean {
-  const losesPlace = violation.cause?.places.length === 0 && other.cause?.places.length !== 0;
+  const losesLocation = violation.cause?.places.length === 0 && other.cause?.places.length !== 0;
   const isVaguer = vaguenessOf(violation.cause) > vaguenessOf(other.cause);
-  return haveOneCause(violation, other) && !losesPlace && !isVaguer;
+  return haveOneCause(violation, other) && !losesLocation && !isVaguer;
 }
 
 function haveOneCause({ cause: one }: LabBug, { cause: other }: LabBug): boolean {

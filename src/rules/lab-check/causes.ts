@@ -1,5 +1,5 @@
 import type { Cause, Diagnosis } from "../diagnosis.ts";
-import { ruleOfExported, type SourcePlace } from "../finding.ts";
+import { ruleOfExported, type SourceLocation } from "../finding.ts";
 import { isOnlyEffect, isPanic } from "../observed/index.ts";
 
 /** The cause, or the certain mistake that has led to it. */
@@ -14,19 +14,19 @@ export function vaguenessOf(cause: Cause | null): number {
   return Number(cause.isHint || isOnlyEffect({ rule }) || isPanic({ rule }));
 }
 
-/** Names a cause and its place, without the number of a line, which the next edit would change. */
-export function bugKeyOf(code: string, [place]: readonly SourcePlace[]): string {
-  if (place === undefined) return code;
+/** Names a cause and its location, without the number of a line, which the next edit would change. */
+export function bugKeyOf(code: string, [location]: readonly SourceLocation[]): string {
+  if (location === undefined) return code;
   // One function may panic in two lines, for two reasons.
-  const isOfStack = place.precision === "exact" && place.did === undefined;
-  return [code, place.function, ...(isOfStack ? [place.code] : [])].join("\n");
+  const isOfStack = location.precision === "exact" && location.did === undefined;
+  return [code, location.function, ...(isOfStack ? [location.code] : [])].join("\n");
 }
 
 export function causeKeyOf(cause: Cause | null): string {
   return cause === null ? "unknown" : bugKeyOf(cause.check, cause.places);
 }
 
-/** Whether two runs, perhaps of different code, break the same rule in the same place for the same reason. */
+/** Whether two runs, perhaps of different code, break the same rule in the same location for the same reason. */
 export function isSameCause(one: Cause | null, other: Cause | null): boolean {
   // The numbers of nodes, terms and entries differ from run to run.
   const reasonOf = (cause: Cause | null) => cause?.parts?.cause?.replaceAll(/\d+/g, "");

@@ -9,7 +9,7 @@ import {
   type PastBug,
 } from "./lab-check.ts";
 
-/** The failures of the course's tests that have the same cause in the same place. */
+/** The failures of the course's tests that have the same cause in the same location. */
 export interface CourseBug extends PastBug {
   /** Null if it is not known. */
   readonly cause: Cause | null;
@@ -58,11 +58,14 @@ function joinedKeysOf(sightings: readonly Sighting[]): ReadonlyMap<string, strin
 function sameBugsIn(sightings: readonly Sighting[]): readonly (readonly string[])[] {
   const causes = sightings.flatMap(({ cause }) => cause ?? []);
   const withLine = causes.filter(hasLine);
-  const byLine = grouped(withLine, ({ places: [place] }) => `${place?.file}:${place?.line}`);
+  const byLine = grouped(
+    withLine,
+    ({ places: [location] }) => `${location?.file}:${location?.line}`,
+  );
   // One wrong line may break several rules.
   const atOneLine = [...byLine.values()].map((same) => same.map(causeKeyOf).toSorted());
-  // A cause without a place belongs to the same cause with one.
-  const withoutPlace = [...grouped(causes, ({ check }) => check)].flatMap(([check, same]) => {
+  // A cause without a location belongs to the same cause with one.
+  const withoutLocation = [...grouped(causes, ({ check }) => check)].flatMap(([check, same]) => {
     const placed = same.find(({ places }) => places.length > 0);
     return placed === undefined ? [] : [[causeKeyOf(placed), check]];
   });
@@ -78,11 +81,11 @@ function sameBugsIn(sightings: readonly Sighting[]): readonly (readonly string[]
     const { earlier, cause } = diagnosis;
     return isEarlier && earlier?.isOrigin === true ? [[earlier, cause].map(causeKeyOf)] : [];
   });
-  return [...atOneLine, ...withoutPlace, ...withoutLine, ...withOrigin];
+  return [...atOneLine, ...withoutLocation, ...withoutLine, ...withOrigin];
 }
 
-function hasLine({ places: [place] }: Cause): boolean {
-  return place !== undefined && place.precision !== "function";
+function hasLine({ places: [location] }: Cause): boolean {
+  return location !== undefined && location.precision !== "function";
 }
 
 function reachOf({ failure, isEarlier }: Sighting): CourseBug["reach"] {

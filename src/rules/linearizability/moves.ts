@@ -35,7 +35,7 @@ export const idle = { endless: null, needs: null, avoids: null, sets: null, appe
 export class Waiting {
   readonly kind = "waiting";
   readonly move: SearchMove;
-  /** Its place in the order of the calls. */
+  /** Its position in the order of the calls. */
   readonly id: number;
   before: Waiting = this;
   after: Waiting = this;
@@ -68,9 +68,9 @@ export interface Spares {
   readonly kind: "spares";
   readonly move: SearchMove;
   readonly calls: readonly number[];
-  /** For endless moves: the latest time at which any move up to this place may take effect. */
+  /** For endless moves: the latest time at which any move up to this position may take effect. */
   readonly untils: readonly number[];
-  /** The place of their first bit in a set of spares. */
+  /** The position of their first bit in a set of spares. */
   readonly firstBit: number;
   used: number;
 }

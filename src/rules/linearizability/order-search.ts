@@ -198,7 +198,7 @@ class OrderSearch {
   /**
    * Whether a put can be next without trying any other move here. This is so if no move needs the
    * old value any more, and all reads of the new value can follow at once. In any valid order the
-   * put and these reads can then be moved to this place.
+   * put and these reads can then be moved to this position.
    *
    * It is not safe if text is appended, if a cas that must fail still waits, or if a spare can
    * become too late: the other order may then give another result.
@@ -252,10 +252,10 @@ class OrderSearch {
    * Whether the search has been in this state before, with the same spares used or fewer of them.
    * If not, remembers the state.
    */
-  #hasBeen(place: string): boolean {
-    const before = this.#been.get(place);
+  #hasBeen(stateKey: string): boolean {
+    const before = this.#been.get(stateKey);
     if (before === undefined) {
-      this.#been.set(place, [this.#used]);
+      this.#been.set(stateKey, [this.#used]);
       return false;
     }
     this.#allowance.take(before.length / comparedInOneStep);

@@ -26,7 +26,7 @@ export class Values {
    */
   readonly #texts: readonly string[];
   readonly #byText = new Map<string, Value>();
-  readonly #byPlace = new Map<number, Value>();
+  readonly #byKey = new Map<number, Value>();
   #made = 2;
 
   /** `seen` are the texts that occur in responses. */
@@ -86,11 +86,11 @@ export class Values {
     const last = firstNot((at) => this.#partOf(at, length, whole) === text, first, end);
     if (first === last) return this.unseen;
     // Two values of the same length that begin the same texts are the same value.
-    const place = whole * this.count + first;
-    let value = this.#byPlace.get(place);
+    const key = whole * this.count + first;
+    let value = this.#byKey.get(key);
     if (value === undefined) {
       value = { id: this.#made++, start: first, end: last, length: whole };
-      this.#byPlace.set(place, value);
+      this.#byKey.set(key, value);
     }
     return value;
   }
@@ -101,8 +101,8 @@ export class Values {
 }
 
 /**
- * The first place for which `holds` returns false, by binary search. It must return false for all
- * later places, too.
+ * The first position for which `holds` returns false, by binary search. It must return false for all
+ * later positions, too.
  */
 export function firstNot(holds: (at: number) => boolean, start: number, end: number): number {
   let [low, high] = [start, end];

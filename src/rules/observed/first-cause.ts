@@ -121,8 +121,8 @@ function causeOfStall(proved: readonly Finding[], likely: readonly Finding[]): F
 export function repeatsIn(findings: readonly Finding[]): readonly RepeatedFinding[] {
   const groups = new Map<string, RepeatedFinding>();
   for (const finding of findings) {
-    const { code, certainty, places: [place] = [] } = finding;
-    const key = [code, certainty, place?.file, place?.line].join("\n");
+    const { code, certainty, places: [location] = [] } = finding;
+    const key = [code, certainty, location?.file, location?.line].join("\n");
     const { first = finding, repeats = -1 } = groups.get(key) ?? {};
     groups.set(key, { first, repeats: repeats + 1 });
   }

@@ -51,10 +51,10 @@ export class Commits {
   of(index: LogIndex): FirstCommit | undefined {
     if (index <= this.#known) return undefined;
     const { items } = this.#commits;
-    const place = firstIndexAfter(items, (commit) => commit.index >= index);
+    const position = firstIndexAfter(items, (commit) => commit.index >= index);
     // Older commits were forgotten, and one of them may have included this entry.
-    if (place === 0 && this.#commits.end > items.length) return undefined;
-    return items[place];
+    if (position === 0 && this.#commits.end > items.length) return undefined;
+    return items[position];
   }
 
   forgetBefore(seq: number): void {

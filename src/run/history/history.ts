@@ -253,7 +253,7 @@ export class History {
   events(from: number, to: number): readonly TraceEvent[] {
     const [first, last] = [this.#within(from), this.#within(to)];
     const found: TraceEvent[] = [];
-    for (let at = this.#placeOf(first); at < this.#chunks.length; at++) {
+    for (let at = this.#chunkIndexOf(first); at < this.#chunks.length; at++) {
       const chunk = this.#chunks[at];
       if (chunk === undefined || chunk.from.seq >= last) break;
       const begin = Math.max(first - chunk.from.seq, 0);
@@ -274,11 +274,11 @@ export class History {
 
   /** The moment after the last event that happened until `time`. */
   seqAt(time: Millis): number {
-    const place = firstIndexAfter(
+    const position = firstIndexAfter(
       this.#chunks,
       ({ events }) => (events[0]?.time ?? Infinity) > time,
     );
-    const { from, events } = this.#chunks[place - 1] ?? this.#firstChunk;
+    const { from, events } = this.#chunks[position - 1] ?? this.#firstChunk;
     return from.seq + firstIndexAfter(events, (event) => event.time > time);
   }
 
@@ -407,13 +407,13 @@ export class History {
   }
 
   /** The index of the chunk that has (or will have) the event after the moment `seq`. */
-  #placeOf(seq: number): number {
+  #chunkIndexOf(seq: number): number {
     const ahead = seq - this.#firstChunk.from.seq;
     return Math.min(Math.floor(ahead / chunkSize), this.#chunks.length - 1);
   }
 
   #chunkOf(seq: number): Chunk {
-    return this.#chunks[this.#placeOf(seq)] ?? this.#firstChunk;
+    return this.#chunks[this.#chunkIndexOf(seq)] ?? this.#firstChunk;
   }
 
   #chunkForNext(): Chunk {

@@ -90,14 +90,14 @@ export class NodeOutput {
     const { seq, time, node } = event;
     const term = this.#term;
     const role = this.#role;
-    return sentences.map((text, place) => ({
+    return sentences.map((text, position) => ({
       seq,
       time,
       node,
       term,
       role,
       text,
-      sign: place < own.length ? signOf(event, place) : "lost",
+      sign: position < own.length ? signOf(event, position) : "lost",
     }));
   }
 
@@ -372,13 +372,13 @@ export class NodeOutput {
   }
 }
 
-/** `place` is the position of the line among the lines of its event. */
-function signOf(event: NodeEvent, place: number): LineSign | null {
+/** `position` is the position of the line among the lines of its event. */
+function signOf(event: NodeEvent, position: number): LineSign | null {
   switch (event.kind) {
     case "appeared":
       return "started";
     case "started":
-      return place === 0 ? "started" : "leaderless";
+      return position === 0 ? "started" : "leaderless";
     case "crashed":
     case "failed":
       return "down";

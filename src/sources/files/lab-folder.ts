@@ -2,19 +2,19 @@ import { resultOf } from "../../cluster/index.ts";
 import { unreachable, type Log, type LogIndex } from "../../raft/index.ts";
 import { isUnknown } from "./rules/node-output-rule.ts";
 import {
-  type Fold,
-  type Hover,
-  type OutlineItem,
-  type Token,
+  copiesAmong,
   kindOf,
   mayBePrinted,
   nodeOf,
-  type FileKind,
-  copiesAmong,
   originalName,
-  type TextPlace,
+  type FileKind,
+  type Fold,
+  type Hover,
+  type OutlineItem,
   type Position,
   type Problem,
+  type TextLocation,
+  type Token,
 } from "../text/index.ts";
 import { beginsIn, logMovedAfter } from "./documents/log-begins.ts";
 import type { CommitEvidence } from "./rules/commitment.ts";
@@ -37,7 +37,7 @@ import { committedPrefixOf } from "./rules/standing.ts";
 import { logIn } from "./documents/log-in.ts";
 import { isMembersFile } from "./documents/members-file.ts";
 import { outlineOf } from "./editor/outline.ts";
-import { nextPlace, placesOf } from "./editor/same-entry.ts";
+import { findSameEntryLocations, nextSameEntryLocation } from "./editor/same-entry.ts";
 import { tokensIn } from "./editor/tokens.ts";
 
 /** The log of one node, as its files show it. */
@@ -144,7 +144,7 @@ export class LabFolder {
   }
 
   /**
-   * The problems of a file, in order of place. Includes problems that were found by comparing it with other
+   * The problems of a file, in order of position. Includes problems that were found by comparing it with other
    * files.
    */
   problems(file: string): readonly Problem[] {
@@ -220,9 +220,9 @@ export class LabFolder {
     });
   }
 
-  hover(file: string, place: Position): Hover | null {
+  hover(file: string, position: Position): Hover | null {
     const document = this.#documents.get(file);
-    return document === undefined ? null : hoverAt(document, place, this.analysisOf(file));
+    return document === undefined ? null : hoverAt(document, position, this.analysisOf(file));
   }
 
   outline(file: string): readonly OutlineItem[] {
@@ -239,15 +239,19 @@ export class LabFolder {
    * The entry at the same index in the next node's log. After the last node comes the first one. Nodes
    * without such an entry are skipped.
    */
-  sameEntry(file: string, place: Position): TextPlace | null {
+  sameEntry(file: string, position: Position): TextLocation | null {
     const document = this.#documents.get(file);
-    return document === undefined ? null : nextPlace(document, place, this.analysisOf(file));
+    return document === undefined
+      ? null
+      : nextSameEntryLocation(document, position, this.analysisOf(file));
   }
 
   /** The entry at the same index in the log of every node. */
-  allPlaces(file: string, place: Position): readonly TextPlace[] {
+  allLocations(file: string, position: Position): readonly TextLocation[] {
     const document = this.#documents.get(file);
-    return document === undefined ? [] : placesOf(document, place, this.analysisOf(file));
+    return document === undefined
+      ? []
+      : findSameEntryLocations(document, position, this.analysisOf(file));
   }
 
   /** The tokens of the lines from `from` up to `to`, without line `to` itself. */

@@ -1,7 +1,7 @@
 import type { Finding } from "../../rules/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { LabFolder } from "./lab-folder.ts";
-import type { TextPlace } from "../text/index.ts";
+import type { TextLocation } from "../text/index.ts";
 import { clustersInSteps, lineKey, traceOf, type LoggedTrace } from "../logs/index.ts";
 
 /** The run that the logs of a folder describe, with the errors that were found in it. */
@@ -28,11 +28,11 @@ export function* runIn(folder: LabFolder): Generator<void, LoggedRun> {
   }
   yield;
   const findings: Finding[] = [];
-  const eventAt = (place: TextPlace) => events.get(keyOf(place));
+  const eventAt = (location: TextLocation) => events.get(keyOf(location));
   for (const { severity: _, ...problem } of errors) {
     const blamed = eventAt(problem.at);
     if (blamed === undefined) continue;
-    const proof = [blamed, ...problem.because.flatMap((place) => eventAt(place) ?? [])];
+    const proof = [blamed, ...problem.because.flatMap((location) => eventAt(location) ?? [])];
     // The editor underlines the line to blame, which may be the first of two leaders. The panel must show the
     // moment in which both lead.
     const at = proof.reduce((last, each) => (each.seq > last.seq ? each : last));
@@ -46,6 +46,6 @@ export function* runIn(folder: LabFolder): Generator<void, LoggedRun> {
   };
 }
 
-function keyOf({ file, range }: TextPlace): string {
+function keyOf({ file, range }: TextLocation): string {
   return lineKey(file, range.start.line);
 }

@@ -9,8 +9,8 @@
 // 3. The detectors in `rules/observed` check the facts. They know no source code, so a finding has clues, such
 //    as "the handler of RequestVote". Those in `rules/observed/variables` also get the variables of
 //    Figure 2, if the run has recorded them. Their clue is the write itself.
-// 4. `diagnosis/witnessed-places.ts` finds the line that was seen to do it (`witnesses.ts`), or else the lines that
-//    did the jobs which the clues name (`clue-witnesses.ts`). Without lines, `diagnosis/source-places.ts`
+// 4. `diagnosis/witnessed-locations.ts` finds the line that was seen to do it (`witnesses.ts`), or else the lines that
+//    did the jobs which the clues name (`clue-witnesses.ts`). Without lines, `diagnosis/source-locations.ts`
 //    may guess a function, or `diagnosis/replying-function-locations.ts` names the one that has answered.
 //    `diagnosis/mistakes.ts` adds guesses from the source alone. They read statements in one form, whatever
 //    their layout (`lab/student-function.ts`).
@@ -80,11 +80,11 @@ export { searchJob } from "./search/search-job.ts";
 export type { TriedSeed } from "./search/try-seed.ts";
 export { virtualSource, type VirtualTask } from "./virtual-source.ts";
 export {
-  placeOfDiagnosis,
-  placeOfMessage,
-  placeOfMoment,
-  type DebugPlace,
-} from "./debugging/debug-place.ts";
+  locationOfDiagnosis,
+  locationOfMessage,
+  locationOfMoment,
+  type DebugLocation,
+} from "./debugging/debug-location.ts";
 export {
   debugStopEvent,
   lastWriteRequest,

@@ -21,10 +21,10 @@ export {
 } from "./result/leader-summary.ts";
 export { leadsAtEnd, type Ending, type TimeWithoutLeader } from "./result/endings.ts";
 export { historyGapText } from "./result/gap-text.ts";
-export { lineKey, logPlaceText } from "./lines/place-text.ts";
+export { formatLogLocation, lineKey } from "./lines/log-location.ts";
 export { signText, type ChangeSign } from "./result/signs.ts";
 export { hoverOfLabLog } from "./editor/hover.ts";
-export { placeIn, receivesOf, sendOf, type LabLogs } from "./editor/messages.ts";
+export { receivesOf, sendOf, wholeLineLocation, type LabLogs } from "./editor/messages.ts";
 export { outlineOfLabLog } from "./editor/outline.ts";
 export {
   leaderHistoryOf,
@@ -57,8 +57,8 @@ export type { PlacedStatement, Statement } from "./lines/statement.ts";
 export { withoutColours } from "./lines/unwrapped.ts";
 export {
   meanings,
-  neededPlace,
   readByForm,
+  requiredPlaceholder,
   type LineForm,
   type LineMeaning,
 } from "./programs/line-form.ts";

@@ -30,7 +30,7 @@ export interface WhatWasRead extends Readonly<LineCounts> {
   readonly mayLackLeaders: boolean;
   /** True if the user has described lines of a log already. */
   readonly isTaught: boolean;
-  /** The places where leaderships may be missing. */
+  /** The points where leaderships may be missing. */
   readonly gaps: number;
   readonly firstGap: GapEvidence | null;
   /** The commonest form of line that was not understood in a log with a gap. */

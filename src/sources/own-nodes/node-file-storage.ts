@@ -23,8 +23,8 @@ const maxRestMillis = 5000;
 
 interface WrittenFile {
   readonly path: string;
-  /** Its place in the run's folder, unless it lies beside the files of the other nodes. */
-  readonly ownPlace: string;
+  /** Its path in the run's folder, unless it lies beside the files of the other nodes. */
+  readonly ownPath: string;
   /** True for the files of raftos and of the lab's scripts, whose names tell their node. */
   readonly isOfLab: boolean;
   readonly stats: Stats;
@@ -118,20 +118,20 @@ export class NodeFileStorage {
     for (const file of written) await this.#copy(file).catch(fail);
   }
 
-  async #copy({ path, ownPlace, isOfLab, stats }: WrittenFile): Promise<void> {
+  async #copy({ path, ownPath, isOfLab, stats }: WrittenFile): Promise<void> {
     const old = this.#copies.get(path);
     if (old?.of === versionOf(stats)) return;
     const others = [...this.#copies.values()].filter((each) => each !== old);
     const room = others.reduce((left, { bytes }) => left - bytes, limits.megabytes * 1e6);
     const content = others.length < limits.files ? await readRegular(path, room) : undefined;
-    if (content === undefined) return void this.#leftOut.push(ownPlace);
+    if (content === undefined) return void this.#leftOut.push(ownPath);
     if (this.#folder === undefined) {
       this.#folder = await makeRunFolder(this.#setup.project);
       this.#onFolder?.(this.#folder);
     }
     const beside = join(this.#folder, basename(path));
     const isBeside = isOfLab && others.every((each) => each.path !== beside);
-    const target = old?.path ?? (isBeside ? beside : join(this.#folder, ownPlace));
+    const target = old?.path ?? (isBeside ? beside : join(this.#folder, ownPath));
     const isThere = (await lstat(target).catch(() => undefined)) !== undefined;
     if (isThere && (old === undefined || !(await isOurs(old)))) {
       this.#failure = `somebody has changed ${relative(this.#folder, target)}, so it stays as it is`;
@@ -155,8 +155,8 @@ export class NodeFileStorage {
         const isOfLab = wire === "raftos" && kindOf(posix.basename(name)) !== null;
         const path = join(root, name);
         const stats = copy || isOfLab ? await lstat(path).catch(() => undefined) : undefined;
-        const ownPlace = copy ? `${basename(root)}/${name}` : name;
-        if (stats !== undefined) files.push({ path, ownPlace, isOfLab, stats });
+        const ownPath = copy ? `${basename(root)}/${name}` : name;
+        if (stats !== undefined) files.push({ path, ownPath, isOfLab, stats });
       }
     }
     return files;

@@ -42,7 +42,7 @@ export class Line {
     return this.#words[this.#at]?.column ?? this.#end;
   }
 
-  /** Reports that something else was expected at this place. */
+  /** Reports that something else was expected at this position. */
   expected(what: string): undefined {
     const word = this.#words[this.#at];
     const found = word === undefined ? "the line ends" : `there is ${shown(word)}`;

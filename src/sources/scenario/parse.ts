@@ -192,8 +192,8 @@ class Parser {
 
   #read(line: Line): void {
     const { column } = line;
-    const place = { names: this.#block.names, size: this.#size, isInSteps: this.#inSteps };
-    if (this.#puzzle.take(line, place)) {
+    const context = { names: this.#block.names, size: this.#size, isInSteps: this.#inSteps };
+    if (this.#puzzle.take(line, context)) {
       this.#inSteps ||= this.#puzzle.isAfterScene;
       return;
     }

@@ -6,7 +6,7 @@ import { nodeSets, type Choice, type NodeSet, type Nodes } from "./scenario.ts";
 export const maxScenarioNodes = 9;
 
 /**
- * The names of nodes that are known at this place of the text: `n1` and so on, and those that `let` has
+ * The names of nodes that are known at this position of the text: `n1` and so on, and those that `let` has
  * defined.
  */
 export type KnownNodeNames = ReadonlySet<string>;

@@ -53,7 +53,7 @@ const foreignHeadings = new Map([
 ]);
 
 /** What the parser knows when it reaches a line. */
-interface Place {
+interface LineContext {
   readonly names: KnownNodeNames;
   /** 0 before the line with `nodes`. */
   readonly size: number;
@@ -100,17 +100,17 @@ export class PuzzleReader {
   }
 
   /** Reads the line if it belongs to the puzzle, and returns whether it does. */
-  take(line: Line, place: Place): boolean {
+  take(line: Line, context: LineContext): boolean {
     const { column } = line;
     const word = line.peek() ?? "";
     const isHeading = ["story", "goal", "hint", "allow"].includes(word);
     if (!isHeading && word !== "win" && word !== "solution" && !this.isAfterScene) return false;
     this.#first ??= { word, line: line.number };
-    if (isHeading && place.isInSteps) line.wrong(`${word} must come before the first step`);
-    else if (line.has("allow")) this.#readAllow(line, place, column);
+    if (isHeading && context.isInSteps) line.wrong(`${word} must come before the first step`);
+    else if (line.has("allow")) this.#readAllow(line, context, column);
     else if (isHeading && line.has(word)) line.expected("a sentence");
-    else if (line.has("win")) this.#readWin(line, place, column);
-    else if (this.#solutionLine !== undefined) this.#readSolutionMove(line, place);
+    else if (line.has("win")) this.#readWin(line, context, column);
+    else if (this.#solutionLine !== undefined) this.#readSolutionMove(line, context);
     else if (line.has("solution")) this.#solutionLine = line.number;
     else line.wrong("the steps of the scene come before win, and the moves after solution");
     line.ends();
@@ -170,10 +170,10 @@ export class PuzzleReader {
   }
 
   /** `allow wake n1 n3 deliver lose`, `allow submit "x=1" as alice 1`, `allow read x from n1` */
-  #readAllow(line: Line, place: Place, column: number): void {
+  #readAllow(line: Line, context: LineContext, column: number): void {
     this.#count("allow", line, column);
-    if (place.size === 0) return line.wrong("a line with nodes must come first", column);
-    const nodes = idsOf(place);
+    if (context.size === 0) return line.wrong("a line with nodes must come first", column);
+    const nodes = idsOf(context);
     const own = new Set<string>();
     do {
       const at = line.column;
@@ -185,18 +185,18 @@ export class PuzzleReader {
     } while (!line.isAtEnd);
   }
 
-  #readWin(line: Line, place: Place, column: number): void {
+  #readWin(line: Line, context: LineContext, column: number): void {
     this.#count("win", line, column);
     if (this.#solutionLine !== undefined)
       return line.wrong("win must come before solution", column);
-    const condition = line.oneOf(["when"]) && readCondition(line, place);
+    const condition = line.oneOf(["when"]) && readCondition(line, context);
     if (condition !== undefined) this.#conditions.push({ ...condition, line: line.number });
   }
 
-  #readSolutionMove(line: Line, place: Place): void {
+  #readSolutionMove(line: Line, context: LineContext): void {
     const { column } = line;
     this.#lines.solution++;
-    const move = readMove(line, idsOf(place));
+    const move = readMove(line, idsOf(context));
     if (move === undefined) return;
     const isOffered =
       isAllowed(move, this.#allowed) ||
@@ -224,8 +224,8 @@ function isShort(commands: ScenarioCommands): boolean {
   return length <= maxCommands && commands.commands.every((each) => each.length <= 100);
 }
 
-function idsOf(place: Place): readonly NodeId[] {
-  return firstMembers(place).map(({ id }) => id);
+function idsOf(context: LineContext): readonly NodeId[] {
+  return firstMembers(context).map(({ id }) => id);
 }
 
 function readAllowance(line: Line, all: readonly NodeId[]): OfferedMove | undefined {
@@ -276,8 +276,8 @@ const phrases: readonly (readonly [words: readonly string[], WinCondition])[] = 
   ] as const
 ).map(([text, condition]) => [text.split(" "), condition]);
 
-function readCondition(line: Line, place: Place): WinCondition | undefined {
-  if (looksLikeNode(line)) return readVote(line, idsOf(place));
+function readCondition(line: Line, context: LineContext): WinCondition | undefined {
+  if (looksLikeNode(line)) return readVote(line, idsOf(context));
   const first = line.peek() ?? "";
   if (checks.some(({ id }) => id === first)) {
     line.has(first);
@@ -291,7 +291,7 @@ function readCondition(line: Line, place: Place): WinCondition | undefined {
     );
   }
   const { column } = line;
-  const expectation = readExpectation(line, place.names);
+  const expectation = readExpectation(line, context.names);
   if (expectation === undefined || !isForWinning(expectation)) return undefined;
   if (isDrawn(expectation)) return line.wrong("a condition cannot choose nodes with any", column);
   return { kind: "holds", expectation };

@@ -6,7 +6,7 @@ import { ScenarioRun, type FailedLine, type ScenarioOutcome } from "./run.ts";
 import type { Puzzle, Scenario, ScenarioStep } from "./scenario.ts";
 import { Stage } from "./stage.ts";
 
-/** The place in a run at which a step begins. `seq` is the number of events before it. */
+/** The position in a run at which a step begins. `seq` is the number of events before it. */
 export interface StepStart {
   readonly step: ScenarioStep;
   readonly seq: number;

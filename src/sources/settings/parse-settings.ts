@@ -4,7 +4,7 @@ import { mistakeAt, Setting, type SettingMistake } from "./setting.ts";
 export interface ParsedSettings {
   /** The whole file. After a syntax error, it has the values that the parser could still make out. */
   readonly root: Setting;
-  /** The first place at which the text is not JSON. */
+  /** The first location at which the text is not JSON. */
   readonly syntaxError: (SettingMistake & { readonly isTooDeep: boolean }) | undefined;
   /** Grows whenever a setting of this file is refused. */
   readonly mistakes: readonly SettingMistake[];
@@ -22,9 +22,9 @@ export function parseSettings(text: string): ParsedSettings {
   } catch (error) {
     // The parser calls itself for each level.
     if (!(error instanceof RangeError)) throw error;
-    const place = { offset: whereTooDeep(text), length: 1 };
+    const location = { offset: whereTooDeep(text), length: 1 };
     const sentence = `Lists and objects are nested more than ${maxDepth} deep here.`;
-    syntaxError = { ...mistakeAt(text, place, sentence), isTooDeep: true };
+    syntaxError = { ...mistakeAt(text, location, sentence), isTooDeep: true };
   }
   const start = { offset: node?.offset ?? 0, length: 1 };
   return { root: new Setting({ text, mistakes }, "", node, start), syntaxError, mistakes };

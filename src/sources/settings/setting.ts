@@ -18,8 +18,8 @@ interface Origin {
 }
 
 /**
- * A value in a user's file, with its key and its place. A key that the file lacks has a setting too: it is not
- * given, and has the place of the object that lacks it.
+ * A value in a user's file, with its key and its location. A key that the file lacks has a setting too: it is not
+ * given, and has the location of the object that lacks it.
  *
  * valibot checks the values, but not the objects around them. Its objects tell only the first unknown key,
  * accept a list, and cannot see that a key is written twice.
@@ -119,7 +119,7 @@ export class Setting {
     return value;
   }
 
-  /** Notes a mistake at this place. */
+  /** Notes a mistake at this location. */
   refuse(sentence: string): undefined {
     this.#origin.mistakes.push(mistakeAt(this.#origin.text, this.span, sentence));
     return undefined;

@@ -6,7 +6,7 @@ export { pastOf, NodesSoFar } from "./past-of.ts";
 export { newRecipe, recipeFrom, recipeUntil, type Recipe } from "./recipe.ts";
 export { recipeOfScript, type Script, type ScriptLimits, type TimedAction } from "./script.ts";
 export { SimulatedCluster, type RealTime } from "./simulated-cluster.ts";
-export { asFastAsItGoes, Simulator, type PlaceInRun, type SimulatorOptions } from "./simulator.ts";
+export { asFastAsItGoes, Simulator, type RunPosition, type SimulatorOptions } from "./simulator.ts";
 export type { DriverSettings } from "./simulated-node.ts";
 export { fairWeather, weatherOf, type Weather } from "./weather.ts";
 export { simulationSource } from "./simulation-source.ts";

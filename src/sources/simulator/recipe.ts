@@ -1,10 +1,10 @@
 import type { Action } from "../../cluster/index.ts";
 import type { ActionId } from "../../trace/index.ts";
 import type { Past } from "./past.ts";
-import type { PlaceInRun, Simulator, SimulatorOptions } from "./simulator.ts";
+import type { RunPosition, Simulator, SimulatorOptions } from "./simulator.ts";
 
-/** An action, and the place in the run at which it took effect. */
-export interface PlacedAction extends PlaceInRun {
+/** An action, and the position in the run at which it took effect. */
+export interface PlacedAction extends RunPosition {
   readonly id: ActionId;
   readonly action: Action;
 }

@@ -1,10 +1,10 @@
 import type { Action } from "../../cluster/index.ts";
 import type { Millis } from "../../raft/index.ts";
 import type { PlacedAction, Recipe } from "./recipe.ts";
-import { Simulator, type PlaceInRun, type SimulatorOptions } from "./simulator.ts";
+import { Simulator, type RunPosition, type SimulatorOptions } from "./simulator.ts";
 
-/** An action at a time. This place keeps its meaning if a release needs other steps for the same run. */
-export interface TimedAction extends Pick<PlaceInRun, "time" | "stepsAtTime"> {
+/** An action at a time. This position keeps its meaning if a release needs other steps for the same run. */
+export interface TimedAction extends Pick<RunPosition, "time" | "stepsAtTime"> {
   readonly action: Action;
 }
 
@@ -51,11 +51,11 @@ export function* recipeOfScript(
   for (const { time, stepsAtTime, action } of script.actions) {
     if (time > limits.millis) return undefined;
     yield* runUntil(time, () => {
-      const place = simulator.placeAt(time);
-      return place.time >= time && place.stepsAtTime >= stepsAtTime;
+      const position = simulator.positionAt(time);
+      return position.time >= time && position.stepsAtTime >= stepsAtTime;
     });
     if (isTooLarge()) return undefined;
-    const placed = { id: `script ${actions.length}`, action, ...simulator.placeAt(time) };
+    const placed = { id: `script ${actions.length}`, action, ...simulator.positionAt(time) };
     actions.push(placed);
     simulator.actAt(placed.time, placed.id, action);
   }

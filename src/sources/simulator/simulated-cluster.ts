@@ -2,7 +2,7 @@ import type { Action, Cluster, Listener, Member, Unsubscribe } from "../../clust
 import type { Millis } from "../../raft/index.ts";
 import type { ActionId } from "../../trace/index.ts";
 import { Rerun, type PlacedAction, type Recipe } from "./recipe.ts";
-import { Simulator, type PlaceInRun } from "./simulator.ts";
+import { Simulator, type RunPosition } from "./simulator.ts";
 
 /** The real time. A simulated cluster needs it to run at the chosen speed. */
 export interface RealTime {
@@ -103,11 +103,11 @@ export class SimulatedCluster implements Cluster {
     return this.#told;
   }
 
-  /** The place at which an action would take effect now. */
-  readPlace(): PlaceInRun {
+  /** The position at which an action would take effect now. */
+  readPosition(): RunPosition {
     // We round up to whole milliseconds, unless something happens before. Fractions would make the trace
     // hard to read.
-    return this.#simulator.placeAt(Math.ceil(this.readTime()));
+    return this.#simulator.positionAt(Math.ceil(this.readTime()));
   }
 
   /** The time that decides whether a client's session has expired (dissertation §6.3). */
@@ -184,9 +184,9 @@ export class SimulatedCluster implements Cluster {
   }
 
   #perform(id: ActionId, action: Action): void {
-    const place = this.readPlace();
-    this.#actions.push({ id, action, ...place });
-    this.#simulator.actAt(place.time, id, action);
+    const position = this.readPosition();
+    this.#actions.push({ id, action, ...position });
+    this.#simulator.actAt(position.time, id, action);
   }
 
   #moveOn(): void {

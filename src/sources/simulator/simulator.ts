@@ -54,8 +54,8 @@ export interface SimulatorOptions extends DriverSettings {
   readonly timings?: ReadonlyMap<NodeId, Timing>;
 }
 
-/** A place between two steps of a run. */
-export interface PlaceInRun {
+/** A position between two steps of a run. */
+export interface RunPosition {
   readonly time: Millis;
   /** The number of steps that the simulator had made before. */
   readonly steps: number;
@@ -211,15 +211,15 @@ export class Simulator implements Cluster {
   }
 
   /**
-   * The number of things that have happened from the agenda. Together with the time, it marks a place in
+   * The number of scheduled events that have happened. Together with the time, it marks a position in
    * the run.
    */
   get steps(): number {
     return this.#steps;
   }
 
-  /** The present place at `time`, or as near to that time as it can be without a step. */
-  placeAt(wanted: Millis): PlaceInRun {
+  /** The present position at `time`, or as near to that time as it can be without a step. */
+  positionAt(wanted: Millis): RunPosition {
     const time = Math.min(Math.max(wanted, this.#now), this.nextTime ?? Number.POSITIVE_INFINITY);
     const stepsAtTime = this.#lastSteps.time === time ? this.#lastSteps.count : 0;
     return { time, steps: this.#steps, stepsAtTime, events: this.eventCount };

@@ -1,4 +1,4 @@
-import type { TextPlace, Position, TextRange } from "./place.ts";
+import type { Position, TextLocation, TextRange } from "./location.ts";
 
 // Results of an editor's requests about a file, besides the file's problems. They are plain data and use no
 // types of an editor's protocol.
@@ -13,7 +13,7 @@ export type HoverPart =
   /** A section of the paper, for example `5.4.2`, or a figure, for example `Figure 8`. */
   | { readonly kind: "section"; readonly section: string }
   /** A link to another line, in the same file or in another file of the folder. */
-  | { readonly kind: "place"; readonly text: string; readonly place: TextPlace };
+  | { readonly kind: "place"; readonly text: string; readonly location: TextLocation };
 
 export interface Hover {
   readonly range: TextRange;

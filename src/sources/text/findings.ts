@@ -1,5 +1,5 @@
 import { cite, type Certainty } from "../../rules/index.ts";
-import { byStart, type TextRange } from "./place.ts";
+import { byStart, type TextRange } from "./location.ts";
 import { problemLimit, explainedFact, type Problem, type Severity } from "./problem.ts";
 
 /** What the problems that a detector finds in the same way have in common. */
@@ -57,18 +57,18 @@ export class Findings {
   }
 
   /**
-   * The problems of a file, in order of place. If there are more than `problemLimit`, the most severe ones
+   * The problems of a file, in order of position. If there are more than `problemLimit`, the most severe ones
    * stay and one more problem tells how many are left out.
    */
   of(file: string): readonly Problem[] {
     const found = this.#files.get(file);
     if (found === undefined) return [];
     const { problems, left } = found;
-    const all = problems.toSorted(byPlace);
+    const all = problems.toSorted(byPosition);
     if (problems.length + left <= problemLimit) return all;
     const kept = all.toSorted(bySeverity).slice(0, problemLimit - 1);
     const count = problems.length + left - kept.length;
-    return [summary(file, count), ...kept].toSorted(byPlace);
+    return [summary(file, count), ...kept].toSorted(byPosition);
   }
 }
 
@@ -104,6 +104,6 @@ function bySeverity(one: Problem, other: Problem): number {
   return severities.indexOf(one.severity) - severities.indexOf(other.severity);
 }
 
-function byPlace({ at: one }: Problem, { at: other }: Problem): number {
+function byPosition({ at: one }: Problem, { at: other }: Problem): number {
   return byStart(one.range, other.range);
 }

@@ -29,12 +29,18 @@ export {
   originalName,
   conflictCopiesAmong,
 } from "./original-name.ts";
-export { byStart, rangeInLine, type TextPlace, type Position, type TextRange } from "./place.ts";
 export {
-  problemLimit,
+  byStart,
+  rangeInLine,
+  type Position,
+  type TextLocation,
+  type TextRange,
+} from "./location.ts";
+export {
   explainedFact,
+  problemLimit,
   type Problem,
-  type RelatedPlace,
+  type RelatedLocation,
   type Severity,
 } from "./problem.ts";
 export { bytesLookedAt, pageInMhtml, reportFormOf, type ReportForm } from "./report-form.ts";

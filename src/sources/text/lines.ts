@@ -11,7 +11,7 @@ export interface Lines<Line> {
   readonly isEnded: boolean;
 }
 
-/** Reads the line between two places of the text. The newline is not part of it. */
+/** Reads the line between two offsets of the text. The newline is not part of it. */
 export type ReadLine<Line> = (text: string, from: number, to: number) => Line;
 
 export function noLines<Line>(): Lines<Line> {

@@ -1,11 +1,11 @@
 import type { Finding, RuleFoundIn } from "../../rules/index.ts";
-import type { TextPlace } from "./place.ts";
+import type { TextLocation } from "./location.ts";
 
 /**
  * A finding in a file. Its text says what the problem means or what to do. Line breaks from the files are
  * escaped, so the text is one line.
  */
-export interface Problem extends Finding<TextPlace, RelatedPlace> {
+export interface Problem extends Finding<TextLocation, RelatedLocation> {
   readonly rule: RuleFoundIn<"files">;
   readonly severity: Severity;
   /** What was found, without the explanation that follows it in `text`. */
@@ -22,7 +22,7 @@ export function explainedFact(fact: string, explanation = ""): Pick<Problem, "fa
 
 export type Severity = "error" | "warning" | "information" | "hint";
 
-export interface RelatedPlace extends TextPlace {
+export interface RelatedLocation extends TextLocation {
   readonly message: string;
 }
 

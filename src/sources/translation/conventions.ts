@@ -12,9 +12,9 @@ import { CallForms, type CallForm } from "./call-forms.ts";
 import { carriesSnapshot, absentFields, hidesField, requestOf, subjectsOf } from "./calls.ts";
 import {
   adviceFor,
+  correctionFileAndLine,
+  correctionsLocationText,
   correctionsName,
-  correctionsPlace,
-  placeAndLineFor,
   type Corrections,
 } from "./corrections.ts";
 import { Entries, isBlank } from "./entries.ts";
@@ -76,7 +76,7 @@ export class Conventions {
   /** The forms whose fields we have looked at. */
   readonly #seen = new Set<CallForm>();
   /** For each method whose prevLogIndex has no name of the paper: the field that we take for it. */
-  readonly #guessedPlaces = new Map<string, string>();
+  readonly #guessedPositions = new Map<string, string>();
   readonly #unnamed = new Map<CallForm, UnnamedField>();
   /** For each method that we cannot read: how often it was called. */
   readonly #unread = new Map<string, number>();
@@ -99,7 +99,7 @@ export class Conventions {
   get missing(): readonly string[] {
     const unread = [...this.#unread].map(([method, count]) => {
       const calls = count === 1 ? `1 call of ${method} was` : `${count} calls of ${method} were`;
-      return `${calls} not checked: the method does not look like a Raft message with a term. Declare its kind in ${correctionsPlace}.`;
+      return `${calls} not checked: the method does not look like a Raft message with a term. Declare its kind in ${correctionsLocationText}.`;
     });
     const { mistakes } = this.#corrections;
     return [...new Set([...mistakes, ...unread, ...this.#missing, ...this.#readings.missing])];
@@ -175,7 +175,8 @@ export class Conventions {
     this.#expected.send(route, shown, form.key);
     if (shown.kind === "AppendEntries") {
       let index = shown.prevLogIndex;
-      if (index !== undefined) for (const each of shown.entries) this.#entries.place(each, ++index);
+      if (index !== undefined)
+        for (const each of shown.entries) this.#entries.notePosition(each, ++index);
       this.#noteProgress("voteGranted", { from: route.from, term: shown.term });
       if ((request.kind === "AppendEntries" ? (request.leaderCommit ?? 0) : 0) > 0) {
         this.#noteProgress("success");
@@ -312,7 +313,7 @@ export class Conventions {
   #stateIndexes(): void {
     this.counting.state(this.#readings);
     if (this.#repeats.choice !== undefined) this.#readings.state("entries", "first", this.#repeats);
-    for (const [method, field] of this.#guessedPlaces) {
+    for (const [method, field] of this.#guessedPositions) {
       this.#readings.state("entries", method, {
         strength: this.counting.isConfirmed ? "confirmed" : "guessed",
         describe: () => ({
@@ -333,9 +334,9 @@ export class Conventions {
     const mayBeHidden = own.kind !== "PreVote" && hidesField(own.kind, values, names);
     const readings = mayBeHidden ? absent.flatMap((each) => readingOfField[each] ?? []) : [];
     this.#lack(method, "request", absent, readings);
-    const place = own.kind === "AppendEntries" ? fieldNameOf(values, "prevLogIndex") : undefined;
-    if (place === undefined || names?.prevLogIndex !== undefined) return;
-    if (!isSought(place, "prevLogIndex")) this.#guessedPlaces.set(method, place);
+    const position = own.kind === "AppendEntries" ? fieldNameOf(values, "prevLogIndex") : undefined;
+    if (position === undefined || names?.prevLogIndex !== undefined) return;
+    if (!isSought(position, "prevLogIndex")) this.#guessedPositions.set(method, position);
   }
 
   #skip(method: string, values: Fields): undefined {
@@ -346,7 +347,7 @@ export class Conventions {
       mayBe: [...subjects, "otherMessage"],
       example: exampleOf(method, values),
       text: `${method} does not look like a Raft message with a term.`,
-      advice: `Declare its kind in ${correctionsPlace}, such as "methods": { "${method}": { "is": "other" } }.`,
+      advice: `Declare its kind in ${correctionsLocationText}, such as "methods": { "${method}": { "is": "other" } }.`,
     });
     return undefined;
   }
@@ -362,7 +363,7 @@ export class Conventions {
     const struct = `${part} of ${method}`;
     const fields = Object.fromEntries(meanings.map((meaning) => [meaning, "YourField"]));
     const text = `The ${struct} has no field that looks like ${meanings.join(" or ")}, so the rules that need one cannot be checked.`;
-    const advice = `If it has one, name it in ${placeAndLineFor(method, { [part]: fields })}.`;
+    const advice = `If it has one, name it in ${correctionFileAndLine(method, { [part]: fields })}.`;
     this.#missing.add(`${text} ${advice}`);
     for (const name of readings) {
       this.#readings.state(name, struct, {

@@ -32,16 +32,16 @@ export interface MethodCorrection {
 export const correctionsName = "raft-conventions.jsonc";
 
 /** How a sentence about a guess names the file. */
-export const correctionsPlace = `${correctionsName} beside the tests`;
+export const correctionsLocationText = `${correctionsName} beside the tests`;
 
 /** The sentence that tells the user how to make a guess about a method certain, or to correct it. */
 export function adviceFor(method: string, correction: MethodCorrection): string {
-  return `Confirm or correct it in ${placeAndLineFor(method, correction)}.`;
+  return `Confirm or correct it in ${correctionFileAndLine(method, correction)}.`;
 }
 
 /** The file, and the line that has this correction. */
-export function placeAndLineFor(method: string, correction: MethodCorrection): string {
-  return `${correctionsPlace}: "methods": ${JSON.stringify({ [method]: correction })}`;
+export function correctionFileAndLine(method: string, correction: MethodCorrection): string {
+  return `${correctionsLocationText}: "methods": ${JSON.stringify({ [method]: correction })}`;
 }
 
 export const noCorrections: Corrections = { methods: new Map(), entry: {}, mistakes: [] };

@@ -27,12 +27,12 @@ export class Entries {
   readonly #byText = new Map<string, Entry>();
   readonly #lists = new Map<string, List>();
   /**
-   * The last entry that `place` got for each index. Nodes send most entries again and again, and `place`
+   * The last entry that `notePosition` got for each index. Nodes send most entries again and again, and `notePosition`
    * skips the repeated ones.
    */
   readonly #newest: Entry[] = [];
   /** The index of each entry in AppendEntries; null if the same entry had several. */
-  readonly #places = new Map<Entry, LogIndex | null>();
+  readonly #positions = new Map<Entry, LogIndex | null>();
   /** The index that the student stores in each entry; null if the same entry had several. */
   readonly #noted = new Map<Entry, LogIndex | null>();
   /**
@@ -72,23 +72,23 @@ export class Entries {
     return this.#once(Math.max(term, 0), command);
   }
 
-  place(entry: Entry, index: LogIndex): void {
+  notePosition(entry: Entry, index: LogIndex): void {
     if (this.#newest[index] === entry) return;
     this.#newest[index] = entry;
     const noted = this.#noted.get(entry) ?? index;
     if (noted !== index) this.#isOwnCount = true;
-    const known = this.#places.get(entry);
-    if (known === undefined) this.#places.set(entry, index);
-    else if (known !== index) this.#places.set(entry, null);
+    const known = this.#positions.get(entry);
+    if (known === undefined) this.#positions.set(entry, index);
+    else if (known !== index) this.#positions.set(entry, null);
   }
 
   /**
    * The index of the entry in the log. We use the index that the student stores in the entry, if we can
    * trust it. Otherwise we use the index from AppendEntries; undefined if that is not known for certain.
    */
-  placeOf({ entry, index = 0 }: StudentEntry): LogIndex | undefined {
+  positionOf({ entry, index = 0 }: StudentEntry): LogIndex | undefined {
     if (index > 0 && !this.#isOwnCount) return index;
-    return this.#places.get(entry) ?? undefined;
+    return this.#positions.get(entry) ?? undefined;
   }
 
   #read(values: readonly FieldValue[], stream: string): List | undefined {
@@ -117,7 +117,7 @@ export class Entries {
     const command = fieldOf(fields, "command", this.#names);
     if (term === undefined || command === undefined) return undefined;
     const index = numberFieldOf(fields, "index", this.#names);
-    // No leader has a negative term, so such an entry only fills a place, as in some heartbeats.
+    // No leader has a negative term, so such an entry only fills a slot, as in some heartbeats.
     const entry = this.#once(Math.max(term, 0), term < 0 ? null : command);
     // A solution that counts from 0 stores this index in its first command.
     if (index === 0 && term > 0 && command !== null) this.#isOwnCount = true;
@@ -137,7 +137,7 @@ export class Entries {
   }
 }
 
-/** Whether the entry is Go's zero value: a placeholder, or a place that is not in use. */
+/** Whether the entry is Go's zero value: a placeholder, or a slot that is not in use. */
 export function isBlank(entry: Entry | undefined): boolean {
   return entry?.kind === "noOp" && entry.term === 0;
 }

@@ -66,7 +66,7 @@ export function replyMessage(
       return { kind: "PreVoteReply", ...envelope, voteGranted: isGranted };
     case "AppendEntries": {
       const prevLogIndex = count(request.prevLogIndex);
-      // Each student reports the place of the conflict in another way, so we always give prevLogIndex.
+      // Each student reports the position of the conflict in another way, so we always give prevLogIndex.
       const refusal = { prevLogIndex, conflictTerm: null, conflictIndex: prevLogIndex };
       const matchIndex = prevLogIndex + request.entries.length;
       const outcome: AppendOutcome = isGranted

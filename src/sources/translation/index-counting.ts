@@ -1,6 +1,6 @@
 import { unreachable, type Entry, type LogIndex, type Term } from "../../raft/index.ts";
 import type { Call, NodeNumber, Request } from "../../rules/observed/index.ts";
-import { correctionsPlace } from "./corrections.ts";
+import { correctionsLocationText } from "./corrections.ts";
 import { isBlank } from "./entries.ts";
 import type { Inquiry, StatedReadings } from "./stated-readings.ts";
 
@@ -136,7 +136,7 @@ export class IndexCounting {
         choice: isEstablished,
         isOpen,
         describe: () => {
-          const advice = `Set "firstIndex" in ${correctionsPlace}.`;
+          const advice = `Set "firstIndex" in ${correctionsLocationText}.`;
           if (this.#doubt !== undefined) return this.#doubt;
           const text =
             isEstablished || isOpen
@@ -212,13 +212,13 @@ export class IndexCounting {
     const isHidden = sent.get(index)?.kind === "noOp";
     if (!isHidden && (this.#isCorrected || count >= enoughConfirmed)) return;
     const near = Array.from({ length: 2 * maxDistance + 1 }, (_, at) => index - maxDistance + at);
-    const place = near.find(isAt);
+    const position = near.find(isAt);
     // A node has applied this command at its right index, too. So the other index is a bug.
-    if (place === undefined || (!isHidden && place <= highest)) return;
+    if (position === undefined || (!isHidden && position <= highest)) return;
     const advice = isHidden
       ? "The tester's indexes seem to leave out your empty entries."
-      : `If CommandIndex is right, set "firstIndex" in ${correctionsPlace}.`;
-    const text = `Node ${node} applies ${command} as entry ${index}, but the messages seem to make it entry ${place}, so the rules about logs cannot be checked.`;
+      : `If CommandIndex is right, set "firstIndex" in ${correctionsLocationText}.`;
+    const text = `Node ${node} applies ${command} as entry ${index}, but the messages seem to make it entry ${position}, so the rules about logs cannot be checked.`;
     this.#doubt ??= { text, advice };
   }
 
@@ -256,10 +256,10 @@ export class IndexCounting {
     const { prevLogIndex: value, entries } = request;
     if (value === undefined && entries.length > 0) {
       const text = `${method} carries entries whose indexes or terms are not clear, so the rules about logs cannot be checked.`;
-      this.#doubt ??= { text, advice: `Name the fields in ${correctionsPlace}.` };
+      this.#doubt ??= { text, advice: `Name the fields in ${correctionsLocationText}.` };
     }
     if (value !== undefined && !this.#isFinal) this.#learn(value, request);
-    const index = this.#placeOf(request);
+    const index = this.#positionOf(request);
     if (index !== undefined && entries.length > 0) this.#note(index, entries);
     const isFirst = index === 0 && request.prevLogTerm === this.emptyTerm;
     const prevLogTerm = isFirst ? 0 : request.prevLogTerm;
@@ -291,7 +291,7 @@ export class IndexCounting {
   }
 
   /** Undefined if the request says nothing about the log. */
-  #placeOf({ prevLogIndex: value, prevLogTerm, entries }: Append): LogIndex | undefined {
+  #positionOf({ prevLogIndex: value, prevLogTerm, entries }: Append): LogIndex | undefined {
     if (value === undefined) return undefined;
     const index = value + this.#shift;
     // No entry has the term 0, so the leader has not filled in the fields of such a heartbeat.
@@ -437,7 +437,7 @@ class FieldShift {
 }
 
 /**
- * Some leaders also send the placeholder at index 0, or the unused places after their log. A placeholder at
+ * Some leaders also send the placeholder at index 0, or the unused slots after their log. A placeholder at
  * any other index is a bug, and stays for the rules.
  */
 function withoutBlanks(request: Append): Append {

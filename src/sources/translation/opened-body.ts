@@ -1,6 +1,6 @@
 import type { FieldValue } from "./field-value.ts";
 import { isFields, type Fields, type GivenFieldNames } from "./figure-names.ts";
-import { hasWord, isSought, namesPlace } from "./vocabulary.ts";
+import { hasWord, isSought, namesLogPosition } from "./vocabulary.ts";
 
 /**
  * The fields of a request or a reply, without the structs that only wrap them. `Header: {Term}` becomes `Term`,
@@ -12,7 +12,7 @@ export function openedBody(values: Fields, names: GivenFieldNames = {}): Fields 
   const parts: Fields[] = [];
   for (const [name, value] of Object.entries(values)) {
     if (!isFields(value) || name === names.entries) opened.set(name, value);
-    else if (namesPlace(name, Object.keys(value))) {
+    else if (namesLogPosition(name, Object.keys(value))) {
       for (const [inner, each] of Object.entries(value)) opened.set(name + inner, each);
     } else if (isSought(name, "entries") && !hasWord(name, ["append"])) opened.set(name, value);
     else parts.push(openedBody(value, names));

@@ -12,7 +12,7 @@ const byChance =
 
 interface SavedNumbers {
   readonly numbers: readonly number[];
-  /** For each place that has changed, the number before. Undefined in the node's first state of a test. */
+  /** For each position that has changed, the number before. Undefined in the node's first state of a test. */
   readonly earlier: readonly (number | undefined)[] | undefined;
 }
 
@@ -24,7 +24,7 @@ export class SavedStates {
   #isEmpty = true;
   /** The entry that stands in an empty log, if the solution has one. */
   #placeholder: Entry | undefined;
-  /** True if the solution saves unused places after the end of its log. */
+  /** True if the solution saves unused slots after the end of its log. */
   #isPadded = false;
   #hasSeveralLogs = false;
   /** Undefined until a vote is found. False if the vote may be in a value that is no number. */
@@ -47,14 +47,14 @@ export class SavedStates {
     if (this.#isVoteFound === true || request.kind !== "RequestVote" || isGranted !== true) return;
     const { term } = request;
     const { numbers = [], earlier } = this.#numbers.get(to) ?? {};
-    const places = numbers.flatMap((number, at) => {
+    const positions = numbers.flatMap((number, at) => {
       // Some programs add 1 to the candidate.
       const isVote = number === from || number === from + 1;
-      const isBesideTerm = numbers.some((other, place) => other === term && place !== at);
+      const isBesideTerm = numbers.some((other, position) => other === term && position !== at);
       return isVote && isBesideTerm ? [{ number, before: earlier?.[at] }] : [];
     });
-    if (places.length === 0) return;
-    const changed = places.filter(({ before }) => before !== undefined);
+    if (positions.length === 0) return;
+    const changed = positions.filter(({ before }) => before !== undefined);
     // One number that has risen to the term may be the term itself.
     const hasChangedWithVote =
       changed.length > 1 || changed.some(({ number, before = 0 }) => number !== term || before < 0);
@@ -62,7 +62,7 @@ export class SavedStates {
     const isFirstVote = earlier === undefined && !numbers.includes(-1);
     // A state with other values may hold a flag or a name for "no vote", so no number need change.
     const isGuess = this.#isVoteFound === false;
-    const isRareNumber = places.some(({ number }) => number > 0 && number !== term);
+    const isRareNumber = positions.some(({ number }) => number > 0 && number !== term);
     if (hasChangedWithVote || (isRareNumber && (isFirstVote || isGuess)))
       return this.#findVote(true);
     // This is a gap and no guess, because a later vote that no number shows is still surely unsaved.

@@ -41,11 +41,11 @@ export class StudentLog {
   /** We know nothing about the entries up to this index. */
   #start: LogIndex = 0;
   #entries: Entry[] = [];
-  /** The last list whose place we found. */
+  /** The last list whose position we found. */
   #before: Before | undefined;
   /** True if the node has saved a list since then. */
   #isLost = false;
-  /** The first entry of the last saved list, whether or not we found its place. */
+  /** The first entry of the last saved list, whether or not we found its position. */
   #head: Entry | undefined;
   /** True once the node has saved an empty list. Its solution then has no placeholders. */
   #isBare = false;
@@ -65,7 +65,7 @@ export class StudentLog {
     return this.#start + this.#entries.length;
   }
 
-  /** Whether we have not found the place of the last saved list. */
+  /** Whether we have not found the position of the last saved list. */
   get isLost(): boolean {
     return this.#isLost;
   }
@@ -99,22 +99,23 @@ export class StudentLog {
   ): SavedList | undefined {
     const [first] = list;
     this.#isBare ||= first === undefined;
-    const place = this.#hasRepeats
-      ? this.#confirmedPlaceOf(list, entries, hints)
-      : first && this.#placeOf(list, first, entries, hints);
+    const position = this.#hasRepeats
+      ? this.#confirmedPositionOf(list, entries, hints)
+      : first && this.#positionOf(list, first, entries, hints);
     const headBefore = this.#head;
-    [this.#isLost, this.#head] = [place === undefined, first?.entry];
-    if (place === undefined) return undefined;
-    const isHeld = first !== undefined && this.#isPlaceholder(first.entry, place, entries);
-    const start = isHeld ? place : place - 1;
+    [this.#isLost, this.#head] = [position === undefined, first?.entry];
+    if (position === undefined) return undefined;
+    const isHeld = first !== undefined && this.#isPlaceholder(first.entry, position, entries);
+    const start = isHeld ? position : position - 1;
     const isKept = first?.entry === headBefore;
     const startTerm = this.#termAt(start, isHeld && !isKept ? first.entry : undefined);
-    this.#before = { list, index: place, start, startTerm, numbers: hints.numbers };
-    const saved = list.slice(start + 1 - place).map(({ entry }) => entry);
+    this.#before = { list, index: position, start, startTerm, numbers: hints.numbers };
+    const saved = list.slice(start + 1 - position).map(({ entry }) => entry);
     const change = this.replace(start + 1, saved);
     // A leader saves a repeated command before it sends it. From then on, the command shows no index.
     if (this.#hasRepeats) {
-      for (const [at, entry] of change.appended.entries()) entries.place(entry, change.first + at);
+      for (const [at, entry] of change.appended.entries())
+        entries.notePosition(entry, change.first + at);
     }
     return { placed: { start, startTerm, entries: saved }, change };
   }
@@ -129,10 +130,10 @@ export class StudentLog {
   }
 
   /**
-   * A repeated command may suggest a wrong index. So the place needs other evidence, too: a snapshot ends there,
-   * or further entries agree. If the saved index of the snapshot says otherwise, the list has no place.
+   * A repeated command may suggest a wrong index. So the position needs other evidence, too: a snapshot ends there,
+   * or further entries agree. If the saved index of the snapshot says otherwise, the list has no position.
    */
-  #confirmedPlaceOf(
+  #confirmedPositionOf(
     list: readonly StudentEntry[],
     entries: Entries,
     hints: Hints,
@@ -148,25 +149,26 @@ export class StudentLog {
     const isContinued = before?.list.every(({ entry }, at) => entry === list[at]?.entry) === true;
     if (isContinued && before.list.length > 1) return before.index;
     const isFirstEntry = isContinued && list.length > 1 && !isInstalling;
-    const place = isFirstEntry ? before.index : this.#placeOf(list, first, entries, hints);
+    const position = isFirstEntry ? before.index : this.#positionOf(list, first, entries, hints);
     if (end !== undefined) {
       // The list begins with a placeholder if the last one did.
       const named = this.#before?.index === this.#before?.start ? end : end + 1;
-      return [end, end + 1].find((each) => each === (place ?? named));
+      return [end, end + 1].find((each) => each === (position ?? named));
     }
-    if (place === undefined) return undefined;
-    // While we have the place of each list, we know every repeated command, and it gives no index.
-    const places = placesOf(list, entries, false);
+    if (position === undefined) return undefined;
+    // While we have the position of each list, we know every repeated command, and it gives no index.
+    const positions = positionsOf(list, entries, false);
     const isWitnessed =
-      places.length >= (before === undefined ? 3 : 1) && places.every((each) => each === place);
-    if (isWitnessed) return place;
+      positions.length >= (before === undefined ? 3 : 1) &&
+      positions.every((each) => each === position);
+    if (isWitnessed) return position;
     // Such a solution may also count the indexes of its snapshots in its own way.
-    if (entries.isOwnCount && place > 1) return undefined;
-    if (place === first.index) return place;
-    if (place === before?.index && first.entry === before.list[0]?.entry) return place;
+    if (entries.isOwnCount && position > 1) return undefined;
+    if (position === first.index) return position;
+    if (position === before?.index && first.entry === before.list[0]?.entry) return position;
     const ends = [...this.#snapshots, ...hints.numbers.filter((number) => number > 0)];
     if (this.#before === undefined) ends.push(0);
-    return ends.includes(place) || ends.includes(place - 1) ? place : undefined;
+    return ends.includes(position) || ends.includes(position - 1) ? position : undefined;
   }
 
   /** The end of a newer snapshot, if it is saved where the end of the last one was. */
@@ -178,7 +180,7 @@ export class StudentLog {
     return other === undefined ? this.#snapshots.find((each) => each === end) : undefined;
   }
 
-  #placeOf(
+  #positionOf(
     list: readonly StudentEntry[],
     first: StudentEntry,
     entries: Entries,
@@ -188,18 +190,18 @@ export class StudentLog {
     // A placeholder may keep the command that it had before a snapshot. That command shows the old index.
     const mayHaveMoved = this.#snapshots.some((end) => end > (before?.start ?? 0));
     const isStale = mayHaveMoved && isSameCommand(first.entry, this.#head);
-    const places = placesOf(list, entries, !isStale);
+    const positions = positionsOf(list, entries, !isStale);
     if (before === undefined) {
       // Before the first snapshot, a list begins with entry 1, or with a placeholder before entry 1.
       const defaultStart = hasPlaceholder || first.entry.term === 0 ? 0 : 1;
-      return commonest(places) ?? (this.#offered === 0 ? defaultStart : undefined);
+      return commonest(positions) ?? (this.#offered === 0 ? defaultStart : undefined);
     }
     const beginsAsBefore = !this.#isLost && first.entry === before.list[0]?.entry;
     // The placeholder of a snapshot proves nothing: it looks the same after the next snapshot.
     const isTelling = first.entry.kind !== "noOp" || first.entry.term === 0;
     // A few other entries do not prove a new beginning, since a test may send the same command twice.
-    if (beginsAsBefore && isTelling && places.includes(before.index)) return before.index;
-    if (places.length > 0) return commonest(places);
+    if (beginsAsBefore && isTelling && positions.includes(before.index)) return before.index;
+    if (positions.length > 0) return commonest(positions);
     const isAsBefore = beginsAsBefore && list.length >= before.list.length;
     if (list.length > 1 || this.#isBare) return isAsBefore ? before.index : undefined;
     if (isAsBefore && this.#offered <= this.lastIndex) return before.index;
@@ -229,13 +231,14 @@ export class StudentLog {
    * Whether the first entry of a list is only a placeholder. Some students put one for the snapshot at
    * the index of the last entry that the snapshot replaces.
    */
-  #isPlaceholder(entry: Entry, place: LogIndex, { isOwnCount }: Entries): boolean {
-    if (isBlank(entry) || place === 0) return true;
-    const [before, known] = [this.#before, this.entryAt(place)];
-    if (place === before?.index && entry === before.list[0]?.entry) return before.start === place;
-    const end = this.#snapshots.findLast((each) => each === place || each === place - 1);
-    if (end === place && !isOwnCount) return true;
-    if (place === 1 || (end === place - 1 && !isOwnCount && entry === known)) return false;
+  #isPlaceholder(entry: Entry, position: LogIndex, { isOwnCount }: Entries): boolean {
+    if (isBlank(entry) || position === 0) return true;
+    const [before, known] = [this.#before, this.entryAt(position)];
+    if (position === before?.index && entry === before.list[0]?.entry)
+      return before.start === position;
+    const end = this.#snapshots.findLast((each) => each === position || each === position - 1);
+    if (end === position && !isOwnCount) return true;
+    if (position === 1 || (end === position - 1 && !isOwnCount && entry === known)) return false;
     return known === undefined ? entry.kind === "noOp" : known.term === entry.term;
   }
 
@@ -273,26 +276,26 @@ export class StudentLog {
  * At which indexes the list may begin. Each of its last entries gives one answer: from the index that the
  * student stores in it, or from its index in AppendEntries.
  */
-function placesOf(
+function positionsOf(
   list: readonly StudentEntry[],
   entries: Entries,
   isFirstTelling: boolean,
 ): readonly LogIndex[] {
-  const places: LogIndex[] = [];
+  const positions: LogIndex[] = [];
   for (let at = list.length - 1; at >= Math.max(0, list.length - maxLookedAt); at--) {
     const each = list[at];
     if (each === undefined) continue;
     // An empty first entry may be a placeholder that the node itself has made for a snapshot.
     if (at === 0 && (each.entry.kind === "noOp" || !isFirstTelling)) continue;
-    const index = entries.placeOf(each);
-    if (index !== undefined && index >= at) places.push(index - at);
+    const index = entries.positionOf(each);
+    if (index !== undefined && index >= at) positions.push(index - at);
   }
-  return places;
+  return positions;
 }
 
 /** The index that most entries give. If several indexes are equally common, the newest entries decide. */
-function commonest(places: readonly LogIndex[]): LogIndex | undefined {
-  return places.toSorted((one, other) => countOf(other, places) - countOf(one, places))[0];
+function commonest(positions: readonly LogIndex[]): LogIndex | undefined {
+  return positions.toSorted((one, other) => countOf(other, positions) - countOf(one, positions))[0];
 }
 
 function countOf(number: number, numbers: readonly number[]): number {

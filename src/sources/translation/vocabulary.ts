@@ -160,8 +160,8 @@ export function isSought(name: string, meaning: Meaning): boolean {
   return soughtAmong([{ text: spellingOf(name) }], meaning) !== undefined;
 }
 
-/** Whether a struct with this name and these fields names a place in the log, and carries nothing. */
-export function namesPlace(name: string, fields: readonly string[]): boolean {
+/** Whether a struct with this name and these fields names a position in the log, and carries nothing. */
+export function namesLogPosition(name: string, fields: readonly string[]): boolean {
   if (!fields.some((each) => index.includes(spellingOf(each)))) return false;
   return fields.length === 2 || hasWord(name, [...previous, "last"]);
 }

@@ -59,12 +59,12 @@ export function stakeSpots(stake: EntryAtStake, { nodes }: Game): readonly Spot[
   const { index } = stake;
   const logs = nodes.map(({ id, state, disk }) => ({ id, log: (state ?? disk).log }));
   const holders = logs.filter(({ log }) => logHolds(log, stake));
-  const places =
+  const positions =
     holders.length > 0
       ? holders
       : logs.filter(({ id, log }) => id === stake.node && index <= lastIndex(log));
   return [
     { kind: "node", node: stake.node },
-    ...places.map(({ id }): Spot => ({ kind: "entry", node: id, index })),
+    ...positions.map(({ id }): Spot => ({ kind: "entry", node: id, index })),
   ];
 }

@@ -184,7 +184,7 @@ function requirementStanding(
 }
 
 function practiceText({ practice, place, reason }: MarkedRequirement, t: Translate): string {
-  // Without a place, the file with the answers cannot be read, and the reason says why.
+  // Without a location, the file with the answers cannot be read, and the reason says why.
   if (practice === undefined || place === null) return reason;
   const puzzles = practice.items.filter(({ kind }) => kind === "puzzle");
   const solved = puzzles.filter(({ verdict }) => verdict === "met").length;

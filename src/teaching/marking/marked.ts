@@ -1,7 +1,7 @@
 import type { Requirement, Task } from "./task.ts";
 
 /** A file of a submission, or a line of it. */
-export interface SubmissionPlace {
+export interface SubmissionLocation {
   /** The path inside the submission. A zip on the way counts as a folder. */
   readonly file: string;
   /** Counted from 1; null for the file as a whole. */
@@ -20,7 +20,7 @@ export interface MarkedRequirement extends Pick<Requirement, "id"> {
   readonly most: number;
   /** A sentence that explains the verdict. */
   readonly reason: string;
-  readonly place: SubmissionPlace | null;
+  readonly place: SubmissionLocation | null;
   /** Only for `entries` and `majority`, if it is known what is missing. */
   readonly shortfall?: Shortfall;
   /** Only for the requirement `practice`. */

@@ -11,7 +11,7 @@ import {
 import { mergedAnswers } from "./merged-answers.ts";
 
 /** Where answers are stored. Each function rejects with an error whose message can end a sentence. */
-export interface AnswersPlace {
+export interface AnswerStorageBackend {
   /** Null if nothing is stored yet. */
   read(): Promise<Uint8Array | string | null>;
   write(text: string): Promise<void>;
@@ -19,14 +19,14 @@ export interface AnswersPlace {
   keepCopy(): Promise<string>;
 }
 
-/** Holds the answers that could not be written to their place, also while the window is closed. */
-export interface SparePlace {
+/** Holds the answers that could not be written to the backend, also while the window is closed. */
+export interface FallbackStorageBackend {
   read(): string | undefined;
   write(text: string | undefined): PromiseLike<void>;
 }
 
-/** What a student is told about the place of the answers. */
-export interface PlaceWarnings {
+/** What a student is told about the storage of the answers. */
+export interface StorageWarnings {
   unreadable(problem: string): string;
   damaged(damage: string): string;
   /** After a damaged text was copied, and written anew. */
@@ -42,10 +42,10 @@ export type AnswersChange = (answers: PracticeAnswers) => PracticeAnswers;
  * editor, git or another window has written. Await each call before the next one.
  */
 export class AnswerStorage {
-  readonly #place: AnswersPlace;
-  readonly #spare: SparePlace;
+  readonly #backend: AnswerStorageBackend;
+  readonly #spare: FallbackStorageBackend;
   readonly #t: Translate;
-  readonly #warnings: PlaceWarnings;
+  readonly #warnings: StorageWarnings;
   #answers = noAnswers;
   #isNew = true;
   #problem: string | null = null;
@@ -54,8 +54,13 @@ export class AnswerStorage {
   /** The text that was last read or written, what it holds, and the name of its copy once there is one. */
   #last: { readonly text: string; readonly read: ReadAnswers; copy?: string } | undefined;
 
-  constructor(place: AnswersPlace, spare: SparePlace, t: Translate, warnings = warningsOfFile(t)) {
-    this.#place = place;
+  constructor(
+    backend: AnswerStorageBackend,
+    spare: FallbackStorageBackend,
+    t: Translate,
+    warnings = warningsOfFile(t),
+  ) {
+    this.#backend = backend;
     this.#spare = spare;
     this.#t = t;
     this.#warnings = warnings;
@@ -65,12 +70,12 @@ export class AnswerStorage {
     return this.#answers;
   }
 
-  /** True if nothing was stored when the place was last read. */
+  /** True if nothing was stored when the backend was last read. */
   get isNew(): boolean {
     return this.#isNew;
   }
 
-  /** What is wrong with the place, and what the student can do about it. */
+  /** What is wrong with the backend, and what the student can do about it. */
   get warning(): string | null {
     return this.#problem ?? this.#copyNote;
   }
@@ -104,7 +109,7 @@ export class AnswerStorage {
 
   async #read(): Promise<ReadAnswers> {
     try {
-      const content = await this.#place.read();
+      const content = await this.#backend.read();
       this.#isNew = content === null;
       if (content === null) return { kind: "answers", answers: noAnswers, problems: [] };
       const text = typeof content === "string" ? content : textOfUserFile(content);
@@ -128,10 +133,10 @@ export class AnswerStorage {
     const text = answersText(this.#answers);
     try {
       if (isDamaged && this.#last !== undefined) {
-        const copy = (this.#last.copy ??= await this.#place.keepCopy());
+        const copy = (this.#last.copy ??= await this.#backend.keepCopy());
         this.#copyNote = this.#warnings.copied(copy);
       }
-      await this.#place.write(text);
+      await this.#backend.write(text);
     } catch (error) {
       this.#problem = this.#warnings.unwritten(reasonOf(error));
       return await this.#spare.write(text);
@@ -143,7 +148,7 @@ export class AnswerStorage {
   }
 }
 
-function warningsOfFile(t: Translate): PlaceWarnings {
+function warningsOfFile(t: Translate): StorageWarnings {
   return {
     unreadable: (problem) =>
       t(

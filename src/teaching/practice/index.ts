@@ -1,8 +1,12 @@
-export { AnswerStorage, type SparePlace } from "./answer-storage.ts";
+export { AnswerStorage, type FallbackStorageBackend } from "./answer-storage.ts";
 export type { CourseItem, CourseExercise } from "./course.ts";
 export { isLessonId, type LessonId } from "./lessons.ts";
 export { areOfTwoStudents, withLoaded } from "./loaded-answers.ts";
 export { courseOutlineOf, rowOfItem, type OutlineRow } from "./outline.ts";
 export { filesOfTask, taskOfFiles, type PackedTask } from "./packed-task.ts";
-export { PracticeSession, type PracticeOptions, type PracticePlace } from "./practice-session.ts";
+export {
+  PracticeSession,
+  type PracticeOptions,
+  type SavedPracticeState,
+} from "./practice-session.ts";
 export type { CourseStanding } from "./standing.ts";

@@ -27,7 +27,7 @@ export interface PracticeOptions {
 }
 
 /** What the page shows, in a form that outlasts a reload of the window. */
-export interface PracticePlace {
+export interface SavedPracticeState {
   readonly exercise: CourseExercise;
   readonly moves: readonly string[];
 }
@@ -67,7 +67,7 @@ export class PracticeSession {
   }
 
   /** Null while nothing is shown, or only a file that no task names. */
-  get place(): PracticePlace | null {
+  get savedState(): SavedPracticeState | null {
     const shown = this.#shown;
     if (shown === undefined || shown.kind === "file") return null;
     const moves = shown.kind === "puzzle" ? shown.attempt.lines : [];
@@ -109,8 +109,8 @@ export class PracticeSession {
       await this.#look();
       this.#plays.clear();
       this.#film = null;
-      const { place } = this;
-      if (place !== null) this.#shown = this.#shownFor(place.exercise);
+      const { savedState } = this;
+      if (savedState !== null) this.#shown = this.#shownFor(savedState.exercise);
       return await this.#tell();
     });
   }
@@ -153,7 +153,7 @@ export class PracticeSession {
       const shown = this.#shown;
       if (shown === undefined || turn !== this.#turn) return undefined;
       const onward = this.#onward(action, shown);
-      this.#left = onward?.kind === "lesson" ? this.place?.exercise : undefined;
+      this.#left = onward?.kind === "lesson" ? this.savedState?.exercise : undefined;
       if (action.kind === "another" && onward?.kind === "questions") this.#asked.delete(onward.id);
       if (onward !== undefined) return onward;
       if (action.kind === "closeFilm") this.#film = null;
@@ -343,7 +343,7 @@ export class PracticeSession {
     const next = exercise && !offersDownload ? standing.after(exercise) : undefined;
     return {
       turn: this.#turn,
-      place: shown.kind === "file" ? shown.name : placeText(exerciseOf(shown), t),
+      coursePosition: shown.kind === "file" ? shown.name : coursePositionText(exerciseOf(shown), t),
       lesson: lesson === undefined ? null : lessonTitle(lesson, t),
       next: next === undefined ? null : itemTitle(next, standing, t),
       offersDownload,
@@ -366,7 +366,7 @@ function isSameScreen(one: PracticeScreen, other: PracticeScreen | null): boolea
   return other !== null && one.film === other.film && textOf(one) === textOf(other);
 }
 
-function placeText(exercise: CourseExercise, t: Translate): string {
+function coursePositionText(exercise: CourseExercise, t: Translate): string {
   const chapter = chapterOf(exercise)?.title(t) ?? t("Your Task");
   if (exercise.kind === "questions") return t("{0} · Questions", chapter);
   if (!isPuzzleId(exercise.id)) return t("{0} · Puzzle", chapter);

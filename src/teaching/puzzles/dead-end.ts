@@ -31,7 +31,7 @@ function reasonAgainst(condition: WinCondition, game: Game, t: Translate): strin
         ...game.requests.map(({ operation }) => operation),
         ...allowedIn(game),
       ].flatMap((each) => (each.kind === "submit" ? each.command : []));
-      // With two leaders in a term, a client can be told of an entry that only has the place of its own.
+      // With two leaders in a term, a client can be told of an entry that only has the position of its own.
       const isWaiting = game.requests.some(({ answer }) => answer === null);
       if (isWaiting && twoLeaderRules.some((rule) => leavesOut(game, rule))) return undefined;
       if (game.requests.some(({ answer }) => answer?.kind === "committed")) return undefined;
@@ -94,8 +94,8 @@ function canShareTerm(game: Game): boolean {
   if (prospects.filter(({ from }) => from < Infinity).length > 1) return true;
   return prospects.some(({ now }, at) =>
     prospects.some(
-      (other, place) =>
-        at !== place && now !== undefined && (now === other.now || now >= other.from),
+      (other, position) =>
+        at !== position && now !== undefined && (now === other.now || now >= other.from),
     ),
   );
 }

@@ -82,7 +82,7 @@ function logDifference(
 ): RuleDifference | undefined {
   const { id: node, name, log } = kept;
   const longer = log.length > without.log.length ? log : without.log;
-  const at = longer.findIndex((_, place) => !isSameEntry(log[place], without.log[place]));
+  const at = longer.findIndex((_, position) => !isSameEntry(log[position], without.log[position]));
   if (at < 0) return undefined;
   const [entry, index] = [log[at], at + 1];
   if (entry === undefined) {

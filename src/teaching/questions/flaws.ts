@@ -30,7 +30,7 @@ export function flawsOf(nodes: readonly DrawnLog[]): readonly Flaw[] {
 }
 
 function fallingFlaw(node: DrawnLog): Flaw | undefined {
-  const at = node.log.findIndex((term, place) => term < (node.log[place - 1] ?? 0));
+  const at = node.log.findIndex((term, position) => term < (node.log[position - 1] ?? 0));
   const term = node.log[at];
   if (term === undefined) return undefined;
   return { rule: "falling", node, index: at + 1, term, witness: node };
@@ -38,7 +38,9 @@ function fallingFlaw(node: DrawnLog): Flaw | undefined {
 
 function matchingFlaw(node: DrawnLog, witness: DrawnLog): Flaw | undefined {
   const agreed = agreedLength(node.log, witness.log);
-  const at = node.log.findIndex((term, place) => place > agreed && term === witness.log[place]);
+  const at = node.log.findIndex(
+    (term, position) => position > agreed && term === witness.log[position],
+  );
   const term = node.log[at];
   return term === undefined ? undefined : { rule: "matching", node, index: at + 1, term, witness };
 }

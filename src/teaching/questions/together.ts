@@ -36,14 +36,14 @@ export function togetherQuestion(seed: number, t: Translate): Question {
       proof: () => historyFilm(leaderships, t),
     };
   }
-  const asksPlace = chance.happens(0.5);
-  const { nodes, flaw } = drawImpossible(chance, asksPlace);
+  const asksPosition = chance.happens(0.5);
+  const { nodes, flaw } = drawImpossible(chance, asksPosition);
   return {
     situation,
     board: boardOfLogs(nodes),
     parts: [
       possiblePart("no", whyNot(t), t),
-      asksPlace ? placePart(nodes, flaw, t) : rulePart(shuffled(chance, logRules), flaw, t),
+      asksPosition ? positionPart(nodes, flaw, t) : rulePart(shuffled(chance, logRules), flaw, t),
     ],
     proof: () => refusalFilm(nodes, flaw, t),
   };
@@ -62,10 +62,10 @@ function drawPossible(chance: Chance): {
   }
 }
 
-/** With `hasOnePlace`, only one log or one pair of logs breaks the rule. */
+/** With `hasOnePosition`, only one log or one pair of logs breaks the rule. */
 function drawImpossible(
   chance: Chance,
-  hasOnePlace: boolean,
+  hasOnePosition: boolean,
 ): { nodes: readonly DrawnLog[]; flaw: Flaw } {
   const rule = oneOf(chance, logRules);
   for (;;) {
@@ -74,7 +74,7 @@ function drawImpossible(
       const nodes = withOneChange(chance, possible);
       const flaws = flawsOf(nodes);
       const [flaw] = flaws;
-      if (flaw === undefined || (hasOnePlace && flaws.length > 1)) continue;
+      if (flaw === undefined || (hasOnePosition && flaws.length > 1)) continue;
       if (flaws.every((each) => each.rule === rule) && looksSuspicious(nodes))
         return { nodes, flaw };
     }
@@ -84,9 +84,9 @@ function drawImpossible(
 /** One entry gets the term of another. First entries stay, because they are equal in all possible boards. */
 function withOneChange(chance: Chance, nodes: readonly DrawnLog[]): readonly DrawnLog[] {
   const changed = oneOf(chance, nodes);
-  const place = 1 + chance.below(changed.log.length - 1);
+  const position = 1 + chance.below(changed.log.length - 1);
   const term = oneOf(chance, [...new Set(nodes.flatMap(({ log }) => log))]);
-  const log = changed.log.map((old, at) => (at === place ? term : old));
+  const log = changed.log.map((old, at) => (at === position ? term : old));
   return nodes.map((node) => (node === changed ? { ...node, log } : node));
 }
 
@@ -138,7 +138,7 @@ function possiblePart(
   };
 }
 
-function placePart(nodes: readonly DrawnLog[], flaw: Flaw, t: Translate): AskedPart {
+function positionPart(nodes: readonly DrawnLog[], flaw: Flaw, t: Translate): AskedPart {
   const right = nodes
     .filter((node) => node === flaw.node || node === flaw.witness)
     .map(({ id }) => id);

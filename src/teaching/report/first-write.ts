@@ -33,9 +33,9 @@ function firstWriteIn(part: ToldPart): Write | undefined {
     for (const event of history.events(at, Math.min(at + pieceSize, to))) {
       if (event.kind === "requested") asked = event;
       if (event.kind !== "appended" || event.node !== asked?.node) continue;
-      const place = event.entries.findIndex(({ kind }) => kind === "command");
-      const index = event.first + place;
-      if (place < 0 || history.commitOf(index) === undefined) continue;
+      const offset = event.entries.findIndex(({ kind }) => kind === "command");
+      const index = event.first + offset;
+      if (offset < 0 || history.commitOf(index) === undefined) continue;
       const events = history.events(asked.seq, Math.min(to, asked.seq + timeoutMillis));
       return { index, part, events: aboutEntry(index, asked, events) };
     }

@@ -37,7 +37,7 @@ export interface PartMoment {
   readonly seq: number;
 }
 
-/** Puts the parts of one cluster, oldest first, in their places. `spanOf` says what is told of each. */
+/** Puts the parts of one cluster, oldest first, in sequence. `spanOf` says what is reported of each. */
 export function toldParts(
   parts: readonly RunPart[],
   spanOf: (history: History) => Pick<ToldPart, "from" | "to">,

@@ -454,8 +454,8 @@ export interface Succession {
  */
 export function successionToTell(details: ReportDetails): Succession | undefined {
   const won = wonElections(details);
-  const successions = won.slice(1).map((next, place): Succession => {
-    const before = won[place] ?? next;
+  const successions = won.slice(1).map((next, index): Succession => {
+    const before = won[index] ?? next;
     const fall = details.falls.find((each) => {
       const isSameLeader =
         each.node === before.leader.node &&

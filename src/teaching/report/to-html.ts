@@ -101,8 +101,8 @@ function scrolled(html: string, label: string, kind = "wide"): string {
 }
 
 function tableHtml({ caption, columns, rows }: Table): string {
-  const classOf = (place: number): string => {
-    const looks = columns[place]?.looks;
+  const classOf = (index: number): string => {
+    const looks = columns[index]?.looks;
     return looks === undefined ? "" : ` class="${looks}"`;
   };
   const head = columns.map(({ title }, at) => `<th scope="col"${classOf(at)}>${text(title)}</th>`);

@@ -10,7 +10,7 @@ import {
   type TraceEvent,
 } from "../../trace/index.ts";
 
-/** The run of the lesson in the paper's words, and the places in it at which the lesson stops. */
+/** The run of the lesson in the paper's words, and the moments in it at which the lesson stops. */
 export interface RecordedTour {
   readonly seed: number;
   readonly members: readonly Member[];

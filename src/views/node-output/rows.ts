@@ -60,9 +60,9 @@ export function rowsOf(lines: readonly NumberedLine[], columns: Columns): readon
 /** Puts each line in a row of its own. The time is only shown if it differs from the row above. */
 export function rowsByTime(lines: readonly NumberedLine[], columns: Columns): readonly Row[] {
   const lanes = lanesBefore(columns);
-  return lines.map((line, place) => ({
+  return lines.map((line, index) => ({
     key: line.at,
-    time: lines[place - 1]?.time === line.time ? null : line.time,
+    time: lines[index - 1]?.time === line.time ? null : line.time,
     cells: [cellOf(line.node, [line], lanes)],
   }));
 }

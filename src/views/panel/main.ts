@@ -11,7 +11,7 @@ import {
   type Selection,
 } from "./protocol/protocol.ts";
 import { readSavedState } from "./saved-state.ts";
-import { keepPlace, tellOfFocus } from "./view/focus.ts";
+import { restoreFocusOnReturn, tellOfFocus } from "./view/focus.ts";
 import { ClosedView } from "./view/closed-view.ts";
 import { FailedView } from "./view/failed-view.ts";
 import { isMotionReduced } from "./drawing/view/motion.ts";
@@ -101,7 +101,7 @@ class Page {
         return;
       if (document.querySelector("dialog[open]") === null) this.#select(null);
     });
-    keepPlace();
+    restoreFocusOnReturn();
     tellOfFocus((hasFocus) => this.#host.send({ kind: "focus", hasFocus }));
     this.#host.listen((update) => {
       if (update.kind === "paint" || update.kind === "tellLanes") this.#respond(update);

@@ -13,14 +13,14 @@ export interface StagePlan {
   readonly hasEvents: boolean;
   /** The rows of the log table are as low as their cells allow. */
   readonly isLow: boolean;
-  readonly inspector: InspectorPlace;
+  readonly inspector: InspectorPosition;
   /** The height of the ring and the log table, if the plan sets it. In a column, that of the ring. */
   readonly pictureHeight?: number;
   /** If the ring is above the log table: the height of the events or the inspector below them. */
   readonly belowHeight?: number;
 }
 
-export type InspectorPlace =
+export type InspectorPosition =
   /** A column of its own at the right. */
   | "rail"
   /** In place of the events, below the log table. */

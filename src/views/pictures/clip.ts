@@ -1,4 +1,4 @@
-/** The part of a picture between two places on the x axis. */
+/** The part of a picture between two positions on the x axis. */
 export interface Clip {
   readonly left: number;
   readonly right: number;

@@ -27,19 +27,19 @@ export class ElementLook {
   readonly #name: string;
   readonly #classes: ReadonlySet<string>;
   readonly #around: ElementLook | null;
-  readonly #place: ChildPosition;
+  readonly #position: ChildPosition;
   /** Hundreds of cells look alike, so each look is worked out only once. */
   readonly #within = new Map<string, ElementLook>();
 
   constructor(
     element: PageElement,
     around: ElementLook | null = null,
-    place: ChildPosition = "middle",
+    position: ChildPosition = "middle",
   ) {
     this.#name = element.name;
     this.#classes = new Set(element.className.split(" "));
     this.#around = around;
-    this.#place = place;
+    this.#position = position;
     const own: Record<string, string> = {};
     for (const name of asAttributes) {
       const value = element.getAttribute(name);
@@ -67,15 +67,15 @@ export class ElementLook {
   }
 
   /** The look of an element inside this one. */
-  within(element: PageElement, place: ChildPosition): ElementLook {
-    let key = `${place} ${element.name} ${element.className}`;
+  within(element: PageElement, position: ChildPosition): ElementLook {
+    let key = `${position} ${element.name} ${element.className}`;
     for (const name of asAttributes) key += ` ${element.getAttribute(name)}`;
     for (const [name, value] of element.style.set) {
       if (name !== "transform") key += ` ${name}:${value}`;
     }
     const known = this.#within.get(key);
     if (known !== undefined) return known;
-    const look = new ElementLook(element, this, place);
+    const look = new ElementLook(element, this, position);
     this.#within.set(key, look);
     return look;
   }
@@ -95,17 +95,17 @@ export class ElementLook {
     return left === 0;
   }
 
-  #matches({ name, classes, without, place }: Part): boolean {
+  #matches({ name, classes, without, position }: Part): boolean {
     return (
       (name === "" || name === this.#name) &&
-      (place === null || place === this.#place) &&
+      (position === null || position === this.#position) &&
       classes.every((each) => this.#classes.has(each)) &&
       !without.some((each) => this.#classes.has(each))
     );
   }
 }
 
-/** The place of an element among the children of its parent. */
+/** The position of an element among the children of its parent. */
 export type ChildPosition = "first" | "middle" | "last";
 
 /** A part of a selector, such as `text.head-index:not(.is-small)`. */
@@ -113,7 +113,7 @@ interface Part {
   readonly name: string;
   readonly classes: readonly string[];
   readonly without: readonly string[];
-  readonly place: ChildPosition | null;
+  readonly position: ChildPosition | null;
 }
 
 function partOf(text: string): Part {
@@ -123,7 +123,11 @@ function partOf(text: string): Part {
     name: /^\w*/.exec(rest)?.[0] ?? "",
     classes: [...rest.matchAll(/\.([\w-]+)/g)].map(([, name = ""]) => name),
     without,
-    place: rest.endsWith(":first-child") ? "first" : rest.endsWith(":last-child") ? "last" : null,
+    position: rest.endsWith(":first-child")
+      ? "first"
+      : rest.endsWith(":last-child")
+        ? "last"
+        : null,
   };
 }
 
@@ -132,9 +136,9 @@ const ordered = styleRules
   .map(([selector, values]) => {
     const parts = selector.split(" ").map(partOf);
     const weight = parts.reduce(
-      (sum, { name, classes, without, place }) =>
+      (sum, { name, classes, without, position }) =>
         sum +
-        100 * (classes.length + without.length + (place === null ? 0 : 1)) +
+        100 * (classes.length + without.length + (position === null ? 0 : 1)) +
         (name === "" ? 0 : 1),
       0,
     );

@@ -69,8 +69,8 @@ class Writer {
     const { children } = element;
     return children
       .map((child, at) => {
-        const place = at === 0 ? "first" : at === children.length - 1 ? "last" : "middle";
-        return this.#element(child, look.within(child, place), around);
+        const position = at === 0 ? "first" : at === children.length - 1 ? "last" : "middle";
+        return this.#element(child, look.within(child, position), around);
       })
       .join("");
   }

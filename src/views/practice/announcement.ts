@@ -55,7 +55,7 @@ export function frameAnnouncement(film: Film, at: number, t: Translate): string 
   const frame = frames[at];
   const caption = frame === undefined ? [] : captionOf(frame);
   const end = textsOf(wordsAtStop(film, at));
-  return [filmPlaceText(at, frames.length, t), ...caption, ...end].join("\n");
+  return [filmPositionText(at, frames.length, t), ...caption, ...end].join("\n");
 }
 
 /** What a film says at a frame where it stops; nothing at the other frames. */
@@ -67,7 +67,7 @@ export function wordsAtStop(
   return at === stop?.at ? stop.why : [];
 }
 
-export function filmPlaceText(at: number, frames: number, t: Translate): string {
+export function filmPositionText(at: number, frames: number, t: Translate): string {
   return at === 0 ? t("The start") : t("Move {0} of {1}", at, frames - 1);
 }
 

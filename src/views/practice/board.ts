@@ -87,7 +87,7 @@ export interface Film {
 }
 
 export interface FilmStop {
-  /** The place of the frame in `frames`. */
+  /** The index of the frame in `frames`. */
   readonly at: number;
   /** Says that the film has stopped, and why. The page shows it at that frame, as it shows a conclusion. */
   readonly why: readonly CitedSentence[];

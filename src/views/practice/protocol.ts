@@ -2,7 +2,7 @@ import type { Strings, CitedSentence } from "../wording/index.ts";
 import type { Board, Film, BoardFrame, Spot } from "./board.ts";
 
 // The messages between the practice page and the extension host. The host decides everything; the page
-// keeps only the focus, the picks that are not sent yet, and its place in a film.
+// keeps only the focus, the picks that are not sent yet, and its position in a film.
 
 export interface PracticeUpdate {
   readonly screen: PracticeScreen;
@@ -12,8 +12,8 @@ export interface PracticeUpdate {
 export interface PracticeScreen {
   /** Counts the screens. A request about an earlier screen does nothing, so a double click moves once. */
   readonly turn: number;
-  /** The place in the course, such as "Elections · Puzzle 2 of 12". */
-  readonly place: string;
+  /** The position in the course, such as "Elections · Puzzle 2 of 12". */
+  readonly coursePosition: string;
   /** The title of the lesson that explains this exercise; null if there is none. */
   readonly lesson: string | null;
   /** The title of the next exercise; null after the last one. */

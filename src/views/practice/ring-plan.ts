@@ -1,7 +1,7 @@
 import type { NodeId } from "../../raft/index.ts";
 import type { Board, BoardMessage } from "./board.ts";
 import { distanceBetween, pointsAlong, type Rectangle, type Xy } from "./plane.ts";
-import { tokensOn, type MessageToken, type MessageWay } from "./token-places.ts";
+import { tokensOn, type MessageToken, type MessageWay } from "./token-positions.ts";
 
 /** What each node has beside it in the ring. The rest is in its row of the logs. */
 export type Beside = "stateAndMoves" | "moves" | "nothing";
@@ -39,7 +39,7 @@ const cornerWidth = 74;
 const widestRow = 200;
 
 /**
- * Where the nodes and the waiting messages are. The places of the nodes depend only on the room. If a link has
+ * Where the nodes and the waiting messages are. The positions of the nodes depend only on the room. If a link has
  * no room for all its messages, the last ones in the board's list get the tokens.
  */
 export function ringPlan({ nodes, messages }: Board, room: RingRoom): RingPlan {
@@ -61,7 +61,7 @@ export function ringPlan({ nodes, messages }: Board, room: RingRoom): RingPlan {
   const down = (height - top - bottom) / (1 + lowest);
   const across = Math.min(down * 2, (width / 2 - radius * 1.3 - 1 - aside) / widest);
   const centre = { x: width / 2, y: top + down };
-  const places = new Map(
+  const positions = new Map(
     nodes.map(({ id }, at) => {
       const angle = angles[at] ?? 0;
       // In a flat ring of five, the arrows from the sides to the lower nodes would be too short for a token.
@@ -72,12 +72,12 @@ export function ringPlan({ nodes, messages }: Board, room: RingRoom): RingPlan {
   );
   const buttons = new Map<NodeId, ButtonRoom>();
   if (beside === "moves") {
-    for (const [id, at] of places) buttons.set(id, buttonRoomAt(at, centre, reach, room));
+    for (const [id, at] of positions) buttons.set(id, buttonRoomAt(at, centre, reach, room));
   }
   const scale = isRoomy ? (count > 3 ? 1.1 : 1.25) : 1;
   const ways = new Map<string, MessageWay>();
   for (const { key, from, to } of messages) {
-    const [start, end] = [places.get(from), places.get(to)];
+    const [start, end] = [positions.get(from), positions.get(to)];
     if (start && end && from !== to) ways.set(key, wayBetween(start, end, reach, scale));
   }
   const perLink = isRoomy && count <= 3 ? 2 : 1;
@@ -91,11 +91,11 @@ export function ringPlan({ nodes, messages }: Board, room: RingRoom): RingPlan {
     width,
     height,
     scale,
-    nodes: [...places.values()].map((at) => ({ at, radius: reach })),
+    nodes: [...positions.values()].map((at) => ({ at, radius: reach })),
     buttons: [...buttons.values()],
     mayCoverLines: isRoomy,
   });
-  return { radius, scale, centre, nodes: places, buttons, ways, inFront, tokens };
+  return { radius, scale, centre, nodes: positions, buttons, ways, inFront, tokens };
 }
 
 /** The room around the ring for what its nodes have beside them. */

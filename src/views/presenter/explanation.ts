@@ -10,8 +10,8 @@ import {
   escapeMarkdown,
   evidenceHeading,
   evidenceTexts,
+  formatSourceLocation,
   hasFact,
-  placeText,
   reasonsTexts,
   serviceTexts,
   symptomTexts,
@@ -121,10 +121,15 @@ function diagnosedText(
       : t("The test {0} failed after {1}.", inLine(name), time);
   const ending = complaint === "" ? [] : [t("The test ended with:"), `> ${inLine(complaint)}`];
   // Students paste this text into forums, where their course forbids code. So it names the lines only.
-  const placesOf = ({ places }: Cause) => listOf(places.map((place) => placeText(place, t)));
+  const formatLocations = ({ places }: Cause) =>
+    listOf(places.map((location) => formatSourceLocation(location, t)));
   const told = (label: string, mistake: Cause, paper = "") => {
     const [fact = "", ...reasons] = causeTexts(mistake, t);
-    return [`**${label}** ${inLine(fact + paper)}`, ...reasons.map(inLine), ...placesOf(mistake)];
+    return [
+      `**${label}** ${inLine(fact + paper)}`,
+      ...reasons.map(inLine),
+      ...formatLocations(mistake),
+    ];
   };
   const second = earlier === undefined ? [] : told(earlierLabel(earlier, t), earlier);
   const facts = listOf(evidenceTexts(diagnosis, t));
@@ -136,7 +141,7 @@ function diagnosedText(
   const evidence = [...calls, ...(facts.length === 0 ? [] : [evidenceHeading(t), ...facts])];
   if (cause === null || !hasFact(cause)) {
     const unknown = `**${causeHeading(diagnosis, t)}**`;
-    const guess = cause ? [...reasonsTexts(cause, t).map(inLine), ...placesOf(cause)] : [];
+    const guess = cause ? [...reasonsTexts(cause, t).map(inLine), ...formatLocations(cause)] : [];
     return [how, unknown, ...ending, ...guess, ...listOf(lastEvents), ...second, ...evidence];
   }
   const label = cause.isHint ? t("A hint:") : t("What is wrong:");

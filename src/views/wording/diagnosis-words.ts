@@ -3,8 +3,8 @@ import type {
   Cause,
   CauseParts,
   Diagnosis,
+  SourceLocation,
   SupportingLine,
-  SourcePlace,
 } from "../../rules/index.ts";
 import { withFullStop } from "./full-stop.ts";
 import type { Translate } from "./translate.ts";
@@ -138,9 +138,9 @@ export function repeatsText(repeats: number, t: Translate): string {
   return repeats === 1 ? t("and at least 1 more time") : t("and at least {0} more times", repeats);
 }
 
-/** Names a place, and says how sure we are of it. */
-export function placeText(place: SourcePlace, t: Translate): string {
-  const { file, line, precision, did, function: name } = place;
+/** Names a location, and says how sure we are of it. */
+export function formatSourceLocation(location: SourceLocation, t: Translate): string {
+  const { file, line, precision, did, function: name } = location;
   const at = `${file}:${line}`;
   if (did?.kind === "returned" && precision === "function")
     return t("answered in {0}, which begins at {1}", name, at);
@@ -158,7 +158,7 @@ export function placeText(place: SourcePlace, t: Translate): string {
 }
 
 function actText(
-  did: NonNullable<SourcePlace["did"]>,
+  did: NonNullable<SourceLocation["did"]>,
   at: string,
   name: string,
   t: Translate,
@@ -191,7 +191,7 @@ function actText(
   }
 }
 
-/** Names a line that stands below its place. */
+/** Names a line that stands below its location. */
 export function relatedText(
   { role, file, line, function: name }: SupportingLine,
   t: Translate,
@@ -223,7 +223,9 @@ export function evidenceTexts(
   t: Translate,
 ): readonly string[] {
   if (cause?.isHint === false) return [];
-  return evidence.map(({ text, place }) => (place ? `${text} ${placeText(place, t)}` : text));
+  return evidence.map(({ text, place: location }) =>
+    location ? `${text} ${formatSourceLocation(location, t)}` : text,
+  );
 }
 
 /** The tester's complaint; undefined if there is none. Its further lines are about goroutines, or repeat the first. */

@@ -1,7 +1,7 @@
 import { unreachable } from "../../raft/index.ts";
-import type { Cause, Diagnosis, SourcePlace, Violation } from "../../rules/index.ts";
+import type { Cause, Diagnosis, SourceLocation, Violation } from "../../rules/index.ts";
 import { aligned } from "./aligned.ts";
-import { placeText } from "./diagnosis-words.ts";
+import { formatSourceLocation } from "./diagnosis-words.ts";
 import type { Translate } from "./translate.ts";
 import { formatLogs, type FormattedLogs } from "./format-logs.ts";
 
@@ -17,24 +17,24 @@ export interface FormattedStep {
   /** Marks the mistake; empty for any other step. */
   readonly label: string;
   /** `quote` is empty if only the function is known. */
-  readonly place: (SourcePlace & { readonly text: string; readonly quote: string }) | null;
+  readonly location: (SourceLocation & { readonly text: string; readonly quote: string }) | null;
 }
 
 export function formatCounterexample(violation: Violation, t: Translate): FormattedCounterexample {
   const { mistake, logs } = violation;
   const steps = violation.steps.map((text, at): FormattedStep => {
-    if (at !== mistake?.step) return { text, label: "", place: null };
+    if (at !== mistake?.step) return { text, label: "", location: null };
     const { place } = mistake;
     // The last step is the failure itself, and an unseen mistake may have led to it.
     const label = at === violation.steps.length - 1 ? t("Failure:") : t("Mistake:");
-    if (place === undefined) return { text, label, place: null };
+    if (place === undefined) return { text, label, location: null };
     const quote = place.precision === "function" ? "" : place.code.replaceAll("\t", " ");
-    return { text, label, place: { ...place, text: placeText(place, t), quote } };
+    return { text, label, location: { ...place, text: formatSourceLocation(place, t), quote } };
   });
   return { title: violationTitle(violation, t), steps, logs: logs ? formatLogs(logs, t) : null };
 }
 
-/** Whether a step already states the fact and the first place of this cause. */
+/** Whether a step already states the fact and the first location of this cause. */
 export function isMarkedIn(violation: Violation | undefined, cause: Cause | null): boolean {
   return cause !== null && violation?.mistake?.check === cause.check;
 }
@@ -46,11 +46,13 @@ export function counterexampleLines({
   logs,
 }: FormattedCounterexample): readonly string[] {
   const width = String(steps.length).length;
-  const stepLines = steps.flatMap(({ text, label, place }, at) => {
+  const stepLines = steps.flatMap(({ text, label, location }, at) => {
     const number = `${String(at + 1).padStart(width)}.`;
     if (label === "") return [`  ${number} ${text}`];
     const below =
-      place === null ? [] : [place.quote === "" ? place.text : `${place.text}: ${place.quote}`];
+      location === null
+        ? []
+        : [location.quote === "" ? location.text : `${location.text}: ${location.quote}`];
     return [
       `> ${number} ${label} ${text}`,
       ...below.map((line) => `    ${" ".repeat(width)}${line}`),

@@ -25,14 +25,14 @@ export function privatePartsText(run: RunToSend, t: Translate): string | undefin
 }
 
 function quotedFiles({ cause, earlier, evidence = [], service }: Diagnosis): readonly string[] {
-  const places = [
+  const locations = [
     ...(cause?.places ?? []),
     ...(earlier?.places ?? []),
     ...(service?.answer ? [service.answer.place] : []),
-    ...evidence.flatMap(({ place }) => place ?? []),
+    ...evidence.flatMap(({ place: location }) => location ?? []),
   ];
-  return places
-    .flatMap((place) => [place, ...(place.related ?? [])])
+  return locations
+    .flatMap((location) => [location, ...(location.related ?? [])])
     .filter(({ code }) => code !== "")
     .map(({ file }) => file);
 }

@@ -9,9 +9,9 @@ export function createTranslator(strings: Strings): Translate {
   if (known !== undefined) return known;
   const t: Translate = (text, ...values) => {
     const found = Object.hasOwn(strings, text) ? strings[text] : undefined;
-    return (found ?? text).replace(/\{(\d)\}/g, (place, index: string) => {
+    return (found ?? text).replace(/\{(\d)\}/g, (placeholder, index: string) => {
       const value = values[Number(index)];
-      return value === undefined ? place : String(value);
+      return value === undefined ? placeholder : String(value);
     });
   };
   sayings.set(strings, t);

@@ -179,7 +179,7 @@ const denseForms: Readonly<Record<string, Write>> = {
   },
 };
 
-/** The result without the places of lines, and without the number of files. */
+/** The result without the locations of lines, and without the number of files. */
 async function resultOn(
   t: TestContext,
   files: Readonly<Record<string, string | Buffer>>,
@@ -218,7 +218,7 @@ test("a table may have a title, spaces after its commas, and capital letters in 
   assert.equal(await resultOn(t, { "e.csv": write(vaultLines) }), await resultOn(t, separate));
 });
 
-test("a line about a win that is not understood keeps its place in either order", async (t) => {
+test("a line about a win that is not understood keeps its position in either order", async (t) => {
   const later = [
     'entering candidate state: node="Node at 10.4.0.3:8201 [Candidate]" term=4',
     "this one became leader",

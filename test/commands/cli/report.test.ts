@@ -56,7 +56,7 @@ test("files of raftos become Markdown, with its pictures in a folder beside it",
 
 test("a report that is replaced by a worse one is kept, even if it has no answers", async () => {
   const student = await labStudent();
-  const { folder: lab, report: file } = student.places;
+  const { folder: lab, report: file } = student.paths;
   await student.does('submit "x=1"', "crash n1", "restart n1");
   await student.writesReport();
   const finished = await readFile(file, "utf8");

@@ -49,7 +49,7 @@ test("the command runs the scenarios of these names, and writes its figures as J
   assert.equal(figures.passed, 2);
 });
 
-test("the command tells what failed with its place, and ends with 1", async () => {
+test("the command tells what failed with its location, and ends with 1", async () => {
   const fails = await file("fails.raft", "crash n1\n  expect role leader on n1  # no\nrun 1 s");
   const isNone = await file("is-none.raft", "crash n1 now");
   const { code, out } = await run(fails, isNone);

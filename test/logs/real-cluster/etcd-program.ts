@@ -1,4 +1,4 @@
-import { askLoopback, valueAtPath, type NodePlace, type RealProgram } from "./real-program.ts";
+import { askLoopback, valueAtPath, type RealNodeConfig, type RealProgram } from "./real-program.ts";
 
 /** etcd 3.4 or newer. It has no update check and no telemetry, and finds its peers by the list alone. */
 export function etcdProgram(executable: string, timeoutMillis = 1000): RealProgram {
@@ -33,5 +33,5 @@ export function etcdProgram(executable: string, timeoutMillis = 1000): RealProgr
   };
 }
 
-const clientUrl = ({ ports }: NodePlace) => `http://127.0.0.1:${ports[0]}`;
-const peerUrl = ({ ports }: NodePlace) => `http://127.0.0.1:${ports[1]}`;
+const clientUrl = ({ ports }: RealNodeConfig) => `http://127.0.0.1:${ports[0]}`;
+const peerUrl = ({ ports }: RealNodeConfig) => `http://127.0.0.1:${ports[1]}`;

@@ -7,21 +7,21 @@ import { constants, tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { until } from "../../support/until.ts";
-import type { NodePlace, RealProgram } from "./real-program.ts";
+import type { RealNodeConfig, RealProgram } from "./real-program.ts";
 
 export const realNodeNames = ["n1", "n2", "n3"] as const;
 
 /** Three processes of a real program. Each signal and each new response of their API goes into truth.txt. */
 export class RealNodes {
-  readonly places: readonly NodePlace[];
+  readonly configs: readonly RealNodeConfig[];
   readonly #program: RealProgram;
   readonly #folder: string;
   readonly #data = mkdtempSync(join(tmpdir(), "real-cluster-"));
-  readonly #processes = new Map<NodePlace, ChildProcess>();
-  readonly #paused = new Set<NodePlace>();
+  readonly #processes = new Map<RealNodeConfig, ChildProcess>();
+  readonly #paused = new Set<RealNodeConfig>();
   /** The nodes whose last response, since their last signal, was that they lead. */
-  readonly #leaders = new Set<NodePlace>();
-  readonly #lastResponses = new Map<NodePlace, string>();
+  readonly #leaders = new Set<RealNodeConfig>();
+  readonly #lastResponses = new Map<RealNodeConfig, string>();
   #signalsSent = 0;
   #isEnded = false;
 
@@ -34,18 +34,18 @@ export class RealNodes {
   private constructor(program: RealProgram, folder: string, ports: number[]) {
     this.#program = program;
     this.#folder = folder;
-    this.places = realNodeNames.map((name) => ({
+    this.configs = realNodeNames.map((name) => ({
       name,
       ports: ports.splice(0, program.portsPerNode),
       folder: join(this.#data, name),
     }));
-    for (const place of this.places) mkdirSync(place.folder);
+    for (const config of this.configs) mkdirSync(config.folder);
     // A paused node does not react to Ctrl+C, so the trial kills its nodes however it ends.
     process.on("exit", () => this.#removeAll());
     for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
       process.on(signal, () => process.exit(128 + constants.signals[signal]));
     }
-    for (const place of this.places) void this.#watch(place);
+    for (const config of this.configs) void this.#watch(config);
   }
 
   record(text: string, time = new Date()): void {
@@ -53,10 +53,10 @@ export class RealNodes {
     appendFileSync(join(this.#folder, "truth.txt"), `${time.toISOString()} ${text}\n`);
   }
 
-  async start(node: NodePlace): Promise<void> {
+  async start(node: RealNodeConfig): Promise<void> {
     const log = openSync(join(this.#folder, `${node.name}.log`), "a");
     this.record(`did: start ${node.name}`);
-    const child = spawn(this.#program.executable, this.#program.wordsOf(node, this.places), {
+    const child = spawn(this.#program.executable, this.#program.wordsOf(node, this.configs), {
       cwd: node.folder,
       env: { ...this.#program.environment },
       stdio: ["ignore", log, log],
@@ -70,10 +70,10 @@ export class RealNodes {
       this.record(`seen: ${node.name} has exited (${signal ?? code})`);
     });
     await once(child, "spawn");
-    await this.#program.afterStart?.(node, this.places);
+    await this.#program.afterStart?.(node, this.configs);
   }
 
-  signal(node: NodePlace, signal: "SIGKILL" | "SIGTERM" | "SIGSTOP" | "SIGCONT"): void {
+  signal(node: RealNodeConfig, signal: "SIGKILL" | "SIGTERM" | "SIGSTOP" | "SIGCONT"): void {
     const time = new Date();
     if (this.#processes.get(node)?.kill(signal) !== true) {
       throw new Error(`${node.name} has ended by itself; see ${node.name}.log`);
@@ -86,12 +86,12 @@ export class RealNodes {
     this.#lastResponses.delete(node);
   }
 
-  async exited(node: NodePlace): Promise<void> {
+  async exited(node: RealNodeConfig): Promise<void> {
     await until(`${node.name} to exit`, () => !this.#processes.has(node) || undefined, 120);
   }
 
   /** Waits until exactly one node says that it leads, and that is not `former`. */
-  leader(former?: NodePlace): Promise<NodePlace> {
+  leader(former?: RealNodeConfig): Promise<RealNodeConfig> {
     const only = () => {
       const leaders = [...this.#leaders].filter((node) => node !== former);
       return leaders.length === 1 ? leaders[0] : undefined;
@@ -105,7 +105,7 @@ export class RealNodes {
 
   /** Waits until the API of each node responds. */
   async allRespond(): Promise<void> {
-    const haveAnswered = () => this.#lastResponses.size === this.places.length || undefined;
+    const haveAnswered = () => this.#lastResponses.size === this.configs.length || undefined;
     await until("all nodes to answer", haveAnswered, 180);
   }
 
@@ -116,7 +116,7 @@ export class RealNodes {
     for (const child of this.#processes.values()) child.kill("SIGSTOP");
     await sleep(100);
     for (const child of this.#processes.values()) child.kill("SIGKILL");
-    for (const node of this.places) await this.exited(node);
+    for (const node of this.configs) await this.exited(node);
     this.#removeAll();
   }
 
@@ -125,7 +125,7 @@ export class RealNodes {
     rmSync(this.#data, { recursive: true, force: true, maxRetries: 5 });
   }
 
-  async #watch(node: NodePlace): Promise<void> {
+  async #watch(node: RealNodeConfig): Promise<void> {
     // Once a node has ended, its port may belong to another program.
     const canRespond = () => this.#processes.has(node) && !this.#paused.has(node);
     while (!this.#isEnded) {

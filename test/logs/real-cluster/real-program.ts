@@ -8,16 +8,16 @@ export interface RealProgram {
   /** The only variables of a node's environment. They are for switching off what would leave the machine. */
   readonly environment?: Readonly<Record<string, string>>;
   /** The words after the executable. They must bind the node to 127.0.0.1. */
-  wordsOf(node: NodePlace, all: readonly NodePlace[]): readonly string[];
+  wordsOf(node: RealNodeConfig, all: readonly RealNodeConfig[]): readonly string[];
   /** What an operator does after each start of a node, such as unsealing it. */
-  afterStart?(node: NodePlace, all: readonly NodePlace[]): Promise<void>;
+  afterStart?(node: RealNodeConfig, all: readonly RealNodeConfig[]): Promise<void>;
   /** Resolves when all nodes vote. The first fault comes after that. */
-  formed?(all: readonly NodePlace[]): Promise<void>;
+  formed?(all: readonly RealNodeConfig[]): Promise<void>;
   /** Asks the node's own API. Rejects if the node does not respond. */
-  ask(node: NodePlace): Promise<ApiResponse>;
+  ask(node: RealNodeConfig): Promise<ApiResponse>;
 }
 
-export interface NodePlace {
+export interface RealNodeConfig {
   readonly name: string;
   readonly ports: readonly number[];
   /** The node's working folder. It is removed after the run. */

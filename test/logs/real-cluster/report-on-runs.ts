@@ -36,9 +36,9 @@ export async function reportOnRuns(
     }
     const checked: CheckedRun[] = [];
     for (const form of forms) {
-      const place = join(written, `${index + 1}-${name}`, form.name);
-      mkdirSync(place, { recursive: true });
-      const told = await toldAbout(form.write(run, place)).catch((error: unknown) => {
+      const location = join(written, `${index + 1}-${name}`, form.name);
+      mkdirSync(location, { recursive: true });
+      const told = await toldAbout(form.write(run, location)).catch((error: unknown) => {
         console.log(`  ${form.name}: ${String(error)}`);
         return { accounts: [], printed: "" };
       });

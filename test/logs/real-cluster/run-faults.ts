@@ -2,7 +2,7 @@ import { mkdirSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Chance } from "../../../src/sources/simulator/index.ts";
 import { RealNodes } from "./real-nodes.ts";
-import type { NodePlace, RealProgram } from "./real-program.ts";
+import type { RealNodeConfig, RealProgram } from "./real-program.ts";
 
 /** Runs three nodes through all faults. The seed decides the order and the times. */
 export async function runFaults(program: RealProgram, seed: number, folder: string): Promise<void> {
@@ -13,8 +13,8 @@ export async function runFaults(program: RealProgram, seed: number, folder: stri
   const blink = () => sleep(chance.within({ min: 100, max: program.timeoutMillis / 3 }));
   try {
     nodes.record(`program: ${program.name}, seed ${seed}, timeout ${program.timeoutMillis} ms`);
-    for (const node of nodes.places) await nodes.start(node);
-    await program.formed?.(nodes.places);
+    for (const node of nodes.configs) await nodes.start(node);
+    await program.formed?.(nodes.configs);
     const left = [...faults];
     for (;;) {
       await nodes.allRespond();
@@ -23,7 +23,7 @@ export async function runFaults(program: RealProgram, seed: number, folder: stri
       const leader = await nodes.leader();
       const [fault] = left.splice(chance.below(left.length), 1);
       if (fault === undefined) return;
-      const followers = nodes.places.filter((node) => node !== leader);
+      const followers = nodes.configs.filter((node) => node !== leader);
       await fault({ nodes, leader, followers, rest, blink });
     }
   } catch (error) {
@@ -36,8 +36,8 @@ export async function runFaults(program: RealProgram, seed: number, folder: stri
 
 interface Scene {
   readonly nodes: RealNodes;
-  readonly leader: NodePlace;
-  readonly followers: readonly NodePlace[];
+  readonly leader: RealNodeConfig;
+  readonly followers: readonly RealNodeConfig[];
   /** Waits for some seconds. */
   readonly rest: () => Promise<void>;
   /** Waits for less than the election timeout. */

@@ -16,7 +16,7 @@ import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { findGo } from "../../../src/sources/go-tests/index.ts";
 import { hasFailure, plantAgain, plantMistakes, type PlantedResult } from "./plant.ts";
-import { placesTable, resultsTable } from "./tally.ts";
+import { locationsTable, resultsTable } from "./tally.ts";
 
 const shortTests =
   "ReElection|TestFailAgree|Rejoin|Persist[13]|SnapshotInstallCrash|SnapshotAllCrash";
@@ -58,7 +58,7 @@ for (const folder of folders) await plantMistakes(resolve(folder), planting);
 
 const failing = results.filter(hasFailure);
 const resultRows = resultsTable(failing);
-console.table(placesTable(failing));
+console.table(locationsTable(failing));
 console.table(resultRows);
 const solutions = new Set(failing.map(({ folder }) => folder)).size;
 console.log(

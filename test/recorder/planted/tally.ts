@@ -1,5 +1,5 @@
 import { grouped } from "../../../src/platform/index.ts";
-import type { Cause, SourcePlace } from "../../../src/rules/index.ts";
+import type { Cause, SourceLocation } from "../../../src/rules/index.ts";
 import {
   labResultOf,
   type EndedRun,
@@ -11,14 +11,14 @@ import { checkOf } from "../../unit/rules/lab-check/checks.ts";
 import type { LineMistake } from "./line-mistakes.ts";
 import type { PlantedResult } from "./plant.ts";
 
-/** A statement that sends the student to these places. */
+/** A statement that sends the student to these locations. */
 interface Pointer {
   readonly row: string;
-  readonly places: readonly SourcePlace[];
+  readonly places: readonly SourceLocation[];
 }
 
-/** For each kind of place, and for each rule with it: how often it was said, and how often it was right. */
-export function placesTable(results: readonly PlantedResult[]) {
+/** For each kind of location, and for each rule with it: how often it was said, and how often it was right. */
+export function locationsTable(results: readonly PlantedResult[]) {
   const said = results.flatMap((result) => {
     const pointers = causesIn(result).flatMap(pointersOf);
     // Several tests often show the same thing. It counts once for each mistake.
@@ -28,7 +28,8 @@ export function placesTable(results: readonly PlantedResult[]) {
   });
   const rows = [...grouped(said, ({ row }) => row)].map(([row, same]) => {
     const right = (isRight: typeof isNear) =>
-      same.filter(({ places, mistake }) => places.some((place) => isRight(place, mistake))).length;
+      same.filter(({ places, mistake }) => places.some((location) => isRight(location, mistake)))
+        .length;
     return [
       row,
       {
@@ -50,12 +51,12 @@ function causesIn({ runs }: PlantedResult): readonly Cause[] {
 function pointersOf({ check, isHint, places }: Cause): readonly Pointer[] {
   const kinds = [
     { row: isHint ? "hint, any place" : "error, any place", places },
-    ...places.map((place) => ({ row: kindOf(place), places: [place] })),
+    ...places.map((location) => ({ row: kindOf(location), places: [location] })),
   ];
   return kinds.flatMap((each) => [each, { ...each, row: `${each.row}: ${check}` }]);
 }
 
-function kindOf({ precision, did }: SourcePlace): string {
+function kindOf({ precision, did }: SourceLocation): string {
   if (did !== undefined)
     return precision === "function" ? "function seen to run" : "line seen to run";
   return { exact: "line of a stack", probable: "guessed line", function: "guessed function" }[
@@ -63,30 +64,30 @@ function kindOf({ precision, did }: SourcePlace): string {
   ];
 }
 
-function linesIn(place: SourcePlace, file: string) {
-  return [place, ...(place.related ?? [])].filter((each) => each.file === file);
+function linesIn(location: SourceLocation, file: string) {
+  return [location, ...(location.related ?? [])].filter((each) => each.file === file);
 }
 
-function isNear(place: SourcePlace, { file, line }: LineMistake): boolean {
-  if (place.precision === "function") return false;
-  return linesIn(place, file).some((each) => Math.abs(each.line - line) <= 3);
+function isNear(location: SourceLocation, { file, line }: LineMistake): boolean {
+  if (location.precision === "function") return false;
+  return linesIn(location, file).some((each) => Math.abs(each.line - line) <= 3);
 }
 
-function isInFunction(place: SourcePlace, mistake: LineMistake): boolean {
-  return linesIn(place, mistake.file).some((each) => each.function === mistake.function);
+function isInFunction(location: SourceLocation, mistake: LineMistake): boolean {
+  return linesIn(location, mistake.file).some((each) => each.function === mistake.function);
 }
 
 /** For how many mistakes each sentence is true. */
 export function resultsTable(results: readonly PlantedResult[]) {
   const all = results.map((result) => {
-    const placesOf = (causes: readonly Cause[]) => causes.flatMap(({ places }) => places);
+    const locationsOf = (causes: readonly Cause[]) => causes.flatMap(({ places }) => places);
     const labResult = labResultOfRuns(Object.keys(result.verdicts), withUnreadRuns(result));
-    const isRight = (place: SourcePlace) => isInFunction(place, result.mistake);
+    const isRight = (location: SourceLocation) => isInFunction(location, result.mistake);
     const first = labResult.bugs[0]?.cause?.places.slice(0, 1) ?? [];
     return {
       isFalse: hasFalseRow(labResult, result),
       first: first.map(isRight),
-      named: placesOf(causesIn(result)).map(isRight),
+      named: locationsOf(causesIn(result)).map(isRight),
     };
   });
   const count = (isSo: (each: (typeof all)[number]) => boolean) => all.filter(isSo).length;

@@ -14,7 +14,7 @@ test("before the first command it is an empty object", () => {
   assert.equal(after(), "{}");
 });
 
-test("a name keeps the place of its first value", () => {
+test("a name keeps the position of its first value", () => {
   assert.equal(
     after('{"b": 1}', '{"10": 2}', '{"a": 3}', '{"9": 4}', '{"b": 5}'),
     '{"b": 5, "10": 2, "a": 3, "9": 4}',

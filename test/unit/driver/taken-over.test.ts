@@ -76,8 +76,8 @@ test("what the disk lacks is saved before the node promises anything", () => {
       },
     ],
   );
-  const place = { prevLogIndex: 2, prevLogTerm: 2, entries: [], leaderCommit: 0 };
-  driver.receive(1, { kind: "AppendEntries", from: "n2", to: "n1", term: 3, ...place });
+  const position = { prevLogIndex: 2, prevLogTerm: 2, entries: [], leaderCommit: 0 };
+  driver.receive(1, { kind: "AppendEntries", from: "n2", to: "n1", term: 3, ...position });
   assert.deepEqual(world.told, ["save"]);
   world.sync();
   assert.deepEqual(world.told, ["save", "AppendEntriesReply to n2"]);

@@ -45,7 +45,7 @@ test("a picture has a title and a description, and its texts cannot break it", (
   assert.match(picture, /<desc id="description">&lt;script><\/desc>/);
 });
 
-/** The places in the picture at which the points of a curve are drawn. */
+/** The positions in the picture at which the points of a curve are drawn. */
 function curveOf(axis: Axis, points: readonly Point[]): readonly { x: number; y: number }[] {
   const curves = [{ name: "a", look: 0, points, known: [] }];
   const picture = draw([{ title: "", axis, curves }], texts);
@@ -54,8 +54,8 @@ function curveOf(axis: Axis, points: readonly Point[]): readonly { x: number; y:
     ([, found = ""]) => found,
   );
   if (sample === undefined) return [];
-  return path.split("L").map((place) => {
-    const [x = Number.NaN, y = Number.NaN] = place.split(" ").map(Number);
+  return path.split("L").map((point) => {
+    const [x = Number.NaN, y = Number.NaN] = point.split(" ").map(Number);
     return { x, y };
   });
 }

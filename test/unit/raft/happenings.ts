@@ -57,8 +57,8 @@ export function happen(list: readonly Happening[], watch: Watch): readonly RaftN
   for (const { kind, pick } of list) {
     const node = nodes[pick % nodes.length];
     assert(node !== undefined);
-    const place = pick % Math.max(underWay.length, 1);
-    const message = underWay[place];
+    const position = pick % Math.max(underWay.length, 1);
+    const message = underWay[position];
     if (kind === "save") {
       const next = written.shift();
       if (next !== undefined) take(next.node, next.input, at);
@@ -68,7 +68,7 @@ export function happen(list: readonly Happening[], watch: Watch): readonly RaftN
       at = Math.max(at, node.nextDeadline);
       take(node, { kind: "wake" }, at);
     } else if (message !== undefined) {
-      if (kind !== "repeat") underWay.splice(place, 1);
+      if (kind !== "repeat") underWay.splice(position, 1);
       const receiver = nodes.find(({ state }) => state.id === message.to);
       assert(receiver !== undefined);
       if (kind !== "lose") take(receiver, { kind: "receive", message }, at);

@@ -122,7 +122,7 @@ test("a long event whose parts are damaged is a problem, and what follows is rea
   );
 });
 
-test("a record names no place but its own", () => {
+test("a record names no location but its own", () => {
   const lines = [
     `{"part":0,"first":"changed"}`,
     `{"whole":{"x":{}},"parts":[[["x","__proto__","y"],0]]}`,

@@ -49,8 +49,8 @@ suite("the logs of nodes", () => {
     // Two other logs agree, so they have no problem.
     await findings(second, 0);
     const related = found.relatedInformation?.map(({ location }) => location) ?? [];
-    const place = related.find(({ uri }) => uri.fsPath === second);
-    assert(place, JSON.stringify(related));
+    const target = related.find(({ uri }) => uri.fsPath === second);
+    assert(target, JSON.stringify(related));
     if (hasWindow) await lookAtTheConflict(second);
     await editor.edit((edit) => edit.replace(lastValue, "2"));
     await findings(first, 0);
@@ -81,7 +81,7 @@ suite("the logs of nodes", () => {
     await findings(document.fileName, 0);
   });
 
-  test("hover, outline, folds, tokens and places are answered", async function () {
+  test("hover, outline, folds, tokens and locations are answered", async function () {
     this.timeout(60_000);
     const folder = await threeLogs();
     const editor = await show(join(folder, names[0] ?? ""));
@@ -111,8 +111,8 @@ suite("the logs of nodes", () => {
     assert(tokens.data.length > 0);
     const legend = await ask<vscode.SemanticTokensLegend>("provideDocumentSemanticTokensLegend");
     assert(legend.tokenTypes.includes("raftEntry"));
-    const places = await ask<vscode.Location[]>("executeReferenceProvider", at);
-    assert.equal(places.length, 3);
+    const locations = await ask<vscode.Location[]>("executeReferenceProvider", at);
+    assert.equal(locations.length, 3);
   });
 
   test("what is in a file becomes no link in a hover", async function () {
@@ -151,8 +151,8 @@ suite("the logs of nodes", () => {
     const editor = await show(join(folder, names[0] ?? ""));
     editor.selection = new vscode.Selection(1, 5, 1, 5);
     for (const name of [names[1], names[2], names[0]]) {
-      const place = await vscode.commands.executeCommand<SameEntry>("raftLab.goToSameEntry");
-      assert.deepEqual([basename(place.file), place.line], [name, 2]);
+      const target = await vscode.commands.executeCommand<SameEntry>("raftLab.goToSameEntry");
+      assert.deepEqual([basename(target.file), target.line], [name, 2]);
       assert.equal(vscode.window.activeTextEditor?.document.fileName, join(folder, name ?? ""));
     }
   });

@@ -126,12 +126,12 @@ suite("logs of other programs", () => {
     const [content] = hover?.contents ?? [];
     assert(content instanceof vscode.MarkdownString);
     assert.match(content.value, /\[line 1 of node0\\\.log\]\(file:.*\/node0\.log#L1\)/);
-    const places = await vscode.commands.executeCommand<vscode.Location[]>(
+    const locations = await vscode.commands.executeCommand<vscode.Location[]>(
       "vscode.executeReferenceProvider",
       uri,
       line,
     );
-    assert.deepEqual(places.map((place) => place.uri.fsPath).toSorted(), [other, one]);
+    assert.deepEqual(locations.map((location) => location.uri.fsPath).toSorted(), [other, one]);
   });
 
   test("a long log is checked, and an edit of it is, too", async function () {

@@ -173,11 +173,11 @@ suite("recording a student's own Raft", () => {
     const {
       text,
       fact = text,
-      places: [place],
+      places: [offset],
     } = diagnoses[0]?.cause ?? assert.fail("no cause");
-    assert(place !== undefined);
+    assert(offset !== undefined);
     assert.match(text, words);
-    const uri = vscode.Uri.file(join(folder, place.file));
+    const uri = vscode.Uri.file(join(folder, offset.file));
     const errors = vscode.languages.getDiagnostics(uri).filter(({ severity, source }) => {
       return severity === vscode.DiagnosticSeverity.Error && source?.endsWith("TestSnapshot2D");
     });
@@ -197,13 +197,13 @@ suite("recording a student's own Raft", () => {
       await click(".diagnosis-place button");
       await until("the line", () => {
         const line = vscode.window.activeTextEditor?.selection.start.line;
-        return line === place.line - 1 ? true : undefined;
+        return line === offset.line - 1 ? true : undefined;
       });
       await vscode.commands.executeCommand("workbench.actions.view.problems");
       await screenshot(`recording-${rule}-code`);
     }
     const explained = await vscode.commands.executeCommand<RunExplained>("raftLab.explainRun");
-    assert(explained.text.includes(`- at ${place.file}:${place.line}, in `), explained.text);
+    assert(explained.text.includes(`- at ${offset.file}:${offset.line}, in `), explained.text);
     await vscode.commands.executeCommand("workbench.action.revertAndCloseActiveEditor");
   }
 
@@ -233,8 +233,8 @@ suite("recording a student's own Raft", () => {
       const lenses = await vscode.commands.executeCommand<vscode.CodeLens[]>(command, uri);
       return lenses.length > 0 ? true : undefined;
     });
-    const place = editor.document.getText().indexOf("TestBasicAgree2B");
-    const position = editor.document.positionAt(place);
+    const offset = editor.document.getText().indexOf("TestBasicAgree2B");
+    const position = editor.document.positionAt(offset);
     editor.selection = new vscode.Selection(position, position);
     await vscode.commands.executeCommand("testing.runAtCursor");
     if (hasWindow) assert.equal(await shownTest(), "TestBasicAgree2B");

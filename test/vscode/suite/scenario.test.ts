@@ -216,7 +216,7 @@ suite("scenarios", () => {
     await document.save();
   });
 
-  test("a mistake is underlined, and told with its place where one would play it", async function () {
+  test("a mistake is underlined, and told with its location where one would play it", async function () {
     this.timeout(60_000);
     const file = vscode.Uri.file(join(folder, "mistake.raft"));
     await writeFile(file.fsPath, "title  A test\nshows  Nothing.\nnodes  3\n\ncrash n4\nrun\n");

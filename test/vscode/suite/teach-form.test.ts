@@ -47,13 +47,13 @@ suite("the form of the user's own logs", () => {
       return found.length > 0 ? found : undefined;
     });
     assert.deepEqual([told?.code, told?.range.start.line], ["election-safety", 1]);
-    const places = await vscode.commands.executeCommand<vscode.Location[]>(
+    const locations = await vscode.commands.executeCommand<vscode.Location[]>(
       "vscode.executeDefinitionProvider",
       uri,
       new vscode.Position(1, 2),
     );
     assert.deepEqual(
-      places.map((place) => [place.uri.fsPath, place.range.start.line]),
+      locations.map((location) => [location.uri.fsPath, location.range.start.line]),
       [[code, 3]],
     );
     const played = await vscode.commands.executeCommand<LogsPlayed>("raftLab.playLogs");

@@ -17,7 +17,7 @@ export function deedsOf(trace: readonly TraceEvent[], asksForAll = false): reado
 }
 
 class Reader {
-  /** The deeds so far. The place of a deed is its id. */
+  /** The stimuli so far. The position of a stimulus is its id. */
   readonly #whats: What[] = [];
   /** Deeds that the trace shows too late, by the id of the deed before which they belong. */
   readonly #before = new Map<DeedId, What[]>();

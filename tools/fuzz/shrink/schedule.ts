@@ -52,8 +52,8 @@ export interface Mail {
   readonly type: Message["kind"];
   /** The deed that caused the message; null if no deed did. */
   readonly cause: DeedId | null;
-  /** Its place among the messages of its type that this deed caused on the same link, from 0. */
+  /** Its position among the messages of its type that this stimulus caused on the same link, from 0. */
   readonly nth: number;
-  /** Its place among all messages on the same link in the last run, from 1. */
+  /** Its position among all messages on the same link in the last run, from 1. */
   readonly number: number;
 }

@@ -52,7 +52,7 @@ function* plain(lines: Lines, at: number): Generator<Lines> {
 }
 
 /**
- * Joins two lines that do the same to different nodes, at the place of the first or of the second.
+ * Joins two lines that do the same to different nodes, at the position of the first or of the second.
  */
 function* together(lines: Lines, at: number): Generator<Lines> {
   const line = lines[at];

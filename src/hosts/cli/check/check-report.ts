@@ -25,7 +25,7 @@ export interface CheckReport extends LogsRead {
 
 /**
  * Prints each cause and then each finding on a line, in the form of a compiler's message. Indented lines name the
- * places that it refers to. Of printed logs, it then says what was read, and gives the result about their
+ * locations that it refers to. Of printed logs, it then says what was read, and gives the result about their
  * leaders. A summary ends the text. Unless `isWhole`, long series of one finding are folded.
  */
 export function textReport(report: CheckReport, folder: string, isWhole = false): string {
@@ -89,8 +89,8 @@ export function findingsText(
   folder: string,
   label?: "cause",
 ): string {
-  const at = (file: string, ...place: readonly (number | null)[]): string =>
-    [oneLine(join(folder, file)), ...place.filter((each) => each !== null)].join(":");
+  const at = (file: string, ...location: readonly (number | null)[]): string =>
+    [oneLine(join(folder, file)), ...location.filter((each) => each !== null)].join(":");
   const lines = findings.flatMap((finding) => [
     `${at(finding.file, finding.line, finding.character)} ${label ?? finding.severity} ${finding.code} ${finding.message}\n`,
     ...finding.related.map(({ file, line, message }) => `    ${at(file, line)} ${message}\n`),

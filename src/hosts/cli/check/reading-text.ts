@@ -1,7 +1,7 @@
 import { counted } from "../../../cluster/index.ts";
 import {
   bothRead,
-  logPlaceText,
+  formatLogLocation,
   noLinesRead,
   type TesterLines,
   type UnreadForm,
@@ -76,7 +76,7 @@ const teaching = '"raft-lab teach FILES", which suggests a raft-lines.json.';
 function gapText(read: WhatWasRead): string | false {
   const { gaps, firstGap, unreadForm: form, guesses, missed } = read;
   if (firstGap === null) return false;
-  const where = `Leaderships may be missing in ${counted(gaps, "place")}${gaps === 1 ? "," : ", first"} near ${logPlaceText(firstGap.file, firstGap.line)}.`;
+  const where = `Leaderships may be missing in ${counted(gaps, "place")}${gaps === 1 ? "," : ", first"} near ${formatLogLocation(firstGap.file, firstGap.line)}.`;
   // A second run of `teach` has nothing to add.
   const describing = read.isTaught ? "add their lines to raft-lines.json." : `run ${teaching}`;
   const advice =
@@ -88,7 +88,7 @@ function gapText(read: WhatWasRead): string | false {
 
 function unreadFormText({ count, text, file, line }: UnreadForm): string {
   const like = count === 1 ? "" : `, and ${count - 1} more like it`;
-  return `Not understood: "${oneLine(shownText(text.trim(), 160))}" at ${logPlaceText(file, line)}${like}.`;
+  return `Not understood: "${oneLine(shownText(text.trim(), 160))}" at ${formatLogLocation(file, line)}${like}.`;
 }
 
 /** Teaching cannot help if every line about Raft was understood for certain. */
@@ -124,6 +124,6 @@ function linesText({ understood, guesses, missed }: WhatWasRead): string {
 
 function testerText({ count, first }: TesterLines, what: string): string {
   if (first === null) return counted(count, what);
-  const place = `${first.text === "" ? "" : `${oneLine(first.text)} `}at ${oneLine(first.file)}:${first.line}`;
-  return `${counted(count, what)}${count === 1 ? "," : ", first"} ${place}`;
+  const location = `${first.text === "" ? "" : `${oneLine(first.text)} `}at ${oneLine(first.file)}:${first.line}`;
+  return `${counted(count, what)}${count === 1 ? "," : ", first"} ${location}`;
 }

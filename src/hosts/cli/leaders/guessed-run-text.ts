@@ -1,6 +1,6 @@
 import { oneLine } from "../../../sources/files/node/index.ts";
 import {
-  logPlaceText,
+  formatLogLocation,
   type AccountGuess,
   type LeaderHistory,
 } from "../../../sources/logs/index.ts";
@@ -23,7 +23,7 @@ export function guessedRunText(
         : [];
       return [
         ...reading,
-        logPlaceText(file, line),
+        formatLogLocation(file, line),
         shownText(text.replaceAll("\t", " "), maxQuoteLength),
       ];
     }),

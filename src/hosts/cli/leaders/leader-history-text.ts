@@ -67,12 +67,12 @@ function tableOf(told: LeaderHistory, remarks: Remarks, maxRows: number): readon
   });
   const rows = aligned(cells);
   const lines: string[] = [];
-  let [next, place] = [0, 0];
+  let [next, position] = [0, 0];
   for (const row of [...shown, leaderships.length]) {
     if (row > next) lines.push(...(notes.get(next) ?? []), foldText(told, remarks, next, row));
     const size = 1 + factsOf(remarks, row).length;
-    lines.push(...(notes.get(row) ?? []), ...rows.slice(place, place + size));
-    [next, place] = [row + 1, place + size];
+    lines.push(...(notes.get(row) ?? []), ...rows.slice(position, position + size));
+    [next, position] = [row + 1, position + size];
   }
   return lines;
 }
@@ -83,7 +83,7 @@ function factsOf({ endings, signs }: Remarks, row: number) {
   return [...(evidence ? [evidence] : []), ...(signs[row] ?? [])].slice(0, 2);
 }
 
-/** A place between two rows shows at most this many times without a leader. */
+/** The space between two rows shows at most this many times without a leader. */
 const maxIntervals = 3;
 
 /** The lines about gaps and times without a leader, by the row before which they stand. */

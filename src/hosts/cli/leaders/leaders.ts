@@ -124,7 +124,7 @@ async function leaders(
   }
   terminal.err(remarks);
   if (gathered.notices.some(isPastLimit)) return fail(terminal, pastLimitText);
-  const place = paths.length === 1 ? oneLine(first) : "these files";
+  const location = paths.length === 1 ? oneLine(first) : "these files";
   const unread = groups.flat().find((log) => log.unread !== null)?.unread;
   const why = unread == null ? "" : ` Raft Lab does not read the logs of ${unread}.`;
   const documents = gathered.documents.map((file) => oneLine(file));
@@ -133,8 +133,8 @@ async function leaders(
       ? ""
       : ` A Markdown file is read only if you name it. Not read: ${listed(documents, 4)}.`;
   const result = gathered.notices.some((notice) => !isHarmlessNotice(notice))
-    ? `no election was found in ${place}, but lines may be missing, for the reasons above.`
-    : `no log in ${place} mentions an election that Raft Lab understands.`;
+    ? `no election was found in ${location}, but lines may be missing, for the reasons above.`
+    : `no log in ${location} mentions an election that Raft Lab understands.`;
   terminal.err(`raft-lab: ${result}${why}${advice}\n`);
   return 3;
 }

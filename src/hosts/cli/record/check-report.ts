@@ -124,16 +124,18 @@ function partLines({ name, text, tests }: FormattedLabPart): readonly string[] {
 }
 
 function bugLines(bug: FormattedBug) {
-  const { heading, age, whose, violation, fact, risk, reasons, place, calls, often, doubt } = bug;
-  const code = place?.precision === "function" ? "" : (place?.code.replaceAll("\t", " ") ?? "");
+  const { heading, age, whose, violation, fact, risk, reasons, location, calls, often, doubt } =
+    bug;
+  const code =
+    location?.precision === "function" ? "" : (location?.code.replaceAll("\t", " ") ?? "");
   const lines = [
     whose,
     ...(violation === null ? [] : counterexampleLines(violation)),
     bug.isMarked ? "" : fact,
     ...reasons,
-    ...(place === null || bug.isMarked
+    ...(location === null || bug.isMarked
       ? []
-      : [code === "" ? place.text : `${place.text}: ${code}`]),
+      : [code === "" ? location.text : `${location.text}: ${code}`]),
     ...(calls?.histories ?? []).flatMap(({ text, steps }) => [
       text,
       ...steps.map((step) => `- ${step.text}`),
@@ -162,7 +164,9 @@ export function checkProgress(check: LabCheck, millis: number, call: CheckCall) 
   );
   const resultLines = [
     ...verdictLines({ verdicts: verdicts.filter(({ kind }) => kind !== "unsure") }),
-    ...bugs.map(({ title, place }) => (place === null ? title : `${title} (${place.text})`)),
+    ...bugs.map(({ title, location }) =>
+      location === null ? title : `${title} (${location.text})`,
+    ),
   ];
   return {
     resultLines: resultLines.slice(0, maxResultLines).map((line) => oneLine(line)),

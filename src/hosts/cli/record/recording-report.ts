@@ -3,7 +3,7 @@ import {
   type Cause,
   type Diagnosis,
   type Finding,
-  type SourcePlace,
+  type SourceLocation,
 } from "../../../rules/index.ts";
 import { repeatsIn } from "../../../rules/observed/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
@@ -18,19 +18,19 @@ import {
   earlierLabel,
   evidenceHeading,
   evidenceTexts,
+  formatCounterexample,
+  formatSourceLocation,
   headlineOf,
   isMarkedIn,
   laterEndingTexts,
-  placeText,
   reasonsTexts,
-  relatedText,
   recordingSummary,
+  relatedText,
   repeatsText,
   serviceHeading,
   serviceTexts,
   symptomTexts,
   verdictLines,
-  formatCounterexample,
 } from "../../../views/wording/index.ts";
 import { inEnglish } from "../../../views/wording/sentences/index.ts";
 
@@ -115,7 +115,7 @@ function diagnosisLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly str
 function markedCauseLines(cause: Cause, test: string): readonly string[] {
   return [
     ...cause.places
-      .flatMap((place) => placeLines(place))
+      .flatMap((location) => locationLines(location))
       .slice(1)
       .map((line) => indented(line.trimStart())),
     ...reasonsTexts(cause, inEnglish).map(indented),
@@ -160,7 +160,7 @@ export function causeLines(
   return [
     cause.isHint ? indented(first) : `error  ${oneLine(first)}`,
     ...reasons.map(indented),
-    ...cause.places.flatMap((place) => placeLines(place)),
+    ...cause.places.flatMap((location) => locationLines(location)),
     indented(notesText({ ...cause, test, repeats: 0 })),
   ];
 }
@@ -169,7 +169,7 @@ export function listedLines(finding: Listed): readonly string[] {
   const { text, isHint, places } = finding;
   return [
     `${isHint ? "hint " : "error"}  ${oneLine(text)} ${notesText(finding)}`,
-    ...places.flatMap((place) => placeLines(place)),
+    ...places.flatMap((location) => locationLines(location)),
   ];
 }
 
@@ -186,16 +186,19 @@ function notesText({ section, method, test, seconds, repeats }: Listed): string 
   return `(${oneLine(notes.join("; "))})`;
 }
 
-function placeLines(place: SourcePlace): readonly string[] {
-  const related = (place.related ?? []).map((each) => {
+function locationLines(location: SourceLocation): readonly string[] {
+  const related = (location.related ?? []).map((each) => {
     return `  ${indented(`${relatedText(each, inEnglish)}: ${each.code.replaceAll("\t", " ")}`)}`;
   });
-  return [indented(placeWithCode(place)), ...related];
+  return [indented(locationWithCode(location)), ...related];
 }
 
-function placeWithCode(place: SourcePlace): string {
-  const isQuoted = place.code !== "" && place.precision !== "function";
-  return placeText(place, inEnglish) + (isQuoted ? `: ${place.code.replaceAll("\t", " ")}` : "");
+function locationWithCode(location: SourceLocation): string {
+  const isQuoted = location.code !== "" && location.precision !== "function";
+  return (
+    formatSourceLocation(location, inEnglish) +
+    (isQuoted ? `: ${location.code.replaceAll("\t", " ")}` : "")
+  );
 }
 
 /** The lines below a finding begin where its sentence begins. */

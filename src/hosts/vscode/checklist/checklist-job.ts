@@ -1,6 +1,6 @@
 import type { Job } from "../../../platform/node/index.ts";
 import type { LabProgress } from "../../../teaching/checklist/index.ts";
-import { checkLabProgress, type LabPlaces } from "../../../teaching/checklist/node/index.ts";
+import { checkLabProgress, type LabWorkPaths } from "../../../teaching/checklist/node/index.ts";
 
-export const checklistJob: Job<LabPlaces, never, LabProgress> = (places) =>
-  checkLabProgress(places);
+export const checklistJob: Job<LabWorkPaths, never, LabProgress> = (paths) =>
+  checkLabProgress(paths);

@@ -19,7 +19,7 @@ import {
   type ProjectKind,
   type WindowSituation,
 } from "../../../teaching/checklist/index.ts";
-import type { LabPlaces } from "../../../teaching/checklist/node/index.ts";
+import type { LabWorkPaths } from "../../../teaching/checklist/node/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import {
   decodeChecklistRequest,
@@ -42,7 +42,7 @@ import { AnswerSaver, type ChangeReport } from "./answer-saver.ts";
 import { clusterNow } from "./cluster-now.ts";
 import { editorErrorIn } from "./editor-error.ts";
 import { makeMove } from "./make-move.ts";
-import { labScripts, placesOfOwnNodes } from "./own-lab.ts";
+import { labScripts, pathsOfOwnNodes } from "./own-lab.ts";
 import { Refresher } from "./refresher.ts";
 import { SeenLogs } from "./seen-logs.ts";
 
@@ -69,7 +69,7 @@ const tellingEvents: ReadonlySet<TraceEvent["kind"]> = new Set([
 interface CheckedLab {
   readonly progress: LabProgress;
   readonly situation: WindowSituation;
-  readonly places: LabPlaces;
+  readonly paths: LabWorkPaths;
 }
 
 /** The walkthrough, which has the same steps as the list. */
@@ -163,7 +163,7 @@ export class ChecklistView implements Disposable {
       watcher.onDidChange(refresh),
       watcher.onDidDelete(refresh),
       languages.onDidChangeDiagnostics(() => {
-        const error = this.#shown && editorErrorIn(this.#shown.places.folder);
+        const error = this.#shown && editorErrorIn(this.#shown.paths.folder);
         if (JSON.stringify(error) !== JSON.stringify(this.#shown?.situation.editorError))
           this.#showAgain();
       }),
@@ -203,7 +203,7 @@ export class ChecklistView implements Disposable {
     try {
       await this.#answers.save();
       if (move.kind === "startTask") await this.#parts.lab.stopStarted();
-      await makeMove(move, shown.places);
+      await makeMove(move, shown.paths);
     } finally {
       this.refresh(true);
     }
@@ -219,18 +219,18 @@ export class ChecklistView implements Disposable {
     const files = lab.latestStarted?.files;
     const folder = files?.folder ?? (settings.kind === "settings" ? settings.folder.path : null);
     if (folder === null) return this.#showProblem(settings.kind === "bad" ? settings.text : "");
-    const places = {
+    const paths = {
       workspace: workspaceOnDisk()?.fsPath ?? null,
       folder,
       run: keptRuns(extension).last.fsPath,
       report: labReportOf(extension).fsPath,
-      ...(await placesOfOwnNodes(extension)),
+      ...(await pathsOfOwnNodes(extension)),
       isOwnProgram: isLastRunOfOwnProgram(extension),
     };
     try {
       await Promise.all([
         files?.settled(),
-        places.isOwnProgram ? lastRun.keep() : lastRun.settled(),
+        paths.isOwnProgram ? lastRun.keep() : lastRun.settled(),
       ]);
       const unsaved = Array.from(this.#answers.unsaved, ([question, answer]) => {
         return { question, answer: answer.trim() };
@@ -238,18 +238,18 @@ export class ChecklistView implements Disposable {
       this.#hasNewAnswers = false;
       const progress = await runInThread<never, LabProgress>(
         threadFor("checklist", extension),
-        places,
+        paths,
         { signal },
       );
       if (
         this.#refresher.isAsked &&
         this.#shown !== undefined &&
-        needsSecondLook(progress, places.isOwnProgram)
+        needsSecondLook(progress, paths.isOwnProgram)
       )
         return;
       const answers = [...unsaved, ...progress.answers];
       if (!areLogsWorthSeeing(progress)) this.#seenLogs.forget(seenEarlier);
-      this.#show({ progress: { ...progress, answers }, situation, places });
+      this.#show({ progress: { ...progress, answers }, situation, paths });
     } catch (error) {
       if (signal.aborted) return;
       channel.error(error instanceof Error ? error : String(error));
@@ -259,10 +259,10 @@ export class ChecklistView implements Disposable {
   }
 
   #show(checked: CheckedLab): void {
-    const { progress, situation, places } = checked;
-    const editorError = editorErrorIn(places.folder);
+    const { progress, situation, paths } = checked;
+    const editorError = editorErrorIn(paths.folder);
     const seenLogs = areLogsWorthSeeing(progress)
-      ? this.#seenLogs.among(places.folder, progress.logs)
+      ? this.#seenLogs.among(paths.folder, progress.logs)
       : [];
     const now = { ...situation, editorError, seenLogs, isUntrusted: !workspace.isTrusted };
     this.#shown = { ...checked, situation: now, ...checklistOf(progress, now, t) };

@@ -2,7 +2,7 @@ import { Uri, type ExtensionContext } from "vscode";
 import { hasRaftosScripts, loadSetup } from "../../../sources/own-nodes/index.ts";
 import { newestTaskRuns, runsOfLab } from "../../../sources/saved/index.ts";
 import type { LabScripts } from "../../../teaching/checklist/index.ts";
-import type { LabPlaces } from "../../../teaching/checklist/node/index.ts";
+import type { LabWorkPaths } from "../../../teaching/checklist/node/index.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import { keptRuns } from "../window/keep-run.ts";
 import { hasLastRun, isLastRunOfOwnProgram, lastRunFolder } from "../window/last-run.ts";
@@ -25,7 +25,7 @@ export async function labScripts(extension: ExtensionContext): Promise<LabScript
 }
 
 /** The files and the runs that the report would show. Empty unless the last run was one of own nodes. */
-export async function placesOfOwnNodes(extension: ExtensionContext): Promise<Partial<LabPlaces>> {
+export async function pathsOfOwnNodes(extension: ExtensionContext): Promise<Partial<LabWorkPaths>> {
   const folder = lastRunFolder(extension);
   if (folder !== undefined) {
     const { last, earlier } = await runsOfLab({ folder, run: keptRuns(extension).last.fsPath });

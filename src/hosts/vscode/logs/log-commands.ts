@@ -116,9 +116,11 @@ export async function goToSameEntry(language: LanguageClient): Promise<SameEntry
     document.uri,
     selection.active,
   );
-  const place = Array.isArray(found) ? found.find((each) => each instanceof Location) : undefined;
-  if (place === undefined) return refuse(l10n.t("No other node has this entry in its log."));
-  const { uri, range } = place;
+  const location = Array.isArray(found)
+    ? found.find((each) => each instanceof Location)
+    : undefined;
+  if (location === undefined) return refuse(l10n.t("No other node has this entry in its log."));
+  const { uri, range } = location;
   await window.showTextDocument(uri, { selection: range });
   return { file: uri.fsPath, line: range.start.line + 1 };
 }

@@ -35,7 +35,7 @@ import { linesFor } from "./taught-forms.ts";
  */
 export async function teachForm(raw: unknown): Promise<FormTaught | Refused | undefined> {
   const given = uriArgument(raw);
-  const at = given === null ? placeInFront() : uriOf(given);
+  const at = given === null ? defaultLocation() : uriOf(given);
   if (at?.scheme !== "file") {
     return refuse(
       l10n.t(
@@ -163,7 +163,7 @@ async function learnedFrom(
  * The file in front if it lies in an open folder; else the first open folder. If no folder is open, the
  * file in front.
  */
-function placeInFront(): Uri | undefined {
+function defaultLocation(): Uri | undefined {
   const inFront = uriInFront();
   const isInside = inFront !== undefined && workspace.getWorkspaceFolder(inFront) !== undefined;
   return isInside ? inFront : (workspace.workspaceFolders?.[0]?.uri ?? inFront);

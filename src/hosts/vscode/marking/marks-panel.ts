@@ -93,8 +93,8 @@ export class MarksPanel {
       }
       case "open": {
         const { requirements = [] } = this.#submission(request.folder) ?? {};
-        const place = requirements.find(({ id }) => id === request.id)?.place ?? null;
-        if (place !== null) await this.#openFile(request.folder, place.file, place.line);
+        const location = requirements.find(({ id }) => id === request.id)?.place ?? null;
+        if (location !== null) await this.#openFile(request.folder, location.file, location.line);
         return;
       }
       case "task":

@@ -53,16 +53,16 @@ export async function chosenSetupFile(isAgain: boolean, extension: ExtensionCont
 
 /** The last file first, then those in the folders of the workspace and in the folders directly inside them. */
 async function setupFiles(last: Uri | undefined): Promise<readonly Uri[]> {
-  const places = new Map(last && [[last.path, last]]);
+  const locations = new Map(last && [[last.path, last]]);
   for (const { uri } of workspace.workspaceFolders ?? []) {
     const entries = await workspace.fs.readDirectory(uri).then(undefined, () => []);
     const inside = entries.flatMap(([name, type]) => (type === FileType.Directory ? [name] : []));
     for (const name of [".", ...inside.slice(0, maxFolders)]) {
       const file = Uri.joinPath(uri, name, setupName);
-      places.set(file.path, file);
+      locations.set(file.path, file);
     }
   }
-  const files = [...places.values()];
+  const files = [...locations.values()];
   const looks = await Promise.allSettled(files.map((file) => workspace.fs.stat(file)));
   return files.filter((_, at) => looks[at]?.status === "fulfilled");
 }

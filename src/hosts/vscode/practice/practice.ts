@@ -14,7 +14,7 @@ import {
   courseOutlineOf,
   type AnswerStorage,
   type OutlineRow,
-  type PracticePlace,
+  type SavedPracticeState,
 } from "../../../teaching/practice/index.ts";
 import type { PracticeScreen } from "../../../views/practice/index.ts";
 import { refuseFailed } from "../ui/notifications.ts";
@@ -23,7 +23,7 @@ import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import type { Parts } from "../window/parts.ts";
 import { hasTakenTour } from "../window/tour-taken.ts";
 import { fileNameOf } from "../ui/uri-of.ts";
-import { createFolderAnswerStorage, createGlobalAnswerStorage } from "./answers-places.ts";
+import { createFolderAnswerStorage, createGlobalAnswerStorage } from "./answer-storages.ts";
 import type { CourseTree } from "./course-tree.ts";
 import { PracticePanel } from "./practice-panel.ts";
 import { nameInReport } from "./student-name.ts";
@@ -59,7 +59,7 @@ export class Practice implements Disposable {
       knownName: () => nameInReport(extension),
       showMistake: () => this.#showMistake(),
       // After a reload, VS Code brings back the page only if its tab is in front.
-      lastPlace: () => (this.#page.hasScreen ? undefined : lastPlace(extension)),
+      lastState: () => (this.#page.hasScreen ? undefined : lastState(extension)),
     });
     this.#disposables = [
       this.#page,
@@ -79,9 +79,9 @@ export class Practice implements Disposable {
     this.#page.adopt(panel);
     // The user may have begun something else before VS Code showed the old tab.
     if (this.#page.hasScreen) return;
-    const place = lastPlace(this.#parts.extension);
+    const state = lastState(this.#parts.extension);
     const isOpen =
-      place !== undefined && (await this.guide.session.open(place.exercise, place.moves));
+      state !== undefined && (await this.guide.session.open(state.exercise, state.moves));
     if (!isOpen) panel.dispose();
   }
 
@@ -148,7 +148,7 @@ export class Practice implements Disposable {
     this.#tree.show(outline);
     if (screen === null) return;
     this.#page.show(screen);
-    rememberPlace(this.#parts.extension, this.guide.session.place);
+    rememberState(this.#parts.extension, this.guide.session.savedState);
   }
 }
 
@@ -174,12 +174,15 @@ function watch(folder: Uri, changed: () => void): Disposable {
 const key = "raftLab.practice.place";
 
 /** What the page showed before the window was reloaded; undefined if that cannot be shown again. */
-function lastPlace({ workspaceState }: ExtensionContext): PracticePlace | undefined {
+function lastState({ workspaceState }: ExtensionContext): SavedPracticeState | undefined {
   const kept: unknown = workspaceState.get(key);
   const [id, ...moves] = Array.isArray(kept) ? kept.map(String) : [];
   return id === undefined ? undefined : { exercise: exerciseNamed(id), moves };
 }
 
-function rememberPlace({ workspaceState }: ExtensionContext, place: PracticePlace | null): void {
-  void workspaceState.update(key, place === null ? undefined : [place.exercise.id, ...place.moves]);
+function rememberState(
+  { workspaceState }: ExtensionContext,
+  state: SavedPracticeState | null,
+): void {
+  void workspaceState.update(key, state === null ? undefined : [state.exercise.id, ...state.moves]);
 }

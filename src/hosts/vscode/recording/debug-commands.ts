@@ -3,7 +3,7 @@ import type { Run } from "../../../run/index.ts";
 import {
   digestOfLab,
   seedIn,
-  type DebugPlace,
+  type DebugLocation,
   type Seed,
 } from "../../../sources/go-tests/index.ts";
 import { virtualSeedOf } from "../../../views/panel/index.ts";
@@ -43,7 +43,7 @@ export class DebugCommands {
   async atMoment(raw: unknown): Promise<DebuggerStarted | Refused | undefined> {
     const meant = momentMeant(raw, this.#parts.panel, this.#problems);
     if ("refused" in meant) return meant;
-    const { run, place } = meant;
+    const { run, location } = meant;
     const origin = this.#runs.originOf(run);
     if (origin === undefined) return refuseWithoutOrigin(run);
     const tools = await readyToDebug(origin.lab);
@@ -54,14 +54,14 @@ export class DebugCommands {
         offerAgain(origin.again),
       );
     }
-    if (place === undefined) {
+    if (location === undefined) {
       return refuse(
         l10n.t(
           "The tester or the network did this, not your code. Choose an event, a message or a print of a node.",
         ),
       );
     }
-    return await this.#start(run, origin, tools, place);
+    return await this.#start(run, origin, tools, location);
   }
 
   /** Records a seed first, so that the panel has the run that the debugger goes through. */
@@ -94,13 +94,13 @@ export class DebugCommands {
     run: Run,
     { lab, seed, again, digest }: SeedOrigin,
     tools: DebuggingTools,
-    place: DebugPlace,
+    location: DebugLocation,
   ): Promise<DebuggerStarted | undefined> {
     if (this.#isStarting) return undefined;
     this.#isStarting = true;
     try {
       this.#debugger ??= new SeedDebugger(this.#parts);
-      const launch = { ...tools, folder: lab.folder, seed, group: again.group, place, digest };
+      const launch = { ...tools, folder: lab.folder, seed, group: again.group, location, digest };
       const hasStopped = await this.#debugger.start({ launch, run, file: await raftFileOf(lab) });
       return hasStopped ? { seed: again.seed } : undefined;
     } finally {

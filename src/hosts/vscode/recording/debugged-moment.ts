@@ -2,10 +2,10 @@ import { l10n } from "vscode";
 import { fieldsOf } from "../../../commands/index.ts";
 import type { Run } from "../../../run/index.ts";
 import {
-  placeOfDiagnosis,
-  placeOfMessage,
-  placeOfMoment,
-  type DebugPlace,
+  locationOfDiagnosis,
+  locationOfMessage,
+  locationOfMoment,
+  type DebugLocation,
 } from "../../../sources/go-tests/index.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
@@ -14,7 +14,7 @@ import type { Problems, RecordingProblem } from "./problems.ts";
 export interface DebuggedMoment {
   readonly run: Run;
   /** Undefined if the student's code has no part in the moment. */
-  readonly place: DebugPlace | undefined;
+  readonly location: DebugLocation | undefined;
 }
 
 /**
@@ -42,16 +42,16 @@ export function momentMeant(
   if (named !== undefined) {
     const earlier = isEarlier === true ? named.earlier : undefined;
     const meant = earlier ? { ...named, cause: earlier, seq: earlier.seq } : named;
-    return { run, place: placeOfDiagnosis(history, meant) };
+    return { run, location: locationOfDiagnosis(history, meant) };
   }
-  if (typeof seq === "number") return { run, place: placeOfMoment(history, seq) };
+  if (typeof seq === "number") return { run, location: locationOfMoment(history, seq) };
   const { selection } = session;
   const id = message ?? (selection?.kind === "message" ? selection.id : undefined);
-  if (typeof id === "number") return { run, place: placeOfMessage(history, id) };
+  if (typeof id === "number") return { run, location: locationOfMessage(history, id) };
   const shown = diagnoses.find((each) => each.seq === session.seq);
   return {
     run,
-    place: shown ? placeOfDiagnosis(history, shown) : placeOfMoment(history, session.seq),
+    location: shown ? locationOfDiagnosis(history, shown) : locationOfMoment(history, session.seq),
   };
 }
 
@@ -63,6 +63,6 @@ function momentOfProblem(problem: RecordingProblem | undefined): DebuggedMoment 
   const { history, description } = run;
   const diagnosis = description.diagnoses?.find(({ test }) => test === problem.test.name);
   return problem.isDiagnosis && diagnosis !== undefined
-    ? { run, place: placeOfDiagnosis(history, diagnosis) }
-    : { run, place: placeOfMoment(history, problem.seq) };
+    ? { run, location: locationOfDiagnosis(history, diagnosis) }
+    : { run, location: locationOfMoment(history, problem.seq) };
 }

@@ -6,15 +6,15 @@ import {
   earlierLabel,
   evidenceHeading,
   evidenceTexts,
+  formatSourceLocation,
   laterEndingTexts,
-  placeText,
   serviceTexts,
   symptomTexts,
   violationTexts,
 } from "../../../views/wording/index.ts";
 import { t } from "../ui/translate.ts";
 
-/** A diagnosis without its test: the cause, its places or the last events, the complaint, an earlier mistake, the evidence. */
+/** A diagnosis without its test: the cause, its locations or the last events, the complaint, an earlier mistake, the evidence. */
 export function diagnosisLines(diagnosis: Diagnosis): readonly string[] {
   const { cause, earlier, lastEvents } = diagnosis;
   const isOfService =
@@ -22,14 +22,14 @@ export function diagnosisLines(diagnosis: Diagnosis): readonly string[] {
   const facts = evidenceTexts(diagnosis, t);
   return [
     ...labelled(causeHeading(diagnosis, t), diagnosisTexts(diagnosis, t), isOfService),
-    ...(cause?.places ?? []).map((place) => placeText(place, t)),
+    ...(cause?.places ?? []).map((location) => formatSourceLocation(location, t)),
     ...violationTexts(diagnosis, t),
     ...symptomTexts(diagnosis, t),
     ...serviceTexts(diagnosis),
     ...lastEvents,
     ...laterEndingTexts(diagnosis, t),
     ...(earlier === undefined ? [] : labelled(earlierLabel(earlier, t), causeTexts(earlier, t))),
-    ...(earlier?.places.slice(0, 1) ?? []).map((place) => placeText(place, t)),
+    ...(earlier?.places.slice(0, 1) ?? []).map((location) => formatSourceLocation(location, t)),
     ...(facts.length === 0 ? [] : [evidenceHeading(t), ...facts]),
   ];
 }

@@ -1,16 +1,16 @@
 import { TestFailures } from "../../../sources/go-tests/index.ts";
 
-/** A place that a line of `go test` names, such as `config.go:602`; `line` counts from 1. */
-export interface NamedPlace {
+/** A location that a line of `go test` names, such as `config.go:602`; `line` counts from 1. */
+export interface GoOutputLocation {
   readonly file: string;
   readonly line: number;
 }
 
 /**
- * The place of the failure that a line reports; undefined if the line reports none. A test indents such
+ * The location of the failure that a line reports; undefined if the line reports none. A test indents such
  * a line, and the compiler also names a column. Lines that a student's program logs have neither.
  */
-export function failurePlaceIn(line: string): NamedPlace | undefined {
+export function parseFailureLocation(line: string): GoOutputLocation | undefined {
   const ofTest = /^[ \t]+([\w.-]+\.go):(\d+): /.exec(line);
   const [, file, number] = ofTest ?? /^(?:\.[/\\])?([\w.-]+\.go):(\d+):\d+: /.exec(line) ?? [];
   return file === undefined ? undefined : { file, line: Number(number) };

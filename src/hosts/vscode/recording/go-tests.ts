@@ -1,6 +1,6 @@
 import { codeOnly, testHeads } from "../../../sources/go-tests/index.ts";
 
-/** A function in a Go file, with the place of its name. Lines and characters count from 0. */
+/** A function in a Go file, with the location of its name. Lines and characters count from 0. */
 export interface GoFunctionName {
   readonly name: string;
   readonly line: number;

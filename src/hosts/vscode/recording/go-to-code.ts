@@ -1,12 +1,12 @@
 import { l10n, Location, ViewColumn, window, Range, Uri } from "vscode";
 import { fieldsOf } from "../../../commands/index.ts";
-import type { Finding, SourcePlace } from "../../../rules/index.ts";
+import type { Finding, SourceLocation } from "../../../rules/index.ts";
 import type { HandlerShown } from "../ui/api.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
 import { methodIn, type GoFunctionName } from "./go-tests.ts";
 import { goFilesOf, type StudentLab } from "./labs.ts";
-import { locationOf } from "./place-location.ts";
+import { locationOf } from "./editor-location.ts";
 
 /**
  * Opens the student's code: the named `{ file, line }` or `{ method }`, or the method that handles the named
@@ -19,8 +19,8 @@ export async function goToCode(
 ): Promise<HandlerShown | Refused> {
   const meant = methodNamed(raw) ?? methodOf(messageMeant(raw, panel), panel);
   const finding = meant === undefined ? selectedFinding(panel) : undefined;
-  const place = placeNamed(raw) ?? finding?.places?.[0];
-  if (place !== undefined) return await goToPlace(place, panel.hasFocus, labs);
+  const location = locationNamed(raw) ?? finding?.places?.[0];
+  if (location !== undefined) return await goToLocation(location, panel.hasFocus, labs);
   const method = meant ?? finding?.method;
   if (method === undefined) {
     return refuse(
@@ -34,25 +34,28 @@ export async function goToCode(
   return refuse(l10n.t("No method {0} was found in the Go files of the lab.", method));
 }
 
-type Place = Pick<SourcePlace, "file" | "line">;
+type CodeLocation = Pick<SourceLocation, "file" | "line">;
 
-async function goToPlace(
-  place: Place,
+async function goToLocation(
+  location: CodeLocation,
   isOnPanel: boolean,
   labs: readonly StudentLab[],
 ): Promise<HandlerShown | Refused> {
   for (const lab of labs) {
-    const found = await locationOf(place, lab);
+    const found = await locationOf(location, lab);
     // To show a whole selected line, a narrow editor would scroll its beginning out of sight.
     if (found !== undefined)
       return await show(new Location(found.uri, found.range.start), isOnPanel);
   }
   return refuse(
-    l10n.t("No line {0} was found in the Go files of the lab.", `${place.file}:${place.line}`),
+    l10n.t(
+      "No line {0} was found in the Go files of the lab.",
+      `${location.file}:${location.line}`,
+    ),
   );
 }
 
-function placeNamed(raw: unknown): Place | undefined {
+function locationNamed(raw: unknown): CodeLocation | undefined {
   const { file, line } = fieldsOf(raw);
   return typeof file === "string" && typeof line === "number" ? { file, line } : undefined;
 }

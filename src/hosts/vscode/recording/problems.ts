@@ -14,26 +14,26 @@ import {
 } from "vscode";
 import { grouped } from "../../../platform/index.ts";
 import { bugKeyOf } from "../../../rules/lab-check/index.ts";
-import type { Diagnosis, Finding, SourcePlace } from "../../../rules/index.ts";
+import type { Diagnosis, Finding, SourceLocation } from "../../../rules/index.ts";
 import type { Run } from "../../../run/index.ts";
 import { virtualSeedOf } from "../../../views/panel/index.ts";
-import { placeText } from "../../../views/wording/index.ts";
+import { formatSourceLocation } from "../../../views/wording/index.ts";
 import type { CommandId } from "../ui/manifest.ts";
 import { t } from "../ui/translate.ts";
 import { diagnosisLines } from "./diagnosis-lines.ts";
 import type { StudentLab } from "./labs.ts";
-import { locationOf } from "./place-location.ts";
+import { locationOf } from "./editor-location.ts";
 import type { LabTest } from "./test-tree.ts";
 
 const showFinding: CommandId = "raftLab.showFinding";
 const debugMoment: CommandId = "raftLab.debugMoment";
 
-/** A finding or the diagnosis of a recorded test, with its place in VS Code's Problems. */
+/** A finding or the diagnosis of a recorded test, with its location in VS Code's Problems. */
 export interface RecordingProblem {
   readonly id: number;
   /** A problem replaces the one that has the same key. */
   readonly key: string;
-  /** The Problems list one of those that have the same cause and place, whichever tests have shown them. */
+  /** The Problems list one of those that have the same cause and location, whichever tests have shown them. */
   readonly bug: string;
   readonly isDiagnosis: boolean;
   readonly test: LabTest;
@@ -45,17 +45,17 @@ export interface RecordingProblem {
   readonly diagnostic: Diagnostic;
 }
 
-/** A bug in the result of Check My Lab, with its place in VS Code's Problems. */
+/** A bug in the result of Check My Lab, with its location in VS Code's Problems. */
 export type BugProblem = Pick<RecordingProblem, "bug" | "diagnostic" | "uri">;
 
-/** What a problem says, before its places are looked up. */
+/** What a problem says, before its locations are looked up. */
 interface ProblemContent extends Pick<RecordingProblem, "key" | "seq"> {
   readonly code: string;
   readonly isDiagnosis?: boolean;
   readonly text: string;
   readonly severity: DiagnosticSeverity;
   readonly section: string;
-  readonly places: readonly SourcePlace[];
+  readonly locations: readonly SourceLocation[];
 }
 
 /** Shows the findings and diagnoses of recordings in VS Code's Problems, at the student's lines. */
@@ -89,15 +89,15 @@ export class Problems {
 
   /** Shows a finding while its test still runs. */
   async add(finding: Finding, test: LabTest, run: Run): Promise<void> {
-    const { code, section, places = [], at } = finding;
-    const key = keyOf(test, code, places);
+    const { code, section, places: locations = [], at } = finding;
+    const key = keyOf(test, code, locations);
     const told = {
       key,
       code,
       text: textOf(finding),
       severity: severityOf(finding),
       section,
-      places,
+      locations,
     };
     if (!this.#seen.has(key)) await this.#put({ ...told, seq: at.seq + 1 }, test, run);
   }
@@ -112,11 +112,11 @@ export class Problems {
       const test = tests.find(({ name }) => name === diagnosis.test);
       if (test === undefined) continue;
       const { cause, seq } = diagnosis;
-      const { check = "", section = "", places = [] } = cause ?? {};
-      const key = keyOf(test, check, places);
+      const { check = "", section = "", places: locations = [] } = cause ?? {};
+      const key = keyOf(test, check, locations);
       const text = diagnosisLines(diagnosis).join("\n");
       const severity = DiagnosticSeverity.Error;
-      const told = { key, code: check, text, severity, section, places, seq, isDiagnosis: true };
+      const told = { key, code: check, text, severity, section, locations, seq, isDiagnosis: true };
       await this.#put(told, test, run);
     }
   }
@@ -166,26 +166,28 @@ export class Problems {
   async #put(told: ProblemContent, test: LabTest, run: Run): Promise<void> {
     const { item, lab } = test;
     if (item.uri === undefined || item.range === undefined) return;
-    const { key, code, text, severity, section, places, seq, isDiagnosis = false } = told;
+    const { key, code, text, severity, section, locations, seq, isDiagnosis = false } = told;
     const id = ++this.#count;
     this.#seen.set(key, id);
     const ofTest = new Location(item.uri, item.range);
-    const [first, ...further] = await Promise.all(places.map((place) => locationOf(place, lab)));
+    const [first, ...further] = await Promise.all(
+      locations.map((location) => locationOf(location, lab)),
+    );
     const { uri, range } = first ?? ofTest;
     const diagnostic = new Diagnostic(range, text, severity);
     diagnostic.source = l10n.t("Raft Lab: {0}", test.name);
     if (section !== "") diagnostic.code = section;
     diagnostic.relatedInformation = [
       ...further.flatMap((location, at) => {
-        const line = places[at + 1]?.code ?? "";
+        const line = locations[at + 1]?.code ?? "";
         return location === undefined ? [] : [new DiagnosticRelatedInformation(location, line)];
       }),
       new DiagnosticRelatedInformation(ofTest, l10n.t("The recorded test")),
     ];
     // While the files were read, the test may have been recorded again, or its diagnosis may have come.
     if (this.#seen.get(key) !== id) return;
-    // Without a place, nothing shows that two tests have failed for the same reason.
-    const bug = first === undefined ? key : bugKeyOf(code, places);
+    // Without a location, nothing shows that two tests have failed for the same reason.
+    const bug = first === undefined ? key : bugKeyOf(code, locations);
     const about = { id, key, bug, isDiagnosis, test, seq };
     const problem = { ...about, run: new WeakRef(run), uri, diagnostic };
     this.#problems = [...this.#problems.filter((each) => each.key !== key), problem];
@@ -216,16 +218,16 @@ export class Problems {
   }
 }
 
-function keyOf({ item }: LabTest, code: string, [place]: readonly SourcePlace[]): string {
-  return [item.id, code, place?.file, place?.line].join("\n");
+function keyOf({ item }: LabTest, code: string, [location]: readonly SourceLocation[]): string {
+  return [item.id, code, location?.file, location?.line].join("\n");
 }
 
-function textOf({ text, certainty, places: [place] = [] }: Finding): string {
+function textOf({ text, certainty, places: [location] = [] }: Finding): string {
   const what = certainty === "likely" ? l10n.t("A hint: {0}", text) : text;
   // The underlined line may be innocent, so the text says why it is underlined.
   const needsReason =
-    place !== undefined && (place.precision !== "exact" || place.did !== undefined);
-  return needsReason ? `${what} (${placeText(place, t)})` : what;
+    location !== undefined && (location.precision !== "exact" || location.did !== undefined);
+  return needsReason ? `${what} (${formatSourceLocation(location, t)})` : what;
 }
 
 /** VS Code's Problems do not list hints, so a likely finding is shown as information. */

@@ -2,8 +2,8 @@ import { l10n } from "vscode";
 import {
   causeText,
   diagnosisText,
+  formatSourceLocation,
   hasGaps,
-  placeText,
   recordingSummary,
   verdictBrief,
   type VerdictSummary,
@@ -77,7 +77,7 @@ export function recordingFailureText({
   const [diagnosis] = diagnoses;
   if (diagnosis !== undefined) {
     const { test, cause } = diagnosis;
-    const place = cause?.places[0];
+    const location = cause?.places[0];
     // In virtual time, a broken rule has a diagnosis even if the tester has not failed the test.
     const text =
       exitCode === 0 && cause !== null
@@ -86,7 +86,7 @@ export function recordingFailureText({
     return [
       ...(isRepeated ? [l10n.t("In run {0}:", run)] : []),
       ...(diagnoses.length > 1 ? [l10n.t("{0} tests failed.", diagnoses.length)] : []),
-      place === undefined ? text : `${text} (${placeText(place, t)})`,
+      location === undefined ? text : `${text} (${formatSourceLocation(location, t)})`,
     ].join(" ");
   }
   const certain = findings.find(({ isHint }) => !isHint);

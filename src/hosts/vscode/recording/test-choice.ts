@@ -69,8 +69,8 @@ export function testsNamed(raw: unknown, all: readonly LabTest[]): readonly LabT
 
 /** The folder that the arguments of a command name. */
 export function folderNamed(raw: unknown): Uri | null {
-  const place = uriArgument(fieldsOf(raw)["folder"]);
-  return place === null ? null : uriOf(place);
+  const location = uriArgument(fieldsOf(raw)["folder"]);
+  return location === null ? null : uriOf(location);
 }
 
 /** The arguments that name these tests of one lab. If no arguments name just these, they name a few more. */

@@ -3,9 +3,9 @@ import type { Diagnosis } from "../../../rules/index.ts";
 import { testMarkIn, type TestMark, type TestsResult } from "../../../sources/go-tests/index.ts";
 import { seedMessageContext } from "../ui/manifest.ts";
 import { diagnosisLines } from "./diagnosis-lines.ts";
-import { failureOf, WholeLines, failurePlaceIn } from "./go-output.ts";
+import { failureOf, parseFailureLocation, WholeLines } from "./go-output.ts";
 import { goFilesOf, type StudentLab } from "./labs.ts";
-import { locationOf } from "./place-location.ts";
+import { locationOf } from "./editor-location.ts";
 import { recordingFailureText } from "./result-text.ts";
 import type { LabTest } from "./test-tree.ts";
 import { hasSeedPassed, isVirtual } from "./virtual-result.ts";
@@ -170,8 +170,8 @@ export class TestReport {
   /** The message is shown at the line of the cause. Without one, it is shown where the tester complains. */
   async #messageWith(diagnosis: Diagnosis, lab: StudentLab): Promise<TestMessage> {
     const message = new TestMessage(diagnosisLines(diagnosis).join("\n"));
-    const place = diagnosis.cause?.places[0];
-    const ofCause = place && (await locationOf(place, lab));
+    const sourceLocation = diagnosis.cause?.places[0];
+    const ofCause = sourceLocation && (await locationOf(sourceLocation, lab));
     const location = ofCause ?? this.#messageFor(diagnosis.test).location;
     if (location !== undefined) message.location = location;
     return message;
@@ -191,9 +191,9 @@ export class TestReport {
   }
 
   #locationIn(line: string): Location | undefined {
-    const place = failurePlaceIn(line);
-    const uri = place && this.#files.get(place.file);
-    return uri && new Location(uri, new Position(Math.max(0, place.line - 1), 0));
+    const sourceLocation = parseFailureLocation(line);
+    const uri = sourceLocation && this.#files.get(sourceLocation.file);
+    return uri && new Location(uri, new Position(Math.max(0, sourceLocation.line - 1), 0));
   }
 }
 

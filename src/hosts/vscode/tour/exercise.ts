@@ -36,10 +36,10 @@ export function exerciseOf(logs: readonly NamedText[]): Exercise | undefined {
     .filter(({ name }) => isLog(name))
     .map(({ name, text }) => ({ name, lines: wholeLines(text).slice(0, maxLines) }))
     .toSorted((a, b) => (a.name < b.name ? -1 : 1));
-  const place = lastShared(files);
-  if (place === undefined) return undefined;
+  const location = lastShared(files);
+  if (location === undefined) return undefined;
   return {
-    ...place,
+    ...location,
     files: files.map(({ name, lines }) => ({
       name,
       text: lines.map((line) => `${line}\n`).join(""),

@@ -21,7 +21,7 @@ export class BrowserAnswers {
   readonly storage: AnswerStorage;
 
   constructor() {
-    const place = {
+    const backend = {
       read: () => Promise.resolve(storedText(this.#key)),
       write: (text: string) => this.#write(this.#key, text),
       keepCopy: async () => {
@@ -42,7 +42,7 @@ export class BrowserAnswers {
       t(
         "Some of the answers in this browser are damaged. If you have downloaded them, load that file.",
       );
-    this.storage = new AnswerStorage(place, spare, t, {
+    this.storage = new AnswerStorage(backend, spare, t, {
       unreadable: () =>
         t(
           "The earlier answers in this browser cannot be read. Your new answers are kept beside them. If you have downloaded the earlier ones, load that file.",

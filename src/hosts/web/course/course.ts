@@ -52,16 +52,16 @@ export class WebCourse {
       reveal: () => this.#reveal(),
       select: (row, opens) => this.#outline.select(row, opens),
       download: () => file.download(),
-      lastPlace: () => (this.#screen === null ? keptMoves() : undefined),
+      lastState: () => (this.#screen === null ? keptMoves() : undefined),
     });
     const file: AnswersFile = new AnswersFile(host, this.guide, this.#answers);
-    this.#outline = new OutlineList(shell.places.outline, {
+    this.#outline = new OutlineList(shell.containers.outline, {
       choose: (argument) => host.execute("raftLab.practise", argument),
       download: () => file.download(),
     });
     host.offer({ "raftLab.practise": (raw) => this.guide.practise(raw) }, parts);
     this.section = {
-      place: "sections",
+      area: "sections",
       label: host.t("Practice"),
       icon: "extensions",
       press: () => (this.#screen === null ? host.execute("raftLab.practise") : this.#reveal()),
@@ -72,7 +72,7 @@ export class WebCourse {
       [host.t("Load My Answers…"), "folder-opened", () => file.chooseAndLoad()],
       [host.t("Remove My Answers…"), "trash", () => file.remove()],
     ] as const) {
-      shell.add({ place: "menu", label, icon, press });
+      shell.add({ area: "menu", label, icon, press });
     }
   }
 
@@ -119,7 +119,7 @@ export class WebCourse {
     this.#screen = screen;
     if (isNew) {
       this.#post();
-      keepMoves(this.guide.session.place);
+      keepMoves(this.guide.session.savedState);
     }
     this.#warnOfStorage();
     this.#changed.fire();
@@ -131,7 +131,7 @@ export class WebCourse {
     if (this.#frame === undefined) {
       const onMessage = (request: unknown) => this.#onMessage(request);
       this.#frame = new PageFrame({ name: "practice", title: host.t("Raft Practice"), onMessage });
-      shell.places.practice.append(this.#frame.element);
+      shell.containers.practice.append(this.#frame.element);
     }
     // A page in another site's frame must not take the focus from that site.
     if (document.hasFocus()) this.#frame.element.focus();

@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import type { PracticePlace } from "../../../teaching/practice/index.ts";
+import type { SavedPracticeState } from "../../../teaching/practice/index.ts";
 
 /** In `sessionStorage`, so each tab has its own. A phone reloads a tab by itself. */
 const key = `raftLab.practice.moves ${location.pathname}${location.search}`;
@@ -7,16 +7,16 @@ const key = `raftLab.practice.moves ${location.pathname}${location.search}`;
 const kept = v.object({ id: v.string(), moves: v.array(v.string()) });
 
 /** Keeps the moves of the puzzle that is shown, for a reload. Null forgets them. */
-export function keepMoves(place: PracticePlace | null): void {
+export function keepMoves(state: SavedPracticeState | null): void {
   try {
-    if (place?.exercise.kind !== "puzzle") sessionStorage.removeItem(key);
-    else sessionStorage.setItem(key, JSON.stringify({ id: place.exercise.id, moves: place.moves }));
+    if (state?.exercise.kind !== "puzzle") sessionStorage.removeItem(key);
+    else sessionStorage.setItem(key, JSON.stringify({ id: state.exercise.id, moves: state.moves }));
   } catch {
     // The page already warns that the browser stores nothing.
   }
 }
 
-export function keptMoves(): PracticePlace | undefined {
+export function keptMoves(): SavedPracticeState | undefined {
   try {
     const { id, moves } = v.parse(kept, JSON.parse(sessionStorage.getItem(key) ?? ""));
     return { exercise: { kind: "puzzle", id }, moves };

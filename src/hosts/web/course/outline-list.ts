@@ -13,7 +13,7 @@ const isStoredByPath = location.protocol === "file:" && navigator.userAgent.incl
 
 /** The course's outline. It stands beside the practice page; on a narrow page, a button puts it in front. */
 export class OutlineList {
-  readonly #place: HTMLElement;
+  readonly #container: HTMLElement;
   readonly #actions: OutlineActions;
   /** The groups that are open or closed, by their keys. Each begins as its first row says. */
   readonly #isOpen = new Map<string, boolean>();
@@ -21,13 +21,13 @@ export class OutlineList {
   #current: OutlineRow | undefined;
   #isInFront = false;
 
-  constructor(place: HTMLElement, actions: OutlineActions) {
-    this.#place = place;
+  constructor(container: HTMLElement, actions: OutlineActions) {
+    this.#container = container;
     this.#actions = actions;
-    place.addEventListener("keydown", ({ key }) => {
+    container.addEventListener("keydown", ({ key }) => {
       if (key !== "Escape" || !this.#isInFront) return;
       this.#toFront(false);
-      place.querySelector("button")?.focus();
+      container.querySelector("button")?.focus();
     });
   }
 
@@ -75,7 +75,7 @@ export class OutlineList {
         ${isStoredByPath ? html`<p>${t("Firefox forgets your answers if you move or rename this page. Download them first.")}</p>` : nothing}
       </div>
     </nav>`;
-    render(view, this.#place);
+    render(view, this.#container);
   }
 
   #group(row: OutlineRow): TemplateResult {

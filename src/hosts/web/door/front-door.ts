@@ -27,7 +27,7 @@ export class FrontDoor {
       shell.door.ways,
     );
     shell.add({
-      place: "menu",
+      area: "menu",
       label: host.t("Front Page"),
       icon: "home",
       press: () => this.open(),

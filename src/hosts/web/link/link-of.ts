@@ -56,7 +56,7 @@ export function linkAt(
   const { history } = run;
   const cluster = parts.lab.runs.of(run)?.running?.cluster;
   const all = cluster?.recipe?.actions ?? [];
-  const end = all[before ?? all.length] ?? cluster?.readPlace?.();
+  const end = all[before ?? all.length] ?? cluster?.readPosition?.();
   const last = history.moment(end?.events ?? history.count);
   const pause = end === undefined || last.view.paused ? [] : [{ ...end, action: pauseAction }];
   const link = { beat, ...start, do: [...all.slice(0, before), ...pause], at };
@@ -76,7 +76,7 @@ export function startLinkOf(run: Run, parts: LinkParts): Link | undefined {
   const shown = parts.lab.runs.of(run);
   const options = shown?.running?.cluster.recipe?.options;
   if (shown === undefined || options === undefined) return watchedStartOf(run, parts);
-  // The cluster of the front door is no place of its own.
+  // The cluster of the landing page is no location of its own.
   if (parts.panel.guideOf(run) !== undefined) return undefined;
   const { seed, past } = options;
   if (past === undefined) {

@@ -112,7 +112,7 @@ export function readLink(text: string): Link | LinkProblem {
   const read = v.safeParse(fields, Object.fromEntries(given));
   if (!read.success) return v.parse(v.keyof(fields), read.issues[0].path?.[0].key);
   const link = hasOnlySettings(read.output) ? { ...read.output, seed: defaultSeed } : read.output;
-  if ((given.get("v") ?? "1") !== "1" || !isOnePlace(link)) return "damaged";
+  if ((given.get("v") ?? "1") !== "1" || !isOneLocation(link)) return "damaged";
   const actions = link.do ?? [];
   const isLate = actions.some(({ time }) => time > linkLimits.millis);
   return actions.length > linkLimits.actions || isLate ? "tooLarge" : link;
@@ -129,14 +129,14 @@ function hasOnlySettings(link: Link): boolean {
   return hasSetting && branch === undefined && namesNoRun({ ...link, at: undefined });
 }
 
-function isOnePlace(link: Link): boolean {
+function isOneLocation(link: Link): boolean {
   const { lesson, tour, beat, puzzle, questions, branch, seed } = link;
   const simulation = branch === undefined ? seed : undefined;
-  const places = [lesson ?? beat, tour, puzzle, questions, simulation].filter(
+  const locations = [lesson ?? beat, tour, puzzle, questions, simulation].filter(
     (each) => each !== undefined,
   );
   const lacksSeed = seed === undefined && (branch ?? link.do) !== undefined;
-  return places.length <= 1 && !lacksSeed && (!namesNoRun(link) || link.slide === true);
+  return locations.length <= 1 && !lacksSeed && (!namesNoRun(link) || link.slide === true);
 }
 
 /** Undoes what mail programs and chats do: they encode a link, wrap it, and add the sentence's last sign. */

@@ -1,7 +1,7 @@
 import type { Run } from "../../../run/index.ts";
 import type { WebParts } from "../window/parts.ts";
 import { startOpening } from "../window/simulation.ts";
-import { lastPlace, rememberPlace } from "./last-place.ts";
+import { lastLocation, rememberLocation } from "./last-location.ts";
 import { PageAddress, type AddressParts, type BrowserHistory } from "./page-address.ts";
 import { linkText } from "./link.ts";
 
@@ -39,7 +39,7 @@ export function followLinks(parts: WebParts, features: LinkedFeatures): void {
         return exercise === undefined ? "notInPage" : { [exercise.kind]: exercise.id };
       },
       startSimulation: () => startOpening(parts),
-      lastPlace: lastPlace(),
+      lastLocation: lastLocation(),
       isSlide: () => shell.isSlide,
       showAsSlide: (isSlide) => shell.showAsSlide(isSlide),
     },
@@ -50,13 +50,13 @@ export function followLinks(parts: WebParts, features: LinkedFeatures): void {
   // Back, Forward and an edited address all fire this.
   addEventListener("popstate", () => void address.open());
   shell.add({
-    place: "actions",
+    area: "actions",
     label: host.t("Copy Link"),
     icon: "link",
     press: () => copyLink(address, { slide: false }, parts),
   });
   shell.add({
-    place: "menu",
+    area: "menu",
     label: host.t("Copy Link for a Slide"),
     icon: "link",
     press: () => copyLink(address, { slide: true }, parts),
@@ -111,7 +111,7 @@ const browserEntries: BrowserHistory = {
     return { text: location.hash.slice(1), runName: typeof state === "string" ? state : undefined };
   },
   write(how, text, runName) {
-    if (text !== "") rememberPlace(text);
+    if (text !== "") rememberLocation(text);
     try {
       // In another site's frame, Back belongs to that site.
       const isNew = how === "push" && parent === window;

@@ -12,7 +12,7 @@ export interface AddressParts extends LinkParts {
   /** Shows the teacher's task. Returns false if the page has none. */
   readonly showTask: () => Promise<boolean>;
   /** Where the visitor was before the page was loaded; undefined for a new visitor. */
-  readonly lastPlace: Link | undefined;
+  readonly lastLocation: Link | undefined;
   readonly showDoor: () => Promise<unknown>;
   /** Starts the simulation that the page shows unless the visitor chooses another. */
   readonly startSimulation: () => Promise<unknown>;
@@ -30,8 +30,8 @@ export interface BrowserHistory {
 interface Seen {
   /** Undefined while the practice is in front. */
   readonly shown: { readonly run: Run; readonly session: PanelSession } | undefined;
-  /** Together with the run, this tells the places apart. */
-  readonly place: string;
+  /** Together with the run, this tells the locations apart. */
+  readonly location: string;
   readonly actions: readonly Action[];
   /** The moment and the selection. It stays the same while a run goes on by itself. */
   readonly view: string;
@@ -43,7 +43,7 @@ const restMillis = 350;
 
 const clockKinds: ReadonlySet<Action["kind"]> = new Set(["pause", "resume", "setSpeed"]);
 
-/** Keeps the address and the page alike. A new place or an action adds an entry; any other change replaces it. */
+/** Keeps the address and the page alike. A new location or an action adds an entry; any other change replaces it. */
 export class PageAddress {
   readonly #parts: AddressParts;
   readonly #entries: BrowserHistory;
@@ -72,7 +72,7 @@ export class PageAddress {
     this.#opening.abort();
     const { signal } = (this.#opening = new AbortController());
     this.#seen = undefined;
-    // A lesson cannot be aborted. It must not appear after the place of a later address.
+    // A lesson cannot be aborted. It must not appear after the location of a later address.
     const next = () => (signal.aborted ? undefined : this.#open(signal));
     return (this.#opened = this.#opened.then(next, next));
   }
@@ -121,25 +121,25 @@ export class PageAddress {
   }
 
   async #showFirst(signal: AbortSignal): Promise<void> {
-    const { showPacked, showTask, showDoor, isSlide, lastPlace, startSimulation } = this.#parts;
+    const { showPacked, showTask, showDoor, isSlide, lastLocation, startSimulation } = this.#parts;
     // If the page has both, the run stays open behind the task.
     const hasRun = await showPacked();
     const hasTask = !isSlide() && (await showTask());
     if (hasRun || hasTask) return;
     if (isSlide()) await startSimulation();
-    else if (lastPlace === undefined) await showDoor();
-    else if (namesNoRun(lastPlace) || !(await openLink(lastPlace, this.#parts, { signal })))
+    else if (lastLocation === undefined) await showDoor();
+    else if (namesNoRun(lastLocation) || !(await openLink(lastLocation, this.#parts, { signal })))
       await startSimulation();
   }
 
   #compare(): void {
     this.#willCompare = false;
     const before = this.#seen;
-    // The page is empty only between two places.
+    // The page is empty only between two locations.
     if (before === undefined || this.#isEmpty) return;
     const now = (this.#seen = this.#see());
     this.#restsUntil = performance.now();
-    if (now.shown?.run !== before.shown?.run || now.place !== before.place)
+    if (now.shown?.run !== before.shown?.run || now.location !== before.location)
       this.#arrive(before, now);
     else this.#stay(before, now);
     // Nothing tells when a played past stops.
@@ -188,7 +188,7 @@ export class PageAddress {
     if (exercise !== undefined || run === undefined || session === undefined) {
       return {
         shown: undefined,
-        place: JSON.stringify(exercise ?? null),
+        location: JSON.stringify(exercise ?? null),
         actions: [],
         view: "",
         isSlide,
@@ -198,7 +198,7 @@ export class PageAddress {
     const moment = session.runs ? session.isPast : [session.seq, session.time];
     return {
       shown: { run, session },
-      place: "",
+      location: "",
       actions: actions.map(({ action }) => action),
       view: JSON.stringify([moment, session.beats.at, session.selection]),
       isSlide,

@@ -73,7 +73,7 @@ const action: v.GenericSchema<unknown, Action> = v.union([
 /** `5230:crash:n3` is at 5,230 ms, before all that is due then. `5230s2:…` is after two such steps. */
 export const timedActionWords: v.GenericSchema<unknown, TimedAction> = v.pipe(
   splitAt(":", v.array(v.string())),
-  v.transform(([place, ...words]): unknown => [place, words]),
+  v.transform(([position, ...words]): unknown => [position, words]),
   form(
     [splitAt("s", v.strictTuple([amount, v.optional(count, "0")])), action],
     ([[time, stepsAtTime], done]) => ({ time, stepsAtTime, action: done }),

@@ -15,7 +15,7 @@ interface ContributedCommand {
 }
 
 interface ContributedItem extends ContributedCommand {
-  /** The group's name and the item's place in it, such as `1_life@2`. */
+  /** The group's name and the item's position in it, such as `1_life@2`. */
   readonly group: string;
 }
 
@@ -69,7 +69,7 @@ function nameOf({ key, code, shiftKey }: PressedKey): string {
   // Keyboards differ in which signs need Shift, so the sign alone counts.
   if (key === ":") return "shift+;";
   if (key !== " " && key.toLowerCase() === key.toUpperCase()) return key;
-  // A keyboard of another alphabet has our letters in their usual places.
+  // A keyboard of another alphabet has our letters in their usual positions.
   const letter = key > "z" && code.startsWith("Key") ? code.slice("Key".length) : key;
   return `${shiftKey ? "shift+" : ""}${key === " " ? "space" : letter.toLowerCase().replace("arrow", "")}`;
 }

@@ -14,14 +14,14 @@ declare const contributedToPanel: Contributed;
 export function offerMenusAndKeys(parts: WebParts): void {
   const { host, panel, shell } = parts;
   shell.add({
-    place: "menu",
+    area: "menu",
     label: host.t("Leave Out a Rule of Raft…"),
     icon: "law",
     press: () => host.execute("raftLab.leaveOutRule"),
   });
   const label = host.t("Menus and Keys");
   const press = () => showDialog(label, () => keyTable(parts));
-  shell.add({ place: "menu", label, icon: "record-keys", press });
+  shell.add({ area: "menu", label, icon: "record-keys", press });
   listenForKeys(document, parts);
   void panel.frame.loaded.then((page) => {
     listenForKeys(page, parts);

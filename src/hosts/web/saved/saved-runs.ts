@@ -31,7 +31,7 @@ export function addSavedRuns(parts: WebParts): void {
     parts,
   );
   const press = () => host.execute("raftLab.openRun");
-  shell.add({ place: "menu", label: host.t("Open Run…"), icon: "folder-opened", press });
+  shell.add({ area: "menu", label: host.t("Open Run…"), icon: "folder-opened", press });
   onDroppedFile(async (file) => {
     if (!(await mayHoldRun(runFileOf(file)))) return false;
     await openFile(file, parts);
@@ -88,15 +88,15 @@ async function chooseRun(
 }
 
 function labelOf(
-  { name, place }: ReportedRun,
+  { name, partId }: ReportedRun,
   runs: readonly ReportedRun[],
   { host }: WebParts,
 ): string {
-  if (place === undefined) return name;
-  const isWhole = runs.every((each) => each.place?.run !== place.run || each.place.part === 1);
+  if (partId === undefined) return name;
+  const isWhole = runs.every((each) => each.partId?.run !== partId.run || each.partId.part === 1);
   return isWhole
-    ? host.t("Run {0}", place.run)
-    : host.t("Run {0}, part {1}", place.run, place.part);
+    ? host.t("Run {0}", partId.run)
+    : host.t("Run {0}, part {1}", partId.run, partId.part);
 }
 
 async function show(

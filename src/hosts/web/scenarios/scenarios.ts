@@ -39,7 +39,7 @@ export class WebScenarios {
       typeof raw === "string" ? this.#playBrought(raw) : this.#choose();
     host.offer({ "raftLab.playScenario": play }, parts);
     this.section = {
-      place: "sections",
+      area: "sections",
       label: host.t("Lessons"),
       icon: "play-circle",
       press: () => host.execute("raftLab.playScenario"),

@@ -5,7 +5,7 @@ import type { WebParts } from "../window/parts.ts";
 /** The button of the guided tour. A tour that has begun goes on where it is. */
 export function tourButton({ host, panel, shell }: WebParts, guide: TourGuide): BarItem {
   return {
-    place: "sections",
+    area: "sections",
     label: host.t("Tour"),
     icon: "compass",
     press: () =>

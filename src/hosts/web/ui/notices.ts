@@ -24,10 +24,10 @@ const icons = {
 /** A further notice takes the place of the oldest one. */
 const maxNotices = 3;
 
-const place = document.body.appendChild(document.createElement("aside"));
-place.className = "notices";
-place.ariaLabel = t("Notifications");
-place.ariaLive = "polite";
+const container = document.body.appendChild(document.createElement("aside"));
+container.className = "notices";
+container.ariaLabel = t("Notifications");
+container.ariaLive = "polite";
 
 /** Shows a text until the user closes it, or presses one of its buttons. The same text is shown only once. */
 export function showNotice(
@@ -36,7 +36,7 @@ export function showNotice(
   buttons: readonly NoticeButton[],
 ): ShownNotice {
   makeRoomFor(first);
-  const notice = place.appendChild(document.createElement("div"));
+  const notice = container.appendChild(document.createElement("div"));
   notice.className = `notice ${kind}`;
   const close = () => notice.remove();
   notice.addEventListener("keydown", ({ key }) => key === "Escape" && close());
@@ -60,7 +60,7 @@ export function showNotice(
 
 /** The notice of a running task stays, because it has the button that cancels the task. */
 function makeRoomFor(text: string): void {
-  const shown = [...place.querySelectorAll(".notice:not(.progress)")];
+  const shown = [...container.querySelectorAll(".notice:not(.progress)")];
   const same = shown.find((notice) => notice.querySelector("p")?.textContent === text);
   (same ?? shown.at(-maxNotices))?.remove();
 }

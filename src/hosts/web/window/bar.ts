@@ -6,7 +6,7 @@ import { moveInList } from "../ui/pick-list.ts";
 /** A button of the bar, or an item of its menu. */
 export interface BarItem {
   /** The sections stand beside the name, and the actions beside the menu. A phone shows only an action's icon. */
-  readonly place: "sections" | "actions" | "menu";
+  readonly area: "sections" | "actions" | "menu";
   readonly label: string;
   /** The name of a codicon. */
   readonly icon: string;
@@ -18,8 +18,8 @@ export interface BarItem {
 }
 
 export function topBar(items: readonly BarItem[]): TemplateResult {
-  const buttons = (place: BarItem["place"]) =>
-    items.filter((item) => item.place === place && item.isOffered?.() !== false).map(button);
+  const buttons = (area: BarItem["area"]) =>
+    items.filter((item) => item.area === area && item.isOffered?.() !== false).map(button);
   return html`<div class="bar">
     <h1>${logo}<span>${t("Raft Lab")}</span></h1>
     <nav aria-label=${t("Sections")}>${buttons("sections")}</nav>
@@ -46,9 +46,9 @@ const logo = html`<svg viewBox="0 0 24 24" aria-hidden="true">
   <path class="crown" d="M8 9.5 7 4.25l3 2.25 2-3.75 2 3.75 3-2.25-1 5.25z" />
 </svg>`;
 
-function button({ place, label, icon: name, press, isCurrent }: BarItem): TemplateResult {
+function button({ area, label, icon: name, press, isCurrent }: BarItem): TemplateResult {
   return html`<button
-    class=${place === "menu" ? "row" : `plain ${place}`}
+    class=${area === "menu" ? "row" : `plain ${area}`}
     aria-current=${isCurrent?.() === true ? "page" : nothing}
     @click=${() => press()}
   >

@@ -6,5 +6,5 @@ import type { WebParts } from "./parts.ts";
 export function offerLicences({ host, shell }: WebParts): void {
   const label = host.t("Licences");
   const text = () => html`<pre tabindex="0" autofocus>${partText("notices.txt")}</pre>`;
-  shell.add({ place: "menu", label, icon: "info", press: () => showDialog(label, text) });
+  shell.add({ area: "menu", label, icon: "info", press: () => showDialog(label, text) });
 }

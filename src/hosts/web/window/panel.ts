@@ -26,7 +26,7 @@ export class PanelInFrame extends Panel {
     this.#shell = shell;
     const onMessage = (request: unknown) => void this.onMessage(request);
     this.frame = new PageFrame({ name: "panel", title: host.t("Raft Cluster"), onMessage });
-    shell.places.panel.append(this.frame.element);
+    shell.containers.panel.append(this.frame.element);
     const catchUp = () => {
       if (this.isVisible) this.sendAgain();
     };

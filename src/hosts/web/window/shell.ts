@@ -17,10 +17,10 @@ export class Shell {
   #isSlide = false;
 
   /** Where a feature puts its frame. The course's outline is shown together with the practice. */
-  readonly places = {
-    panel: place("panel"),
-    outline: place("outline"),
-    practice: place("practice"),
+  readonly containers = {
+    panel: createContainer("panel"),
+    outline: createContainer("outline"),
+    practice: createContainer("practice"),
   };
   /** These stand above and below the panel at the front door, in place of the bar. */
   readonly door = {
@@ -33,7 +33,7 @@ export class Shell {
   constructor() {
     const main = document.createElement("main");
     main.ariaLabel = t("Raft Lab");
-    main.append(...Object.values(this.places));
+    main.append(...Object.values(this.containers));
     const footer = Object.assign(document.createElement("footer"), {
       textContent: extensionLine(),
     });
@@ -102,7 +102,7 @@ export class Shell {
 
   /** Asks the items again whether they are current and offered. A change of the panel does that too. */
   refresh(): void {
-    const { panel, outline, practice } = this.places;
+    const { panel, outline, practice } = this.containers;
     panel.hidden = this.#front !== "panel";
     outline.hidden = practice.hidden = this.#front !== "practice";
     const warnings = [...this.#warnings].map(({ text }) => {
@@ -129,6 +129,6 @@ export class Shell {
   }
 }
 
-function place(name: string): HTMLElement {
+function createContainer(name: string): HTMLElement {
   return Object.assign(document.createElement("div"), { className: `place ${name}-place` });
 }

@@ -36,7 +36,7 @@ export async function startSeeded(
 export function offerSimulation(parts: WebParts): void {
   const { host, lab, panel, shell } = parts;
   shell.add({
-    place: "sections",
+    area: "sections",
     label: host.t("Simulation"),
     icon: "pulse",
     isCurrent: () => shell.front === "panel" && panel.run?.control !== undefined,
@@ -47,7 +47,7 @@ export function offerSimulation(parts: WebParts): void {
     },
   });
   shell.add({
-    place: "menu",
+    area: "menu",
     label: host.t("New Simulation…"),
     icon: "add",
     press: () => host.execute("raftLab.startSimulation"),

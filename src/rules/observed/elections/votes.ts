@@ -92,8 +92,8 @@ export const candidateVotesForItself: ObservedDetector = {
 };
 
 /**
- * The numbers in a saved state have no names. But the term and the vote always have the same two places
- * among them. So we look for two places that explain every vote so far. If no two places do, a vote was
+ * The numbers in a saved state have no names. But the term and the vote always have the same two positions
+ * among them. So we look for two positions that explain every vote so far. If no two positions do, a vote was
  * not saved.
  */
 export const voteIsSaved: ObservedDetector = {
@@ -104,18 +104,18 @@ export const voteIsSaved: ObservedDetector = {
     occasions: ["votes", "saves"],
   }),
   watch(cluster) {
-    let places: readonly string[] | undefined;
-    /** The candidates whose votes these places explain. */
+    let positions: readonly string[] | undefined;
+    /** The candidates whose votes these positions explain. */
     const explained = new Set<NodeNumber>();
     return (fact, found) => {
       const call = voteIn(fact, cluster);
       if (call === undefined || !cluster.hasSaved) return;
       const { from, to, request } = call;
       const states = cluster.statesDuring(call);
-      const here = new Set(states.flatMap((state) => placesOfVote(state, request.term, from)));
-      const left = places?.filter((place) => here.has(place)) ?? [...here];
+      const here = new Set(states.flatMap((state) => positionsOfVote(state, request.term, from)));
+      const left = positions?.filter((position) => here.has(position)) ?? [...here];
       if (left.length > 0) {
-        places = left;
+        positions = left;
         explained.add(from);
         return;
       }
@@ -130,8 +130,8 @@ export const voteIsSaved: ObservedDetector = {
       // Most students save -1 if the node has voted for nobody. More than two numbers without a -1 may
       // hold the vote in another form, so the finding is then only a hint.
       const isClear = numbers === undefined || numbers.length === 2 || numbers.includes(-1);
-      const arePlacesConfirmed = explained.size > 1;
-      const certainty = arePlacesConfirmed || isClear ? "proved" : "likely";
+      const arePositionsConfirmed = explained.size > 1;
+      const certainty = arePositionsConfirmed || isClear ? "proved" : "likely";
       const because = [call.requestEvent];
       const clues = [handlerClue(call)];
       found({
@@ -148,19 +148,19 @@ export const voteIsSaved: ObservedDetector = {
   },
 };
 
-/** All pairs of places in the state whose numbers are this term and this candidate. */
-function placesOfVote(
+/** All pairs of positions in the state whose numbers are this term and this candidate. */
+function positionsOfVote(
   { numbers }: PersistedState,
   term: Term,
   candidate: NodeNumber,
 ): readonly string[] {
-  const placesOf = (wanted: number): readonly number[] => {
+  const positionsOf = (wanted: number): readonly number[] => {
     return numbers.flatMap((number, at) => (number === wanted ? [at] : []));
   };
-  return placesOf(term).flatMap((at) => {
+  return positionsOf(term).flatMap((at) => {
     // Some programs add 1 to the candidate, so that Go's zero means no vote.
     return [0, 1].flatMap((added) => {
-      const others = placesOf(candidate + added).filter((other) => other !== at);
+      const others = positionsOf(candidate + added).filter((other) => other !== at);
       return others.map((other) => `${at} ${other} ${added}`);
     });
   });

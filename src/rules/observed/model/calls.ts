@@ -20,12 +20,12 @@ function isOf<K extends Request["kind"]>(call: Call, kind: K): call is CallOf<K>
   return call.request.kind === kind;
 }
 
-/** A call of AppendEntries whose place in the log is known. */
+/** A call of AppendEntries whose position in the log is known. */
 export type PlacedAppend = CallOf<"AppendEntries"> & {
   readonly request: { readonly prevLogIndex: LogIndex };
 };
 
-/** Like `callIn` for AppendEntries, but also undefined if the request's place in the log is not known. */
+/** Like `callIn` for AppendEntries, but also undefined if the request's position in the log is not known. */
 export function placedAppendIn(
   fact: ClusterFact,
   happened: "called" | "arrived" | "answered" | "returned",

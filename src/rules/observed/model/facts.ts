@@ -170,7 +170,7 @@ type PaperRequest =
       readonly term: Term;
       /**
        * If undefined, the request only shows that its sender leads. If it has entries all the same, they
-       * change the receiver's log at a place that we do not know.
+       * change the receiver's log at a position that we do not know.
        */
       readonly prevLogIndex: LogIndex | undefined;
       readonly prevLogTerm: Term | undefined;

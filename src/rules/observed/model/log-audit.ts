@@ -216,12 +216,12 @@ export class LogAudit {
 
   /** The terms of the entries fit the leader's log. Their commands may still be those of other indexes. */
   #checkCommands(call: Call, { prevLogIndex, entries }: LogStretch, log: RebuiltLog): void {
-    const place = entries.findIndex((entry, each) => {
+    const position = entries.findIndex((entry, each) => {
       return !isSameCommand(entry, log.entryAt(prevLogIndex + 1 + each) ?? entry);
     });
-    const entry = entries[place];
+    const entry = entries[position];
     const moved =
-      entry && movedEntry(this.#suspect(call.from), call, prevLogIndex + 1 + place, entry);
+      entry && movedEntry(this.#suspect(call.from), call, prevLogIndex + 1 + position, entry);
     if (moved !== undefined) this.#mistake ??= { ...moved, at: call.requestEvent };
   }
 
@@ -287,7 +287,7 @@ export class LogAudit {
     const isLongerThanSent = length > this.#reach.index;
     if (!endsInNewestTerm || !isLongerThanSent) return;
     const [index, copy] = [prevLogIndex + 1, length - entries.length + 1];
-    const isAt = (place: LogIndex): boolean => isSameCommand(first, saved.entries[place - 1]);
+    const isAt = (position: LogIndex): boolean => isSameCommand(first, saved.entries[position - 1]);
     const isSavedTwice = copy > index && isAt(index) && isAt(copy);
     if (!isSavedTwice) return;
     const mistake = appendedAgain({ call, index }, `it has saved a copy as entry ${copy}`);

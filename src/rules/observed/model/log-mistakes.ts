@@ -158,7 +158,7 @@ function wrongPreviousEntry(suspect: Suspect, call: Call, previous: LogEnd): Log
   return extraEntry(suspect, previous, shown) ?? wrong;
 }
 
-/** How far from its place we look for an entry that is sent or applied at a wrong index. */
+/** How far from its position we look for an entry that is sent or applied at a wrong index. */
 const farthestMove = 100;
 
 /** A leader sends an entry of its log at another index; undefined if its log has no such entry. */
@@ -168,20 +168,20 @@ export function movedEntry(
   index: LogIndex,
   entry: Entry,
 ): LogMistake | undefined {
-  const place = placeNear(index, (each) => {
+  const position = positionNear(index, (each) => {
     return log.termAt(each) === entry.term && isSameCommand(entry, log.entryAt(each));
   });
-  return place === undefined ? undefined : misplacedEntry(node, call, index, place);
+  return position === undefined ? undefined : misplacedEntry(node, call, index, position);
 }
 
-/** A request puts the leader's entry `place` at `index`. */
+/** A request puts the leader's entry `position` at `index`. */
 export function misplacedEntry(
   node: NodeNumber,
   call: Call,
   index: LogIndex,
-  place: LogIndex,
+  position: LogIndex,
 ): LogMistake {
-  const text = `node ${node} sends its entry ${place} as entry ${index} in ${call.method}`;
+  const text = `node ${node} sends its entry ${position} as entry ${index} in ${call.method}`;
   const advice = "PrevLogIndex must be the index just before the first of the Entries";
   return wrongRequest(node, call, { text, advice }, ["nextIndex"]);
 }
@@ -276,13 +276,13 @@ export function wrongCommand(suspect: Suspect, index: LogIndex, command: string)
   }
   const placeholder = command === "<nil>" ? placeholderStored(suspect, shown) : undefined;
   if (placeholder !== undefined) return placeholder;
-  const place = placeNear(index, (each) => hasCommand(log.entryAt(each), command));
-  const isAppliedTooLate = place !== undefined && place < index;
+  const position = positionNear(index, (each) => hasCommand(log.entryAt(each), command));
+  const isAppliedTooLate = position !== undefined && position < index;
   if (repeated !== undefined && isAppliedTooLate) {
-    return appendedAgain(repeated, `${shown}, which is entry ${place}`);
+    return appendedAgain(repeated, `${shown}, which is entry ${position}`);
   }
   const own = log.entryAt(index);
-  const elsewhere = place === undefined ? "" : `, and ${command} as entry ${place}`;
+  const elsewhere = position === undefined ? "" : `, and ${command} as entry ${position}`;
   const text = `node ${node} applies ${command} as entry ${index}, but its messages show ${own?.kind === "command" ? own.command : "no command"} there${elsewhere}`;
   const stores =
     extended === undefined
@@ -458,10 +458,10 @@ function wrongRequest(
 }
 
 /** The nearest other index that fits. */
-function placeNear(index: LogIndex, fits: (index: LogIndex) => boolean): LogIndex | undefined {
+function positionNear(index: LogIndex, fits: (index: LogIndex) => boolean): LogIndex | undefined {
   for (let distance = 1; distance <= farthestMove; distance++) {
-    const place = [index - distance, index + distance].find(fits);
-    if (place !== undefined) return place;
+    const position = [index - distance, index + distance].find(fits);
+    if (position !== undefined) return position;
   }
   return undefined;
 }

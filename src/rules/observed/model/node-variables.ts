@@ -170,7 +170,7 @@ export function indexText(value: number, index: LogIndex): string {
   return value === index || index < 1 ? `${value}` : `${value} (entry ${index})`;
 }
 
-/** Points at the statement that has changed the variable in this event. `item` is its place in a list. */
+/** Points at the statement that has changed the variable in this event. `item` is its position in a list. */
 export function writeClue(name: string, { seq }: TraceEvent, item?: number): Clue {
   return { kind: "write", name, seq, ...(item !== undefined && { item }) };
 }

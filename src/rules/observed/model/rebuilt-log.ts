@@ -6,7 +6,7 @@ export interface LogEnd {
   readonly term: Term;
 }
 
-/** Entries at their place in a log, as AppendEntries carries them. */
+/** Entries at their position in a log, as AppendEntries carries them. */
 export interface LogStretch {
   /** The term of the leader that sends the entries. */
   readonly term: Term;

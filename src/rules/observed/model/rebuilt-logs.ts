@@ -24,15 +24,15 @@ class Replica {
   election = { term: 0, voters: new Set<NodeNumber>() };
 }
 
-/** Handlers that overlap may reply in any order. But they can only have succeeded by term, and then by place. */
+/** Handlers that overlap may reply in any order. But they can only have succeeded by term, and then by position. */
 interface Step {
   readonly term: Term;
-  readonly place: number;
+  readonly position: number;
   run(): void;
 }
 
-/** In a term, these steps come before the accepted requests, whose place is their prevLogIndex. */
-const places = { candidacy: -3, victory: -2, sentOrRefused: -1 };
+/** In a term, these steps come before the accepted requests, whose position is their prevLogIndex. */
+const positions = { candidacy: -3, victory: -2, sentOrRefused: -1 };
 
 /** A handler that hangs never replies. We give up the log when this many changes wait for it. */
 const maxSteps = 200;
@@ -118,7 +118,7 @@ export class RebuiltLogs {
     const end = claim === undefined ? log?.newestEnd : undefined;
     if (end !== undefined) this.#candidacies.set(call, end);
     if (claim === undefined || !isFirst) return;
-    this.#queue(replica, request.term, places.candidacy, () => {
+    this.#queue(replica, request.term, positions.candidacy, () => {
       if (replica.term >= request.term || replica.snapshot !== undefined) return;
       const isCredible = claim.term < request.term && replica.log.mayEndWith(claim);
       if (isCredible) replica.log.endWith(claim);
@@ -138,7 +138,7 @@ export class RebuiltLogs {
   #lead(replica: Replica, term: Term): void {
     if (term <= replica.led) return;
     replica.led = term;
-    this.#queue(replica, term, places.victory, () => {
+    this.#queue(replica, term, positions.victory, () => {
       if (replica.term > term) return;
       replica.term = term;
       replica.log.lead(term);
@@ -151,7 +151,7 @@ export class RebuiltLogs {
     this.#lead(replica, request.term);
     const stretch = stretchIn(call);
     if (stretch === undefined || request.kind !== "AppendEntries") return;
-    this.#queue(replica, request.term, places.sentOrRefused, () => {
+    this.#queue(replica, request.term, positions.sentOrRefused, () => {
       const { log, term, snapshot } = replica;
       if (term > request.term || snapshot !== undefined) return;
       log.commit(request.leaderCommit ?? 0);
@@ -177,8 +177,9 @@ export class RebuiltLogs {
     const { request } = call;
     const reply = isAnswered ? call.reply : undefined;
     const isAccepted = reply?.isGranted;
-    const place = isAccepted === true ? (stretchIn(call)?.prevLogIndex ?? 0) : places.sentOrRefused;
-    this.#queue(replica, request.term, place, () => {
+    const position =
+      isAccepted === true ? (stretchIn(call)?.prevLogIndex ?? 0) : positions.sentOrRefused;
+    this.#queue(replica, request.term, position, () => {
       const isOld = request.term < Math.max(replica.term, reply?.term ?? 0);
       if (isOld && isAccepted !== true) return;
       this.#handle(replica, call, isAccepted);
@@ -234,19 +235,19 @@ export class RebuiltLogs {
     [replica.term, replica.led, replica.election] = [0, 0, { term: 0, voters: new Set() }];
   }
 
-  #queue(replica: Replica, term: Term, place: number, run: () => void): void {
-    replica.steps.push({ term, place, run });
+  #queue(replica: Replica, term: Term, position: number, run: () => void): void {
+    replica.steps.push({ term, position, run });
     if (replica.steps.length > maxSteps) {
       const newest = Math.max(...replica.steps.map((step) => step.term));
       const giveUp = (): void => {
         replica.log.forget();
         [replica.term, replica.snapshot] = [Math.max(replica.term, newest), Infinity];
       };
-      replica.steps = [{ term: newest, place: Infinity, run: giveUp }];
+      replica.steps = [{ term: newest, position: Infinity, run: giveUp }];
     }
     if (replica.open.size > 0) return;
     const steps = replica.steps.toSorted((one, other) => {
-      return one.term - other.term || one.place - other.place;
+      return one.term - other.term || one.position - other.position;
     });
     replica.steps = [];
     for (const step of steps) step.run();
@@ -257,7 +258,7 @@ export class RebuiltLogs {
   }
 }
 
-/** The entries of a call of AppendEntries; undefined for other calls, and if their place is not known. */
+/** The entries of a call of AppendEntries; undefined for other calls, and if their position is not known. */
 export function stretchIn({ request }: Call): LogStretch | undefined {
   if (request.kind !== "AppendEntries") return undefined;
   const { term, prevLogIndex, prevLogTerm, entries } = request;

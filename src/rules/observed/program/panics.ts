@@ -18,7 +18,7 @@ export const snapshotEntriesAreNotRead: ObservedDetector = {
         // An index below 0 is no entry: the code may have subtracted the snapshot's index twice.
         const entry = missed < 0 ? "before the beginning of its log" : `entry ${missed}`;
         const replaced = snapshot === 0 ? "the first entries" : `the entries up to ${snapshot}`;
-        const text = `${faultyNodeText(node)} reads ${entry} in ${placeOf(panic)}, but its snapshot has replaced ${replaced}`;
+        const text = `${faultyNodeText(node)} reads ${entry} in ${locationText(panic)}, but its snapshot has replaced ${replaced}`;
         found(panicFound(panic, text, [`it panics with "${message}"`], past));
       }
     };
@@ -37,11 +37,11 @@ export const noPanic: ObservedDetector = {
         if (isBeforeLog) continue;
         const snapshot =
           panic.snapshot === 0 ? [] : [`its snapshot ends with entry ${panic.snapshot}`];
-        const text = `${faultyNodeText(node)} panics in ${placeOf(panic)} with "${message}"`;
+        const text = `${faultyNodeText(node)} panics in ${locationText(panic)} with "${message}"`;
         found(panicFound(panic, text, snapshot, past));
       }
       for (const { node, at, callers = [], message, request } of faultsIn(fact, "exit")) {
-        const who = placeOf({ at, callers }) + (callers.length === 0 ? "" : ",");
+        const who = locationText({ at, callers }) + (callers.length === 0 ? "" : ",");
         const words = message === undefined ? "" : `: "${message}"`;
         const details = request === undefined ? [] : [request];
         const text = `${who} ends the program with log.Fatal${words}`;
@@ -82,7 +82,7 @@ function flawText({ kind, fields, at }: RestartFlaw): string {
   return `the node has just restarted, and ${at.name} ${mistake}`;
 }
 
-function placeOf({ at, callers }: Pick<Panic, "at" | "callers">): string {
+function locationText({ at, callers }: Pick<Panic, "at" | "callers">): string {
   return [at, ...callers].map((line) => functionText(line)).join(", called by ");
 }
 

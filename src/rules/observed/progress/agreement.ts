@@ -52,7 +52,7 @@ function whereItStopped(
   cluster: ObservedCluster,
   applied: readonly NodeNumber[],
 ): string {
-  const { index, holders = [] } = widestPlaceOf(command, cluster) ?? {};
+  const { index, holders = [] } = mostReplicatedIndexOf(command, cluster) ?? {};
   // Once the nodes save their logs, we know only the saved ones. Those in memory may be longer.
   const isSaved = Array.from({ length: cluster.members }).some(
     (_, node) => cluster.savedBy(node)?.placed !== undefined,
@@ -61,34 +61,35 @@ function whereItStopped(
     if (applied.length > 0) return `${observedNodesText(applied)} applied the command ${command}`;
     return `${isSaved ? "no saved log" : "as far as the messages show, no log"} holds the command ${command}`;
   }
-  const place = `the command ${command} is ${isSaved ? "saved as " : ""}entry ${index} on ${observedNodesText(holders)}`;
+  const holdersText = `the command ${command} is ${isSaved ? "saved as " : ""}entry ${index} on ${observedNodesText(holders)}`;
   const needed = majorityOf(cluster.members);
-  if (applied.length === cluster.members) return `${place}, and all nodes applied it`;
+  if (applied.length === cluster.members) return `${holdersText}, and all nodes applied it`;
   if (applied.length > 0) {
     const all = Array.from({ length: cluster.members }, (_, node) => node);
     const others = observedNodesText(all.filter((node) => !applied.includes(node)));
-    return `${place}, and ${observedNodesText(applied)} applied it, but ${others} did not`;
+    return `${holdersText}, and ${observedNodesText(applied)} applied it, but ${others} did not`;
   }
-  if (holders.length >= needed) return `${place}, which are a majority, but no node applied it`;
-  return `${place} only, but ${needed} of ${cluster.members} nodes must hold it`;
+  if (holders.length >= needed)
+    return `${holdersText}, which are a majority, but no node applied it`;
+  return `${holdersText} only, but ${needed} of ${cluster.members} nodes must hold it`;
 }
 
 /**
  * The index at which most nodes hold the command; the highest, if several are equal. The tester submits a
  * command again and again, so it may be in a log at many indexes.
  */
-function widestPlaceOf(command: string, cluster: ObservedCluster) {
-  const places = new Map<LogIndex, NodeNumber[]>();
+function mostReplicatedIndexOf(command: string, cluster: ObservedCluster) {
+  const holdersByIndex = new Map<LogIndex, NodeNumber[]>();
   for (let node = 0; node < cluster.members; node++) {
     const log = cluster.logOf(node);
     for (let index = log?.lastIndex ?? 0; index > 0; index--) {
       const entry = log?.entryAt(index);
       if (entry === undefined) break;
       if (!hasCommand(entry, command)) continue;
-      addToGroup(places, index, node);
+      addToGroup(holdersByIndex, index, node);
     }
   }
-  return [...places]
+  return [...holdersByIndex]
     .map(([index, holders]) => ({ index, holders }))
     .toSorted((one, other) => other.holders.length - one.holders.length || other.index - one.index)
     .at(0);

@@ -30,7 +30,7 @@ type Append = ExchangeOf<"AppendEntries">;
 /** One step of an entry, such as sending or applying it, takes a correct node far less than this. */
 const maxStepMillis: Millis = 0.7 * progressTimeoutMillis;
 
-/** The last index that the request vouches for; 0 if its place in the log is not known. */
+/** The last index that the request vouches for; 0 if its position in the log is not known. */
 function lastIndexIn({ call: { request } }: Append): LogIndex {
   return request.prevLogIndex === undefined ? 0 : request.prevLogIndex + request.entries.length;
 }

@@ -85,7 +85,7 @@ function misplaced(
   if (start === undefined || applied === undefined) return undefined;
   const { command, index, term, at } = start;
   const log = cluster.logOf(start.node);
-  const holds = (place: LogIndex): boolean => hasCommand(log?.entryAt(place), command);
+  const holds = (position: LogIndex): boolean => hasCommand(log?.entryAt(position), command);
   const blame = { about: "", call: null, node: start.node, at, certainty: "likely" } as const;
   const returns = `Start on node ${node} returns index ${index} for the command ${command}`;
   // Some programs leave their empty entries out of the indexes that the tester sees.

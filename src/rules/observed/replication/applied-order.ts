@@ -91,7 +91,7 @@ export const observedAppliedInOrder: ObservedDetector = {
     function causeOf(complaint: TesterComplaint): ObservedFinding | undefined {
       if (complaint.kind !== "applyOrder" && complaint.kind !== "otherCommand") return undefined;
       const { finding, isInSnapshot } = breaks.get(`${complaint.node} ${complaint.index}`) ?? {};
-      // A node that applies an index from inside its snapshot takes the command from another place.
+      // A node that applies an index from inside its snapshot takes the command from another position.
       return complaint.kind === "applyOrder" || isInSnapshot === true ? finding : undefined;
     }
 

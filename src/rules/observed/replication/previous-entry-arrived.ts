@@ -15,7 +15,7 @@ export const previousEntryHasArrived: ObservedDetector = {
   watch() {
     /** For each entry, by its term and index: the nodes that have got or sent it, with a bit for each. */
     const holders = new Map<Term, Map<LogIndex, number>>();
-    /** These nodes have got a snapshot, or entries whose place is not known. */
+    /** These nodes have got a snapshot, or entries whose position is not known. */
     const unknown = new Set<NodeNumber>();
     const ledTerms = new Set<Term>();
     const hold = (node: NodeNumber, { request }: Call): void => {

@@ -123,26 +123,26 @@ function brings(
 
 function conflictIn({ call, logs, last }: AcceptedAppend): Conflict | undefined {
   const { prevLogIndex, entries } = call.request;
-  const placeIn = (log: PlacedLog): number =>
+  const positionIn = (log: PlacedLog): number =>
     entries.findIndex(({ term }, at) => (savedTermAt(log, prevLogIndex + 1 + at) ?? term) !== term);
   // Other handlers may have saved the log meanwhile, so one log without the conflict is enough.
-  if (!logs.every((log) => log !== undefined && placeIn(log) !== -1)) return undefined;
-  const place = placeIn(last);
-  const index = prevLogIndex + 1 + place;
-  const [old, taken] = [last.entries[index - last.start - 1], entries[place]];
+  if (!logs.every((log) => log !== undefined && positionIn(log) !== -1)) return undefined;
+  const position = positionIn(last);
+  const index = prevLogIndex + 1 + position;
+  const [old, taken] = [last.entries[index - last.start - 1], entries[position]];
   return old && taken && { call, index, old, taken };
 }
 
 function conflictFinding({ call, index, old, taken, memory }: SettledConflict): ObservedFinding {
   const took = `node ${call.to} says that it accepted entry ${index} of term ${taken.term} from node ${call.from}`;
-  const place = { about: `${call.to} ${index}`, at: call.replyEvent };
+  const position = { about: `${call.to} ${index}`, at: call.replyEvent };
   if (memory === "old") {
     const text = `${took}, but it has kept an entry of term ${old.term} there`;
-    return { ...place, text, ...inHandler(call) };
+    return { ...position, text, ...inHandler(call) };
   }
   const text = `${took}, but its saved log still has an entry of term ${old.term} there`;
   const unsaved = "it has replaced the entry, but has not saved its log before the reply";
-  const blame = { ...place, text, ...inHandler(call) };
+  const blame = { ...position, text, ...inHandler(call) };
   if (memory === "taken") return { ...blame, cause: unsaved };
   const replaced = { ...maybe(unsaved), premises: [{ variable: "log" }] } as const;
   const kept = maybe("it has kept the old entry", handlerClue(call));
@@ -180,7 +180,7 @@ export const entriesAreSaved: ObservedDetector = {
       const { from, to, request } = call;
       const index = endOf(request);
       const isShortThroughout = logs.every((log) => log !== undefined && lastIndexOf(log) < index);
-      // A log that was trimmed wrongly has the entry at a place that we take for another index.
+      // A log that was trimmed wrongly has the entry at a position that we take for another index.
       const taken = request.entries.at(-1);
       const mayBeMisplaced =
         cluster.services.of(to).snapshotIndex > 0 &&

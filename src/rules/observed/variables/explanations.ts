@@ -84,8 +84,8 @@ export const indexIsInLog: ObservedDetector = {
       const shift = step?.now.indexShift;
       if (step === undefined || shift === undefined) return;
       const [{ node }, earlier] = [step, indexesIn(step.before)];
-      for (const [place, { name, item, value, beyond }] of indexesIn(step.now).entries()) {
-        if (value === earlier[place]?.value || item === node) continue;
+      for (const [position, { name, item, value, beyond }] of indexesIn(step.now).entries()) {
+        if (value === earlier[position]?.value || item === node) continue;
         const [key, index] = [`${node} ${name} ${item}`, value + shift];
         outside.delete(key);
         if (!isOutside({ node, index, beyond }, cluster)) continue;

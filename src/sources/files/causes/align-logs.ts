@@ -19,9 +19,9 @@ interface FittingCorrection extends Correction {
   readonly model: LineOfLog;
 }
 
-/** A place at which one log differs from the others in a way that Raft never produces. */
+/** A position at which one log differs from the others in a way that Raft never produces. */
 export interface Deviation extends LineOfLog, FittingCorrection {
-  /** The same place in the logs that agree with each other. */
+  /** The same position in the logs that agree with each other. */
   readonly others: readonly [LineOfLog, ...LineOfLog[]];
 }
 

@@ -1,4 +1,4 @@
-import type { Problem, RelatedPlace, TextPlace } from "../../text/index.ts";
+import type { Problem, RelatedLocation, TextLocation } from "../../text/index.ts";
 import { ownerOf, type FolderView } from "../documents/folder-view.ts";
 
 /** An edit and a faulty node can leave the same files, so no sentence states either as a fact. */
@@ -15,15 +15,15 @@ export function isError({ severity }: Problem): boolean {
   return severity === "error";
 }
 
-export function namedPlaces({ at, because }: Problem): readonly TextPlace[] {
+export function problemLocations({ at, because }: Problem): readonly TextLocation[] {
   return [at, ...because];
 }
 
-export function startLineOf({ range }: TextPlace): number {
+export function startLineOf({ range }: TextLocation): number {
   return range.start.line;
 }
 
-export function isSameLine(one: TextPlace, other: TextPlace): boolean {
+export function isSameLine(one: TextLocation, other: TextLocation): boolean {
   return one.file === other.file && startLineOf(one) === startLineOf(other);
 }
 
@@ -38,16 +38,18 @@ export function withOwner(text: string, file: { readonly node: string }, view: F
   return owner === undefined ? text : `${owner}: ${text}`;
 }
 
-/** Adds one related place for each broken rule. The other problems of a rule say the same from another side. */
+/** Adds one related location for each broken rule. The other problems of a rule say the same from another side. */
 export function withConsequences(cause: Problem, consequences: readonly Problem[]): Problem {
   const repeatsCause = ({ rule, at }: Problem) =>
-    rule === cause.rule && namedPlaces(cause).some((place) => isSameLine(place, at));
+    rule === cause.rule && problemLocations(cause).some((location) => isSameLine(location, at));
   const errors = consequences.filter((each) => isError(each) && !repeatsCause(each));
-  const related = [...new Set(errors.map(({ rule }) => rule))].flatMap((rule): RelatedPlace[] => {
-    const ofRule = errors.filter((each) => each.rule === rule);
-    const shown = ofRule.find(({ at }) => at.file === cause.at.file) ?? ofRule[0];
-    if (shown === undefined) return [];
-    return [{ ...shown.at, message: shown.factWithoutOwner ?? shown.fact }];
-  });
+  const related = [...new Set(errors.map(({ rule }) => rule))].flatMap(
+    (rule): RelatedLocation[] => {
+      const ofRule = errors.filter((each) => each.rule === rule);
+      const shown = ofRule.find(({ at }) => at.file === cause.at.file) ?? ofRule[0];
+      if (shown === undefined) return [];
+      return [{ ...shown.at, message: shown.factWithoutOwner ?? shown.fact }];
+    },
+  );
   return { ...cause, because: [...cause.because, ...related], consequences };
 }

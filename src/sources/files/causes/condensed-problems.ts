@@ -26,7 +26,7 @@ export function causesIn(folder: LabFolder): readonly Problem[] {
 
 /**
  * The problems of a folder as the editor shows them. One wrong line breaks several rules in several files. Here it
- * gets one problem, and the others become its related places. A folder with an error always keeps an error.
+ * gets one problem, and the others become its related locations. A folder with an error always keeps an error.
  */
 export function condensedProblems(folder: LabFolder): ProblemsByFile {
   return resultOf(condenseInSteps(folder));

@@ -2,7 +2,7 @@ import {
   boundsOf,
   listed,
   shownText,
-  type RelatedPlace,
+  type RelatedLocation,
   type TextRange,
 } from "../../text/index.ts";
 import { nodeOfFileText, type FolderView } from "../documents/folder-view.ts";
@@ -47,15 +47,15 @@ export function holdersText(lines: readonly LineOfLog[], view: FolderView): stri
   return listed(lines.map(({ log }) => nodeOfFileText(view, log)).toSorted());
 }
 
-export function relatedEntry(place: LineOfLog, view: FolderView): RelatedPlace {
-  const { log, line } = place;
-  const message = `Entry ${indexOfLine(place)} on ${nodeOfFileText(view, log)}.`;
+export function relatedEntry(location: LineOfLog, view: FolderView): RelatedLocation {
+  const { log, line } = location;
+  const message = `Entry ${indexOfLine(location)} on ${nodeOfFileText(view, log)}.`;
   return { file: log.file, range: wholeLine(log, line), message };
 }
 
-function commandAt(place: LineOfLog): string {
-  const { text, lines } = place.log;
-  const [from] = boundsOf(text, lines.starts, place.line);
-  const { commandStart = 0, commandEnd = 0 } = entryAfter(place, 0) ?? {};
+function commandAt(location: LineOfLog): string {
+  const { text, lines } = location.log;
+  const [from] = boundsOf(text, lines.starts, location.line);
+  const { commandStart = 0, commandEnd = 0 } = entryAfter(location, 0) ?? {};
   return shownText(text.slice(from + commandStart, from + commandEnd));
 }

@@ -1,4 +1,4 @@
-import { explainedFact, type Problem, type TextPlace } from "../../text/index.ts";
+import { explainedFact, type Problem, type TextLocation } from "../../text/index.ts";
 import type { LogDocument } from "../documents/documents.ts";
 import type { FolderView } from "../documents/folder-view.ts";
 import { isSameStoredEntry } from "../documents/log-line.ts";
@@ -7,7 +7,7 @@ import { entryAfter, type LineOfLog } from "./align-logs.ts";
 import {
   changedOrBroken,
   isError,
-  namedPlaces,
+  problemLocations,
   startLineOf,
   undecided,
   withConsequences,
@@ -49,12 +49,12 @@ export function* withForks(
 
 /** The index from which the two logs of a problem differ; undefined if the problem does not compare two logs. */
 function forkOf(problem: Problem, { logs }: FolderView): number | undefined {
-  const logAt = ({ file }: TextPlace) => logs.find((log) => log.file === file);
+  const logAt = ({ file }: TextLocation) => logs.find((log) => log.file === file);
   const own = logAt(problem.at);
-  const place = problem.because.find(({ file }) => file !== problem.at.file);
-  const other = place && logAt(place);
-  if (own === undefined || place === undefined || other === undefined) return undefined;
-  let index = other.shape.firstIndex + startLineOf(place);
+  const location = problem.because.find(({ file }) => file !== problem.at.file);
+  const other = location && logAt(location);
+  if (own === undefined || location === undefined || other === undefined) return undefined;
+  let index = other.shape.firstIndex + startLineOf(location);
   while (differAt(index - 1, own, other)) index--;
   return index;
 }
@@ -66,14 +66,14 @@ function differAt(index: number, one: LogDocument, other: LogDocument): boolean 
 
 /** The largest side comes first. */
 function sidesAt(index: number, problems: readonly Problem[], view: FolderView): readonly Side[] {
-  const files = new Set(problems.flatMap(namedPlaces).map(({ file }) => file));
+  const files = new Set(problems.flatMap(problemLocations).map(({ file }) => file));
   const sides: Side[] = [];
   for (const log of view.logs) {
     if (!files.has(log.file) || entryOf(log.shape, index) === undefined) continue;
-    const place = { log, line: index - log.shape.firstIndex };
+    const location = { log, line: index - log.shape.firstIndex };
     const side = sides.find(([first]) => !differAt(index, first.log, log));
-    if (side === undefined) sides.push([place]);
-    else side.push(place);
+    if (side === undefined) sides.push([location]);
+    else side.push(location);
   }
   return sides.toSorted((one, other) => other.length - one.length);
 }
@@ -84,15 +84,15 @@ function isOfOddTerm(problem: Problem, side: Side, sides: readonly Side[]): bool
   const isAboutTerm = problem.rule === "terms-in-order" || problem.rule === "storage-behind-log";
   if (!isAboutTerm || side.length > 1) return false;
   const isOnlyTerm = sides.some(([other]) => other !== own && hasSameCommand(own, other));
-  return isOnlyTerm && namedPlaces(problem).some((place) => isAt(place, own));
+  return isOnlyTerm && problemLocations(problem).some((location) => isAt(location, own));
 }
 
 function hasSameCommand(one: LineOfLog, other: LineOfLog): boolean {
   return entryAfter(one, 0)?.hash === entryAfter(other, 0)?.hash;
 }
 
-function isAt(place: TextPlace, { log, line }: LineOfLog): boolean {
-  return place.file === log.file && startLineOf(place) === line;
+function isAt(location: TextLocation, { log, line }: LineOfLog): boolean {
+  return location.file === log.file && startLineOf(location) === line;
 }
 
 function problemsAt(
@@ -106,7 +106,7 @@ function problemsAt(
   const shown = (isTie ? sides : sides.slice(1)).flatMap((side) =>
     side.flatMap((own) => {
       const errors = problems.filter(
-        (each) => isError(each) && namedPlaces(each).some(({ file }) => file === own.log.file),
+        (each) => isError(each) && problemLocations(each).some(({ file }) => file === own.log.file),
       );
       const [error] = errors;
       // Correct logs differ for a while, too. The warning says what will become of the entry.

@@ -1,7 +1,7 @@
 import { counted } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import { cite } from "../../../rules/index.ts";
-import { explainedFact, type Problem, type TextPlace } from "../../text/index.ts";
+import { explainedFact, type Problem, type TextLocation } from "../../text/index.ts";
 import { readDocument, type Document, type LogDocument } from "../documents/documents.ts";
 import type { FolderView } from "../documents/folder-view.ts";
 import { logMovedAfter } from "../documents/log-begins.ts";
@@ -12,8 +12,8 @@ import { alignLogs, entryAfter, type Deviation } from "./align-logs.ts";
 import {
   changedOrBroken,
   isError,
-  namedPlaces,
   problemKey,
+  problemLocations,
   startLineOf,
   withConsequences,
   withOwner,
@@ -47,8 +47,8 @@ export function* withOddLogLines(
   const left = [...corrected.problems.values()].flat().filter((each) => !isAboutForm(each));
   const inOriginal = (problem: Problem): Problem => ({
     ...problem,
-    at: originalPlace(problem.at, deviations),
-    because: problem.because.map((place) => originalPlace(place, deviations)),
+    at: originalLocation(problem.at, deviations),
+    because: problem.because.map((location) => originalLocation(location, deviations)),
   });
   const remaining = new Set(left.map(inOriginal).map(problemKey));
   const gone = found.filter((each) => !isAboutForm(each) && !remaining.has(problemKey(each)));
@@ -154,19 +154,19 @@ function linesText({ text, lines }: LogDocument, from: number, to: number): stri
   return text.slice(lines.starts[from], lines.starts[to]);
 }
 
-/** Moves a place in a corrected log to its line in the real file. */
-function originalPlace<Place extends TextPlace>(
-  place: Place,
+/** Moves a location in a corrected log to its line in the real file. */
+function originalLocation<Location extends TextLocation>(
+  location: Location,
   deviations: readonly Deviation[],
-): Place {
-  let line = startLineOf(place);
+): Location {
+  let line = startLineOf(location);
   for (const each of deviations) {
-    if (each.log.file !== place.file || line < each.line) continue;
+    if (each.log.file !== location.file || line < each.line) continue;
     line = Math.max(each.line, line + each.own - each.theirs);
   }
-  if (line === startLineOf(place)) return place;
-  const { start, end } = place.range;
-  return { ...place, range: { start: { ...start, line }, end: { ...end, line } } };
+  if (line === startLineOf(location)) return location;
+  const { start, end } = location.range;
+  return { ...location, range: { start: { ...start, line }, end: { ...end, line } } };
 }
 
 /** A problem in a log belongs to the last deviation before it. */
@@ -177,9 +177,11 @@ function followsFrom(
   view: FolderView,
 ): boolean {
   if (problem.rule === "state-not-from-log") return isWithinNode(problem, log, view);
-  const place = namedPlaces(problem).find(({ file }) => file === log.file);
-  if (place === undefined) return false;
-  return all.findLast((each) => each.log === log && each.line <= startLineOf(place))?.line === line;
+  const location = problemLocations(problem).find(({ file }) => file === log.file);
+  if (location === undefined) return false;
+  return (
+    all.findLast((each) => each.log === log && each.line <= startLineOf(location))?.line === line
+  );
 }
 
 function problemOf(deviation: Deviation, view: FolderView): Problem {

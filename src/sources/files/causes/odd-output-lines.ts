@@ -1,4 +1,4 @@
-import { Findings, explainedFact, type Problem, type TextPlace } from "../../text/index.ts";
+import { explainedFact, Findings, type Problem, type TextLocation } from "../../text/index.ts";
 import type { NodeOutputDocument } from "../documents/documents.ts";
 import { addressText, type FolderView } from "../documents/folder-view.ts";
 import { factsOf } from "../node-output/output-facts.ts";
@@ -9,8 +9,8 @@ import {
   changedOrBroken,
   isError,
   isSameLine,
-  namedPlaces,
   problemKey,
+  problemLocations,
   startLineOf,
   undecided,
   withConsequences,
@@ -71,10 +71,10 @@ function isOfOutputs({ at }: Problem, { nodeOutputs }: FolderView): boolean {
 function linesToTry(errors: readonly Problem[], view: FolderView): readonly OutputLine[] {
   const lines = new Map<string, OutputLine>();
   for (const error of errors) {
-    for (const place of namedPlaces(error)) {
-      const output = view.nodeOutputs.find(({ file }) => file === place.file);
+    for (const location of problemLocations(error)) {
+      const output = view.nodeOutputs.find(({ file }) => file === location.file);
       if (output === undefined) continue;
-      const named = startLineOf(place);
+      const named = startLineOf(location);
       // A term that is too high shows only in the next line.
       for (const line of error.rule === "terms-never-go-back" ? [named, named - 1] : [named]) {
         lines.set(`${line} ${output.file}`, { output, line });
@@ -114,16 +114,16 @@ function commitsUnstored({ output, line }: OutputLine): boolean {
   return false;
 }
 
-function placeOf({ output, line }: OutputLine): TextPlace {
+function locationOf({ output, line }: OutputLine): TextLocation {
   return { file: output.file, range: outputLineRange(output, line) };
 }
 
 function oddLine(first: Problem, suspect: Suspect, view: FolderView): Problem {
   const { explained } = suspect;
   const main = explained.find(({ rule }) => rule === "terms-never-go-back") ?? first;
-  const at = placeOf(suspect);
+  const at = locationOf(suspect);
   const texts = explainedFact(factOf(main, suspect, view), changedOrBroken);
-  const because = main.because.filter((place) => !isSameLine(place, at));
+  const because = main.because.filter((location) => !isSameLine(location, at));
   return withConsequences({ ...main, at, ...texts, because }, explained);
 }
 
@@ -150,8 +150,8 @@ function contradictions(suspect: Suspect, rivals: readonly Suspect[]): readonly 
     const [first] = inFile;
     if (first === undefined) return [];
     const unnamed = [suspect, ...rivals]
-      .map(placeOf)
-      .filter((place) => !namedPlaces(first).some((named) => isSameLine(named, place)))
+      .map(locationOf)
+      .filter((location) => !problemLocations(first).some((named) => isSameLine(named, location)))
       .map(({ file, range }) => ({ file, range, message: "This line contradicts it." }));
     const texts = explainedFact(first.fact, `Raft does not allow this. ${undecided}`);
     return withConsequences(

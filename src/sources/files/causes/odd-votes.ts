@@ -30,11 +30,11 @@ interface Conflict {
 }
 
 function conflictIn(problem: Problem, view: FolderView): Conflict | undefined {
-  const [place] = problem.because;
-  if (problem.rule !== "one-vote-per-term" || place === undefined) return undefined;
+  const [location] = problem.because;
+  if (problem.rule !== "one-vote-per-term" || location === undefined) return undefined;
   const saved = view.storages.find(({ file }) => file === problem.at.file)?.storage?.votedFor;
-  const output = view.nodeOutputs.find(({ file }) => file === place.file);
-  const vote = output?.facts.votes.find(({ line }) => line === startLineOf(place));
+  const output = view.nodeOutputs.find(({ file }) => file === location.file);
+  const vote = output?.facts.votes.find(({ line }) => line === startLineOf(location));
   if (typeof saved !== "string" || output === undefined || vote === undefined) return undefined;
   const printed = vote.candidate === "itself" ? output.node : vote.candidate;
   return { problem, term: vote.term, saved, printed };

@@ -114,7 +114,7 @@ export function* readDocument(
     case "log": {
       const earlier = before?.kind === "log" ? before.lines : noLines<StoredLogLine>();
       const reader = new LogLineReader();
-      const lines = yield* readLines(earlier, text, (...place) => reader.read(...place));
+      const lines = yield* readLines(earlier, text, (...location) => reader.read(...location));
       return { kind, file, node, text, lines, shape: shapeOf(lines.lines) };
     }
     case "nodeOutput": {
@@ -142,7 +142,7 @@ export function* readDocument(
       const lines = yield* readLines(
         earlier,
         text,
-        (...place) => (isReport ? null : readStatement(...place, forms)),
+        (...location) => (isReport ? null : readStatement(...location, forms)),
         linesInSpan,
       );
       return withJoinedParts({

@@ -1,6 +1,6 @@
 import { mixHigh, mixLow, seedHigh, seedLow, wholeHash, type Hash } from "./hash.ts";
 
-/** One member of a JSON object. `Start` and `End` are places in the text. */
+/** One member of a JSON object. `Start` and `End` are offsets in the text. */
 export interface ScannedMember {
   /** The key includes its quotes. */
   readonly keyStart: number;
@@ -24,7 +24,7 @@ export type Scan =
     }
   /** The text ended inside a value that was correct so far. */
   | { readonly kind: "cut" }
-  /** JSON does not allow the character at this place. */
+  /** JSON does not allow the character at this slot. */
   | { readonly kind: "bad"; readonly at: number };
 
 const space = 0x20;
@@ -43,7 +43,7 @@ const kindOfHash = { string: 1, number: 2, word: 3, array: 4, object: 5 } as con
 /** A character that JSON does not count as white space. JavaScript counts more characters as white space. */
 export const notBlank = /[^ \t\r\n]/;
 
-/** After a value was read, the stacks keep at most this many places for the next value. */
+/** After a value was read, the stacks keep at most this many slots for the next value. */
 const keptLength = 1_000;
 
 const words: readonly (readonly [word: string, isStrict: boolean])[] = [
@@ -63,7 +63,7 @@ const words: readonly (readonly [word: string, isStrict: boolean])[] = [
  * as in Python.
  *
  * The scanner keeps its own stack, so brackets may nest as deep as the text is long. It looks at each
- * character once. JSON.parse would lose digits of long integers and the places of the members.
+ * character once. JSON.parse would lose digits of long integers and the offsets of the members.
  */
 export class JsonScanner {
   /**
@@ -82,7 +82,7 @@ export class JsonScanner {
   #depth = 0;
   /**
    * The number of members in all open objects together. The three arrays below hold these members, those of
-   * inner objects last. Places beyond this number hold old values.
+   * inner objects last. Slots beyond this number hold old values.
    */
   #count = 0;
   readonly #keys: number[] = [];
@@ -186,7 +186,7 @@ export class JsonScanner {
     frame.high = highOf(kind);
     frame.start = this.#at;
     frame.firstMember = this.#count;
-    frame.places = undefined;
+    frame.slots = undefined;
     this.#depth++;
     this.#at++;
   }
@@ -196,17 +196,17 @@ export class JsonScanner {
     const keyHash = wholeHash(frame.keyLow, frame.keyHigh);
     const low = mixLow(mixLow(mixLow(frame.keyLow, this.#low), this.#high), frame.keyHigh);
     const high = mixHigh(mixHigh(mixHigh(frame.keyHigh, this.#high), this.#low), frame.keyLow);
-    const place = placeOf(frame, this.#keys, this.#count, keyHash);
-    if (place === undefined) {
+    const slot = slotOf(frame, this.#keys, this.#count, keyHash);
+    if (slot === undefined) {
       this.#keys[this.#count] = keyHash;
       this.#lows[this.#count] = low;
       this.#highs[this.#count] = high;
       this.#count++;
     } else {
-      frame.low = (frame.low - (this.#lows[place] ?? 0)) | 0;
-      frame.high = (frame.high - (this.#highs[place] ?? 0)) | 0;
-      this.#lows[place] = low;
-      this.#highs[place] = high;
+      frame.low = (frame.low - (this.#lows[slot] ?? 0)) | 0;
+      frame.high = (frame.high - (this.#highs[slot] ?? 0)) | 0;
+      this.#lows[slot] = low;
+      this.#highs[slot] = high;
     }
     frame.low = (frame.low + low) | 0;
     frame.high = (frame.high + high) | 0;
@@ -343,10 +343,10 @@ interface Frame {
   keyEnd: number;
   keyLow: number;
   keyHigh: number;
-  /** The place of this object's first member in `#keys`. */
+  /** The slot of this object's first member in `#keys`. */
   firstMember: number;
-  /** The place of each key in `#keys`. The map is made only for an object with many members. */
-  places: Map<Hash, number> | undefined;
+  /** The slot of each key in `#keys`. The map is made only for an object with many members. */
+  slots: Map<Hash, number> | undefined;
 }
 
 function newFrame(): Frame {
@@ -360,25 +360,25 @@ function newFrame(): Frame {
     keyLow: 0,
     keyHigh: 0,
     firstMember: 0,
-    places: undefined,
+    slots: undefined,
   };
 }
 
 /**
- * The place of a key in `keys`; undefined if this object does not have the key yet. A new key gets the place
+ * The slot of a key in `keys`; undefined if this object does not have the key yet. A new key gets the slot
  * `next`.
  */
-function placeOf(frame: Frame, keys: readonly Hash[], next: number, key: Hash): number | undefined {
+function slotOf(frame: Frame, keys: readonly Hash[], next: number, key: Hash): number | undefined {
   if (next - frame.firstMember < 16) {
     for (let at = frame.firstMember; at < next; at++) if (keys[at] === key) return at;
     return undefined;
   }
-  frame.places ??= new Map(
+  frame.slots ??= new Map(
     keys.slice(frame.firstMember, next).map((each, count) => [each, frame.firstMember + count]),
   );
-  const place = frame.places.get(key);
-  if (place === undefined) frame.places.set(key, next);
-  return place;
+  const slot = frame.slots.get(key);
+  if (slot === undefined) frame.slots.set(key, next);
+  return slot;
 }
 
 function lowOf(kind: number): number {
@@ -396,7 +396,7 @@ interface ReadEscape {
   readonly unit: number | undefined;
 }
 
-/** Reads an escape in a JSON string. `start` is the place of its backslash. */
+/** Reads an escape in a JSON string. `start` is the offset of its backslash. */
 function readEscape(text: string, start: number, to: number): ReadEscape {
   const letter = start + 1 < to ? text[start + 1] : undefined;
   if (letter === undefined) return { end: to, unit: undefined };

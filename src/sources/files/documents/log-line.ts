@@ -53,7 +53,7 @@ export class LogLineReader {
   /** The names and values in the object that is being read. Only its end shows whether it is the command. */
   #writes: Hash[] = [];
 
-  /** Reads the line between two places of the text, without the newline. Never throws. */
+  /** Reads the line between two offsets of the text, without the newline. Never throws. */
   read(text: string, from: number, to: number): StoredLogLine {
     const length = to - from;
     if (length > logLineLimit) return broken("long", "is too long to read", 0, length, length);

@@ -20,23 +20,23 @@ import { isDisputed, storedStandingOf } from "../rules/standing.ts";
 
 type Line = readonly HoverPart[];
 
-/** The hover for a place in a file; null if there is nothing to tell. */
+/** The hover for a position in a file; null if there is nothing to tell. */
 export function hoverAt(
   document: Document,
-  place: Position,
+  position: Position,
   analysis: FolderAnalysis,
 ): Hover | null {
   switch (document.kind) {
     case "log":
-      return entryHover(document, place.line, analysis);
+      return entryHover(document, position.line, analysis);
     case "nodeOutput":
-      return nodeOutputHover(document, place.line, analysis);
+      return nodeOutputHover(document, position.line, analysis);
     case "storage":
-      return storageHover(document, place, analysis.view);
+      return storageHover(document, position, analysis.view);
     case "stateMachine":
-      return stateHover(document, place, analysis);
+      return stateHover(document, position, analysis);
     case "labLog":
-      return hoverOfLabLog(document, place.line, analysis.labLogs);
+      return hoverOfLabLog(document, position.line, analysis.labLogs);
     case "members":
     case "other":
       return null;
@@ -158,13 +158,17 @@ function copiesText(log: LogDocument, index: number, { comparison }: FolderAnaly
     : copies;
 }
 
-function storageHover(document: StorageDocument, place: Position, view: FolderView): Hover | null {
+function storageHover(
+  document: StorageDocument,
+  position: Position,
+  view: FolderView,
+): Hover | null {
   const { text: content, storage } = document;
   if (storage === undefined) return null;
   const node = ownerOf(view, document) ?? "this node";
   const { term, termAt, votedFor, votedForAt } = storage;
   const isVote =
-    votedForAt !== termAt && offsetAt(content, place) >= offsetAt(content, votedForAt.start);
+    votedForAt !== termAt && offsetAt(content, position) >= offsetAt(content, votedForAt.start);
   if (!isVote) {
     return {
       range: termAt,
@@ -203,12 +207,12 @@ function storageHover(document: StorageDocument, place: Position, view: FolderVi
 
 function stateHover(
   document: StateDocument,
-  place: Position,
+  position: Position,
   analysis: FolderAnalysis,
 ): Hover | null {
   const { file, node, text: content, object } = document;
   if (object.kind !== "object") return null;
-  const offset = offsetAt(content, place);
+  const offset = offsetAt(content, position);
   const found = [...object.members].find(
     ([, { keyStart, valueEnd }]) => offset >= keyStart && offset <= valueEnd,
   );
@@ -246,7 +250,8 @@ function lastWriter(
   if (log === undefined) return undefined;
   for (let at = count - 1; at >= 0; at--) {
     const entry = log.shape.entries[at];
-    if (entry?.writes.some((each, place) => place % 2 === 0 && each === name) !== true) continue;
+    if (entry?.writes.some((each, position) => position % 2 === 0 && each === name) !== true)
+      continue;
     return { index: log.shape.firstIndex + at, term: entry.term };
   }
   return undefined;

@@ -1,28 +1,28 @@
 import { unreachable } from "../../../raft/index.ts";
-import { placeIn, receivesOf, sendOf } from "../../logs/index.ts";
+import { receivesOf, sendOf, wholeLineLocation } from "../../logs/index.ts";
 import type { Document } from "../documents/documents.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 import { entryOf } from "../documents/log-shape.ts";
 import { wholeLine } from "../rules/log-lines-rule.ts";
 import { rangeAt } from "../rules/logs-rule.ts";
-import type { TextPlace, Position } from "../../text/index.ts";
+import type { Position, TextLocation } from "../../text/index.ts";
 
 /**
  * Takes the index of the entry in this line, and finds the entry at that index in every log. In the log of
  * another program: finds the line that sends a message and the lines that receive it.
  */
-export function placesOf(
+export function findSameEntryLocations(
   document: Document,
-  place: Position,
+  position: Position,
   { comparison, labLogs }: FolderAnalysis,
-): readonly TextPlace[] {
+): readonly TextLocation[] {
   if (document.kind === "labLog") {
-    const at = { log: document, line: place.line };
+    const at = { log: document, line: position.line };
     const send = sendOf(at, labLogs) ?? at;
     const receives = receivesOf(send, labLogs);
-    return receives.length === 0 ? [] : [send, ...receives].map(placeIn);
+    return receives.length === 0 ? [] : [send, ...receives].map(wholeLineLocation);
   }
-  const index = indexAt(document, place);
+  const index = indexAt(document, position);
   if (index === null) return [];
   return comparison.logs
     .filter(({ shape }) => entryOf(shape, index) !== undefined)
@@ -33,18 +33,18 @@ export function placesOf(
  * The entry at the same index in the next log, in the order of the nodes' names. From a node's output: the entry
  * in the first log. In the log of another program: the line that sends the message which this line receives.
  */
-export function nextPlace(
+export function nextSameEntryLocation(
   document: Document,
-  place: Position,
+  position: Position,
   analysis: FolderAnalysis,
-): TextPlace | null {
+): TextLocation | null {
   if (document.kind === "labLog") {
-    const send = sendOf({ log: document, line: place.line }, analysis.labLogs);
-    return send && placeIn(send);
+    const send = sendOf({ log: document, line: position.line }, analysis.labLogs);
+    return send && wholeLineLocation(send);
   }
-  const places = placesOf(document, place, analysis);
-  const own = places.findIndex(({ file }) => file === document.file);
-  const next = places[(own + 1) % Math.max(1, places.length)];
+  const locations = findSameEntryLocations(document, position, analysis);
+  const own = locations.findIndex(({ file }) => file === document.file);
+  const next = locations[(own + 1) % Math.max(1, locations.length)];
   return next === undefined || next.file === document.file ? null : next;
 }
 

@@ -18,7 +18,7 @@ export interface ColumnSpan {
   readonly end: number;
 }
 
-/** What a line says. `at` is the place of the name, address or number in it. */
+/** What a line says. `at` is the position of the name, address or number in it. */
 export type OutputLineContent =
   /** The node believes that the leader has this address; null if it knows no leader. */
   | { readonly kind: "leader"; readonly address: string | null; readonly at: ColumnSpan }
@@ -48,7 +48,7 @@ export type OutputLineContent =
 /** Of a longer line only the start is read. Raft Lab itself writes no line as long as this. */
 const lineLimit = 4096;
 
-/** Reads the line between two places of the text. A line of an unknown form is read as `other`. */
+/** Reads the line between two offsets of the text. A line of an unknown form is read as `other`. */
 export function readOutputLine(text: string, from: number, to: number): ParsedOutputLine {
   const line = text.slice(from, Math.min(to, from + lineLimit));
   const head = heads.exec(line);

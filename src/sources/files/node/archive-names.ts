@@ -14,7 +14,7 @@ export function pathInArchive(bytes: Uint8Array, isUtf8: boolean): string | unde
 /**
  * Decodes the name of a file. The zip has a flag for names in UTF-8, but macOS does not set it. So every name
  * that can be read as UTF-8 is read as UTF-8. Other names are in the code page of the machine that made the
- * zip, usually 437 or 850. We use 850 for both: it has all letters of 437 at the same places, and more
+ * zip, usually 437 or 850. We use 850 for both: it has all letters of 437 at the same positions, and more
  * letters where 437 has characters for drawing lines.
  *
  * @throws if the name is longer than a path on Linux. Thousands of such names would fill the memory.

@@ -94,17 +94,20 @@ function formatted(given: readonly string[]): GoPrint["pieces"] {
 }
 
 /**
- * Writes the printed line as a template. `placeOf` gives the place for an argument, such as `{term}`.
+ * Writes the printed line as a template. `placeholderOf` gives the placeholder for an argument, such as `{term}`.
  * Arguments without a text between them become one `{*}`, which stands for any text.
  */
-export function templateOf({ pieces }: GoPrint, placeOf: (argument: string) => string): string {
+export function templateOf(
+  { pieces }: GoPrint,
+  placeholderOf: (argument: string) => string,
+): string {
   let template = "";
   for (const piece of pieces) {
     if (typeof piece !== "string") {
       const isBeside = /\{(?:[a-z]{1,9}|\*)\}$/.test(template);
       template = isBeside
         ? template.replace(/\{(?:[a-z]{1,9}|\*)\}$/, "{*}")
-        : template + placeOf(piece.argument);
+        : template + placeholderOf(piece.argument);
       continue;
     }
     const [first = "", ...others] = piece.split("\n");

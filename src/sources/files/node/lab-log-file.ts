@@ -351,7 +351,7 @@ class Reading implements ReadSoFar {
   take(text: string, done: number, end: number): void {
     const keptBefore = this.#keptLines;
     let from = done;
-    const next = placesIn(text, this.#marks);
+    const next = createMarkFinder(text, this.#marks);
     for (let found = next(from); found !== -1 && found < end;) {
       const start = text.lastIndexOf("\n", found) + 1;
       const span = spanAround(text, start, text.indexOf("\n", found));
@@ -436,7 +436,7 @@ const tellingWordSearch = new WordSearch(tellingWords);
  * Returns a function that finds the first possible statement after a position, or -1 if there is none. Call
  * it with growing positions: then each part of the text is searched only once.
  */
-function placesIn(text: string, marks: readonly string[]): (from: number) => number {
+function createMarkFinder(text: string, marks: readonly string[]): (from: number) => number {
   if (marks.length === 0) return (from) => tellingWordSearch.find(text, from);
   const searches = [
     (from: number) => tellingWordSearch.find(text, from),

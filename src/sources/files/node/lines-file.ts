@@ -4,8 +4,8 @@ import { errorName, textOfUserFile } from "../../../cluster/index.ts";
 import { readRegular } from "../../../platform/node/index.ts";
 import {
   meanings,
-  neededPlace,
   readTemplate,
+  requiredPlaceholder,
   type LineForm,
   type LineMeaning,
 } from "../../logs/index.ts";
@@ -100,18 +100,18 @@ function formIn(each: Setting): LineForm | undefined {
   if (meaning === undefined) return says.refuse(`"says" must be one of ${meanings.join(", ")}.`);
   const template = readTemplate(written);
   if (typeof template === "string") return line.refuse(template);
-  const needed = neededPlace[meaning];
+  const needed = requiredPlaceholder[meaning];
   const isThere = template.pieces.some(
-    (piece) => typeof piece === "object" && piece.place === needed,
+    (piece) => typeof piece === "object" && piece.placeholder === needed,
   );
   if (needed !== undefined && !isThere) return line.refuse(missing(meaning, needed));
   return { template, says: meaning };
 }
 
-function missing(meaning: LineMeaning, place: string): string {
+function missing(meaning: LineMeaning, placeholder: string): string {
   const other = meaning === "votes" ? "the node that gets the vote" : "the leader";
-  const what = place === "other" ? other : "the index of the entry";
-  return `A line that says "${meaning}" needs {${place}}: ${what}.`;
+  const what = placeholder === "other" ? other : "the index of the entry";
+  return `A line that says "${meaning}" needs {${placeholder}}: ${what}.`;
 }
 
 /** The code of every mistake in a `raft-lines.json`. */

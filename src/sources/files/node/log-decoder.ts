@@ -52,7 +52,7 @@ function utf16In(piece: Uint8Array): string | null {
   if (marked !== "utf-8") return marked;
   const start = piece.subarray(0, 512);
   const [even = 0, odd = 0] = [0, 1].map(
-    (place) => start.filter((byte, at) => byte === 0 && at % 2 === place).length,
+    (parity) => start.filter((byte, at) => byte === 0 && at % 2 === parity).length,
   );
   if (Math.abs(odd - even) <= start.length / 8) return null;
   return odd > even ? "utf-16le" : "utf-16be";

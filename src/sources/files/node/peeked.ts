@@ -3,7 +3,7 @@ import { bytesLookedAt } from "../../text/index.ts";
 export interface Peeked {
   /** The first bytes: at least `bytesLookedAt`, if there are so many. */
   readonly start: Buffer;
-  /** All pieces, from the first one on. An error of the source is thrown here, at its place. */
+  /** All pieces, from the first one on. An error of the source is thrown here, where it occurred. */
   readonly all: AsyncIterable<Uint8Array>;
   /** Ends the source, if `all` is not read. */
   readonly close: () => Promise<unknown>;

@@ -8,7 +8,7 @@ import {
   statementText,
   readWording,
 } from "../../logs/index.ts";
-import { meanings, neededPlace, readTemplate } from "../../logs/index.ts";
+import { meanings, readTemplate, requiredPlaceholder } from "../../logs/index.ts";
 import type { FoundPrint } from "./go-files.ts";
 import { templateOf } from "./go-prints.ts";
 
@@ -36,7 +36,7 @@ export function suggestLines(
 ): readonly SuggestedLine[] {
   const suggested = new Map<string, SuggestedLine>();
   for (const print of prints) {
-    const line = templateOf(print, placeOf);
+    const line = templateOf(print, placeholderOf);
     const isNew = !suggested.has(line) && readByForm(exampleOf(line), known) === undefined;
     const found = isNew ? suggestionFor(line, print) : null;
     if (found !== null) suggested.set(line, found);
@@ -58,7 +58,7 @@ function suggestionFor(written: string, print: FoundPrint): SuggestedLine | null
     const isOpen = /\{(?:term|index|other)\}/.test(written) && !isEnglish.test(line);
     return isOpen ? { line, says, example, becomes: "", origin, isSure: false } : null;
   }
-  const needed = neededPlace[says];
+  const needed = requiredPlaceholder[says];
   if (needed !== undefined && !line.includes(`{${needed}}`)) return null;
   const taught = readByForm(example, [{ template, says }]);
   if (taught == null || isSame(taught, readStatement(example, 0, example.length))) return null;
@@ -77,10 +77,10 @@ const isEnglish =
   /\b(?:append\w*|heartbeats?|votes?|leader|candidate|follower|send\w*|sent|receive\w*|got|reply|replies|commit\w*|snapshot\w*|timer|timeout|start\w*|log|not|the|is)\b/i;
 
 /**
- * Finds the place for an argument by its variable name, as students choose them. The clearest names come
+ * Finds the placeholder for an argument by its variable name, as students choose them. The clearest names come
  * first.
  */
-const places: readonly (readonly [RegExp, string])[] = [
+const placeholders: readonly (readonly [RegExp, string])[] = [
   [/(?:^|\.)(?:me|id|nodeId|serverId|peerId)$/i, "{node}"],
   [/term(?: ?\+ ?1)?$|^term/i, "{term}"],
   [/candidate(?:Id)?$|votedFor$|^(?:i|server|peer|from|to|voter)$/i, "{other}"],
@@ -88,9 +88,9 @@ const places: readonly (readonly [RegExp, string])[] = [
   [/command$|cmd$/i, "{command}"],
 ];
 
-function placeOf(argument: string): string {
+function placeholderOf(argument: string): string {
   const bare = argument.replace(/^\w{1,20}\((.{0,80})\)$/, "$1");
-  return places.find(([pattern]) => pattern.test(bare))?.[1] ?? "{*}";
+  return placeholders.find(([pattern]) => pattern.test(bare))?.[1] ?? "{*}";
 }
 
 const examples: Readonly<Record<string, string>> = {
@@ -102,7 +102,10 @@ const examples: Readonly<Record<string, string>> = {
 };
 
 function exampleOf(line: string): string {
-  return line.replaceAll(/\{([a-z]{1,9}|\*)\}/g, (_whole, place: string) => examples[place] ?? "…");
+  return line.replaceAll(
+    /\{([a-z]{1,9}|\*)\}/g,
+    (_whole, placeholder: string) => examples[placeholder] ?? "…",
+  );
 }
 
 function meaningOf(example: string): LineMeaning | null {

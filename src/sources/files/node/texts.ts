@@ -9,7 +9,7 @@ export function messageOf({ text, section }: Pick<Problem, "text" | "section">):
 }
 
 /**
- * Names a place in the Raft paper: `5.4.2` and `§5.4.2` become `Raft §5.4.2`, `Figure 8` becomes
+ * Names a part of the Raft paper: `5.4.2` and `§5.4.2` become `Raft §5.4.2`, `Figure 8` becomes
  * `Raft, Figure 8`.
  */
 export function sectionText(section: string): string {

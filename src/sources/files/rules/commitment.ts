@@ -3,7 +3,7 @@ import { commonEnd } from "./comparison.ts";
 import type { LogDocument } from "../documents/documents.ts";
 import { logOfName, type FolderView } from "../documents/folder-view.ts";
 import { entryOf } from "../documents/log-shape.ts";
-import { rangeInLine, type TextPlace } from "../../text/index.ts";
+import { rangeInLine, type TextLocation } from "../../text/index.ts";
 import type { StateOrigin } from "../documents/state-from-log.ts";
 import { wholeRange } from "../documents/object-file.ts";
 
@@ -15,7 +15,7 @@ export interface CommitEvidence {
   /** The node knew this in this term or earlier; null if its files do not show the term. */
   readonly term: number | null;
   readonly how: "stateMachine" | "nodeOutput";
-  readonly place: TextPlace;
+  readonly location: TextLocation;
 }
 
 /** The committed entries of each log, as far as the files show them, and the nodes that knew them. */
@@ -73,8 +73,8 @@ function stateWitnesses(view: FolderView, explanations: Explanations): readonly 
     // The node applied these entries to reach its state, and a node applies only committed entries.
     if (explained === undefined || log === undefined || explained.min === 0) return [];
     const index = log.shape.firstIndex + explained.min - 1;
-    const place = { file, range: wholeRange(text) };
-    return [{ log, index, term: termKnown(view, log), how: "stateMachine", place } as const];
+    const location = { file, range: wholeRange(text) };
+    return [{ log, index, term: termKnown(view, log), how: "stateMachine", location } as const];
   });
 }
 
@@ -90,7 +90,7 @@ function nodeOutputWitnesses(view: FolderView): readonly CommitEvidence[] {
     if (index === 0) return [];
     const range = rangeInLine(committed.line, 0, lines.lines[committed.line]?.length ?? 0);
     const { term } = committed;
-    return [{ log, index, term, how: "nodeOutput", place: { file, range } } as const];
+    return [{ log, index, term, how: "nodeOutput", location: { file, range } } as const];
   });
 }
 

@@ -94,7 +94,7 @@ function checkLog(
         range: rangeAt(witness.log, index, wholeLine),
         message: `The committed entry ${index} of term ${theirs.term}.`,
       },
-      { ...witness.place, message: "This shows that it was committed." },
+      { ...witness.location, message: "This shows that it was committed." },
     ],
   }));
 }

@@ -140,7 +140,7 @@ class Reunions {
   readonly found: Reunion[] = [];
   readonly #logs: readonly LogDocument[];
   readonly #numbers: ReadonlyMap<LogDocument, number>;
-  /** The stage of each pair of logs, a value of `pair`. `#placeOf` gives the pair's place in this array. */
+  /** The stage of each pair of logs, a value of `pair`. `#slotOf` gives the pair's slot in this array. */
   readonly #pairs: Uint8Array;
   /** The number of pairs that have differed and are not reported yet. */
   #parted = 0;
@@ -178,7 +178,7 @@ class Reunions {
       if (term === undefined) continue;
       const first = firsts.find((each) => each.term === term);
       if (first === undefined) firsts.push({ number, term });
-      else if (this.#pairs[this.#placeOf(first.number, number)] === pair.parted) {
+      else if (this.#pairs[this.#slotOf(first.number, number)] === pair.parted) {
         this.#advance(first.number, number, pair.told);
         this.#tell(index, term, first.number, number);
       }
@@ -193,15 +193,15 @@ class Reunions {
 
   /** Moves a pair of logs to a later stage, and never back to an earlier one. */
   #advance(one: number, other: number, stage: number): void {
-    const place = this.#placeOf(one, other);
-    const before = this.#pairs[place] ?? 0;
+    const slot = this.#slotOf(one, other);
+    const before = this.#pairs[slot] ?? 0;
     if (stage <= before) return;
-    this.#pairs[place] = stage;
+    this.#pairs[slot] = stage;
     if (before === pair.parted) this.#parted--;
     if (stage === pair.parted) this.#parted++;
   }
 
-  #placeOf(one: number, other: number): number {
+  #slotOf(one: number, other: number): number {
     return Math.min(one, other) * this.#logs.length + Math.max(one, other);
   }
 }

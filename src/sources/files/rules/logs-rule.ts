@@ -2,11 +2,11 @@ import type { Commitment } from "./commitment.ts";
 import type { Comparison, LogDifference, Reunion, Version } from "./comparison.ts";
 import type { LogDocument } from "../documents/documents.ts";
 import {
+  listed,
   type Findings,
   type ProblemKind,
+  type RelatedLocation,
   type TextRange,
-  type RelatedPlace,
-  listed,
 } from "../../text/index.ts";
 import { nodeOfFileText, type FolderView } from "../documents/folder-view.ts";
 import { entryOf } from "../documents/log-shape.ts";
@@ -139,7 +139,7 @@ function relatedTo(
   versions: readonly Version[],
   index: number,
   view: FolderView,
-): readonly RelatedPlace[] {
+): readonly RelatedLocation[] {
   return versions
     .flatMap(({ term, logs }) => logs.map((log) => ({ term, log })))
     .slice(0, relatedLimit)
@@ -152,7 +152,7 @@ function relatedTo(
 
 type RangeOfEntry = typeof commandRange;
 
-/** The place of the entry at an index, or of the part of it that `part` chooses. */
+/** The location of the entry at an index, or of the part of it that `part` chooses. */
 export function rangeAt(
   log: LogDocument,
   index: number,

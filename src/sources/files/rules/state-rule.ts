@@ -4,12 +4,12 @@ import { isReplay, explain, type StateOrigin } from "../documents/state-from-log
 import type { Commitment, Explanations } from "./commitment.ts";
 import type { LogDocument, StateDocument, StorageDocument } from "../documents/documents.ts";
 import {
+  listed,
+  rangeInLine,
   type Findings,
   type ProblemKind,
-  rangeInLine,
+  type RelatedLocation,
   type TextRange,
-  type RelatedPlace,
-  listed,
 } from "../../text/index.ts";
 import { nodeOfFileText, type FolderView } from "../documents/folder-view.ts";
 import { termRange, wholeLine } from "./log-lines-rule.ts";
@@ -130,7 +130,7 @@ export function* checkStateMachineFile(
     }));
     return;
   }
-  const related: RelatedPlace[] = [];
+  const related: RelatedLocation[] = [];
   for (const other of view.logs) {
     yield;
     const explained =
@@ -264,7 +264,7 @@ function explanation(log: LogDocument, { min, max }: StateOrigin, view: FolderVi
     : `Applying the log of ${node} up to any entry from ${min} to ${last} produces this state.`;
 }
 
-function lineOf(log: LogDocument, line: number, message: string): RelatedPlace {
+function lineOf(log: LogDocument, line: number, message: string): RelatedLocation {
   const entry = log.shape.entries[line];
   const at = Math.max(0, line);
   const range = entry === undefined ? wholeLine(log, at) : termRange(log, at, entry);

@@ -39,7 +39,7 @@ export interface PlanGround {
 const enoughFailures = 6;
 const enoughIfAlways = 3;
 
-/** Two runs of a test get a diagnosis for each broken rule, because one rule can be broken in two places. */
+/** Two runs of a test get a diagnosis for each broken rule, because one rule can be broken in two locations. */
 const diagnosesOfRule = 2;
 
 /** Most rare bugs need lost messages or crashes. */

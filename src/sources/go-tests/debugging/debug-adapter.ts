@@ -112,7 +112,7 @@ class SeedSession implements DebugAdapter {
         return undefined;
       case "configurationDone": {
         const traveller = this.#traveller;
-        const begin = (signal: AbortSignal) => traveller.begin(this.#launch.place, signal);
+        const begin = (signal: AbortSignal) => traveller.begin(this.#launch.location, signal);
         return this.#move("Running the seed to that moment", respond, begin);
       }
       case "continue":

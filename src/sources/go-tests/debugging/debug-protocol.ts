@@ -1,6 +1,6 @@
 /** What the adapter and its client say to each other: the Debug Adapter Protocol (DAP), with two additions. */
 import type { RunnableSeed, Seed } from "../request/seed.ts";
-import type { DebugPlace } from "./debug-place.ts";
+import type { DebugLocation } from "./debug-location.ts";
 
 /** What is debugged. It is plain data, so it can be the task of a thread. The request `launch` adds nothing. */
 export interface DebugLaunch {
@@ -16,7 +16,7 @@ export interface DebugLaunch {
   /** Environment variables for the test, in addition to those of this process. */
   readonly environment?: Readonly<Record<string, string>> | undefined;
   /** The first stop. No breakpoint counts on the way there. */
-  readonly place: DebugPlace;
+  readonly location: DebugLocation;
   /** What `digestOfLab` returned when the run was recorded. Without it, only later edits are noticed. */
   readonly digest?: string | undefined;
 }

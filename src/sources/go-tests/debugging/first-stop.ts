@@ -1,6 +1,6 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { ProbedStatement } from "../lines/probed-statement.ts";
-import type { DebugPlace, NodeWork } from "./debug-place.ts";
+import type { DebugLocation, NodeWork } from "./debug-location.ts";
 import { scout, type DebugProgram } from "./debug-program.ts";
 import {
   foundStatementSchema,
@@ -9,29 +9,29 @@ import {
   type StopOrder,
 } from "./orders.ts";
 
-/** The order that takes a new run to a place. Undefined if the run has no such place. */
+/** The order that takes a new run to a location. Undefined if the run has no such location. */
 export async function orderFor(
-  place: DebugPlace,
+  location: DebugLocation,
   built: DebugProgram,
   signal: AbortSignal,
 ): Promise<StopOrder | undefined> {
   const { statements } = built.program;
-  switch (place.kind) {
+  switch (location.kind) {
     case "start":
       return orderForStart(built);
     case "step":
-      return { statement: place.step };
+      return { statement: location.step };
     case "nextStep":
-      return { afterStep: place.step };
+      return { afterStep: location.step };
     case "handler":
-      return { call: place.call };
+      return { call: location.call };
     case "call": {
-      const sites = firstSitesOf(statements, place.method);
-      const next = { node: place.node, sites: sites.length > 0 ? sites : undefined };
-      return { after: place.after, next };
+      const sites = firstSitesOf(statements, location.method);
+      const next = { node: location.node, sites: sites.length > 0 ? sites : undefined };
+      return { after: location.after, next };
     }
     case "last": {
-      const { node, until, work } = place;
+      const { node, until, work } = location;
       for (const each of work.kind === "step" ? [work] : [work, { kind: "step" } as const]) {
         const statement = await lastStatementOf(built, { node, until, work: each }, signal);
         if (statement !== undefined) return { statement };
@@ -39,7 +39,7 @@ export async function orderFor(
       return undefined;
     }
     default:
-      return unreachable(place);
+      return unreachable(location);
   }
 }
 
@@ -51,12 +51,12 @@ const maxStatementsPerStep = 100_000;
  * or before it for an assignment. Otherwise the debugger stays, and a sentence says why.
  */
 export async function wayToShownLine(
-  place: DebugPlace,
+  location: DebugLocation,
   halt: Halt,
   built: DebugProgram,
   signal: AbortSignal,
 ): Promise<{ readonly statement: number; readonly warning?: string }> {
-  const [{ shown }, { statement, site }, { node }] = [place, halt, halt.thread];
+  const [{ shown }, { statement, site }, { node }] = [location, halt, halt.thread];
   if (shown === undefined) return { statement };
   const { statements } = built.program;
   const { sites = [] } = patternOf({ ...shown, kind: "line" }, statements);
@@ -71,7 +71,7 @@ export async function wayToShownLine(
   if (!hasStatement) return staying("it can stop only at a statement of your own code");
   if (sites.includes(site)) return { statement };
   const [what, who] = [isFunction ? "function" : "line", node === null ? "" : ` on node ${node}`];
-  if (place.kind === "last" && place.work.kind === "line") {
+  if (location.kind === "last" && location.work.kind === "line") {
     return staying(`that ${what} had not run${who} by then`);
   }
   const steps = [statement, shown.laterStep ?? statement];
@@ -91,7 +91,7 @@ export function orderForStart({ program }: DebugProgram): StopOrder {
 /** Runs the seed to find the statement. Undefined if the node has never done that work. */
 export async function lastStatementOf(
   built: DebugProgram,
-  { node, until, work }: Omit<Extract<DebugPlace, { readonly kind: "last" }>, "kind">,
+  { node, until, work }: Omit<Extract<DebugLocation, { readonly kind: "last" }>, "kind">,
   signal: AbortSignal,
 ): Promise<number | undefined> {
   const pattern = patternOf(work, built.program.statements);

@@ -1,6 +1,6 @@
 import { StudentBreakpoints, type BreakpointHit, type WantedBreakpoint } from "./breakpoints.ts";
 import type { ConsolePrints } from "./console-prints.ts";
-import type { DebugPlace } from "./debug-place.ts";
+import type { DebugLocation } from "./debug-location.ts";
 import { scout, type DebugProgram } from "./debug-program.ts";
 import { DebuggedRun, type RunOutcome } from "./debugged-run.ts";
 import { lastStatementOf, orderFor, orderForStart, wayToShownLine } from "./first-stop.ts";
@@ -24,7 +24,7 @@ export type MoveResult =
       readonly note?: string | undefined;
       /** A sentence that the user must see even if the console is closed. */
       readonly warning?: string | undefined;
-      /** True if the run lacks the place that was asked for. */
+      /** True if the run lacks the location that was asked for. */
       readonly isAstray?: boolean;
     })
   | { readonly kind: "ended"; readonly schedule: string };
@@ -54,18 +54,18 @@ export class SeedTraveller {
     return responses;
   }
 
-  async begin(place: DebugPlace, signal: AbortSignal): Promise<MoveResult> {
-    const order = await orderFor(place, this.#built, signal);
+  async begin(location: DebugLocation, signal: AbortSignal): Promise<MoveResult> {
+    const order = await orderFor(location, this.#built, signal);
     const found = order && (await this.#runAgain(order, signal));
     if (found === undefined) {
       const note = "The run does not reach that moment, so the debugger has stopped at its start.";
       return { ...(await this.#backTo(1, signal)), reason: "entry", note, isAstray: true };
     }
-    const node = place.kind === "start" ? null : place.node;
+    const node = location.kind === "start" ? null : location.node;
     const isAstray = node !== null && found.halt.thread.node !== node;
     const stop = { kind: "stopped", ...found, reason: "entry", isAstray } as const;
     if (isAstray) return stop;
-    const { statement, warning } = await wayToShownLine(place, found.halt, this.#built, signal);
+    const { statement, warning } = await wayToShownLine(location, found.halt, this.#built, signal);
     if (statement === found.halt.statement) return { ...stop, warning };
     if (statement < found.halt.statement) {
       const note =

@@ -4,7 +4,7 @@ import {
   type Cause,
   type Diagnosis,
   type Finding,
-  type SourcePlace,
+  type SourceLocation,
   type Violation,
 } from "../../../rules/index.ts";
 import {
@@ -24,12 +24,12 @@ import type { TraceEvent } from "../../../trace/index.ts";
 import { replyingFunctionLocations } from "./replying-function-locations.ts";
 import { LastEvents, nodeNumberOf } from "./last-events.ts";
 import { LinesThatRan } from "./lines-that-ran.ts";
-import { cluePlaces, witnessedPlaces } from "./witnessed-places.ts";
+import { clueLocations, witnessedLocations } from "./witnessed-locations.ts";
 import { sceneOf } from "./witnesses.ts";
 import { QuotedVariables } from "./quoted-variables.ts";
 import type { Symptom } from "./mistake.ts";
 import { Mistakes, type Circumstances, type FoundMistake } from "./mistakes.ts";
-import { distinctPlaces, functionPlace, sourcePlacesOf } from "./source-places.ts";
+import { distinctLocations, functionLocation, sourceLocationsOf } from "./source-locations.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 import { plainCode } from "../lab/student-function.ts";
 import { goStatementsIn } from "../lab/statements.ts";
@@ -91,7 +91,7 @@ export class Diagnoses {
     test.lastQuotes = this.#variables.ofLeaders(test.lastMoment);
   }
 
-  /** Keeps a finding for the diagnosis of its test. Returns it with its places in the student's source. */
+  /** Keeps a finding for the diagnosis of its test. Returns it with its locations in the student's source. */
   note(reported: Finding): Finding {
     const found = withoutExcludedCauses(this.#variables.narrowed(reported), ({ variable }) => {
       return (
@@ -99,8 +99,8 @@ export class Diagnoses {
       );
     });
     const test = this.#tests.findLast(({ began }) => began.seq <= found.at.seq);
-    const seen = witnessedPlaces(found, this.#lines, this.#code);
-    const placed = { ...found, places: seen.length > 0 ? seen : this.#placesByClues(found) };
+    const seen = witnessedLocations(found, this.#lines, this.#code);
+    const placed = { ...found, places: seen.length > 0 ? seen : this.#locationsByClues(found) };
     // A guess from the source must not stand beside a cause or a write that the run itself has shown.
     const isShown =
       found.parts?.cause !== reported.parts?.cause ||
@@ -174,12 +174,12 @@ export class Diagnoses {
   }
 
   /** The lines of a stack come first, then other lines that ran, and then whole functions. */
-  #placesByClues(finding: Finding): readonly SourcePlace[] {
-    const named = sourcePlacesOf(finding, this.#code, this.#withService);
+  #locationsByClues(finding: Finding): readonly SourceLocation[] {
+    const named = sourceLocationsOf(finding, this.#code, this.#withService);
     const known = named.length > 0 ? named : replyingFunctionLocations(finding, this.#code);
     const isOfStack = known.some(({ precision }) => precision === "exact");
-    const seen = cluePlaces(finding, this.#lines, this.#code);
-    return distinctPlaces(isOfStack ? [...known, ...seen] : [...seen, ...known]);
+    const seen = clueLocations(finding, this.#lines, this.#code);
+    return distinctLocations(isOfStack ? [...known, ...seen] : [...seen, ...known]);
   }
 
   /** No finding explains the failure. A mistake in the source may, if it fits the tester's complaint. */
@@ -199,7 +199,7 @@ export class Diagnoses {
       node: null,
       seconds: ((test.ended ?? test.began).time - test.began.time) / 1000,
       repeats: 0,
-      places: placesOf(mistake),
+      places: locationsOf(mistake),
     };
     return { ...unknown, cause, lastEvents: [] };
   }
@@ -238,12 +238,12 @@ function circumstancesOf({ events, hasSuccess }: FollowedTest): Circumstances {
 }
 
 function withMistake(finding: Finding, mistake: FoundMistake): Finding {
-  const places = distinctPlaces([...(finding.places ?? []), ...placesOf(mistake)]);
-  return { ...withParts(finding, { guess: mistake.text }), places };
+  const locations = distinctLocations([...(finding.places ?? []), ...locationsOf(mistake)]);
+  return { ...withParts(finding, { guess: mistake.text }), places: locations };
 }
 
-function placesOf({ owner }: FoundMistake) {
-  return owner === undefined ? [] : [functionPlace(owner)];
+function locationsOf({ owner }: FoundMistake) {
+  return owner === undefined ? [] : [functionLocation(owner)];
 }
 
 function diagnosisOf(

@@ -1,7 +1,7 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import type { NodeId } from "../../../raft/index.ts";
 import { Recent } from "../../../rules/checks/index.ts";
-import type { SourcePlace } from "../../../rules/index.ts";
+import type { SourceLocation } from "../../../rules/index.ts";
 import {
   recogniseVariables,
   variablesAfter,
@@ -145,7 +145,7 @@ export class LinesThatRan {
   }
 
   /** The statements that have a part in this line. */
-  sitesAt({ file, line }: Pick<SourcePlace, "file" | "line">): readonly number[] {
+  sitesAt({ file, line }: Pick<SourceLocation, "file" | "line">): readonly number[] {
     return this.statements.flatMap((each, site) => {
       return each.file === file && each.line <= line && line <= each.lastLine ? [site] : [];
     });
@@ -166,8 +166,8 @@ export class LinesThatRan {
   }
 
   /** Whether a line has statements, and none of them has run so far, on any node. */
-  isSkipped(place: Pick<SourcePlace, "file" | "line">): boolean {
-    const own = this.sitesAt(place);
+  isSkipped(location: Pick<SourceLocation, "file" | "line">): boolean {
+    const own = this.sitesAt(location);
     return this.areKnown && own.length > 0 && !own.some((site) => this.hasRun(site));
   }
 

@@ -8,7 +8,7 @@ import { plainCode, type GoStatement } from "../lab/student-function.ts";
 import { isLogVariable } from "./lines-that-ran.ts";
 import type { NodeTrail } from "./node-trail.ts";
 import { requestBuilder } from "./request-witnesses.ts";
-import { namedPlace } from "./source-places.ts";
+import { resolveLineClue } from "./source-locations.ts";
 import { witnessOfWrite, type Witness } from "./witnesses.ts";
 
 /** Where the values come from that a panic has used. The line that panics is often right. */
@@ -16,7 +16,7 @@ export function panicOrigins(finding: Finding, trail: NodeTrail): readonly Witne
   const { clues = [], panic = "" } = finding;
   const stack = clues.flatMap((clue) => {
     if (clue.kind !== "line" || clue.isGuess === true) return [];
-    const { file, line } = namedPlace(clue, trail.code);
+    const { file, line } = resolveLineClue(clue, trail.code);
     const { statements = [] } = trail.code.functionAt(file, line) ?? {};
     return statements.filter(({ lines }) => lines.includes(line));
   });

@@ -1,9 +1,9 @@
-import type { BookRuleId, Finding, SourcePlace } from "../../../rules/index.ts";
+import type { BookRuleId, Finding, SourceLocation } from "../../../rules/index.ts";
 import { idOf } from "../../translation/index.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 import type { StudentFunction } from "../lab/student-function.ts";
 import { handlerNamed } from "./handlers.ts";
-import { functionPlace } from "./source-places.ts";
+import { functionLocation } from "./source-locations.ts";
 
 /** The rules that one reply breaks by itself. For any other, a reply only shows an earlier mistake. */
 const rulesOfReplies: readonly (BookRuleId | null)[] = [
@@ -24,11 +24,11 @@ const rulesOfReplies: readonly (BookRuleId | null)[] = [
 export function replyingFunctionLocations(
   finding: Finding,
   code: StudentCode,
-): readonly SourcePlace[] {
+): readonly SourceLocation[] {
   const owner = rulesOfReplies.includes(finding.rule)
     ? replyingFunctionOf(finding, code)
     : undefined;
-  return owner === undefined ? [] : [{ ...functionPlace(owner), did: { kind: "returned" } }];
+  return owner === undefined ? [] : [{ ...functionLocation(owner), did: { kind: "returned" } }];
 }
 
 function replyingFunctionOf(finding: Finding, code: StudentCode): StudentFunction | undefined {

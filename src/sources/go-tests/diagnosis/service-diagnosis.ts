@@ -4,7 +4,7 @@ import {
   type Diagnosis,
   type Finding,
   type ServiceDiagnosis,
-  type SourcePlace,
+  type SourceLocation,
 } from "../../../rules/index.ts";
 import {
   endingFault,
@@ -29,7 +29,7 @@ import type { StudentCode } from "../lab/student-code.ts";
 import { goroutinesIn } from "../output/goroutines.ts";
 import { serviceComplaintIn } from "../output/service-complaint.ts";
 import type { RequestLedger } from "../records/request-ledger.ts";
-import { functionPlace, namedPlace } from "./source-places.ts";
+import { functionLocation, resolveLineClue } from "./source-locations.ts";
 
 /** What is known about a failed test of a lab on top of Raft. */
 export interface ServiceEvidence {
@@ -64,7 +64,7 @@ export function withServiceDiagnosis(diagnosis: Diagnosis, evidence: ServiceEvid
   const { exit, tried } = explanation;
   const ofRaft = before === null ? earlier : { ...before, seq: diagnosis.seq };
   const answer = exit?.statement && {
-    answer: { statement: exit.statement, place: exitPlace(exit, evidence.all) },
+    answer: { statement: exit.statement, place: exitLocation(exit, evidence.all) },
   };
   return {
     ...diagnosis,
@@ -118,8 +118,8 @@ function lastRequestIn(complaint: string, history: ServiceHistory | undefined) {
 
 function standingOf(evidence: ServiceEvidence, cause: Cause | null): ServiceDiagnosis["raft"] {
   const { findings, raft } = evidence;
-  const isInService = (places: readonly SourcePlace[] = []) =>
-    places.length > 0 && places.every(({ file }) => !raft.files.includes(file));
+  const isInService = (locations: readonly SourceLocation[] = []) =>
+    locations.length > 0 && locations.every(({ file }) => !raft.files.includes(file));
   const ofRaft = findings.filter(({ places }) => !isInService(places));
   if (ofRaft.some(({ certainty }) => certainty === "proved")) return "broken";
   if (cause !== null && !isInService(cause.places)) return "suspect";
@@ -171,14 +171,14 @@ function causeOf(explanation: ServiceExplanation, evidence: ServiceEvidence): Ca
     node: tried?.seq === undefined || explanation.isOfClerk ? null : tried.node,
     seconds: time / 1000,
     repeats: 0,
-    places: placesOf(explanation, evidence),
+    places: locationsOf(explanation, evidence),
   };
 }
 
 /** The code by which we know a service's function for each job. */
 const jobMarks = { apply: /\.Command\b/, snapshot: /\bNewEncoder\(/ };
 
-function placesOf({ job, exit, goroutine }: ServiceExplanation, evidence: ServiceEvidence) {
+function locationsOf({ job, exit, goroutine }: ServiceExplanation, evidence: ServiceEvidence) {
   const { all, raft, ledger, stackSource } = evidence;
   // The server in rsm belongs to the tester, and a controller is another service.
   const own = all.declared
@@ -192,18 +192,18 @@ function placesOf({ job, exit, goroutine }: ServiceExplanation, evidence: Servic
     (goroutine && goroutinesIn(ledger.stacks).find(({ id }) => id === goroutine)) || {};
   const [wait] = stackSource.own(frames).filter((frame) => !stackSource.isWrapper(frame));
   // The line that has passed a wrong value on is innocent if the value was made elsewhere.
-  if (doer) return [functionPlace(doer)];
+  if (doer) return [functionLocation(doer)];
   return [
-    ...(exit ? [exitPlace(exit, all)] : []),
-    ...(wait ? [namedPlace({ kind: "line", ...wait }, all)] : []),
+    ...(exit ? [exitLocation(exit, all)] : []),
+    ...(wait ? [resolveLineClue({ kind: "line", ...wait }, all)] : []),
   ];
 }
 
 /** A function without a `return` ends at its brace, which says nothing. */
-function exitPlace({ file, line }: CodeExit, code: StudentCode): SourcePlace {
-  const place = namedPlace({ kind: "line", file, line }, code);
-  const owner = code.functionAt(place.file, line);
-  if (/\breturn\b/.test(place.code) || owner === undefined)
-    return { ...place, did: { kind: "returned" } };
-  return functionPlace(owner);
+function exitLocation({ file, line }: CodeExit, code: StudentCode): SourceLocation {
+  const location = resolveLineClue({ kind: "line", file, line }, code);
+  const owner = code.functionAt(location.file, line);
+  if (/\breturn\b/.test(location.code) || owner === undefined)
+    return { ...location, did: { kind: "returned" } };
+  return functionLocation(owner);
 }

@@ -161,7 +161,7 @@ function readsState({ make }: StudentCode): GoStatement | undefined {
   return make?.statements.findLast(({ words }) => words.includes("readpersist("));
 }
 
-/** The place in Make, if each save passes a field as the snapshot, and nothing fills that field at a restart. */
+/** The location in Make, if each save passes a field as the snapshot, and nothing fills that field at a restart. */
 function unreadSnapshot(code: StudentCode): readonly OwnedLine[] {
   const all = goStatementsIn(code);
   const passed = all

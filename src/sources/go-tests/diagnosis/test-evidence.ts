@@ -3,7 +3,7 @@ import { variablesAfter, type TraceEvent } from "../../../trace/index.ts";
 import type { SeenFact } from "../faults/seen-fact.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 import { nodeNumberOf } from "./last-events.ts";
-import { namedPlace } from "./source-places.ts";
+import { resolveLineClue } from "./source-locations.ts";
 
 type Changed = Extract<TraceEvent, { readonly kind: "variablesChanged" }>;
 
@@ -47,7 +47,7 @@ export class TestEvidence {
     const facts = seen.map(({ text, at }): EndFact => {
       return at === undefined
         ? { text }
-        : { text, place: namedPlace({ kind: "line", ...at }, this.#code) };
+        : { text, place: resolveLineClue({ kind: "line", ...at }, this.#code) };
     });
     const evidence = [...facts, ...this.#afterMake(diagnosis)];
     return evidence.length === 0 ? diagnosis : { ...diagnosis, evidence };

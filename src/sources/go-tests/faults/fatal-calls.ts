@@ -28,7 +28,7 @@ export function lastLoggedIn(lines: readonly string[]): string | undefined {
   return line === undefined ? undefined : withoutTime(line).trim();
 }
 
-/** The package log puts the time and perhaps the place before the text. */
+/** The package log puts the time and perhaps the location before the text. */
 function withoutTime(line: string): string {
   return line.replace(/^[\d/:. ]*/, "").replace(/^[\w/.-]+:\d+: /, "");
 }

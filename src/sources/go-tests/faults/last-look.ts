@@ -89,10 +89,10 @@ export class LastLook {
 
   /** The locks that are held, and then the lines at which goroutines wait, the most unusual first. */
   get facts(): readonly SeenFact[] {
-    const places = grouped(this.#workers, ({ own: [top], wait }) => {
+    const locations = grouped(this.#workers, ({ own: [top], wait }) => {
       return `${top.file}:${top.line} ${wait.kind}`;
     });
-    const waits = [...places.values()]
+    const waits = [...locations.values()]
       .flatMap((workers) => this.#waitOf(workers))
       .toSorted((one, other) => one.rank - other.rank || one.at.line - other.at.line);
     const more = waits.length - maxLocations;

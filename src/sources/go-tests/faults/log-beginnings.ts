@@ -10,7 +10,7 @@ export class LogBeginnings {
   /** The index of each snapshot that a service has taken, by its checksum. */
   readonly #taken = new Map<number, LogIndex>();
   readonly #snapshots = new Map<NodeNumber, LogIndex>();
-  /** How many places a saved log has before its first entry; undefined until a saved log has shown that. */
+  /** How many slots a saved log has before its first entry; undefined until a saved log has shown that. */
   #placeholders: number | undefined;
 
   take(fact: ObservedFact): void {

@@ -52,7 +52,7 @@ export class StackSource {
   #read: ReturnType<typeof read> | undefined;
   /** Thousands of goroutines may have the same stack. */
   readonly #holdings = new Map<string, Holding>();
-  readonly #places = new Map<string, FramePlace | undefined>();
+  readonly #locations = new Map<string, FrameLocation | undefined>();
 
   constructor(files: GoFiles = new Map()) {
     this.#files = files;
@@ -89,49 +89,49 @@ export class StackSource {
 
   /** The code in the frame's line; empty if we do not have the file. */
   statementOf(frame: StackFrame): string {
-    return this.#placeOf(frame)?.statement ?? "";
+    return this.#locationOf(frame)?.statement ?? "";
   }
 
   /** The code of the frame's function; empty if we do not have the file. */
   functionOf(frame: StackFrame): string {
-    return this.#placeOf(frame)?.functionCode ?? "";
+    return this.#locationOf(frame)?.functionCode ?? "";
   }
 
   /** Like `functionOf`, but if the frame is of a function literal, only the code of that literal. */
   bodyOf(frame: StackFrame): string {
-    return this.#placeOf(frame)?.bodyCode ?? "";
+    return this.#locationOf(frame)?.bodyCode ?? "";
   }
 
   /** How many lines the frame's function has, without those that are empty or have only a comment. */
   lengthOf(frame: StackFrame): number {
-    return new Set(goTokensIn(this.#placeOf(frame)?.owner.node).map(({ line }) => line)).size;
+    return new Set(goTokensIn(this.#locationOf(frame)?.owner.node).map(({ line }) => line)).size;
   }
 
   /** The loops of the frame's function, in the order in which they begin. */
   loopsOf(frame: StackFrame): readonly Loop[] {
-    const place = this.#placeOf(frame);
-    if (place === undefined) return [];
-    const loops = nodesWithin(place.owner.node).filter(({ type }) => type === "for_statement");
+    const location = this.#locationOf(frame);
+    if (location === undefined) return [];
+    const loops = nodesWithin(location.owner.node).filter(({ type }) => type === "for_statement");
     return loops.map(({ line, lastLine, children }) => {
       const isCounted = children.some((head) => {
         return head.type === "range_clause" || childAs(head, "update") !== undefined;
       });
-      return { head: programLine(place.file, line), lastLine, isCounted };
+      return { head: programLine(location.file, line), lastLine, isCounted };
     });
   }
 
   /** The lock that the frame's line takes. */
   lockTakenBy(frame: StackFrame): string | undefined {
-    const place = this.#placeOf(frame);
-    const calls = lockCallsIn(place?.calls ?? [], this.#source.namesIn(place?.file));
+    const location = this.#locationOf(frame);
+    const calls = lockCallsIn(location?.calls ?? [], this.#source.namesIn(location?.file));
     return calls.find(({ kind }) => kind === "lock")?.lock;
   }
 
   /** Whether the frame's function only takes or releases a lock for its caller. */
   isWrapper(frame: StackFrame): boolean {
-    const place = this.#placeOf(frame);
-    if (place === undefined) return false;
-    return this.#source.namesIn(place.file).wrappers.has(fullNameOf(place.owner));
+    const location = this.#locationOf(frame);
+    if (location === undefined) return false;
+    return this.#source.namesIn(location.file).wrappers.has(fullNameOf(location.owner));
   }
 
   /** Whether a goroutine with this stack holds any of the student's locks. */
@@ -150,9 +150,9 @@ export class StackSource {
     let ways: readonly LockPath[] = [{ taken: null, isDeferred: false }];
     let taken: ProgramLine | undefined;
     for (const frame of frames.toReversed()) {
-      const place = this.#placeOf(frame);
-      if (place?.mark === undefined || place.body === undefined) continue;
-      const { file, body, mark } = place;
+      const location = this.#locationOf(frame);
+      if (location?.mark === undefined || location.body === undefined) continue;
+      const { file, body, mark } = location;
       const { marked } = flowOf(body, { lock, names: this.#source.namesIn(file), mark }, ways);
       if (marked.length === 0) continue;
       const at = marked.map((way) => way.taken).find((each) => typeof each === "number");
@@ -167,7 +167,7 @@ export class StackSource {
     return { kind: held === ways.length ? "surely" : "perhaps", taken };
   }
 
-  /** The places at which the student's code can leave the lock taken. */
+  /** The locations at which the student's code can leave the lock taken. */
   leaksOf(lock: string): readonly LockLeak[] {
     const { namesIn } = this.#source;
     const free = [{ taken: null, isDeferred: false }];
@@ -192,9 +192,9 @@ export class StackSource {
     ];
   }
 
-  #placeOf(frame: StackFrame): FramePlace | undefined {
+  #locationOf(frame: StackFrame): FrameLocation | undefined {
     const key = `${frame.file}:${frame.line} ${frame.name}`;
-    return getOrInsert(this.#places, key, () => placeOf(frame, this.#fileOf(frame)));
+    return getOrInsert(this.#locations, key, () => locationOf(frame, this.#fileOf(frame)));
   }
 
   #fileOf({ file }: StackFrame): GoSourceFile | undefined {
@@ -203,7 +203,7 @@ export class StackSource {
 }
 
 /** What stands in the line of a frame. */
-interface FramePlace {
+interface FrameLocation {
   readonly file: GoSourceFile;
   readonly owner: ParsedFunction;
   /** The function or the function literal that the frame runs. */
@@ -216,7 +216,7 @@ interface FramePlace {
   readonly bodyCode: string;
 }
 
-function placeOf(frame: StackFrame, file: GoSourceFile | undefined): FramePlace | undefined {
+function locationOf(frame: StackFrame, file: GoSourceFile | undefined): FrameLocation | undefined {
   const owner = file && functionAt(file, frame.line);
   if (file === undefined || owner === undefined) return undefined;
   const block = childAs(owner.node, "body");

@@ -1,4 +1,4 @@
-/** A statement of the student's code that has a probe. Its place in the list of all of them is its site. */
+/** A statement of the student's code that has a probe. Its index in the list of all of them is its site. */
 export interface ProbedStatement {
   /** The path from the folder of the tests, with forward slashes. */
   readonly file: string;

@@ -7,7 +7,7 @@ import type { ProbedStatement } from "./probed-statement.ts";
  * Puts a probe before each statement of a Go file, and one around each function. `virtual/go/insight/probes.go`
  * has their code. Every line keeps its line number. The file may have the recorder in it already.
  *
- * The statements are appended to `statements`, and a probe has its statement's place in that list. Undefined
+ * The statements are appended to `statements`, and a probe has its statement's index in that list. Undefined
  * if the file has no function.
  */
 export function withProbes(

@@ -30,7 +30,7 @@ export function goroutineHead(line: string): Omit<Goroutine, "frames"> | undefin
   return state === undefined ? undefined : { id: Number(id), state: state.trim() };
 }
 
-/** Each frame has two lines: the call, and its place. Lines that the program printed meanwhile are skipped. */
+/** Each frame has two lines: the call, and its location. Lines that the program printed meanwhile are skipped. */
 export function framesIn(lines: readonly string[]): readonly StackFrame[] {
   const frames: StackFrame[] = [];
   let call = "";

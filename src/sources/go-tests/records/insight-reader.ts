@@ -62,10 +62,10 @@ export class InsightReader {
     switch (record.kind) {
       case "printed": {
         const { node } = record;
-        const [text, place] = [plainText(record.text), this.#placeOf(record.callers)];
-        if (text === "" || place === undefined) return undefined;
+        const [text, location] = [plainText(record.text), this.#locationOf(record.callers)];
+        if (text === "" || location === undefined) return undefined;
         const isLeftOver = record.isLeftOver || (node !== null && !cluster.isRunning(node));
-        return { kind: "printed", node, isLeftOver, text, ...place };
+        return { kind: "printed", node, isLeftOver, text, ...location };
       }
       case "changed": {
         const { node, values } = record;
@@ -101,12 +101,12 @@ export class InsightReader {
   }
 
   /** The innermost line that does more than pass a text on. */
-  #placeOf(callers: readonly CodeLine[]): CodeLine | undefined {
+  #locationOf(callers: readonly CodeLine[]): CodeLine | undefined {
     const { tests } = this.#source;
-    const places = callers.map(({ file, line }) => {
+    const locations = callers.map(({ file, line }) => {
       return { file: posix.relative(`/${tests}`, `/${file}`), line };
     });
-    return places.find((place) => !this.#passesOn(place)) ?? places[0];
+    return locations.find((location) => !this.#passesOn(location)) ?? locations[0];
   }
 
   #passesOn({ file, line }: CodeLine): boolean {

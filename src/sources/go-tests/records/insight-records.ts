@@ -40,7 +40,7 @@ export interface RawAct {
   readonly sites: readonly number[];
 }
 
-/** A handler has returned. A site is the place of a statement among those that have probes. */
+/** A handler has returned. A site is the position of a statement among those that have probes. */
 export interface RawHandling {
   readonly kind: "handled";
   readonly node: number;

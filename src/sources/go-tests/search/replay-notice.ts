@@ -54,7 +54,7 @@ function checkpointsIn(schedule: string): readonly Checkpoint[] {
 /** The runs are the same up to `from`, and differ by `to`. Undefined if they are the same to the end. */
 function firstDifference(one: readonly Checkpoint[], other: readonly Checkpoint[]) {
   const longer = one.length > other.length ? one : other;
-  const at = longer.findIndex((_, place) => one[place]?.fingerprint !== other[place]?.fingerprint);
+  const at = longer.findIndex((_, index) => one[index]?.fingerprint !== other[index]?.fingerprint);
   if (at === -1) return undefined;
   const from = longer[at - 1]?.time ?? 0;
   const to = Math.min(...[one[at], other[at]].flatMap((each) => each?.time ?? []));

@@ -51,7 +51,7 @@ function withMistake(violation: Violation, trace: RoundTrace, cause: Cause): Vio
     check,
     text,
     fact = text,
-    places: [place],
+    places: [location],
   } = cause;
   const lines = linesBeforeEnd(trace);
   const isEnd = isViolationItself(cause, trace);
@@ -65,7 +65,7 @@ function withMistake(violation: Violation, trace: RoundTrace, cause: Cause): Vio
   return {
     ...violation,
     steps: [...before, sentenceOf(fact), ...after],
-    mistake: { step: before.length, check, ...(place && { place }) },
+    mistake: { step: before.length, check, ...(location && { place: location }) },
   };
 }
 

@@ -14,11 +14,11 @@ import { serverFoldersOf } from "../lab/server-programs.ts";
 import { isPersister } from "../instrument/service-calls.ts";
 import { variableChangesIn } from "./variable-changes.ts";
 
-/** A package variable that the student's code changes while a node runs. Places read like `raft.go:12`. */
+/** A package variable that the student's code changes while a node runs. Locations read like `raft.go:12`. */
 export interface ChangedVariable {
   readonly name: string;
   readonly declaredAt: string;
-  /** The first place that changes it. */
+  /** The first location that changes it. */
   readonly changedAt: string;
 }
 

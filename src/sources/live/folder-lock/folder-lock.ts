@@ -10,7 +10,7 @@ import {
   removePatiently,
 } from "../../../platform/node/index.ts";
 import { identityOf, KeptHold } from "./kept-hold.ts";
-import { isSamePlace, thisMachine, type Machine } from "./machine.ts";
+import { isSameMachine, thisMachine, type Machine } from "./machine.ts";
 import { holderOf } from "./process-file.ts";
 import {
   createExclusively,
@@ -236,7 +236,7 @@ async function takeMark(paths: LockPaths, mark: RunningMark, taker: Taker): Prom
 
 /** True for a mark of ours whose folder we have lost, because it was renamed. That folder is free again. */
 function isGivenUp({ mark, key }: FoundMark, machine: Machine): boolean {
-  const isOwn = mark?.processId === machine.processId && isSamePlace(mark, machine);
+  const isOwn = mark?.processId === machine.processId && isSameMachine(mark, machine);
   return isOwn && !ownMarks.has(key);
 }
 
@@ -271,6 +271,6 @@ async function removeProcessFile({ process: path }: LockPaths, { mark }: FoundMa
 }
 
 function inUse(paths: LockPaths, mark: RunningMark, machine: Machine, holder: Holder): FolderInUse {
-  const host = isSamePlace(mark, machine) ? null : mark.host;
+  const host = isSameMachine(mark, machine) ? null : mark.host;
   return new FolderInUse(mark.processId, paths.process, { host, holder });
 }

@@ -3,7 +3,7 @@ import { readFile, readlink } from "node:fs/promises";
 import { hostname, uptime } from "node:os";
 import { hasErrorCode, isAbsence } from "../../../platform/node/index.ts";
 
-/** Where a process runs. The id of a process has a meaning only for other processes in the same place. */
+/** Where a process runs. The id of a process has a meaning only for other processes on the same machine. */
 export interface ProcessHome {
   readonly host: string;
   /**
@@ -50,7 +50,7 @@ async function look(): Promise<Machine> {
   };
 }
 
-export function isSamePlace(one: ProcessHome, other: ProcessHome): boolean {
+export function isSameMachine(one: ProcessHome, other: ProcessHome): boolean {
   if (one.bootId !== undefined && other.bootId !== undefined) return one.bootId === other.bootId;
   if (one.host !== other.host) return false;
   if (one.boot === other.boot) return true;

@@ -12,7 +12,7 @@ import {
   heldTimeoutMillis,
   removePatiently,
 } from "../../../platform/node/index.ts";
-import { isSamePlace, type Machine } from "./machine.ts";
+import { isSameMachine, type Machine } from "./machine.ts";
 
 /** Says which process runs the cluster of a folder. */
 export interface RunningMark {
@@ -139,14 +139,14 @@ export type Use =
 /**
  * Finds out whether the process that made this mark is still running.
  *
- * If the process runs in the same place as we do, we can look for it. If it runs elsewhere, we can only see
+ * If the process runs on the same machine as we do, we can look for it. If it runs elsewhere, we can only see
  * how old the mark is. We also do that if the system cannot tell the process from a later one with the same
  * id.
  */
 export async function useOf(path: string, found: FoundMark, machine: Machine): Promise<Use> {
   const { mark } = found;
   if (mark === undefined) return (await isYoungerThan(emptyMillis, path)) ? "running" : "ended";
-  if (isSamePlace(mark, machine)) {
+  if (isSameMachine(mark, machine)) {
     const holder = await machine.lookFor(mark.processId);
     if (holder.kind === "gone") return "ended";
     if (holder.start !== null && mark.processStart !== null) {

@@ -245,7 +245,7 @@ class StateComparison {
 
   /**
    * Sets a value. False if we can no longer reach the given state, because a name never leaves the state
-   * machine and never changes its place there.
+   * machine and never changes its position there.
    */
   set(name: string, value: string): boolean {
     const before = this.#values.get(name);

@@ -18,8 +18,8 @@ import type { LogFileBeginning } from "../wal-follower.ts";
  */
 export type WalRecord = HeaderRecord | VoteRecord | EntryRecord | TruncationRecord | StartRecord;
 
-/** The place of a record in the wal. */
-export interface WalPlace {
+/** The position of a record in the wal. */
+export interface WalPosition {
   /** The number of the record. The header has the number 0. */
   readonly n: number;
   /**
@@ -32,7 +32,7 @@ export interface WalPlace {
 }
 
 /** Says to which node of which cluster the wal belongs, so that no other node uses it. */
-export interface HeaderRecord extends WalPlace {
+export interface HeaderRecord extends WalPosition {
   readonly kind: "header";
   readonly version: number;
   readonly node: NodeId;
@@ -40,7 +40,7 @@ export interface HeaderRecord extends WalPlace {
 }
 
 /** Saves term and vote in one record. If a crash could keep only one of them, the node could vote twice. */
-export interface VoteRecord extends WalPlace {
+export interface VoteRecord extends WalPosition {
   readonly kind: "vote";
   readonly term: Term;
   readonly votedFor: NodeId | null;
@@ -52,7 +52,7 @@ export interface VoteRecord extends WalPlace {
  * A no-op has no command. A configuration (§6) has none either, and a version that does not know
  * configurations refuses to read it.
  */
-export interface EntryRecord extends WalPlace {
+export interface EntryRecord extends WalPosition {
   readonly kind: "entry";
   readonly index: LogIndex;
   readonly term: Term;
@@ -63,7 +63,7 @@ export interface EntryRecord extends WalPlace {
 }
 
 /** Removes the entry at `from` and all later ones. */
-export interface TruncationRecord extends WalPlace {
+export interface TruncationRecord extends WalPosition {
   readonly kind: "truncation";
   readonly from: LogIndex;
 }
@@ -72,7 +72,7 @@ export interface TruncationRecord extends WalPlace {
  * Says that the log begins after this entry, because a snapshot replaces it and all earlier ones (§7). This
  * record comes directly after the header of a wal with `startVersion`, and nowhere else.
  */
-export interface StartRecord extends WalPlace {
+export interface StartRecord extends WalPosition {
   readonly kind: "start";
   readonly index: LogIndex;
   readonly term: Term;

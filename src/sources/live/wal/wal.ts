@@ -26,9 +26,9 @@ import {
   walVersion,
   type DecodedLine,
   type EntryRecord,
-  type WalPlace,
   type StartRecord,
   type VoteRecord,
+  type WalPosition,
   type WalRecord,
 } from "./wal-record.ts";
 import type { LogFileBeginning } from "../wal-follower.ts";
@@ -79,7 +79,7 @@ export function* encodingChanges(
   let text = "";
   let stepStart = 0;
   let n = firstNumber;
-  const next = (): WalPlace => {
+  const next = (): WalPosition => {
     const write = n === firstNumber ? undefined : firstNumber;
     return { n: n++, write };
   };
@@ -402,7 +402,7 @@ function isStart({ index, term, logFile }: StartRecord): boolean {
   return index > 0 && term > 0 && logFile.after <= index;
 }
 
-function entryRecord({ n, write }: WalPlace, index: number, entry: Entry): EntryRecord {
+function entryRecord({ n, write }: WalPosition, index: number, entry: Entry): EntryRecord {
   const { kind, term } = entry;
   const record = { kind: "entry", n, write, index, term } as const;
   if (kind === "configuration") {

@@ -1,9 +1,9 @@
 import { type Hover, type HoverPart, shownText } from "../../text/index.ts";
 import type { LabLog, LabLogLine } from "../runs/document.ts";
-import { placeIn, sendOf, type LabLogs } from "./messages.ts";
+import { sendOf, wholeLineLocation, type LabLogs } from "./messages.ts";
 import { isGuessedRun } from "../leaders/guessed-leaders.ts";
 import { cachedAccountsOf } from "./accounts.ts";
-import { lineReference } from "../rules/places.ts";
+import { lineReference } from "../rules/locations.ts";
 import { statementText } from "../lines/statement-text.ts";
 
 /** Explains what a line means, and links to the line that sent its message. Null if neither is known. */
@@ -11,7 +11,7 @@ export function hoverOfLabLog(log: LabLog, line: number, logs: LabLogs): Hover |
   const lines = [...meaningOf(log, line, logs), senderOf({ log, line }, logs)].filter(
     (parts) => parts.length > 0,
   );
-  return lines.length === 0 ? null : { range: placeIn({ log, line }).range, lines };
+  return lines.length === 0 ? null : { range: wholeLineLocation({ log, line }).range, lines };
 }
 
 function meaningOf(log: LabLog, line: number, logs: LabLogs): readonly (readonly HoverPart[])[] {
@@ -48,6 +48,6 @@ function senderOf(at: LabLogLine, logs: LabLogs): readonly HoverPart[] {
   if (send === null) return [];
   return [
     { kind: "text", text: "Sender: " },
-    { kind: "place", text: lineReference(send, at), place: placeIn(send) },
+    { kind: "place", text: lineReference(send, at), location: wholeLineLocation(send) },
   ];
 }

@@ -1,4 +1,4 @@
-import { rangeInLine, type TextPlace } from "../../text/index.ts";
+import { rangeInLine, type TextLocation } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { lineQuote, lineRange, type LabLog, type LabLogLine } from "../runs/document.ts";
 import { receivingLines, sendingLine } from "./message-search.ts";
@@ -28,7 +28,7 @@ export function receivesOf(at: LabLogLine, logs: LabLogs): readonly LabLogLine[]
   const responses = found?.all.filter((other) => isSendOf(other, found.statement)) ?? [];
   const lines = [...responses.slice(0, maxReceivers), ...receivingLines(at, logs.logs)];
   return lines
-    .filter((each, place) => lines.findIndex((other) => isSameLine(each, other)) === place)
+    .filter((each, position) => lines.findIndex((other) => isSameLine(each, other)) === position)
     .filter((each) => isSameLine(at, sendOf(each, logs)));
 }
 
@@ -37,30 +37,30 @@ const maxReceivers = 50;
 
 interface FoundStatement {
   readonly statement: NodeStatement;
-  readonly place: number;
+  readonly position: number;
   readonly all: readonly NodeStatement[];
 }
 
 function statementAt({ log, line }: LabLogLine, { clusters }: LabLogs): FoundStatement | null {
   for (const { statements } of clusters) {
-    const place = statements.findIndex((each) => each.line === line && each.log === log);
-    const statement = statements[place];
-    if (statement !== undefined) return { statement, place, all: statements };
+    const position = statements.findIndex((each) => each.line === line && each.log === log);
+    const statement = statements[position];
+    if (statement !== undefined) return { statement, position, all: statements };
   }
   return null;
 }
 
-function sendOfStatement({ statement, place, all }: FoundStatement): LabLogLine | null {
+function sendOfStatement({ statement, position, all }: FoundStatement): LabLogLine | null {
   if (statement.said.kind === "appends") {
     // The leader stores an entry before all other nodes, so the first line about the entry is the leader's.
     const first = all.find((other) => isSendOf(statement, other) || other === statement);
     return first === undefined || first === statement ? null : first;
   }
-  const earlier = all.findLast((other, at) => at < place && isSendOf(statement, other));
+  const earlier = all.findLast((other, at) => at < position && isSendOf(statement, other));
   if (earlier !== undefined) return earlier;
   // The clocks of two machines may differ, so the message may seem to be sent after it arrived. A later line
   // in another log is accepted if it is the only one that fits.
-  const later = all.slice(place + 1).filter((other) => isSendOf(statement, other));
+  const later = all.slice(position + 1).filter((other) => isSendOf(statement, other));
   const [only] = later;
   return only === undefined || later.length > 1 || only.log === statement.log ? null : only;
 }
@@ -91,8 +91,8 @@ function areSameTerm(one: NodeStatement, other: NodeStatement): boolean {
   return first === null || second === null || first === second;
 }
 
-/** The place of the whole line. */
-export function placeIn({ log, line }: LabLogLine): TextPlace {
+/** The location of the whole line. */
+export function wholeLineLocation({ log, line }: LabLogLine): TextLocation {
   const { file } = log;
   // The text of a log that is not open is not kept, but the lengths of its lines about Raft are.
   if (log.lines === null) return { file, range: lineRange(log, line) };

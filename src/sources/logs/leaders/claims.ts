@@ -38,9 +38,9 @@ export function* weighedClaimsIn(
   const known = knownClaims.get(statements);
   if (known !== undefined) return known;
   const claims = new Claims();
-  for (const [place, at] of statements.entries()) {
-    claims.take({ at, place });
-    if (place % statementsInStep === statementsInStep - 1) yield;
+  for (const [position, at] of statements.entries()) {
+    claims.take({ at, position });
+    if (position % statementsInStep === statementsInStep - 1) yield;
   }
   const isConfirmed = isConfirmedAmong(claims.all);
   const twice = mayBeToldTwice(claims.all, statements);
@@ -57,9 +57,9 @@ export function* weighedClaimsIn(
   });
   const [first] = statements;
   if (first !== undefined && claims.all.length > 0 && hasOnlyWarnings(statements))
-    doubts.push({ kind: "level", terms: null, step: { at: first, place: -1 } });
+    doubts.push({ kind: "level", terms: null, step: { at: first, position: -1 } });
   const found: WeighedClaims = {
-    confirmed: (byVerdict.get(true) ?? []).toSorted((a, b) => a.first.place - b.first.place),
+    confirmed: (byVerdict.get(true) ?? []).toSorted((a, b) => a.first.position - b.first.position),
     doubts: [...doubts, ...claims.doubts.values()],
     unused: weak.flatMap((claim) => claims.guessedLines.get(claim) ?? []),
   };
@@ -96,20 +96,20 @@ function isConfirmedAmong(claims: readonly LeaderClaim[]): (claim: LeaderClaim) 
     if (basisRanks[basis] < (best.get(term) ?? 0)) return false;
     if (!isGuess || firstWin === undefined) return true;
     // The log may begin after a win. Later, a program that prints its wins would have printed this one.
-    const isBeforeAllWins = log === firstWin.at.log && first.place < firstWin.place;
+    const isBeforeAllWins = log === firstWin.at.log && first.position < firstWin.position;
     const worksLong = millisBetween(first, last) >= shortestTimeout;
     const printsNoWins = basis === "leaderWork" && !logsWithWins.has(log);
     return isBeforeAllWins || (term !== null && (wasElected || worksLong || printsNoWins));
   };
 }
 
-/** A paused leader gives up long after its successor has won. If no other line shows it, its place is unknown. */
+/** A paused leader gives up long after its successor has won. If no other line shows it, its position is unknown. */
 function mayHaveLedBefore(
   { term, first, end }: LeaderClaim,
   newest: LeaderClaim | undefined,
 ): boolean {
-  if (newest === undefined || term !== null || first.place !== end?.place) return false;
-  return newest.basis !== "namedByOthers" && (newest.end?.place ?? Infinity) > first.place;
+  if (newest === undefined || term !== null || first.position !== end?.position) return false;
+  return newest.basis !== "namedByOthers" && (newest.end?.position ?? Infinity) > first.position;
 }
 
 /** One node may lead under its address and under the name of its file. Returns the claims of one of the names. */
@@ -228,7 +228,7 @@ class Claims {
     const claim = known ?? this.#add(step.at.node, term, basis, step);
     if (known === null) {
       claim.isLateWin = age > shortestTimeout;
-      const isOvertaken = (newest?.first.place ?? 0) > (election?.step.place ?? Infinity);
+      const isOvertaken = (newest?.first.position ?? 0) > (election?.step.position ?? Infinity);
       claim.mayBeOlder = claim.isLateWin && isOvertaken && term === null;
     } else if (printed === null) this.#doubtIfLongAfter(known, step, basis);
     if (known === null || claim.basis === "namedByOthers") {
@@ -390,8 +390,8 @@ export function millisBetween(one: NumberedStatement, other: NumberedStatement):
 }
 
 /** Names each field, because an object that begins with a spread takes several times the memory. */
-function endAt({ at, place }: NumberedStatement, how: OwnEnd): LeaderClaim["end"] {
-  return { at, place, how };
+function endAt({ at, position }: NumberedStatement, how: OwnEnd): LeaderClaim["end"] {
+  return { at, position, how };
 }
 
 /** True for a request for votes that another thread prints after the win. It starts no new election. */

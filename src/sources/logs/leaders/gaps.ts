@@ -5,16 +5,16 @@ import { isOfOwnRaft, termOf, type NodeStatement } from "../runs/node-statement.
 import type { GapSign, LeaderClaim } from "./leader-claim.ts";
 import { TermSurvey } from "./term-lines.ts";
 
-/** A place in the history where the lines show that a leadership may be missing. */
+/** A point in the history where the lines show that a leadership may be missing. */
 export interface HistoryGap {
   /** The index of the leadership after the gap; the number of leaderships if the gap is at the end. */
   readonly before: number;
   readonly terms: GapSign["terms"];
   /**
-   * The places of two statements in their cluster: the last one about the leadership before the gap, and the first
+   * The positions of two statements in their cluster: the last one about the leadership before the gap, and the first
    * one of the leadership after it. Without such a leadership, it is the first or the last statement.
    */
-  readonly places: readonly [from: number, to: number];
+  readonly positions: readonly [from: number, to: number];
   /** The times of these statements. Each is null if there is no such leadership, or if the line has no time. */
   readonly from: Millis | null;
   readonly to: Millis | null;
@@ -29,9 +29,9 @@ export interface GapEvidence {
   readonly line: number;
 }
 
-/** A gap, and the place of the first statement that shows it. */
+/** A gap, and the position of the first statement that shows it. */
 export interface PlacedGap extends HistoryGap {
-  readonly place: number;
+  readonly position: number;
 }
 
 /**
@@ -46,14 +46,14 @@ export function gapsIn(
 ): readonly PlacedGap[] {
   const survey = new TermSurvey(statements, claims);
   const rowAfter = ({ step }: GapSign) =>
-    countWhile(claims, ({ first }) => first.place <= step.place);
-  const startsUpTo = (place: number) => countWhile(survey.starts, (each) => each <= place);
+    countWhile(claims, ({ first }) => first.position <= step.position);
+  const startsUpTo = (position: number) => countWhile(survey.starts, (each) => each <= position);
   // A line without an election of its own only repeats the win before it, or announces the next one.
   const unread = unreadWinsIn(statements).filter((sign) => {
     const [earlier, later] = [claims[rowAfter(sign) - 1], claims[rowAfter(sign)]];
-    const starts = startsUpTo(sign.step.place);
-    const followsStart = starts > startsUpTo(earlier?.first.place ?? -1);
-    const precedesStart = later === undefined || startsUpTo(later.first.place) > starts;
+    const starts = startsUpTo(sign.step.position);
+    const followsStart = starts > startsUpTo(earlier?.first.position ?? -1);
+    const precedesStart = later === undefined || startsUpTo(later.first.position) > starts;
     return survey.starts.length === 0 || (followsStart && precedesStart);
   });
   const maySkipTerms = isWholeTest && showsOnlyTaughtWins(statements, claims);
@@ -81,10 +81,10 @@ export function gapsIn(
       const best = all.reduce((one, other) => (isOfTerm(one) && !isOfTerm(other) ? other : one));
       const { kind, step, node = step.at.node, line = step.at.line } = best;
       const evidence = { kind, node, file: step.at.log.file, line };
-      const place = all.reduce((min, each) => Math.min(min, each.step.place), Infinity);
+      const position = all.reduce((min, each) => Math.min(min, each.step.position), Infinity);
       const to = all.reduce((max, each) => Math.max(max, each.terms?.to ?? 0), 0);
       const terms = all[0]?.terms ? { from: all[0].terms.from, to } : null;
-      return { before, terms, ...gapSpanOf(statements, claims, before), evidence, place };
+      return { before, terms, ...gapSpanOf(statements, claims, before), evidence, position };
     });
 }
 
@@ -110,17 +110,17 @@ function gapSpanOf(
   statements: readonly NodeStatement[],
   claims: readonly LeaderClaim[],
   before: number,
-): Pick<HistoryGap, "places" | "from" | "to"> {
+): Pick<HistoryGap, "positions" | "from" | "to"> {
   const [earlier, later] = [claims[before - 1], claims[before]?.first];
-  const [lastPlace, to] = [later?.place ?? statements.length - 1, later?.at.time ?? null];
-  if (earlier === undefined) return { places: [0, lastPlace], from: null, to };
+  const [lastPosition, to] = [later?.position ?? statements.length - 1, later?.at.time ?? null];
+  if (earlier === undefined) return { positions: [0, lastPosition], from: null, to };
   const { first, last, end, term } = earlier;
   // A line without a term, or an end in a much later term, may be of a later leadership of the same node.
   const hasGivenUp = end !== null && end.how !== "movedOn" && end.how !== "restarted";
   const isSureEnd = hasGivenUp && (termOf(end.at) ?? Infinity) <= (term ?? 0) + 1;
   const shown = isSureEnd ? end : termOf(last.at) === null ? first : last;
-  const place = Math.min(shown.place, lastPlace);
-  return { places: [place, lastPlace], from: statements[place]?.time ?? null, to };
+  const position = Math.min(shown.position, lastPosition);
+  return { positions: [position, lastPosition], from: statements[position]?.time ?? null, to };
 }
 
 /**
@@ -141,7 +141,7 @@ function* stretchesWithRoom(claims: readonly LeaderClaim[]) {
 /** Finds the lines that seem to tell of a win, but were not understood. Each has the statement before it. */
 function unreadWinsIn(statements: readonly NodeStatement[]): readonly GapSign[] {
   const found: GapSign[] = [];
-  for (const [place, at] of statements.entries()) {
+  for (const [position, at] of statements.entries()) {
     const { wins } = lineCountsOf(at.log).unread;
     const own = at.log.statements;
     // In an export, the numbers of the lines may fall.
@@ -150,19 +150,19 @@ function unreadWinsIn(statements: readonly NodeStatement[]): readonly GapSign[] 
     if (line === undefined) continue;
     const next = own[countWhile(own, (each) => sign * each.line <= sign * at.line)];
     if (next !== undefined && sign * line >= sign * next.line) continue;
-    found.push({ kind: "unread", terms: null, step: { at, place }, node: "", line });
+    found.push({ kind: "unread", terms: null, step: { at, position }, node: "", line });
   }
   return found;
 }
 
-/** Each sign has the place of the last statement before its win. */
+/** Each sign has the position of the last statement before its win. */
 function winsOfNobodyIn(statements: readonly NodeStatement[]): readonly GapSign[] {
   const ofLogs = new Map<LabLog, NodeStatement>();
   for (const at of statements) if (at.log.winsOfNobody !== undefined) ofLogs.set(at.log, at);
   return [...ofLogs].flatMap(([{ winsOfNobody = [] }, at]) =>
     winsOfNobody.map(({ line, statement: win }): GapSign => {
-      const place = countWhile(statements, ({ time }) => (time ?? 0) < (win.time ?? 0)) - 1;
-      return { kind: "nobody", terms: null, step: { at, place }, node: "", line };
+      const position = countWhile(statements, ({ time }) => (time ?? 0) < (win.time ?? 0)) - 1;
+      return { kind: "nobody", terms: null, step: { at, position }, node: "", line };
     }),
   );
 }

@@ -1,5 +1,5 @@
 import { addToGroup } from "../../../platform/index.ts";
-import { logPlaceText } from "../lines/place-text.ts";
+import { formatLogLocation } from "../lines/log-location.ts";
 import { shownText } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import type { LabLog } from "../runs/document.ts";
@@ -55,8 +55,8 @@ export function* guessedLeadersIn(
       yield;
     }
     flaw ??= onlyOneNode(runs);
-    const place = flaw?.at && ` (${logPlaceText(pathOf(flaw.at.file), flaw.at.line)})`;
-    const doubt = flaw && flaw.text + (place ?? "");
+    const location = flaw?.at && ` (${formatLogLocation(pathOf(flaw.at.file), flaw.at.line)})`;
+    const doubt = flaw && flaw.text + (location ?? "");
     for (const run of runs) found.set(run, { leaderships: flaw ? [] : toldLeadersOf(run), doubt });
   }
   return found;

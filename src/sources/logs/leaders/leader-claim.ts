@@ -40,10 +40,10 @@ export interface LeaderClaim {
 /** `movedOn`: the node is in a later term, and no line says when it gave up. */
 export type OwnEnd = "steppedDown" | "lostMajority" | "stopped" | "restarted" | "movedOn";
 
-/** A statement, and its place among the statements of its cluster. */
+/** A statement, and its position among the statements of its cluster. */
 export interface NumberedStatement {
   readonly at: NodeStatement;
-  readonly place: number;
+  readonly position: number;
 }
 
 /** One reason to think that a leadership is missing. */

@@ -116,7 +116,7 @@ function* findSuccession({ statements, test }: Lines): Generator<void, LeaderSuc
     while ((gaps[nextGap]?.before ?? Infinity) <= row) nextGap++;
     const told = endOf(claim, successor, isLast, course);
     // After a gap, the node's lines may be those of a later leadership.
-    const isBeyondGap = (claim.end ?? claim.last).place >= (gaps[nextGap]?.place ?? Infinity);
+    const isBeyondGap = (claim.end ?? claim.last).position >= (gaps[nextGap]?.position ?? Infinity);
     const sure = told.kind === "replaced" && isBeyondGap ? { ...told, afterwards: null } : told;
     const gap = gapsBefore.get(claims[row + 1] ?? null) ?? gapsBefore.get(successor);
     const end = gap === undefined ? sure : endBeforeGap(claim, sure, gap, course);
@@ -167,7 +167,7 @@ function endBeforeGap(
   const isNextTerm = (termOf(own.at) ?? Infinity) <= (claim.term ?? 0) + 1;
   // In the log of one node, the gap is what the other nodes did. It hides none of this node's lines.
   const isOnlyNode = isOneNode && !own.at.isGuess;
-  const isSure = isNextTerm || isOnlyNode || own.place < gap.place;
+  const isSure = isNextTerm || isOnlyNode || own.position < gap.position;
   return isSure ? end : { kind: "hidden", time: end.time };
 }
 
@@ -176,8 +176,8 @@ interface Course {
   /** False if the lines of several logs could not be put in order. */
   readonly isOrdered: boolean;
   readonly isOneNode: boolean;
-  /** The highest term of an election, and the place of the last election. */
-  readonly stood: { readonly term: Term; readonly place: number };
+  /** The highest term of an election, and the position of the last election. */
+  readonly stood: { readonly term: Term; readonly position: number };
   /** The highest term that a node has reached. */
   readonly highest: Term;
   /** The last line of each node in which it stops or becomes a follower. */
@@ -190,13 +190,13 @@ interface Course {
 }
 
 function courseOf(statements: readonly NodeStatement[]): Course {
-  const stood = { term: 0, place: -1 };
+  const stood = { term: 0, position: -1 };
   const retreats = new Map<string, NumberedStatement>();
   const logs = new Set<LabLog>();
   let leaderless: NodeStatement | null = null;
   let highest = 0;
   let [isOneNode, isTimed, isOneLog, hasFractions] = [true, true, true, false];
-  for (const [place, at] of statements.entries()) {
+  for (const [position, at] of statements.entries()) {
     if (at.node !== statements[0]?.node) isOneNode = false;
     if (at.time === null) isTimed = false;
     else if (at.time % 1000 !== 0) hasFractions = true;
@@ -205,12 +205,12 @@ function courseOf(statements: readonly NodeStatement[]): Course {
     const { kind } = at.said;
     // A node that only asks for votes may print the term that it would have.
     if (kind !== "asks") highest = Math.max(highest, termOf(at) ?? 0);
-    if (kind === "stops" || kind === "follows") retreats.set(at.node, { at, place });
+    if (kind === "stops" || kind === "follows") retreats.set(at.node, { at, position });
     if (leaderNamedIn(at) !== null) leaderless = null;
     else if (kind === "knowsLeader") leaderless = at;
     if (kind !== "stands") continue;
     stood.term = Math.max(stood.term, termOf(at) ?? 0);
-    stood.place = place;
+    stood.position = position;
   }
   const blur = hasFractions ? 250 : 2_000;
   const isOrdered = isTimed || isOneLog;
@@ -308,14 +308,15 @@ function endOf(
   const end = clearEndOf(claim);
   if (basis === "namedByOthers" && end === null && lost !== undefined) {
     // If the only line about the leader is that of its loss, it must not seem to have led from then on.
-    if (successor === null || lost.place === first.place)
+    if (successor === null || lost.position === first.position)
       return { kind: "lost", time: lost.at.time };
   }
   if (successor === null) {
     if (end !== null) return { kind: end.how, time: end.at.time };
     if (claim.end !== null) return { kind: "unclear" };
     const { stood, isOrdered } = course;
-    const wentOn = term === null ? isOrdered && stood.place > claim.last.place : stood.term > term;
+    const wentOn =
+      term === null ? isOrdered && stood.position > claim.last.position : stood.term > term;
     return isLast && !wentOn ? openEndOf(claim, course) : { kind: "unknown" };
   }
   const next = claim.mayBeOlder || successor.mayBeOlder ? null : successor.first.at.time;
@@ -326,7 +327,10 @@ function endOf(
     time !== null &&
     end?.how !== "restarted" &&
     Math.floor((end?.at.time ?? NaN) / 1000) * 1000 === time;
-  if (end !== null && (!course.isOrdered || end.place <= successor.first.place || isSameSecond)) {
+  if (
+    end !== null &&
+    (!course.isOrdered || end.position <= successor.first.position || isSameSecond)
+  ) {
     // The later term of a node that moved on may be that of its successor.
     const isSame = (termOf(end.at) ?? -1) >= (successor.term ?? Infinity);
     if (end.how !== "movedOn" || (!isSame && end.at.time !== null)) {
@@ -350,7 +354,8 @@ function openEndOf(
   const isCurrent = (at: NodeStatement) => (termNamedIn(at) ?? Infinity) >= (term ?? 0);
   // Of a leader that has printed its leadership itself, such a line is already the end.
   const retreat = basis === "namedByOthers" ? course.retreats.get(leader) : undefined;
-  const hasRetreated = retreat !== undefined && retreat.place > last.place && isCurrent(retreat.at);
+  const hasRetreated =
+    retreat !== undefined && retreat.position > last.position && isCurrent(retreat.at);
   const isMissed = course.leaderless !== null && isCurrent(course.leaderless);
   if (course.isOrdered && (hasRetreated || isMissed)) return { kind: "unclear" };
   const isOfStudent = first.at.isGuess || first.at.log.forms.length > 0;

@@ -29,12 +29,12 @@ interface Candidate {
 
 /** Finds the terms that may have had a leader, though no claim has one. */
 export class TermSurvey {
-  /** The places of the lines in which a node starts an election. */
+  /** The positions of the lines in which a node starts an election. */
   readonly starts: number[] = [];
   readonly #winsWithoutStart: GapSign[] = [];
   readonly #led: ReadonlySet<Term | null>;
   readonly #terms = new Map<Term, TermLines>();
-  readonly #lastPlaces = new Map<string, number>();
+  readonly #lastPositions = new Map<string, number>();
   /** The term for which a node stands, until it wins or goes on. */
   readonly #standing = new Map<string, Term>();
   readonly #lastStarts = new Map<string, Term>();
@@ -45,7 +45,7 @@ export class TermSurvey {
   #areStartsGuessed = false;
   #termlessStarts = 0;
   #highest: Term = 0;
-  /** The place from which each node has a line. */
+  /** The position from which each node has a line. */
   #lastBegin = 0;
   #namesLeaders = false;
   #printsGivingUp = false;
@@ -53,10 +53,10 @@ export class TermSurvey {
   constructor(statements: readonly NodeStatement[], claims: readonly LeaderClaim[]) {
     this.#led = new Set(claims.map(({ term }) => term));
     const byLine = new Map(claims.map((each) => [each.first.at, each]));
-    for (const [place, at] of statements.entries()) {
+    for (const [position, at] of statements.entries()) {
       const claim = byLine.get(at);
       if (claim?.basis === "win") this.#testStartOf(claim);
-      this.#take({ at, place });
+      this.#take({ at, position });
     }
   }
 
@@ -88,10 +88,14 @@ export class TermSurvey {
   }
 
   /** If the start of a winner is missing, other wins may be missing since the last term that it has printed. */
-  #testStartOf({ leader, term, first: { at, place } }: LeaderClaim): void {
+  #testStartOf({ leader, term, first: { at, position } }: LeaderClaim): void {
     const hasStood = this.#candidates.delete(leader);
     if (term === null && !hasStood && this.starts.length > 0) {
-      this.#winsWithoutStart.push({ kind: "terms", terms: null, step: { at, place: place - 1 } });
+      this.#winsWithoutStart.push({
+        kind: "terms",
+        terms: null,
+        step: { at, position: position - 1 },
+      });
     }
     if (term === null || this.#lastStarts.size === 0 || this.#hasStoodFor(leader, term, at)) return;
     for (let open = term - 1; open >= (this.#lastTerms.get(leader) ?? 0); open--) {
@@ -102,17 +106,17 @@ export class TermSurvey {
   }
 
   #take(step: NumberedStatement): void {
-    const { at, place } = step;
+    const { at, position } = step;
     const { said, node } = at;
-    if (!this.#lastPlaces.has(node)) this.#lastBegin = place;
-    this.#lastPlaces.set(node, place);
+    if (!this.#lastPositions.has(node)) this.#lastBegin = position;
+    this.#lastPositions.set(node, position);
     this.#kinds.add(said.kind);
     this.#namesLeaders ||= "leader" in said && said.leader !== null;
     const stood = this.#standing.get(node);
     const term = termNamedIn(at) ?? (said.kind === "counts" ? stood : null) ?? 0;
     if (stood !== undefined) this.#followCandidate(step, stood, term);
     if (said.kind === "stands") {
-      this.starts.push(place);
+      this.starts.push(position);
       this.#areStartsGuessed ||= at.isGuess;
       this.#candidates.add(node);
       if (term === 0) this.#termlessStarts++;
@@ -160,20 +164,22 @@ export class TermSurvey {
   /** A line that speaks for a win in this term, which no line would have shown. `next` begins the next term. */
   #signOfWin(lines: TermLines, next?: NumberedStatement): NumberedStatement | undefined {
     if (lines.candidates.size === 0) return undefined;
-    const nodes = Math.max(3, this.#lastPlaces.size);
+    const nodes = Math.max(3, this.#lastPositions.size);
     for (const [name, { first, hasStood, counted, voters, isUnfinished }] of lines.candidates) {
-      const lastPlace = this.#lastPlaces.get(name);
+      const lastPosition = this.#lastPositions.get(name);
       const standsAtEnd = next === undefined && this.#standing.has(name) && !first.at.isGuess;
       const votes = Math.max(counted.size, isUnfinished === true || standsAtEnd ? voters.size : 0);
       const hasMajority = 2 * (votes + 1) > nodes;
       const areWinsUnread = first.at.isGuess && !this.#kinds.has("leads");
-      const isLogMissing = lastPlace === undefined && !this.#namesLeaders;
-      const isStartMissing = lastPlace !== undefined && !hasStood && this.#lastStarts.size > 0;
-      const logEnds = (lastPlace ?? Infinity) < (next?.place ?? 0) && this.#kinds.has("follows");
+      const isLogMissing = lastPosition === undefined && !this.#namesLeaders;
+      const isStartMissing = lastPosition !== undefined && !hasStood && this.#lastStarts.size > 0;
+      const logEnds =
+        (lastPosition ?? Infinity) < (next?.position ?? 0) && this.#kinds.has("follows");
       if (hasMajority || areWinsUnread || isLogMissing || isStartMissing || logEnds) return first;
     }
     // A candidate also gives up when it is refused. So that speaks only for a winner whose log may be missing.
-    const hasAllLogs = this.#lastPlaces.size >= 3 && this.#lastBegin <= (lines.givesUp?.place ?? 0);
+    const hasAllLogs =
+      this.#lastPositions.size >= 3 && this.#lastBegin <= (lines.givesUp?.position ?? 0);
     return (
       lines.signOfLeader ?? (hasAllLogs && this.#kinds.has("leads") ? undefined : lines.givesUp)
     );

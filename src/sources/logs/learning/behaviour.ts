@@ -1,7 +1,7 @@
 import { addToGroup, countWhile, getOrInsert, grouped } from "../../../platform/index.ts";
 import type { Term } from "../../../raft/index.ts";
 import type { LineGroup, LogSample, SampledLine } from "./log-sample.ts";
-import { valueAt, type Places } from "./places.ts";
+import { valueAt, type ValuePositions } from "./value-positions.ts";
 
 /** A line, with its node and its term. */
 export interface LineOfNode {
@@ -22,9 +22,9 @@ export type Sightings = ReadonlyMap<LineGroup, readonly LineOfNode[]>;
 
 export function* sightingsIn(
   sample: LogSample,
-  places: ReadonlyMap<LineGroup, Places>,
+  positions: ReadonlyMap<LineGroup, ValuePositions>,
 ): Generator<void, Sightings> {
-  const nodeIn = (line: SampledLine) => valueAt(line, places.get(line.group)?.node ?? null);
+  const nodeIn = (line: SampledLine) => valueAt(line, positions.get(line.group)?.node ?? null);
   const owners = ownersOf(sample.lines, nodeIn);
   yield;
   const hasOwnLogs =
@@ -40,7 +40,7 @@ export function* sightingsIn(
     const writer = `${run} ${node}`;
     const own = counts.get(writer) ?? 0;
     counts.set(writer, own + 1);
-    const term = valueAt(line, places.get(line.group)?.term ?? null);
+    const term = valueAt(line, positions.get(line.group)?.term ?? null);
     addToGroup(sightings, line.group, {
       writer,
       hasNode: node !== null,

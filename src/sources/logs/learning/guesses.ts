@@ -14,12 +14,12 @@ import {
 } from "./behaviour.ts";
 import { suggestionIn, type Suggestion } from "./form-words.ts";
 import type { LineGroup, LogSample } from "./log-sample.ts";
-import { placesIn, type Places } from "./places.ts";
+import { findValuePositions, type ValuePositions } from "./value-positions.ts";
 
 /** What the lines of a group may mean. */
 export interface Guess {
   readonly group: LineGroup;
-  readonly places: Places;
+  readonly positions: ValuePositions;
   readonly says: LineMeaning;
   /** True if the log confirms the guess well enough that it may be used without a question. */
   readonly isSure: boolean;
@@ -43,7 +43,7 @@ export type GuessReason =
 /** A group with all that is known about it. */
 interface Studied {
   readonly group: LineGroup;
-  readonly places: Places;
+  readonly positions: ValuePositions;
   readonly lines: readonly LineOfNode[];
   readonly words: Suggestion;
   /** True if the lines are of a known program, of the tester, or of a form that the user has described. */
@@ -52,14 +52,14 @@ interface Studied {
 
 /** Guesses which lines tell who led when. The most useful guess comes first. */
 export function* guessesIn(sample: LogSample): Generator<void, readonly Guess[]> {
-  const allPlaces = yield* placesIn(sample);
+  const allPositions = yield* findValuePositions(sample);
   const all: Studied[] = [];
-  for (const [group, lines] of yield* sightingsIn(sample, allPlaces)) {
-    const places = allPlaces.get(group);
-    if (places === undefined || !/\p{L}/u.test(group.texts.join(""))) continue;
+  for (const [group, lines] of yield* sightingsIn(sample, allPositions)) {
+    const positions = allPositions.get(group);
+    if (positions === undefined || !/\p{L}/u.test(group.texts.join(""))) continue;
     const [words, isCertain] = [wordsOf(group), group.read?.isGuess === false];
     if (lines[0]?.hasNode !== true && words !== "leads") continue;
-    yield void all.push(withTestedTerm({ group, places, lines, words, isCertain }));
+    yield void all.push(withTestedTerm({ group, positions, lines, words, isCertain }));
   }
   // A known program's other lines are not guessed at.
   if (sample.groups.some(({ read }) => read?.isOfStudent === false && isOfElection(read.said.kind)))
@@ -93,14 +93,14 @@ export function* guessesIn(sample: LogSample): Generator<void, readonly Guess[]>
 
 /** Each win has a new term. A number without a name that repeats is something else, such as the votes. */
 function withTestedTerm(studied: Studied): Studied {
-  const { words, places, lines } = studied;
-  const isDoubted = words === "leads" && !places.isTermNamed && newTermShare(lines) < 0.8;
+  const { words, positions, lines } = studied;
+  const isDoubted = words === "leads" && !positions.isTermNamed && newTermShare(lines) < 0.8;
   return isDoubted ? withoutTerm(studied) : studied;
 }
 
 function withoutTerm(studied: Studied): Studied {
   const lines = studied.lines.map((line) => ({ ...line, term: null }));
-  return { ...studied, lines, places: { ...studied.places, term: null, isTermNamed: false } };
+  return { ...studied, lines, positions: { ...studied.positions, term: null, isTermNamed: false } };
 }
 
 function isOfElection(kind: string): boolean {
@@ -118,13 +118,13 @@ function wordsOf({ read, texts }: LineGroup): Suggestion {
 }
 
 function guessOf(
-  { group, places }: Studied,
+  { group, positions }: Studied,
   says: LineMeaning,
   isSure: boolean,
   reasons: readonly (GuessReason | false)[],
 ): Guess {
   const given = reasons.filter((each) => each !== false);
-  return { group, places, says, isSure, isSecondChoice: false, reasons: given };
+  return { group, positions, says, isSure, isSecondChoice: false, reasons: given };
 }
 
 /** The groups that are most like a leader's heartbeats. */
@@ -159,7 +159,7 @@ function* rankedWins(
   const wins: Win[] = [];
   for (const studied of all) {
     yield;
-    const { lines, words, places, isCertain } = studied;
+    const { lines, words, positions, isCertain } = studied;
     const isSaid = words === "leads";
     if (isCertain || (!isSaid && words !== "unknown" && words !== "actsAsLeader")) continue;
     const [alone, once] = [aloneShare(lines), onceShare(lines)];
@@ -183,12 +183,12 @@ function* rankedWins(
     const isSure = hasNode && isBorneOut;
     const guess = guessOf(studied, "leads", isSure, [
       isSaid && "words",
-      alone < 1 ? "severalNodes" : once === 1 && places.term !== null && "onceInTerm",
+      alone < 1 ? "severalNodes" : once === 1 && positions.term !== null && "onceInTerm",
       hasStood && "afterElection",
       fit >= 0.5 && "heartbeatsFollow",
       !hasNode && "noNode",
     ]);
-    const named = (places.isTermNamed ? 0.3 : 0) + (places.node === null ? 0 : 0.1);
+    const named = (positions.isTermNamed ? 0.3 : 0) + (positions.node === null ? 0 : 0.1);
     const often = Math.min(openingsOf(lines).length, 10) / 50;
     const score = (isSaid ? 1.5 + named + often : named / 100) + alone * (1 + once) + fit;
     wins.push({ studied, guess, score: score + (isSure ? 1 : 0) });
@@ -197,7 +197,7 @@ function* rankedWins(
 }
 
 /** True for `S1 learns that the new leader is S2`. */
-function namesOtherLeader({ group, places: { node, leader } }: Studied): boolean {
+function namesOtherLeader({ group, positions: { node, leader } }: Studied): boolean {
   if (node === null || leader === null) return false;
   return group.lines.some(({ values }) => values[node] !== values[leader]);
 }
@@ -207,18 +207,18 @@ function chosenWins(ranked: readonly Win[], taught: readonly Studied[]): readonl
   const chosen: Win[] = [];
   for (const win of ranked.slice(0, 20)) {
     const before = [...taught, ...chosen.map(({ studied }) => studied)];
-    const { lines, words, places } = win.studied;
+    const { lines, words, positions } = win.studied;
     const isNew = before.every((each) => {
       const near = [soon, -soon].map((reach) => pairedShare(pairsOf(lines, each.lines, reach)));
       const terms = new Set(each.lines.map(({ run, term }) => `${run} ${term}`));
       return (
         Math.max(...near) === 0 &&
-        each.places.term !== null &&
+        each.positions.term !== null &&
         !lines.some(({ run, term }) => terms.has(`${run} ${term}`))
       );
     });
     const isClear =
-      words === "leads" && win.guess.isSure && places.node !== null && places.term !== null;
+      words === "leads" && win.guess.isSure && positions.node !== null && positions.term !== null;
     if (before.length === 0 || (before.length < 3 && isNew && isClear)) chosen.push(win);
   }
   return chosen;
@@ -233,7 +233,7 @@ function leaderAtWork(
   const isOfWinner = ({ lines }: Studied) =>
     pairedShare(pairsOf(openingsOf(lines), won, -soon)) >= 0.9;
   const useful = beats.filter(
-    (each) => !isWinSure || (each.places.isTermNamed && isOfWinner(each)),
+    (each) => !isWinSure || (each.positions.isTermNamed && isOfWinner(each)),
   );
   const said = useful
     .filter(({ words }) => words === "actsAsLeader")
@@ -241,7 +241,7 @@ function leaderAtWork(
   // A line that only ever comes from one node may be about anything.
   const shared =
     won.length > 0 && !isWinSure ? [] : useful.filter(({ lines }) => openingsOf(lines).length > 1);
-  const best = said.find(({ places }) => places.isTermNamed) ?? said[0] ?? shared[0];
+  const best = said.find(({ positions }) => positions.isTermNamed) ?? said[0] ?? shared[0];
   if (best === undefined) return [];
   const [isSaid, repeats] = [said.includes(best), isLikeHeartbeat(best.lines)];
   const reasons = [isSaid && "words", repeats && "oneNodeRepeats"] as const;
@@ -279,7 +279,7 @@ function* electionAmong(
   const found: { readonly guess: Guess; readonly score: number }[] = [];
   for (const each of all) {
     yield;
-    const { lines, words, places } = each;
+    const { lines, words, positions } = each;
     const isSaid = words === "stands";
     if (isSaid && each.isCertain) return [];
     if ((!isSaid && words !== "unknown") || onceShare(lines) < (isSaid ? 0.3 : 0.9)) continue;
@@ -287,7 +287,7 @@ function* electionAmong(
     const before = shareOf(pairs, ({ partner }) => partner !== undefined);
     // Some programs print the line before they raise the term. No election is for term 0.
     const isTermRight = pairedShare(pairs) >= before * 0.8 && lines.every(({ term }) => term !== 0);
-    const hasTerm = places.term !== null && isTermRight;
+    const hasTerm = positions.term !== null && isTermRight;
     if (isSaid ? won.length > 0 && before < 0.5 : before < 0.9 || !hasTerm) continue;
     // A line that is already understood as something else does not start an election.
     if (!isSaid && (distanceOf(pairs) === 0 || each.group.read !== null)) continue;

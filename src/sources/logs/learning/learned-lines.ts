@@ -5,7 +5,7 @@ import type { LabLog } from "../runs/document.ts";
 import { termNamedIn } from "../runs/node-statement.ts";
 import { successionOf } from "../leaders/leaderships.ts";
 import { readByForm, type LineForm } from "../programs/line-form.ts";
-import { readTemplate, startPlace } from "../lines/line-template.ts";
+import { readTemplate, startPlaceholder } from "../lines/line-template.ts";
 import { readStatement } from "../programs/read-line.ts";
 import type { PlacedStatement, Statement } from "../lines/statement.ts";
 import { runsAndGroups } from "../what-was-read.ts";
@@ -34,7 +34,8 @@ export function* learnedLines(given: LogSample): Generator<void, readonly Learne
   for (const guess of yield* guessesIn(sample)) {
     const line = templateText(guess);
     const loose = yield* tried(line, guess, sample);
-    const found = loose?.isExact === true ? loose : yield* tried(startPlace + line, guess, sample);
+    const found =
+      loose?.isExact === true ? loose : yield* tried(startPlaceholder + line, guess, sample);
     if (found === null) continue;
     const isSure =
       guess.isSure && found.isExact && !(yield* hidesWins(found.learned, learned, sample));
@@ -49,7 +50,7 @@ function* withNames(sample: LogSample): Generator<void, LogSample> {
   if (names.length === 0) return sample;
   // Verbs take turns at the start of lines, too. If a number names the winner, the words are no names.
   const [best] = yield* guessesIn(sample);
-  if (best?.isSure === true && best.says === "leads" && best.places.node !== null) return sample;
+  if (best?.isSure === true && best.says === "leads" && best.positions.node !== null) return sample;
   const named = new LogSample(1, sample.forms, names);
   for (const { file, line, text } of sample.lines) yield named.take(file, line, text);
   named.isCut = !sample.isWhole;
@@ -68,15 +69,16 @@ function* hidesWins(
   return (yield* resultWith(sample, [...forms, line.form])).leaderships < before.leaderships;
 }
 
-function templateText({ group, places, says }: Guess): string {
-  const placeAt = (at: number) => {
-    if (at === places.node) return "{node}";
-    if (at === places.term) return "{term}";
-    return at === places.leader && says === "knowsLeader" ? "{other}" : "{*}";
+function templateText({ group, positions, says }: Guess): string {
+  const placeholderAt = (at: number) => {
+    if (at === positions.node) return "{node}";
+    if (at === positions.term) return "{term}";
+    return at === positions.leader && says === "knowsLeader" ? "{other}" : "{*}";
   };
   return group.texts
     .map(
-      (text, at) => (at === 0 ? "" : placeAt(at - 1)) + text.replaceAll(/\{[a-z]{1,20}\}/g, "{*}"),
+      (text, at) =>
+        (at === 0 ? "" : placeholderAt(at - 1)) + text.replaceAll(/\{[a-z]{1,20}\}/g, "{*}"),
     )
     .join("")
     .replaceAll(/(?:\{\*\}){2,40}/g, "{*}");

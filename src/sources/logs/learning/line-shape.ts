@@ -10,7 +10,7 @@ export interface LineShape {
 const maxValues = 16;
 const maxCharacters = 240;
 
-/** The forms of values. If several begin at the same place, the first of them counts. */
+/** The forms of values. If several begin at the same position, the first of them counts. */
 const valueForms: readonly RegExp[] = [
   /\d{1,3}(?:\.\d{1,3}){3}(?::\d{2,5})?/g,
   /\blocalhost:\d{2,5}/g,

@@ -1,7 +1,7 @@
 import { getOrInsert, grouped } from "../../../platform/index.ts";
 import type { LineGroup } from "./log-sample.ts";
 
-/** These words take turns in one place of a line, too, but name no node. */
+/** These words take turns in one position of a line, too, but name no node. */
 const notAName = /^(?:leader|follower|candidate|true|false|debug|info|warn\w{0,3}|error|[lfc])$/i;
 
 /**

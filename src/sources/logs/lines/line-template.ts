@@ -1,4 +1,4 @@
-/** A line of a log, with named places for the parts that change: `peer {node} 当选 term={term}`. */
+/** A line of a log, with named placeholders for the parts that change: `peer {node} 当选 term={term}`. */
 export interface Template {
   readonly pieces: readonly TemplatePiece[];
   /** The longest fixed word of the template. A line without this word cannot fit. */
@@ -7,11 +7,19 @@ export interface Template {
   readonly isAtStart: boolean;
 }
 
-/** A fixed text that the line must contain, or a place that takes its value from the line. */
-export type TemplatePiece = string | { readonly place: PlaceName };
+/** A fixed text that the line must contain, or a placeholder that takes its value from the line. */
+export type TemplatePiece = string | { readonly placeholder: LinePlaceholderName };
 
-export const placeNames = ["time", "node", "term", "other", "index", "command", "*"] as const;
-export type PlaceName = (typeof placeNames)[number];
+export const linePlaceholderNames = [
+  "time",
+  "node",
+  "term",
+  "other",
+  "index",
+  "command",
+  "*",
+] as const;
+export type LinePlaceholderName = (typeof linePlaceholderNames)[number];
 
 /** Where a template fits a line. */
 export interface Fit {
@@ -20,40 +28,46 @@ export interface Fit {
   readonly taken: Taken;
 }
 
-/** The value that each place takes from the line, and where the value begins. */
-export type Taken = ReadonlyMap<PlaceName, { readonly text: string; readonly start: number }>;
+/** The value that each placeholder takes from the line, and where the value begins. */
+export type Taken = ReadonlyMap<
+  LinePlaceholderName,
+  { readonly text: string; readonly start: number }
+>;
 
 /** True for `{*}` and `{command}`. They take any text, up to the next fixed text of the template. */
 const isFree = (piece: TemplatePiece | undefined): boolean =>
-  typeof piece === "object" && (piece.place === "*" || piece.place === "command");
+  typeof piece === "object" && (piece.placeholder === "*" || piece.placeholder === "command");
 
 const maxCharacters = 500;
 
-export const startPlace = "{start}";
+export const startPlaceholder = "{start}";
 
 /** Reads a template. If the template has a mistake, returns a sentence that explains it to the user. */
 export function readTemplate(text: string): Template | string {
-  const isAtStart = text.trimStart().startsWith(startPlace);
-  const line = (isAtStart ? text.replace(startPlace, "") : text).trim();
+  const isAtStart = text.trimStart().startsWith(startPlaceholder);
+  const line = (isAtStart ? text.replace(startPlaceholder, "") : text).trim();
   if (line.length > maxCharacters) {
     return `The line is too long. It may have ${maxCharacters} characters.`;
   }
   const pieces: TemplatePiece[] = [];
   let end = 0;
   for (const found of line.matchAll(/\{([a-z]{1,20}|\*)\}/g)) {
-    const place = placeNames.find((name) => name === found[1]);
-    if (found[0] === startPlace) return `${startPlace} must be the first thing in the line.`;
-    if (place === undefined) {
-      return `${found[0]} is not known. Allowed are ${placeNames.map((name) => `{${name}}`).join(", ")}.`;
+    const placeholder = linePlaceholderNames.find((name) => name === found[1]);
+    if (found[0] === startPlaceholder)
+      return `${startPlaceholder} must be the first thing in the line.`;
+    if (placeholder === undefined) {
+      return `${found[0]} is not known. Allowed are ${linePlaceholderNames.map((name) => `{${name}}`).join(", ")}.`;
     }
-    const isTwice = pieces.some((piece) => typeof piece === "object" && piece.place === place);
-    if (isTwice && place !== "*") return `${found[0]} appears twice. Use {*} for the other.`;
+    const isTwice = pieces.some(
+      (piece) => typeof piece === "object" && piece.placeholder === placeholder,
+    );
+    if (isTwice && placeholder !== "*") return `${found[0]} appears twice. Use {*} for the other.`;
     if (found.index > end) pieces.push(line.slice(end, found.index));
     const before = pieces.at(-1);
-    if (typeof before === "object" && isFree(before) === isFree({ place })) {
-      return `Between {${before.place}} and ${found[0]} there must be some text or a space.`;
+    if (typeof before === "object" && isFree(before) === isFree({ placeholder })) {
+      return `Between {${before.placeholder}} and ${found[0]} there must be some text or a space.`;
     }
-    pieces.push({ place });
+    pieces.push({ placeholder });
     end = found.index + found[0].length;
   }
   if (end < line.length) pieces.push(line.slice(end));
@@ -84,13 +98,13 @@ export class Effort {
 export function fit({ pieces, isAtStart }: Template, line: string, effort: Effort): Fit | null {
   if (pieces.some((piece) => typeof piece === "string" && !line.includes(piece))) return null;
   const to = line.trimEnd().length;
-  const taken = new Map<PlaceName, { text: string; start: number }>();
+  const taken = new Map<LinePlaceholderName, { text: string; start: number }>();
   let [at, begin] = [0, -1];
-  let free: { readonly place: PlaceName; readonly start: number } | null = null;
+  let free: { readonly placeholder: LinePlaceholderName; readonly start: number } | null = null;
   for (let first = 0; first < pieces.length;) {
     const piece = pieces[first];
     if (typeof piece === "object" && isFree(piece)) {
-      free = { place: piece.place, start: at };
+      free = { placeholder: piece.placeholder, start: at };
       first++;
       continue;
     }
@@ -99,12 +113,12 @@ export function fit({ pieces, isAtStart }: Template, line: string, effort: Effor
     const run = pieces.slice(first, last);
     const found = findRun(run, { line, from: at, to, isLast: last === pieces.length }, effort);
     if (found === null) return null;
-    if (free !== null) taken.set(free.place, textIn(line, free.start, found.start));
+    if (free !== null) taken.set(free.placeholder, textIn(line, free.start, found.start));
     if (begin === -1) begin = free === null ? found.start : free.start;
-    for (const [place, each] of found.taken) taken.set(place, each);
+    for (const [placeholder, each] of found.taken) taken.set(placeholder, each);
     [at, free, first] = [found.end, null, last];
   }
-  if (free !== null) taken.set(free.place, textIn(line, free.start, to));
+  if (free !== null) taken.set(free.placeholder, textIn(line, free.start, to));
   return isAtStart && begin > 0 ? null : { start: Math.max(begin, 0), taken };
 }
 
@@ -144,7 +158,7 @@ function fitRun(
   start: number,
   effort: Effort,
 ): FoundRun | null {
-  const taken = new Map<PlaceName, { text: string; start: number }>();
+  const taken = new Map<LinePlaceholderName, { text: string; start: number }>();
   let at = start;
   for (const [which, piece] of run.entries()) {
     if (!effort.spend()) return null;
@@ -154,9 +168,9 @@ function fitRun(
       continue;
     }
     const next = run[which + 1];
-    const end = endOfValue(piece.place, line, at, typeof next === "string" ? next : null);
+    const end = endOfValue(piece.placeholder, line, at, typeof next === "string" ? next : null);
     if (end === null) return null;
-    taken.set(piece.place, textIn(line, at, end));
+    taken.set(piece.placeholder, textIn(line, at, end));
     at = end;
   }
   return { start, end: at, taken };
@@ -168,25 +182,25 @@ const name = /^[\p{L}\p{N}_]+(?:[.:-][\p{L}\p{N}_]+)*$/u;
 const time = /^(?:[\d/-]{6,10}[T ])?\d\d:\d\d:\d\d(?:[.,]\d{1,9})?|^\d{1,15}(?:\.\d{1,9})?/;
 
 function endOfValue(
-  place: PlaceName,
+  placeholder: LinePlaceholderName,
   line: string,
   at: number,
   next: string | null,
 ): number | null {
   const part = line.slice(at, at + maxValueLength);
-  if (place === "term" || place === "index") {
+  if (placeholder === "term" || placeholder === "index") {
     const found = number.exec(part);
     return found === null ? null : at + found[0].length;
   }
-  const begins = place === "time" ? (time.exec(part)?.[0].length ?? 0) : 0;
-  if (place === "time" && begins === 0) return null;
+  const begins = placeholder === "time" ? (time.exec(part)?.[0].length ?? 0) : 0;
+  if (placeholder === "time" && begins === 0) return null;
   // A name ends at a space, or at the next fixed text of the template. So does the time zone after a time.
   const space = /\s/.exec(part.slice(begins));
   const word = part.slice(0, space === null ? part.length : begins + space.index);
   const found =
     next === null ? -1 : line.slice(at, at + maxValueLength + next.length).indexOf(next, begins);
   const length = found === -1 || found > word.length ? word.length : found;
-  if (place === "time") return at + length;
+  if (placeholder === "time") return at + length;
   return name.test(word.slice(0, length)) ? at + length : null;
 }
 

@@ -90,13 +90,13 @@ export function nodeOfSource(source: string): string {
  * the text in front of the line: `a etcd[9]`, `a etcd[9]: raft`.
  */
 export function processOfSource(source: string): {
-  readonly place: string;
+  readonly label: string;
   readonly id: string | null;
 } {
   const id = /\[(\d{1,10})\]/.exec(source)?.[1] ?? null;
-  const place = source
+  const label = source
     .replaceAll(/\[ {0,9}[\d.]{1,20}\]|\bstd(?:out|err) [FP]\b|(?<!\S)raft$|[:|[\]]/g, " ")
     .replaceAll(/ {2,200}/g, " ")
     .trim();
-  return { place, id };
+  return { label, id };
 }

@@ -139,7 +139,7 @@ export function newerTermReason(node: string): Pick<FormerLeader, "why" | "depos
   return { why: `${node} had a newer term`, deposedBy: node };
 }
 
-/** What a program complains of, and what may cost a leader its place. */
+/** What a program complains of, and what may cost a leader its leadership. */
 export interface NodeTrouble {
   readonly trouble: "slowDisk" | "lateHeartbeat" | "slowLoop" | "lostConnection" | "silence";
   /** The node that is not reached or not heard; null if the line names none. */
@@ -235,7 +235,7 @@ export type PartialContent =
   | { readonly kind: "isAsked"; readonly candidate: string; readonly term: Term }
   /** The node answers the candidate that asked it last. */
   | { readonly kind: "answers"; readonly isGranted: boolean }
-  /** The node answers the candidate that has this place in the list of members. */
+  /** The node answers the candidate that has this position in the list of members. */
   | {
       readonly kind: "answersMember";
       readonly member: number;

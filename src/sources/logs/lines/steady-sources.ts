@@ -18,7 +18,7 @@ export function withSteadySources(lines: readonly PlacedStatement[]): readonly P
   }
   const steady = new Map<string, string>();
   for (const [word, sources] of grouped([...counts.keys()], firstWordOf)) {
-    const labels = new Set(sources.map((source) => processOfSource(source).place));
+    const labels = new Set(sources.map((source) => processOfSource(source).label));
     const count = sources.reduce((sum, source) => sum + (counts.get(source) ?? 0), 0);
     if (count < minLines || labels.size < count) continue;
     for (const source of sources) steady.set(source, word);

@@ -1,5 +1,5 @@
 import { successionOf, type Leadership } from "../leaders/leaderships.ts";
-import { lineKey } from "../lines/place-text.ts";
+import { lineKey } from "../lines/log-location.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
 

@@ -8,7 +8,7 @@ export type OwnClaim = "stands" | "votes" | "leads";
 const maxPreludeMillis: Millis = 1000;
 const preludeKinds: ReadonlySet<string> = new Set(["follows", "names", "isCalled", "starts"]);
 
-/** What the later lines of a cluster will say. Lines are named by their places among the statements. */
+/** What the later lines of a cluster will say. Lines are named by their positions among the statements. */
 export class LinesAhead {
   /** The first line of each start. */
   readonly starts = new Set<number>();
@@ -34,7 +34,7 @@ export class LinesAhead {
     }
   }
 
-  /** True if a line of the node after the place `at` makes this claim. Term 0 stands for no term. */
+  /** True if a line of the node after the position `at` makes this claim. Term 0 stands for no term. */
   willSay(node: NodeId, claim: OwnClaim, term: Term, at: number): boolean {
     return (this.#lastClaims.get(`${claim} ${term} ${node}`) ?? -1) > at;
   }

@@ -17,7 +17,7 @@ import {
   type NodeView,
 } from "../../../trace/index.ts";
 import type { Leadership } from "../leaders/leaderships.ts";
-import { lineKey } from "../lines/place-text.ts";
+import { lineKey } from "../lines/log-location.ts";
 import type { PrintedState } from "../lines/statement.ts";
 import { termOf, type NodeStatement, type NodeStatementOf } from "../runs/node-statement.ts";
 import type { LinesAhead, OwnClaim } from "./lines-ahead.ts";
@@ -49,7 +49,7 @@ export class LoggedNodes {
   readonly #settledTerms = new Map<NodeId, Term>();
   /** The lines with which the leaderships of the history begin. */
   readonly #wins: ReadonlySet<string>;
-  /** The place of the line that is read. */
+  /** The position of the line that is read. */
   #at = 0;
 
   constructor(trace: OpenTrace, ahead: LinesAhead, leaderships: readonly Leadership[]) {

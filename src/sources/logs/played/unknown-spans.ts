@@ -26,7 +26,7 @@ export function unknownSpansOf(
 ) {
   const { gaps: told = [], leaderships = [] } = account?.history ?? {};
   const gaps = told.map((gap): UnknownSpan => {
-    const [from = 0, to = 0] = gap.places.map((place) => times[place]);
+    const [from = 0, to = 0] = gap.positions.map((position) => times[position]);
     return { from, to, text: historyGapText(gap) };
   });
   const doubts = gaps.map(({ from }): RoleDoubt => ({ time: from, node: null, that: "leads" }));
@@ -45,7 +45,7 @@ export function unknownSpansOf(
   }
   const last = account?.guess === undefined ? leaderships.at(-1) : undefined;
   if (last !== undefined && leadsAtEnd(last, account?.endings.at(-1) ?? null) === null) {
-    const from = times[successionOf(cluster).claims.at(-1)?.last.place ?? 0] ?? 0;
+    const from = times[successionOf(cluster).claims.at(-1)?.last.position ?? 0] ?? 0;
     const to = times.at(-1) ?? from;
     // A gap is drawn already.
     if (from < to && last.end.kind !== "hidden")
@@ -53,10 +53,10 @@ export function unknownSpansOf(
   }
   const signs = new ChangeSigns(cluster);
   // A healthy follower prints nothing for days. Only a lost connection or a new start shows that it ended.
-  for (const [place, start] of ahead.lastLines) {
-    const at = cluster.statements[place];
+  for (const [position, start] of ahead.lastLines) {
+    const at = cluster.statements[position];
     if (at?.time == null) continue;
-    const own = { leader: at.node, last: { at, place }, end: null, basis: "win" } as const;
+    const own = { leader: at.node, last: { at, position }, end: null, basis: "win" } as const;
     const alive = start === null ? signs.lastLineOf(own, Infinity).time : at.time;
     const lost = signs.lossOf(at.node, alive, start?.time ?? Infinity) ?? (start && alive);
     if (lost !== null) doubts.push({ time: lost - shift, node: at.node, that: "runs" });

@@ -133,9 +133,9 @@ function anyFrame(line: string): Frame | null {
 }
 
 /** The frame of a line without a group, if the line says that the process starts or stops. */
-function processFrame(place: ReturnType<typeof around>, text: string): Frame | null {
+function processFrame(origin: ReturnType<typeof around>, text: string): Frame | null {
   const isOfProcess = processStarts.test(text) || processStops.test(text);
-  return isOfProcess ? { ...place, group: everyGroup, node: null, text } : null;
+  return isOfProcess ? { ...origin, group: everyGroup, node: null, text } : null;
 }
 
 /** The time and the sentence of TiKV: since its version 3, before it, and in JSON. */
@@ -152,17 +152,17 @@ function tikvFrame(line: string): Frame | null {
     if (found === null) continue;
     const { date = "", quoted, bare = "" } = found.groups ?? {};
     const message = (quoted ?? bare).replaceAll("MsgRequest", "Msg");
-    const place = around(line, found.index, timeAtStart(date));
+    const origin = around(line, found.index, timeAtStart(date));
     // Until version 3.0, the sentence begins with the region and the node.
     const [, tagged, text = ""] = /^\[region (\d{1,20})\] (.{1,400})/.exec(message) ?? [];
     if (tagged !== undefined) {
       const ofStart = text.replace(/^(\d{1,20}) newRaft /, "newRaft $1 ");
-      return { ...place, group: `region ${tagged}`, node: null, text: ofStart };
+      return { ...origin, group: `region ${tagged}`, node: null, text: ofStart };
     }
     const fields = line.slice(found.index + found[0].length);
     const [region, node = null] = [fieldIn(fields, "region_id"), fieldIn(fields, "raft_id")];
-    if (region === undefined) return processFrame(place, message);
-    return { ...place, group: `region ${region}`, node, text: tikvSentence(message, fields) };
+    if (region === undefined) return processFrame(origin, message);
+    return { ...origin, group: `region ${region}`, node, text: tikvSentence(message, fields) };
   }
   return null;
 }
@@ -203,12 +203,12 @@ function cockroachFrame(line: string): Frame | null {
       line,
     ) ?? [];
   const range = /\bs\d{1,6},r‹?(\d{1,12})›?\//.exec(tags)?.[1];
-  const place = around(line, start.index, timeAtStart(start[1] ?? ""));
-  if (range === undefined) return processFrame(place, text);
-  return { ...place, group: `range ${range}`, node: null, text };
+  const origin = around(line, start.index, timeAtStart(start[1] ?? ""));
+  if (range === undefined) return processFrame(origin, text);
+  return { ...origin, group: `range ${range}`, node: null, text };
 }
 
-/** Before its version 3.1, etcd wrote "vote" and "voted" in place of the names of messages. */
+/** Before its version 3.1, etcd wrote "vote" and "voted" instead of the names of messages. */
 function saidIn(text: string, node: string): StatementContent | null {
   const printed = /\bat term (\d{1,15})/.exec(text)?.[1];
   const term = printed === undefined ? null : Number(printed);

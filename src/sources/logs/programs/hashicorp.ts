@@ -39,10 +39,10 @@ export function readHashicorpLine(line: string): Statement | null {
   const time = date === "" ? prefixOf(line).time : (timeAtStart(date) ?? clockAt(date, 0));
   const source = sourceIn(front);
   const program = programOf(module, source);
-  const place = { time: time?.time ?? null, offset: time?.offset ?? 0, source };
+  const origin = { time: time?.time ?? null, offset: time?.offset ?? 0, source };
   const aliases = addressesIn(text);
   const named = aliases.length === 0 ? said : { ...said, aliases };
-  return { ...unframed, ...place, program, node, said: named };
+  return { ...unframed, ...origin, program, node, said: named };
 }
 
 /** `{Voter n1 10.0.0.1:8201}` or `ID:n1 Address:10.0.0.1:8201}`, and `leader=10.0.0.1:8201 leader-id=n1`. */
@@ -89,7 +89,7 @@ function frameOf(line: string): Frame | null {
 }
 
 /**
- * The time and the level. After them come the place in the source, the module, or both. People who quote a log
+ * The time and the level. After them come the location in the source, the module, or both. People who quote a log
  * often shorten its times.
  */
 const texts =

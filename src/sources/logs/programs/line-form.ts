@@ -3,7 +3,7 @@ import {
   Effort,
   fit,
   type Fit,
-  type PlaceName,
+  type LinePlaceholderName,
   type Taken,
   type Template,
 } from "../lines/line-template.ts";
@@ -35,8 +35,8 @@ export interface LineForm {
   readonly says: LineMeaning;
 }
 
-/** The place that a line with this meaning must have. For example, a vote needs `{other}`, the candidate. */
-export const neededPlace: Readonly<Partial<Record<LineMeaning, PlaceName>>> = {
+/** The placeholder that a line with this meaning must have. For example, a vote needs `{other}`, the candidate. */
+export const requiredPlaceholder: Readonly<Partial<Record<LineMeaning, LinePlaceholderName>>> = {
   votes: "other",
   knowsLeader: "other",
   appends: "index",
@@ -121,8 +121,8 @@ function saidBy(
   }
 }
 
-function numberIn(taken: Taken, place: PlaceName): number | null {
-  const found = taken.get(place);
+function numberIn(taken: Taken, placeholder: LinePlaceholderName): number | null {
+  const found = taken.get(placeholder);
   return found === undefined ? null : Number(found.text);
 }
 
@@ -132,11 +132,11 @@ function numberIn(taken: Taken, place: PlaceName): number | null {
  */
 function nodeIn(
   taken: Taken,
-  place: "node" | "other",
+  placeholder: "node" | "other",
   line: string,
   like: string | null = null,
 ): string | null {
-  const found = taken.get(place);
+  const found = taken.get(placeholder);
   if (found === undefined) return null;
   const [, word, digits] = /^(S|node|server|peer|raft)?[:-]?(\d{1,9})$/i.exec(found.text) ?? [];
   if (digits === undefined) return found.text;

@@ -44,7 +44,7 @@ function noticeIn(line: string): Pick<Statement, "group" | "said"> | null {
   }
   const changed = { kind: "knowsLeader", leader: null, term: null, context: "endsLeader" } as const;
   if (text.includes("cluster no metadata leader")) return { group, said: changed };
-  // This is the server's name. The lines of the level "debug" have an id in its place.
+  // This is the server's name. The lines of the level "debug" have an id instead.
   const [isNew, leader = "another server"] =
     /\bnew (?:remote )?metadata leader(?:: ([^\s/]{1,100}))?/.exec(text) ?? [];
   if (isNew !== undefined) return { group, said: { ...changed, leader, isNickname: true } };

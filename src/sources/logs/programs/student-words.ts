@@ -65,11 +65,11 @@ function senderIn(sentence: Sentence): StatementContent | null {
     clause.before.at(-1)?.word === "receive" || clause.after[0]?.word === "receive";
   // A leader may call a response a heartbeat, too. Such a line says how the call went.
   const isRequest = isAccepted || (isReceived && !holds(words, "success", "yes", "entry"));
-  const sender = words.find((token, place) => {
-    const isFrom = place > at && words[place - 1]?.word === "from";
-    const isRange = token.word === "NUMBER" && words[place + 1]?.word === "to";
+  const sender = words.find((token, position) => {
+    const isFrom = position > at && words[position - 1]?.word === "from";
+    const isRange = token.word === "NUMBER" && words[position + 1]?.word === "to";
     if (token.role !== "leader") return isRequest && isFrom && !isRange && token.role === null;
-    return token.isField || words[place - 1]?.word === "from";
+    return token.isField || words[position - 1]?.word === "from";
   });
   const leader = clause.nameOf(sender);
   if (sender === undefined || leader === null || clause.isWriter(leader)) return null;

@@ -62,7 +62,7 @@ function complaintIn(line: string): Complaint | null {
   return text === undefined ? null : { about: "other", text };
 }
 
-/** `go test` indents a failure, and names its place. Since 2025, the tester prints `Fatal:` instead. */
+/** `go test` indents a failure, and names its location. Since 2025, the tester prints `Fatal:` instead. */
 const reported = /^(?:[ \t]{1,8}\w{1,40}\.go:\d{1,6}:|Fatal:) (.{1,300})/;
 /** On Windows, Ctrl+C shows as this exit status. */
 const interrupt =

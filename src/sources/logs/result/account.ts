@@ -6,7 +6,7 @@ import { guessedLeadersIn, type GuessedLeaders } from "../leaders/guessed-leader
 import type { LeaderClaim } from "../leaders/leader-claim.ts";
 import { leaderHistoryOf, type LeaderHistory } from "../leaders/leader-history.ts";
 import { successionOf, type Leadership } from "../leaders/leaderships.ts";
-import { logPlaceText } from "../lines/place-text.ts";
+import { formatLogLocation } from "../lines/log-location.ts";
 import { boundsText, lengthText, logTimeText, periodText } from "../lines/shown-time.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { placedAt } from "../runs/document.ts";
@@ -101,7 +101,7 @@ export function* accountsInSteps(
     const { test, group, statements } = cluster;
     const isRepeated = test !== null && names.get(test.name)?.length !== 1;
     const title = isRepeated
-      ? `${test.name}, from ${logPlaceText(pathOf(test.log.file), test.line)}`
+      ? `${test.name}, from ${formatLogLocation(pathOf(test.log.file), test.line)}`
       : (test?.name ?? group) || pathOf(statements[0]?.log.file ?? "");
     const history = leaderHistoryOf(cluster);
     yield;
@@ -267,7 +267,7 @@ function beginsInChange(
   first: LeaderClaim | undefined,
 ): boolean {
   if (first === undefined || (first.term ?? Infinity) <= lastFirstTerm) return false;
-  const before = statements.slice(0, first.first.place);
+  const before = statements.slice(0, first.first.position);
   if (before.some(isStart)) return false;
   return first.basis === "win" || before.some(({ said }) => said.kind !== "starts");
 }
@@ -331,10 +331,10 @@ function failureOf({ test }: LoggedCluster): StandingOut | null {
 
 function standingOut(facts: Facts): StandingOut | null {
   const failure = failureOf(facts.cluster);
-  for (const [place, remarkOn] of remarks.entries()) {
+  for (const [position, remarkOn] of remarks.entries()) {
     const remark = remarkOn(facts);
     if (remark === null) continue;
-    const rank = remarks.length - place;
+    const rank = remarks.length - position;
     if (failure === null) return { ...remark, rank };
     return { ...remark, rank: rank + failure.rank, text: `${failure.text}, and ${remark.text}` };
   }
@@ -359,7 +359,7 @@ function twoLeaders({ cluster, history: { leaderships }, pathOf }: Facts): Remar
   const unidentified = resultOf(unidentifiedNodesIn(cluster.statements));
   const isUnsure = [one, other].some(({ isGuess, leader }) => isGuess || unidentified.has(leader));
   const lead = isUnsure ? "both seem to lead" : "both lead";
-  const text = `${shownText(one.leader)} and ${shownText(other.leader)} ${lead} in term ${other.term} (${logPlaceText(pathOf(other.file), other.line)})`;
+  const text = `${shownText(one.leader)} and ${shownText(other.leader)} ${lead} in term ${other.term} (${formatLogLocation(pathOf(other.file), other.line)})`;
   return { text, size: 0, row };
 }
 
@@ -486,7 +486,7 @@ function changeOfLeader(facts: Facts): Remarkable {
 
 function onlyNodeWasDown({ restart, history, pathOf }: Facts): Remarkable {
   if (restart?.time == null) return null;
-  const text = `${shownText(restart.node)} starts again at ${logTimeText(restart.time, history.offset)} (${logPlaceText(pathOf(restart.log.file), restart.line)}), and its log cannot show what happened while it was down`;
+  const text = `${shownText(restart.node)} starts again at ${logTimeText(restart.time, history.offset)} (${formatLogLocation(pathOf(restart.log.file), restart.line)}), and its log cannot show what happened while it was down`;
   return { text, size: 0, row: null };
 }
 
@@ -520,5 +520,5 @@ function commonSignText({ signs }: Facts): string {
   const [max] = [...counts.values()].toSorted((one, other) => other.count - one.count);
   if (max === undefined) return "";
   const { kind, file, line } = max.first;
-  return `; at ${counted(max.count, "change")} the log shows ${signNames[kind]} (first at ${logPlaceText(file, line)})`;
+  return `; at ${counted(max.count, "change")} the log shows ${signNames[kind]} (first at ${formatLogLocation(file, line)})`;
 }

@@ -115,7 +115,9 @@ export function leadershipEndingOf(
   const nodes = announced === null ? left.map(({ node }) => node) : [claim.leader];
   const isNamedByWitness = next?.basis === "namedByOthers" && namesLeader(next.first.at, nodes);
   const isInOrder =
-    won < Infinity && (next?.first.place ?? 0) > claim.first.place && next?.mayBeOlder !== true;
+    won < Infinity &&
+    (next?.first.position ?? 0) > claim.first.position &&
+    next?.mayBeOlder !== true;
   const isKnown = (next?.basis === "win" || isNamedByWitness) && isInOrder && !hasGapAfter;
   const { kind, evidence = null } = found;
   const min = Math.max(0, won - latest);

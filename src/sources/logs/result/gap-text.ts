@@ -1,6 +1,6 @@
 import { shownText } from "../../text/index.ts";
 import type { HistoryGap } from "../leaders/gaps.ts";
-import { logPlaceText } from "../lines/place-text.ts";
+import { formatLogLocation } from "../lines/log-location.ts";
 
 /** Why a leadership may be missing, and the line that shows it. */
 export function historyGapText({
@@ -22,5 +22,5 @@ export function historyGapText({
     nobody: "a node wins, and nothing shows which one",
     level: "the lines about Raft are only warnings, which do not show a win",
   };
-  return `${reasons[kind]} (${logPlaceText(file, line)})`;
+  return `${reasons[kind]} (${formatLogLocation(file, line)})`;
 }

@@ -63,9 +63,9 @@ export function* leaderlessIn(statements: readonly NodeStatement[]): Generator<v
   const claims = yield* claimsIn(statements);
   const watch = new Watch(hasOnlyWarnings(statements));
   let next = 0;
-  for (const [place, at] of statements.entries()) {
-    if (place % statementsInStep === 0) yield;
-    while (claims[next]?.first.place === place) watch.change(claims[next++], at);
+  for (const [position, at] of statements.entries()) {
+    if (position % statementsInStep === 0) yield;
+    while (claims[next]?.first.position === position) watch.change(claims[next++], at);
     if (at.time !== null) watch.take(at, at.time);
   }
   watch.change(undefined, statements.at(-1));

@@ -30,8 +30,8 @@ export function* quotedLinesOf(
 function* linesLikeWins(run: LoggedCluster): Generator<void, readonly QuotedLine[]> {
   const firsts = new Set(successionOf(run).claims.map(({ first }) => first.at));
   const logs = new Map<LabLog, { first: number; last: number; wins: QuotedLine[] }>();
-  for (const [place, at] of run.statements.entries()) {
-    if (place % statementsInStep === 0) yield;
+  for (const [position, at] of run.statements.entries()) {
+    if (position % statementsInStep === 0) yield;
     const { log, line, said } = at;
     const ofLog = getOrInsert(logs, log, () => ({ first: line, last: line, wins: [] }));
     ofLog.last = line;

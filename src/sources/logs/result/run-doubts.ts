@@ -1,6 +1,6 @@
 import { listed, shownText } from "../../text/index.ts";
 import type { GuessedLeaders } from "../leaders/guessed-leaders.ts";
-import { logPlaceText } from "../lines/place-text.ts";
+import { formatLogLocation } from "../lines/log-location.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { inputDoubtsOf } from "../runs/document.ts";
 
@@ -51,5 +51,5 @@ export function misreadingText(
 ): string | null {
   if (contradiction === undefined) return null;
   const { text, at } = contradiction;
-  return `${text} (${logPlaceText(pathOf(at.log.file), at.line)})`;
+  return `${text} (${formatLogLocation(pathOf(at.log.file), at.line)})`;
 }

@@ -4,7 +4,7 @@ import { shownText } from "../../text/index.ts";
 import { sameEvent } from "./leaderless.ts";
 import type { LeaderClaim } from "../leaders/leader-claim.ts";
 import type { Leadership } from "../leaders/leaderships.ts";
-import { logPlaceText } from "../lines/place-text.ts";
+import { formatLogLocation } from "../lines/log-location.ts";
 import { nodeOfSource } from "../lines/prefix.ts";
 import { statementText } from "../lines/statement-text.ts";
 import type { FollowerTimeout, NodeTrouble, StatementContent } from "../lines/statement.ts";
@@ -31,7 +31,7 @@ export interface ChangeSign extends LineFact {
 /** `before it: m2 loses contact with m1 (m2.log:76)`. */
 export function signText({ isBefore, text, file, line }: LineFact & Partial<ChangeSign>): string {
   const when = isBefore === undefined ? "" : isBefore ? "before it: " : "at about that time: ";
-  return `${when}${text} (${logPlaceText(file, line)})`;
+  return `${when}${text} (${formatLogLocation(file, line)})`;
 }
 
 /** A follower of TiKV waits up to this long for its leader. Other programs wait less. */
@@ -176,7 +176,8 @@ export class ChangeSigns {
     const count = countWhile(own, (at) => (at.time ?? 0) <= time && (at.time ?? 0) < ended);
     const last = this.#showsProcesses && !led.at.isGuess ? own[count - 1] : undefined;
     const { log, line, time: printedAt } = last ?? led.at;
-    const isOwn = last !== undefined || (basis !== "namedByOthers" && led.place !== end?.place);
+    const isOwn =
+      last !== undefined || (basis !== "namedByOthers" && led.position !== end?.position);
     const next = own[count]?.time ?? Infinity;
     const told = { log, line, time: (isOwn ? printedAt : null) ?? -Infinity, next, isHole: false };
     const printed = placedAt(log, line)?.statement;
@@ -261,8 +262,8 @@ function nearLine(at: SignLine, leadership: Leadership, end: Millis): NearLine |
   const isLeaderLost = peer === leader && time <= end + justAfter;
   if (kind === null || !(isBefore || isSameMoment || wasLeaderDelayed || isLeaderLost)) return null;
   const isOfLeader = node === leader || peer === leader;
-  const place = kinds.indexOf(kind) + (isOfLeader ? 0 : kinds.length);
-  return { at, kind, isBefore, rank: 2 * place + (isBefore ? 0 : 1) };
+  const position = kinds.indexOf(kind) + (isOfLeader ? 0 : kinds.length);
+  return { at, kind, isBefore, rank: 2 * position + (isBefore ? 0 : 1) };
 }
 
 /** All Raft groups of a process share its troubles. `node` is the id or the process that the line names. */

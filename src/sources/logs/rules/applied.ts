@@ -3,7 +3,7 @@ import type { ProblemKind } from "../../text/index.ts";
 import { successionOf } from "../leaders/leaderships.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { isStatementOf, statementsInStep, type NodeStatementOf } from "../runs/node-statement.ts";
-import { lineReference, related } from "./places.ts";
+import { lineReference, related } from "./locations.ts";
 import type { Breach, LogVerdicts } from "./verdicts.ts";
 
 type Applied = NodeStatementOf<"applies">;

@@ -2,7 +2,7 @@ import { type Findings, type ProblemKind, shownText } from "../../text/index.ts"
 import { clockText } from "../runs/clocks.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { secondsText, statementText } from "../lines/statement-text.ts";
-import { placeOfLine, related } from "./places.ts";
+import { locationOfLogLine, related } from "./locations.ts";
 
 const clocks: ProblemKind = { rule: "clocks-differ", severity: "information" };
 
@@ -19,7 +19,7 @@ export function checkClockSkew(cluster: LoggedCluster, found: Findings): void {
         ? "Messages seem to arrive before they are sent"
         : "The logs show the same events at different times";
     found.add(at.log.file, clocks, () => ({
-      range: placeOfLine(at).range,
+      range: locationOfLogLine(at).range,
       fact: `${sign}.`,
       explanation: `So ${clockText(wrong)}. Raft Lab compares the logs by corrected times.`,
       because: proof.map((each) =>
@@ -35,7 +35,7 @@ export function checkClockSkew(cluster: LoggedCluster, found: Findings): void {
     if (told.has(pair)) continue;
     told.add(pair);
     found.add(log.file, clocks, () => ({
-      range: placeOfLine(statement).range,
+      range: locationOfLogLine(statement).range,
       fact: `The clocks of ${node} and ${shownText(said.other)} differ by ${secondsText(said.seconds)}.`,
       explanation:
         "Raft does not need synchronised clocks, but comparing these logs by timestamp does. Check whether both hosts synchronise their clocks (NTP).",

@@ -12,7 +12,7 @@ import { lineRange, type LabLog } from "../runs/document.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
 import { statementText } from "../lines/statement-text.ts";
 import type { Complaint } from "../lines/statement.ts";
-import { related } from "./places.ts";
+import { related } from "./locations.ts";
 
 const failure: ProblemKind = { rule: "tester-complaint", severity: "error" };
 const interruption: ProblemKind = { rule: "tester-complaint", severity: "warning" };

@@ -18,7 +18,7 @@ import { followInSteps } from "../runs/nodes.ts";
 import { lengthText } from "../lines/shown-time.ts";
 import type { PlacedStatement } from "../lines/statement.ts";
 import { checkFailingCandidates, maxElectionPauseMillis } from "./lonely-candidates.ts";
-import { lineReference, placeOfLine, related } from "./places.ts";
+import { lineReference, locationOfLogLine, related } from "./locations.ts";
 
 const storm: ProblemKind = { rule: "election-storm", severity: "warning" };
 const excusableStorm: ProblemKind = { ...storm, severity: "information" };
@@ -52,7 +52,7 @@ export function* checkElections(cluster: LoggedCluster, found: Findings): Genera
   for (const statement of cluster.statements) {
     if (statement.said.kind !== "losesQuorum" || afterPauses.has(statement)) continue;
     found.add(statement.log.file, quorum, () => ({
-      range: placeOfLine(statement).range,
+      range: locationOfLogLine(statement).range,
       fact: `${statement.node} no longer leads, because it does not hear from a majority.`,
       explanation: "Look for a cut network or stopped nodes at this time.",
     }));
@@ -156,7 +156,7 @@ function tellStorm(series: LeaderStorm, found: Findings): void {
   const [first, last] = [claims[0]?.first.at, claims.at(-1)?.first.at];
   if (first === undefined || last === undefined) return;
   found.add(first.log.file, isFault ? storm : excusableStorm, () => ({
-    range: placeOfLine(first).range,
+    range: locationOfLogLine(first).range,
     fact: `A leader is elected ${stormPaceText(series)} from here to ${lineReference(last, first)}: ${claims.length} in ${lengthText(millis)}.`,
     explanation:
       "If no node is stopped or cut off, heartbeats come too late for the election timeout, or do not reset it.",
@@ -184,7 +184,7 @@ function tellWithoutLeader(
         ? `no recognised line shows a winner of these ${elections.length} elections`
         : `none of these ${elections.length} elections has a winner`;
     return {
-      range: placeOfLine(first.at).range,
+      range: locationOfLogLine(first.at).range,
       fact: `An election${every}${length} from here to ${lineReference(last.at, first.at)}, and ${none}.`,
       explanation:
         "If a majority of the nodes is up and connected, their election timeouts are too similar, or votes are not counted.",
@@ -201,7 +201,7 @@ function tellSpell(spell: LeaderlessSpell, found: Findings): void {
   // The text about a single node begins with its name, which keeps its case.
   const sentence = spell.nodes.length === 1 ? text : text.charAt(0).toUpperCase() + text.slice(1);
   found.add(first.log.file, noLeader, () => ({
-    range: placeOfLine(first).range,
+    range: locationOfLogLine(first).range,
     fact: `${sentence}.`,
     explanation:
       "Nodes whose logs are missing may have had one. Check whether a majority of the nodes is up and connected.",

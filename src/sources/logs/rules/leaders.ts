@@ -13,7 +13,7 @@ import {
 } from "../runs/node-statement.ts";
 import { followInSteps, type KnownNode } from "../runs/nodes.ts";
 import { Candidacies } from "./candidacies.ts";
-import { lineReference, related } from "./places.ts";
+import { lineReference, related } from "./locations.ts";
 import type { Breach, LogVerdicts } from "./verdicts.ts";
 
 const twoLeaders: ProblemKind = { rule: "election-safety", severity: "error" };

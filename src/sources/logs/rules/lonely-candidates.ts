@@ -10,7 +10,7 @@ import {
   type NodeStatementOf,
 } from "../runs/node-statement.ts";
 import { secondsText } from "../lines/statement-text.ts";
-import { lineReference, placeOfLine, related } from "./places.ts";
+import { lineReference, locationOfLogLine, related } from "./locations.ts";
 
 const kind: ProblemKind = { rule: "elections-without-leader", severity: "warning" };
 
@@ -75,7 +75,7 @@ export function checkFailingCandidates(
           ? "no recognised line shows that one of these tries wins"
           : "gets no majority";
       return {
-        range: placeOfLine(first).range,
+        range: locationOfLogLine(first).range,
         fact: `${first.node} tries ${tries.length} times to become leader from here to ${lineReference(last, first)}${every}, and ${series.hasWon === true ? "then wins" : failure}.`,
         explanation: reasonIn(refusals, first, isAlone, areLate),
         because: refusals

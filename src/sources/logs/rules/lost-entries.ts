@@ -3,7 +3,7 @@ import type { LoggedCluster } from "../runs/clusters.ts";
 import { placedAt } from "../runs/document.ts";
 import { isStart, isStatementOf } from "../runs/node-statement.ts";
 import { followInSteps } from "../runs/nodes.ts";
-import { lineReference, placeOfLine, related } from "./places.ts";
+import { lineReference, locationOfLogLine, related } from "./locations.ts";
 
 const lost: ProblemKind = { rule: "entries-lost", severity: "error" };
 const empty: ProblemKind = { rule: "began-empty", severity: "warning" };
@@ -24,7 +24,7 @@ export function* checkLostEntries(cluster: LoggedCluster, found: Findings): Gene
       told.add(node);
       const { committed, last } = statement.said;
       found.add(log.file, lost, () => ({
-        range: placeOfLine(statement).range,
+        range: locationOfLogLine(statement).range,
         fact: `${node} has lost entries: its log ends at index ${last}, but it had confirmed all entries up to ${committed}.`,
         explanation:
           "Its files were deleted, restored from an old copy, or not yet on the disk when it stopped. Remove it from the cluster, and add it again as a new member without data.",
@@ -37,7 +37,7 @@ export function* checkLostEntries(cluster: LoggedCluster, found: Findings): Gene
     if (!/^[\da-f]{9,16}$/.test(placedAt(log, statement.line)?.statement.node ?? "")) return;
     told.add(node);
     found.add(log.file, empty, () => ({
-      range: placeOfLine(statement).range,
+      range: locationOfLogLine(statement).range,
       fact: `${node} starts without data, though it was in term ${term} before (${lineReference(since, statement)}), and the others go on.`,
       explanation:
         "It may now vote a second time in an old term. Remove it from the cluster, and add it again as a new member.",

@@ -3,7 +3,7 @@ import { type Findings, type ProblemKind, shownText } from "../../text/index.ts"
 import type { LoggedCluster } from "../runs/clusters.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
 import { follow } from "../runs/nodes.ts";
-import { placeOfLine, related } from "./places.ts";
+import { locationOfLogLine, related } from "./locations.ts";
 
 const kind: ProblemKind = { rule: "several-clusters", severity: "information" };
 
@@ -23,7 +23,7 @@ export function tellOfSeveralClusters(clusters: readonly LoggedCluster[], found:
       if (other.group === group) return;
       isTold = true;
       found.add(at.log.file, kind, () => ({
-        range: placeOfLine(at).range,
+        range: locationOfLogLine(at).range,
         fact: `These logs are from clusters that have no node in common, so they were checked separately: ${shownText(other.group, 100)}; ${shownText(group, 100)}.`,
         explanation:
           "If they should be one cluster, it was started twice: each new node must join the first one.",

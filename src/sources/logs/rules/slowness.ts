@@ -3,7 +3,7 @@ import { counted } from "../../../cluster/index.ts";
 import type { Findings, ProblemKind } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
-import { lineReference, placeOfLine } from "./places.ts";
+import { lineReference, locationOfLogLine } from "./locations.ts";
 
 const slow: ProblemKind = { rule: "slow-node", severity: "information" };
 const slowWithElections: ProblemKind = { ...slow, severity: "warning" };
@@ -29,7 +29,7 @@ export function checkSlowness({ statements }: LoggedCluster, found: Findings): v
         ? "If it gets worse, the others will miss its heartbeats and elect another leader."
         : `Within 10 s of such a line, ${counted(caused, "election", "elections")} followed.`;
     found.add(first.log.file, caused === 0 ? slow : slowWithElections, () => ({
-      range: placeOfLine(first).range,
+      range: locationOfLogLine(first).range,
       fact: `${node} says ${lines.length} times, up to ${lineReference(last, first)}, that it was too slow, most likely because of its disk.`,
       explanation: `${effect} Give its data a faster disk that no other program uses.`,
     }));

@@ -2,7 +2,7 @@ import type { Term } from "../../../raft/index.ts";
 import type { ProblemKind } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { followInSteps } from "../runs/nodes.ts";
-import { related } from "./places.ts";
+import { related } from "./locations.ts";
 import type { Breach, LogVerdicts } from "./verdicts.ts";
 
 const kind: ProblemKind = { rule: "terms-never-go-back", severity: "warning", certainty: "likely" };

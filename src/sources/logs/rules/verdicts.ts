@@ -6,7 +6,7 @@ import type { NodeStatement } from "../runs/node-statement.ts";
 import { possibleBordersIn } from "../runs/possible-borders.ts";
 import { unidentifiedNodesIn } from "../runs/unidentified-nodes.ts";
 import { statementText } from "../lines/statement-text.ts";
-import { placeOfLine, related } from "./places.ts";
+import { locationOfLogLine, related } from "./locations.ts";
 
 /** Lines that break a rule, if they mean what they were read as. */
 export interface Breach {
@@ -77,7 +77,7 @@ export class LogVerdicts {
       const doubt = mayBeMixed
         ? (cluster.contradiction?.text ?? "these lines may be from different runs")
         : (doubtAbout(breach, kind, cluster, isMisread) ?? doubtAboutNodes(breach, unidentified));
-      const { file, range } = placeOfLine(breach.at);
+      const { file, range } = locationOfLogLine(breach.at);
       if (doubt === null) {
         this.#found.add(file, kind, () => ({ range, ...breach.details() }));
         continue;
@@ -96,7 +96,7 @@ export class LogVerdicts {
     for (const hint of this.#hints.values()) {
       const { at, others } = hint.breach;
       this.#found.add(at.log.file, hint.kind, () => ({
-        range: placeOfLine(at).range,
+        range: locationOfLogLine(at).range,
         ...hintTexts(hint),
         because: others.map((each) => related(each, readingText(each))),
       }));

@@ -10,7 +10,7 @@ import {
 } from "../runs/node-statement.ts";
 import { followInSteps } from "../runs/nodes.ts";
 import { Candidacies } from "./candidacies.ts";
-import { lineReference, related } from "./places.ts";
+import { lineReference, related } from "./locations.ts";
 import type { Breach, LogVerdicts } from "./verdicts.ts";
 
 const kind: ProblemKind = { rule: "one-vote-per-term", severity: "error" };

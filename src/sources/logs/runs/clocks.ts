@@ -97,7 +97,7 @@ function linesOfNodes(logs: readonly Statements[]): readonly Statements[] {
   return [...grouped(own, ([first]) => first?.node).values()].map((parts) => parts.flat());
 }
 
-/** A message from one node to another. Both are named by the place of their clock. */
+/** A message from one node to another. Both are named by the position of their clock. */
 interface Sent {
   readonly term: Term;
   readonly from: number;
@@ -128,8 +128,8 @@ function* messagesBetween(clocks: readonly Statements[]): Generator<void, readon
   const receipts = new Map<string, Pick<Sent, "term" | "to" | "received"> & { what: string }>();
   for (const [clock, lines] of clocks.entries()) {
     const stood = new Set<Term>();
-    for (const [place, at] of lines.entries()) {
-      if (place % statementsInStep === 0) yield;
+    for (const [position, at] of lines.entries()) {
+      if (position % statementsInStep === 0) yield;
       const { term: own, before } = known.take(at);
       const { said, time } = at;
       if (said.kind === "follows" && own < before.term) return [];

@@ -172,10 +172,10 @@ function* clustersOfTests(
   const parts = sections.flatMap(({ test, groups }) => {
     const [first = ["", []], ...others] = groups;
     // The tester's complaints are told once, with the first group.
-    return [first, ...others].map(([group, statements], place) => {
+    return [first, ...others].map(([group, statements], position) => {
       if (test === null) return { test, group, statements };
       const name = others.length === 0 ? test.name : joined(test.name, group);
-      const complaints = place === 0 ? test.complaints : [];
+      const complaints = position === 0 ? test.complaints : [];
       return { test: { ...test, name, complaints }, group, statements };
     });
   });
@@ -183,9 +183,9 @@ function* clustersOfTests(
   const spelt = isOfStudent ? yield* withFieldsReread(yield* withOneSpelling(all)) : all;
   const leftovers = new Map<string, Leftovers>();
   const clusters: LoggedCluster[] = [];
-  for (const [place, { test, group }] of parts.entries()) {
+  for (const [position, { test, group }] of parts.entries()) {
     const ofGroup = getOrInsert(leftovers, group, () => new Leftovers());
-    const runs = yield* runsOfSection(test, group, yield* ofGroup.without(spelt[place] ?? []));
+    const runs = yield* runsOfSection(test, group, yield* ofGroup.without(spelt[position] ?? []));
     for (const [at, run] of runs.entries()) {
       const where = `${test === null ? "no test" : `run ${at + 1}`}, from line ${lineText(run)}`;
       const line = at === 0 ? test?.line : run.statements[0]?.line;
@@ -325,11 +325,11 @@ function named(
 ): readonly LoggedCluster[] {
   const log = runs[0]?.statements[0]?.log;
   const isOneLog = runs.every(({ statements }) => statements.every((each) => each.log === log));
-  return runs.map((run, place) => {
+  return runs.map((run, position) => {
     const [first] = run.statements;
-    const where = `run ${place + 1}, from line ${lineText(run)}${isOneLog ? "" : ` of ${first?.log.file}`}`;
+    const where = `run ${position + 1}, from line ${lineText(run)}${isOneLog ? "" : ` of ${first?.log.file}`}`;
     const group = runs.length === 1 ? name : joined(name, where);
-    return { ...run, ...common, test: null, group, wrongClocks: place === 0 ? clocks : [] };
+    return { ...run, ...common, test: null, group, wrongClocks: position === 0 ? clocks : [] };
   });
 }
 

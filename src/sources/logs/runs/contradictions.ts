@@ -201,7 +201,7 @@ function unseenLeader([run = []]: readonly Statements[]): Doubt | undefined {
   for (const { node, log } of run) if (log === run[0]?.log) writers.add(node);
   const first = writers.size > 3 ? run.findIndex(({ said }) => said.kind === "stands") : -1;
   const at = run.find(
-    (each, place) => place > first && each.isGuess && !writers.has(leaderNamedIn(each)),
+    (each, position) => position > first && each.isGuess && !writers.has(leaderNamedIn(each)),
   );
   if (first === -1 || at === undefined || at.log !== run[0]?.log) return undefined;
   return {
@@ -271,9 +271,9 @@ export function* withWinsFirst(run: Statements, byFile: NewNames) {
       const isWinner = (name?: string | null) =>
         name === node || name === (byFile.get(node) ?? node);
       const lost = before.findLastIndex((at) => isWinner(at.said.former?.leader));
-      for (const [place, at] of before.entries()) {
+      for (const [position, at] of before.entries()) {
         const early =
-          place > lost && isWinner(announcedLeaderIn(at)) && (at.time ?? NaN) >= from
+          position > lost && isWinner(announcedLeaderIn(at)) && (at.time ?? NaN) >= from
             ? time - (at.time ?? 0)
             : -1;
         const text = () =>

@@ -3,7 +3,7 @@ import type { PartialContent, StatementContent, Statement } from "../lines/state
 /**
  * Completes what a line says only in part. NATS names the candidate and the term when a node is asked for its
  * vote, and not when the node responds. MongoDB names a candidate
- * by its place in the list of members.
+ * by its position in the list of members.
  */
 export class EarlierLines {
   readonly #requests = new Map<string, Extract<PartialContent, { readonly kind: "isAsked" }>>();

@@ -16,13 +16,13 @@ export function* inOrder(logs: readonly Statements[]): Generator<void, Statement
   const placed: { readonly time: number; readonly statement: NodeStatement }[] = [];
   for (const log of logs) {
     // A line without a time or a term stays behind the line before it.
-    let [time, place] = [firstTime(log) ?? 0, 0];
+    let [time, position] = [firstTime(log) ?? 0, 0];
     for (const statement of log) {
-      const [next, own] = [timeAfter(time, statement.time), placeByTerm(statement) || place];
-      [time, place] = [next, hasClock && next !== time ? own : Math.max(place, own)];
+      const [next, own] = [timeAfter(time, statement.time), positionByTerm(statement) || position];
+      [time, position] = [next, hasClock && next !== time ? own : Math.max(position, own)];
       // A clock of whole seconds does not show what came first. This grows with the term, and stays within the second.
-      const fraction = isTimed ? (999 * place) / (place + 10_000) : 0;
-      const sorted = { time: hasClock ? time + fraction : place, statement };
+      const fraction = isTimed ? (999 * position) / (position + 10_000) : 0;
+      const sorted = { time: hasClock ? time + fraction : position, statement };
       if (placed.push(sorted) % statementsInStep === 0) yield;
     }
   }
@@ -33,7 +33,7 @@ function isFullyTimed(log: Statements): boolean {
   return log.every(({ time }, at) => timeAfter(log[at - 1]?.time ?? 0, time) === time);
 }
 
-/** etcd 3.4 prints whole seconds in some lines, and fractions in others. Such a line keeps its place. */
+/** etcd 3.4 prints whole seconds in some lines, and fractions in others. Such a line keeps its position. */
 export function timeAfter(before: Millis, time: Millis | null): Millis {
   return time === null || time === Math.floor(before / 1000) * 1000 ? before : time;
 }
@@ -102,7 +102,7 @@ export function goesBack(log: Statements): boolean {
 }
 
 /** In each term, candidates stand, then nodes vote, then one wins, and then the others hear of it. */
-function placeByTerm(statement: NodeStatement): number {
+function positionByTerm(statement: NodeStatement): number {
   const { said } = statement;
   const isOfOther = said.kind === "counts" || said.kind === "knowsLeader";
   const term = termOf(statement) ?? (isOfOther ? said.term : null);

@@ -89,24 +89,24 @@ type Sign = "start" | "clockGoesBack" | "pause" | "longPause" | "termGoesBack";
 class Past {
   term: Term = 0;
   time: Millis | null = null;
-  /** The places of its first line in this term, its last candidacy, and its last line as a new follower. */
+  /** The positions of its first line in this term, its last candidacy, and its last line as a new follower. */
   entered = Infinity;
   stood = -1;
   followed = -1;
   /** The term of its last candidacy, for a win that prints none. */
   sought: Term | null = null;
-  /** The place of its first line that it cannot print before the cluster has had a leader. */
+  /** The position of its first line that it cannot print before the cluster has had a leader. */
   hadLeader = Infinity;
   life: "unknown" | "started" | "stopped" = "unknown";
-  /** Its lines before this place were read to decide about its last sign. */
+  /** Its lines before this position were read to decide about its last sign. */
   weighed = 0;
 }
 
 /** Reads one run, until it finds where the next one begins. */
 class RunSoFar {
-  /** The place of the first sign of a new run that the lines neither confirm nor refute. */
+  /** The position of the first sign of a new run that the lines neither confirm nor refute. */
   doubtAt = Infinity;
-  /** The first place at which a node is in an old term again, or one of the first terms gets a second leader. */
+  /** The first position at which a node is in an old term again, or one of the first terms gets a second leader. */
   repeatAt = Infinity;
   readonly #statements: readonly NodeStatement[];
   /** If a program prints no wins, the lines of a leader at work stand for them. */
@@ -122,7 +122,7 @@ class RunSoFar {
     this.#winning = winning;
   }
 
-  /** The place of the first line of the next run. */
+  /** The position of the first line of the next run. */
   *endAfter(from: number): Generator<void, number> {
     let hasTerms = false;
     for (let at = from; ; at++) {

@@ -18,17 +18,21 @@ export function* withPhasesJoined(
     const before: OpenRun | undefined =
       section.groups.size === 1 && goesOn(open, lines) ? open : undefined;
     if (before === undefined) runs.push([section]);
-    else runs[before.place]?.push(...runs.splice(before.place + 1).flat(), section);
+    else runs[before.position]?.push(...runs.splice(before.position + 1).flat(), section);
     if (section.groups.size === 0 || sections.length === 1) continue;
     const last = lastStateOf(lines);
-    open = { place: runs.length - 1, section, last: last.hasWin ? last : (before?.last ?? last) };
+    open = {
+      position: runs.length - 1,
+      section,
+      last: last.hasWin ? last : (before?.last ?? last),
+    };
     yield;
   }
   return runs.map(asOne);
 }
 
 interface OpenRun {
-  readonly place: number;
+  readonly position: number;
   /** Its last section with lines. */
   readonly section: LogSection;
   readonly last: LastState;

@@ -51,14 +51,14 @@ function* stretchesBetweenBorders(
   const starts = new Map<string, number>();
   let [stretch, firstTerm, hasGoneOn] = [0, lastFirstTerm, false];
   let opened: NodeStatement | undefined;
-  for (const [place, at] of statements.entries()) {
-    if (place % statementsInStep === 0) yield;
+  for (const [position, at] of statements.entries()) {
+    if (position % statementsInStep === 0) yield;
     const { node, said, time } = at;
     const term = termOf(at);
     if (said.kind === "starts" || isStart(at)) starts.set(node, (starts.get(node) ?? 0) + 1);
     if (opening.includes(said.kind) && term !== null && term <= firstTerm) {
       const isLate = (time ?? NaN) - (opened?.time ?? NaN) >= shortestRestart;
-      const clockGoesBack = (time ?? NaN) < (statements[place - 1]?.time ?? NaN) - printedLate;
+      const clockGoesBack = (time ?? NaN) < (statements[position - 1]?.time ?? NaN) - printedLate;
       if ((hasGoneOn || isLate || clockGoesBack) && starts.get(node) !== 1) stretch++;
       [opened, firstTerm, hasGoneOn] = [at, Math.max(1, term), false];
     }

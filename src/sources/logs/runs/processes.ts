@@ -35,7 +35,7 @@ interface Service {
 
 interface Process {
   /** The text in front of its lines, without the number of the process. */
-  readonly place: string;
+  readonly label: string;
   readonly id: string | null;
   readonly program: Program | null;
   readonly first: Seen;
@@ -53,7 +53,7 @@ interface Seen {
 
 /** The lines with the same text in front. A line that does not show its program is of the last one. */
 interface Source {
-  readonly place: string;
+  readonly label: string;
   readonly id: string | null;
   readonly processes: Map<Program | null, Process>;
   first: Program | null;
@@ -80,8 +80,8 @@ export class Processes {
   /** True if the name of the program is the group of its lines. */
   readonly #areMixed: boolean;
   readonly #sources = new Map<string, Source>();
-  readonly #byPlaceAndId = new Map<string, Source>();
-  /** The last process of each service, by place. */
+  readonly #byLabelAndId = new Map<string, Source>();
+  /** The last process of each service, by label. */
   readonly #latest = new Map<string, Process[]>();
   /** A node may start with a new address. So a start is that of the member that names itself next. */
   readonly #namedAfter = new Map<Statement, string>();
@@ -106,10 +106,10 @@ export class Processes {
       const program = programOf(source, statement);
       const seen = { at, statement };
       const process = getOrInsert(source.processes, program, () => {
-        const { place, id } = source;
+        const { label, id } = source;
         const nodes = new Map<string, string>();
         const added: Process = {
-          place,
+          label,
           id,
           program,
           first: seen,
@@ -128,12 +128,12 @@ export class Processes {
       if (node !== null && !process.nodes.has(group)) process.nodes.set(group, node);
       if (said.kind === "isCalled" && group === everyGroup) process.name ??= said.name;
     }
-    for (const source of this.#byPlaceAndId.values()) source.last = null;
-    const numbered = new Set(all.flatMap(({ id, place }) => (id === null ? [] : [place])));
+    for (const source of this.#byLabelAndId.values()) source.last = null;
+    const numbered = new Set(all.flatMap(({ id, label }) => (id === null ? [] : [label])));
     for (const process of all) this.#join(process, numbered);
     // An excerpt may begin before the start at which the only node of a file prints its name.
-    for (const { service, name, place } of all.toReversed()) {
-      if (service !== null && name !== null && this.#latest.get(place)?.length === 1)
+    for (const { service, name, label } of all.toReversed()) {
+      if (service !== null && name !== null && this.#latest.get(label)?.length === 1)
         service.name = name;
     }
   }
@@ -144,7 +144,7 @@ export class Processes {
     const process = source.processes.get(programOf(source, statement));
     if (process === undefined) return [];
     const { service } = process;
-    if (service === null) return this.#toldBySystemd(process.place, said, time);
+    if (service === null) return this.#toldBySystemd(process.label, said, time);
     const isOfProcess = statement.group === everyGroup;
     service.time = time ?? service.time;
     const isNew = service.process !== process;
@@ -171,18 +171,18 @@ export class Processes {
 
   /** Adds a process to the service whose last process has ended before it, or else to a new one. */
   #join(process: Process, numbered: ReadonlySet<string>): void {
-    const { place, id, first, nodes } = process;
-    const latest = getOrInsert(this.#latest, place, () => []);
+    const { label, id, first, nodes } = process;
+    const latest = getOrInsert(this.#latest, label, () => []);
     // systemd speaks about the process of another source.
     const isOfSystemd = id === null && nodes.size === 0 && first.statement.group === everyGroup;
-    if (isOfSystemd && numbered.has(place)) return;
+    if (isOfSystemd && numbered.has(label)) return;
     const at = latest.slice(0, maxServices).findIndex((each) => isRestartOf(each, process));
     process.service = latest[at]?.service ?? null;
     if (process.service !== null) {
       latest[at] = process;
       return;
     }
-    const name = nodeOfSource(place) || writerOf(this.#log.file);
+    const name = nodeOfSource(label) || writerOf(this.#log.file);
     const isSecond =
       id !== null &&
       latest.slice(0, maxServices).some(({ program }) => program === process.program);
@@ -196,8 +196,8 @@ export class Processes {
     latest.push(process);
   }
 
-  #toldBySystemd(place: string, said: StatementContent, time: Millis | null): readonly InGroup[] {
-    const [only, other] = this.#latest.get(place) ?? [];
+  #toldBySystemd(label: string, said: StatementContent, time: Millis | null): readonly InGroup[] {
+    const [only, other] = this.#latest.get(label) ?? [];
     if (only?.service == null || other !== undefined) return [];
     // The journal may show another time zone than the program does.
     const pause = (time ?? NaN) - (only.service.time ?? NaN);
@@ -210,9 +210,9 @@ export class Processes {
 
   #sourceOf({ source }: Statement): Source {
     return getOrInsert(this.#sources, source, () => {
-      const { place, id } = processOfSource(source);
-      return getOrInsert(this.#byPlaceAndId, `${place} ${id}`, () => {
-        return { place, id, processes: new Map(), first: null, last: null };
+      const { label, id } = processOfSource(source);
+      return getOrInsert(this.#byLabelAndId, `${label} ${id}`, () => {
+        return { label, id, processes: new Map(), first: null, last: null };
       });
     });
   }

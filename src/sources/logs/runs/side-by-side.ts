@@ -17,12 +17,12 @@ export function sideBySide<Folder extends FolderOfLogs>(
   folders: readonly Folder[],
 ): readonly (readonly Folder[])[] {
   const groups: (readonly Folder[])[] = [];
-  const left = new Map(folders.map((folder) => [folder, placeOf(folder)]));
+  const left = new Map(folders.map((folder) => [folder, locationOf(folder)]));
   const depth = folders.reduce((max, { path }) => Math.max(max, path.split("/").length), 0);
   for (let at = depth - 1; at >= 0; at--) {
     const alike = new Map<string, Folder[]>();
-    for (const [folder, place] of left) {
-      const pattern = place?.patterns[at];
+    for (const [folder, location] of left) {
+      const pattern = location?.patterns[at];
       if (pattern != null) addToGroup(alike, pattern, folder);
     }
     for (const group of alike.values()) {
@@ -43,10 +43,10 @@ export function hasTwinAmong(name: string, names: readonly string[]): boolean {
 
 /** False if the folder is surely checked by itself. Then its logs need not be kept until the others are read. */
 export function mayHoldOneNode(folder: FolderOfLogs): boolean {
-  return placeOf(folder) !== null;
+  return locationOf(folder) !== null;
 }
 
-interface NodePlace {
+interface NodeLocation {
   readonly node: string;
   /** For each name in the path: the path with a gap there, or null if that name does not tell nodes apart. */
   readonly patterns: readonly (string | null)[];
@@ -56,7 +56,7 @@ interface NodePlace {
  * `run1` and `run2` may each hold the lines of one node, too, because only the leader prints. Checked together
  * they would have two leaders in term 1. So the folder of a student's node must be named after a node.
  */
-function placeOf({ path, logs }: FolderOfLogs): NodePlace | null {
+function locationOf({ path, logs }: FolderOfLogs): NodeLocation | null {
   if (path === "" || logs.length === 0) return null;
   const isOfProgram = !logs.some(isOfStudent);
   const names = path.split("/");

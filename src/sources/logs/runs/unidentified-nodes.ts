@@ -10,8 +10,8 @@ export function* unidentifiedNodesIn(
   statements: readonly NodeStatement[],
 ): Generator<void, ReadonlySet<string>> {
   const isIdentified = new Map<string, boolean>();
-  for (const [place, at] of statements.entries()) {
-    if (place % statementsInStep === statementsInStep - 1) yield;
+  for (const [position, at] of statements.entries()) {
+    if (position % statementsInStep === statementsInStep - 1) yield;
     if (isIdentified.get(at.node) !== true) isIdentified.set(at.node, identifiesNode(at));
   }
   return new Set([...isIdentified].flatMap(([node, isKnown]) => (isKnown ? [] : node)));

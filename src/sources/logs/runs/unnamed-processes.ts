@@ -6,7 +6,7 @@ import type { LabLog } from "./document.ts";
 
 /** The lines with one number of a process in front. */
 interface NumberedProcess {
-  readonly place: string;
+  readonly label: string;
   readonly sources: Set<string>;
   from: Millis;
   to: Millis;
@@ -21,7 +21,7 @@ interface NumberedProcess {
 export function unnamedProcessesIn(
   log: Pick<LabLog, "statements" | "troubles">,
 ): ReadonlySet<string> {
-  const unnamed = [...grouped(processesIn(log), ({ place }) => place).values()]
+  const unnamed = [...grouped(processesIn(log), ({ label }) => label).values()]
     .filter((all) => !followEachOther(all))
     .flat()
     .filter(({ namesItself }) => !namesItself);
@@ -39,11 +39,11 @@ function processesIn({
     for (const { statement } of lines) {
       const { source, time, node, said, isOfStudent } = statement;
       if (isOfStudent || time === null) continue;
-      const { place, id } = getOrInsert(labels, source, () => processOfSource(source));
+      const { label, id } = getOrInsert(labels, source, () => processOfSource(source));
       if (id === null) continue;
-      const process = getOrInsert(processes, `${place} ${id}`, () => {
+      const process = getOrInsert(processes, `${label} ${id}`, () => {
         return {
-          place,
+          label,
           sources: new Set<string>(),
           from: time,
           to: time,

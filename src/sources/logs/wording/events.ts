@@ -16,16 +16,16 @@ export function ownEvent(clause: Clause, said: StatementContent): ReadEvent | nu
     const isWriter = sentence.writer === null && before.length === 1 && before[0]?.word === "NODE";
     return isWriter && said.kind === "stands" ? { said, node: otherSubject } : null;
   }
-  const node = placeOf(clause, said.kind === "stands" ? /^(?:on|at|for|from|by)$/ : /^on$/);
+  const node = trailingNodeOf(clause, said.kind === "stands" ? /^(?:on|at|for|from|by)$/ : /^on$/);
   return node === null ? { said } : { said, node };
 }
 
 /** A line without a writer in front may name it after the event: `Becoming leader on node 3`. */
-function placeOf({ sentence, after }: Clause, prepositions: RegExp): string | null {
+function trailingNodeOf({ sentence, after }: Clause, prepositions: RegExp): string | null {
   // A term makes no word here, so `for term 4 on node 3` has two prepositions.
   const at = after.findIndex(({ word }) => !/^(?:on|at|in|for|from|by)$/.test(word));
-  const isPlace = after[at]?.word === "NODE" && prepositions.test(after[at - 1]?.word ?? "");
-  return sentence.writer === null && isPlace && after[at]?.role !== "leader"
+  const isLocation = after[at]?.word === "NODE" && prepositions.test(after[at - 1]?.word ?? "");
+  return sentence.writer === null && isLocation && after[at]?.role !== "leader"
     ? (after[at]?.text ?? null)
     : null;
 }
@@ -69,7 +69,7 @@ export function readWin(clause: Clause): ReadEvent | null {
   const subject = clause.later.find(
     (token, at) => token.word === "NODE" && clause.later[at + 1]?.word === "is",
   );
-  const node = placeOf(clause, /^(?:on|at)$/) ?? subject?.text;
+  const node = trailingNodeOf(clause, /^(?:on|at)$/) ?? subject?.text;
   return sentence.writer === null && node !== undefined ? { said, node } : { said };
 }
 

@@ -1,12 +1,12 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { errorText } from "../../../platform/node/index.ts";
-import type { SourcePlace } from "../../../rules/index.ts";
+import type { SourceLocation } from "../../../rules/index.ts";
 import { hasStartTrouble, sentenceOfExit, sentenceOfFailure } from "./end-sentence.ts";
 import { watchdogProgram } from "./watchdog.ts";
 import type { Launch } from "./launch.ts";
 import { LineSplitter } from "./line-splitter.ts";
 import { printedLineBytes, PrintedLines } from "./printed-lines.ts";
-import { placeOfStack } from "./stack-place.ts";
+import { findOwnCodeInStack } from "./stack-location.ts";
 
 export interface ProcessListener {
   /** A line of stderr or stdout. Long lines are cut, and a flood is thinned out with a note. */
@@ -36,7 +36,7 @@ export interface ProcessDeath {
   /** Such as `exit code 1` or `the signal SIGSEGV`. */
   readonly how: string;
   /** The line of the student's code that its stack names. */
-  readonly place?: SourcePlace | undefined;
+  readonly location?: SourceLocation | undefined;
   /** True if its last lines show a common reason why a program cannot start, such as a taken port. */
   readonly isLikeFailedStart: boolean;
 }
@@ -151,7 +151,7 @@ export class NodeProcess {
     if (!hasFailed && typeof signal !== "string") return undefined;
     return {
       how: hasFailed ? `exit code ${code}` : `the signal ${String(signal)}`,
-      place: await placeOfStack(this.#printed.tail, launch),
+      location: await findOwnCodeInStack(this.#printed.tail, launch),
       isLikeFailedStart: hasStartTrouble(this.lastLines),
     };
   }

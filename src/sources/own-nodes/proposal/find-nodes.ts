@@ -87,7 +87,7 @@ function idsOf(
     /^(?!.{0,40}\d{4})[\w-]{1,40}$/.test(id) ? [id] : [],
   );
   if (new Set(ofExamples).size >= count) return ofExamples.slice(0, count);
-  // A program may take the place in its list, and not the name.
+  // A program may take the position in its list, and not the name.
   const fits = (name: string) =>
     told.id === undefined ? !told.hasNumberAsId || /^\d{1,3}$/.test(name) : name === told.id;
   if (list?.firstId === undefined && list?.names?.some(fits) === true) return list.names;

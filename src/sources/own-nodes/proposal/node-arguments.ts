@@ -233,14 +233,18 @@ function itemFormOf(parameter: ProgramParameter, address: string, port: string):
     const [, sign] = /id>?([=@:])<?(?:\w{0,8}addr|host|ip|url)/i.exec(parameter.code) ?? [];
     if (/(?<!host.?)ports?\b/i.test(parameter.name) || /\bfor port in\b/.test(parameter.code))
       return port;
-    const place = /url|http:/i.test(parameter.name + parameter.code)
+    const location = /url|http:/i.test(parameter.name + parameter.code)
       ? `http://${address}`
       : address;
-    return sign === undefined ? place : `{id}${sign}${place}`;
+    return sign === undefined ? location : `{id}${sign}${location}`;
   }
   const [, sign, rest = item] =
     /^[\w-]{1,40}([=@]|:(?=[^/:]{1,100}:\d))(.{1,200})$/.exec(item) ?? [];
-  const place = rest.startsWith("http") ? `http://${address}` : rest.includes(":") ? address : port;
-  if (sign !== undefined) return `{id}${sign}${place}`;
-  return /^\d{1,2}:\d/.test(item) ? `{id}:${port}` : place;
+  const location = rest.startsWith("http")
+    ? `http://${address}`
+    : rest.includes(":")
+      ? address
+      : port;
+  if (sign !== undefined) return `{id}${sign}${location}`;
+  return /^\d{1,2}:\d/.test(item) ? `{id}:${port}` : location;
 }

@@ -10,13 +10,13 @@ export function namesBefore(
   text: string,
   isCode: boolean,
 ): readonly string[] | undefined {
-  const places = [text.indexOf(`${ports.at(-1)}`)];
+  const offsets = [text.indexOf(`${ports.at(-1)}`)];
   for (const port of ports.slice(0, -1).toReversed()) {
-    places.unshift(text.lastIndexOf(`${port}`, places[0]));
+    offsets.unshift(text.lastIndexOf(`${port}`, offsets[0]));
   }
-  if (places.includes(-1)) return undefined;
-  const rows = places.map((place, node) => {
-    const before = text.slice(Math.max(places[node - 1] ?? 0, place - 200), place);
+  if (offsets.includes(-1)) return undefined;
+  const rows = offsets.map((offset, node) => {
+    const before = text.slice(Math.max(offsets[node - 1] ?? 0, offset - 200), offset);
     return [...before.matchAll(/([\w.-]{1,200})(["':]?)/g)].toReversed();
   });
   for (let back = 0; back < maxWords; back++) {

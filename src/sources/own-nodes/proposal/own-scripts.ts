@@ -63,7 +63,7 @@ function shapeOf({ text }: ProjectFile): string {
   return unquoted.join().replaceAll(portDigits, "").replaceAll(loneDigit, "");
 }
 
-/** The port of each script: a number that differs at the same place in all, and that another script has, too. */
+/** The port of each script: a number that differs at the same position in all, and that another script has, too. */
 export function ownPortsIn(scripts: readonly ProjectFile[]): readonly number[] | undefined {
   const numbers = scripts.map(({ text }) =>
     (text.match(portDigits) ?? []).slice(0, 100).map(Number),

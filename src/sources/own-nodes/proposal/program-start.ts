@@ -128,9 +128,9 @@ function folderOfScript({ main, code }: NodeProgram, { files, paths }: ProjectFi
 }
 
 async function classPathIn(project: string, folder: string): Promise<string> {
-  for (const place of ["target", "build/libs"]) {
-    const names = await readdir(join(project, folder, place)).catch(() => []);
-    if (names.some((name) => name.endsWith(".jar"))) return `${place}/*`;
+  for (const buildFolder of ["target", "build/libs"]) {
+    const names = await readdir(join(project, folder, buildFolder)).catch(() => []);
+    if (names.some((name) => name.endsWith(".jar"))) return `${buildFolder}/*`;
   }
   return "target/classes";
 }

@@ -24,8 +24,8 @@ const roleOf = byName((name) => ({
 /** Reads one program's entries: objects, bare lists, or texts such as `SET x 1 3`. */
 export class EntryForms {
   readonly #names: Corrections["entry"];
-  /** The places of a list or a text that may hold the term; -1 is the last one. */
-  #places: readonly number[] = [-1, 0, 1];
+  /** The positions of a list or a text that may hold the term; -1 is the last one. */
+  #positions: readonly number[] = [-1, 0, 1];
   /** The fields with unknown names that may hold the term. Undefined until an entry has such fields. */
   #unnamed: readonly string[] | undefined;
 
@@ -81,14 +81,14 @@ export class EntryForms {
   }
 
   #termIn(parts: readonly unknown[], term: Term): Term | undefined {
-    const termAt = (place: number): number => integerOf(parts.at(place)) ?? Infinity;
+    const termAt = (position: number): number => integerOf(parts.at(position)) ?? Infinity;
     // A placeholder need not have the form of an entry.
     if (parts.length < 2) return undefined;
-    const possible = this.#places.filter((place) => termAt(place) <= term);
+    const possible = this.#positions.filter((position) => termAt(position) <= term);
     // A leader's new entries have its own term.
-    const current = possible.filter((place) => termAt(place) === term);
-    this.#places = current.length > 0 ? current : possible;
-    const [first, ...others] = this.#places.map(termAt);
+    const current = possible.filter((position) => termAt(position) === term);
+    this.#positions = current.length > 0 ? current : possible;
+    const [first, ...others] = this.#positions.map(termAt);
     return others.every((each) => each === first) ? first : undefined;
   }
 }

@@ -64,12 +64,12 @@ export function fieldsOfMessage(values: unknown, named: FieldNames = {}): Messag
   const texts = new Map<TextMeaning, string>();
   let entries: readonly unknown[] | undefined;
   let isTrial = false;
-  const place = placeIn(payload);
+  const position = positionIn(payload);
   for (const [name, value] of Object.entries(payload)) {
     const meanings = meaningsOf(name);
     const integer = integerOf(value);
     const { answer, text } = meanings;
-    const number = place?.get(name) ?? meanings.number;
+    const number = position?.get(name) ?? meanings.number;
     if (number !== undefined && (integer !== undefined || value === null)) {
       if (numbers.get(number) === undefined || meanings.isPlainTerm) numbers.set(number, integer);
     }
@@ -112,7 +112,7 @@ export function fieldsOfMessage(values: unknown, named: FieldNames = {}): Messag
  * Two numbers with names such as `BaseIndex` and `BaseTerm` name an entry, although we do not know the word. So
  * that term is not the sender's. The other fields may show which entry it is.
  */
-function placeIn(payload: Payload): ReadonlyMap<string, NumberMeaning> | undefined {
+function positionIn(payload: Payload): ReadonlyMap<string, NumberMeaning> | undefined {
   const fields = Object.keys(payload).map((name) => meaningsOf(name));
   const terms = fields
     .filter(({ number }) => number === "term")

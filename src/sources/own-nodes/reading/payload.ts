@@ -12,7 +12,7 @@ const wrappers = /^(?:payload|body|args|params|message|msg|request|response|repl
 const entryLike = /entr|^logs?$|command|suffix/i;
 
 /**
- * The fields of a message without its wrappers, such as `payload`, or JSON inside a text. The places of a
+ * The fields of a message without its wrappers, such as `payload`, or JSON inside a text. The positions of a
  * list are named by their numbers.
  */
 export function withoutWrappers(values: unknown, depth = 0): Payload {

@@ -14,8 +14,8 @@ export interface ReplyMeaning {
 export class ReplyInterpreter {
   /** The names of replies that have had a field for the answer. */
   readonly #withField = new Set<string>();
-  /** For replies that are lists: the place of the term. */
-  #termPlace: string | undefined;
+  /** For replies that are lists: the position of the term. */
+  #termPosition: string | undefined;
 
   /** `corrected` is the student's word on what such a reply means. */
   meaningOf(
@@ -46,13 +46,15 @@ export class ReplyInterpreter {
     return { isYes: true, isSure: false };
   }
 
-  /** A list names no term. Its place is where a yes has the term of its request. */
+  /** A list names no term. Its position is where a yes has the term of its request. */
   termOf({ numbers, payload }: MessageFields, granted: Term | undefined): Term | undefined {
     if (!("0" in payload)) return numbers.get("term");
-    if (this.#termPlace === undefined && granted !== undefined) {
-      const [only, other] = Object.keys(payload).filter((place) => payload[place] === granted);
-      if (other === undefined) this.#termPlace = only;
+    if (this.#termPosition === undefined && granted !== undefined) {
+      const [only, other] = Object.keys(payload).filter(
+        (position) => payload[position] === granted,
+      );
+      if (other === undefined) this.#termPosition = only;
     }
-    return this.#termPlace === undefined ? undefined : integerOf(payload[this.#termPlace]);
+    return this.#termPosition === undefined ? undefined : integerOf(payload[this.#termPosition]);
   }
 }

@@ -134,7 +134,7 @@ export class Requests {
       if (value !== undefined && carried.length > 0) value++;
       else if (value === -1) value = undefined;
     }
-    const index = this.#placeOf(value, named, carried.length > 0);
+    const index = this.#positionOf(value, named, carried.length > 0);
     if (value !== undefined && index === undefined && carried.length > 0)
       this.#lose("lowIndex", name);
     if (index !== undefined) this.#checkCounting(name, index, named, carried[0]);
@@ -145,7 +145,7 @@ export class Requests {
       commit === undefined
         ? { min: 0, guess: 0, isExact: true }
         : this.#commits.read(commit, this.shift, () => this.#majorityHolds(from));
-    // Without the places of all entries, we do not know what a majority holds.
+    // Without the positions of all entries, we do not know what a majority holds.
     const knowsHolders = !this.#isLost && !this.#gaps.has("unreadEntries");
     if (knowsHolders && this.#commits.isOneAhead(this.shift)) this.#gaps.note("commitAhead", name);
     const common = { kind: "AppendEntries", term, prevLogTerm, entries } as const;
@@ -162,7 +162,7 @@ export class Requests {
   }
 
   /** Undefined if the request says nothing about the log. */
-  #placeOf(
+  #positionOf(
     value: number | undefined,
     term: Term | undefined,
     hasEntries: boolean,

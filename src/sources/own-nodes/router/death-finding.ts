@@ -20,7 +20,7 @@ const raceExcuse =
 
 /** The finding about a node whose process has failed. `node` counts from 0, and `at` is its crash. */
 export function deathFinding(
-  { how, place, lastLines, isAfterTrial }: SightedDeath,
+  { how, location, lastLines, isAfterTrial }: SightedDeath,
   node: number,
   id: NodeId,
   at: TraceEvent,
@@ -43,7 +43,7 @@ export function deathFinding(
     at,
     because: [],
     node,
-    places: place === undefined ? [] : [place],
+    places: location === undefined ? [] : [location],
   };
   return excuse === "" ? finding : withRemark(finding, excuse);
 }

@@ -6,7 +6,12 @@ import type { Launch } from "../processes/index.ts";
 import type { WireNode } from "../wire.ts";
 import { portForNode } from "./node-port.ts";
 import { holdsPackages } from "./package-folders.ts";
-import { fillText, fillWord, type NodePlace, type PlaceholderValues } from "./placeholders.ts";
+import {
+  fillText,
+  fillWord,
+  type NodePlaceholderValues,
+  type PlaceholderValues,
+} from "./placeholders.ts";
 import type { Setup } from "./setup.ts";
 
 /** How each node of one run is started. A restart uses the same launch, so the node finds its files. */
@@ -30,7 +35,10 @@ export async function prepareLaunches(setup: Setup, wired: readonly WireNode[]):
     const scratchFolders: string[] = [];
     let oldFiles = 0;
     for (const [index, node] of wired.entries()) {
-      const placeOf = ({ id, address, port2 }: WireNode, at: number): NodePlace => {
+      const placeholderValuesOf = (
+        { id, address, port2 }: WireNode,
+        at: number,
+      ): NodePlaceholderValues => {
         const seen = at === index ? address : (node.reaches[at] ?? address);
         const colon = seen.lastIndexOf(":");
         const [host, port] = [seen.slice(0, colon), Number(seen.slice(colon + 1))];
@@ -40,7 +48,7 @@ export async function prepareLaunches(setup: Setup, wired: readonly WireNode[]):
       scratchFolders.push(folder);
       await mkdir(folder);
       if (setup.copy) ({ oldFiles } = await copyProject(setup, folder));
-      const [own, all] = [placeOf(node, index), wired.map(placeOf)];
+      const [own, all] = [placeholderValuesOf(node, index), wired.map(placeholderValuesOf)];
       nodes.push(await prepareNode(setup, node, { own, all, folder, project: setup.project }));
     }
     return { nodes, scratchFolders, oldFiles, remove };

@@ -1,5 +1,5 @@
 /** What the placeholders say about one node, as the node that is started sees it. */
-export interface NodePlace {
+export interface NodePlaceholderValues {
   readonly index: number;
   readonly id: string;
   readonly host: string;
@@ -9,9 +9,9 @@ export interface NodePlace {
 }
 
 export interface PlaceholderValues {
-  readonly own: NodePlace;
+  readonly own: NodePlaceholderValues;
   /** All nodes in their order, with this one among them. */
-  readonly all: readonly NodePlace[];
+  readonly all: readonly NodePlaceholderValues[];
   /** The scratch folder of the node. */
   readonly folder: string;
   readonly project: string;

@@ -101,7 +101,7 @@ export function readSetup(text: string, project: string, flags: SetupFlags = {})
   return once.size === 0 ? { kind: "read", setup } : mistaken(...[...once.values()].slice(0, 20));
 }
 
-/** A mistake as one line for the user, with its place. */
+/** A mistake as one line for the user, with its location. */
 export function setupMistakeText({ line, sentence }: SetupMistake): string {
   return line === undefined ? sentence : `${setupName}:${line}: ${sentence}`;
 }

@@ -11,7 +11,7 @@ import {
   writeAtomically,
 } from "../../../platform/node/index.ts";
 import { TraceEncoder } from "../../../trace/index.ts";
-import { CutPlaces } from "../cut-places.ts";
+import { CutPoints } from "../cut-points.ts";
 import { EarlierWork, isRoutine } from "./earlier-work.ts";
 import { withStart } from "./with-start.ts";
 import {
@@ -44,8 +44,8 @@ const defaultLimit = 32 * 1024 * 1024;
 /** The storage waits this long after an event, so that one write takes the next events, too. */
 const waitMillis = 1000;
 
-/** The file can be cut at about this many places. A cluster that does little has many more small writes. */
-const placeCount = 256;
+/** The file can be cut at about this many points. A cluster that does little has many more small writes. */
+const cutPointCount = 256;
 
 /**
  * If a run ends with more heartbeat events than this, they are not written. They would delay the stop, and
@@ -74,7 +74,7 @@ export class RunStorage {
   /** The first and the last moment of the run that are in the file. */
   #first = 0;
   #last = 0;
-  #places: CutPlaces;
+  #cutPoints: CutPoints;
   #writing: Promise<void> = Promise.resolve();
   #isEnded = false;
   /** How many findings the run had, and its remarks as text, when the whole file was last written. */
@@ -84,7 +84,7 @@ export class RunStorage {
   constructor(options: RunStorageOptions) {
     this.#options = options;
     this.#earlier = new EarlierWork(options.path);
-    this.#places = this.#noPlaces();
+    this.#cutPoints = this.#noCutPoints();
     this.#unsubscribe = options.cluster.subscribe((event) => {
       if (!isRoutine(event) || this.#lacksNotes) this.#keepSoon();
     });
@@ -172,12 +172,12 @@ export class RunStorage {
     const { history, path } = this.#options;
     const events = history.events(this.#last, history.count);
     this.#earlier.follow(events);
-    this.#places.add({ seq: this.#last, bytes: this.#bytes });
+    this.#cutPoints.add({ seq: this.#last, bytes: this.#bytes });
     this.#last = history.count;
     const file = await openRegular(path, "append");
     try {
       for (const text of this.#counted(writtenEvents(events, this.#encoder))) {
-        this.#places.follow(text);
+        this.#cutPoints.follow(text);
         await writeAtEnd(file, text);
       }
     } finally {
@@ -191,18 +191,18 @@ export class RunStorage {
    */
   async #dropOlderHalf(): Promise<boolean> {
     const { history, path, about } = this.#options;
-    const place = this.#places.after(Math.max(this.#middle, history.start.seq));
-    if (place === undefined) return false;
+    const cutPoint = this.#cutPoints.after(Math.max(this.#middle, history.start.seq));
+    if (cutPoint === undefined) return false;
     const encoder = new TraceEncoder();
-    const beginning = writtenBeginning(history, place.seq, about, encoder);
+    const beginning = writtenBeginning(history, cutPoint.seq, about, encoder);
     if (beginning === undefined) return false;
-    const kept = this.#bytes - place.bytes;
-    this.#first = place.seq;
+    const kept = this.#bytes - cutPoint.bytes;
+    this.#first = cutPoint.seq;
     this.#noted = { ...this.#noted, remarks: "{}" };
     this.#encoder = encoder;
     this.#bytes = 0;
-    await writeAtomically(path, withStart(this.#counted(beginning), path, place.bytes), "user");
-    this.#places.cut(place, this.#bytes);
+    await writeAtomically(path, withStart(this.#counted(beginning), path, cutPoint.bytes), "user");
+    this.#cutPoints.cut(cutPoint, this.#bytes);
     this.#bytes += kept;
     this.#makeRoom();
     // If this took very long, the history may have forgotten events that are not in the file.
@@ -218,7 +218,7 @@ export class RunStorage {
     this.#last = history.count;
     this.#bytes = 0;
     this.#encoder = new TraceEncoder();
-    this.#places = this.#noPlaces();
+    this.#cutPoints = this.#noCutPoints();
     const remarks = this.#options.remarks?.() ?? {};
     this.#noted = { findings: history.findings.length, remarks: JSON.stringify(remarks) };
     const run = writtenRun(history, this.#first, { ...about, ...remarks }, this.#encoder);
@@ -248,9 +248,9 @@ export class RunStorage {
     this.#limit = Math.max(limit, this.#bytes + limit / 2);
   }
 
-  #noPlaces(): CutPlaces {
+  #noCutPoints(): CutPoints {
     const { limit = defaultLimit } = this.#options;
-    return new CutPlaces(limit / placeCount);
+    return new CutPoints(limit / cutPointCount);
   }
 
   *#counted(pieces: Iterable<WrittenPiece>): Generator<string> {

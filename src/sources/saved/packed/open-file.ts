@@ -42,9 +42,9 @@ export async function openRunFile(file: RunFile, given: OpenRunOptions = {}): Pr
   });
 }
 
-/** A saved run in a report. `place` is undefined unless it is a part of a cluster's history. */
+/** A saved run in a report. `partId` is undefined unless it is a part of a cluster's history. */
 export interface ReportedRun extends CarriedFile {
-  readonly place: PartName | undefined;
+  readonly partId: PartName | undefined;
 }
 
 /** The saved runs that a lab report carries; empty for any other file. `openRunFile` opens the first of them. */
@@ -52,7 +52,7 @@ export async function runsOfReport(file: RunFile): Promise<readonly ReportedRun[
   const isReport = reportFormOf(await firstBytes(file, bytesLookedAt)) !== null;
   if (!isReport || file.size > carryLimits.fileBytes) return [];
   const runs = carriedFiles(await firstBytes(file, file.size)).filter(isCarriedRun);
-  return runs.map((run) => ({ ...run, place: partNamed(run.name) }));
+  return runs.map((run) => ({ ...run, partId: partNamed(run.name) }));
 }
 
 /** Opens the run of the page that is shown, or one run of a report. */

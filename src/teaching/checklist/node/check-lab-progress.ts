@@ -29,7 +29,7 @@ import type { FileError, LabProgress } from "../progress.ts";
 import { defaultLabTask } from "../steps.ts";
 
 /** The paths of a student's work. None of them has to exist. */
-export interface LabPlaces {
+export interface LabWorkPaths {
   /** The folder in which the teacher's task may lie. */
   readonly workspace: string | null;
   /** The folder of the nodes. */
@@ -46,15 +46,15 @@ export interface LabPlaces {
 }
 
 /** Checks a lab as `raft-lab mark` would. It reads whole files, so call it in a thread. */
-export async function checkLabProgress(places: LabPlaces): Promise<LabProgress> {
-  const { task, taskFile } = await taskIn(places.workspace);
-  const { isOwnProgram = false } = places;
-  const lab = isOwnProgram && places.hasOwnFiles !== true ? null : await labIn(places.folder);
+export async function checkLabProgress(paths: LabWorkPaths): Promise<LabProgress> {
+  const { task, taskFile } = await taskIn(paths.workspace);
+  const { isOwnProgram = false } = paths;
+  const lab = isOwnProgram && paths.hasOwnFiles !== true ? null : await labIn(paths.folder);
   const ofFiles = checkSubmission({ lab, folder: "", run: null }, task).requirements;
   // As in the marking, the runs are read only if they can add something, because that takes longer.
   const needsRuns = lab !== null && ofFiles.some(({ verdict }) => verdict !== "met");
   const { parts } = await openClusterHistory(
-    needsRuns ? await listClusterHistoryFiles(places.folder) : [],
+    needsRuns ? await listClusterHistoryFiles(paths.folder) : [],
   );
   const clusterHistory = parts.map(({ file, opened }) => ({ file: file.name, opened }));
   // The files show everything but a partition and a lost majority.
@@ -62,21 +62,21 @@ export async function checkLabProgress(places: LabPlaces): Promise<LabProgress> 
     needsRuns &&
     clusterHistory.length === 0 &&
     task.requirements.some(({ id }) => id === "partition" || id === "majority");
-  const opened = needsLast || isOwnProgram ? await openRun(places.run).catch(unlessAbsent) : null;
-  const run = opened && { file: basename(places.run), opened };
-  const earlierTasks = await runsAt(places.earlierRuns ?? []);
+  const opened = needsLast || isOwnProgram ? await openRun(paths.run).catch(unlessAbsent) : null;
+  const run = opened && { file: basename(paths.run), opened };
+  const earlierTasks = await runsAt(paths.earlierRuns ?? []);
   const isRaftosAtFault = [opened, ...earlierTasks.map((each) => each.opened)].some(
     (each) => each?.kind === "run" && hasRaftosViolation(each.about?.run, each.history.findings),
   );
-  const edited = ofFiles.some(isFinding) ? await editedIn(places.folder) : [];
+  const edited = ofFiles.some(isFinding) ? await editedIn(paths.folder) : [];
   const requirements = [
     ...checkSubmission({ lab, folder: "", run, clusterHistory, earlierTasks, edited }, task)
       .requirements,
-    ...(await practiceIn(places.workspace, task)),
+    ...(await practiceIn(paths.workspace, task)),
   ];
   // raftos rewrites its files in place, so our copies may seem to contradict each other while it runs.
   const doErrorsCount = !isOwnProgram || requirements.some(isFindingInFiles);
-  const written = await reportAt(places.report, task);
+  const written = await reportAt(paths.report, task);
   return {
     task,
     taskFile,

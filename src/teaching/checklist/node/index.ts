@@ -1,2 +1,2 @@
-export { checkLabProgress, type LabPlaces } from "./check-lab-progress.ts";
+export { checkLabProgress, type LabWorkPaths } from "./check-lab-progress.ts";
 export { reportScorer } from "./report-scorer.ts";

@@ -1,4 +1,4 @@
-import type { SubmissionPlace } from "../marked.ts";
+import type { SubmissionLocation } from "../marked.ts";
 import { met, partly, type RequirementEvidence } from "./found.ts";
 
 /** The nodes that lack an entry of the most up-to-date log. It is the first such entry from a client. */
@@ -23,7 +23,7 @@ const stateTexts = {
 export function countFound(
   { count, lacking }: Counted,
   wanted: number,
-  place: SubmissionPlace,
+  place: SubmissionLocation,
   state: keyof typeof stateTexts = "committed",
 ): RequirementEvidence {
   const text = `${countText(count, wanted)} ${stateTexts[state]}`;

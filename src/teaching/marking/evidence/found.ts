@@ -1,4 +1,4 @@
-import type { Shortfall, SubmissionPlace } from "../marked.ts";
+import type { Shortfall, SubmissionLocation } from "../marked.ts";
 
 /** What the node files, or a saved run, show about one requirement. */
 export interface RequirementEvidence {
@@ -7,27 +7,33 @@ export interface RequirementEvidence {
   /** A sentence that explains `share`. */
   readonly reason: string;
   /** The file that shows it, and the line, counted from 1. */
-  readonly place: SubmissionPlace | null;
+  readonly place: SubmissionLocation | null;
   readonly shortfall?: Shortfall;
 }
 
-export function met(reason: string, place: SubmissionPlace | null = null): RequirementEvidence {
+export function met(reason: string, place: SubmissionLocation | null = null): RequirementEvidence {
   return { share: 1, reason, place };
 }
 
 export function partly(
   share: number,
   reason: string,
-  place: SubmissionPlace | null = null,
+  place: SubmissionLocation | null = null,
 ): RequirementEvidence {
   return { share, reason, place };
 }
 
-export function missed(reason: string, place: SubmissionPlace | null = null): RequirementEvidence {
+export function missed(
+  reason: string,
+  place: SubmissionLocation | null = null,
+): RequirementEvidence {
   return { share: 0, reason, place };
 }
 
-export function untold(reason: string, place: SubmissionPlace | null = null): RequirementEvidence {
+export function untold(
+  reason: string,
+  place: SubmissionLocation | null = null,
+): RequirementEvidence {
   return { share: null, reason, place };
 }
 

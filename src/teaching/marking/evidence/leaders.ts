@@ -1,6 +1,6 @@
 import { leaderHistoriesIn, type Leadership } from "../../../sources/logs/index.ts";
 import type { NodeOutputDocument, FolderView } from "../../../sources/files/index.ts";
-import type { SubmissionPlace } from "../marked.ts";
+import type { SubmissionLocation } from "../marked.ts";
 import { met, missed, partly, untold, type RequirementEvidence } from "./found.ts";
 
 /** A node became leader, or crashed while it was leader. */
@@ -9,7 +9,7 @@ interface Turn {
   readonly node: string;
   /** Date and time as text, by which the turns of all nodes are sorted. */
   readonly time: string;
-  readonly place: SubmissionPlace;
+  readonly place: SubmissionLocation;
 }
 
 const noNodeOutputs =
@@ -22,7 +22,8 @@ export function leaderEvidenceIn(view: FolderView): RequirementEvidence {
   const [change] = changesIn(view);
   if (change !== undefined) return met(`${change.leader} was leader.`, change.place);
   const [leadership] = leadershipsIn(view);
-  if (leadership !== undefined) return met(`${leadership.leader} was leader.`, placeOf(leadership));
+  if (leadership !== undefined)
+    return met(`${leadership.leader} was leader.`, locationOf(leadership));
   const log = view.logs.find(({ shape }) => shape.entries.length > 0);
   if (log !== undefined) {
     return met("The logs hold entries, and only a leader appends them.", {
@@ -73,10 +74,10 @@ function changeToldIn(view: FolderView): RequirementEvidence | undefined {
   if (first === undefined) return undefined;
   const next = leaderships.find(({ leader }) => leader !== first.leader);
   if (next === undefined) {
-    return missed(`${first.leader} was the only leader.`, placeOf(first));
+    return missed(`${first.leader} was the only leader.`, locationOf(first));
   }
   const reason = `${next.leader} became leader after ${first.leader}, but no line says that a leader crashed.`;
-  return partly(1 / 2, reason, placeOf(next));
+  return partly(1 / 2, reason, locationOf(next));
 }
 
 /**
@@ -89,7 +90,7 @@ function leadershipsIn({ labLogs }: FolderView): readonly Leadership[] {
   return most?.leaderships ?? [];
 }
 
-function placeOf({ file, line }: Leadership): SubmissionPlace {
+function locationOf({ file, line }: Leadership): SubmissionLocation {
   return { file, line: line + 1 };
 }
 
@@ -158,7 +159,7 @@ interface Change {
   readonly isLost: boolean;
   /** The next leader; null if there was none. */
   readonly next: string | null;
-  readonly place: SubmissionPlace;
+  readonly place: SubmissionLocation;
 }
 
 /**

@@ -28,13 +28,13 @@ export function foundInRuns(
   const last = runs.at(-1);
   if (last === undefined) return undefined;
   const run = last.opened;
-  const placeOf = ({ file }: RunInFile = last) => ({ file, line: null });
+  const locationOf = ({ file }: RunInFile = last) => ({ file, line: null });
   const named = (node: NodeId): string => {
     return run.members.find(({ id }) => id === node)?.name ?? node.replace(/^n(?=\d+$)/, "node");
   };
   const leaders = leadersOf(runs);
   const broken = runs.flatMap((each) => {
-    return brokenIn(each.opened).map((found) => ({ ...found, place: placeOf(each) }));
+    return brokenIn(each.opened).map((found) => ({ ...found, place: locationOf(each) }));
   });
   const histories = runs.map(({ opened }) => opened.history);
   const parted = runs.find(({ opened }) => partitionIn([opened.history]).share !== 0);
@@ -47,18 +47,18 @@ export function foundInRuns(
     const found = broken.find(({ id }) => isAbout(id));
     // A saved run has only the whole text of a finding, which is too long for a table.
     return found === undefined
-      ? { ...otherwise, place: placeOf() }
+      ? { ...otherwise, place: locationOf() }
       : missed(firstSentence(found.text), found.place);
   };
   return {
     leader:
       leaders.first === null
-        ? missed(noLeaderText(run), placeOf())
-        : met(`${named(leaders.first)} was leader in the run.`, placeOf(leaders.ledIn)),
-    crash: crashFound(leaders, named, placeOf(leaders.crashedIn)),
-    majority: { ...majorityFound(outage, named), place: placeOf(withOutage) },
-    partition: { ...partitionIn(histories), place: placeOf(parted) },
-    entries: entriesFound(run, wanted, named, placeOf()),
+        ? missed(noLeaderText(run), locationOf())
+        : met(`${named(leaders.first)} was leader in the run.`, locationOf(leaders.ledIn)),
+    crash: crashFound(leaders, named, locationOf(leaders.crashedIn)),
+    majority: { ...majorityFound(outage, named), place: locationOf(withOutage) },
+    partition: { ...partitionIn(histories), place: locationOf(parted) },
+    entries: entriesFound(run, wanted, named, locationOf()),
     agree: rule((id) => aboutLogs.has(id), unbrokenAgreement(run)),
     rules: rule((id) => !aboutLogs.has(id), unbrokenRules(run, leaders)),
   };

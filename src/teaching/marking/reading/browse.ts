@@ -29,7 +29,7 @@ export function pathOnDisk(stored: StoredSubmission, file: string): Promise<stri
 }
 
 /**
- * The text of one file of a submission. `file` is its path in a `SubmissionPlace`.
+ * The text of one file of a submission. `file` is its path in a `SubmissionLocation`.
  *
  * @throws Unreadable
  */

@@ -186,12 +186,12 @@ function together(
 }
 
 function choiceText(path: string, count: number): string {
-  const place = path === "" ? "those at the top" : `those in ${path}`;
+  const location = path === "" ? "those at the top" : `those in ${path}`;
   const hint =
     count < severalSubmissions
       ? ""
       : " If each is a submission, mark the folder that contains them.";
-  return `${count} folders contain node files. Only ${place} were checked.${hint}`;
+  return `${count} folders contain node files. Only ${location} were checked.${hint}`;
 }
 
 /**

@@ -5,7 +5,7 @@ type Environment = Readonly<Record<string, string | undefined>>;
 
 /** The path of an installed Chrome, Edge or Chromium; undefined if there is none. */
 export async function findBrowser(): Promise<string | undefined> {
-  for (const path of placesOfBrowsers(process.platform, process.env)) {
+  for (const path of browserSearchPaths(process.platform, process.env)) {
     const found = await stat(path).catch(() => undefined);
     if (found?.isFile() === true) return path;
   }
@@ -13,7 +13,7 @@ export async function findBrowser(): Promise<string | undefined> {
 }
 
 /** Where to look, best first. If RAFT_LAB_CHROMIUM names a browser, no other one is used. */
-export function placesOfBrowsers(platform: string, env: Environment): readonly string[] {
+export function browserSearchPaths(platform: string, env: Environment): readonly string[] {
   const { RAFT_LAB_CHROMIUM: named = "", HOME: home = "", PATH: path = "" } = env;
   if (named !== "") return [named];
   if (platform === "win32") {

@@ -40,7 +40,7 @@ export interface ReportField extends FieldKey {
   readonly text: string;
   /** The HTML of each picture that was pasted into the field in a browser. */
   readonly pictures: readonly string[];
-  /** The place of the field's content in the HTML. */
+  /** The location of the field's content in the HTML. */
   readonly start: number;
   readonly end: number;
 }

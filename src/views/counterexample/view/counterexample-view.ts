@@ -4,13 +4,13 @@ import type { FormattedCounterexample, FormattedLogs, FormattedStep } from "../.
 /** The steps and the logs, without the title. `linkTo` draws the link that opens the line of the mistake. */
 export function counterexampleView(
   { steps, logs }: FormattedCounterexample,
-  linkTo: (place: NonNullable<FormattedStep["place"]>) => unknown,
+  linkTo: (location: NonNullable<FormattedStep["location"]>) => unknown,
 ): TemplateResult {
-  const stepView = ({ text, label, place }: FormattedStep) => {
+  const stepView = ({ text, label, location }: FormattedStep) => {
     if (label === "") return html`<li>${text}</li>`;
-    const code = place?.quote ? html`<code>${place.quote}</code>` : nothing;
+    const code = location?.quote ? html`<code>${location.quote}</code>` : nothing;
     return html`<li class="is-mistake">
-      <b>${label}</b> ${text} ${place && html`<div>${linkTo(place)} ${code}</div>`}
+      <b>${label}</b> ${text} ${location && html`<div>${linkTo(location)} ${code}</div>`}
     </li>`;
   };
   return html`<div class="counterexample">

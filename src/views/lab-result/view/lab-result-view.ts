@@ -115,16 +115,16 @@ function shortTestView({ name, state, text, about }: NonNullable<FormattedLabRes
 
 function bugView(bug: FormattedBug, { labels, isOld }: LabResultUpdate, send: Send) {
   const { key, heading, age, reach, whose, reasons, calls, often, doubt, seed } = bug;
-  const { fact, place } = bug.isMarked ? { fact: "", place: null } : bug;
+  const { fact, location } = bug.isMarked ? { fact: "", location: null } : bug;
   const link = (kind: "debug" | "open" | "openMistake" | "show", label: string) =>
     html`<button class="link" @click=${() => send({ kind, bug: key })}>${label}</button>`;
-  const code = place === null || place.precision === "function" ? "" : place.code;
+  const code = location === null || location.precision === "function" ? "" : location.code;
   return html`<section class="bug reaches-${reach}">
     <h2>${heading}${age === "" ? nothing : html` <span class="age">${age}</span>`}</h2>
     ${whose === "" ? nothing : html`<p>${whose}</p>`}
     ${bug.violation && violationView(bug.violation, (label) => link("openMistake", label))}
     ${fact && html`<p class="fact">${fact}</p>`}
-    ${place && html`<p>${link("open", place.text)} ${code && html`<code>${code}</code>`}</p>`}
+    ${location && html`<p>${link("open", location.text)} ${code && html`<code>${code}</code>`}</p>`}
     ${bug.earlier && html`<p>${bug.earlier}</p>`} ${bug.risk && html`<p>${bug.risk}</p>`}
     <p class="text">${doubt} ${often}</p>
     ${

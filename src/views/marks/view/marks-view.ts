@@ -216,7 +216,7 @@ function reasonText(cell: MarkedCell, folder: string, { send }: MarksTools): Tem
   return html`<p>
     <button
       class="link"
-      title=${placeText(place)}
+      title=${locationText(place)}
       @click=${() => send({ kind: "open", folder, id })}
     >
       ${cell.reason}
@@ -224,6 +224,6 @@ function reasonText(cell: MarkedCell, folder: string, { send }: MarksTools): Tem
   </p>`;
 }
 
-function placeText({ file, line }: NonNullable<MarkedCell["place"]>): string {
+function locationText({ file, line }: NonNullable<MarkedCell["place"]>): string {
   return line === null ? file : `${file}:${line}`;
 }

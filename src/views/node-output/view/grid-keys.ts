@@ -63,11 +63,11 @@ function nextLine(
 
 /** The lines in the same column as this one. */
 function columnOf(grid: HTMLElement, here: HTMLElement): readonly HTMLElement[] {
-  return [...grid.querySelectorAll<HTMLElement>(`.cell:nth-child(${placeOf(here)}) > .line`)];
+  return [...grid.querySelectorAll<HTMLElement>(`.cell:nth-child(${columnIndexOf(here)}) > .line`)];
 }
 
 /** The number of the line's column, counted from 1 as in CSS. */
-function placeOf(line: HTMLElement): number {
+function columnIndexOf(line: HTMLElement): number {
   const cell = line.parentElement;
   return [...(cell?.parentElement?.children ?? [])].findIndex((each) => each === cell) + 1;
 }
@@ -79,9 +79,13 @@ function placeOf(line: HTMLElement): number {
 function beside(here: HTMLElement, direction: 1 | -1): HTMLElement | null {
   const row = here.closest(".row");
   const columns = row?.childElementCount ?? 0;
-  for (let place = placeOf(here) + direction; place > 1 && place <= columns; place += direction) {
+  for (
+    let index = columnIndexOf(here) + direction;
+    index > 1 && index <= columns;
+    index += direction
+  ) {
     for (let other = row; other !== null; other = other.previousElementSibling) {
-      const line = other.querySelector<HTMLElement>(`:scope > .cell:nth-child(${place}) > .line`);
+      const line = other.querySelector<HTMLElement>(`:scope > .cell:nth-child(${index}) > .line`);
       if (line !== null) return line;
     }
   }

@@ -30,7 +30,7 @@ interface Anchor {
   readonly top: number;
 }
 
-/** The output of all nodes: a head, the lines, and the place to which the user has scrolled. */
+/** The output of all nodes: a head, the lines, and the position to which the user has scrolled. */
 export class NodeOutputGrid {
   readonly element = document.createElement("main");
   readonly #options: GridOptions;
@@ -284,8 +284,8 @@ function selectWithinColumns(grid: HTMLElement): void {
   document.adoptedStyleSheets = [...document.adoptedStyleSheets, rule];
   grid.addEventListener("pointerdown", ({ target }) => {
     const cell = target instanceof Element ? target.closest(".cell") : null;
-    const place = [...(cell?.parentElement?.children ?? [])].findIndex((each) => each === cell) + 1;
-    void rule.replace(place === 0 ? "" : `.cell:not(:nth-child(${place})) { user-select: none; }`);
+    const index = [...(cell?.parentElement?.children ?? [])].findIndex((each) => each === cell) + 1;
+    void rule.replace(index === 0 ? "" : `.cell:not(:nth-child(${index})) { user-select: none; }`);
   });
 }
 

@@ -3,7 +3,7 @@ import type { Point } from "../ring/ring-layout.ts";
 /** The sizes of the simple picture, in its own units. It is scaled as a whole. */
 export const sceneSizes = { radius: 50, label: 84, log: 119, cell: { width: 88, height: 34 } };
 
-export interface ScenePlace extends Point {
+export interface ScenePosition extends Point {
   /** Its name and its log lie above it (-1) or below it (1), where no link crosses them. */
   readonly side: -1 | 1;
 }
@@ -12,8 +12,8 @@ export interface SceneLayout {
   readonly width: number;
   readonly height: number;
   /** In the order of the members. */
-  readonly nodes: readonly ScenePlace[];
-  readonly clients: readonly ScenePlace[];
+  readonly nodes: readonly ScenePosition[];
+  readonly clients: readonly ScenePosition[];
   /** So many entries of a log fit. */
   readonly cells: number;
 }
@@ -23,7 +23,7 @@ const margin = 140;
 const minHeight = 520;
 
 /**
- * Where up to five nodes and two clients stand, in a room with this ratio of width to height. The places do not
+ * Where up to five nodes and two clients stand, in a room with this ratio of width to height. The positions do not
  * depend on what happens, so nothing but the messages ever moves. Three nodes stand as in the panel's ring.
  */
 export function sceneLayout(nodes: number, clients: number, ratio: number): SceneLayout {
@@ -31,7 +31,7 @@ export function sceneLayout(nodes: number, clients: number, ratio: number): Scen
   const width = within(ratio * minHeight, 570, 1000);
   const height = within(width / ratio, minHeight, 720);
   if (nodes === 1) {
-    const at = (part: number): ScenePlace => ({ x: width * part, y: height / 2, side: -1 });
+    const at = (part: number): ScenePosition => ({ x: width * part, y: height / 2, side: -1 });
     return {
       width,
       height,
@@ -43,8 +43,8 @@ export function sceneLayout(nodes: number, clients: number, ratio: number): Scen
   const spread = Math.min(250, width / 2 - 134);
   const middle = width / 2;
   const clientX = Math.max(48, middle - spread - 140);
-  const top = (x: number): ScenePlace => ({ x, y: margin, side: -1 });
-  const bottom = (x: number): ScenePlace => ({ x, y: height - margin, side: 1 });
+  const top = (x: number): ScenePosition => ({ x, y: margin, side: -1 });
+  const bottom = (x: number): ScenePosition => ({ x, y: height - margin, side: 1 });
   return {
     width,
     height,
@@ -62,8 +62,8 @@ export function sceneLayout(nodes: number, clients: number, ratio: number): Scen
 /** The first two nodes stand apart from the others, so that a straight line can cut them off. */
 function fiveAcross(ratio: number): SceneLayout {
   const width = within(ratio * minHeight, 940, 1200);
-  const top = (part: number): ScenePlace => ({ x: width * part, y: margin, side: -1 });
-  const bottom = (part: number): ScenePlace => ({
+  const top = (part: number): ScenePosition => ({ x: width * part, y: margin, side: -1 });
+  const bottom = (part: number): ScenePosition => ({
     x: width * part,
     y: minHeight - margin,
     side: 1,
@@ -78,8 +78,8 @@ function fiveAcross(ratio: number): SceneLayout {
 }
 
 function fiveUpright(): SceneLayout {
-  const above = (x: number, y: number): ScenePlace => ({ x, y, side: -1 });
-  const below = (x: number, y: number): ScenePlace => ({ x, y, side: 1 });
+  const above = (x: number, y: number): ScenePosition => ({ x, y, side: -1 });
+  const below = (x: number, y: number): ScenePosition => ({ x, y, side: 1 });
   return {
     width: 560,
     height: 790,

@@ -17,8 +17,8 @@ export function listLines(
   return [...bySeq.values()].toSorted((one, other) => one.seq - other.seq);
 }
 
-/** The place of a print, without the folders: `raft.go:120`. */
-export function printPlace({ file, line }: Pick<PrintLine, "file" | "line">): string {
+/** The location of a print, without the folders: `raft.go:120`. */
+export function printLocation({ file, line }: Pick<PrintLine, "file" | "line">): string {
   return `${file.slice(file.lastIndexOf("/") + 1)}:${line}`;
 }
 

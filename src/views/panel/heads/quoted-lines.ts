@@ -1,7 +1,7 @@
-/** A part of a sentence. If it has a place, it quotes that line of a log: `n1.log:127`. */
+/** A part of a sentence. If it has a location, it quotes that line of a log: `n1.log:127`. */
 export interface QuotedPart {
   readonly text: string;
-  readonly place?: { readonly file: string; readonly line: number };
+  readonly location?: { readonly file: string; readonly line: number };
 }
 
 /** Splits a sentence at the lines of these files that it quotes. */
@@ -16,8 +16,8 @@ export function quotedParts(sentence: string, files: readonly string[]): readonl
       (name) => before.endsWith(`(${name}`) || before.endsWith(` ${name}`),
     );
     if (file === undefined) continue;
-    const place = { file, line: Number(suffix.slice(1)) };
-    parts.push({ text: before.slice(0, -file.length) }, { text: file + suffix, place });
+    const location = { file, line: Number(suffix.slice(1)) };
+    parts.push({ text: before.slice(0, -file.length) }, { text: file + suffix, location });
     done = index + suffix.length;
   }
   return [...parts, { text: sentence.slice(done) }];

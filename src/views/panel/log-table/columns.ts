@@ -57,7 +57,7 @@ export function maxColumns(width: number): number {
   return Math.max(1, Math.min(200, Math.floor(width / minColumnWidth)));
 }
 
-export function placeColumns(model: LogTableModel, options: ColumnOptions): LogTableColumns {
+export function layOutColumns(model: LogTableModel, options: ColumnOptions): LogTableColumns {
   const { left, right, first } = options;
   const room = Math.max(minColumnWidth, right - left);
   let wanted: readonly number[] = [];

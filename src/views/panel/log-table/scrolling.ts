@@ -19,25 +19,25 @@ export function firstAfter({ first, last, fit }: ScrollState, by: number): LogIn
 }
 
 /**
- * A place in the log table. Row -1 holds the heads of the columns; an index of null is the label of a
+ * A position in the log table. Row -1 holds the heads of the columns; an index of null is the label of a
  * row.
  */
-export interface LogTablePlace {
+export interface LogTablePosition {
   readonly row: number;
   readonly index: LogIndex | null;
 }
 
-/** The place to which a key leads; null if it leads nowhere. */
-export function placeAfter(
+/** The position to which a key leads; null if it leads nowhere. */
+export function positionAfterKey(
   key: string,
-  { row, index }: LogTablePlace,
+  { row, index }: LogTablePosition,
   size: {
     readonly rows: number;
     readonly first: LogIndex;
     readonly last: LogIndex;
     readonly columns: number;
   },
-): LogTablePlace | null {
+): LogTablePosition | null {
   const { rows, first, last, columns } = size;
   const inside = (wanted: LogIndex) => Math.max(1, Math.min(last, wanted));
   const toRow = (wanted: number) => ({ row: Math.max(-1, Math.min(rows - 1, wanted)), index });

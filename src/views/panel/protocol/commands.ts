@@ -99,7 +99,7 @@ export interface Target {
   readonly to?: NodeId;
   /** A method of the student's program. */
   readonly method?: string;
-  /** With `line`: a place in that program. The path begins at the folder of its tests. */
+  /** With `line`: a location in that program. The path begins at the folder of its tests. */
   readonly file?: string;
   readonly line?: number;
   /** The entry to submit, as it was typed. With `isObject`, it is a JSON object. */

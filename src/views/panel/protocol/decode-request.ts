@@ -41,7 +41,7 @@ const request = v.variant("kind", [
     isAgain: v.exactOptional(v.boolean()),
     inPapersWords: v.exactOptional(v.boolean()),
   }),
-  // Answers the question with the choice at this place, from 0, and plays on. Null skips it.
+  // Answers the question with the choice at this index, from 0, and plays on. Null skips it.
   v.object({ kind: v.literal("predict"), choice: v.nullable(count) }),
   // Jumps to a beat of the lesson or the tour, from 0.
   v.object({ kind: v.literal("visit"), beat: count }),

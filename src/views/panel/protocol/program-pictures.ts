@@ -18,7 +18,7 @@ export interface PrintChoice {
   readonly isAlone: boolean;
   /** Null stands for the whole program. */
   readonly node: NodeId | null;
-  /** The name of a node, or a part of the text or of the place. If it is empty, all prints match. */
+  /** The name of a node, or a part of the text or of the location. If it is empty, all prints match. */
   readonly filter: string;
 }
 

@@ -8,7 +8,7 @@ import type {
   Term,
   Timing,
 } from "../../../raft/index.ts";
-import type { SourcePlace } from "../../../rules/index.ts";
+import type { SourceLocation } from "../../../rules/index.ts";
 import type { Ballot, Chapter, MarkKind, Stretch, LeaderSpan } from "../../../run/history/index.ts";
 import type { Member } from "../../../cluster/index.ts";
 import type { Strings, CitedSentence, Outlook } from "../../wording/index.ts";
@@ -412,8 +412,8 @@ export interface FindingLine {
   readonly isHint?: boolean;
   /** The method of the student's program that the finding is about. */
   readonly method?: string;
-  /** The most important place in that program. */
-  readonly place?: SourcePlace;
+  /** The most important location in that program. */
+  readonly location?: SourceLocation;
   /** The node that surely hangs, and the time of the finding. */
   readonly hang?: { readonly node: NodeId; readonly time: Millis };
 }

@@ -27,15 +27,15 @@ export function toggled(group: readonly NodeId[], node: NodeId): readonly NodeId
  */
 export function caughtBy(
   lasso: readonly Point[],
-  places: ReadonlyMap<NodeId, Point>,
+  positions: ReadonlyMap<NodeId, Point>,
   radius: number,
 ): readonly NodeId[] {
-  return [...places].flatMap(([id, place]) => {
+  return [...positions].flatMap(([id, position]) => {
     const isCrossed = lasso.some((to, at) => {
       const from = lasso[at - 1];
-      return from !== undefined && distance(place, from, to) <= radius;
+      return from !== undefined && distance(position, from, to) <= radius;
     });
-    return isCrossed || isInside(place, lasso) ? [id] : [];
+    return isCrossed || isInside(position, lasso) ? [id] : [];
   });
 }
 

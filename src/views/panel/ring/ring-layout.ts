@@ -12,7 +12,7 @@ export interface RingLayout {
   /** `full` has text outside each node; `compact` has only what fits inside. */
   readonly kind: "full" | "compact";
   readonly centre: Point;
-  readonly places: ReadonlyMap<NodeId, Point>;
+  readonly positions: ReadonlyMap<NodeId, Point>;
   /** The field of each node's side of a partition. Empty while all nodes stand in one ring. */
   readonly fields: ReadonlyMap<NodeId, SideArea>;
 }
@@ -58,9 +58,9 @@ export function ringLayout(
     const inner = { x: width / 2 - radius - margin.x, y: height / 2 - radius - margin.y };
     // In a flatter ring, the link between two nodes would touch a third.
     if (inner.x < 0 || inner.y < (count > 2 ? 1.1 * radius : 0)) return null;
-    const { centre, places } = ellipse(ids, { x: width / 2, y: height / 2 }, inner);
-    if (minDistance([...places.values()]) < 2 * radius + minGap) return null;
-    return { radius, kind, centre, places, fields: new Map() };
+    const { centre, positions } = ellipse(ids, { x: width / 2, y: height / 2 }, inner);
+    if (minDistance([...positions.values()]) < 2 * radius + minGap) return null;
+    return { radius, kind, centre, positions, fields: new Map() };
   };
   const labelMargin = { x: 26, y: 18 + labelLines * labelLineHeight };
   for (let radius = maxRadius; radius >= readableRadius; radius--) {
@@ -81,8 +81,9 @@ function ellipse(
   ids: readonly NodeId[],
   middle: Point,
   inner: Point,
-): Pick<RingLayout, "centre" | "places"> {
-  if (ids.length === 1) return { centre: middle, places: new Map(ids.map((id) => [id, middle])) };
+): Pick<RingLayout, "centre" | "positions"> {
+  if (ids.length === 1)
+    return { centre: middle, positions: new Map(ids.map((id) => [id, middle])) };
   const angleOf = (at: number) => (at * 2 * Math.PI) / ids.length;
   // A ring with an odd number of nodes reaches higher above its centre than below it.
   const isCrowded = ids.length > 5;
@@ -93,17 +94,17 @@ function ellipse(
   const centre = { x: middle.x, y: middle.y + (y * (1 - below)) / 2 };
   // At equal angles, many nodes would crowd at the two ends of a flat ellipse.
   const spread = isCrowded ? Math.max(0, x - y) / (2 * (x + y)) : 0;
-  const places = ids.map((id, at): [NodeId, Point] => {
+  const positions = ids.map((id, at): [NodeId, Point] => {
     const angle = angleOf(at) - spread * Math.sin(2 * angleOf(at));
     return [id, { x: centre.x + x * Math.sin(angle), y: centre.y - y * Math.cos(angle) }];
   });
-  return { centre, places: new Map(places) };
+  return { centre, positions: new Map(positions) };
 }
 
-/** The distance between the two places that are closest to each other. */
-export function minDistance(places: readonly Point[]): number {
-  const all = places.flatMap(({ x, y }, at) =>
-    places.slice(at + 1).map((other) => Math.hypot(other.x - x, other.y - y)),
+/** The distance between the two positions that are closest to each other. */
+export function minDistance(positions: readonly Point[]): number {
+  const all = positions.flatMap(({ x, y }, at) =>
+    positions.slice(at + 1).map((other) => Math.hypot(other.x - x, other.y - y)),
   );
   return Math.min(...all);
 }
@@ -160,10 +161,10 @@ export function overlapsAny(box: Box, others: readonly Box[]): boolean {
 }
 
 /**
- * The first place beside a message where its text covers nothing; null if there is none. The search
+ * The first position beside a message where its text covers nothing; null if there is none. The search
  * begins with the side `preferred`, where the text stood before.
  */
-export function freePlace(
+export function findFreeLabelPosition(
   at: Point,
   size: { readonly width: number; readonly height: number },
   taken: readonly Box[],
@@ -172,16 +173,16 @@ export function freePlace(
 ): { readonly box: Box; readonly side: number } | null {
   const { width, height } = size;
   const away = { x: 16, y: 12 };
-  const places = [
+  const positions = [
     { left: at.x + away.x, top: at.y - height / 2 },
     { left: at.x - away.x - width, top: at.y - height / 2 },
     { left: at.x - width / 2, top: at.y - away.y - height },
     { left: at.x - width / 2, top: at.y + away.y },
   ];
-  for (let turn = 0; turn < places.length; turn++) {
-    const side = (preferred + turn) % places.length;
-    const place = places[side] ?? { left: 0, top: 0 };
-    const box = { ...place, width, height };
+  for (let turn = 0; turn < positions.length; turn++) {
+    const side = (preferred + turn) % positions.length;
+    const position = positions[side] ?? { left: 0, top: 0 };
+    const box = { ...position, width, height };
     const isInside =
       box.left >= 2 &&
       box.top >= 2 &&

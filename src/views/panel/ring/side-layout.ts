@@ -1,5 +1,5 @@
 import type { NodeId } from "../../../raft/index.ts";
-import { cutPart } from "./flight-place.ts";
+import { cutPart } from "./message-position.ts";
 import type { Ends } from "../cluster/link-look.ts";
 import {
   maxNodesInRing,
@@ -110,8 +110,8 @@ function filled(
   boxes: readonly SideBox[],
   radius: number,
   kind: RingLayout["kind"],
-): Pick<RingLayout, "places" | "fields"> {
-  const places = new Map<NodeId, Point>();
+): Pick<RingLayout, "positions" | "fields"> {
+  const positions = new Map<NodeId, Point>();
   const fields = new Map<NodeId, SideArea>();
   for (const { nodes, box } of boxes) {
     const count = nodes.length;
@@ -127,11 +127,11 @@ function filled(
     for (const [at, id] of nodes.entries()) {
       const angle = first + (at * 2 * Math.PI) / count;
       const x = centre.x + reach.x * Math.cos(angle);
-      places.set(id, { x, y: centre.y + reachY - reach.y + reachY * Math.sin(angle) });
+      positions.set(id, { x, y: centre.y + reachY - reach.y + reachY * Math.sin(angle) });
       fields.set(id, field);
     }
   }
-  return { places, fields };
+  return { positions, fields };
 }
 
 /** How far the middles of the nodes are from the middle of their box, at most. */
@@ -144,11 +144,11 @@ function reachIn(box: Box, count: number, radius: number, kind: RingLayout["kind
   return { x: Math.max(0, Math.min(x, enough)), y: Math.max(0, Math.min(y - words, enough)) };
 }
 
-function fits({ places, fields, radius, kind }: RingLayout): boolean {
+function fits({ positions, fields, radius, kind }: RingLayout): boolean {
   // Nodes grow large only if that leaves room for an entry to travel between them.
   const gap = radius === minRadius ? 2 : kind === "full" ? Math.max(26, 5 * (radius - 22)) : 12;
   return (
-    minDistance([...places.values()]) >= 2 * radius + gap &&
+    minDistance([...positions.values()]) >= 2 * radius + gap &&
     [...fields.values()].every(({ box }) => {
       return box.width >= 2 * radius + 20 && box.height >= 2 * radius + 30;
     })

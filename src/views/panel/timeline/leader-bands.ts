@@ -1,7 +1,7 @@
 import type { LeaderSpan } from "../../../run/history/index.ts";
 import { scaleOf, type Scale, type TimeSpan } from "./model.ts";
 
-/** A time with one leader or with none, and its place on the bar. */
+/** A time with one leader or with none, and its position on the bar. */
 export interface LeaderBand extends LeaderSpan, TimeSpan {
   readonly left: number;
   readonly right: number;

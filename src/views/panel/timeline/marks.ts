@@ -31,7 +31,8 @@ export function thinned(
   { left, right, apart, bookmarks = [] }: Room,
 ): readonly PlacedMark[] {
   const taken = new Uint8Array(Math.max(1, Math.ceil(right - left) + 2));
-  const take = (place: number) => taken.fill(1, Math.max(0, place - apart + 1), place + apart);
+  const take = (position: number) =>
+    taken.fill(1, Math.max(0, position - apart + 1), position + apart);
   for (const time of bookmarks) take(Math.round(at(time) - left));
   const kept: PlacedMark[] = [];
   for (const kind of markOrder) {
@@ -40,16 +41,16 @@ export function thinned(
       if (mark.kind !== kind) continue;
       const x = at(mark.time);
       if (x < left || x > right) continue;
-      const place = Math.round(x - left);
-      if (taken[place] === 1) {
-        if (kind === "leader") droppedLeaders.push(place);
+      const position = Math.round(x - left);
+      if (taken[position] === 1) {
+        if (kind === "leader") droppedLeaders.push(position);
         continue;
       }
       kept.push({ mark, x });
-      take(place);
+      take(position);
     }
     // A lesser mark must not stand where a leader's mark had no room.
-    for (const place of droppedLeaders) take(place);
+    for (const position of droppedLeaders) take(position);
   }
   return kept.toSorted((one, other) => one.x - other.x);
 }

@@ -1,6 +1,6 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { FlightPicture } from "../protocol/protocol.ts";
-import { isLostFlight } from "../ring/flight-place.ts";
+import { isLostFlight } from "../ring/message-position.ts";
 import type { Scale, TimeSpan } from "./model.ts";
 
 /** A message between two lanes, as a line with a sign at its end. */
@@ -103,7 +103,7 @@ export function signPart({ start, end, look, isLost }: TimelineMessage): string 
 }
 
 /** Where a message is on its line at a given time; null while it is not on its way. */
-export function placeOn(
+export function positionOnMessageLine(
   { start, end, flight, isLost }: TimelineMessage,
   time: number,
 ): { readonly x: number; readonly y: number } | null {

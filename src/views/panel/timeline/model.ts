@@ -119,7 +119,7 @@ export function zoomReleased(
   return zoom.isHeld && (isBack || hasTravelled) ? { ...zoom, isHeld: false } : zoom;
 }
 
-/** Zooms in or out. The time `about` stays at its place. */
+/** Zooms in or out. The time `about` stays at its position. */
 export function zoomedBy(zoom: Zoom, factor: number, about: Millis): Zoom {
   const length = Math.max(shortestZoom(zoom), Math.min(maxZoomMillis(zoom), zoom.length * factor));
   const part = (zoom.to - about) / zoom.length;
@@ -136,7 +136,7 @@ export function spanOf({ length, to }: Zoom): TimeSpan {
   return { from: to - length, to };
 }
 
-/** Converts between times and places on the page. */
+/** Converts between times and positions on the page. */
 export interface Scale {
   readonly at: (time: Millis) => number;
   readonly timeAt: (x: number) => Millis;

@@ -146,7 +146,7 @@ function textOf(why: WhyTrusted, hadCluster: boolean, isReal: boolean, t: Transl
   }
 }
 
-/** Three empty places, as many as the lab has nodes. They have no names, because they are no real nodes. */
+/** Three placeholders, as many as the lab has nodes. They have no names, because they are no real nodes. */
 function emptyRing(): SVGSVGElement {
   const picture = svg("svg", {
     viewBox: "0 0 200 200",
@@ -154,16 +154,16 @@ function emptyRing(): SVGSVGElement {
     height: 200,
     "aria-hidden": "true",
   });
-  const places = Array.from({ length: 3 }, (_, at) => {
+  const placeholders = Array.from({ length: 3 }, (_, at) => {
     const angle = -Math.PI / 2 + (at * 2 * Math.PI) / 3;
     return { x: 100 + 70 * Math.cos(angle), y: 117 + 70 * Math.sin(angle) };
   });
-  for (const [at, from] of places.entries()) {
-    for (const to of places.slice(at + 1)) {
+  for (const [at, from] of placeholders.entries()) {
+    for (const to of placeholders.slice(at + 1)) {
       picture.append(svg("path", { class: "link", d: `M${from.x} ${from.y}L${to.x} ${to.y}` }));
     }
   }
-  for (const { x, y } of places) {
+  for (const { x, y } of placeholders) {
     const transform = `translate(${x} ${y})`;
     picture.append(svg("path", { class: "empty-node", d: circle(22), transform }));
   }

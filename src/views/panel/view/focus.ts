@@ -12,7 +12,7 @@ export function tellOfFocus(tell: (hasFocus: boolean) => void): void {
  * Gives the focus back to the element that had it last. The browser forgets this element while the user
  * types in one of VS Code's lists, and the arrow keys would then lead nowhere.
  */
-export function keepPlace(): void {
+export function restoreFocusOnReturn(): void {
   let last: HTMLElement | SVGElement | undefined;
   document.addEventListener("focusin", ({ target }) => {
     if (target instanceof HTMLElement || target instanceof SVGElement) last = target;

@@ -37,9 +37,9 @@ export function laneNotes(scene: LanesScene, t: Translate): SVGElement {
   const element = svg("g", {});
   const { picture, shape, window } = scene;
   const known = { from: window.from, to: Math.min(window.to, picture.timeline.end + 1) };
-  for (const [place, { id }] of picture.nodes.entries()) {
+  for (const [position, { id }] of picture.nodes.entries()) {
     const pieces = lanePieces(picture.timeline.lanes[id] ?? [], known);
-    const y = laneY(shape, place);
+    const y = laneY(shape, position);
     const notes = notesOf(pieces, scene, t);
     for (const [at, { x, above, texts }] of notes.entries()) {
       const room = (notes[at + 1]?.x ?? shape.right + 10) - x - 4;
@@ -103,8 +103,8 @@ const [crownStart, crownWidth] = [9, 16];
 function crownAt(x: number, y: number, term: number): SVGElement {
   const sign = svg("path", { class: "node-mark", d: crown });
   sign.style.transform = `translate(${x + crownStart + crownWidth / 2}px, ${y + 0.5}px)`;
-  const place = { x: x + crownStart, y: y - 4.5, width: crownWidth, height: 9 };
-  const plate = svg("rect", { class: "node-outline", ...place });
+  const position = { x: x + crownStart, y: y - 4.5, width: crownWidth, height: 9 };
+  const plate = svg("rect", { class: "node-outline", ...position });
   plate.style.strokeWidth = "0";
   const element = svg("g", { class: "node is-leader" }, plate, sign);
   element.style.setProperty("--term", termColour(term));

@@ -97,15 +97,15 @@ export function cutMark(
   t: Translate,
 ): SVGElement {
   const middle = (scale.at(quiet.from) + scale.at(quiet.to)) / 2;
-  const strokes = picture.nodes.map((_, place) => {
-    const [x, y] = [middle, laneY(shape, place)];
+  const strokes = picture.nodes.map((_, index) => {
+    const [x, y] = [middle, laneY(shape, index)];
     return {
       left: `M${x - 7} ${y + 9}L${x - 1} ${y - 9}`,
       right: `M${x + 1} ${y + 9}L${x + 7} ${y - 9}`,
     };
   });
-  const gaps = picture.nodes.map((_, place) => {
-    const y = laneY(shape, place);
+  const gaps = picture.nodes.map((_, index) => {
+    const y = laneY(shape, index);
     return `M${middle - 7} ${y + 9}L${middle - 1} ${y - 9}L${middle + 7} ${y - 9}L${middle + 1} ${y + 9}Z`;
   });
   const text = t("{0} later", timeText(quiet.to - quiet.from, 100));

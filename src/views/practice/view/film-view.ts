@@ -1,5 +1,5 @@
 import { html, nothing, type TemplateResult } from "lit";
-import { filmPlaceText, wordsAtStop } from "../announcement.ts";
+import { filmPositionText, wordsAtStop } from "../announcement.ts";
 import type { Film } from "../board.ts";
 import { nextStopIn, numbersInFilm, playingFrom } from "../page-state.ts";
 import type { PracticeScreen } from "../protocol.ts";
@@ -59,7 +59,7 @@ function playerView(film: Film, isOver: boolean, { t, state, change }: Desk): Te
     icon: "debug-continue",
     isOff: isOver,
   };
-  const place = filmPlaceText(frame, frames.length, t);
+  const position = filmPositionText(frame, frames.length, t);
   return html`<div class="player">
     ${pageButton({ ...earlier, tip: earlier.label }, () => go(frame - 1))}
     ${pageButton({ ...play, name: "play" }, () => change(isOver ? playingFrom(film, 0) : { isPlaying: !isPlaying }))}
@@ -71,10 +71,10 @@ function playerView(film: Film, isOver: boolean, { t, state, change }: Desk): Te
       max=${last}
       .value=${String(frame)}
       aria-label=${t("Position in the run")}
-      aria-valuetext=${place}
+      aria-valuetext=${position}
       @input=${({ target }: Event) => target instanceof HTMLInputElement && go(target.valueAsNumber)}
     />
-    <span class="tally">${place}</span>
+    <span class="tally">${position}</span>
     ${pageButton(skip, () => go(stop))}
   </div>`;
 }

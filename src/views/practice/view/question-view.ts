@@ -152,12 +152,12 @@ function labelsOf({ options }: ShownPart, ids: readonly string[]): string {
   return options.flatMap(({ id, label }) => (ids.includes(id) ? label : [])).join(", ");
 }
 
-function partView(part: ShownPart, place: string, desk: Desk): TemplateResult {
+function partView(part: ShownPart, position: string, desk: Desk): TemplateResult {
   const { prompt, options, outcome } = part;
   const textOptions = options.filter((option) => option.at === null);
   return html`<section class="part">
     <h2 data-name="prompt" tabindex="-1">
-      ${place === "" ? nothing : html`<span class="step">${place}</span> `}${prompt}
+      ${position === "" ? nothing : html`<span class="step">${position}</span> `}${prompt}
     </h2>
     ${
       outcome === null

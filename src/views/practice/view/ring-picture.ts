@@ -7,7 +7,7 @@ import { roleWord, standingWords, votersWords, voteWords } from "../node-words.t
 import type { Xy } from "../plane.ts";
 import { ringPlan, type Beside, type RingPlan } from "../ring-plan.ts";
 import { hasSpot, spotKey } from "../spots.ts";
-import { pileShift, tokenLength, tokenRadius } from "../token-places.ts";
+import { pileShift, tokenLength, tokenRadius } from "../token-positions.ts";
 import { isDelivery, sendMove, moveButtons, offersAt } from "./controls.ts";
 import type { Desk } from "./desk.ts";
 import { messageClasses, type Play } from "./play.ts";
@@ -24,9 +24,9 @@ export function ringPicture(play: Play, beside: Beside, desk: Desk): TemplateRes
     hasSpot(play.frame.marked, { kind: "message", key }) ? 2 : isDelivered ? 0 : 1;
   const messages = board.messages.toSorted((one, other) => weightOf(one) - weightOf(other));
   const plan = ringPlan({ ...board, messages }, { ...desk.ring, beside });
-  const places = [...plan.nodes.values()];
-  const links = places.flatMap((from, at) =>
-    places.slice(at + 1).map((to) => `M${from.x} ${from.y}L${to.x} ${to.y}`),
+  const positions = [...plan.nodes.values()];
+  const links = positions.flatMap((from, at) =>
+    positions.slice(at + 1).map((to) => `M${from.x} ${from.y}L${to.x} ${to.y}`),
   );
   return html`<div class="ring-room">
     <svg aria-hidden="true">
@@ -77,7 +77,7 @@ function besideView(
   const { t } = desk;
   const { frame } = play;
   const spot: Spot = { kind: "node", node: node.id };
-  const { side, style } = placeBeside(node, plan, desk.ring.width);
+  const { side, style } = positionBeside(node, plan, desk.ring.width);
   const voters = votersWords(node, frame.board, t);
   const state = html`<p class="standing" aria-hidden="true">${roleWord(node, t)}</p>
     <p class="vote" title=${voters}>
@@ -97,7 +97,7 @@ function besideView(
   </li>`;
 }
 
-function placeBeside({ id }: BoardNode, plan: RingPlan, width: number) {
+function positionBeside({ id }: BoardNode, plan: RingPlan, width: number) {
   const { centre, radius } = plan;
   const room = plan.buttons.get(id);
   if (room !== undefined) {

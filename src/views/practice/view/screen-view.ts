@@ -7,11 +7,11 @@ import { puzzleView } from "./puzzle-view.ts";
 import { questionView } from "./question-view.ts";
 
 export function screenView(screen: PracticeScreen, desk: Desk): TemplateResult {
-  const { place, lesson, warning, exercise, film } = screen;
+  const { coursePosition, lesson, warning, exercise, film } = screen;
   const { t, send } = desk;
   return html`
     <div class="place">
-      <span class="where">${place}</span>
+      <span class="where">${coursePosition}</span>
       <span class="keys"
         >${film === null ? t("Tab: next group · Arrow keys: within a group · Enter: press") : t("← →: previous or next move · Escape: back")}</span
       >

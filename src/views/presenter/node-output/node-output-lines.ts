@@ -86,8 +86,8 @@ export class NodeOutputLines {
   lastBefore(at: number): readonly NumberedLine[] {
     const wanted = new Set(this.#writers.keys());
     const found: NumberedLine[] = [];
-    for (let place = at - this.start - 1; place >= 0 && wanted.size > 0; place--) {
-      const line = this.#lines[place];
+    for (let index = at - this.start - 1; index >= 0 && wanted.size > 0; index--) {
+      const line = this.#lines[index];
       if (line !== undefined && line.sign !== "lost" && wanted.delete(line.node)) found.push(line);
     }
     return found;

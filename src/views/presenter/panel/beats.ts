@@ -24,7 +24,7 @@ export class Beats {
   readonly #history: History;
   readonly #playhead: Playhead;
   readonly #words: Words;
-  /** The place of the reader's newest choice, by the place of its question. */
+  /** The index of the reader's newest choice, by the index of its question. */
   readonly #guesses = new Map<number, number>();
   /** The reader has gone past the questions before this beat, so their future may be shown. */
   #passed = 0;
@@ -39,7 +39,7 @@ export class Beats {
     this.#words = words;
   }
 
-  /** The place of the last beat that the run has reached; -1 before the first. */
+  /** The index of the last beat that the run has reached; -1 before the first. */
   get at(): number {
     const last = this.#all[this.#last];
     if (last === undefined || this.#beyond(last) !== 0) {

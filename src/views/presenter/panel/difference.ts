@@ -49,7 +49,7 @@ class Side {
   readonly #history: History;
   #seq: number;
   #events: readonly TraceEvent[] = [];
-  #place = 0;
+  #position = 0;
 
   constructor(history: History, seq: number) {
     this.#history = history;
@@ -58,21 +58,21 @@ class Side {
 
   next(): TraceEvent | undefined {
     for (;;) {
-      if (this.#place === this.#events.length && !this.#load()) return undefined;
-      const event = this.#events[this.#place];
+      if (this.#position === this.#events.length && !this.#load()) return undefined;
+      const event = this.#events[this.#position];
       if (event === undefined || !ofTheClock.has(event.kind)) return event;
-      this.#place++;
+      this.#position++;
     }
   }
 
   pass(): void {
-    this.#place++;
+    this.#position++;
   }
 
   #load(): boolean {
     this.#seq += this.#events.length;
     this.#events = this.#history.events(this.#seq, this.#seq + atOnce);
-    this.#place = 0;
+    this.#position = 0;
     return this.#events.length > 0;
   }
 }

@@ -5,7 +5,7 @@ import { eventText, inNames, type Words } from "../../wording/sentences/index.ts
 /** What the checks have found, as the panel shows it. */
 export function findingLines(findings: readonly Finding[], words: Words): readonly FindingLine[] {
   return findings.map((finding) => {
-    const { code, section, text, at, because, method, places: [place] = [] } = finding;
+    const { code, section, text, at, because, method, places: [location] = [] } = finding;
     return {
       check: code,
       text: inNames(text, words),
@@ -15,7 +15,7 @@ export function findingLines(findings: readonly Finding[], words: Words): readon
       because: because.map((event) => ({ seq: event.seq + 1, text: eventText(event, words) })),
       ...(finding.certainty === "likely" && { isHint: true }),
       ...(method !== undefined && { method }),
-      ...(place && { place }),
+      ...(location && { location }),
       ...hangOf(finding),
     };
   });

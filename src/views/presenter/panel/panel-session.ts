@@ -77,7 +77,7 @@ export interface SessionOptions {
   readonly speed?: number;
   /** The bookmarks that a saved run contains. */
   readonly bookmarks?: readonly Bookmark[];
-  /** The places at which the run stops, in order. The run must have ended. */
+  /** The moments at which the run stops, in order. The run must have ended. */
   readonly beats?: readonly Beat[];
   /** Called when the run was played to its end. A jump on the timeline does not count. */
   readonly playedToEnd?: () => void;

@@ -49,7 +49,7 @@ export interface PlayheadOptions {
   readonly speed?: number;
 }
 
-/** The place of one panel in time. */
+/** The position of one panel in time. */
 export class Playhead {
   readonly #history: History;
   readonly #source: () => Source;

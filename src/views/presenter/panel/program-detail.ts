@@ -85,8 +85,8 @@ function testAround(
 
 /** A loop that writes each item of a list is one line. */
 function linesOf(writes: readonly VariableWrite[]): VariablePast["changes"][number]["lines"] {
-  const byPlace = new Map(writes.map(({ file, line }) => [`${file}:${line}`, { file, line }]));
-  return [...byPlace.values()].slice(-shownLines);
+  const byLocation = new Map(writes.map(({ file, line }) => [`${file}:${line}`, { file, line }]));
+  return [...byLocation.values()].slice(-shownLines);
 }
 
 function short(value: string | null): string | null {

@@ -25,18 +25,18 @@ import { commandText, type Words } from "../../wording/sentences/index.ts";
 
 /** A simulated client reaches a node at once. The picture lets its messages take as long as those of the nodes. */
 const clientWayMillis = 10;
-/** The picture has places for so many clients. */
+/** The picture has room for so many clients. */
 const maxClients = 2;
 const [maxMessages, maxEntries] = [60, 20];
 
-type Place = Pick<Beat, "seq" | "time">;
+type Position = Pick<Beat, "seq" | "time">;
 
 /** One command of a client, and what the client was told. */
-interface Call extends Place {
+interface Call extends Position {
   readonly client: string;
   readonly node: NodeId;
   readonly command: string;
-  end?: Place & { readonly isConfirmed: boolean };
+  end?: Position & { readonly isConfirmed: boolean };
 }
 
 /** Computes the simple picture of a run that has ended. It shows commands, and no other entries. */
@@ -73,13 +73,13 @@ export class Scenes {
   }
 
   /** The picture at this beat, or on the way to it. */
-  at(beat: number, place: Place, isThere: boolean): ScenePicture {
+  at(beat: number, position: Position, isThere: boolean): ScenePicture {
     const { drawn: parts = [], marks = [], isInvitation } = this.#beats[beat] ?? {};
-    const moment = this.#history.moment(place.seq);
+    const moment = this.#history.moment(position.seq);
     const nodes = [...moment.view.nodes.values()];
     const invited = isThere && isInvitation ? this.#invited(beat) : null;
     const hasClients = parts.includes("clients");
-    const since = this.#beats[beat]?.chapter === undefined ? this.#beats[beat - 1] : place;
+    const since = this.#beats[beat]?.chapter === undefined ? this.#beats[beat - 1] : position;
     const textOf = (journey: Journey) => {
       const text = this.#textOf(journey, parts, moment);
       const { from, to } = journey.message;
@@ -95,10 +95,10 @@ export class Scenes {
       logs: Object.fromEntries(
         parts.includes("logs") ? nodes.map((node) => [node.id, this.#logOf(node)]) : [],
       ),
-      clients: hasClients ? this.#clients(place, leaderIn(moment.view)?.id) : [],
+      clients: hasClients ? this.#clients(position, leaderIn(moment.view)?.id) : [],
       messages: [
-        ...sceneMessages(this.#history, { ...place, since: since?.time ?? 0 }, textOf),
-        ...(hasClients ? this.#clientMessages(place) : []),
+        ...sceneMessages(this.#history, { ...position, since: since?.time ?? 0 }, textOf),
+        ...(hasClients ? this.#clientMessages(position) : []),
       ],
       marks: isThere ? marks : [],
       invited,
@@ -139,7 +139,7 @@ export class Scenes {
     return { kind: "cut", links: cutLinksAmong([...view.nodes.values()], view) };
   }
 
-  #clients({ time }: Place, leader: NodeId | undefined): readonly SceneClient[] {
+  #clients({ time }: Position, leader: NodeId | undefined): readonly SceneClient[] {
     const all = [...this.#calls.values()];
     const names = [...new Set(all.map(({ client }) => client))].slice(0, maxClients);
     return (names.length === 0 ? [""] : names).map((name) => {
@@ -161,7 +161,7 @@ export class Scenes {
     });
   }
 
-  #clientMessages({ time }: Place): readonly SceneMessage[] {
+  #clientMessages({ time }: Position): readonly SceneMessage[] {
     const messages = [...this.#calls].flatMap(([id, call]): readonly SceneMessage[] => {
       const [client, { node, end }] = [clientId(call.client), call];
       const way = (key: string, sent: Millis) => ({
@@ -235,7 +235,7 @@ export class Scenes {
  */
 export function sceneMessages(
   history: History,
-  { seq, time, since }: Place & { readonly since: Millis },
+  { seq, time, since }: Position & { readonly since: Millis },
   textOf: (journey: Journey) => string | undefined,
 ): readonly SceneMessage[] {
   const { nodes } = history.moment(seq).view;

@@ -33,12 +33,12 @@ export class ReportSheet {
     void this.#styles.replace(`@layer report { ${styles} }`);
     this.element.innerHTML = body;
     this.#boxes = [...this.element.querySelectorAll<HTMLElement>("[data-field]")].flatMap(
-      (place) => {
-        const field = fields[Number(place.dataset["field"])];
+      (placeholder) => {
+        const field = fields[Number(placeholder.dataset["field"])];
         if (field === undefined) return [];
         const box = this.#box(field.key, field.text);
         box.element.readOnly = isReadOnly;
-        place.replaceWith(box.element, ...place.querySelectorAll("img"));
+        placeholder.replaceWith(box.element, ...placeholder.querySelectorAll("img"));
         return [box];
       },
     );

@@ -1,5 +1,5 @@
 import { unreachable } from "../../../raft/index.ts";
-import { book, ruleOfExported, type SourcePlace } from "../../../rules/index.ts";
+import { book, ruleOfExported, type SourceLocation } from "../../../rules/index.ts";
 import {
   causeKeyOf,
   partOf,
@@ -12,8 +12,8 @@ import {
   causeTexts,
   diagnosisTexts,
   earlierLabel,
+  formatSourceLocation,
   hasFact,
-  placeText,
 } from "../diagnosis-words.ts";
 import {
   formatCounterexample,
@@ -32,7 +32,7 @@ type Bug = LabCheckResult["bugs"][number];
 
 export interface FormattedBug extends FormattedServiceDiagnosis {
   readonly key: string;
-  /** Is the same for a problem that a recording shows in the same place. */
+  /** Is the same for a problem that a recording shows in the same location. */
   readonly causeKey: string;
   /** Such as "Fails 3C". */
   readonly heading: string;
@@ -43,7 +43,7 @@ export interface FormattedBug extends FormattedServiceDiagnosis {
   readonly reach: Bug["reach"];
   /** What our short test has seen it do. It is told before the fact. */
   readonly violation: FormattedCounterexample | null;
-  /** Whether a step of `harm` shows the fact and the place. */
+  /** Whether a step of `harm` shows the fact and the location. */
   readonly isMarked: boolean;
   /** Empty if only the violation is known. */
   readonly fact: string;
@@ -51,7 +51,7 @@ export interface FormattedBug extends FormattedServiceDiagnosis {
   readonly risk: string;
   /** The cause, the advice and the guesses. */
   readonly reasons: readonly string[];
-  readonly place: (SourcePlace & { readonly text: string }) | null;
+  readonly location: (SourceLocation & { readonly text: string }) | null;
   /** Another mistake or a hint that came first in the same run; otherwise empty. */
   readonly earlier: string;
   /** How often it shows, in which tests, and its shortest seed. */
@@ -68,7 +68,7 @@ export function formatBugs({ bugs }: LabCheckResult, t: Translate): readonly For
     const { key, reach, cause, tests, failure, isNew } = bug;
     const [fact = "", ...reasons] = textsOf(bug, t);
     const violation = violationOfBug(bug);
-    const place = cause?.places[0];
+    const location = cause?.places[0];
     return {
       key,
       causeKey: cause === null ? key : causeKeyOf(cause),
@@ -81,7 +81,8 @@ export function formatBugs({ bugs }: LabCheckResult, t: Translate): readonly For
       fact: violation === undefined ? fact : factBehindViolation(bug, fact, t),
       risk: riskText(bug, t),
       reasons,
-      place: place === undefined ? null : { ...place, text: placeText(place, t) },
+      location:
+        location === undefined ? null : { ...location, text: formatSourceLocation(location, t) },
       often: oftenText(bug, t),
       doubt: doubtText(bug, t),
       earlier: earlierText(bug, t),
@@ -111,8 +112,10 @@ function earlierText({ kind, failure, isEarlier }: Bug, t: Translate): string {
   if (earlier === undefined || isEarlier || (kind === "course" && !earlier.isHint)) return "";
   if (isMarkedIn(failure.diagnosis.harm, earlier)) return "";
   const [fact = ""] = causeTexts(earlier, t);
-  const places = earlier.places.slice(0, 1).map((place) => `(${placeText(place, t)})`);
-  return [earlierLabel(earlier, t), fact, ...places].join(" ");
+  const locations = earlier.places
+    .slice(0, 1)
+    .map((location) => `(${formatSourceLocation(location, t)})`);
+  return [earlierLabel(earlier, t), fact, ...locations].join(" ");
 }
 
 function textsOf(

@@ -316,7 +316,7 @@ for (const name of folders) {
     const path = join(fixtures, name);
     const { findings } = await checkFolder(path);
     const files = (await readdir(path)).filter((file) => file.endsWith(".log"));
-    const expected = files.map((file) => findings.flatMap((each) => placeIn(file, each)));
+    const expected = files.map((file) => findings.flatMap((each) => locationIn(file, each)));
     const editors = await Promise.all(
       files.map(async (file) => {
         const editor = await TestEditor.open(t);
@@ -370,7 +370,7 @@ for (const name of checkedFolders) {
 }
 
 /** The line of an open log at which the editor shows a finding, with its code. */
-function placeIn(
+function locationIn(
   file: string,
   { file: own, line, code, related }: PrintedFinding,
 ): readonly string[] {

@@ -132,7 +132,7 @@ test(
         const asked = [editor, fresh].map((each) => tokensAndHover(each));
         const [one, other] = await Promise.all(asked);
         assert.deepEqual(one, other);
-        const found = (each: TestEditor): string => placesOf(each.diagnostics(uri));
+        const found = (each: TestEditor): string => positionsOf(each.diagnostics(uri));
         // Only one of the two servers waits for a text that looks unfinished.
         await until(
           () => found(editor) === found(fresh),
@@ -154,7 +154,7 @@ async function tokensAndHover(editor: TestEditor): Promise<readonly unknown[]> {
   ]);
 }
 
-/** Asks every question that an editor can ask about the document, at some places. */
+/** Asks every question that an editor can ask about the document, at some positions. */
 async function everything(editor: TestEditor): Promise<void> {
   const { data } = await editor.ask<SemanticTokens>("textDocument/semanticTokens/full", uri);
   assert.equal(data.length % 5, 0);
@@ -179,6 +179,6 @@ function positionAt(text: string, offset: number): { line: number; character: nu
   return { line: before.length - 1, character: before.at(-1)?.length ?? 0 };
 }
 
-function placesOf(diagnostics: readonly Diagnostic[]): string {
+function positionsOf(diagnostics: readonly Diagnostic[]): string {
   return JSON.stringify(diagnostics.map(({ code, range }) => [code, range]));
 }

@@ -18,8 +18,8 @@ async function opened(t: TestContext, texts: Texts): Promise<TestEditor> {
   return editor;
 }
 
-/** The place of the line that holds these words, as `file:line`. */
-function placeOf(texts: Texts, words: string): string {
+/** The location of the line that holds these words, as `file:line`. */
+function locationOf(texts: Texts, words: string): string {
   for (const [file, text] of Object.entries(texts)) {
     const line = text.split("\n").findIndex((each) => each.includes(words));
     if (line !== -1) return `${file}:${line}`;
@@ -27,8 +27,8 @@ function placeOf(texts: Texts, words: string): string {
   throw new Error(`no line has ${words}`);
 }
 
-async function definition(editor: TestEditor, place: string): Promise<string | null> {
-  const [file = "", line] = place.split(":");
+async function definition(editor: TestEditor, location: string): Promise<string | null> {
+  const [file = "", line] = location.split(":");
   const found = await editor.ask<Location | null>("textDocument/definition", `${folder}/${file}`, {
     position: { line: Number(line), character: 3 },
   });
@@ -122,8 +122,8 @@ for (const { dialect, texts, ways } of cases) {
   test(`the definition of a receive is its send: ${dialect}`, async (t) => {
     const editor = await opened(t, texts);
     for (const [from, to] of Object.entries(ways)) {
-      const found = await definition(editor, placeOf(texts, from));
-      assert.equal(found, placeOf(texts, to), from);
+      const found = await definition(editor, locationOf(texts, from));
+      assert.equal(found, locationOf(texts, to), from);
     }
   });
 }
@@ -143,7 +143,7 @@ test("the references of a send are the lines that receive it, also from one of t
 test("a line that receives nothing has no send", async (t) => {
   const editor = await opened(t, lab);
   for (const words of ["starts election", "S1 appends", "S1 -> S0 AppendEntries", "resets"]) {
-    assert.equal(await definition(editor, placeOf(lab, words)), null, words);
+    assert.equal(await definition(editor, locationOf(lab, words)), null, words);
   }
 });
 

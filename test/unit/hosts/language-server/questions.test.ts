@@ -36,8 +36,8 @@ test("an entry that differs from that of the only other node is told in both, ea
   assert.equal(told.source, "Raft Lab");
   assert.match(JSON.stringify(told.message), /\(Raft §5\.3\)"$/);
   const related = told.relatedInformation?.map(({ location }) => location) ?? [];
-  const place = related.find((each) => each.uri === other);
-  assert.equal(place?.range.start.line, 2);
+  const relatedLocation = related.find((each) => each.uri === other);
+  assert.equal(relatedLocation?.range.start.line, 2);
 });
 
 test("an edit is checked, and takes a finding back", async (t) => {
@@ -105,11 +105,11 @@ test("tokens of some lines are those of the whole file there", async (t) => {
   const some = await editor.ask<SemanticTokens>("textDocument/semanticTokens/range", uri, {
     range,
   });
-  const places = placesOf(whole.data);
-  assert(places.length > 0);
+  const positions = positionsOf(whole.data);
+  assert(positions.length > 0);
   assert.deepEqual(
-    placesOf(some.data),
-    places.filter(({ line }) => line >= 1 && line <= 3),
+    positionsOf(some.data),
+    positions.filter(({ line }) => line >= 1 && line <= 3),
   );
 });
 
@@ -139,21 +139,21 @@ test("what was never saved is compared with nothing", async (t) => {
   assert.deepEqual(editor.codes("untitled:Untitled-1"), []);
 });
 
-interface TokenPlace {
+interface TokenPosition {
   readonly line: number;
   readonly character: number;
   readonly rest: readonly number[];
 }
 
-function placesOf(data: readonly number[]): readonly TokenPlace[] {
-  const places: TokenPlace[] = [];
+function positionsOf(data: readonly number[]): readonly TokenPosition[] {
+  const positions: TokenPosition[] = [];
   let line = 0;
   let character = 0;
   for (let i = 0; i < data.length; i += 5) {
     const [lines = 0, characters = 0, ...rest] = data.slice(i, i + 5);
     character = lines === 0 ? character + characters : characters;
     line += lines;
-    places.push({ line, character, rest });
+    positions.push({ line, character, rest });
   }
-  return places;
+  return positions;
 }

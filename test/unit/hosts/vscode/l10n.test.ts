@@ -89,11 +89,13 @@ test("every text is one literal", () => {
   }
 });
 
-test("a text has values if and only if it has places for them, counted from 0", () => {
+test("a text has values if and only if it has placeholders for them, counted from 0", () => {
   for (const { name, text, hasValues } of messages) {
-    const places = new Set([...text.matchAll(/\{(\d+)\}/g)].map(([, index]) => Number(index)));
-    assert.equal(places.size > 0, hasValues, `${name}: ${text}`);
-    assert.equal(Math.max(-1, ...places), places.size - 1, `${name}: ${text}`);
+    const placeholders = new Set(
+      [...text.matchAll(/\{(\d+)\}/g)].map(([, index]) => Number(index)),
+    );
+    assert.equal(placeholders.size > 0, hasValues, `${name}: ${text}`);
+    assert.equal(Math.max(-1, ...placeholders), placeholders.size - 1, `${name}: ${text}`);
   }
 });
 

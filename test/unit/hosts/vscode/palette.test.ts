@@ -228,7 +228,7 @@ test("no palette, menu or key offers what a student's own nodes cannot do", () =
     ...askedByName.filter((id) => !impossible.includes(id)),
     "runFaultSeries",
   ]);
-  const places = ["node", "entry", "message"].map((webviewSection) => ({
+  const sections = ["node", "entry", "message"].map((webviewSection) => ({
     ...contexts,
     ...on("panel.focused"),
     webviewSection,
@@ -244,7 +244,7 @@ test("no palette, menu or key offers what a student's own nodes cannot do", () =
     ...menus["view/item/context"],
     ...menus["webview/context"],
   ];
-  const active = items.filter(({ when }) => places.some((place) => holds(when, place)));
+  const active = items.filter(({ when }) => sections.some((section) => holds(when, section)));
   assert(active.length > 40, `only ${active.length} items`);
   assert.deepEqual(offered(active.map(({ command }) => command.replace("raftLab.", ""))), []);
 });

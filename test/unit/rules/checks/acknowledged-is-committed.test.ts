@@ -29,7 +29,7 @@ test("a response is found that names another term than that of the committed ent
   ]);
 });
 
-test("a response is found that names the place of another client's command", () => {
+test("a response is found that names the position of another client's command", () => {
   assert.deepEqual(
     findings(
       ...starts,
@@ -68,7 +68,7 @@ test("a response about what is committed is true, whoever committed it", () => {
   );
 });
 
-test("of a request that the trace does not hold, only the place is checked", () => {
+test("of a request that the trace does not hold, only the position is checked", () => {
   const known = [n1.starts({ log: "1 1:x" }), n1.commits(2)];
   assert.deepEqual(findings(...known, n1.answersCommitted("a1", 2, 1)), []);
   assert.equal(findings(...known, n1.answersCommitted("a1", 1, 1)).length, 1);

@@ -15,7 +15,7 @@ test("of the keys that came first one is forgotten for each that is too many", (
   );
 });
 
-test("a key that was deleted leaves its place, and comes last when it comes again", () => {
+test("a key that was deleted frees its slot, and comes last when it comes again", () => {
   const recent = new Recent<string, number>(2);
   recent.set("a", 1);
   recent.set("b", 2);

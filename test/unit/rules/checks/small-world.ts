@@ -30,7 +30,7 @@ export function runSmallWorld(
   for (let step = 0; step < steps; step++) world.step();
 }
 
-interface Place {
+interface NodeSlot {
   readonly id: NodeId;
   driver: Driver | null;
   disk: Persistent;
@@ -40,7 +40,7 @@ interface Place {
 
 class SmallWorld {
   readonly #recorder = new Recorder(() => this.#now);
-  readonly #places: Place[];
+  readonly #slots: NodeSlot[];
   readonly #crashing: number;
   readonly #losing: number;
   /** How often time goes on while messages or writes are still waiting. This causes elections. */
@@ -60,48 +60,48 @@ class SmallWorld {
     this.#crashing = this.#pick(3) === 0 ? 0 : 0.004;
     this.#losing = this.#pick(3) * 0.15;
     this.#hurry = [0.005, 0.01, 0.02, 0.04][this.#pick(4)] ?? 0;
-    this.#places = Array.from({ length: size }, (_, i) => ({
+    this.#slots = Array.from({ length: size }, (_, i) => ({
       id: `n${i + 1}`,
       driver: null,
       disk: nothingSaved,
       saving: null,
       wakeTime: Infinity,
     }));
-    for (const place of this.#places) this.#start(place);
+    for (const slot of this.#slots) this.#start(slot);
   }
 
   step(): void {
     const chance = this.#chance();
-    const place = this.#places[this.#pick(this.#places.length)];
-    if (place === undefined) return;
-    if (chance < this.#crashing) this.#crash(place);
-    else if (chance < 0.02) this.#restart(place);
-    else if (chance < 0.023) this.#cutOff.add(place.id);
+    const slot = this.#slots[this.#pick(this.#slots.length)];
+    if (slot === undefined) return;
+    if (chance < this.#crashing) this.#crash(slot);
+    else if (chance < 0.02) this.#restart(slot);
+    else if (chance < 0.023) this.#cutOff.add(slot.id);
     else if (chance < 0.026) this.#cutOff.clear();
-    else if (chance < 0.06) this.#request(place);
-    else if (chance < 0.4) this.#finishSaving(place);
+    else if (chance < 0.06) this.#request(slot);
+    else if (chance < 0.4) this.#finishSaving(slot);
     else if (chance < 1 - this.#hurry && this.#flights.length > 0) this.#deliver();
     else this.#wakeNext();
   }
 
-  #start(place: Place): void {
-    place.driver = new Driver({
-      id: place.id,
-      members: this.#places.map(({ id }) => id),
+  #start(slot: NodeSlot): void {
+    slot.driver = new Driver({
+      id: slot.id,
+      members: this.#slots.map(({ id }) => id),
       timing: paperTiming,
       seed: this.#pick(2 ** 31),
-      saved: place.disk,
+      saved: slot.disk,
       action: null,
       world: {
         now: () => this.#now,
-        wakeAt: (time) => void (place.wakeTime = time),
-        send: (message) => this.#send(place.id, message),
-        save: (changes, saved) => void (place.saving = { changes, saved }),
+        wakeAt: (time) => void (slot.wakeTime = time),
+        send: (message) => this.#send(slot.id, message),
+        save: (changes, saved) => void (slot.saving = { changes, saved }),
         work: () => assert.fail("nobody takes a snapshot here"),
         apply: () => {},
         restore: () => {},
-        record: (happening) => this.#recorder.node(place.id, happening),
-        stopped: () => void (place.driver = null),
+        record: (happening) => this.#recorder.node(slot.id, happening),
+        stopped: () => void (slot.driver = null),
       },
     });
   }
@@ -125,19 +125,19 @@ class SmallWorld {
     if (flight === undefined) return;
     if (this.#chance() > 0.1) this.#flights.splice(at, 1);
     const { id, message } = flight;
-    this.#places.find((place) => place.id === message.to)?.driver?.receive(id, message);
+    this.#slots.find((slot) => slot.id === message.to)?.driver?.receive(id, message);
   }
 
-  #finishSaving(place: Place): void {
-    const { saving } = place;
+  #finishSaving(slot: NodeSlot): void {
+    const { saving } = slot;
     if (saving === null) return;
-    place.saving = null;
-    place.disk = after(place.disk, saving.changes);
+    slot.saving = null;
+    slot.disk = after(slot.disk, saving.changes);
     saving.saved();
   }
 
   #wakeNext(): void {
-    const [first] = this.#places
+    const [first] = this.#slots
       .filter(({ driver }) => driver !== null)
       .toSorted((one, other) => one.wakeTime - other.wakeTime);
     if (first === undefined) return;
@@ -145,24 +145,24 @@ class SmallWorld {
     first.driver?.wake();
   }
 
-  #request(place: Place): void {
+  #request(slot: NodeSlot): void {
     const count = this.#requests++;
     const requests = [{ id: `a${count}`, command: `c${count % 50}` }];
-    place.driver?.request(requests);
+    slot.driver?.request(requests);
   }
 
-  #crash(place: Place): void {
-    const { driver, saving } = place;
+  #crash(slot: NodeSlot): void {
+    const { driver, saving } = slot;
     if (driver === null) return;
     driver.crash(null);
-    place.driver = null;
-    place.saving = null;
+    slot.driver = null;
+    slot.saving = null;
     const changes = saving?.changes ?? [];
-    place.disk = after(place.disk, changes.slice(0, this.#pick(changes.length + 1)));
+    slot.disk = after(slot.disk, changes.slice(0, this.#pick(changes.length + 1)));
   }
 
-  #restart(place: Place): void {
-    if (place.driver === null) this.#start(place);
+  #restart(slot: NodeSlot): void {
+    if (slot.driver === null) this.#start(slot);
   }
 
   #chance(): number {

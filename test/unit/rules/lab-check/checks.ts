@@ -32,7 +32,7 @@ export function causeIn(
   more: Partial<Cause> = {},
   line = name.length,
 ): Cause {
-  const place = {
+  const location = {
     file: "raft.go",
     line,
     precision: "probable",
@@ -40,7 +40,7 @@ export function causeIn(
     code: "x",
   } as const;
   const about = { isHint: false, section: "", method: null, node: 0, seconds: 1, repeats: 0 };
-  return { check, text: `${check} in ${name}`, ...about, places: [place], ...more };
+  return { check, text: `${check} in ${name}`, ...about, places: [location], ...more };
 }
 
 export interface Failing {

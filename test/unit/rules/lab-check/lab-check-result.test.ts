@@ -146,7 +146,7 @@ test("a failure with only a hint, or without a cause, comes after those with a c
   );
 });
 
-test("one rule in two functions has two rows, and without a place it joins the other", () => {
+test("one rule in two functions has two rows, and without a location it joins the other", () => {
   const rowsWith = (other: Cause) =>
     formatted(checked([failing(c, unsaved), failing(c2, other)])).bugs.length;
   assert.equal(rowsWith(causeIn("persist", "vote-is-saved")), 2);
@@ -155,8 +155,8 @@ test("one rule in two functions has two rows, and without a place it joins the o
 
 test("a hang is one bug if one run shows its line, and another only its function", () => {
   const at = (precision: "exact" | "function", line: number) => {
-    const place = { file: "raft.go", line, precision, function: "Start", code: "return" };
-    return causeIn("Start", "no-deadlock", { places: [place] });
+    const location = { file: "raft.go", line, precision, function: "Start", code: "return" };
+    return causeIn("Start", "no-deadlock", { places: [location] });
   };
   const runs = [failing(c, at("function", 1)), failing(c2, at("exact", 5))];
   assert.equal(formatted(checked(runs)).bugs.length, 1);
@@ -200,8 +200,8 @@ test("a panic belongs to its origin, also in a shorter run that does not show th
 
 test("two rules that one line was seen to break are one bug, and two panics in one function are not", () => {
   const at = (check: string, line: number, code: string) => {
-    const place = { file: "raft.go", line, precision: "exact", function: "f", code } as const;
-    return causeIn("f", check, { places: [place] });
+    const location = { file: "raft.go", line, precision: "exact", function: "f", code } as const;
+    return causeIn("f", check, { places: [location] });
   };
   const count = (...runs: readonly EndedRun[]) => labResultOf(checked(runs)).bugs.length;
   assert.equal(count(failing(b, at("no-panic", 3, "x")), failing(c, at("other", 3, "x"))), 1);

@@ -213,7 +213,7 @@ test("a fixed counterexample is replayed at each save until a whole check has ru
   assert.equal(left(afterEdit({ failure: "same" }, checkWith([], [failedShortRun(unsaved)]))), 1);
 });
 
-test("a counterexample with only a hint, or without a place, leaves the course's test its own row", () => {
+test("a counterexample with only a hint, or without a location, leaves the course's test its own row", () => {
   const rowsWith = (more: object) =>
     labResultOf(checkWith([failing(b, unsaved)], [failedShortRun({ ...unsaved, ...more })])).bugs
       .length;

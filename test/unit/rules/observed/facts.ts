@@ -66,6 +66,6 @@ export function vote(
 }
 
 export function heartbeat(from: NodeNumber, to: NodeNumber, term: number) {
-  const places = { prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 0 };
-  return answer(from, to, { kind: "AppendEntries", term, entries: [], ...places }, true);
+  const positions = { prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 0 };
+  return answer(from, to, { kind: "AppendEntries", term, entries: [], ...positions }, true);
 }

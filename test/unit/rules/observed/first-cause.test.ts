@@ -136,8 +136,8 @@ test("neither two commands at one index nor how far a command came is a cause", 
 
 test("findings of one rule are repeats unless they are at different lines", () => {
   const at = (line: number) => {
-    const place = { file: "raft.go", line, precision: "exact", function: "", code: "" } as const;
-    return found("log-matching", line, { places: [place] });
+    const location = { file: "raft.go", line, precision: "exact", function: "", code: "" } as const;
+    return found("log-matching", line, { places: [location] });
   };
   const findings = [at(1), at(2), at(1), found("one-vote-per-term", 1), at(1)];
   assert.deepEqual(

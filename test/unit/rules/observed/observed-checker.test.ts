@@ -152,9 +152,9 @@ test("a rule that could not be checked in one run counts as not checked in all o
 
 test("a saved log without indexes matters only once its node accepts entries", () => {
   const saved = { kind: "saved", node: 2, state: { numbers: [1, 0] } } as const;
-  const places = { prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 0 };
+  const positions = { prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 0 };
   const entries = [{ kind: "noOp", term: 1 }] as const;
-  const copy = answer(0, 2, { kind: "AppendEntries", term: 1, entries, ...places }, true);
+  const copy = answer(0, 2, { kind: "AppendEntries", term: 1, entries, ...positions }, true);
   assert.deepEqual(checked(saved, ...election).coverage.unjudged, []);
   const { coverage } = checked(saved, ...election, ...copy);
   assert.match(whyNot(coverage, "entries-are-saved") ?? "", /at which index it begins/);

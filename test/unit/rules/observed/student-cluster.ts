@@ -51,7 +51,7 @@ type Append = Extract<Request, { readonly kind: "AppendEntries" }> & { prevLogIn
 class StudentNode {
   term: Term = 0;
   votedFor: NodeNumber | undefined;
-  /** Entry 1 is at place 0. */
+  /** Entry 1 is at position 0. */
   log: Entry[] = [];
   role: "follower" | "candidate" | "leader" = "follower";
   commitIndex = 0;
@@ -239,16 +239,18 @@ export class StudentCluster {
 
   #store(node: StudentNode, { prevLogIndex, entries, term }: Append): void {
     for (const [at, entry] of entries.entries()) {
-      const place = prevLogIndex + at;
-      const held = node.log[place];
+      const position = prevLogIndex + at;
+      const held = node.log[position];
       if (held?.term === entry.term) {
         if (this.#has("appends a repeated request again")) node.log.push(entry);
         continue;
       }
       if (held !== undefined && this.#has("keeps conflicting entries")) continue;
-      node.log = node.log.slice(0, place);
+      node.log = node.log.slice(0, position);
       if (held !== undefined && this.#has("drops entries after a conflict")) return;
-      node.log[place] = this.#has("stamps the entries that it takes") ? { ...entry, term } : entry;
+      node.log[position] = this.#has("stamps the entries that it takes")
+        ? { ...entry, term }
+        : entry;
     }
   }
 

@@ -254,7 +254,7 @@ function stateOf(
   const node = nodes[at];
   assert(node);
   const { id, currentTerm, votedFor, log, commitIndex, savedIndex } = node;
-  const peers = members.map((peer, place) => [peer, match[place] ?? 0] as const);
+  const peers = members.map((peer, position) => [peer, match[position] ?? 0] as const);
   const others = peers.filter(([peer]) => peer !== id);
   return {
     id,

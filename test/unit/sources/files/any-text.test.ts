@@ -124,7 +124,7 @@ test("in steps comes to the same as at once, and what is overtaken ends", () => 
   );
 });
 
-test("every problem lies within its file, is one line to read, and leads to places that are there", () => {
+test("every problem lies within its file, is one line to read, and leads to locations that are there", () => {
   fc.assert(
     fc.property(fc.dictionary(anyName, anyText), (files) => {
       const texts = new Map(Object.entries(files));
@@ -194,11 +194,11 @@ function resultsOf(folder: LabFolder, texts: ReadonlyMap<string, string>): unkno
     folds: folder.folds(file),
     tokens: folder.tokens(file, 0, Infinity),
     places: text.split("\n").map((_, line) => {
-      const place = { line, character: 9 };
+      const location = { line, character: 9 };
       return [
-        folder.hover(file, place),
-        folder.sameEntry(file, place),
-        folder.allPlaces(file, place),
+        folder.hover(file, location),
+        folder.sameEntry(file, location),
+        folder.allLocations(file, location),
       ];
     }),
   }));

@@ -70,10 +70,10 @@ function textsOf({
 
 function textOf(file: string, { code, severity, at: { range }, because }: Problem): string {
   const isOfLine = code === "logs-diverge" || code === "log-matching";
-  const place = (name: string, line: number) => (isOfLine ? `${name}:${line + 1}` : name);
-  const places =
-    code === "empty-file" ? [] : because.map((each) => place(each.file, each.range.start.line));
-  return `${place(file, range.start.line)} ${code} ${severity} ${places.join(" ")}`.trim();
+  const location = (name: string, line: number) => (isOfLine ? `${name}:${line + 1}` : name);
+  const locations =
+    code === "empty-file" ? [] : because.map((each) => location(each.file, each.range.start.line));
+  return `${location(file, range.start.line)} ${code} ${severity} ${locations.join(" ")}`.trim();
 }
 
 function isAbove({ severity }: { readonly severity: string }): boolean {

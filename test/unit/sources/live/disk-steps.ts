@@ -11,7 +11,7 @@ export type DiskStep =
   | {
       readonly kind: "write";
       readonly file: string;
-      /** The place in the file; null to write after the last write. */
+      /** The position in the file; null to write after the last write. */
       readonly at: number | null;
       readonly bytes: Buffer;
     }

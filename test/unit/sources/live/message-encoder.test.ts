@@ -9,8 +9,14 @@ function long(letter: string): Entry {
 }
 
 function frameOf(id: number, entries: readonly Entry[]): MessageFrame {
-  const place = { term: 1, prevLogIndex: id, prevLogTerm: 1, leaderCommit: 0 };
-  const message = { kind: "AppendEntries", from: "n1", to: `n${id}`, entries, ...place } as const;
+  const position = { term: 1, prevLogIndex: id, prevLogTerm: 1, leaderCommit: 0 };
+  const message = {
+    kind: "AppendEntries",
+    from: "n1",
+    to: `n${id}`,
+    entries,
+    ...position,
+  } as const;
   return { kind: "message", id, message };
 }
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { unreachable } from "../../../../src/raft/index.ts";
 import type { DiskStep } from "./disk-steps.ts";
 
-/** A write since the last sync: bytes at their place, or a new end of the file. */
+/** A write since the last sync: bytes at their position, or a new end of the file. */
 type Unsynced = { readonly at: number; readonly bytes: Buffer } | { readonly end: number };
 
 interface Content {

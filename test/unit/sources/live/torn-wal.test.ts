@@ -22,9 +22,9 @@ import { owner, recovered, stateAfter, recoverWal, wal } from "./wal-text.ts";
 /** A wal, and the changes that it holds. */
 interface History {
   readonly text: string;
-  /** The place at which each record ends. The first record is the header. */
+  /** The position at which each record ends. The first record is the header. */
   readonly ends: readonly number[];
-  /** The place at which the last write begins, and the number of records before it. */
+  /** The position at which the last write begins, and the number of records before it. */
   readonly lastWrite: number;
   readonly synced: number;
   readonly changes: readonly Change[];
@@ -235,9 +235,9 @@ test("nothing but what comes after it tells damage from a write that was cut off
 
 test("records that have changed places are damage, even within the last write", () => {
   const lines = historyOf([1, 1, 3, 8, 1, 2, 13]).text.split("\n").slice(0, -1);
-  const places = fc.uniqueArray(fc.nat(lines.length), { minLength: 3, maxLength: 4 });
-  const property = fc.property(places, (drawnPlaces) => {
-    const [a = 0, b = 0, c = 0, d = c] = drawnPlaces.toSorted((one, other) => one - other);
+  const positions = fc.uniqueArray(fc.nat(lines.length), { minLength: 3, maxLength: 4 });
+  const property = fc.property(positions, (drawnPositions) => {
+    const [a = 0, b = 0, c = 0, d = c] = drawnPositions.toSorted((one, other) => one - other);
     const [first, between, second] = [lines.slice(a, b), lines.slice(b, c), lines.slice(c, d)];
     const exchanged =
       second.length === 0
@@ -250,8 +250,8 @@ test("records that have changed places are damage, even within the last write", 
 
 test("a sector that holds what stands elsewhere in the wal is damage, wherever it is", () => {
   const { text } = hundred;
-  const place = fc.nat(text.length - 2 * sector);
-  const property = fc.property(place, place, (one, other) => {
+  const position = fc.nat(text.length - 2 * sector);
+  const property = fc.property(position, position, (one, other) => {
     const [from, to] = [Math.min(one, other), Math.max(one, other) + sector];
     const copy = text.slice(from, from + sector);
     const { kind } = recoverWal(text.slice(0, to) + copy + text.slice(to + sector), owner);

@@ -211,7 +211,7 @@ test("an entry with a negative term only marks a heartbeat, whatever its command
   assert.deepEqual(appendOf(send("AppendEntries", values).request).entries, []);
 });
 
-test("a saved log with unused places is not checked, and the result says so", () => {
+test("a saved log with unused slots is not checked, and the result says so", () => {
   const { conventions, missing } = solution();
   const log = Array.from({ length: 10_000 }, () => ({ Term: 0, Command: null }));
   assert.equal(conventions.state(0, [1, 0, log], "save").log, undefined);
@@ -278,7 +278,7 @@ test("a request may have one entry, or one command with its term", () => {
   }
 });
 
-test("commands without terms have no place for the rules, nor have the heartbeats after them", () => {
+test("commands without terms have no position for the rules, nor have the heartbeats after them", () => {
   const { send, missing } = solution();
   for (const [PrevLogIndex, Command] of [7, null].entries()) {
     const { request } = send("AppendEntries", { Term: 1, PrevLogIndex, Command });

@@ -22,7 +22,8 @@ function saved(entries: Entries, ...list: readonly (readonly [term: number, inde
 function sent(count: number) {
   const entries = new Entries();
   const all = Array.from({ length: count }, (_, at) => [1, at] as const);
-  for (const [at, { entry }] of saved(entries, ...all).entries()) entries.place(entry, at + 1);
+  for (const [at, { entry }] of saved(entries, ...all).entries())
+    entries.notePosition(entry, at + 1);
   return { entries, all };
 }
 
@@ -71,7 +72,7 @@ test("a placeholder with a term stays before entry 1 while the log grows", () =>
   assert.equal(log.save(unsent ?? [], entries, hints)?.placed.entries.length, 1);
 });
 
-test("a lone placeholder stands for the snapshot whose index is saved with it, or has no place", () => {
+test("a lone placeholder stands for the snapshot whose index is saved with it, or has no position", () => {
   for (const term of [0, 1]) {
     const { entries, all } = sent(12);
     const log = new StudentLog();
@@ -100,14 +101,14 @@ test("a command that a client has repeated does not move the log", () => {
   const startOf = (text: string) => log.save(commands(entries, text), entries)?.placed.start;
   assert.deepEqual(["", "a", "ab", "abb"].map(startOf), [0, 0, 0, 0]);
   // The leader has sent only the first b, and its snapshot ends there.
-  for (const [at, { entry }] of commands(entries, "ab").entries()) entries.place(entry, at);
+  for (const [at, { entry }] of commands(entries, "ab").entries()) entries.notePosition(entry, at);
   log.noteSnapshot(2);
   assert.equal(startOf("b"), undefined);
-  entries.place(commands(entries, "c")[1]?.entry ?? assert.fail(), 4);
+  entries.notePosition(commands(entries, "c")[1]?.entry ?? assert.fail(), 4);
   assert.deepEqual(["bc", "bcc"].map(startOf), [2, 2]);
 });
 
-test("below a service, the index of a snapshot places no log of a solution that counts only commands", () => {
+test("below a service, the index of a snapshot locates no log of a solution that counts only commands", () => {
   const { entries, all } = sent(12);
   const log = new StudentLog(true);
   assert.equal(log.save(saved(entries, ...all.slice(0, 3)), entries)?.placed.start, 0);
@@ -137,7 +138,7 @@ function belowService() {
     return entries.list(values, "save") ?? assert.fail();
   };
   for (const [at, { entry }] of listOf("abcdefghijklmnopqrstuvwxyz").entries())
-    entries.place(entry, at + 1);
+    entries.notePosition(entry, at + 1);
   /** Saves a term, a vote and further numbers with the list. */
   const save = (text: string, ...more: readonly number[]) =>
     log.save(listOf(text), entries, { numbers: [1, -1, ...more], hasPlaceholder: false })?.placed;
@@ -154,7 +155,7 @@ test("a placeholder that keeps an old command does not hold the log at the old s
   assert.deepEqual([save("du", 20)?.start, save("duv", 20)?.startTerm, log.lastIndex], [20, 3, 22]);
 });
 
-test("such a placeholder alone has no place if no saved number names the snapshot", () => {
+test("such a placeholder alone has no position if no saved number names the snapshot", () => {
   const { log, save } = belowService();
   log.noteSnapshot(4);
   save("def");
@@ -170,7 +171,7 @@ test("a list without a placeholder begins after its snapshot, even if it is empt
   assert.deepEqual(save("", 7), { start: 7, startTerm: 1, entries: [] });
 });
 
-test("the saved index of the snapshot places a list of repeated commands", () => {
+test("the saved index of the snapshot locates a list of repeated commands", () => {
   const { log, save } = belowService();
   log.noteSnapshot(4);
   save("def", 4);
@@ -179,7 +180,7 @@ test("the saved index of the snapshot places a list of repeated commands", () =>
   assert.equal(save("ee", 7)?.start, 7);
 });
 
-test("a list has no place if its entries and the saved index of its snapshot disagree", () => {
+test("a list has no position if its entries and the saved index of its snapshot disagree", () => {
   const { log, save } = belowService();
   log.noteSnapshot(2);
   save("bcdefghi", 2);
@@ -187,7 +188,7 @@ test("a list has no place if its entries and the saved index of its snapshot dis
   assert.equal(save("ghi", 4), undefined);
 });
 
-test("entries that agree place the log of a solution that counts only commands", () => {
+test("entries that agree locate the log of a solution that counts only commands", () => {
   const { entries, all } = sent(12);
   const log = new StudentLog(true);
   log.save(saved(entries, [0, 0], ...all), entries);

@@ -43,7 +43,7 @@ test("in Restricted Mode, one button asks for trust in place of all that need it
   const now = { isUntrusted: true, isTourTaken: false, cluster: "none" } as const;
   assert.deepEqual((await one.sees(now)).lines, [...trust, "tour: [Take the Guided Tour]"]);
 
-  const progress = await checkLabProgress(one.places);
+  const progress = await checkLabProgress(one.paths);
   const movesWith = (...projects: NonNullable<WindowSituation["projects"]>) => [
     ...checklistOf(progress, { ...now, projects }, createTranslator({})).moves.values(),
   ];
@@ -104,7 +104,7 @@ test("a step that is done stays open until its question is answered or passed", 
 
   // After a reload, the page knows only the draft of the report.
   await saveAnswers(
-    one.places.report,
+    one.paths.report,
     new Map([[asked["leader"] ?? "", "node1"]]),
     createTranslator({}),
   );
@@ -113,7 +113,7 @@ test("a step that is done stays open until its question is answered or passed", 
   assert.equal(openedBy(reloaded), "crash");
   assert.equal((await one.sees()).lines.at(-1), "report: [Write Lab Report]");
 
-  await writeFile(join(one.places.workspace, "lab.jsonc"), '{ "questions": ["Why?"] }');
+  await writeFile(join(one.paths.workspace, "lab.jsonc"), '{ "questions": ["Why?"] }');
   assert.equal(openedBy(await one.list()), "entries");
 });
 
@@ -141,7 +141,7 @@ test("a node that is still down is named with its button, for the cause that the
     ],
     done: ["tour", "leader", "crash"],
   });
-  const { points, requirements } = await markSubmission(one.places.folder, defaultTask);
+  const { points, requirements } = await markSubmission(one.paths.folder, defaultTask);
   assert.deepEqual([points, requirements[2]?.reason], [8, reason]);
 });
 
@@ -152,7 +152,7 @@ test("a student who has submitted is never told that they have not", async () =>
     (await one.sees({ hasSubmitted: true })).lines[0],
     "entries: None of your entries is on every node yet. [Submit Entry]!",
   );
-  await writeFile(join(one.places.workspace, "lab.jsonc"), '{ "entries": 3 }');
+  await writeFile(join(one.paths.workspace, "lab.jsonc"), '{ "entries": 3 }');
   await one.does('submit "x=1"', 'submit "x=2"');
   assert.equal(
     (await one.sees()).lines[2],
@@ -295,7 +295,7 @@ test("an edited log fails its step, and the button opens that file", async () =>
   await one.does('submit "x=1"', "crash n1", "restart n1");
   const file = "127.0.0.1_8001.log";
   await writeFile(
-    join(one.places.folder, file),
+    join(one.paths.folder, file),
     playedLab('submit "x=7"', "crash n1", "restart n1").files.get(file) ?? "",
   );
   const [line] = (await one.sees()).lines;
@@ -319,7 +319,7 @@ longTest(
       (await one.sees()).lines.slice(1).join(),
       /^report: Your name is missing. \d questions have no answer. \[Open the Report\]!$/,
     );
-    await writeFile(join(one.places.workspace, "lab.jsonc"), '{ "questions": ["Why?"] }');
+    await writeFile(join(one.paths.workspace, "lab.jsonc"), '{ "questions": ["Why?"] }');
     assert.match(
       (await one.sees()).lines.at(-1) ?? "",
       /question that is not in the report yet. \[Update/,
@@ -344,8 +344,8 @@ test("a student with their own nodes is led by their run, and never to our clust
   await one.does();
   const sees = async (plan: OwnRunPlan, isStopped: boolean) => {
     const { run, history } = await savedOwnRun(plan);
-    await saveRun(history, one.places.run, aboutOf(run));
-    const progress = await checkLabProgress({ ...one.places, isOwnProgram: true });
+    await saveRun(history, one.paths.run, aboutOf(run));
+    const progress = await checkLabProgress({ ...one.paths, isOwnProgram: true });
     const cluster = isStopped ? "none" : clusterNow(history.view, (node) => node);
     const situation = { isTourTaken: true, isOwnProgram: true, cluster } as const;
     const { items } = checklistOf(
@@ -363,15 +363,15 @@ test("a student with their own nodes is led by their run, and never to our clust
 test("with raftos, nobody is asked to submit, and the kept files are compared", async () => {
   const one = await student();
   const { run, history } = await savedOwnRun({ entries: 0 });
-  await saveRun(history, one.places.run, aboutOf(run));
-  await mkdir(one.places.folder);
+  await saveRun(history, one.paths.run, aboutOf(run));
+  await mkdir(one.paths.folder);
   const stepsWith = async (...values: readonly number[]) => {
     for (const [at, x] of values.entries()) {
-      const log = join(one.places.folder, `127.0.0.1_800${at}.log`);
+      const log = join(one.paths.folder, `127.0.0.1_800${at}.log`);
       await writeFile(log, `{"term": 1, "command": {"x": ${x}}}\n`);
     }
     const progress = await checkLabProgress({
-      ...one.places,
+      ...one.paths,
       isOwnProgram: true,
       hasOwnFiles: true,
     });
@@ -388,7 +388,7 @@ longTest("practice is one step, which counts what the answers reach", async () =
     "lab.jsonc":
       '{ "practice": { "puzzles": { "two-leaders": 2 }, "questions": { "election": 3 } } }',
   });
-  const { workspace, report: out } = one.places;
+  const { workspace, report: out } = one.paths;
   const source = join(workspace, "raft-practice.json");
   const stepsWith = async (text: string) => {
     await writeFile(source, text);

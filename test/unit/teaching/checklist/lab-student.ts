@@ -27,7 +27,7 @@ export async function labStudent(
 ) {
   const workspace = await mkdtemp(join(home, "lab-"));
   const at = (name: string) => join(workspace, name);
-  const places = {
+  const paths = {
     workspace,
     folder: at("raft-lab"),
     run: at("run.rafttrace"),
@@ -36,29 +36,29 @@ export async function labStudent(
   for (const [name, text] of Object.entries(files)) await writeFile(at(name), text);
   let cluster: WindowSituation["cluster"] = "none";
   return {
-    places,
+    paths,
     /** Does the lab from its beginning, with these steps of a scenario. */
     async does(...steps: readonly string[]) {
       const played = playedLab(...steps);
-      await mkdir(places.folder, { recursive: true });
-      for (const [name, text] of played.files) await writeFile(join(places.folder, name), text);
+      await mkdir(paths.folder, { recursive: true });
+      for (const [name, text] of played.files) await writeFile(join(paths.folder, name), text);
       const { history } = await finishedRun({ about: null, recorded: "everything" }, played.events);
-      await saveRun(history, places.run, { members: [], date: 0, run: { kind: "live" } });
+      await saveRun(history, paths.run, { members: [], date: 0, run: { kind: "live" } });
       cluster = clusterNow(history.view, (node) => node.replace("n", "node"));
     },
     async writesReport(questions: readonly string[] = []) {
-      const { run: source, folder, report: out } = places;
+      const { run: source, folder, report: out } = paths;
       const request = { source, folder, out, replaces: true, strings: {}, questions };
       assert.equal((await writeReport(request)).kind, "written");
     },
     async list() {
       const now = { isTourTaken: true, cluster };
-      return checklistOf(narrowed(await checkLabProgress(places)), now, createTranslator({}))
+      return checklistOf(narrowed(await checkLabProgress(paths)), now, createTranslator({}))
         .checklist;
     },
     /** The note, and each step that says or offers something. The button that leads on has a `!`. */
     async sees(situation: Partial<WindowSituation> = {}) {
-      const progress = narrowed(await checkLabProgress(places));
+      const progress = narrowed(await checkLabProgress(paths));
       const now = { isTourTaken: true, cluster, seenLogs: progress.logs, ...situation };
       const { lead, note, items } = checklistOf(progress, now, createTranslator({})).checklist;
       const offers = (lead?.projects ?? []).flatMap(({ title: id, text, buttons }) =>

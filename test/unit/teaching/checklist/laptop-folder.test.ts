@@ -9,8 +9,8 @@ import { folderOf, Lab } from "../../sources/live/lab.ts";
 
 async function standingOf(folder: string) {
   const none = join(folder, "none");
-  const places = { workspace: null, folder, run: none, report: none };
-  const { requirements, fileError } = await checkLabProgress(places);
+  const paths = { workspace: null, folder, run: none, report: none };
+  const { requirements, fileError } = await checkLabProgress(paths);
   return { fileError, verdicts: requirements.map(({ id, verdict }) => `${id} ${verdict}`) };
 }
 

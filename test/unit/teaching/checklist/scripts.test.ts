@@ -11,14 +11,14 @@ import { labStudent, withOneCrash } from "./lab-student.ts";
 
 /** The list of a student with the scripts of tasks 2 and 3, after a run of each plan and a reload. */
 async function listAfter(plans: readonly OwnRunPlan[], more: Partial<WindowSituation> = {}) {
-  const { places } = await labStudent({}, withOneCrash);
-  const earlierRuns = plans.slice(1).map((_, at) => join(places.workspace, `${at}.rafttrace`));
+  const { paths } = await labStudent({}, withOneCrash);
+  const earlierRuns = plans.slice(1).map((_, at) => join(paths.workspace, `${at}.rafttrace`));
   for (const [at, plan] of plans.entries()) {
     const { run, history } = await savedOwnRun({ ...plan, wire: "raftos" });
-    await saveRun(history, earlierRuns[at] ?? places.run, aboutOf(run));
+    await saveRun(history, earlierRuns[at] ?? paths.run, aboutOf(run));
   }
   const isOwnProgram = plans.length > 0;
-  const progress = await checkLabProgress({ ...places, isOwnProgram, earlierRuns });
+  const progress = await checkLabProgress({ ...paths, isOwnProgram, earlierRuns });
   const scripts = { tasks: [2, 3], task: plans.length < 2 ? 2 : 3 };
   const now = {
     isTourTaken: false,

@@ -59,7 +59,7 @@ test("an error in the editor fails the step with the files, also before it is sa
 test("one changed term fails one step, which names that line", async () => {
   const one = await labStudent();
   await one.does(...wholeLab);
-  const file = join(one.places.folder, "127.0.0.1_8001.log");
+  const file = join(one.paths.folder, "127.0.0.1_8001.log");
   const text = await readFile(file, "utf8");
   const changed = text.split("\n").findIndex((line) => line.includes('"x"')) + 1;
   await writeFile(file, text.replace(/\d+(?=, "command": {"x")/, "1"));
@@ -75,7 +75,7 @@ test("one changed term fails one step, which names that line", async () => {
 test("an error that costs no points fails the step, too", async () => {
   const one = await labStudent();
   await one.does(...wholeLab, 'submit "y=2"');
-  const file = join(one.places.folder, "127.0.0.1_8001.log");
+  const file = join(one.paths.folder, "127.0.0.1_8001.log");
   await writeFile(file, (await readFile(file, "utf8")).replace(/.*"y".*\n/, ""));
   assert.match(
     (await one.sees()).lines[0] ?? "",

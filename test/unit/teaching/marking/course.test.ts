@@ -49,7 +49,7 @@ longTest("in the recipe's task, each point needs an action of the student", asyn
   for (let done = 0; done <= steps.length; done++) {
     const one = await labStudent();
     await one.does(...steps.slice(0, done));
-    earned.push((await markSubmission(one.places.workspace, course.task)).points);
+    earned.push((await markSubmission(one.paths.workspace, course.task)).points);
   }
   assert.deepEqual(earned, [0, 3, 4, 6, 6, 8, 10]);
 });
@@ -123,7 +123,7 @@ longTest(
   "a draft warns at its top and in the marks, and its student number reaches the report",
   async () => {
     const one = await labStudent();
-    const { report } = one.places;
+    const { report } = one.paths;
     await saveAnswers(report, new Map(), t);
     const file = new ReportFile(report, t, () => {});
     file.type({ kind: "studentNumber", label: "Student number", repeats: 0 }, "007");

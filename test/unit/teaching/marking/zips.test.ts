@@ -60,7 +60,7 @@ longTest("a zip cannot fill the memory", async (t) => {
   const path = join(await folder(t), "many.zip");
   const many = zipOf([{ name, content: entry }]);
   // The number of files is in the last 22 bytes.
-  for (const place of [14, 12]) many.writeUInt16LE(limits.files + 1, many.length - place);
+  for (const offset of [14, 12]) many.writeUInt16LE(limits.files + 1, many.length - offset);
   await writeFile(path, many);
   const { problem } = await markSubmission(path, defaultTask);
   assert.equal(problem, "The zip contains more than 20000 files.");

@@ -138,7 +138,7 @@ test("a win is stored, ticks its row, and leads to the film with the rule back i
   await student.session.begin();
   assert.deepEqual(student.session.upNext.id, first.id);
   await student.play(first, shortWin);
-  assert.equal(student.screen.place, "Elections · Puzzle 1 of 12");
+  assert.equal(student.screen.coursePosition, "Elections · Puzzle 1 of 12");
   assert.equal(student.own.answers.puzzles.get(first.id)?.length, 3);
   assert.equal(student.file.text, null);
   const rows = await student.rows("Elections");
@@ -180,9 +180,9 @@ test("an attempt outlasts another exercise, a lesson and a reload", async () => 
   const lesson = await student.action({ kind: "lesson" });
   assert.deepEqual(lesson, { kind: "lesson", id: "leader-election" });
   assert.deepEqual(student.session.upNext, second);
-  const [later, { place }] = [student.reloaded(), student.session];
-  assert(place !== null);
-  await later.session.open(place.exercise, place.moves);
+  const [later, { savedState }] = [student.reloaded(), student.session];
+  assert(savedState !== null);
+  await later.session.open(savedState.exercise, savedState.moves);
   assert.deepEqual(later.puzzle.frame, student.puzzle.frame);
 });
 
@@ -281,7 +281,7 @@ test("the task stands first, with its points, the teacher's own puzzle and the n
   const student = new Student(taskWith());
   await student.session.store((answers) => withStudentName(answers, "Ann"));
   await student.play(student.session.upNext, ownWin);
-  assert.equal(student.screen.place, "Your Task · Puzzle");
+  assert.equal(student.screen.coursePosition, "Your Task · Puzzle");
   assert.equal(courseOutlineOf(await student.session.refresh(), t)[0]?.label, "Your Task");
   assert.deepEqual(await student.rows("Your Task"), [
     "Your Task: 3 of 6 points",

@@ -25,7 +25,7 @@ export class Shelf {
   storage(): AnswerStorage {
     const writing = <Result>(write: () => Result) =>
       this.isReadOnly ? Promise.reject(new Error("it is read-only")) : Promise.resolve(write());
-    const place = {
+    const backend = {
       read: () => Promise.resolve(this.text === null ? null : this.encode(this.text)),
       write: (text: string) =>
         this.isFileLocked
@@ -37,6 +37,6 @@ export class Shelf {
       read: () => this.unsaved,
       write: (text: string | undefined) => Promise.resolve(void (this.unsaved = text)),
     };
-    return new AnswerStorage(place, spare, createTranslator({}));
+    return new AnswerStorage(backend, spare, createTranslator({}));
   }
 }

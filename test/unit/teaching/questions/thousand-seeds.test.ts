@@ -56,7 +56,7 @@ for (const kind of questionKinds) {
     }
   });
 
-  longTest(`${kind}: neither its place nor its length tells the right choice`, (context) => {
+  longTest(`${kind}: neither its position nor its length tells the right choice`, (context) => {
     for (const at of [0, 1]) {
       const parts = questions().flatMap((question) => question.parts[at] ?? []);
       if (parts.length === 0) continue;

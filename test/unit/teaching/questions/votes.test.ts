@@ -140,19 +140,19 @@ for (const kind of kinds) {
     },
   );
 
-  longTest(`${kind}: the right answer is not told by its id, its place or its length`, () => {
+  longTest(`${kind}: the right answer is not told by its id, its position or its length`, () => {
     const parts = questions(kind).flatMap((question) => question.parts);
     const alike = grouped(parts, ({ prompt }) => prompt.replaceAll(/\d/g, ""));
     for (const [prompt, group] of alike) {
-      const placesOf = (order: (options: readonly Option[]) => readonly Option[]) =>
+      const positionsOf = (order: (options: readonly Option[]) => readonly Option[]) =>
         group.map(({ options, right }) =>
           right.map((id) => order(options).findIndex((each) => each.id === id)),
         );
       const guesses = [
         group.map(({ right }) => right),
-        placesOf((options) => options),
-        placesOf((options) => options.toReversed()),
-        placesOf((options) =>
+        positionsOf((options) => options),
+        positionsOf((options) => options.toReversed()),
+        positionsOf((options) =>
           options.toSorted((one, other) => one.label.length - other.label.length),
         ),
       ];

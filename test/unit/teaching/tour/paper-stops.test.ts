@@ -26,10 +26,10 @@ const { seqs, cast, members, events } = tour;
 const history = new History();
 for (const event of events) history.take(event);
 
-/** Fills in values as VS Code does. Checks that every place has a value and every value a place. */
+/** Fills in values as VS Code does. Checks that every placeholder has a value and every value a placeholder. */
 const t: Translate = (text, ...values) => {
-  const places = new Set([...text.matchAll(/\{(\d+)\}/g)].map(([, index]) => Number(index)));
-  assert.equal(places.size, new Set(values.keys()).size, text);
+  const placeholders = new Set([...text.matchAll(/\{(\d+)\}/g)].map(([, index]) => Number(index)));
+  assert.equal(placeholders.size, new Set(values.keys()).size, text);
   return text.replace(/\{(\d+)\}/g, (_, index: string) => String(values[Number(index)]));
 };
 const stops = stopsOf(tour, (id) => id, t);

@@ -116,8 +116,9 @@ test("a selection neither hides the ring nor takes it to another place", () => {
 });
 
 test("without room below the log table, what is selected gets a column, or else covers the table", () => {
-  const place = (width: number) => stagePlan(room(5, width, 240, { hasSelection: true })).inspector;
-  assert.deepEqual([place(1000), place(700)], ["rail", "table"]);
+  const position = (width: number) =>
+    stagePlan(room(5, width, 240, { hasSelection: true })).inspector;
+  assert.deepEqual([position(1000), position(700)], ["rail", "table"]);
 });
 
 test("without Details, there are no lanes, and no inspector until something is selected", () => {
@@ -199,7 +200,7 @@ test("a narrow page that can scroll has a column of all parts, whatever is selec
 });
 
 test("a slide has the ring and the logs, and neither events nor an inspector", () => {
-  for (const [width, height, place] of [
+  for (const [width, height, position] of [
     [960, 480, "beside"],
     [1400, 800, "beside"],
     [390, 700, "above"],
@@ -207,7 +208,7 @@ test("a slide has the ring and the logs, and neither events nor an inspector", (
     const { ring, inspector, hasEvents } = stagePlan(
       room(5, width, height, { isSlide: true, hasSelection: true }),
     );
-    assert.deepEqual([ring, inspector, hasEvents], [place, "none", false]);
+    assert.deepEqual([ring, inspector, hasEvents], [position, "none", false]);
   }
 });
 

@@ -24,8 +24,8 @@ function pictureOf(sample: string, change: Partial<PictureRequest> = {}): DrawnP
   return draw({ kind: "cluster", opened, width: 640, title: "The cluster", ...change });
 }
 
-/** The places at which lines, boxes and groups begin, from left to right. */
-function placesIn(svg: string): readonly number[] {
+/** The positions at which lines, boxes and groups begin, from left to right. */
+function positionsIn(svg: string): readonly number[] {
   return [...svg.matchAll(/ x="([\d.]+)"|translate\(([\d.]+) /g)].map(([, x, moved]) =>
     Number(x ?? moved),
   );
@@ -77,7 +77,7 @@ test("the logs are as wide as the picture, and end with the newest entry", () =>
   hasTexts(narrow, [String(last)]);
   assert(textsIn(narrow).some((text) => text.endsWith(" earlier")));
   assert(!textsIn(narrow).includes("4"), "the first entries have no room");
-  for (const { svg, width } of [wide, narrow]) assert(Math.max(...placesIn(svg)) <= width);
+  for (const { svg, width } of [wide, narrow]) assert(Math.max(...positionsIn(svg)) <= width);
 });
 
 test("long names are cut down to what differs, so that they cover nothing", () => {

@@ -8,7 +8,7 @@ import {
   distanceToLine,
 } from "../../../../src/views/practice/plane.ts";
 import { ringPlan, type RingRoom } from "../../../../src/views/practice/ring-plan.ts";
-import { tokenLength, tokenRadius } from "../../../../src/views/practice/token-places.ts";
+import { tokenLength, tokenRadius } from "../../../../src/views/practice/token-positions.ts";
 import { screensOfSolution } from "../../../support/puzzle-screens.ts";
 import { sampleBoard } from "../../../support/sample-practice.ts";
 

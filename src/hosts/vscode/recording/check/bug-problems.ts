@@ -6,7 +6,7 @@ import {
   Location,
 } from "vscode";
 import type { FormattedBug } from "../../../../views/wording/index.ts";
-import { locationOf, movedLocationOf } from "../place-location.ts";
+import { locationOf, movedLocationOf } from "../editor-location.ts";
 import type { BugProblem } from "../problems.ts";
 import type { LabTest } from "../test-tree.ts";
 
@@ -17,22 +17,23 @@ export async function bugProblems(
   isOld: boolean,
 ): Promise<readonly BugProblem[]> {
   const problems = bugs.map(async (bug): Promise<readonly BugProblem[]> => {
-    const { causeKey, heading, reach, violation, place, doubt } = bug;
+    const { causeKey, heading, reach, violation, location, doubt } = bug;
     const fact = violation === null ? bug.fact : `${violation.title} ${bug.fact}`;
     const own = tests.filter(({ name }) => bug.tests.includes(name));
     const ofTests = own.flatMap(({ name, item: { uri, range } }) =>
       uri && range ? [new DiagnosticRelatedInformation(new Location(uri, range), name)] : [],
     );
     const find = isOld ? movedLocationOf : locationOf;
-    const location = place && tests[0] ? await find(place, tests[0].lab) : ofTests[0]?.location;
-    if (location === undefined) return [];
+    const editorLocation =
+      location && tests[0] ? await find(location, tests[0].lab) : ofTests[0]?.location;
+    if (editorLocation === undefined) return [];
     const text = [isOld ? l10n.t("Before your edit: {0}", fact) : fact, doubt].join("\n").trim();
     const { Error: ofFailure, Warning: ofHidden, Information: ofOld } = DiagnosticSeverity;
     const severity = isOld ? ofOld : reach === "fails" ? ofFailure : ofHidden;
-    const diagnostic = new Diagnostic(location.range, text, severity);
+    const diagnostic = new Diagnostic(editorLocation.range, text, severity);
     diagnostic.source = l10n.t("Raft Lab: {0}", heading);
     diagnostic.relatedInformation = ofTests;
-    return [{ bug: causeKey, uri: location.uri, diagnostic }];
+    return [{ bug: causeKey, uri: editorLocation.uri, diagnostic }];
   });
   return (await Promise.all(problems)).flat();
 }

@@ -19,7 +19,7 @@ import { refuse, showStatusWhile, type Refused } from "../../ui/notifications.ts
 import { Throttle } from "../../ui/throttle.ts";
 import type { Parts } from "../../window/parts.ts";
 import type { StudentLab } from "../labs.ts";
-import { locationOf, movedLocationOf } from "../place-location.ts";
+import { locationOf, movedLocationOf } from "../editor-location.ts";
 import type { Problems } from "../problems.ts";
 import { readyFor } from "../readiness.ts";
 import type { LabTest, TestTree } from "../test-tree.ts";
@@ -186,10 +186,11 @@ export class CheckCommands implements Disposable {
     const bug = result?.checkResult.bugs.find(({ key }) => key === request.bug);
     if (bug === undefined) return;
     if (request.kind === "open" || request.kind === "openMistake") {
-      const place =
+      const sourceLocation =
         request.kind === "open" ? bug.cause?.places[0] : bug.failure.diagnosis.harm?.mistake?.place;
       const location =
-        place && ((await movedLocationOf(place, lab)) ?? (await locationOf(place, lab)));
+        sourceLocation &&
+        ((await movedLocationOf(sourceLocation, lab)) ?? (await locationOf(sourceLocation, lab)));
       const options = { viewColumn: ViewColumn.One };
       if (location)
         await window.showTextDocument(location.uri, { ...options, selection: location.range });

@@ -3,7 +3,7 @@ import type { EndedRun } from "../../../../rules/lab-check/index.ts";
 import { endedRunIn, seedText, type TestsResult } from "../../../../sources/go-tests/index.ts";
 import { testResultText } from "../../../../views/wording/index.ts";
 import { t } from "../../ui/translate.ts";
-import { locationOf } from "../place-location.ts";
+import { locationOf } from "../editor-location.ts";
 import type { LabTest } from "../test-tree.ts";
 import type { TestMode } from "../way-choice.ts";
 import type { LabResult } from "./checked-lab.ts";
@@ -23,8 +23,8 @@ export async function complaintAbout(
     l10n.t("{0}, in all runs of this code: {1}.", name, testResultText(test, t)),
   ];
   const message = new TestMessage(lines.join("\n"));
-  const place = bugs[0]?.place;
-  const location = place ? await locationOf(place, lab) : undefined;
+  const sourceLocation = bugs[0]?.location;
+  const location = sourceLocation ? await locationOf(sourceLocation, lab) : undefined;
   if (location !== undefined) message.location = location;
   return message;
 }

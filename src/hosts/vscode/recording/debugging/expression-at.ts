@@ -1,5 +1,5 @@
 /**
- * The name at a place in a line of Go, with what leads to it and with its index: `rf.log[i].Term` for `Term`,
+ * The name at a position in a line of Go, with what leads to it and with its index: `rf.log[i].Term` for `Term`,
  * and `rf.nextIndex[peer]` for `nextIndex`. Empty if there is no name.
  */
 export function expressionAt(line: string, character: number): string {
@@ -23,7 +23,7 @@ function isOfName(character = ""): boolean {
   return isLetter || character === "_" || (character >= "0" && character <= "9");
 }
 
-/** The place of the bracket that belongs to the one at `start`. */
+/** The position of the bracket that belongs to the one at `start`. */
 function partnerOf(line: string, start: number, direction: 1 | -1): number | undefined {
   let depth = 0;
   for (let at = start; at >= 0 && at < line.length; at += direction) {

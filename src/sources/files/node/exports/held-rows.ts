@@ -17,7 +17,7 @@ export interface ExportedLog {
   readonly lacksLabel: boolean;
   /** The fields of the first row that may name a node, but have an unknown name. */
   readonly unknownLabels: readonly string[];
-  /** The place of each line in the export. */
+  /** The position of each line in the export. */
   readonly rows: readonly { readonly line: number }[];
   readonly pieces: AsyncIterable<Uint8Array>;
 }
@@ -27,7 +27,7 @@ interface Row {
   readonly time: Millis;
   /** The rows with the same labels share this object. */
   stream: RowLabels;
-  /** The place of the text, with its newline. */
+  /** The position of the text, with its newline. */
   readonly page: Buffer;
   readonly from: number;
   readonly to: number;

@@ -25,7 +25,7 @@ const ofLogcli =
 const ofS3 = /^(?<timestamp>\d{4}-\d\d-\d\dT[\d:.]{12}Z) (?<message>.*)/;
 const lineForms = [
   ofLogcli,
-  // `aws logs tail`. In the same place, syslog has a host, and after it a process.
+  // `aws logs tail`. In the same position, syslog has a host, and after it a process.
   /^(?<timestamp>\d{4}-\d\d-\d\dT[\d:]{8}(?:\.\d{3}000)?\+00:00) (?!\[?[A-Z]{4,7}\]? )(?<logStreamName>\S{1,512}) (?![\w./@-]{1,80}(?:\[\d{1,9}\])?: )(?<message>.*)/,
   // Grafana's text, which has no labels
   /^(?<timestamp>\d{13}|\d{4}-\d\d-\d\d [\d:.]{8,12})\t(?:\d{4}-\d\d-\d\dT[\d:.]{12}Z\t)?(?<message>.*)/,

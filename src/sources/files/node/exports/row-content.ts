@@ -29,7 +29,7 @@ export function rowContentOf(fields: RowFields): RowContent | null {
   const messages = textFields
     .map((name) => messageIn(byName.get(name)))
     .filter((each) => each !== "");
-  // `line` may also be a place in the source code, which has no space.
+  // `line` may also be a location in the source code, which has no space.
   const message = messages.find((each) => each.includes(" ")) ?? messages[0];
   if (message === undefined) return null;
   // On EKS, the collector wraps each line in JSON, together with its pod.

@@ -2,7 +2,7 @@ import { connect, type ClientHttp2Session } from "node:http2";
 import { setTimeout as sleep } from "node:timers/promises";
 import { takenPortText } from "../../taken-port.ts";
 import type { Switchboard } from "../../wire.ts";
-import { listeningHost, type ListeningPort } from "./places.ts";
+import { listeningHost, type ListeningPort } from "./listening-ports.ts";
 
 /** A node that has not opened its port after this time probably listens somewhere else. */
 const timeoutMillis = 15_000;
@@ -20,26 +20,34 @@ interface Life {
 /** The nodes as receivers of calls. A node's port is called only while the process that we started runs. */
 export class Callees {
   readonly ids: readonly string[];
-  readonly places: readonly ListeningPort[];
+  readonly endpoints: readonly ListeningPort[];
   readonly #switchboard: Switchboard;
   readonly #lives = new Map<number, Life>();
   readonly #calls = new Map<number, number>();
   /** The ports that another program had when their node was last started. */
   readonly #taken = new Set<ListeningPort>();
 
-  constructor(ids: readonly string[], places: readonly ListeningPort[], switchboard: Switchboard) {
+  constructor(
+    ids: readonly string[],
+    endpoints: readonly ListeningPort[],
+    switchboard: Switchboard,
+  ) {
     this.ids = ids;
-    this.places = places;
+    this.endpoints = endpoints;
     this.#switchboard = switchboard;
   }
 
   /** Call this before a restart: another program may have taken a port while the node was down. */
   async findTakenPorts(node: number): Promise<void> {
-    for (const place of this.places.filter((each) => each.node === node)) {
-      this.#taken.delete(place);
-      if (await becomesFree(place)) continue;
-      this.#taken.add(place);
-      this.#switchboard.warn(node, "port taken", takenPortText(place.port, this.ids[node] ?? ""));
+    for (const endpoint of this.endpoints.filter((each) => each.node === node)) {
+      this.#taken.delete(endpoint);
+      if (await becomesFree(endpoint)) continue;
+      this.#taken.add(endpoint);
+      this.#switchboard.warn(
+        node,
+        "port taken",
+        takenPortText(endpoint.port, this.ids[node] ?? ""),
+      );
     }
   }
 
@@ -63,48 +71,48 @@ export class Callees {
   }
 
   /** Finds out whether the node listens by now, so that a message to a closed port counts as lost. */
-  async look(place: ListeningPort): Promise<void> {
-    const life = this.#lives.get(place.node);
-    if (life === undefined || life.hosts.has(place) || this.#taken.has(place)) return;
-    const host = await listeningHost(place);
-    if (host !== undefined) life.hosts.set(place, host);
+  async look(endpoint: ListeningPort): Promise<void> {
+    const life = this.#lives.get(endpoint.node);
+    if (life === undefined || life.hosts.has(endpoint) || this.#taken.has(endpoint)) return;
+    const host = await listeningHost(endpoint);
+    if (host !== undefined) life.hosts.set(endpoint, host);
     else if (performance.now() - life.startedAt > timeoutMillis) {
       this.#switchboard.warn(
-        place.node,
+        endpoint.node,
         "not listening",
-        `${this.ids[place.node]} runs, but does not listen on port ${place.port}. Give it {port} or {address} in its command, or write the address that it uses into "address".`,
+        `${this.ids[endpoint.node]} runs, but does not listen on port ${endpoint.port}. Give it {port} or {address} in its command, or write the address that it uses into "address".`,
       );
     }
   }
 
-  /** The address of loopback on which the place was found. Undefined if its node is down or not ready. */
-  hostOf(place: ListeningPort): string | undefined {
-    return this.#lives.get(place.node)?.hosts.get(place);
+  /** The address of loopback on which the endpoint was found. Undefined if its node is down or not ready. */
+  hostOf(endpoint: ListeningPort): string | undefined {
+    return this.#lives.get(endpoint.node)?.hosts.get(endpoint);
   }
 
   /** Forgets a port that refused a connection. The next call looks for it again. */
-  refused(place: ListeningPort): void {
-    this.#lives.get(place.node)?.hosts.delete(place);
+  refused(endpoint: ListeningPort): void {
+    this.#lives.get(endpoint.node)?.hosts.delete(endpoint);
   }
 
   /** The connection for gRPC, which all callers share. */
-  sessionTo(place: ListeningPort): ClientHttp2Session | undefined {
-    const life = this.#lives.get(place.node);
-    const host = life?.hosts.get(place);
+  sessionTo(endpoint: ListeningPort): ClientHttp2Session | undefined {
+    const life = this.#lives.get(endpoint.node);
+    const host = life?.hosts.get(endpoint);
     if (life === undefined || host === undefined) return undefined;
-    const known = life.sessions.get(place);
+    const known = life.sessions.get(endpoint);
     if (known !== undefined && !known.closed && !known.destroyed) return known;
-    const session = connect(`http://${host.includes(":") ? `[${host}]` : host}:${place.port}`, {
+    const session = connect(`http://${host.includes(":") ? `[${host}]` : host}:${endpoint.port}`, {
       maxSessionMemory: 64,
     });
-    session.on("error", () => life.hosts.delete(place));
-    life.sessions.set(place, session);
+    session.on("error", () => life.hosts.delete(endpoint));
+    life.sessions.set(endpoint, session);
     return session;
   }
 }
 
-async function becomesFree(place: ListeningPort): Promise<boolean> {
-  for (let looks = 1; (await listeningHost(place)) !== undefined; looks++) {
+async function becomesFree(endpoint: ListeningPort): Promise<boolean> {
+  for (let looks = 1; (await listeningHost(endpoint)) !== undefined; looks++) {
     if (looks === lingering.looks) return false;
     await sleep(lingering.pauseMillis);
   }

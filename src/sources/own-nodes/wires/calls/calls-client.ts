@@ -22,7 +22,7 @@ import {
   type KeyAndValue,
 } from "./client-request.ts";
 import type { Doors } from "./doors.ts";
-import type { ListeningPort } from "./places.ts";
+import type { ListeningPort } from "./listening-ports.ts";
 import { formOf, saysPending } from "./reply-forms.ts";
 import type { ValueWatch } from "./value-watch.ts";
 
@@ -38,7 +38,7 @@ const nothing: readonly unknown[] = [null, "", "None", "null", "nil"];
 export class CallsClient implements WireClient {
   readonly learning: CallsLearning;
   readonly #areGiven: boolean;
-  readonly #nodes: readonly { readonly place: ListeningPort; readonly port2: number }[];
+  readonly #nodes: readonly { readonly endpoint: ListeningPort; readonly port2: number }[];
   readonly #callees: Callees;
   readonly #doors: Doors;
   /** The newest keys and values that we have sent. Any other text in a response may be a remark. */
@@ -48,7 +48,7 @@ export class CallsClient implements WireClient {
 
   constructor(
     calls: ClientCalls,
-    nodes: readonly { readonly place: ListeningPort; readonly port2: number }[],
+    nodes: readonly { readonly endpoint: ListeningPort; readonly port2: number }[],
     callees: Callees,
     doors: Doors,
     watch: ValueWatch,
@@ -163,17 +163,21 @@ export class CallsClient implements WireClient {
     signal: AbortSignal,
   ): Promise<ClientResult> {
     const asked = this.#nodes[node];
-    const port = asked && portOfCall(call, asked.place, asked.port2);
-    const place = this.#callees.places.find((each) => each.node === node && each.port === port);
-    if (place === undefined) return notListening;
-    await this.#callees.look(place);
+    const port = asked && portOfCall(call, asked.endpoint, asked.port2);
+    const endpoint = this.#callees.endpoints.find(
+      (each) => each.node === node && each.port === port,
+    );
+    if (endpoint === undefined) return notListening;
+    await this.#callees.look(endpoint);
     if (signal.aborted) return { kind: "unanswered" };
     if (call.kind === "grpc") {
-      const session = this.#callees.sessionTo(place);
+      const session = this.#callees.sessionTo(endpoint);
       return session === undefined ? notListening : askByGrpc(session, call, words, signal);
     }
-    const host = this.#callees.hostOf(place);
-    return host === undefined ? notListening : askByHttp({ ...place, host }, call, words, signal);
+    const host = this.#callees.hostOf(endpoint);
+    return host === undefined
+      ? notListening
+      : askByHttp({ ...endpoint, host }, call, words, signal);
   }
 
   #remember(pair: string): void {
@@ -212,8 +216,8 @@ export class CallsClient implements WireClient {
     const { ids } = this.#callees;
     const nodes = leaderNamesIn(response).map((name) => {
       const address = name.replace(/^http:\/\//, "").split("/")[0] ?? "";
-      const place = this.#doors.placeAt(address) ?? this.#doors.placeAt(`:${name}`);
-      return place?.node ?? ids.findIndex((id) => id === name || id === `node${name}`);
+      const endpoint = this.#doors.endpointAt(address) ?? this.#doors.endpointAt(`:${name}`);
+      return endpoint?.node ?? ids.findIndex((id) => id === name || id === `node${name}`);
     });
     return nodes.find((node) => node !== -1 && node !== asked);
   }

@@ -8,7 +8,7 @@ import { Detours, whyNoDetour, type CodeText } from "./detours.ts";
 import { Doors } from "./doors.ts";
 import { GrpcMethods } from "./grpc-methods.ts";
 import type { ProjectText } from "./likely-calls/index.ts";
-import { HeldPorts, type ListeningPort } from "./places.ts";
+import { HeldPorts, type ListeningPort } from "./listening-ports.ts";
 import { ValueWatch } from "./value-watch.ts";
 
 export type CallsSetup = Pick<Setup, "wire" | "nodes" | "project" | "proto" | "client">;
@@ -17,7 +17,7 @@ export type CallsSetup = Pick<Setup, "wire" | "nodes" | "project" | "proto" | "c
 interface Resident {
   readonly setup: NodeSetup;
   readonly id: string;
-  readonly place: ListeningPort;
+  readonly endpoint: ListeningPort;
   readonly port2: number;
 }
 
@@ -43,25 +43,25 @@ export async function openCallsWire(
   };
   try {
     const residents = await residentsOf(setup, held);
-    const places = residents.flatMap(({ place, port2 }) => {
+    const endpoints = residents.flatMap(({ endpoint, port2 }) => {
       const ofClients = [...calls.writes, ...calls.reads].map((call) =>
-        portOfCall(call, place, port2),
+        portOfCall(call, endpoint, port2),
       );
-      const others = new Set([port2, ...ofClients].filter((port) => port !== place.port));
-      return [place, ...[...others].map((port) => ({ ...place, port }))];
+      const others = new Set([port2, ...ofClients].filter((port) => port !== endpoint.port));
+      return [endpoint, ...[...others].map((port) => ({ ...endpoint, port }))];
     });
     const ids = residents.map(({ id }) => id);
-    for (const { node, host, port } of places) {
-      const { place, port2, id } = residents[node] ?? {};
-      if (port !== place?.port && port !== port2) await held.hold(host, port, id ?? "");
+    for (const { node, host, port } of endpoints) {
+      const { endpoint, port2, id } = residents[node] ?? {};
+      if (port !== endpoint?.port && port !== port2) await held.hold(host, port, id ?? "");
     }
-    const callees = new Callees(ids, places, switchboard);
+    const callees = new Callees(ids, endpoints, switchboard);
     doors = new Doors(callees, methods, switchboard);
     const nodes: WireNode[] = [];
     for (const own of residents) {
       // Many programs use a node's address as its id. So they get the true addresses if their calls reach us anyway.
-      const getsDoors = obstacles[own.place.node] !== undefined;
-      nodes.push(await wiredNode(own, residents, places, doors, detours, getsDoors));
+      const getsDoors = obstacles[own.endpoint.node] !== undefined;
+      nodes.push(await wiredNode(own, residents, endpoints, doors, detours, getsDoors));
     }
     return {
       nodes,
@@ -115,7 +115,12 @@ async function residentsOf({ nodes }: CallsSetup, held: HeldPorts): Promise<read
     const id = idOf(node);
     const host = setup.address?.host ?? "127.0.0.1";
     const port = setup.address?.port ?? (await held.hold(host, 0, id));
-    residents.push({ setup, id, place: { node, host, port }, port2: await held.hold(host, 0, id) });
+    residents.push({
+      setup,
+      id,
+      endpoint: { node, host, port },
+      port2: await held.hold(host, 0, id),
+    });
   }
   return residents;
 }
@@ -123,23 +128,23 @@ async function residentsOf({ nodes }: CallsSetup, held: HeldPorts): Promise<read
 async function wiredNode(
   own: Resident,
   residents: readonly Resident[],
-  places: readonly ListeningPort[],
+  endpoints: readonly ListeningPort[],
   doors: Doors,
   detours: Detours,
   getsDoors: boolean,
 ): Promise<WireNode> {
-  const from = own.place.node;
+  const from = own.endpoint.node;
   const doorTo = new Map<ListeningPort, number>();
-  for (const place of places) {
-    if (place.node !== from) doorTo.set(place, await doors.open(from, place));
+  for (const endpoint of endpoints) {
+    if (endpoint.node !== from) doorTo.set(endpoint, await doors.open(from, endpoint));
   }
   const addressOf = ({ host, port }: ListeningPort) => `${host}:${port}`;
   return {
     id: own.id,
-    address: addressOf(own.place),
+    address: addressOf(own.endpoint),
     port2: own.port2,
-    reaches: residents.map(({ place }) =>
-      getsDoors && doorTo.has(place) ? `127.0.0.1:${doorTo.get(place)}` : addressOf(place),
+    reaches: residents.map(({ endpoint }) =>
+      getsDoors && doorTo.has(endpoint) ? `127.0.0.1:${doorTo.get(endpoint)}` : addressOf(endpoint),
     ),
     environment: await detours.environment(await doors.open(from), doorTo, own.setup.environment),
   };

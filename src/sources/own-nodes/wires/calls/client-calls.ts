@@ -3,7 +3,7 @@ import { isJsonObject } from "../../is-json-object.ts";
 import { StartFailure } from "../../wire.ts";
 import type { GrpcMethod, GrpcMethods } from "./grpc-methods.ts";
 import { likelyCallsOf, type ProjectText } from "./likely-calls/index.ts";
-import type { ListeningPort } from "./places.ts";
+import type { ListeningPort } from "./listening-ports.ts";
 
 /** How a client writes and reads. */
 export interface ClientCalls {
@@ -60,11 +60,11 @@ export function messageNameOf(call: ClientCall): string {
 /** The port of a node that a call goes to. */
 export function portOfCall(
   { port: text }: ClientCall,
-  place: ListeningPort,
+  endpoint: ListeningPort,
   port2: number,
 ): number {
-  if (text === undefined) return place.port;
-  const own = { index: place.node, id: "", host: place.host, port: place.port, port2 };
+  if (text === undefined) return endpoint.port;
+  const own = { index: endpoint.node, id: "", host: endpoint.host, port: endpoint.port, port2 };
   const port = Number(fillText(text, { own, all: [], folder: "", project: "" }));
   if (Number.isInteger(port) && port > 0 && port < 65_536) return port;
   throw new StartFailure(

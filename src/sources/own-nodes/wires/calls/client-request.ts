@@ -25,12 +25,12 @@ export type ClientResult =
 export const notListening: ClientResult = { kind: "notSent" };
 
 export async function askByHttp(
-  place: { readonly host: string; readonly port: number },
+  endpoint: { readonly host: string; readonly port: number },
   call: Exclude<ClientCall, { kind: "grpc" }>,
   words: KeyAndValue,
   signal: AbortSignal,
 ): Promise<ClientResult> {
-  const result = await exchange(place.host, place.port, contentOf(call, words), signal);
+  const result = await exchange(endpoint.host, endpoint.port, contentOf(call, words), signal);
   if (result.kind === "refused") return notListening;
   if (result.kind !== "answered") return { kind: "unanswered" };
   const text = await textOfBody(result);

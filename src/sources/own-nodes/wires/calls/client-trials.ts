@@ -9,7 +9,7 @@ import {
 } from "./client-response.ts";
 import type { ClientCall } from "./client-calls.ts";
 import type { ClientResult, KeyAndValue } from "./client-request.ts";
-import { formOf, placeOfValue, saysPending } from "./reply-forms.ts";
+import { findValueLocation, formOf, saysPending } from "./reply-forms.ts";
 import type { ValueSpread, ValueWatch } from "./value-watch.ts";
 
 /** The manual states the first two. */
@@ -179,7 +179,7 @@ export class ClientTrials {
         const response = await this.#ask(leader, call, { key: words.key, value: "" });
         if (response === undefined) continue;
         this.#readReplies.set(call, response);
-        const value = isGood(response, call) ? placeOfValue(response, words) : undefined;
+        const value = isGood(response, call) ? findValueLocation(response, words) : undefined;
         if (value === undefined) continue;
         const read = { ...call, value };
         if (possibleValuesIn(response, read, words.key).includes(words.value)) return read;
@@ -240,7 +240,7 @@ export class ClientTrials {
     const words = { key: newKey(), value: "" };
     const response = await this.#ask(leader, call, words);
     // A call that ignores its key returns the value here, too.
-    if (response !== undefined && placeOfValue(response, newer.words) !== undefined)
+    if (response !== undefined && findValueLocation(response, newer.words) !== undefined)
       return undefined;
     return { call, absent: response && formOf(response, words, this.#world.ids) };
   }

@@ -2,7 +2,7 @@ import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { makeTemporaryFolder } from "../../../../platform/node/index.ts";
 import type { WireName } from "../../setup/index.ts";
-import { bareHost, isOwnLoopback, localHosts, type ListeningPort } from "./places.ts";
+import { bareHost, isOwnLoopback, localHosts, type ListeningPort } from "./listening-ports.ts";
 
 /** Python runs a module of this name at its start. Its `http.client`, `xmlrpc` and aiohttp use no proxy. */
 const forPython = `# Raft Lab routes this node's connections to the other nodes through its router.
@@ -89,7 +89,7 @@ export class Detours {
   }
 
   /**
-   * @param doorTo The node's door for each place of the others.
+   * @param doorTo The node's relay for each endpoint of the others.
    * @param own The environment that the setup gives to the node.
    */
   async environment(

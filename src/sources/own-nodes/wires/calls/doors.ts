@@ -13,7 +13,7 @@ import {
   listeningPortAt,
   stopListening,
   type ListeningPort,
-} from "./places.ts";
+} from "./listening-ports.ts";
 import type { CallRoute } from "./route.ts";
 
 /** Where a connection came in. `to` is missing at a node's proxy, where each request names its receiver. */
@@ -27,7 +27,7 @@ const firstByteOfTls = 0x16;
 const refusal = "Raft Lab forwards only to the nodes that it has started.";
 
 /**
- * Our ports on loopback. Each is given to one node alone, so it tells who calls. A door leads to one place,
+ * Our ports on loopback. Each is given to one node alone, so it tells who calls. A relay leads to one endpoint,
  * or it is the node's proxy. Both kinds take gRPC and HTTP, and forward only to the nodes.
  */
 export class Doors {
@@ -38,7 +38,7 @@ export class Doors {
   readonly #entrances = new Map<Socket, Entrance>();
   readonly #http: Server;
   readonly #grpc = new Map<string, Http2Server>();
-  /** The doors that lead to a place, as places of their own: a node may name one to its proxy. */
+  /** The relays that lead to an endpoint, as endpoints of their own: a node may name one to its proxy. */
   readonly #leadsTo = new Map<ListeningPort, ListeningPort>();
   readonly #doorsTo: { readonly to: ListeningPort; readonly listener: NetServer; port: number }[] =
     [];
@@ -91,10 +91,10 @@ export class Doors {
     const signal = this.#shut.get(node)?.signal;
     if (signal === undefined) return;
     const doors = this.#doorsTo.filter(({ to }) => to.node === node);
-    const places = [...new Set(doors.map(({ to }) => to))];
+    const endpoints = [...new Set(doors.map(({ to }) => to))];
     // A connection of some program may hold a door's port for a moment, so a door may need several tries.
     while (!signal.aborted && doors.some(({ listener }) => !listener.listening)) {
-      const hosts = await Promise.all(places.map(listeningHost));
+      const hosts = await Promise.all(endpoints.map(listeningHost));
       const isListening = !signal.aborted && hosts.some((host) => host !== undefined);
       for (const { listener, port } of isListening ? doors : [])
         if (!listener.listening) listener.listen(port, "127.0.0.1");
@@ -102,10 +102,13 @@ export class Doors {
     }
   }
 
-  /** The place that an address means: a port of a node, or a door to one. */
-  placeAt(address: string): ListeningPort | undefined {
-    const place = listeningPortAt([...this.#callees.places, ...this.#leadsTo.keys()], address);
-    return place && (this.#leadsTo.get(place) ?? place);
+  /** The endpoint that an address means: a port of a node, or a door to one. */
+  endpointAt(address: string): ListeningPort | undefined {
+    const endpoint = listeningPortAt(
+      [...this.#callees.endpoints, ...this.#leadsTo.keys()],
+      address,
+    );
+    return endpoint && (this.#leadsTo.get(endpoint) ?? endpoint);
   }
 
   async close(): Promise<void> {
@@ -183,10 +186,10 @@ export class Doors {
   }
 
   #receiver(from: number, address: string): ListeningPort | undefined {
-    const place = this.placeAt(address);
-    if (place !== undefined) return place;
-    const { ids, places } = this.#callees;
-    const ports = places.map(({ node, port }) => `${port} (${ids[node]})`).join(", ");
+    const endpoint = this.endpointAt(address);
+    if (endpoint !== undefined) return endpoint;
+    const { ids, endpoints } = this.#callees;
+    const ports = endpoints.map(({ node, port }) => `${port} (${ids[node]})`).join(", ");
     this.#switchboard.warn(
       from,
       "no node",

@@ -32,7 +32,7 @@ export function saysPending({ status, values }: WireResponse): boolean {
 }
 
 /** Where a reply has the value, as `value` of the setup says it: a field, and the words around the value. */
-export function placeOfValue(
+export function findValueLocation(
   { values }: WireResponse,
   { key, value }: KeyAndValue,
 ): string | undefined {

@@ -1,7 +1,7 @@
 import type { MessageId } from "../../../../trace/index.ts";
 import { messageBytesLimit, type Switchboard, type WireMessage } from "../../wire.ts";
 import type { Callees } from "./callees.ts";
-import type { ListeningPort } from "./places.ts";
+import type { ListeningPort } from "./listening-ports.ts";
 
 /** Who calls whom, and what carries the call. */
 export interface CallRoute {

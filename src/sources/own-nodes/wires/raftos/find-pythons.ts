@@ -54,7 +54,7 @@ const isWindows = process.platform === "win32";
 const defaultNames = isWindows
   ? ["python", "py"]
   : ["python3", "python3.7", "python3.6", "python3.8", "python3.9"];
-const placesInEnvironment = isWindows ? ["python.exe", "Scripts/python.exe"] : ["bin/python"];
+const pathsInEnvironment = isWindows ? ["python.exe", "Scripts/python.exe"] : ["bin/python"];
 
 /** These folders of the home folder have an environment or a Python in each of their folders. */
 const collections = [".virtualenvs", ".pyenv/versions", "AppData/Local/Programs/Python"];
@@ -69,7 +69,7 @@ async function pythonsOfEnvironments(): Promise<readonly string[]> {
   }
   const paths = [...folders]
     .filter((folder) => isAbsolute(folder))
-    .flatMap((folder) => placesInEnvironment.map((place) => join(folder, place)));
+    .flatMap((folder) => pathsInEnvironment.map((path) => join(folder, path)));
   const exist = await Promise.all(paths.map((path) => pathExists(path)));
   return paths.filter((_, at) => exist[at]);
 }

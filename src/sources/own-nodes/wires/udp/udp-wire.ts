@@ -73,8 +73,9 @@ class UdpWire implements Wire {
     this.nodes = ports.map(({ id, socket }, node) => {
       const { port } = socket.address();
       const address = `${loopback}:${port}`;
-      const placesPort = setup.nodes[node]?.command.some((word) => word.includes("{port}"));
-      const words = placesPort === true ? [] : [String(port), id, ...ids.toSpliced(node, 1)];
+      const hasPortPlaceholder = setup.nodes[node]?.command.some((word) => word.includes("{port}"));
+      const words =
+        hasPortPlaceholder === true ? [] : [String(port), id, ...ids.toSpliced(node, 1)];
       return { id, address, reaches: ids.map(() => address), words };
     });
     for (const [node, port] of ports.entries()) {

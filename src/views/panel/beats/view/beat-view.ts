@@ -107,8 +107,8 @@ export class BeatView {
   }
 
   #chapters({ chapters, at, count, of }: BeatPicture, title: string, t: Translate): TemplateResult {
-    const items = chapters.map(({ title: name, first }, place) => {
-      const next = chapters[place + 1]?.first ?? count;
+    const items = chapters.map(({ title: name, first }, index) => {
+      const next = chapters[index + 1]?.first ?? count;
       const done = Math.max(0, Math.min(1, (at + 1 - first) / (next - first)));
       return html`<button
         aria-current=${first <= at && at < next ? "step" : nothing}

@@ -18,7 +18,7 @@ export function beatWords(
   const words = text === "" ? t("Watch closely.") : text;
   const pieces = words
     .split("**")
-    .map((piece, place) => (place % 2 === 1 ? html`<b>${piece}</b>` : piece));
+    .map((piece, index) => (index % 2 === 1 ? html`<b>${piece}</b>` : piece));
   const isRight = guess?.answer != null && guess.chosen === guess.answer;
   const predict = (choice: number) => () => send({ kind: "predict", choice });
   return html`<div
@@ -27,7 +27,7 @@ export function beatWords(
   >
     <p class="beat-text ${words.length > longText ? "is-long" : ""}">${pieces}</p>
     <div class="beat-choices">
-      ${choices.map(({ text: choice }, place) => html`<button class="button" @click=${predict(place)}>${choice}</button>`)}
+      ${choices.map(({ text: choice }, index) => html`<button class="button" @click=${predict(index)}>${choice}</button>`)}
       ${
         guess === null
           ? nothing
@@ -36,7 +36,7 @@ export function beatWords(
             </p>`
       }
     </div>
-    ${paragraphs.map((paragraph, place) => html`<p class="beat-more">${paragraph} ${place === paragraphs.length - 1 ? sectionMark(section) : nothing}</p>`)}
+    ${paragraphs.map((paragraph, index) => html`<p class="beat-more">${paragraph} ${index === paragraphs.length - 1 ? sectionMark(section) : nothing}</p>`)}
   </div>`;
 }
 

@@ -3,12 +3,12 @@ import { termColour } from "../../drawing/view/svg.ts";
 import { deadEnd } from "../../drawing/view/shapes.ts";
 import { cutToFit, textWidth } from "../../drawing/view/text-size.ts";
 import type { SceneMessage } from "../../protocol/protocol.ts";
-import { flightPlace } from "../../ring/flight-place.ts";
+import { messagePosition } from "../../ring/message-position.ts";
 import type { Point } from "../../ring/ring-layout.ts";
 import { sceneSizes, type wallBetween } from "../scene-layout.ts";
 
 export interface MessageScene {
-  readonly places: ReadonlyMap<string, Point>;
+  readonly positions: ReadonlyMap<string, Point>;
   readonly wall: ReturnType<typeof wallBetween>;
   /** The term whose colour stands for this one. */
   readonly colourOf: (term: number) => number;
@@ -26,9 +26,9 @@ export function sceneMessagesView(
 ) {
   const placed = messages.flatMap((message) => {
     const way = wayOf(message, scene);
-    const place =
-      way && flightPlace(message, time, message.text === "" ? fadeMillis : Infinity, way.cutAt);
-    return way && place ? [{ message, way, place }] : [];
+    const position =
+      way && messagePosition(message, time, message.text === "" ? fadeMillis : Infinity, way.cutAt);
+    return way && position ? [{ message, way, position }] : [];
   });
   // A leader repeats an entry until it is confirmed. The first copy stands for all.
   const keyOf = ({ from, to, text, key }: SceneMessage) =>
@@ -38,7 +38,7 @@ export function sceneMessagesView(
       ({ message }, at) =>
         placed.findIndex((each) => keyOf(each.message) === keyOf(message)) === at,
     )
-    .map(({ message, way, place: { part, isLost, strength } }) => {
+    .map(({ message, way, position: { part, isLost, strength } }) => {
       const meets = placed.some(
         ({ message: { from, to } }) => from === message.to && to === message.from,
       );
@@ -66,8 +66,8 @@ function pill({ text, half, reach, along }: Way, isLost: boolean): TemplateResul
 type Way = NonNullable<ReturnType<typeof wayOf>>;
 
 /** The part of the link on which the message covers neither of its ends, and where a wall stops it. */
-function wayOf(message: SceneMessage, { places, wall }: MessageScene) {
-  const [from, to] = [places.get(message.from), places.get(message.to)];
+function wayOf(message: SceneMessage, { positions, wall }: MessageScene) {
+  const [from, to] = [positions.get(message.from), positions.get(message.to)];
   if (from === undefined || to === undefined) return undefined;
   const text = cutToFit(message.text, 100, font);
   const half = text === "" ? 8 : Math.max(24, textWidth(text, font) / 2 + 13);

@@ -23,7 +23,7 @@ import {
   sceneSizes,
   wallBetween,
   type SceneLayout,
-  type ScenePlace,
+  type ScenePosition,
 } from "../scene-layout.ts";
 import { clientWord, sceneNodeWords } from "../scene-words.ts";
 import { sceneMessagesView, type MessageScene } from "./scene-messages.ts";
@@ -33,7 +33,7 @@ interface Drawing extends MessageScene {
   readonly beat: BeatPicture;
   readonly scene: ScenePicture;
   readonly layout: SceneLayout;
-  readonly places: ReadonlyMap<string, ScenePlace>;
+  readonly positions: ReadonlyMap<string, ScenePosition>;
   readonly t: Translate;
   readonly send: Send;
 }
@@ -65,13 +65,13 @@ export class SceneView implements View {
     if (picture === null || beat?.scene == null) return;
     const { scene } = beat;
     const layout = sceneLayout(picture.nodes.length, scene.clients.length, this.#ratio);
-    const places = new Map([
+    const positions = new Map([
       ...seated(picture.nodes, layout.nodes),
       ...seated(scene.clients, layout.clients),
     ]);
     const cutLinks = scene.invited?.kind === "cut" ? scene.invited.links : picture.cutLinks;
     const [one, other] = sidesOf({ ...picture, cutLinks }).map(({ nodes }) =>
-      nodes.flatMap((id) => places.get(id) ?? []),
+      nodes.flatMap((id) => positions.get(id) ?? []),
     );
     const wall = one && other && wallBetween(one, other);
     const colourOf = (term: number) =>
@@ -81,7 +81,7 @@ export class SceneView implements View {
       beat,
       scene,
       layout,
-      places,
+      positions,
       wall,
       colourOf,
       t: createTranslator(strings),
@@ -112,15 +112,17 @@ export class SceneView implements View {
   }
 }
 
-function seated(all: readonly { readonly id: string }[], places: readonly ScenePlace[]) {
-  return all.flatMap(({ id }, at) => (places[at] === undefined ? [] : [[id, places[at]] as const]));
+function seated(all: readonly { readonly id: string }[], positions: readonly ScenePosition[]) {
+  return all.flatMap(({ id }, at) =>
+    positions[at] === undefined ? [] : [[id, positions[at]] as const],
+  );
 }
 
 function viewBoxOf({ width, height }: SceneLayout): string {
   return `0 0 ${width} ${height}`;
 }
 
-function linksOf({ picture: { nodes, cutLinks }, scene, places }: Drawing): string {
+function linksOf({ picture: { nodes, cutLinks }, scene, positions }: Drawing): string {
   const isCut = (one: string, other: string) =>
     cutLinks.filter(
       ({ from, to }) => (from === one && to === other) || (from === other && to === one),
@@ -132,24 +134,24 @@ function linksOf({ picture: { nodes, cutLinks }, scene, places }: Drawing): stri
       .map((other) => [one.id, other.id]),
   );
   return [...pairs, ...scene.clients.map(({ id, node }) => [id, node ?? id])]
-    .map((ends) => pathThrough(ends, places))
+    .map((ends) => pathThrough(ends, positions))
     .join("");
 }
 
-function pathThrough(ids: readonly string[], places: Drawing["places"]): string {
+function pathThrough(ids: readonly string[], positions: Drawing["positions"]): string {
   return `M${ids
-    .flatMap((id) => places.get(id) ?? [])
+    .flatMap((id) => positions.get(id) ?? [])
     .map(({ x, y }) => `${x} ${y}`)
     .join("L")}`;
 }
 
 /** The label stands between the first node of the group and the last. */
-function markView({ nodes, label }: ScenePicture["marks"][number], { places }: Drawing) {
-  const [first, last] = [places.get(nodes[0] ?? ""), places.get(nodes.at(-1) ?? "")];
+function markView({ nodes, label }: ScenePicture["marks"][number], { positions }: Drawing) {
+  const [first, last] = [positions.get(nodes[0] ?? ""), positions.get(nodes.at(-1) ?? "")];
   if (first === undefined || last === undefined) return nothing;
   const [x, y] = [(first.x + last.x) / 2, (first.y + last.y) / 2];
   const below = first === last ? -first.side * sceneSizes.label : 0;
-  return svg`<path class="scene-mark" d=${`${pathThrough(nodes, places)}Z`} />
+  return svg`<path class="scene-mark" d=${`${pathThrough(nodes, positions)}Z`} />
     <text class="scene-mark-label" x=${x} y=${y + below + 6}>${label}</text>`;
 }
 
@@ -173,13 +175,13 @@ function wallView({ wall, layout: { width, height }, scene, picture, t, send }: 
 /** The arrow of a mouse, at the lower right of what the reader is asked to click. */
 const pointer = svg`<path class="scene-pointer" d="M30 30v38l9.5-8.5 6.5 15 7-3-6.5-14.5h13z" />`;
 
-function clientView(client: SceneClient, { places, scene, t, send }: Drawing) {
-  const place = places.get(client.id);
-  if (place === undefined || client.node === null) return nothing;
+function clientView(client: SceneClient, { positions, scene, t, send }: Drawing) {
+  const position = positions.get(client.id);
+  if (position === undefined || client.node === null) return nothing;
   const isInvited = scene.invited?.kind === "client" && scene.invited.id === client.id;
   const word = isInvited ? "" : clientWord(client, t);
   const spoken = word === "" ? client.name : `${client.name}: ${word}`;
-  return svg`<g class="scene-client is-${client.state}" transform=${`translate(${place.x} ${place.y})`}>
+  return svg`<g class="scene-client is-${client.state}" transform=${`translate(${position.x} ${position.y})`}>
     ${clickable(
       { request: isInvited ? goOn : undefined, label: spoken },
       send,
@@ -187,14 +189,14 @@ function clientView(client: SceneClient, { places, scene, t, send }: Drawing) {
         <text y="2">${word}</text>
         ${isInvited ? svg`<g transform="translate(-16 -16)">${pointer}</g>` : nothing}`,
     )}
-    ${labelView(client.name, place)}
+    ${labelView(client.name, position)}
   </g>`;
 }
 
 function nodeView(node: NodePicture, drawing: Drawing, time: number) {
-  const { picture, scene, places, colourOf, t, send } = drawing;
-  const place = places.get(node.id);
-  if (place === undefined) return nothing;
+  const { picture, scene, positions, colourOf, t, send } = drawing;
+  const position = positions.get(node.id);
+  if (position === undefined) return nothing;
   const role = scene.parts.includes("roles") ? node.role : "follower";
   // A leader keeps its crown until it steps down, because the reader must see two leaders at once.
   const look = {
@@ -209,7 +211,7 @@ function nodeView(node: NodePicture, drawing: Drawing, time: number) {
   const ring = sceneSizes.radius + (role === "candidate" ? 14 : 10);
   const isInvited = scene.invited?.kind === "node" && scene.invited.id === node.id;
   return svg`<g class=${nodeClasses(look)} data-node=${node.id} .style=${`--term: ${termColour(look.term)}`}
-    transform=${`translate(${place.x} ${place.y})`}>
+    transform=${`translate(${position.x} ${position.y})`}>
     ${clickable(
       { request: clickOn(node, isInvited, drawing), label: spoken },
       send,
@@ -217,7 +219,7 @@ function nodeView(node: NodePicture, drawing: Drawing, time: number) {
         <g transform=${`scale(${sceneSizes.radius / figureRadius})`}>${nodeFigure(look, inside, term)}</g>
         ${isInvited ? pointer : nothing}`,
     )}
-    ${labelView(label, place)} ${logView(node, place, drawing)}
+    ${labelView(label, position)} ${logView(node, position, drawing)}
   </g>`;
 }
 
@@ -233,12 +235,16 @@ function clickOn(
   return choice === -1 ? (isInvited ? goOn : undefined) : { kind: "predict", choice };
 }
 
-function labelView(text: string, { side }: ScenePlace): TemplateResult {
+function labelView(text: string, { side }: ScenePosition): TemplateResult {
   return svg`<text class="scene-label" aria-hidden="true" y=${side * sceneSizes.label + 6}>${cutToFit(text, 230, "19px")}</text>`;
 }
 
-/** A log is a row of places, so that one entry looks like the start of a list. A long log shows its end. */
-function logView({ id }: NodePicture, { side }: ScenePlace, { scene, layout, colourOf }: Drawing) {
+/** A log is a row of slots, so that one entry looks like the start of a list. A long log shows its end. */
+function logView(
+  { id }: NodePicture,
+  { side }: ScenePosition,
+  { scene, layout, colourOf }: Drawing,
+) {
   const all = scene.logs[id];
   if (all === undefined) return nothing;
   const entries = all.slice(-layout.cells);

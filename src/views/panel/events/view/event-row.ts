@@ -1,7 +1,7 @@
 import type { Translate } from "../../../wording/index.ts";
 import { bareMomentTime } from "../../cluster/moment-time.ts";
 import { iconOf } from "../event-filter.ts";
-import { leftOverText, printPlace, type ListLine } from "../print-list.ts";
+import { leftOverText, printLocation, type ListLine } from "../print-list.ts";
 import { canBeDebugged, hostHas, type PrintLine, type Source } from "../../protocol/protocol.ts";
 import { debugButton } from "../../drawing/view/debug-button.ts";
 import { codicon, html } from "../../drawing/view/html.ts";
@@ -22,14 +22,15 @@ export function eventRow(line: ListLine, source: Source, t: Translate, send: Sen
   button.prepend(html("span", "event-time", bareMomentTime(source, line.time)));
   const kind = "icon" in line ? "event" : line.kind;
   // A process prints lines, and does not say where in its code.
-  const hasPlace = "file" in line && line.file !== "";
+  const hasLocation = "file" in line && line.file !== "";
   const hasEditor = hostHas(source, "goToCode");
-  const place = hasPlace && !hasEditor ? [html("span", "muted print-place", printPlace(line))] : [];
+  const location =
+    hasLocation && !hasEditor ? [html("span", "muted print-place", printLocation(line))] : [];
   const extras = [
-    ...(hasPlace && hasEditor ? [placeLink(line, t, send)] : []),
+    ...(hasLocation && hasEditor ? [locationLink(line, t, send)] : []),
     ...(canBeDebugged(source) && kind !== "folded" ? [debugButton(line.seq, t, send)] : []),
   ];
-  const after = [...place, ...extras];
+  const after = [...location, ...extras];
   if (after.length === 0) return { element: button, button, extras };
   return { element: html("div", `list-row ${kind}-row`, button, ...after), button, extras };
 }
@@ -53,9 +54,9 @@ function momentButton(line: ListLine, t: Translate): HTMLElement {
   return button;
 }
 
-function placeLink(print: PrintLine, t: Translate, send: Send): HTMLElement {
+function locationLink(print: PrintLine, t: Translate, send: Send): HTMLElement {
   const { file, line } = print;
-  const link = html("button", "link-button print-place", printPlace(print));
+  const link = html("button", "link-button print-place", printLocation(print));
   link.title = t("Go to Code");
   link.addEventListener("click", () => send({ kind: "run", command: "goToCode", file, line }));
   link.addEventListener("keydown", keepForButton);

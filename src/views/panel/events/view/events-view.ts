@@ -218,7 +218,7 @@ export class EventsView implements View {
     if (this.#all.textContent !== text) this.#all.textContent = text;
   }
 
-  /** Keeps the rows that stay, so that the focus and the place of the list stay too. */
+  /** Keeps the rows that stay, so that the focus and the scroll position of the list stay too. */
   #drawRows(shown: readonly EventListItem[], source: Source, t: Translate): void {
     const wanted = new Map(shown.map((item) => [item.key, item]));
     for (const [key, { element, item }] of this.#rows) {
@@ -315,11 +315,11 @@ export class EventsView implements View {
     // The moment stands at two thirds of the list's height. The last third shows later events, if
     // there are enough.
     const { clientHeight } = this.#list;
-    const placeOf = (line: Element) =>
+    const positionOf = (line: Element) =>
       line.getBoundingClientRect().top - this.#list.getBoundingClientRect().top;
     const [now, event] = [
-      placeOf(this.#now),
-      placeOf(this.#lines.querySelector(".is-now") ?? this.#now),
+      positionOf(this.#now),
+      positionOf(this.#lines.querySelector(".is-now") ?? this.#now),
     ];
     if (event < 0 || now < 44 || now > clientHeight - 44) {
       // If the explanation of the event is longer than the list, the list begins with the event.

@@ -6,21 +6,21 @@ import {
   diagnosisText,
   earlierLabel,
   endingText,
+  formatCounterexample,
+  formatSourceLocation,
   laterEndingTexts,
-  placeText,
   reasonsTexts,
   serviceHeading,
   symptomTexts,
   unseenText,
-  formatCounterexample,
 } from "../../../wording/index.ts";
 import { canBeDebugged, isOfOwnNodes, virtualSeedOf } from "../../protocol/protocol.ts";
 import { debugButton } from "../../drawing/view/debug-button.ts";
 import {
   codeLink,
   momentLink,
-  placeLine,
   relatedLines,
+  renderSourceLocation,
   type DiagnosisScene,
 } from "./diagnosis-parts.ts";
 import { guessList, nodesFileLink, summaryPart, warningLines } from "./own-nodes-head.ts";
@@ -58,8 +58,8 @@ type FoldOf = (diagnosis: Diagnosis, scene: DiagnosisScene) => DiagnosisFold | u
 const counterexample: FoldOf = ({ harm }, scene) => {
   if (harm === undefined) return undefined;
   const { t } = scene;
-  const content = counterexampleView(formatCounterexample(harm, t), (place) =>
-    codeLink(place, place.text, scene),
+  const content = counterexampleView(formatCounterexample(harm, t), (location) =>
+    codeLink(location, location.text, scene),
   );
   return { name: "story", title: t("What happened"), content };
 };
@@ -70,7 +70,7 @@ const why: FoldOf = ({ cause }, scene) => {
   const texts = reasonsTexts(cause, scene.t);
   if (texts.length + others.length + (first?.related?.length ?? 0) === 0) return undefined;
   const content = html`${paragraphs(texts)} ${first && relatedLines(first, scene)}
-  ${others.map((place) => [placeLine(place, scene), relatedLines(place, scene)])}`;
+  ${others.map((location) => [renderSourceLocation(location, scene), relatedLines(location, scene)])}`;
   return { name: "why", title: scene.t("Why"), content };
 };
 
@@ -103,7 +103,8 @@ const earlierMistake: FoldOf = ({ earlier }, scene) => {
   const { seq, places } = earlier;
   const [fact, ...reasons] = causeTexts(earlier, t);
   const content = html`<p><b>${earlierLabel(earlier, t)}</b> ${fact}</p>
-    ${paragraphs(reasons)} ${places.slice(0, 1).map((place) => placeLine(place, scene))}
+    ${paragraphs(reasons)}
+    ${places.slice(0, 1).map((location) => renderSourceLocation(location, scene))}
     <p class="diagnosis-links">
       ${momentLink({ seq, cause: earlier }, t("Go to That Moment"), scene)}
       ${canBeDebugged(picture.source) ? debugButton(seq, t, send) : nothing}
@@ -117,7 +118,8 @@ const ending: FoldOf = (diagnosis, scene) => {
   const complaint = laterEndingTexts(diagnosis, t);
   if (complaint.length + lastEvents.length + evidence.length === 0) return undefined;
   const facts = evidence.map(
-    ({ text, place }) => html`${text} ${place && codeLink(place, placeText(place, t), scene)}`,
+    ({ text, place }) =>
+      html`${text} ${place && codeLink(place, formatSourceLocation(place, t), scene)}`,
   );
   const content = html`${paragraphs(complaint)} ${list(t("The last events"), lastEvents)}
   ${list(t("When the test failed"), facts)}`;

@@ -11,7 +11,7 @@ import type { PanelAction } from "../../cluster/panel-action.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
 import { canBeDebugged, hostHas, isOfOwnNodes, type Source } from "../../protocol/protocol.ts";
 import { diagnosisFolds, type DiagnosisFold } from "./diagnosis-folds.ts";
-import { momentLink, placeLine, type DiagnosisScene } from "./diagnosis-parts.ts";
+import { momentLink, renderSourceLocation, type DiagnosisScene } from "./diagnosis-parts.ts";
 import { againButton, problemLine, testTitle } from "./run-head.ts";
 
 /** The fold that the user has opened, if any, and how to open another. Undefined before the first choice. */
@@ -30,7 +30,7 @@ export function diagnosisHead(
   const { source } = picture;
   const { cause } = diagnosis;
   const icon = cause === null ? "question" : cause.isHint ? "warning" : "error";
-  const [place] = cause?.places ?? [];
+  const [location] = cause?.places ?? [];
   const summaryFold = source.summary === undefined ? null : "missing";
   // The calls are the diagnosis of a service, so they are in sight at first.
   const { name = diagnosis.service?.requests.length ? "calls" : summaryFold } = fold;
@@ -45,7 +45,7 @@ export function diagnosisHead(
       ${source.hasControl ? nothing : closeButton(close, () => send({ kind: "run", command: "closeRun" }))}
     </div>
     <p class="diagnosis-cause">${headlineOf(diagnosis, t)}</p>
-    ${cause === null ? momentLine(diagnosis, scene) : place && placeLine(place, scene)}
+    ${cause === null ? momentLine(diagnosis, scene) : location && renderSourceLocation(location, scene)}
     <div class="diagnosis-buttons">
       ${mainButton(nextStep(diagnosis, scene), scene)} ${againButton(source, t, scene)}
     </div>
@@ -89,9 +89,9 @@ function nextStep({ test, seq, cause }: Diagnosis, { picture, t }: DiagnosisScen
   if (canBeDebugged(picture.source) && seq > 0) {
     return step("debugMoment", "debug-alt", t("Debug This Moment"), { diagnosis: test });
   }
-  const [place] = cause?.places ?? [];
-  if (place !== undefined) {
-    const { file, line } = place;
+  const [location] = cause?.places ?? [];
+  if (location !== undefined) {
+    const { file, line } = location;
     return step("goToCode", "go-to-file", t("Go to Code"), { file, line });
   }
   // Only a seed has prints, variables and the debugger.
@@ -114,7 +114,7 @@ function mainButton(
   </button>`;
 }
 
-/** The titles keep their places, and the one open fold stands below them all. */
+/** The titles keep their positions, and the one open fold stands below them all. */
 function foldsPart(folds: readonly DiagnosisFold[], { name, open }: OpenFold): TemplateResult {
   const opened = folds.find((each) => each.name === name);
   const title = (fold: DiagnosisFold) =>

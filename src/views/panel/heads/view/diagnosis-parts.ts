@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
-import type { Cause, SourcePlace, SupportingLine } from "../../../../rules/index.ts";
-import { placeText, relatedText, type Translate } from "../../../wording/index.ts";
+import type { Cause, SourceLocation, SupportingLine } from "../../../../rules/index.ts";
+import { formatSourceLocation, relatedText, type Translate } from "../../../wording/index.ts";
 import { isMomentKept, nodeAtFault } from "../../cluster/failure.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 import { hostHas, type Picture } from "../../protocol/protocol.ts";
@@ -11,19 +11,22 @@ export interface DiagnosisScene extends ViewContext {
   readonly t: Translate;
 }
 
-/** A place as a link, with its code. */
-export function placeLine(place: SourcePlace, scene: DiagnosisScene): TemplateResult {
-  const code = place.precision === "function" ? "" : place.code;
-  return codeLine({ ...place, code }, placeText(place, scene.t), scene);
+/** A location as a link, with its code. */
+export function renderSourceLocation(
+  location: SourceLocation,
+  scene: DiagnosisScene,
+): TemplateResult {
+  const code = location.precision === "function" ? "" : location.code;
+  return codeLine({ ...location, code }, formatSourceLocation(location, scene.t), scene);
 }
 
-/** The condition around a place, and its caller. */
-export function relatedLines({ related = [] }: SourcePlace, scene: DiagnosisScene): unknown {
+/** The condition around a location, and its caller. */
+export function relatedLines({ related = [] }: SourceLocation, scene: DiagnosisScene): unknown {
   return related.map((each) => codeLine(each, relatedText(each, scene.t), scene));
 }
 
 function codeLine(
-  line: SourcePlace | SupportingLine,
+  line: SourceLocation | SupportingLine,
   text: string,
   scene: DiagnosisScene,
 ): TemplateResult {
@@ -36,7 +39,7 @@ function codeLine(
 
 /** A link to a line of the program, or only its text if the host has no editor. */
 export function codeLink(
-  { file, line }: Pick<SourcePlace, "file" | "line">,
+  { file, line }: Pick<SourceLocation, "file" | "line">,
   text: string,
   { picture, t, send }: DiagnosisScene,
 ): TemplateResult {

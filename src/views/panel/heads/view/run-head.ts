@@ -47,9 +47,9 @@ function renderLogResult(
   { send }: ViewContext,
 ): TemplateResult {
   // A button would not break with its line, and would leave the bracket behind it alone on the next one.
-  const shown = ({ text, place }: QuotedPart) => {
-    if (place === undefined) return text;
-    const open = () => send({ kind: "run", command: "goToCode", ...place });
+  const shown = ({ text, location }: QuotedPart) => {
+    if (location === undefined) return text;
+    const open = () => send({ kind: "run", command: "goToCode", ...location });
     return html`<a
       role="link"
       tabindex="0"

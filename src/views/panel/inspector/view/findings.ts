@@ -1,5 +1,5 @@
 import { html, nothing, type TemplateResult } from "lit";
-import { placeText } from "../../../wording/index.ts";
+import { formatSourceLocation } from "../../../wording/index.ts";
 import { isOfOwnNodes, type FindingLine } from "../../protocol/protocol.ts";
 import { sectionMark } from "../../drawing/view/section-mark.ts";
 import { actionButtons, hint, toCode, type InspectorScene } from "./parts.ts";
@@ -26,11 +26,11 @@ function findingItem(
   scene: InspectorScene,
 ): TemplateResult {
   const { t, send, select } = scene;
-  const { check, text, details, section, seq, because, isHint = false, method, place } = finding;
+  const { check, text, details, section, seq, because, isHint = false, method, location } = finding;
   // Only the handlers of a lab in Go can be looked up.
   const handler =
     method === undefined || isOfOwnNodes(scene.picture.source) ? undefined : { method };
-  const code = place === undefined ? handler : { file: place.file, line: place.line };
+  const code = location === undefined ? handler : { file: location.file, line: location.line };
   const go = () => {
     select({ kind: "finding", seq, check });
     send({ kind: "seek", seq });
@@ -43,7 +43,7 @@ function findingItem(
       ${isHint ? html`<b>${t("likely, not certain")}</b>` : nothing}
       <span class="mono">${check}</span> ${sectionMark(section)}
     </p>
-    ${place === undefined ? nothing : html`<p>${placeText(place, t)}</p>`}
+    ${location === undefined ? nothing : html`<p>${formatSourceLocation(location, t)}</p>`}
     ${details === "" ? nothing : html`<p>${details}</p>`}
     ${
       because.length === 0

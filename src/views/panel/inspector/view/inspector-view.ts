@@ -92,7 +92,7 @@ export class InspectorView implements View {
     this.#surroundings.send({ kind: "inspect", node: node.id });
   }
 
-  /** Scrolls to a rule that is followed, because the list is longer than its place. */
+  /** Scrolls to a rule that is followed, because the list is longer than its pane. */
   #showFollowed({ rules, clock }: Picture): void {
     const followed = rules.followed.join();
     if (followed === this.#followed || clock.runs) return;

@@ -2,7 +2,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import { guard } from "lit/directives/guard.js";
 import { bareTimeText, timeText } from "../../../wording/index.ts";
 import { changedPieces } from "../changed-pieces.ts";
-import { leftOverText, printPlace } from "../../events/print-list.ts";
+import { leftOverText, printLocation } from "../../events/print-list.ts";
 import { debugButton } from "../../drawing/view/debug-button.ts";
 import {
   canBeDebugged,
@@ -171,7 +171,7 @@ function changeRow(
       <span>${value === null ? t("no value") : valueText(value, before)}</span>
     </button>
     <div class="change-lines">
-      ${lines.map((place) => lineLink(place, "change-line", t("Go to the line that made this change"), scene))}
+      ${lines.map((location) => lineLink(location, "change-line", t("Go to the line that made this change"), scene))}
     </div>
     ${canBeDebugged(picture.source) ? guard([seq], () => debugButton(seq, t, send)) : nothing}
   </div>`;
@@ -196,21 +196,21 @@ function printItem(print: PrintLine, scene: InspectorScene): TemplateResult {
   </li>`;
 }
 
-/** A link to a line of the program, or only its place if the host has no editor. */
+/** A link to a line of the program, or only its location if the host has no editor. */
 function lineLink(
   { file, line }: Pick<PrintLine, "file" | "line">,
   look: string,
   title: string,
   { picture, send }: InspectorScene,
 ): TemplateResult {
-  const place = printPlace({ file, line });
+  const location = printLocation({ file, line });
   if (!hostHas(picture.source, "goToCode"))
-    return html`<span class="muted ${look}">${place}</span>`;
+    return html`<span class="muted ${look}">${location}</span>`;
   return html`<button
     class="link-button ${look}"
     title=${title}
     @click=${() => send({ kind: "run", command: "goToCode", file, line })}
   >
-    ${place}
+    ${location}
   </button>`;
 }

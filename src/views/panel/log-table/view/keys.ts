@@ -1,12 +1,12 @@
 import type { LogIndex } from "../../../../raft/index.ts";
 import type { LogTableModel } from "../model.ts";
-import { placeAfter, type LogTablePlace } from "../scrolling.ts";
+import { positionAfterKey, type LogTablePosition } from "../scrolling.ts";
 import { used } from "../../drawing/view/rove.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 
 interface LogTable {
   readonly model: () => LogTableModel | null;
-  /** Row -1 holds the heads of the columns; place -1 is the label of a row. */
+  /** Row -1 holds the heads of the columns; position -1 is the label of a row. */
   readonly elementAt: (row: number, at: number) => SVGElement | undefined;
   readonly scrollTo: (index: LogIndex) => void;
   readonly select: ViewContext["select"];
@@ -20,7 +20,7 @@ interface LogTable {
 export class LogTableKeys {
   readonly #svg: SVGSVGElement;
   readonly #logTable: LogTable;
-  #place: LogTablePlace = { row: -1, index: null };
+  #position: LogTablePosition = { row: -1, index: null };
   #stop: SVGElement | undefined;
   /** True while the log table has the focus, even if the focused element was removed from the picture. */
   #hasFocus = false;
@@ -32,12 +32,12 @@ export class LogTableKeys {
     this.#svg = element;
     this.#logTable = logTable;
     element.addEventListener("keydown", (event) => this.#key(event));
-    element.addEventListener("click", ({ target }) => this.#choose(this.#placeOf(target)));
+    element.addEventListener("click", ({ target }) => this.#choose(this.#positionOf(target)));
     element.addEventListener("focusin", ({ target }) => {
-      const place = this.#placeOf(target);
-      if (place !== null) this.#place = place;
+      const position = this.#positionOf(target);
+      if (position !== null) this.#position = position;
       this.#hasFocus = true;
-      this.#inContext(place);
+      this.#inContext(position);
       this.#point();
     });
     element.addEventListener("focusout", ({ target, relatedTarget }) => {
@@ -47,7 +47,7 @@ export class LogTableKeys {
       if (!staysInside) this.#point();
     });
     element.addEventListener("pointerover", ({ target }) => {
-      this.#inContext(this.#placeOf(target));
+      this.#inContext(this.#positionOf(target));
       this.#hovered = target;
       this.#point();
     });
@@ -60,7 +60,8 @@ export class LogTableKeys {
   /** The focus that a click leaves behind points at nothing, so the highlight goes with the pointer. */
   #point(): void {
     const hasKeyboard = this.#hasFocus && this.#svg.querySelector(":focus-visible") !== null;
-    const index = this.#placeOf(this.#hovered)?.index ?? (hasKeyboard ? this.#place.index : null);
+    const index =
+      this.#positionOf(this.#hovered)?.index ?? (hasKeyboard ? this.#position.index : null);
     if (index === this.#pointed) return;
     this.#pointed = index;
     this.#logTable.send({ kind: "point", index });
@@ -72,11 +73,14 @@ export class LogTableKeys {
     if (model === null) return;
     this.#point();
     const chosen = this.#hasFocus ? null : (selected ?? model.columns.at(-1)?.index ?? null);
-    const index = this.#place.index ?? chosen;
-    const row = Math.max(index === null ? 0 : -1, Math.min(this.#place.row, model.rows.length - 1));
+    const index = this.#position.index ?? chosen;
+    const row = Math.max(
+      index === null ? 0 : -1,
+      Math.min(this.#position.row, model.rows.length - 1),
+    );
     const element = this.#elementFor({ row, index });
     if (element === undefined) {
-      // The place is outside the window until the log table has scrolled there. Until then, the Tab
+      // The position is outside the window until the log table has scrolled there. Until then, the Tab
       // key must lead to another part.
       if (this.#stop?.isConnected !== true) this.#stopAt(this.#logTable.elementAt(0, -1));
       return;
@@ -91,7 +95,7 @@ export class LogTableKeys {
     this.#stop = element;
   }
 
-  #elementFor({ row, index }: LogTablePlace): SVGElement | undefined {
+  #elementFor({ row, index }: LogTablePosition): SVGElement | undefined {
     const model = this.#logTable.model();
     if (model === null) return undefined;
     if (index === null) return this.#logTable.elementAt(row, -1);
@@ -103,33 +107,34 @@ export class LogTableKeys {
     if (model === null || event.ctrlKey || event.metaKey || event.altKey) return;
     if (event.key === "Enter" || event.key === " ") {
       used(event);
-      return this.#choose(this.#placeOf(event.target));
+      return this.#choose(this.#positionOf(event.target));
     }
     const { first, last, columns, rows } = model;
     const size = { rows: rows.length, first, last, columns: columns.length };
-    const next = placeAfter(event.key, this.#place, size);
+    const next = positionAfterKey(event.key, this.#position, size);
     if (next === null) return;
     used(event);
-    this.#place = next;
+    this.#position = next;
     this.#hovered = null;
     if (next.index !== null) this.#logTable.scrollTo(next.index);
     const element = this.#elementFor(next);
-    // A place that is not in the window yet gets the focus when it is drawn.
+    // A position that is not in the window yet gets the focus when it is drawn.
     if (element === undefined) return;
     this.#stopAt(element);
     element.focus();
     element.scrollIntoView({ block: "nearest", inline: "nearest" });
   }
 
-  #choose(place: LogTablePlace | null): void {
+  #choose(position: LogTablePosition | null): void {
     const model = this.#logTable.model();
-    if (place === null || model === null) return;
-    if (place.index !== null) return this.#logTable.select({ kind: "entry", index: place.index });
-    const node = model.rows[place.row]?.node.id;
+    if (position === null || model === null) return;
+    if (position.index !== null)
+      return this.#logTable.select({ kind: "entry", index: position.index });
+    const node = model.rows[position.row]?.node.id;
     if (node !== undefined) this.#logTable.select({ kind: "node", node });
   }
 
-  #placeOf(target: EventTarget | null): LogTablePlace | null {
+  #positionOf(target: EventTarget | null): LogTablePosition | null {
     const model = this.#logTable.model();
     const element = target instanceof Element ? target.closest("[tabindex]") : null;
     if (model === null || element === null) return null;
@@ -146,12 +151,13 @@ export class LogTableKeys {
    * VS Code's context menu asks the page what was clicked. The heads of the columns tell it
    * themselves; this tells it for the cells.
    */
-  #inContext(place: LogTablePlace | null): void {
-    const node = place === null ? undefined : this.#logTable.model()?.rows[place.row]?.node.id;
+  #inContext(position: LogTablePosition | null): void {
+    const node =
+      position === null ? undefined : this.#logTable.model()?.rows[position.row]?.node.id;
     const about =
-      place === null || place.index === null
+      position === null || position.index === null
         ? {}
-        : { webviewSection: "entry", index: place.index, node };
+        : { webviewSection: "entry", index: position.index, node };
     const context = JSON.stringify({ ...about, preventDefaultContextMenuItems: true });
     if (this.#svg.dataset["vscodeContext"] !== context)
       this.#svg.dataset["vscodeContext"] = context;

@@ -1,4 +1,4 @@
-import { placeColumns } from "../columns.ts";
+import { layOutColumns } from "../columns.ts";
 import { logTableModel } from "../model.ts";
 import { gridHeight, logTableShape, type LogTableRoom } from "../shape.ts";
 import { cellLabel } from "../words.ts";
@@ -89,7 +89,7 @@ export class LogTableView implements View {
     // A picture file shows the first columns of the window if the user has scrolled back.
     const isScrolledPaper =
       room.isPaper === true && model.first + model.columns.length <= model.last;
-    const columns = placeColumns(model, {
+    const columns = layOutColumns(model, {
       left,
       right: right - tailWidth(model, this.#width, t),
       first: isScrolledPaper ? model.first : this.#scroll.first,
@@ -128,7 +128,7 @@ export class LogTableView implements View {
     setTimeout(() => this.#makeReadable(), before === null ? 0 : readableMillis);
   }
 
-  /** The element at a place. Row -1 holds the heads of the columns; place -1 is the label of a row. */
+  /** The element at a position. Row -1 holds the heads of the columns; position -1 is the label of a row. */
   #elementAt(row: number, at: number): SVGElement | undefined {
     if (row < 0) return this.#heads.get(at)?.element;
     const key = this.#scene?.model.rows[row]?.key;

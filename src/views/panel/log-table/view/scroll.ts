@@ -12,7 +12,7 @@ import type { GridScene } from "./scene.ts";
 const wheelStep = 30;
 
 /**
- * The part of the logs that is visible: the end, which the log table follows, or a place to which the
+ * The part of the logs that is visible: the end, which the log table follows, or a position to which the
  * user has scrolled.
  */
 export class LogTableScroll {

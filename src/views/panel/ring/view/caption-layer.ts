@@ -1,6 +1,6 @@
-import { flightCaption } from "../flight-place.ts";
+import { flightCaption } from "../message-position.ts";
 import type { FlightPicture } from "../../protocol/protocol.ts";
-import { freePlace, type Box } from "../ring-layout.ts";
+import { findFreeLabelPosition, type Box } from "../ring-layout.ts";
 import { move, Pool, setText, svg } from "../../drawing/view/svg.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
 
@@ -30,7 +30,7 @@ export class CaptionLayer {
       const text = flightCaption(flight);
       const size = { width: textWidth(text, "10.5px mono") + 4, height: 14 };
       const side = this.#captions.get(flight.id)?.side ?? 0;
-      const free = freePlace(at, size, taken, space, side);
+      const free = findFreeLabelPosition(at, size, taken, space, side);
       if (free === null) return [];
       taken.push(free.box);
       return [[flight.id, { text, ...free }] as const];

@@ -1,5 +1,5 @@
 import { unreachable, type Millis } from "../../../../raft/index.ts";
-import { flightPlace, isLostFlight, steppedPart } from "../flight-place.ts";
+import { isLostFlight, messagePosition, steppedPart } from "../message-position.ts";
 import { nameIn } from "../../cluster/node-look.ts";
 import type { FlightPicture, Picture } from "../../protocol/protocol.ts";
 import { pointOn, type Box, type LinkLane } from "../ring-layout.ts";
@@ -49,26 +49,26 @@ export class FlightMark {
   /** Returns the space that the message covers; null if it is not visible. */
   draw(flight: FlightPicture, look: FlightLook, time: number): Box | null {
     const { lane, cutAt, isStepped, fadeMillis } = look;
-    const place = flightPlace(flight, time, fadeMillis, cutAt);
-    show(this.element, place !== null);
-    if (place === null) return null;
+    const position = messagePosition(flight, time, fadeMillis, cutAt);
+    show(this.element, position !== null);
+    if (position === null) return null;
     if (flight !== this.#dressed || !isSameLook(look, this.#look)) this.#dress(flight, look);
     // A message stops before a cut, and before a receiver that would cover its bar.
     const isStopped = isLostFlight(flight) || (cutAt !== null && flight.end === null);
     const stop = isStopped ? Math.max(0, (cutAt ?? 1) - this.#reachPart) : 1;
     // A chip begins and ends clear of the nodes, so that its text can be read all the way.
     const inset = this.#chip === null ? 0 : Math.min(0.4, 0.7 * this.#reachPart);
-    const part = isStepped ? steppedPart(place.part) : place.part;
+    const part = isStepped ? steppedPart(position.part) : position.part;
     const { x, y } = pointOn(lane, Math.min(stop, inset + part * (1 - 2 * inset)));
     move(this.#mover, x, y);
-    if (this.#bar !== null) show(this.#bar, place.isLost);
-    const opacity = place.isLost ? String(Math.round(place.strength * 50) / 50) : "";
+    if (this.#bar !== null) show(this.#bar, position.isLost);
+    const opacity = position.isLost ? String(Math.round(position.strength * 50) / 50) : "";
     if (this.#opacity !== opacity) this.element.style.opacity = this.#opacity = opacity;
     const { width = 18, height = 18 } = this.#chip ?? {};
     return { left: x - width / 2, top: y - height / 2, width, height };
   }
 
-  /** Draws all of the message except its place. */
+  /** Draws all of the message except its position. */
   #dress(flight: FlightPicture, look: FlightLook): void {
     this.#dressed = flight;
     this.#look = look;

@@ -67,7 +67,7 @@ export class Lasso {
     if (!isBegun) capturePointer(this.#picture, event);
     points.push(here);
     set(this.element, { d: `M${points.map(({ x, y }) => `${x} ${y}`).join("L")}` });
-    const caught = caughtBy(points, layout.places, layout.radius);
+    const caught = caughtBy(points, layout.positions, layout.radius);
     const group = [...new Set([...before, ...caught])];
     if (group.join() !== this.#options.group().join()) this.#options.choose(group);
   }

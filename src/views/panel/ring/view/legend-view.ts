@@ -3,7 +3,7 @@ import type { PanelModel } from "../../model.ts";
 import type { FlightPicture, Picture } from "../../protocol/protocol.ts";
 import { isPlayedLog } from "../../protocol/source.ts";
 import { createTranslator, type Translate } from "../../../wording/index.ts";
-import { flightPlace, isLostFlight } from "../flight-place.ts";
+import { isLostFlight, messagePosition } from "../message-position.ts";
 import { FlightMark } from "./flight-mark.ts";
 import { BallotMark } from "./node-mark.ts";
 import { html } from "../../drawing/view/html.ts";
@@ -48,7 +48,7 @@ function messages(
   const since = clock.runs ? clock.time - 4 * timing.heartbeatMillis : Infinity;
   const recent = picture.messages.filter(({ sent }) => sent >= since && sent <= clock.time);
   const flights = [
-    ...picture.flights.filter((each) => flightPlace(each, clock.time) !== null),
+    ...picture.flights.filter((each) => messagePosition(each, clock.time) !== null),
     ...recent,
   ];
   const seen = new Set(flights.map(signOf));

@@ -64,7 +64,7 @@ export class LinkLayer {
     this.#buttons = new Pool(layer("link-areas"), () => new LinkButton());
   }
 
-  /** The places of the texts in this layer. Other texts must not cover them. */
+  /** The positions of the texts in this layer. Other texts must not cover them. */
   get taken(): readonly Box[] {
     return this.#taken;
   }
@@ -98,8 +98,8 @@ export class LinkLayer {
       ids.length <= maxInMesh || ends.from === leader || ends.to === leader || isDisturbed(ends);
     const isAcross = ({ from, to }: Ends) => fields.get(from) !== fields.get(to);
     const lane = ({ from, to }: Ends, aside = 0) => {
-      const { places, centre, radius } = layout;
-      return laneOf(places.get(from) ?? centre, places.get(to) ?? centre, radius, aside);
+      const { positions, centre, radius } = layout;
+      return laneOf(positions.get(from) ?? centre, positions.get(to) ?? centre, radius, aside);
     };
     const key = ({ from, to }: Ends) => `${from} ${to}`;
 

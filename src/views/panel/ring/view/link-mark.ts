@@ -1,6 +1,6 @@
 import type { NodeId } from "../../../../raft/index.ts";
 import type { Translate } from "../../../wording/index.ts";
-import { cutPart } from "../flight-place.ts";
+import { cutPart } from "../message-position.ts";
 import { linkLabel, linkState, type Ends } from "../../cluster/link-look.ts";
 import type { Picture } from "../../protocol/protocol.ts";
 import { pointOn, type Box, type LinkLane, type Point } from "../ring-layout.ts";

@@ -17,7 +17,7 @@ import { blameOf, type Blame } from "../../cluster/failure.ts";
 import { BlameMark } from "../../drawing/view/blame-mark.ts";
 import type { NodePicture, Picture } from "../../protocol/protocol.ts";
 import type { Point, RingLayout } from "../ring-layout.ts";
-import type { WordPlace, WordSize } from "../word-places.ts";
+import type { NodeLabelPosition, WordSize } from "../label-positions.ts";
 import { shortNames } from "../../cluster/short-names.ts";
 import type { Translate } from "../../../wording/index.ts";
 import {
@@ -189,14 +189,14 @@ export class NodeMark {
       setText(this.#sub, timerText(node, picture, time, t));
   }
 
-  /** Puts the text beside the node at its place. Hides the text that found no place. */
-  write(place: WordPlace | undefined, at: Point): void {
-    this.#isShort = place?.isShort === true;
+  /** Puts the text beside the node at its position. Hides the text that found no room. */
+  write(position: NodeLabelPosition | undefined, at: Point): void {
+    this.#isShort = position?.isShort === true;
     this.#tellTitle();
-    show(this.#title, place !== undefined);
-    show(this.#sub, place?.lines === 2);
-    if (place === undefined) return;
-    const [x, y] = [place.at.x - at.x, place.at.y - at.y];
+    show(this.#title, position !== undefined);
+    show(this.#sub, position?.lines === 2);
+    if (position === undefined) return;
+    const [x, y] = [position.at.x - at.x, position.at.y - at.y];
     set(this.#title, { x, y });
     set(this.#sub, { x, y: y + 13 });
   }
@@ -265,7 +265,7 @@ export class NodeMark {
     );
     const placed = shown.flatMap(
       ([peer, ballot]): [string, { ballot: Ballot; x: number; y: number }][] => {
-        const there = layout.places.get(peer);
+        const there = layout.positions.get(peer);
         if (peer === node.id || there === undefined) return [];
         const [dx, dy] = [there.x - at.x, there.y - at.y];
         const angle = Math.atan2(dy, dx);

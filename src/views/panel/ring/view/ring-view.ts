@@ -10,11 +10,11 @@ import {
   type Picture,
 } from "../../protocol/protocol.ts";
 import { laneOf, overlapsAny, ringLayout, type Box, type RingLayout } from "../ring-layout.ts";
-import { placeWords, type WordPlace } from "../word-places.ts";
+import { placeWords, type NodeLabelPosition } from "../label-positions.ts";
 import { cutOn, sideLayout } from "../side-layout.ts";
 import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { CaptionLayer } from "./caption-layer.ts";
-import { flightPlace } from "../flight-place.ts";
+import { messagePosition } from "../message-position.ts";
 import { FlightMark, type FlightLook } from "./flight-mark.ts";
 import { html } from "../../drawing/view/html.ts";
 import { Lasso } from "./lasso.ts";
@@ -49,7 +49,7 @@ export class RingView implements View {
   #size = { width: 0, height: 0 };
   #drawn: Drawn | null = null;
   #ways = new Map<string, Way>();
-  #words: ReadonlyMap<NodeId, WordPlace> = new Map();
+  #words: ReadonlyMap<NodeId, NodeLabelPosition> = new Map();
   #placed = "";
   #group: PanelModel["group"] = [];
   /** The node that had the focus last. The Tab key leads to it. */
@@ -116,7 +116,7 @@ export class RingView implements View {
     const { width, height } = this.#size;
     const ids = members.map(({ id }) => id);
     const sides = sidesOf(picture).map(({ nodes }) => nodes);
-    // The eye must follow nodes that move to their sides. After a resize, they are in place at once.
+    // The eye must follow nodes that move to their sides. After a resize, they are there at once.
     this.#svg.classList.toggle("is-gliding", before !== null && !isMotionReduced());
     return sideLayout(sides, width, height) ?? ringLayout(ids, width, height, showsDetails ? 2 : 1);
   }
@@ -129,7 +129,7 @@ export class RingView implements View {
     const first = picture.nodes[0]?.id;
     const focused = this.#nodes.get(this.#focused ?? "") === undefined ? first : this.#focused;
     const placed = picture.nodes.flatMap((node) => {
-      const at = layout.places.get(node.id);
+      const at = layout.positions.get(node.id);
       return at === undefined ? [] : [[node.id, { node, at }] as const];
     });
     this.#nodes.draw(placed, (mark, { node, at }) => {
@@ -153,7 +153,7 @@ export class RingView implements View {
       if (this.#words.size === wanted.length) break;
     }
     for (const { id } of nodes) {
-      this.#nodes.get(id)?.write(this.#words.get(id), layout.places.get(id) ?? layout.centre);
+      this.#nodes.get(id)?.write(this.#words.get(id), layout.positions.get(id) ?? layout.centre);
     }
   }
 
@@ -173,8 +173,8 @@ export class RingView implements View {
     const focused = focusedFlight();
     const flights = picture.flights
       .slice(-maxFlights)
-      .filter(({ from, to }) => layout.places.has(from) && layout.places.has(to))
-      .filter((flight) => flightPlace(flight, time, fadeMillis) !== null);
+      .filter(({ from, to }) => layout.positions.has(from) && layout.positions.has(to))
+      .filter((flight) => messagePosition(flight, time, fadeMillis) !== null);
     const withChip = isSmall ? new Set() : firstWithEntry(flights, time);
     const texts = [...[...this.#words.values()].map(({ box }) => box), ...this.#links.taken];
     const hasTail = showsDetails || !picture.clock.runs;
@@ -208,8 +208,8 @@ export class RingView implements View {
     const key = `${ends.from} ${ends.to}`;
     let way = this.#ways.get(key);
     if (way === undefined) {
-      const { places, centre, radius, kind } = layout;
-      const [from, to] = [places.get(ends.from) ?? centre, places.get(ends.to) ?? centre];
+      const { positions, centre, radius, kind } = layout;
+      const [from, to] = [positions.get(ends.from) ?? centre, positions.get(ends.to) ?? centre];
       const lane = laneOf(from, to, radius, kind === "compact" ? 0 : 5);
       way = { lane, cutAt: wayOf(picture, ends).isCut ? cutOn(lane, ends, layout) : null };
       this.#ways.set(key, way);
@@ -242,7 +242,7 @@ export class RingView implements View {
 /** For each link, the oldest message with entries that still travels. More chips would cover each other. */
 function firstWithEntry(flights: readonly FlightPicture[], time: number): Set<FlightPicture> {
   const travelling = flights.filter(
-    (flight) => flight.entry !== undefined && flightPlace(flight, time)?.isLost === false,
+    (flight) => flight.entry !== undefined && messagePosition(flight, time)?.isLost === false,
   );
   const byLink = new Map(travelling.toReversed().map((each) => [`${each.from} ${each.to}`, each]));
   return new Set(byLink.values());
@@ -254,9 +254,9 @@ function focusedFlight(): SVGElement | null {
 }
 
 /** The space that the nodes and their timers cover. */
-function nodeBoxes({ places, radius }: RingLayout): readonly Box[] {
+function nodeBoxes({ positions, radius }: RingLayout): readonly Box[] {
   const reach = radius + 12;
-  return [...places.values()].map(({ x, y }) => {
+  return [...positions.values()].map(({ x, y }) => {
     return { left: x - reach, top: y - reach, width: 2 * reach, height: 2 * reach };
   });
 }

@@ -32,15 +32,17 @@ export class TimelineGaps {
     const band = { y: shape.band, height: shape.bandHeight, words: [t("unknown"), "?"] };
     const frame = { y: shape.lanes - 2, height: shape.lanesEnd - shape.lanes + 2, words: [] };
     const boxes = (picture.source.logSummary?.gaps ?? []).flatMap((gap): readonly Box[] => [
-      ...placed(gap, scale).map((place) => ({ ...place, ...band })),
-      ...(lanes === null ? [] : placed(gap, lanes.scale).map((place) => ({ ...place, ...frame }))),
+      ...placed(gap, scale).map((position) => ({ ...position, ...band })),
+      ...(lanes === null
+        ? []
+        : placed(gap, lanes.scale).map((position) => ({ ...position, ...frame }))),
     ]);
     const nameOf = nameIn(picture);
     const ends = (picture.source.logSummary?.ends ?? []).flatMap(({ node, from, to }) => {
       if (from >= to) return [];
       const text = t("{0} may still lead", nameOf(node));
       const words = [text, `${nameOf(node)}?`, "?"];
-      return placed({ from, to, text }, scale).map((place) => ({ ...place, ...band, words }));
+      return placed({ from, to, text }, scale).map((position) => ({ ...position, ...band, words }));
     });
     this.#boxes.draw([...ends, ...boxes].entries(), (mark, box) => mark.draw(box));
   }
@@ -52,9 +54,9 @@ class GapMark {
   readonly #word = svg("text", { "text-anchor": "middle" });
   readonly element = svg("g", {}, this.#title, this.#box, this.#word);
 
-  draw({ words, text, ...place }: Box): void {
-    const { x, y, width, height } = place;
-    set(this.#box, { ...place, class: `timeline-gap${words.length === 0 ? " is-frame" : ""}` });
+  draw({ words, text, ...position }: Box): void {
+    const { x, y, width, height } = position;
+    set(this.#box, { ...position, class: `timeline-gap${words.length === 0 ? " is-frame" : ""}` });
     setText(this.#title, text);
     setText(this.#word, firstThatFits(words, width - 4, "11px") ?? "");
     set(this.#word, { x: x + width / 2, y: y + height / 2 + 3.8 });

@@ -2,7 +2,7 @@ import { nameIn } from "../../cluster/node-look.ts";
 import { shownLeaderIn } from "../../cluster/voting.ts";
 import { isGoingOn, type MarkPicture, type NodePicture } from "../../protocol/protocol.ts";
 import { shortNames } from "../../cluster/short-names.ts";
-import { placeOn, type TimelineMessage } from "../message-paths.ts";
+import { positionOnMessageLine, type TimelineMessage } from "../message-paths.ts";
 import { lanePieces, type LanePiece } from "../model.ts";
 import { roundTicks } from "../ticks.ts";
 import { momentTime } from "../../cluster/moment-time.ts";
@@ -70,11 +70,11 @@ export class TimelineLanes {
     );
     const leader = shownLeaderIn(picture);
     const nameOf = namesFor(scene);
-    const lanes = picture.nodes.map((node, place) => [node.id, { node, place }] as const);
-    this.#lanes.draw(lanes, (lane, { node, place }) => {
+    const lanes = picture.nodes.map((node, position) => [node.id, { node, position }] as const);
+    this.#lanes.draw(lanes, (lane, { node, position }) => {
       const isLeader = node.id === leader?.id;
-      const isNamed = !shape.isDense || isLeader || place % 5 === 0;
-      lane.draw(node, place, isNamed ? nameOf(node.id) : "", isLeader, scene);
+      const isNamed = !shape.isDense || isLeader || position % 5 === 0;
+      lane.draw(node, position, isNamed ? nameOf(node.id) : "", isLeader, scene);
     });
     this.#drawMessages(scene);
     this.#words.draw(termWords(scene), (word, data) => word.draw(data));
@@ -112,10 +112,10 @@ export class TimelineLanes {
     set(this.#now, { x: middle, y: height - 7 });
     for (const tick of this.#ticks.items()) tick.giveWay(middle, wide / 2);
     const crossing = this.#flying.flatMap((message) => {
-      const place = placeOn(message, time);
-      return place === null ? [] : [[message.flight.id, { message, place }] as const];
+      const position = positionOnMessageLine(message, time);
+      return position === null ? [] : [[message.flight.id, { message, position }] as const];
     });
-    this.#crossings.draw(crossing, (mark, { message, place }) => mark.draw(message, place));
+    this.#crossings.draw(crossing, (mark, { message, position }) => mark.draw(message, position));
   }
 
   #drawMessages(scene: LanesScene): void {
@@ -150,7 +150,7 @@ function piecesOf(id: string, { picture, window }: LanesScene): readonly LanePie
 function termWords(scene: LanesScene): readonly (readonly [string, Word])[] {
   const { picture, shape, scale } = scene;
   if (shape.isDense || shape.isPaper === true) return [];
-  return picture.nodes.flatMap(({ id, logged }, place) => {
+  return picture.nodes.flatMap(({ id, logged }, position) => {
     const wide = piecesOf(id, scene).filter(
       ({ from, to }) => scale.at(Math.min(to, picture.timeline.end)) - scale.at(from) > 16,
     );
@@ -158,7 +158,7 @@ function termWords(scene: LanesScene): readonly (readonly [string, Word])[] {
       // In a played log, the piece with which a term begins is nearly always too short for its number.
       const isFirst = logged === undefined ? isNewTerm : wide[at - 1]?.term !== term;
       if (!isFirst || term === 0 || what === "down") return [];
-      return [[`${id} ${term} ${from}`, { term, x: scale.at(from), y: laneY(shape, place) }]];
+      return [[`${id} ${term} ${from}`, { term, x: scale.at(from), y: laneY(shape, position) }]];
     });
   });
 }
@@ -203,9 +203,15 @@ class Lane {
     this.element.append(this.#name, pieces, ends);
   }
 
-  draw(node: NodePicture, place: number, name: string, isLeader: boolean, scene: LanesScene): void {
+  draw(
+    node: NodePicture,
+    position: number,
+    name: string,
+    isLeader: boolean,
+    scene: LanesScene,
+  ): void {
     const { shape } = scene;
-    const y = laneY(shape, place);
+    const y = laneY(shape, position);
     move(this.element, 0, y);
     set(this.element, { class: node.logged?.isHearsay === true ? "is-without-log" : null });
     setText(this.#name, name);

@@ -1,7 +1,7 @@
 import { createTranslator, type Translate } from "../../../wording/index.ts";
 import type { PanelModel } from "../../model.ts";
 import { isPlayedLog, type MarkPictureKind, type Picture } from "../../protocol/protocol.ts";
-import { isLostFlight } from "../../ring/flight-place.ts";
+import { isLostFlight } from "../../ring/message-position.ts";
 import { branchMarks } from "../marks.ts";
 import { html } from "../../drawing/view/html.ts";
 import { markSign } from "./mark-sign.ts";

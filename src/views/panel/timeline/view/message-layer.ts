@@ -11,7 +11,7 @@ export function timelineMessagesOf({
   window,
   scale,
 }: LanesScene): readonly TimelineMessage[] {
-  const lanes = new Map(picture.nodes.map(({ id }, place) => [id, laneY(shape, place)]));
+  const lanes = new Map(picture.nodes.map(({ id }, index) => [id, laneY(shape, index)]));
   const { time } = picture.clock;
   const scene = { scale, window, time, laneOf: (id: string) => lanes.get(id) };
   return picture.messages.flatMap((flight) => {

@@ -71,9 +71,9 @@ export class TimelinePrints {
 
 function placed({ inLanes }: PrintMarks, { picture, shape, window, scale }: LanesScene): Placed[] {
   return inLanes.flatMap((mark) => {
-    const place = picture.nodes.findIndex(({ id }) => id === mark.node);
-    if (place === -1 || mark.time < window.from || mark.time > window.to) return [];
-    return [{ mark, x: scale.at(mark.time), y: laneY(shape, place) + below }];
+    const position = picture.nodes.findIndex(({ id }) => id === mark.node);
+    if (position === -1 || mark.time < window.from || mark.time > window.to) return [];
+    return [{ mark, x: scale.at(mark.time), y: laneY(shape, position) + below }];
   });
 }
 

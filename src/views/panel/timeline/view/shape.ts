@@ -51,11 +51,11 @@ export function timelineShape(
   const lane = isDense ? Math.max(3, 110 / nodes) : 22;
   const base = { isNarrow, width, isDense, lane, chapters: 3 };
   if (isNarrow) {
-    const places = { marks: top + 11, band: top + 16, bandHeight: 22, lanes: 0 };
+    const positions = { marks: top + 11, band: top + 16, bandHeight: 22, lanes: 0 };
     const sides = { left: 12, right: width - 12 };
     return {
       ...base,
-      ...places,
+      ...positions,
       ...sides,
       lanesEnd: top + 40,
       height: top + 56,
@@ -80,6 +80,6 @@ export function timelineShape(
 }
 
 /** The middle of a lane. */
-export function laneY({ lanes, lane }: TimelineShape, place: number): number {
-  return lanes + (place + 0.5) * lane;
+export function laneY({ lanes, lane }: TimelineShape, index: number): number {
+  return lanes + (index + 0.5) * lane;
 }

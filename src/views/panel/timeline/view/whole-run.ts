@@ -118,7 +118,7 @@ export class WholeRun {
   }
 
   /**
-   * It takes time to choose from all marks, so this is done only if the marks or their places have
+   * It takes time to choose from all marks, so this is done only if the marks or their positions have
    * changed.
    */
   #thin({ picture, shape, scale, whole, t }: RunScene): void {

@@ -25,7 +25,7 @@ export class ToolbarView implements View {
   readonly #toggleDetails: () => void;
   readonly #submitBox: SubmitBox;
   readonly #now = html("b");
-  readonly #place = html("span");
+  readonly #position = html("span");
   #width = 0;
   #model: PanelModel | null = null;
   #drawn = "";
@@ -89,7 +89,7 @@ export class ToolbarView implements View {
     const { left, right, menu } = toolbarLayout(tools, space);
     render(
       template`${this.#buttons(left)}
-        <span class="clock mono">${hasClock(this.#model) ? [this.#now, this.#place] : nothing}</span>
+        <span class="clock mono">${hasClock(this.#model) ? [this.#now, this.#position] : nothing}</span>
         ${back === undefined ? nothing : this.#backButton(back)}
         ${this.#buttons(right)}
         <button class="tool wordy details" aria-pressed=${String(showsDetails)}
@@ -111,7 +111,7 @@ export class ToolbarView implements View {
   /** The time, and the number of the event. If time stands still, it is exact to the millisecond. */
   #drawClock({ source, clock }: Picture, time: number, t: Translate): void {
     setText(this.#now, momentTime(source, time, clock.runs ? 100 : 1));
-    setText(this.#place, t(" · event {0} of {1}", clock.seq, clock.count));
+    setText(this.#position, t(" · event {0} of {1}", clock.seq, clock.count));
   }
 
   #buttons(buttons: readonly ToolButton[]): TemplateResult {

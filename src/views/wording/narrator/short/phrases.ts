@@ -67,9 +67,9 @@ export function placedWords(
   { index, entry }: { readonly index: LogIndex; readonly entry: Entry },
   t: Translate,
 ): string {
-  const place = termedRangeWords(index, [entry], t);
+  const position = termedRangeWords(index, [entry], t);
   const command = entry.kind === "command" ? entryWords(entry, index) : "";
-  return command === "" ? place : `${place} (${command})`;
+  return command === "" ? position : `${position} (${command})`;
 }
 
 /** What a read has returned: `x is 1`. */

@@ -146,7 +146,7 @@ longTest(
     assert.match(output.join("\n"), /KeyError: peers/);
     assert.match(lab.run?.description.warnings?.[0]?.lastLines.join() ?? "", /KeyError: peers/);
 
-    // A place of a diagnosis opens, but none outside the project.
+    // A location of a diagnosis opens, but none outside the project.
     for (const file of ["node.cjs", "..", "gone.py"])
       await run("raftLab.goToCode", { file, line: 7 });
     assert.deepEqual(opened, ["node.cjs:7"]);

@@ -9,7 +9,7 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 standInForVscode();
 const { FileType, Uri, workspace } = await import("vscode");
 const { createFolderAnswerStorage } =
-  await import("../../../../../src/hosts/vscode/practice/answers-places.ts");
+  await import("../../../../../src/hosts/vscode/practice/answer-storages.ts");
 const { nameInReport } = await import("../../../../../src/hosts/vscode/practice/student-name.ts");
 const { taskInFolder } = await import("../../../../../src/hosts/vscode/practice/task-in-folder.ts");
 

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   failureOf,
+  parseFailureLocation,
   WholeLines,
-  failurePlaceIn,
 } from "../../../../../src/hosts/vscode/recording/go-output.ts";
 
 const output = `Test (3B): basic agreement ...
@@ -32,8 +32,8 @@ test("if the tester has ended the program, the last lines of the output give the
   assert(text.endsWith(said) && text.split("\n").length === 20);
 });
 
-test("a place is a file with a line, as t.Fatalf or the compiler names it", () => {
-  assert.deepEqual(failurePlaceIn("    config.go:602: one(100) failed"), {
+test("a location is a file with a line, as t.Fatalf or the compiler names it", () => {
+  assert.deepEqual(parseFailureLocation("    config.go:602: one(100) failed"), {
     file: "config.go",
     line: 602,
   });
@@ -42,10 +42,10 @@ test("a place is a file with a line, as t.Fatalf or the compiler names it", () =
     String.raw`.\raft.go:12:5: undefined: x`,
     "raft.go:12:2: no required module",
   ]) {
-    assert.deepEqual(failurePlaceIn(line), { file: "raft.go", line: 12 }, line);
+    assert.deepEqual(parseFailureLocation(line), { file: "raft.go", line: 12 }, line);
   }
   for (const line of ["config.go:602: at the start", "  ... Passed --  3.1  3", "  a.go: 7"]) {
-    assert.equal(failurePlaceIn(line), undefined, line);
+    assert.equal(parseFailureLocation(line), undefined, line);
   }
 });
 

@@ -26,7 +26,7 @@ func TestHelper(name string) {}
 func BenchmarkAgree3B(b *testing.B) {}
 `;
 
-test("the tests of a file are those that go test runs, with the places of their names", () => {
+test("the tests of a file are those that go test runs, with the locations of their names", () => {
   assert.deepEqual(testsOfFile(source), [
     { name: "TestInitialElection3A", line: 9, character: 5 },
     { name: "TestBasicAgree3B", line: 14, character: 6 },

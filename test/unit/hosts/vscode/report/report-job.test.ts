@@ -40,7 +40,7 @@ test("a report asks the questions of the workspace's task, and a broken task is 
 
 test("a report that earns less waits for a question, and a better one does not", async () => {
   const student = await labStudent();
-  const { run: source, folder, report: out } = student.places;
+  const { run: source, folder, report: out } = student.paths;
   const request = { source, folder, out, replaces: true, keepsBetter: true, strings: {} };
   await student.does("crash n1");
   await student.writesReport();

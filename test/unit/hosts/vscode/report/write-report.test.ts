@@ -19,7 +19,7 @@ longTest(
   "after Start Over, a finished report is replaced only if the student says so",
   async () => {
     const student = await labStudent();
-    const { workspace, folder, run, report } = student.places;
+    const { workspace, folder, run, report } = student.paths;
     await student.does('submit "x=1"', "crash n1", "restart n1");
     await student.writesReport();
     const finished = await readFile(report, "utf8");

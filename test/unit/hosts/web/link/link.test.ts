@@ -67,7 +67,7 @@ test("a wrong value is known by its key", () => {
   }
 });
 
-test("settings without a seed are a simulation, unless the link has another place", () => {
+test("settings without a seed are a simulation, unless the link has another location", () => {
   for (const setting of ["nodes=3", "timing=paper", "lossy=1", "without=no-op-first"]) {
     assert.equal(written(setting), `v=1&seed=1&${setting}`);
   }

@@ -39,8 +39,8 @@ test("an action adds an entry; Back takes the action back, and Forward repeats i
   assert.deepEqual(page.said(), []);
 });
 
-test("a new place adds an entry, another moment does not, and Back returns to the open simulation", async (context) => {
-  const page = await scriptedPage(context, "", { lastPlace: {} });
+test("a new location adds an entry, another moment does not, and Back returns to the open simulation", async (context) => {
+  const page = await scriptedPage(context, "", { lastLocation: {} });
   const { run } = page.panel;
   assert.equal(page.entries[0]?.text, "");
   await page.host.playScenario("split-vote");
@@ -95,21 +95,21 @@ async function firstScreen(context: TestContext, link: string, visit: Visit): Pr
   return [state.doorsShown > 0 ? "door" : panel.run && run(), task].filter(Boolean).join(", ");
 }
 
-test("a new visitor sees the door, and a returning one the last place, or a simulation if that is gone", async (context) => {
-  for (const [lastPlace, screen] of [
+test("a new visitor sees the landing page, and a returning one the last location, or a simulation if that is gone", async (context) => {
+  for (const [lastLocation, screen] of [
     [undefined, "door"],
     [{}, "simulation"],
     [{ beat: 2 }, "beat=2"],
     [{ lesson: "terms" }, "lesson=terms"],
     [{ lesson: "gone" }, "simulation"],
   ] as const) {
-    assert.equal(await firstScreen(context, "", { lastPlace }), screen);
+    assert.equal(await firstScreen(context, "", { lastLocation }), screen);
   }
 });
 
-test("a link, a task, a packed run or a slide comes before the door and the last place", async (context) => {
+test("a link, a task, a packed run or a slide comes before the landing page and the last location", async (context) => {
   const { run: packed } = await lessonRun("commit");
-  for (const lastPlace of [undefined, { beat: 2 }]) {
+  for (const lastLocation of [undefined, { beat: 2 }]) {
     for (const [link, visit, screen] of [
       ["lesson=terms", {}, "lesson=terms"],
       ["seed=7", {}, "simulation"],
@@ -117,7 +117,7 @@ test("a link, a task, a packed run or a slide comes before the door and the last
       ["", { packed }, "packed run"],
       ["slide", {}, "simulation"],
     ] as const) {
-      assert.equal(await firstScreen(context, link, { ...visit, lastPlace }), screen);
+      assert.equal(await firstScreen(context, link, { ...visit, lastLocation }), screen);
     }
   }
 });

@@ -26,14 +26,14 @@ export interface Visit {
   readonly packed?: Run | undefined;
   readonly hasTask?: boolean;
   /** Missing for a new visitor. */
-  readonly lastPlace?: Link | undefined;
+  readonly lastLocation?: Link | undefined;
 }
 
 /** The web page without a browser, opened at an address. `entries` is its history. */
 export async function scriptedPage(
   context: TestContext,
   first: string,
-  { packed, hasTask = false, lastPlace }: Visit = {},
+  { packed, hasTask = false, lastLocation }: Visit = {},
 ) {
   const parts = scriptedParts(context);
   const { host, panel } = parts;
@@ -58,7 +58,7 @@ export async function scriptedPage(
       },
       showTask: () => Promise.resolve(hasTask && ++state.tasksShown > 0),
       exercise: () => undefined,
-      lastPlace,
+      lastLocation,
       showDoor: () => {
         state.doorsShown++;
         return parts.run("raftLab.startSimulation", { size: 3 });

@@ -7,7 +7,7 @@ import { findingsIn } from "../facts.ts";
 import { findingsOf, replicationRules } from "../replication-rules.ts";
 
 type Facts = readonly UntimedFact[];
-type Place = readonly [index: number, term: number];
+type Position = readonly [index: number, term: number];
 
 /** The sentences about a test of three nodes, in which each fact takes 100 ms. */
 function sentences(
@@ -44,7 +44,7 @@ function vote(
   from: number,
   to: number,
   term: number,
-  last: Place | [],
+  last: Position | [],
   reply: Partial<Reply> = {},
 ) {
   const [lastLogIndex, lastLogTerm] = last;
@@ -55,15 +55,15 @@ function vote(
 function append(
   [from, to]: readonly [number, number],
   term: number,
-  [prevLogIndex, prevLogTerm]: Place,
+  [prevLogIndex, prevLogTerm]: Position,
   terms: readonly number[],
   { leaderCommit = 0, ...reply }: Partial<Reply> & { leaderCommit?: number } = {},
 ) {
   const entries = terms.map((each, at): Entry => {
     return { kind: "command", term: each, command: `${prevLogIndex + 1 + at}.${each}` };
   });
-  const places = { prevLogIndex, prevLogTerm, leaderCommit };
-  return call(from, to, { kind: "AppendEntries", term, entries, ...places }, reply);
+  const positions = { prevLogIndex, prevLogTerm, leaderCommit };
+  return call(from, to, { kind: "AppendEntries", term, entries, ...positions }, reply);
 }
 
 const refused = { isGranted: false };
@@ -142,7 +142,7 @@ test("a node that forgets its vote at a restart is not also said to vote as a ca
   assert.deepEqual(codes([voted, restart, stands]), []);
 });
 
-test("a refusal is harmless if the follower then accepts the same place", () => {
+test("a refusal is harmless if the follower then accepts the same position", () => {
   const steps = [append([0, 1], 1, [2, 1], [], refused), append([0, 1], 1, [2, 1], [1])];
   assert.deepEqual(sentences([...begin, ...steps]), []);
 });
@@ -169,8 +169,8 @@ test("a repeated request that is saved twice is named, unless the leader holds t
   assert.deepEqual(sentences([...begin, saved, repeated]), [
     "node 1 gets entry 2 again from node 0, and later it has saved a copy as entry 3: it appends entries that its log already has",
   ]);
-  const places = { prevLogIndex: 2, prevLogTerm: 1, leaderCommit: 0 };
-  const twice = call(0, 1, { kind: "AppendEntries", term: 1, entries: [entry], ...places }, {});
+  const positions = { prevLogIndex: 2, prevLogTerm: 1, leaderCommit: 0 };
+  const twice = call(0, 1, { kind: "AppendEntries", term: 1, entries: [entry], ...positions }, {});
   assert.deepEqual(sentences([...begin, saved, twice, repeated]), []);
 });
 
@@ -253,7 +253,7 @@ test("a voter that wants a log both newer and longer is named, unless such a log
 
 test("a log that is too long after a request with the placeholder is blamed on nextIndex", () => {
   const entries = [{ kind: "command", term: 1, command: "1.1" }] as const;
-  const places = {
+  const positions = {
     prevLogIndex: 0,
     prevLogTerm: 0,
     leaderCommit: 0,
@@ -261,7 +261,7 @@ test("a log that is too long after a request with the placeholder is blamed on n
   } as const;
   const sent = [
     vote(0, 1, 1, [0, 0]),
-    call(0, 1, { kind: "AppendEntries", term: 1, entries, ...places }, {}),
+    call(0, 1, { kind: "AppendEntries", term: 1, entries, ...positions }, {}),
   ];
   const longer = vote(1, 2, 2, [2, 1]);
   assert.match(
@@ -311,9 +311,14 @@ test("an applied entry that a restart has lost is named, even if the replies can
 
 test("a request is quoted as it was sent, with the entry that it means if the program counts from 0", () => {
   const entries = [{ kind: "command", term: 1, command: "3.1" }] as const;
-  const places = { prevLogIndex: 2, prevLogTerm: 0, leaderCommit: 0 };
+  const positions = { prevLogIndex: 2, prevLogTerm: 0, leaderCommit: 0 };
   const sent = { prevLogIndex: 1, prevLogTerm: -1 };
-  const wrong = call(0, 1, { kind: "AppendEntries", term: 1, entries, ...places, sent }, refused);
+  const wrong = call(
+    0,
+    1,
+    { kind: "AppendEntries", term: 1, entries, ...positions, sent },
+    refused,
+  );
   assert.deepEqual(sentences([...begin, wrong]), [
     "node 0 sends AppendEntries in term 1 with PrevLogIndex 1 (entry 2) and PrevLogTerm -1, but that entry is of term 1",
   ]);

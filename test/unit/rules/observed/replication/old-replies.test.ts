@@ -107,8 +107,8 @@ test("a commit for which only an old success makes the majority is blamed on tha
 test("a panic on the index of an old success is explained by that success", () => {
   const at = { name: "send", file: "raft.go", line: 9 };
   const causeOf = (message: string) => {
-    const place = { at, callers: [], snapshot: 0, isBeforeLog: false, missed: undefined };
-    const panic = { kind: "panic", node: 0, message, ...place } as const;
+    const location = { at, callers: [], snapshot: 0, isBeforeLog: false, missed: undefined };
+    const panic = { kind: "panic", node: 0, message, ...location } as const;
     const findings = allFound([lost(3), success.returned], [panic]);
     const own = findings.filter(({ rule }) => /^(?:no-panic|old-replies)/.test(rule ?? ""));
     const { rule, certainty } = firstCause(own, new Map()) ?? {};
@@ -218,12 +218,12 @@ const panics = [
 for (const [name, node, index, steps, isBlamed] of panics) {
   test(name, () => {
     const at = { name: "send", file: "raft.go", line: 9 };
-    const place = { at, callers: [], snapshot: 0, isBeforeLog: false, missed: undefined };
+    const location = { at, callers: [], snapshot: 0, isBeforeLog: false, missed: undefined };
     const panic = {
       kind: "panic",
       node,
       message: `index out of range [${index}]`,
-      ...place,
+      ...location,
     } as const;
     const rules = allFound([lost(3), ...steps], [panic]).map(({ rule }) => rule);
     assert.equal(rules.includes("old-replies-are-dropped"), isBlamed);

@@ -60,7 +60,7 @@ for (const [name, facts, expected] of cases) {
   });
 }
 
-test("after a snapshot, an entry that is saved at another place is not called unsaved", () => {
+test("after a snapshot, an entry that is saved at another position is not called unsaved", () => {
   const snapshot = {
     kind: "snapshotTaken",
     node: 1,

@@ -20,8 +20,8 @@ function shown(files: Texts): readonly string[] {
   });
 }
 
-/** Only the place of each problem, and the last word of its text. */
-function places(files: Texts): readonly string[] {
+/** Only the location of each problem, and the last word of its text. */
+function locations(files: Texts): readonly string[] {
   return shown(files).map((line) => line.replace(/ .* /, " "));
 }
 
@@ -50,7 +50,7 @@ for (const [mistake, changed, line, fact] of [
   });
 }
 
-test("the other nodes' lines and the consequences are the related places", () => {
+test("the other nodes' lines and the consequences are the related locations", () => {
   const [problem] = problemsIn({ ...correct, [two.log]: log("1:1 2:2 3:3 3:4 3:7") });
   assert.deepEqual(
     problem?.because.map(({ file }) => file),
@@ -77,7 +77,7 @@ test("separate mistakes do not hide each other, in one file or in several", () =
     [two.state]: '{"x": 8}',
     [three.storage]: '{"term": 1, "voted_for": null}',
   };
-  assert.deepEqual(places(files), [
+  assert.deepEqual(locations(files), [
     "8000.log:1 HERE",
     "8000.log:4 HERE",
     "8001.log:4 HERE",
@@ -89,9 +89,9 @@ test("separate mistakes do not hide each other, in one file or in several", () =
 test("two logs alone do not decide, unless a node's own state machine does", () => {
   const files = { [one.log]: log("1:1 1:2"), [two.log]: log("1:1 1:7") };
   const both = ["8000.log:2 UNDECIDED", "8001.log:2 UNDECIDED"];
-  assert.deepEqual(places(files), both);
-  assert.deepEqual(places({ ...files, [two.state]: '{"x": 2}' }), ["8001.log:2 HERE"]);
-  assert.deepEqual(places({ ...files, [two.state]: '{"x": 9}' }), [
+  assert.deepEqual(locations(files), both);
+  assert.deepEqual(locations({ ...files, [two.state]: '{"x": 2}' }), ["8001.log:2 HERE"]);
+  assert.deepEqual(locations({ ...files, [two.state]: '{"x": 9}' }), [
     ...both,
     "8001.state_machine:1 UNDECIDED",
   ]);
@@ -115,13 +115,13 @@ const follows = (port: number) => `1 follower LEADER => 127.0.0.1:${port}`;
 
 test("a term that is too high in a node's output is shown in its own line, not in the next", () => {
   const lines = [1, 7, 1, 1].map((term, at) => `${term} follower stores entry ${at + 1}`);
-  assert.deepEqual(places({ "node1.log": nodeOutput(...lines) }), ["node1.log:2 HERE"]);
+  assert.deepEqual(locations({ "node1.log": nodeOutput(...lines) }), ["node1.log:2 HERE"]);
 });
 
 test("the node that names another leader than two others gets the error", () => {
   const files = { "node1.log": nodeOutput(follows(8001)), "node2.log": nodeOutput(follows(8002)) };
-  assert.deepEqual(places(files), ["node2.log:1 UNDECIDED"]);
-  assert.deepEqual(places({ ...files, "node3.log": nodeOutput(follows(8002)) }), [
+  assert.deepEqual(locations(files), ["node2.log:1 UNDECIDED"]);
+  assert.deepEqual(locations({ ...files, "node3.log": nodeOutput(follows(8002)) }), [
     "node1.log:1 HERE",
   ]);
 });
@@ -142,7 +142,7 @@ test("of a saved and a printed vote, the one for a node that was no candidate ge
     "node2.log": nodeOutput("3 follower votes for node1"),
     "node3.log": nodeOutput("3 follower votes for node1"),
   };
-  const changed = (file: string, text: string) => places({ ...files, [file]: text }).join();
+  const changed = (file: string, text: string) => locations({ ...files, [file]: text }).join();
   assert.equal(changed("node2.log", nodeOutput("3 follower votes for node3")), "node2.log:1 HERE");
   assert.equal(
     changed(two.storage, '{"term": 3, "voted_for": "127.0.0.1:8002"}'),

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { checkSubmission, defaultTask } from "../../../../../src/teaching/marking/index.ts";
 import { reportOfFiles } from "../../../../../src/teaching/report/report-of-files.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
-import { checkTextOf, firstPlacesIn } from "../../../../logs/first-places.ts";
+import { checkTextOf, firstLocationsIn } from "../../../../logs/first-locations.ts";
 import { blocksOf } from "../../../teaching/report/told-run.ts";
 import { lab, log, members, nodeOutput, one, three, two } from "../lab.ts";
 
@@ -43,11 +43,11 @@ for (const [mistake, changed, line] of [
 ] as const) {
   test(`check, the report and the marks name the line with ${mistake} first`, () => {
     for (const node of [one, two, three]) {
-      const place = `${node.log}:${line}`;
-      assert.deepEqual(firstPlacesIn(labWith({ [node.log]: log(changed) })), {
-        check: place,
-        report: place,
-        marks: place,
+      const location = `${node.log}:${line}`;
+      assert.deepEqual(firstLocationsIn(labWith({ [node.log]: log(changed) })), {
+        check: location,
+        report: location,
+        marks: location,
       });
     }
   });
@@ -100,5 +100,5 @@ test("a blank last line changes neither the marks nor the report, and hides no m
   assert.deepEqual(marksWith(blank), marksWith({}));
   assert.deepEqual(reportWith(blank), reportWith({}));
   const edited = labWith({ ...blank, [two.state]: '{"x": 8}' });
-  assert.equal(firstPlacesIn(edited).marks, `${two.state}:1`);
+  assert.equal(firstLocationsIn(edited).marks, `${two.state}:1`);
 });

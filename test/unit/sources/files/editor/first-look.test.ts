@@ -18,7 +18,7 @@ test("a short log is handed over at once", () => {
   assert.equal(lookAt(many(30_000)), null);
 });
 
-test("of a long log the beginning and the last test are looked at, each line in its place", () => {
+test("of a long log the beginning and the last test are looked at, each line at its position", () => {
   const lines = many(100_000);
   lines[50_000] = "Test (3A): initial election ...";
   lines[90_000] = "Test (3B): basic agreement ...";

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { TextPlace } from "../../../../../src/sources/text/index.ts";
+import type { TextLocation } from "../../../../../src/sources/text/index.ts";
 import { nodeOutput, lab, log, one, three, two } from "../lab.ts";
 
-function text(place: TextPlace | null): string {
-  return place === null ? "nowhere" : `${place.file}:${place.range.start.line + 1}`;
+function text(position: TextLocation | null): string {
+  return position === null ? "nowhere" : `${position.file}:${position.range.start.line + 1}`;
 }
 
 const at = (line: number) => ({ line: line - 1, character: 3 });
@@ -23,13 +23,13 @@ test("the same entry is looked for in the next node's log, in a circle", () => {
   assert.equal(text(folder.sameEntry(one.log, at(9))), "nowhere");
 });
 
-test("all places of an entry are those of its index, whatever stands there", () => {
+test("all locations of an entry are those of its index, whatever stands there", () => {
   const folder = lab({
     [one.log]: log("1:1 1:2"),
     [two.log]: log("1:1 2:9"),
     [three.log]: log("1:1"),
   });
-  assert.deepEqual(folder.allPlaces(one.log, at(2)).map(text), [`${one.log}:2`, `${two.log}:2`]);
+  assert.deepEqual(folder.allLocations(one.log, at(2)).map(text), [`${one.log}:2`, `${two.log}:2`]);
 });
 
 test("where a log has indexes, the entry is found by its index", () => {
@@ -49,6 +49,6 @@ test("a node's output leads to the entry that it tells of", () => {
     ),
     [one.log]: log("1:1 1:2 1:3"),
   });
-  const places = [1, 2, 3, 4].map((line) => text(folder.sameEntry("node1.log", at(line))));
-  assert.deepEqual(places, [`${one.log}:2`, `${one.log}:3`, `${one.log}:1`, "nowhere"]);
+  const locations = [1, 2, 3, 4].map((line) => text(folder.sameEntry("node1.log", at(line))));
+  assert.deepEqual(locations, [`${one.log}:2`, `${one.log}:3`, `${one.log}:1`, "nowhere"]);
 });

@@ -9,7 +9,7 @@ import { nodeOutput, lab, told } from "../lab.ts";
 const fixture = join(import.meta.dirname, "../../../../fixtures/node-output/first-wording.log");
 const first = await readFile(fixture, "utf8");
 
-/** What each line means. The place of its subject depends on the wording, so the subject replaces it. */
+/** What each line means. The position of its subject depends on the wording, so the subject replaces it. */
 function reading(text: string) {
   return text.split("\n").map((line) => {
     const { term, role, said } = readOutputLine(line, 0, line.length);

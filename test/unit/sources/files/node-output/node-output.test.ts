@@ -93,7 +93,7 @@ test("a node that drops entries which it knew to be committed is told", () => {
   assert.deepEqual(toldOfAll(folder(5)), ["node1.log:2 committed-overwritten"]);
 });
 
-test("a node's output makes entries committed, and another leader's in their place wrong", () => {
+test("a node's output makes entries committed, and another leader's at their indexes wrong", () => {
   const files = {
     "cluster.json": members,
     "node1.log": nodeOutput("2 leader commit index is now 2"),

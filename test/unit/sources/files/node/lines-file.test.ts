@@ -14,16 +14,16 @@ const taught = `{
 }`;
 const log = "peer 1 成为本届领导 term=2\npeer 2 成为本届领导 term=2\n";
 
-/** Each mistake with the text at its place. */
+/** Each mistake with the text at its location. */
 function mistakesIn(text: string): readonly string[] {
   const lines = text.split("\n");
   return readLineForms(text).problems.map(({ range: { start, end }, message }) => {
-    const place = lines[start.line]?.slice(start.character, end.character) ?? "";
-    return `${place}: ${message}`;
+    const location = lines[start.line]?.slice(start.character, end.character) ?? "";
+    return `${location}: ${message}`;
   });
 }
 
-test("a mistake in the file is told at its place, and the other lines count", () => {
+test("a mistake in the file is told at its location, and the other lines count", () => {
   const text = `{ "lines": [
     { "line": "{nod} wins", "says": "leads" },
     { "line": "{node} wins", "says": "wins" },
@@ -32,8 +32,8 @@ test("a mistake in the file is told at its place, and the other lines count", ()
     7,
     { "line": "{node} wins", "says": "leads" }
   ] }`;
-  const [place, says, index, line, seven, ...others] = mistakesIn(text);
-  assert.match(place ?? "", /^"\{nod\} wins": \{nod\} is not known/);
+  const [location, says, index, line, seven, ...others] = mistakesIn(text);
+  assert.match(location ?? "", /^"\{nod\} wins": \{nod\} is not known/);
   assert.match(says ?? "", /^"wins": "says" must be one of stands, votes/);
   assert.match(index ?? "", /^"\{node\} commits": .* needs \{index\}/);
   assert.match(line ?? "", /^\{ "says": "leads" \}: "line" is missing/);

@@ -129,7 +129,7 @@ test("of very many problems the errors are told first, and the rest is summed up
   assert(problems.slice(1).every(({ code }) => code === "malformed-line"));
 });
 
-test("problems come in order of place", () => {
+test("problems come in order of position", () => {
   const text = `${log("2:1")}${log("1:2")}?\n{"term": 1, "command": {"x": NaN}}`;
   assert.deepEqual(
     told(lab({ [one.log]: text }).problems(one.log)),

@@ -231,7 +231,7 @@ test("two nodes that applied different entries contradict each other", () => {
   ]);
 });
 
-test("an entry in the place of a committed one is wrong if a later leader made it", () => {
+test("an entry at the index of a committed one is wrong if a later leader made it", () => {
   const files = (term: number) => ({
     [one.log]: log("1:1 1:2"),
     [one.state]: '{"x": 2}',

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { cite, type Finding } from "../../../../../src/rules/index.ts";
 import { replyingFunctionLocations } from "../../../../../src/sources/go-tests/diagnosis/replying-function-locations.ts";
 import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-code.ts";
-import { placeText } from "../../../../../src/views/wording/index.ts";
+import { formatSourceLocation } from "../../../../../src/views/wording/index.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { parsedFiles } from "../../../../support/parsed-go.ts";
 
@@ -14,7 +14,7 @@ func (n *Node) Submit(command any) (int, int, bool) {}`;
 const sent = { kind: "sent", seq: 0, time: 0, node: "n1", id: 1, arrival: null } as const;
 const envelope = { from: "n1", to: "n0", term: 1 };
 
-function places(changed: Partial<Finding>): readonly string[] {
+function locations(changed: Partial<Finding>): readonly string[] {
   const finding: Finding = {
     ...cite("observed", "vote-is-saved"),
     certainty: "proved",
@@ -26,25 +26,30 @@ function places(changed: Partial<Finding>): readonly string[] {
     ...changed,
   };
   const code = new StudentCode(parsedFiles([["raft.go", source]]));
-  return replyingFunctionLocations(finding, code).map((place) => placeText(place, inEnglish));
+  return replyingFunctionLocations(finding, code).map((location) =>
+    formatSourceLocation(location, inEnglish),
+  );
 }
 
 test("a reply that breaks a rule names its handler, without the lines that ran", () => {
-  assert.deepEqual(places({}), ["answered in Vote, which begins at raft.go:2"]);
+  assert.deepEqual(locations({}), ["answered in Vote, which begins at raft.go:2"]);
 });
 
 test("a wrong result of Start names it, whatever its name is", () => {
-  assert.deepEqual(places({ rule: "start-returns-term", clues: [{ kind: "start" }] }), [
+  assert.deepEqual(locations({ rule: "start-returns-term", clues: [{ kind: "start" }] }), [
     "answered in Submit, which begins at raft.go:3",
   ]);
 });
 
 test("no handler has answered in a request, or for another node", () => {
-  assert.deepEqual(places({ at: { ...sent, message: { kind: "TimeoutNow", ...envelope } } }), []);
-  assert.deepEqual(places({ node: 0 }), []);
+  assert.deepEqual(
+    locations({ at: { ...sent, message: { kind: "TimeoutNow", ...envelope } } }),
+    [],
+  );
+  assert.deepEqual(locations({ node: 0 }), []);
 });
 
 test("a reply that only shows an earlier mistake names no handler", () => {
-  assert.deepEqual(places({ rule: "snapshot-reaches-follower" }), []);
-  assert.deepEqual(places({ rule: "one-vote-per-term", clues: [{ kind: "restart" }] }), []);
+  assert.deepEqual(locations({ rule: "snapshot-reaches-follower" }), []);
+  assert.deepEqual(locations({ rule: "one-vote-per-term", clues: [{ kind: "restart" }] }), []);
 });

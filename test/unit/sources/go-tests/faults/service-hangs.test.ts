@@ -31,16 +31,17 @@ func (ck *Clerk) Put() {
 }
 `;
 
-/** A goroutine in the service at the address 0x1000. `place` is its function and its line. */
-function stack(id: number, state: string, place: string, inside = "", outside = ""): string {
-  const [name, label] = place.split(" ");
+/** A goroutine in the service at the address 0x1000. `location` is its function and its line. */
+function stack(id: number, state: string, location: string, inside = "", outside = ""): string {
+  const [name, label] = location.split(" ");
   const line = service.split("\n").findIndex((text) => text.endsWith(`// ${label}`)) + 1;
   const frame = (call: string) => (call === "" ? "" : `${call}()\n\t/go/other.go:1\n`);
   const own = `kvraft.(*T).${name}(${label === "client" ? "" : "0x1000"})\n\t/lab/kvraft/server.go:${line}\n`;
   return `goroutine ${id} [${state}]:\n${frame(inside)}${own}${frame(outside)}`;
 }
 
-const locking = (id: number, place: string) => stack(id, "semacquire", place, "sync.(*Mutex).Lock");
+const locking = (id: number, location: string) =>
+  stack(id, "semacquire", location, "sync.(*Mutex).Lock");
 
 /** What the watch says after half a minute with these stacks. The fact happens between two looks. */
 function watched(

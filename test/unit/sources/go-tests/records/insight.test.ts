@@ -35,11 +35,11 @@ const code = new StudentCode(
   ]),
 );
 
-/** The place in the recording at which each node has applied an entry. */
+/** The position in the recording at which each node has applied an entry. */
 const late = records.findLastIndex(({ kind }) => kind === "applied") - 3;
 
-/** Reads the recording with more records before the one at `place`. */
-function read(place: number, ...added: readonly RawInsight[]) {
+/** Reads the recording with more records before the one at `position`. */
+function read(position: number, ...added: readonly RawInsight[]) {
   const events: TraceEvent[] = [];
   const findings: Finding[] = [];
   const reader = new RecordingReader({
@@ -48,9 +48,9 @@ function read(place: number, ...added: readonly RawInsight[]) {
     verdictOf: () => "",
     source: { raft: code, all: code, tests: "raft" },
   });
-  const { process, micros } = records.at(Math.max(place - 1, 0)) ?? assert.fail();
+  const { process, micros } = records.at(Math.max(position - 1, 0)) ?? assert.fail();
   const stamped = added.map((each): RawRecord => ({ ...each, process, micros }));
-  for (const record of records.toSpliced(place, 0, ...stamped)) reader.takeRecord(record);
+  for (const record of records.toSpliced(position, 0, ...stamped)) reader.takeRecord(record);
   reader.end(null);
   return { events, findings, missing: reader.missing };
 }
@@ -63,8 +63,8 @@ function print(text: string, ...lines: readonly string[]): RawInsight & { kind: 
   return { kind: "printed", node: 1, isLeftOver: false, text, callers };
 }
 
-function printed(record: RawInsight, place = late) {
-  return read(place, record).events.find((event) => event.kind === "printed");
+function printed(record: RawInsight, position = late) {
+  return read(position, record).events.find((event) => event.kind === "printed");
 }
 
 function changed(node: number, values: Readonly<Record<string, string>>): RawInsight {
@@ -73,16 +73,16 @@ function changed(node: number, values: Readonly<Record<string, string>>): RawIns
 }
 
 test("a print has the line of the first caller that does more than pass its text on", () => {
-  const placeOf = (...lines: readonly string[]) => {
+  const locationOf = (...lines: readonly string[]) => {
     const event = printed(print("x", ...lines));
     return `${event?.file}:${event?.line}`;
   };
-  assert.equal(placeOf("raft/util.go:2", "raft/log.go:2", "raft/raft.go:7"), "raft.go:7");
-  assert.equal(placeOf("logger/out.go:9", "raft/raft.go:7"), "raft.go:7");
-  assert.equal(placeOf("raft/util.go:4", "raft/raft.go:7"), "util.go:4");
-  assert.equal(placeOf("raft/config.go:40", "raft/test_test.go:9"), "config.go:40");
-  assert.equal(placeOf("tester1/config.go:4", "raft/test.go:9"), "../tester1/config.go:4");
-  assert.equal(placeOf("raft/util.go:2"), "util.go:2");
+  assert.equal(locationOf("raft/util.go:2", "raft/log.go:2", "raft/raft.go:7"), "raft.go:7");
+  assert.equal(locationOf("logger/out.go:9", "raft/raft.go:7"), "raft.go:7");
+  assert.equal(locationOf("raft/util.go:4", "raft/raft.go:7"), "util.go:4");
+  assert.equal(locationOf("raft/config.go:40", "raft/test_test.go:9"), "config.go:40");
+  assert.equal(locationOf("tester1/config.go:4", "raft/test.go:9"), "../tester1/config.go:4");
+  assert.equal(locationOf("raft/util.go:2"), "util.go:2");
 });
 
 test("a print loses its colours, its date and its last newline, and an empty one is left out", () => {
@@ -165,7 +165,7 @@ test("absurd variables and prints change no finding", () => {
   const plain = textsOf(read(0));
   assert(plain.length > 0);
   const early = records.findIndex(({ kind }) => kind === "call");
-  for (const place of [early, late]) assert.deepEqual(textsOf(read(place, ...added)), plain);
+  for (const position of [early, late]) assert.deepEqual(textsOf(read(position, ...added)), plain);
 });
 
 test("a print is never the event at which a rule finds something", () => {
@@ -276,7 +276,7 @@ test("a diagnosis quotes the variables at its cause, or else those of the leader
   );
 });
 
-test("the variables exclude a possible cause, and its place with it", () => {
+test("the variables exclude a possible cause, and its location with it", () => {
   const causeIf = (text: string, isReached: boolean) => ({
     text,
     clues: [{ kind: "reply", method: text } as const],

@@ -1,4 +1,4 @@
-/** The patch on a small library that we wrote. It has each place that the patch needs, and is never compiled. */
+/** The patch on a small library that we wrote. It has each location that the patch needs, and is never compiled. */
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";

@@ -110,7 +110,7 @@ test("a gap begins with the last line about the leadership before it", () => {
   const lines = [...wins("S0", 1), "S0 sends heartbeat in term 1", ...wins("S1", 4)];
   const [gap] = leaderHistoriesIn(folderOf(lines).view().labLogs)[0]?.gaps ?? [];
   const at = (second: number) => Date.UTC(2025, 2, 2, 10, 0, second);
-  assert.deepEqual([gap?.from, gap?.to, gap?.places], [at(2), at(4), [2, 4]]);
+  assert.deepEqual([gap?.from, gap?.to, gap?.positions], [at(2), at(4), [2, 4]]);
 });
 
 test("lasting heartbeats with a term close a gap, and so do followers that name the candidate", () => {

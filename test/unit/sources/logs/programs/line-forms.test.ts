@@ -49,7 +49,7 @@ const cases: readonly (readonly [
   // The beginning of a line may name the node and its term.
   ["当选", "leads", "2025/03/02 10:15:04 [S1 Leader T2] 当选", "S1 leads (own term 2)"],
   ["steps back in {term}", "follows", "steps back in 4", "follows in 4"],
-  // If the text after `{*}` does not fit at its first place, later places are tried.
+  // If the text after `{*}` does not fit at its first position, later positions are tried.
   ["{node} {*} term {term}", "stands", "1 left term 2 for term 3", "node 1 stands in 3"],
   ["{node} wins", "leads", "1 wins nothing", null],
   ["{node} in {term}", "leads", "1 in x", null],

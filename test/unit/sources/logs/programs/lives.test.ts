@@ -140,8 +140,8 @@ test("a stop ends the leaderships of all groups of its process, and of no other 
 });
 
 test("the etcd inside PD stops when it is closed", () => {
-  const pd = (second: number, place: string, text: string) =>
-    `[2025/03/02 ${clock(second)} +00:00] [INFO] [${place}] ["${text}"]`;
+  const pd = (second: number, location: string, text: string) =>
+    `[2025/03/02 ${clock(second)} +00:00] [INFO] [${location}] ["${text}"]`;
   const lines = [
     pd(1, "raft.go:765", "a1a1a1a1a1a1a1a1 became leader at term 3"),
     pd(5, "etcd.go:360", "closing etcd server"),

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { foundIn } from "../operations.ts";
 
 // A member of a replica set names itself and the others only at the beginning of its log. Later it tells for which
-// place in this list it votes.
+// position in this list it votes.
 
 function mongo(seconds: number, id: number, attributes: object): string {
   const time = new Date(Date.UTC(2025, 2, 2, 10, 0, 0, seconds * 1000)).toISOString();
@@ -23,9 +23,9 @@ const wins = (seconds: number, term: number, voter: string) => [
   mongo(seconds + 0.2, 21450, { term }),
 ];
 
-function responds(seconds: number, place: number, term: number, reason = "", isTrial = false) {
+function responds(seconds: number, position: number, term: number, reason = "", isTrial = false) {
   return mongo(seconds, 23980, {
-    request: `{ replSetRequestVotes: 1, setName: "abc", dryRun: ${isTrial}, term: ${term}, candidateIndex: ${place}, configVersion: 1 }`,
+    request: `{ replSetRequestVotes: 1, setName: "abc", dryRun: ${isTrial}, term: ${term}, candidateIndex: ${position}, configVersion: 1 }`,
     response: `{ term: ${term}, voteGranted: ${reason === ""}, reason: "${reason}" }`,
   });
 }
@@ -82,7 +82,7 @@ test("a member that votes for two others in one term is reported, but not a dry 
   assert.deepEqual(others, []);
   assert.match(found?.message ?? "", /^c:27017 votes for b:27017 in term 5, after .* a:27017/);
   assert.deepEqual(codes({ "3.log": twice(true) }), []);
-  // Without the list of members, a place names nobody.
+  // Without the list of members, a position names nobody.
   assert.deepEqual(codes({ "3.log": twice(false).slice(2) }), []);
 });
 

@@ -6,7 +6,7 @@ import { a, b, c, consul, etcd, foundIn, wins } from "../operations.ts";
 
 const times = (count: number) => Array.from({ length: count }, (_, at) => at);
 
-/** The messages of what is found, by place and code. */
+/** The messages of what is found, by location and code. */
 function messages(files: Readonly<Record<string, readonly string[]>>) {
   return Object.fromEntries(
     foundIn(files).map(({ at, code, message }) => [`${at} ${code}`, message]),

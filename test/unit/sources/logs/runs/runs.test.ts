@@ -165,7 +165,7 @@ test("the runs in a file for each node are paired by their times, and not at all
   const n0 = [wins("S0", 1, "S0"), "S0 follows 3", "S0 votes 1 S1", "S0 stands 2", "S0 leads 2"];
   const n1 = ["S1 votes 1 S0", wins("S1", 3, "S1"), wins("S1", 1, "S1"), "S1 votes 2 S0"];
   const timed = (lines: typeof n0, seconds: readonly number[]) =>
-    lines.flatMap((each, place) => at(day + (seconds[place] ?? 0), [each].flat()));
+    lines.flatMap((each, position) => at(day + (seconds[position] ?? 0), [each].flat()));
   assert.deepEqual(
     runsIn({ "a.log": timed(n0, [0, 6, 31, 35, 36]), "b.log": timed(n1, [0, 5, 30, 35]) }),
     ["S0@1 S1@3", "S1@1 S0@2"],
@@ -474,8 +474,8 @@ test("lines of several logs within one second are in the order of their terms", 
 });
 
 test("among many files, one goes on from the file that ends just before it, however far their names are", () => {
-  const others = Array.from({ length: 120 }, (_, place) => {
-    return [`m${place}x.log`, at(day + 1_000 * (place + 1), wins("S0", 1, "S1"))] as const;
+  const others = Array.from({ length: 120 }, (_, position) => {
+    return [`m${position}x.log`, at(day + 1_000 * (position + 1), wins("S0", 1, "S1"))] as const;
   });
   const runs = runsIn({
     ...Object.fromEntries(others),

@@ -347,7 +347,7 @@ test("an index that may be that of the first entry sent is not trusted", () => {
   }
 });
 
-test("commits are not compared with entries whose places are unknown", () => {
+test("commits are not compared with entries whose positions are unknown", () => {
   const talk = new Talk();
   talk.elect(0, 1, 1);
   for (let commit = 0; commit < 9; commit++)

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { after, test, type TestContext } from "node:test";
 import { printPdf } from "../../../../../src/teaching/report/index.ts";
-import { placesOfBrowsers } from "../../../../../src/teaching/report/node/find-browser.ts";
+import { browserSearchPaths } from "../../../../../src/teaching/report/node/find-browser.ts";
 import { inEnglish as t } from "../../../../../src/views/wording/sentences/index.ts";
 import { replaceSpawn } from "../../../../support/replace-spawn.ts";
 import { releasedReport } from "../../../../support/sample-reports.ts";
@@ -35,13 +35,13 @@ function runBrowsersWithNode(context: TestContext): void {
 const hang = "setTimeout(() => {}, 60_000)";
 
 test("browsers are looked for where each system installs them, and never in the current folder", () => {
-  const windows = placesOfBrowsers("win32", { "ProgramFiles(x86)": String.raw`C:\P` });
+  const windows = browserSearchPaths("win32", { "ProgramFiles(x86)": String.raw`C:\P` });
   assert(windows.includes(String.raw`C:\P\Microsoft\Edge\Application\msedge.exe`));
-  const [mac] = placesOfBrowsers("darwin", {});
+  const [mac] = browserSearchPaths("darwin", {});
   assert.equal(mac, "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome");
-  const linux = placesOfBrowsers("linux", { PATH: ".:bin::/opt/bin" });
+  const linux = browserSearchPaths("linux", { PATH: ".:bin::/opt/bin" });
   assert(linux.includes("/opt/bin/chromium") && linux.every((path) => path.startsWith("/")));
-  assert.deepEqual(placesOfBrowsers("linux", { RAFT_LAB_CHROMIUM: "/my/own" }), ["/my/own"]);
+  assert.deepEqual(browserSearchPaths("linux", { RAFT_LAB_CHROMIUM: "/my/own" }), ["/my/own"]);
 });
 
 test("a browser that fails or hangs gives a sentence, and no file", async (context) => {

@@ -4,7 +4,7 @@ import {
   sceneLayout,
   sceneSizes,
   wallBetween,
-  type ScenePlace,
+  type ScenePosition,
 } from "../../../../../src/views/panel/beats/scene-layout.ts";
 
 const ratios = [0.4, 0.7, 1, 1.14, 1.15, 1.6, 2.4, 4];
@@ -15,7 +15,7 @@ function boxesOf(nodes: number, clients: number, ratio: number) {
   const { radius, log, cell } = sceneSizes;
   const box = (x: number, y: number, width: number, height: number) =>
     [x - width / 2, y - height / 2, x + width / 2, y + height / 2] as const;
-  const ofNode = ({ x, y, side }: ScenePlace) => [
+  const ofNode = ({ x, y, side }: ScenePosition) => [
     box(x, y, 2 * radius, 2 * radius),
     box(x, y + side * log, layout.cells * cell.width, cell.height),
   ];

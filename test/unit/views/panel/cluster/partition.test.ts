@@ -96,21 +96,21 @@ function assertApart(sides: readonly (readonly string[])[], width: number, heigh
   const where = `${sides.join(" | ")} in ${width} × ${height}`;
   const layout = sideLayout(sides, width, height);
   assert(layout !== null, where);
-  const { places, fields, radius } = layout;
+  const { positions, fields, radius } = layout;
   const boxes = sides.map((side) => {
     const [field, ...others] = new Set(side.map((id) => fields.get(id)));
     assert(field !== undefined && others.length === 0, where);
     assert(holds({ left: 0, top: 10, width, height: height - 10 }, field.box), where);
     const belowName = { ...field.box, top: field.box.top + 10, height: field.box.height - 10 };
-    for (const { x, y } of side.flatMap((id) => places.get(id) ?? [])) {
+    for (const { x, y } of side.flatMap((id) => positions.get(id) ?? [])) {
       const circle = { left: x - radius, top: y - radius, width: 2 * radius, height: 2 * radius };
       assert(holds(belowName, circle), where);
     }
     return field.box;
   });
   for (const [one, other] of pairsOf(boxes)) assert(!overlaps(one, other), where);
-  assert.equal(places.size, sides.flat().length);
-  for (const [one, other] of pairsOf([...places.values()])) {
+  assert.equal(positions.size, sides.flat().length);
+  for (const [one, other] of pairsOf([...positions.values()])) {
     assert(Math.hypot(one.x - other.x, one.y - other.y) > 2 * radius, where);
   }
 }
@@ -154,7 +154,7 @@ test("every link between two sides is cut on the line between them", () => {
   const [line, ...more] = cutLines(layout);
   assert(line !== undefined && more.length === 0);
   for (const ends of apart("n1", "n3").cutLinks) {
-    const [from, to] = [layout.places.get(ends.from), layout.places.get(ends.to)];
+    const [from, to] = [layout.positions.get(ends.from), layout.positions.get(ends.to)];
     assert(from !== undefined && to !== undefined);
     const lane = laneOf(from, to, layout.radius, 5);
     assert(Math.abs(pointOn(lane, cutOn(lane, ends, layout)).x - line[0].x) < 0.01);

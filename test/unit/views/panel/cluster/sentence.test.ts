@@ -203,7 +203,7 @@ test("a leader with a majority is not stale, though a node that was cut off is i
   assert.equal(shownRoleText(first, picture(later), t), "leader (stale)");
 });
 
-test("a translation takes the place of the English text; places are filled in", () => {
+test("a translation takes the place of the English text; placeholders are filled in", () => {
   const german = createTranslator({ "{0} leads": "{0} führt" });
   assert.equal(german("{0} leads", "n1"), "n1 führt");
   assert.equal(german("Other {0}", 3), "Other 3");

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { maxColumns, placeColumns } from "../../../../../src/views/panel/log-table/columns.ts";
+import { layOutColumns, maxColumns } from "../../../../../src/views/panel/log-table/columns.ts";
 import { logTableModel } from "../../../../../src/views/panel/log-table/model.ts";
 import { logTableHeight, logTableShape } from "../../../../../src/views/panel/log-table/shape.ts";
 import type { OtherCommand } from "../../../../../src/views/panel/protocol/protocol.ts";
@@ -19,7 +19,7 @@ function placed(
   const logTable = { first: 1, last, rows: { n1: terms, n2: terms }, commands, others };
   const nodes = ["n1", "n2"].map((id) => holding(id, last, last));
   const options = { left: 0, right: room, first, measure };
-  const { model, lefts, widths } = placeColumns(
+  const { model, lefts, widths } = layOutColumns(
     logTableModel(picture(nodes, { logTable })),
     options,
   );

@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { firstAfter, placeAfter } from "../../../../../src/views/panel/log-table/scrolling.ts";
+import {
+  firstAfter,
+  positionAfterKey,
+} from "../../../../../src/views/panel/log-table/scrolling.ts";
 import { cellLabel } from "../../../../../src/views/panel/log-table/words.ts";
 import { logTableModel } from "../../../../../src/views/panel/log-table/model.ts";
 import { createTranslator } from "../../../../../src/views/wording/index.ts";
@@ -23,35 +26,59 @@ test("logs that fit are always followed", () => {
 });
 
 test("arrows go from cell to cell and from row to row, and up to the heads", () => {
-  assert.deepEqual(placeAfter("ArrowRight", { row: 0, index: 90 }, size), { row: 0, index: 91 });
-  assert.deepEqual(placeAfter("ArrowLeft", { row: 0, index: 90 }, size), { row: 0, index: 89 });
-  assert.deepEqual(placeAfter("ArrowDown", { row: 4, index: 90 }, size), { row: 4, index: 90 });
-  assert.deepEqual(placeAfter("ArrowUp", { row: 0, index: 90 }, size), { row: -1, index: 90 });
+  assert.deepEqual(positionAfterKey("ArrowRight", { row: 0, index: 90 }, size), {
+    row: 0,
+    index: 91,
+  });
+  assert.deepEqual(positionAfterKey("ArrowLeft", { row: 0, index: 90 }, size), {
+    row: 0,
+    index: 89,
+  });
+  assert.deepEqual(positionAfterKey("ArrowDown", { row: 4, index: 90 }, size), {
+    row: 4,
+    index: 90,
+  });
+  assert.deepEqual(positionAfterKey("ArrowUp", { row: 0, index: 90 }, size), {
+    row: -1,
+    index: 90,
+  });
 });
 
 test("an arrow at the edge of the window goes on beyond it, and not beyond the logs", () => {
-  assert.deepEqual(placeAfter("ArrowLeft", { row: 0, index: 81 }, size), { row: 0, index: 80 });
-  assert.deepEqual(placeAfter("ArrowRight", { row: 0, index: 100 }, size), { row: 0, index: 100 });
+  assert.deepEqual(positionAfterKey("ArrowLeft", { row: 0, index: 81 }, size), {
+    row: 0,
+    index: 80,
+  });
+  assert.deepEqual(positionAfterKey("ArrowRight", { row: 0, index: 100 }, size), {
+    row: 0,
+    index: 100,
+  });
 });
 
 test("before the first entry stands the label of the row, and above the labels there is no head", () => {
   const start = { ...size, first: 1 };
-  assert.deepEqual(placeAfter("ArrowLeft", { row: 2, index: 1 }, start), { row: 2, index: null });
-  assert.deepEqual(placeAfter("ArrowUp", { row: 0, index: null }, start), { row: 0, index: null });
+  assert.deepEqual(positionAfterKey("ArrowLeft", { row: 2, index: 1 }, start), {
+    row: 2,
+    index: null,
+  });
+  assert.deepEqual(positionAfterKey("ArrowUp", { row: 0, index: null }, start), {
+    row: 0,
+    index: null,
+  });
 });
 
 test("a key that means nothing here is left to others", () => {
-  assert.equal(placeAfter("a", { row: 0, index: 90 }, size), null);
+  assert.equal(positionAfterKey("a", { row: 0, index: 90 }, size), null);
 });
 
 test("with empty logs the keys reach the labels only", () => {
   const empty = { rows: 5, first: 1, last: 0, columns: 0 };
-  assert.deepEqual(placeAfter("ArrowDown", { row: 0, index: null }, empty), {
+  assert.deepEqual(positionAfterKey("ArrowDown", { row: 0, index: null }, empty), {
     row: 1,
     index: null,
   });
-  assert.equal(placeAfter("ArrowRight", { row: 0, index: null }, empty), null);
-  assert.equal(placeAfter("End", { row: 0, index: null }, empty), null);
+  assert.equal(positionAfterKey("ArrowRight", { row: 0, index: null }, empty), null);
+  assert.equal(positionAfterKey("End", { row: 0, index: null }, empty), null);
 });
 
 test("a cell is named by index, term, node and standing", () => {

@@ -10,7 +10,7 @@ import { stoppedSource } from "../../../../support/sources.ts";
 import { node, picture } from "../pictures.ts";
 
 /** Four nodes at the corners of a square of 100 pixels. */
-const places = new Map([
+const positions = new Map([
   ["n1", { x: 0, y: 0 }],
   ["n2", { x: 100, y: 0 }],
   ["n3", { x: 100, y: 100 }],
@@ -20,7 +20,7 @@ const places = new Map([
 function caught(...points: readonly (readonly [number, number])[]): string {
   return caughtBy(
     points.map(([x, y]) => ({ x, y })),
-    places,
+    positions,
     10,
   ).join(" ");
 }

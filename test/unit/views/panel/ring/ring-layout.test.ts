@@ -3,11 +3,11 @@ import { test } from "node:test";
 import {
   cutPart,
   flightCaption,
-  flightPlace,
+  messagePosition,
   steppedPart,
-} from "../../../../../src/views/panel/ring/flight-place.ts";
+} from "../../../../../src/views/panel/ring/message-position.ts";
 import {
-  freePlace,
+  findFreeLabelPosition,
   laneOf,
   overlaps,
   pointOn,
@@ -28,9 +28,9 @@ test("no two nodes of a ring touch, and none reaches out of its space", () => {
     ] as const) {
       const layout = ringLayout(ids(count), width, height);
       if (layout === null) continue;
-      const places = [...layout.places.values()];
-      assert.equal(places.length, count);
-      for (const [at, one] of places.entries()) {
+      const positions = [...layout.positions.values()];
+      assert.equal(positions.length, count);
+      for (const [at, one] of positions.entries()) {
         assert(
           one.x - layout.radius >= 0 && one.x + layout.radius <= width,
           `${count} in ${width}`,
@@ -39,7 +39,7 @@ test("no two nodes of a ring touch, and none reaches out of its space", () => {
           one.y - layout.radius >= 0 && one.y + layout.radius <= height,
           `${count} in ${height}`,
         );
-        for (const other of places.slice(at + 1)) {
+        for (const other of positions.slice(at + 1)) {
           const distance = Math.hypot(one.x - other.x, one.y - other.y);
           assert(distance > 2 * layout.radius, `${count} nodes in ${width} × ${height}`);
         }
@@ -67,8 +67,8 @@ test("up to nine nodes have words beside them where there is room; more than 31 
 });
 
 test("the first node stands at the top, the others follow clockwise", () => {
-  const places = [...(ringLayout(ids(4), 500, 500)?.places.values() ?? [])];
-  const [top, right, bottom, left] = places;
+  const positions = [...(ringLayout(ids(4), 500, 500)?.positions.values() ?? [])];
+  const [top, right, bottom, left] = positions;
   assert(top && right && bottom && left);
   assert(top.y < right.y && right.y < bottom.y && left.x < top.x && right.x > top.x);
 });
@@ -88,59 +88,59 @@ test("the two directions of a link run beside each other", () => {
 test("words beside a message cover neither nodes nor other words, or are left out", () => {
   const space = { width: 200, height: 200 };
   const size = { width: 40, height: 12 };
-  const first = freePlace({ x: 100, y: 100 }, size, [], space);
+  const first = findFreeLabelPosition({ x: 100, y: 100 }, size, [], space);
   assert(first !== null);
-  const second = freePlace({ x: 100, y: 100 }, size, [first.box], space);
+  const second = findFreeLabelPosition({ x: 100, y: 100 }, size, [first.box], space);
   assert(second !== null && !overlaps(first.box, second.box));
   const all = [{ left: 0, top: 0, width: 200, height: 200 }];
-  assert.equal(freePlace({ x: 100, y: 100 }, size, all, space), null);
-  assert.equal(freePlace({ x: 5, y: 5 }, { width: 199, height: 12 }, [], space), null);
+  assert.equal(findFreeLabelPosition({ x: 100, y: 100 }, size, all, space), null);
+  assert.equal(findFreeLabelPosition({ x: 5, y: 5 }, { width: 199, height: 12 }, [], space), null);
 });
 
 test("a message moves evenly from when it was sent to when it arrives", () => {
   const sent = flight(1, { sent: 100, arrival: 300 });
-  assert.equal(flightPlace(sent, 99), null);
-  assert.equal(flightPlace(sent, 100)?.part, 0);
-  assert.equal(flightPlace(sent, 200)?.part, 0.5);
-  assert.equal(flightPlace(sent, 299)?.part, 0.995);
-  assert.equal(flightPlace(sent, 300), null);
+  assert.equal(messagePosition(sent, 99), null);
+  assert.equal(messagePosition(sent, 100)?.part, 0);
+  assert.equal(messagePosition(sent, 200)?.part, 0.5);
+  assert.equal(messagePosition(sent, 299)?.part, 0.995);
+  assert.equal(messagePosition(sent, 300), null);
 });
 
 test("it arrives when it was received, even if that is not when it was meant to", () => {
   const early = flight(1, { sent: 0, arrival: 300, end: { time: 200, how: "received" } });
-  assert.equal(flightPlace(early, 100)?.part, 0.5);
-  assert.equal(flightPlace(early, 200), null);
+  assert.equal(messagePosition(early, 100)?.part, 0.5);
+  assert.equal(messagePosition(early, 200), null);
 });
 
 test("a lost message stays where it was lost, and fades", () => {
   const lost = flight(1, { sent: 0, arrival: 200, end: { time: 100, how: "cut" } });
-  assert.deepEqual(flightPlace(lost, 50), { part: 0.25, isLost: false, strength: 1 });
-  const place = flightPlace(lost, 450);
-  assert.equal(place?.part, 0.5);
-  assert.equal(place.isLost, true);
-  assert(place.strength > 0.4 && place.strength < 0.6);
-  assert.equal(flightPlace(lost, 900), null);
+  assert.deepEqual(messagePosition(lost, 50), { part: 0.25, isLost: false, strength: 1 });
+  const position = messagePosition(lost, 450);
+  assert.equal(position?.part, 0.5);
+  assert.equal(position.isLost, true);
+  assert(position.strength > 0.4 && position.strength < 0.6);
+  assert.equal(messagePosition(lost, 900), null);
 });
 
 test("a message to a crashed node is lost at that node, even if the network drops it at once", () => {
   const dropped = flight(1, { sent: 0, arrival: 200, end: { time: 0, how: "down" } });
-  assert.deepEqual(flightPlace(dropped, 100), { part: 0.5, isLost: false, strength: 1 });
-  assert.deepEqual(flightPlace(dropped, 200), { part: 1, isLost: true, strength: 1 });
-  assert.equal(flightPlace({ ...dropped, arrival: null }, 10)?.part, 1);
+  assert.deepEqual(messagePosition(dropped, 100), { part: 0.5, isLost: false, strength: 1 });
+  assert.deepEqual(messagePosition(dropped, 200), { part: 1, isLost: true, strength: 1 });
+  assert.equal(messagePosition({ ...dropped, arrival: null }, 10)?.part, 1);
 });
 
 test("a message on a cut link waits at the cut, and is lost there", () => {
   const waiting = flight(1, { sent: 0, arrival: 200 });
   const lost = { ...waiting, end: { time: 200, how: "cut" } } as const;
-  assert.equal(flightPlace(waiting, 40, 700, 0.4)?.part, 0.2);
-  assert.equal(flightPlace(waiting, 190, 700, 0.4)?.part, 0.4);
-  assert.equal(flightPlace(lost, 300, 700, 0.4)?.part, 0.4);
-  assert.equal(flightPlace(lost, 300)?.part, cutPart, "the link has healed since");
+  assert.equal(messagePosition(waiting, 40, 700, 0.4)?.part, 0.2);
+  assert.equal(messagePosition(waiting, 190, 700, 0.4)?.part, 0.4);
+  assert.equal(messagePosition(lost, 300, 700, 0.4)?.part, 0.4);
+  assert.equal(messagePosition(lost, 300)?.part, cutPart, "the link has healed since");
 });
 
 test("a message passes a cut that will heal before it arrives", () => {
   const healed = flight(1, { sent: 0, arrival: 200, end: { time: 200, how: "received" } });
-  assert.equal(flightPlace(healed, 150, 700, 0.4)?.part, 0.75);
+  assert.equal(messagePosition(healed, 150, 700, 0.4)?.part, 0.75);
 });
 
 test("a caption names what flies by its term", () => {
@@ -159,7 +159,7 @@ test("a caption names what flies by its term", () => {
   );
 });
 
-test("where motion is reduced a message stands at three places of its way, never going back", () => {
+test("where motion is reduced a message stands at three positions on its way, never going back", () => {
   const parts = Array.from({ length: 101 }, (_, at) => steppedPart(at / 100));
   assert.equal(new Set(parts).size, 3);
   assert.deepEqual(

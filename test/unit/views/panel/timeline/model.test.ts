@@ -5,7 +5,7 @@ import type {
   MarkPictureKind,
 } from "../../../../../src/views/panel/protocol/protocol.ts";
 import {
-  placeOn,
+  positionOnMessageLine,
   timelineMessageOf,
 } from "../../../../../src/views/panel/timeline/message-paths.ts";
 import { markBeside, markOrder, thinned } from "../../../../../src/views/panel/timeline/marks.ts";
@@ -100,7 +100,7 @@ test("a run that is over ends where it ended", () => {
   assert.deepEqual(span, { from: 0, to: 12_345 });
 });
 
-test("a place on the scale and the time there are each other's inverse", () => {
+test("a position on the scale and the time there are each other's inverse", () => {
   const scale = scaleOf({ from: 1000, to: 3000 }, 58, 700);
   assert.equal(scale.at(1000), 58);
   assert.equal(scale.at(3000), 700);
@@ -232,11 +232,11 @@ test("messages outside the window or from nobody known are not drawn", () => {
 test("a message crosses the playhead as far along as time has gone", () => {
   const message = timelineMessageOf(flight(1, way), scene);
   assert(message !== null);
-  assert.equal(placeOn(message, 150)?.x, 150);
-  assert.equal(placeOn(message, 250), null);
+  assert.equal(positionOnMessageLine(message, 150)?.x, 150);
+  assert.equal(positionOnMessageLine(message, 250), null);
   const lost = timelineMessageOf(flight(1, { ...way, end: { time: 180, how: "lost" } }), scene);
   assert(lost !== null);
-  assert.equal(placeOn(lost, 150), null, "what was lost is marked where it ended");
+  assert.equal(positionOnMessageLine(lost, 150), null, "what was lost is marked where it ended");
 });
 
 const way = { sent: 100, arrival: 200 };

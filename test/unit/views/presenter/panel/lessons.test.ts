@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { flightPlace } from "../../../../../src/views/panel/ring/flight-place.ts";
+import { messagePosition } from "../../../../../src/views/panel/ring/message-position.ts";
 import { loading, modelAfter } from "../../../../../src/views/panel/model.ts";
 import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
 import { lostShownIn } from "../../../../../src/views/panel/protocol/source.ts";
@@ -105,10 +105,10 @@ test("a lost message of a scenario fades within the time between two heartbeats"
   const pictures = await picturesOf(scenario("by hand\nwake n1\nsync n1\nlose n1 to n2"));
   const { flights, source, timing, clock } = pictures.at(-1) ?? assert.fail();
   const lost = flights.find(({ end }) => end !== null) ?? assert.fail();
-  const placeAfter = (millis: number) =>
-    flightPlace(lost, clock.time + millis, lostShownIn(source, timing));
-  assert.equal(placeAfter(10)?.isLost, true);
-  assert.equal(placeAfter(timing.heartbeatMillis + 1), null);
+  const positionAfter = (millis: number) =>
+    messagePosition(lost, clock.time + millis, lostShownIn(source, timing));
+  assert.equal(positionAfter(10)?.isLost, true);
+  assert.equal(positionAfter(timing.heartbeatMillis + 1), null);
 });
 
 longTest(

@@ -427,7 +427,7 @@ test("a line that the summary quotes is a link, and a time or an address is none
   const parts = quotedParts(sentence, ["n1.log", "a/n1.log"]);
   assert.equal(parts.map(({ text }) => text).join(""), sentence);
   assert.deepEqual(
-    parts.flatMap(({ place }) => place ?? []),
+    parts.flatMap(({ location }) => location ?? []),
     [
       { file: "a/n1.log", line: 127 },
       { file: "n1.log", line: 3 },

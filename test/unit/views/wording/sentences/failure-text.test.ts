@@ -4,7 +4,7 @@ import type { Failure } from "../../../../../src/trace/index.ts";
 import { failureText } from "../../../../../src/views/wording/sentences/failure-text.ts";
 import { words } from "../../presenter/stormy-cluster.ts";
 
-test("a failure names the file and the place", () => {
+test("a failure names the file and the location", () => {
   const file = "127.0.0.1_8000.wal";
   const failures: readonly (readonly [Failure, RegExp])[] = [
     [{ kind: "damagedWal", file, line: 12 }, /8000\.wal is damaged in the middle, at line 12/],

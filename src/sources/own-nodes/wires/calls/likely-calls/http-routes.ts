@@ -134,6 +134,6 @@ function definitionsIn(files: readonly FileLines[]): ReadonlyMap<string, readonl
 /** At most `count` lines, which end before the next one that matches `next`. */
 function linesFrom(lines: readonly string[], at: number, count: number, next: RegExp) {
   const some = lines.slice(at, at + count);
-  const end = some.findIndex((line, place) => place > 0 && next.test(line));
+  const end = some.findIndex((line, offset) => offset > 0 && next.test(line));
   return end === -1 ? some : some.slice(0, end);
 }

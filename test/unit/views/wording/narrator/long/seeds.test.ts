@@ -33,7 +33,7 @@ interface Seen {
   readonly after: RaftState;
   readonly now: Millis;
   readonly explanations: readonly Explanation[];
-  /** The place of the step, for the message of a failure. */
+  /** The location of the step, for the message of a failure. */
   readonly where: string;
 }
 

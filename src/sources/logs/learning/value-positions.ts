@@ -3,7 +3,7 @@ import { valueLabelOf, suggestionIn, tellsOfBecoming } from "./form-words.ts";
 import type { LineGroup, LogSample, SampledLine } from "./log-sample.ts";
 
 /** Which values of a group's lines are a node or a term, by their positions; null if none is. */
-export interface Places {
+export interface ValuePositions {
   readonly node: number | null;
   /** A second node, which the words before it call the leader. */
   readonly leader: number | null;
@@ -16,7 +16,9 @@ export interface Places {
 const maxNodes = 12;
 
 /** Finds the node and the term in the lines of each group, from the words before them and from their values. */
-export function* placesIn(sample: LogSample): Generator<void, ReadonlyMap<LineGroup, Places>> {
+export function* findValuePositions(
+  sample: LogSample,
+): Generator<void, ReadonlyMap<LineGroup, ValuePositions>> {
   const groups = sample.groups.filter(({ lines }) => lines.length > 0);
   const pools = new Pools();
   for (const group of groups) yield pools.add(group);
@@ -29,8 +31,8 @@ export function* placesIn(sample: LogSample): Generator<void, ReadonlyMap<LineGr
     yield;
   }
   const nodeAt = new Map<LineGroup, number | null>();
-  for (const group of groups) yield void nodeAt.set(group, nodePlace(group, pools, nodes));
-  const places = new Map<LineGroup, Places>();
+  for (const group of groups) yield void nodeAt.set(group, nodePosition(group, pools, nodes));
+  const positions = new Map<LineGroup, ValuePositions>();
   for (const group of groups) {
     const node = nodeAt.get(group) ?? null;
     const free = positionsIn(group).filter((at) => at !== node);
@@ -41,9 +43,14 @@ export function* placesIn(sample: LogSample): Generator<void, ReadonlyMap<LineGr
     const leader = free.find((at) => isLeaderAt(group, at) && pools.isFew(group, at)) ?? null;
     const unnamed = [...labelled("none"), ...labelled("leader")].filter((at) => at !== leader);
     const term = named ?? unnamed.find((at) => numbers(at) && pools.isLikeTerm(group, at, nodeAt));
-    yield void places.set(group, { node, leader, term: term ?? null, isTermNamed: named !== null });
+    yield void positions.set(group, {
+      node,
+      leader,
+      term: term ?? null,
+      isTermNamed: named !== null,
+    });
   }
-  return places;
+  return positions;
 }
 
 /** True in `new leader: 2` and in `S2 is the new leader`. In `becomes leader 2`, the number is no node. */
@@ -53,7 +60,7 @@ function isLeaderAt(group: LineGroup, at: number): boolean {
   return valueLabelOf(before) === "node" && suggestionIn([textAt(group, at + 1)]) === "leads";
 }
 
-function nodePlace(group: LineGroup, pools: Pools, nodes: ReadonlySet<string>): number | null {
+function nodePosition(group: LineGroup, pools: Pools, nodes: ReadonlySet<string>): number | null {
   const scored = positionsIn(group)
     .filter((at) => pools.isFew(group, at))
     .map((at) => {
@@ -116,13 +123,13 @@ class Pools {
   }
 
   /** True if the number rises, and hardly ever falls for a node within a test. A node's id is no term. */
-  isLikeTerm(group: LineGroup, at: number, nodeAt: NodePlaces): boolean {
+  isLikeTerm(group: LineGroup, at: number, nodeAt: NodePositions): boolean {
     const { rises, falls, isDense, isNode } = this.#course(group, at, nodeAt);
     return rises > 0 && falls * 4 <= rises && isDense && !isNode;
   }
 
   /** How a number changes: for each node if `nodeAt` is given, and else in each log. */
-  #course(group: LineGroup, at: number, nodeAt: NodePlaces | null): Course {
+  #course(group: LineGroup, at: number, nodeAt: NodePositions | null): Course {
     const key = `${nodeAt === null} ${keyOf(group, at)}`;
     const known = this.#courses.get(key);
     if (known !== undefined) return known;
@@ -147,7 +154,7 @@ class Pools {
   }
 }
 
-type NodePlaces = ReadonlyMap<LineGroup, number | null>;
+type NodePositions = ReadonlyMap<LineGroup, number | null>;
 
 interface Course {
   readonly lines: number;

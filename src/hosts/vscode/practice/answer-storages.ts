@@ -1,7 +1,7 @@
 import { l10n, Uri, workspace, type ExtensionContext, type Memento } from "vscode";
 import { errorName } from "../../../cluster/index.ts";
 import { answerLimits, answersFileName } from "../../../teaching/answers/index.ts";
-import { AnswerStorage, type SparePlace } from "../../../teaching/practice/index.ts";
+import { AnswerStorage, type FallbackStorageBackend } from "../../../teaching/practice/index.ts";
 import { whyNotWritten } from "../../../teaching/report/index.ts";
 import { t } from "../ui/translate.ts";
 import { putAnswers } from "./node/put-answers.ts";
@@ -10,7 +10,7 @@ import { readSmallFile } from "./small-file.ts";
 /** Keeps the answers in VS Code, for all windows that have no file for them. */
 export function createGlobalAnswerStorage({ globalState }: ExtensionContext): AnswerStorage {
   const key = "raftLab.practice.answers";
-  const place = {
+  const backend = {
     read: () => Promise.resolve(textIn(globalState, key) ?? null),
     write: async (text: string) => await globalState.update(key, text),
     async keepCopy() {
@@ -18,7 +18,7 @@ export function createGlobalAnswerStorage({ globalState }: ExtensionContext): An
       return `${key}.bak`;
     },
   };
-  return new AnswerStorage(place, spareIn(globalState, `${key}.unsaved`), t);
+  return new AnswerStorage(backend, spareIn(globalState, `${key}.unsaved`), t);
 }
 
 /** Keeps the answers in the file `raft-practice.json` of a folder. */
@@ -27,16 +27,16 @@ export function createFolderAnswerStorage(
   { workspaceState }: ExtensionContext,
 ): AnswerStorage {
   const file = Uri.joinPath(folder, answersFileName);
-  const place = {
+  const backend = {
     read: () => readSmallFile(file, answerLimits.fileBytes),
     write: (text: string) => write(file, text).catch(inPlainWords),
     keepCopy: () => keepCopy(folder).catch(inPlainWords),
   };
   const key = `raftLab.practice.unsaved ${file.toString()}`;
-  return new AnswerStorage(place, spareIn(workspaceState, key), t);
+  return new AnswerStorage(backend, spareIn(workspaceState, key), t);
 }
 
-function spareIn(state: Memento, key: string): SparePlace {
+function spareIn(state: Memento, key: string): FallbackStorageBackend {
   return { read: () => textIn(state, key), write: (text) => state.update(key, text) };
 }
 

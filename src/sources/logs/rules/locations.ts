@@ -1,12 +1,12 @@
-import { shownText, type RelatedPlace } from "../../text/index.ts";
+import { shownText, type RelatedLocation } from "../../text/index.ts";
 import { lineRange, type LabLogLine } from "../runs/document.ts";
 
-export function placeOfLine({ log, line }: LabLogLine) {
+export function locationOfLogLine({ log, line }: LabLogLine) {
   return { file: log.file, range: lineRange(log, line) };
 }
 
-export function related(statement: LabLogLine, message: string): RelatedPlace {
-  return { ...placeOfLine(statement), message };
+export function related(statement: LabLogLine, message: string): RelatedLocation {
+  return { ...locationOfLogLine(statement), message };
 }
 
 /** Names a line for a message to the user, and its file if `from` is in another file. */

@@ -2,13 +2,13 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { cite, type Finding, type RuleFoundIn } from "../../../../../src/rules/index.ts";
 import { LinesThatRan } from "../../../../../src/sources/go-tests/diagnosis/lines-that-ran.ts";
-import { cluePlaces } from "../../../../../src/sources/go-tests/diagnosis/witnessed-places.ts";
+import { clueLocations } from "../../../../../src/sources/go-tests/diagnosis/witnessed-locations.ts";
 import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-code.ts";
 import type { ProbedStatement } from "../../../../../src/sources/go-tests/lines/probed-statement.ts";
 import { withProbes } from "../../../../../src/sources/go-tests/lines/probes.ts";
 import type { RawAct } from "../../../../../src/sources/go-tests/records/insight-records.ts";
 import type { NodeHappening, TraceEvent } from "../../../../../src/trace/index.ts";
-import { placeText, relatedText } from "../../../../../src/views/wording/index.ts";
+import { formatSourceLocation, relatedText } from "../../../../../src/views/wording/index.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { parsedGo } from "../../../../support/parsed-go.ts";
 
@@ -90,15 +90,15 @@ function runWithout(...skipped: readonly string[]) {
       });
       take({ kind: "variablesChanged", changes: [[name, value]] });
     },
-    /** The node applies an entry. Returns the places of a finding at that event, as a user reads them. */
-    placesOf: (rule: RuleFoundIn<"observed">, more: Partial<Finding> = {}) => {
+    /** The node applies an entry. Returns the locations of a finding at that event, as a user reads them. */
+    locationsOf: (rule: RuleFoundIn<"observed">, more: Partial<Finding> = {}) => {
       const at = take({ kind: "applied", first: 1, entries: [] });
       const seen = { text: "", at, because: [], certainty: "proved" } as const;
       const node = more.panic === undefined && { node: 0 };
-      return cluePlaces({ ...cite("observed", rule), ...seen, ...node, ...more }, lines, code)
-        .flatMap((place) => [
-          placeText(place, inEnglish),
-          ...(place.related ?? []).map((each) => relatedText(each, inEnglish)),
+      return clueLocations({ ...cite("observed", rule), ...seen, ...node, ...more }, lines, code)
+        .flatMap((location) => [
+          formatSourceLocation(location, inEnglish),
+          ...(location.related ?? []).map((each) => relatedText(each, inEnglish)),
         ])
         .join("; ")
         .replaceAll(/raft\.go:(\d+)/g, (_, line) => `<${labels[Number(line) - 1]}>`);
@@ -108,56 +108,56 @@ function runWithout(...skipped: readonly string[]) {
 
 const applying = ["applied-in-order", { clues: [{ kind: "apply" }] }] as const;
 const [handled, counted] = ["<handled>, in Push", "<counted>, in commit"].map(
-  (place) => `sent to the service at ${place}`,
+  (location) => `sent to the service at ${location}`,
 );
 
 test("a send on applyCh that has never run has applied nothing", () => {
-  assert.equal(runWithout("counted").placesOf(...applying), handled);
+  assert.equal(runWithout("counted").locationsOf(...applying), handled);
 });
 
 test("no send is named while two are possible, and neither was seen", () => {
-  assert.equal(runWithout().placesOf(...applying), "");
+  assert.equal(runWithout().locationsOf(...applying), "");
 });
 
 test("each entry has its own send, even if the sender is ahead of the service", () => {
-  const { act, placesOf } = runWithout();
+  const { act, locationsOf } = runWithout();
   act("applied", "handled");
   act("applied", "counted");
-  assert.deepEqual([placesOf(...applying), placesOf(...applying)], [handled, counted]);
+  assert.deepEqual([locationsOf(...applying), locationsOf(...applying)], [handled, counted]);
 });
 
 test("two goroutines that send at once are both named, but not after the service has caught up", () => {
-  const { act, placesOf } = runWithout();
+  const { act, locationsOf } = runWithout();
   act("applied", "handled", 1);
   act("applied", "counted", 2);
-  assert.equal(placesOf(...applying), `${handled}; ${counted}`);
-  assert.equal(placesOf(...applying), `${counted}; ${handled}`);
+  assert.equal(locationsOf(...applying), `${handled}; ${counted}`);
+  assert.equal(locationsOf(...applying), `${counted}; ${handled}`);
   act("applied", "handled", 3);
-  assert.equal(placesOf(...applying), handled);
+  assert.equal(locationsOf(...applying), handled);
 });
 
 test("a send that may still be blocked is not said to have reached the service", () => {
-  const { act, placesOf } = runWithout();
+  const { act, locationsOf } = runWithout();
   act("applied", "counted");
   const message = { kind: "TimeoutNow", from: "n0", to: "n1", term: 1 } as const;
   const at = { kind: "sent", id: 1, message, arrival: null, seq: 9, time: 0, node: "n0" } as const;
   assert.equal(
-    placesOf("committed-is-applied", { ...applying[1], at }),
+    locationsOf("committed-is-applied", { ...applying[1], at }),
     "got as far as <counted>, in commit",
   );
 });
 
 test("an election that never starts has the condition before it, even in a caller", () => {
   assert.equal(
-    runWithout("electing", "ask").placesOf("timeout-starts-election"),
+    runWithout("electing", "ask").locationsOf("timeout-starts-election"),
     "got as far as <late>, in tick; but never reached <electing>",
   );
-  assert.equal(runWithout().placesOf("timeout-starts-election"), "");
+  assert.equal(runWithout().locationsOf("timeout-starts-election"), "");
 });
 
 test("a leader that never commits has the condition before its commit", () => {
   assert.equal(
-    runWithout("committing").placesOf("majority-commits", { clues: [{ kind: "commit" }] }),
+    runWithout("committing").locationsOf("majority-commits", { clues: [{ kind: "commit" }] }),
     "got as far as <majority>, in count; but never reached <committing>",
   );
 });
@@ -165,46 +165,46 @@ test("a leader that never commits has the condition before its commit", () => {
 test("a call has the lines that built its request and read its reply, if they have run", () => {
   const clues = (["caller", "reply"] as const).map((kind) => ({ kind, method: "Push" }));
   assert.equal(
-    runWithout().placesOf("next-index-finds-match", { clues }),
+    runWithout().locationsOf("next-index-finds-match", { clues }),
     "built the request at <build>, in send; read the reply at <read>, in send",
   );
   assert.equal(
-    runWithout("read").placesOf("next-index-finds-match", { clues: clues.slice(1) }),
+    runWithout("read").locationsOf("next-index-finds-match", { clues: clues.slice(1) }),
     "got as far as <call>, in send; but never reached <read>",
   );
 });
 
 test("a snapshot that is missing after a restart has the save and the cut from before the crash", () => {
-  const { write, act, start, placesOf } = runWithout();
+  const { write, act, start, locationsOf } = runWithout();
   write("handled", "log", "5 items");
   act("saved", "save");
   write("trim", "log", "1 item");
   start();
   assert.equal(
-    placesOf("applied-in-order", { clues: [{ kind: "trim" }] }),
+    locationsOf("applied-in-order", { clues: [{ kind: "trim" }] }),
     "saved at <save>, in Snapshot; set log to 1 item at <trim>, in Snapshot",
   );
 });
 
-function placesOfPanic(label: string, panic: string): string {
-  const { write, act, placesOf } = runWithout();
+function locationsOfPanic(label: string, panic: string): string {
+  const { write, act, locationsOf } = runWithout();
   write("advance", "nextIndex", "[1, 9]");
   write("trim", "log", "1 item");
   act("panicked", label);
-  return placesOf("no-panic", { panic, clues: [{ kind: "line", file, line: lineOf(label) }] });
+  return locationsOf("no-panic", { panic, clues: [{ kind: "line", file, line: lineOf(label) }] });
 }
 
 test("a panic on an index has the last write of the variable that the index comes from", () => {
   assert.equal(
-    placesOfPanic("build", "index out of range [8] with length 2"),
+    locationsOfPanic("build", "index out of range [8] with length 2"),
     "set nextIndex to [1, 9] at <advance>, in send; under the condition at <read>",
   );
 });
 
 test("a panic on a field that nothing has set leads to Make", () => {
   assert.equal(
-    placesOfPanic("previous", "index out of range [1] with length 0"),
+    locationsOfPanic("previous", "index out of range [1] with length 0"),
     "nextIndex was not set in Make, which begins at <make>",
   );
-  assert.equal(placesOfPanic("save", "nil pointer dereference"), "");
+  assert.equal(locationsOfPanic("save", "nil pointer dereference"), "");
 });

@@ -69,8 +69,8 @@ export function tokensOn(
   ground: Ground,
 ): ReadonlyMap<string, MessageToken> {
   const wanted = links.toReversed().flatMap(({ way, keys }) =>
-    keys.slice(-perLink).map((key, place) => {
-      return { key, way, others: place === 0 ? Math.max(0, keys.length - perLink) : 0 };
+    keys.slice(-perLink).map((key, position) => {
+      return { key, way, others: position === 0 ? Math.max(0, keys.length - perLink) : 0 };
     }),
   );
   const withLength = (isLong: (others: number) => boolean) =>
@@ -80,8 +80,8 @@ export function tokensOn(
     const placed = placedInOrder(tokens, ground, false);
     if (placed.size === wanted.length) return placed;
     // The tokens that have found no place choose first.
-    const hasPlace = ({ key }: WantedToken) => Number(placed.has(key));
-    const order = tokens.toSorted((one, other) => hasPlace(one) - hasPlace(other));
+    const hasPosition = ({ key }: WantedToken) => Number(placed.has(key));
+    const order = tokens.toSorted((one, other) => hasPosition(one) - hasPosition(other));
     const again = placedInOrder(order, ground, false);
     if (again.size === wanted.length) return again;
   }
@@ -95,7 +95,7 @@ function placedInOrder(wanted: readonly WantedToken[], ground: Ground, mayCoverL
   for (const token of wanted) {
     const { key, way, others, isLong } = token;
     const placeBeside = (lines: readonly MessageWay[]) =>
-      placesOn(way).find((at) =>
+      positionsOn(way).find((at) =>
         discsOf(at, token, ground).every((disc) => isFree(disc, taken, lines, ground)),
       );
     const at =
@@ -120,8 +120,8 @@ const steps = Array.from({ length: 32 }, (_, at) => at / 32).toSorted(
   (one, other) => Math.abs(one - 0.4) - Math.abs(other - 0.4),
 );
 
-/** From the best place on. */
-function placesOn({ from, to }: MessageWay): readonly Xy[] {
+/** From the best position on. */
+function positionsOn({ from, to }: MessageWay): readonly Xy[] {
   const [length, point] = [distanceBetween(from, to), pointsAlong(from, to)];
   return shifts.flatMap((shift) => steps.map((step) => point(length * step, shift)));
 }

@@ -1,4 +1,4 @@
-/** A place in a text as editors count: lines and UTF-16 characters, both from 0. */
+/** A position in a text as editors count: lines and UTF-16 characters, both from 0. */
 export interface Position {
   readonly line: number;
   readonly character: number;
@@ -11,7 +11,7 @@ export interface TextRange {
 }
 
 /** A range in one of the files of a folder. */
-export interface TextPlace {
+export interface TextLocation {
   readonly file: string;
   readonly range: TextRange;
 }

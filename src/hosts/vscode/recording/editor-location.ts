@@ -1,22 +1,25 @@
 import { Location, Range, Uri, workspace } from "vscode";
-import type { SourcePlace } from "../../../rules/index.ts";
+import type { SourceLocation } from "../../../rules/index.ts";
 import type { StudentLab } from "./labs.ts";
 
-type Place = Pick<SourcePlace, "file" | "line"> & Partial<SourcePlace>;
+type CodeLocation = Pick<SourceLocation, "file" | "line"> & Partial<SourceLocation>;
 
 /**
- * The range of a place in the student's source: the name of the function, or the code of the line.
+ * The range of a location in the student's source: the name of the function, or the code of the line.
  * Undefined if the lab has no such line. A saved run may name any path, so only Go files of the lab count.
  */
-export async function locationOf(place: Place, lab: StudentLab): Promise<Location | undefined> {
-  const uri = Uri.joinPath(lab.uri, place.file);
+export async function locationOf(
+  location: CodeLocation,
+  lab: StudentLab,
+): Promise<Location | undefined> {
+  const uri = Uri.joinPath(lab.uri, location.file);
   // Both paths are made in the same way, because the letter of a drive has two spellings.
   const [path, root] = [Uri.file(uri.fsPath).path, Uri.file(lab.root).path];
   const isOfLab = path.startsWith(`${root}/`) && path.endsWith(".go");
-  const line = place.line - 1;
+  const line = location.line - 1;
   const text = isOfLab ? (await linesOf(uri))[line] : undefined;
   if (text === undefined) return undefined;
-  const name = place.precision === "function" ? (place.function ?? "") : "";
+  const name = location.precision === "function" ? (location.function ?? "") : "";
   const named = name === "" ? -1 : text.indexOf(`${name}(`);
   const [from, to] =
     named === -1
@@ -25,17 +28,17 @@ export async function locationOf(place: Place, lab: StudentLab): Promise<Locatio
   return new Location(uri, new Range(line, from, line, to));
 }
 
-/** As `locationOf`, for a file that was edited since. Undefined if the place's line itself has changed. */
+/** As `locationOf`, for a file that was edited since. Undefined if the location's line itself has changed. */
 export async function movedLocationOf(
-  place: SourcePlace,
+  location: SourceLocation,
   lab: StudentLab,
 ): Promise<Location | undefined> {
-  const first = await locationOf({ ...place, line: 1 }, lab);
+  const first = await locationOf({ ...location, line: 1 }, lab);
   const lines = first === undefined ? [] : await linesOf(first.uri);
   const [line] = lines
-    .flatMap((text, at) => (text.trim() === place.code ? [at + 1] : []))
-    .toSorted((one, other) => Math.abs(one - place.line) - Math.abs(other - place.line));
-  return line === undefined ? undefined : await locationOf({ ...place, line }, lab);
+    .flatMap((text, at) => (text.trim() === location.code ? [at + 1] : []))
+    .toSorted((one, other) => Math.abs(one - location.line) - Math.abs(other - location.line));
+  return line === undefined ? undefined : await locationOf({ ...location, line }, lab);
 }
 
 /** Go has built the file on the disk, so the numbers of lines are those of that file. */

@@ -6,7 +6,7 @@ import { contradictionsSection } from "../../src/teaching/report/report-of-files
 import { inEnglish } from "../../src/views/wording/sentences/index.ts";
 
 /** The first `FILE:LINE` that each reader shows to its user; undefined if it names none. */
-export function firstPlacesIn(lab: LabFolder) {
+export function firstLocationsIn(lab: LabFolder) {
   return { check: firstOfCheck(lab), report: firstOfReport(lab), marks: firstOfMarks(lab) };
 }
 
@@ -30,11 +30,11 @@ function firstOfReport(lab: LabFolder): string | undefined {
 /** The reason for lost points of `agree` or `rules`, or else the first problem that costs none. */
 function firstOfMarks(lab: LabFolder): string | undefined {
   const { requirements, uncounted } = checkSubmission({ lab, folder: "", run: null }, defaultTask);
-  const { place } =
+  const { place: location } =
     requirements.find(
       ({ id, verdict }) => (id === "agree" || id === "rules") && verdict === "missed",
     ) ?? {};
-  if (place) return `${place.file}:${place.line}`;
+  if (location) return `${location.file}:${location.line}`;
   const [, file, line] = /^(\S+), line (\d+)/.exec(uncounted[0] ?? "") ?? [];
   return file && `${file}:${line}`;
 }

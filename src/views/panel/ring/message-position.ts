@@ -3,10 +3,10 @@ import { lostShownMillis } from "../../../trace/index.ts";
 import type { FlightPicture } from "../protocol/protocol.ts";
 
 /** Where a message is at a given time. */
-export interface FlightPlace {
+export interface MessagePosition {
   /** From 0 at the sender to 1 at the receiver. */
   readonly part: number;
-  /** The message was lost at this place. */
+  /** The message was lost at this position. */
   readonly isLost: boolean;
   /** How strongly the message is drawn: 1 while it flies, then down to 0 after it was lost. */
   readonly strength: number;
@@ -25,12 +25,12 @@ const guessedWay = 500;
  * The network drops a message on a cut link only when it would arrive. Until then it waits at the cut.
  * It may drop a message to a crashed node at once. That message still travels, or the link would look cut.
  */
-export function flightPlace(
+export function messagePosition(
   flight: Pick<FlightPicture, "sent" | "arrival" | "end">,
   time: number,
   fadeMillis: Millis = lostShownMillis,
   cutAt: number | null = null,
-): FlightPlace | null {
+): MessagePosition | null {
   const { sent, arrival, end } = flight;
   if (time < sent) return null;
   const lost = end !== null && end.how !== "received" ? end : null;

@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { placeOfStack } from "../../../../../src/sources/own-nodes/processes/stack-place.ts";
+import { findOwnCodeInStack } from "../../../../../src/sources/own-nodes/processes/stack-location.ts";
 
 test("a stack leads to the innermost line of the student's own code", async (context) => {
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-stack-"));
@@ -13,9 +13,9 @@ test("a stack leads to the innermost line of the student's own code", async (con
     await mkdir(dirname(join(folder, file)), { recursive: true });
     await writeFile(join(folder, file), "one\n  two\nthree\n");
   }
-  const placeOf = async (...lines: readonly string[]) => {
-    const place = await placeOfStack(lines, { folder, roots: [folder] });
-    return place && `${place.file}:${place.line} ${place.function} ${place.code}`;
+  const locationOf = async (...lines: readonly string[]) => {
+    const location = await findOwnCodeInStack(lines, { folder, roots: [folder] });
+    return location && `${location.file}:${location.line} ${location.function} ${location.code}`;
   };
   const python = [
     "Traceback (most recent call last):",
@@ -25,11 +25,14 @@ test("a stack leads to the innermost line of the student's own code", async (con
     '  File "/nowhere/raft.py", line 1, in run',
     "KeyError: 'term'",
   ];
-  assert.equal(await placeOf(...python), "raft.py:2 vote two");
-  assert.equal(await placeOf(...python, ...Array.from("many later lines")), undefined);
+  assert.equal(await locationOf(...python), "raft.py:2 vote two");
+  assert.equal(await locationOf(...python, ...Array.from("many later lines")), undefined);
   const script = ["    at vote (raft.js:2:5)", "    at raft.js:3:1", "Node.js v24"];
-  assert.equal(await placeOf(...script), "raft.js:2 vote two");
-  assert.equal(await placeOf("\traft.go:2 +0x1d", "main.main()", "\traft.go:3"), "raft.go:2  two");
-  assert.equal(await placeOf("\tat lab.Node.vote(Node.java:2)"), "src/lab/Node.java:2 vote two");
-  assert.equal(await placeOf("thread 'main' panicked at main.rs:2:5:"), "main.rs:2  two");
+  assert.equal(await locationOf(...script), "raft.js:2 vote two");
+  assert.equal(
+    await locationOf("\traft.go:2 +0x1d", "main.main()", "\traft.go:3"),
+    "raft.go:2  two",
+  );
+  assert.equal(await locationOf("\tat lab.Node.vote(Node.java:2)"), "src/lab/Node.java:2 vote two");
+  assert.equal(await locationOf("thread 'main' panicked at main.rs:2:5:"), "main.rs:2  two");
 });

@@ -25,18 +25,18 @@ export function isOwnLoopback(host: string): boolean {
   return host !== "127.0.0.1" && /^127\.\d{1,3}\.\d{1,3}\.\d{1,3}$/.test(host);
 }
 
-/** The place that `host:port` means, if it is one of these. */
+/** The endpoint that `host:port` means, if it is one of these. */
 export function listeningPortAt(
-  places: readonly ListeningPort[],
+  endpoints: readonly ListeningPort[],
   address: string,
 ): ListeningPort | undefined {
   const colon = address.lastIndexOf(":");
   if (colon === -1) return undefined;
   const host = bareHost(address.slice(0, colon));
-  const onPort = places.filter(({ port }) => String(port) === address.slice(colon + 1));
+  const onPort = endpoints.filter(({ port }) => String(port) === address.slice(colon + 1));
   return (
-    onPort.find((place) => bareHost(place.host) === host) ??
-    onPort.find((place) => localHosts.includes(host) && !isOwnLoopback(place.host))
+    onPort.find((endpoint) => bareHost(endpoint.host) === host) ??
+    onPort.find((endpoint) => localHosts.includes(host) && !isOwnLoopback(endpoint.host))
   );
 }
 
@@ -46,7 +46,7 @@ function loopbacksOf(host: string): readonly string[] {
   return host.includes(":") ? ["::1", "127.0.0.1"] : ["127.0.0.1", "::1"];
 }
 
-/** The address of loopback on which the place accepts a connection now, if there is one. */
+/** The address of loopback on which the endpoint accepts a connection now, if there is one. */
 export async function listeningHost({
   host,
   port,

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { cite, type Clue, type Finding } from "../../../../../src/rules/index.ts";
-import { sourcePlacesOf } from "../../../../../src/sources/go-tests/diagnosis/source-places.ts";
+import { sourceLocationsOf } from "../../../../../src/sources/go-tests/diagnosis/source-locations.ts";
 import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-code.ts";
 import { parsedFiles } from "../../../../support/parsed-go.ts";
 
@@ -41,7 +41,7 @@ func (n *Node) fits(in *Batch) bool {
 }`,
 };
 
-function places(
+function locations(
   clues: readonly Clue[] | undefined,
   more: Partial<Finding> = {},
 ): readonly string[] {
@@ -55,10 +55,12 @@ function places(
     because: [],
     ...(clues && { clues }),
   };
-  return sourcePlacesOf(
+  return sourceLocationsOf(
     { ...finding, ...more },
     new StudentCode(parsedFiles(Object.entries(files))),
-  ).map((place) => `${place.precision} ${place.file}:${place.line} ${place.function}`);
+  ).map(
+    (location) => `${location.precision} ${location.file}:${location.line} ${location.function}`,
+  );
 }
 
 const method = "Replicate";
@@ -68,39 +70,45 @@ test("a line of a stack is exact, whatever path leads to its file", () => {
     { kind: "line", file: "/home/a b/src/raft/peers.go", line: 3 },
     { kind: "line", file: "C:\\lab\\other.go", line: 7 },
   ] as const;
-  assert.deepEqual(places(clues), ["exact peers.go:3 fits", "exact other.go:7 "]);
+  assert.deepEqual(locations(clues), ["exact peers.go:3 fits", "exact other.go:7 "]);
 });
 
 test("a function is named only if all clues lead to it", () => {
   const handler = { kind: "handler", method, variables: ["commitIndex"] } as const;
-  assert.deepEqual(places([handler, handler]), ["function node.go:2 Replicate"]);
-  assert.deepEqual(places([handler, { kind: "handler", method: "Vote" }]), []);
-  assert.deepEqual(places([handler, { kind: "caller", method }]), []);
+  assert.deepEqual(locations([handler, handler]), ["function node.go:2 Replicate"]);
+  assert.deepEqual(locations([handler, { kind: "handler", method: "Vote" }]), []);
+  assert.deepEqual(locations([handler, { kind: "caller", method }]), []);
 });
 
 test("a handler that only passes the request through a channel leads to the code at the other end", () => {
-  assert.deepEqual(places([{ kind: "handler", method: "Vote" }]), ["function loop.go:6 decide"]);
+  assert.deepEqual(locations([{ kind: "handler", method: "Vote" }]), ["function loop.go:6 decide"]);
 });
 
 test("no function is guessed for a rule or a job that has not earned it in the trial", () => {
-  assert.deepEqual(places([{ kind: "handler", method }], { rule: "heartbeat-resets-timer" }), []);
-  assert.deepEqual(places([{ kind: "reply", method }], { rule: "next-index-finds-match" }), []);
-  assert.deepEqual(places([{ kind: "restart" }]), []);
+  assert.deepEqual(
+    locations([{ kind: "handler", method }], { rule: "heartbeat-resets-timer" }),
+    [],
+  );
+  assert.deepEqual(locations([{ kind: "reply", method }], { rule: "next-index-finds-match" }), []);
+  assert.deepEqual(locations([{ kind: "restart" }]), []);
 });
 
-test("a rule that blames no code gets no place from its call", () => {
-  assert.deepEqual([places([], { method }), places(undefined, { method })], [[], []]);
+test("a rule that blames no code gets no location from its call", () => {
+  assert.deepEqual([locations([], { method }), locations(undefined, { method })], [[], []]);
 });
 
-test("a handler that the program lacks has no place", () => {
-  assert.deepEqual(places([{ kind: "handler", method: "None" }]), []);
+test("a handler that the program lacks has no location", () => {
+  assert.deepEqual(locations([{ kind: "handler", method: "None" }]), []);
 });
 
 test("of a guessed line only the function is named, unless a stack has a line in it", () => {
   const seen = { kind: "line", file: "node.go", line: 9 } as const;
   const guessed = [6, 7, 12].map((line) => ({ ...seen, line, isGuess: true }));
-  assert.deepEqual(places(guessed), ["function node.go:2 Replicate", "function node.go:11 pump"]);
-  assert.deepEqual(places([seen, ...guessed]), [
+  assert.deepEqual(locations(guessed), [
+    "function node.go:2 Replicate",
+    "function node.go:11 pump",
+  ]);
+  assert.deepEqual(locations([seen, ...guessed]), [
     "exact node.go:9 Replicate",
     "function node.go:11 pump",
   ]);

@@ -15,7 +15,7 @@ export interface WordSize {
   readonly titleWidth: number;
   /** The width of a shorter form of the first line, if it has one. */
   readonly shortWidth?: number;
-  /** The nodes with the highest weight get their place first. */
+  /** The nodes with the highest weight get their position first. */
   readonly weight: number;
   /** How far from the middle of the node the text may begin. */
   readonly away: number;
@@ -23,7 +23,7 @@ export interface WordSize {
   readonly isOutsideOnly?: boolean;
 }
 
-export interface WordPlace {
+export interface NodeLabelPosition {
   /** The middle of the first line, on its baseline. */
   readonly at: Point;
   readonly lines: 1 | 2;
@@ -40,40 +40,40 @@ const margin = 4;
  */
 export function placeWords(
   sizes: readonly WordSize[],
-  { places, fields, radius, centre }: RingLayout,
+  { positions, fields, radius, centre }: RingLayout,
   taken: readonly Box[],
   space: { readonly width: number; readonly height: number },
-): ReadonlyMap<NodeId, WordPlace> {
+): ReadonlyMap<NodeId, NodeLabelPosition> {
   const reach = radius + 9;
   const covered = [...taken];
-  for (const { x, y } of places.values()) {
+  for (const { x, y } of positions.values()) {
     covered.push({ left: x - reach, top: y - reach, width: 2 * reach, height: 2 * reach });
   }
-  const found = new Map<NodeId, WordPlace>();
+  const found = new Map<NodeId, NodeLabelPosition>();
   for (const size of sizes.toSorted((one, other) => other.weight - one.weight)) {
-    const node = places.get(size.id);
+    const node = positions.get(size.id);
     if (node === undefined) continue;
     // The text stays on its node's side of a partition.
     const field = fields.get(size.id) ?? { centre, box: { left: 0, top: 0, ...space } };
     const whole = ([2, 1] as const).flatMap((lines) => candidates(size, node, field.centre, lines));
-    const place = [...whole, ...shortCandidates(size, node, field.centre)]
-      .filter(({ box }) => belongsTo(node, box, places))
+    const position = [...whole, ...shortCandidates(size, node, field.centre)]
+      .filter(({ box }) => belongsTo(node, box, positions))
       .find(({ box }) => isInside(box, field.box) && !overlapsAny(box, covered));
-    if (place === undefined) continue;
-    found.set(size.id, place);
-    covered.push(place.box);
+    if (position === undefined) continue;
+    found.set(size.id, position);
+    covered.push(position.box);
   }
   return found;
 }
 
-function shortCandidates(size: WordSize, node: Point, centre: Point): readonly WordPlace[] {
+function shortCandidates(size: WordSize, node: Point, centre: Point): readonly NodeLabelPosition[] {
   if (size.shortWidth === undefined) return [];
-  const places = candidates({ ...size, titleWidth: size.shortWidth }, node, centre, 1);
-  return places.map((place) => ({ ...place, isShort: true }));
+  const positions = candidates({ ...size, titleWidth: size.shortWidth }, node, centre, 1);
+  return positions.map((position) => ({ ...position, isShort: true }));
 }
 
 /**
- * Possible places for a text, best first: outside the ring, then beside the node, then inside the
+ * Possible positions for a text, best first: outside the ring, then beside the node, then inside the
  * ring. Outside is above the upper nodes and below the lower ones.
  */
 function candidates(
@@ -81,7 +81,7 @@ function candidates(
   node: Point,
   centre: Point,
   lines: 1 | 2,
-): readonly WordPlace[] {
+): readonly NodeLabelPosition[] {
   const wide = lines === 2 ? width : titleWidth;
   if (wide === undefined) return [];
   const height = lines * labelLineHeight;
@@ -106,10 +106,10 @@ function candidates(
 }
 
 /** A text that is about as near to another node would be read as that node's. */
-function belongsTo(node: Point, box: Box, places: RingLayout["places"]): boolean {
+function belongsTo(node: Point, box: Box, positions: RingLayout["positions"]): boolean {
   const middle = { x: box.left + box.width / 2, y: box.top + box.height / 2 };
   const away = ({ x, y }: Point) => Math.hypot(x - middle.x, y - middle.y);
-  return [...places.values()].every((other) => other === node || away(other) > 1.2 * away(node));
+  return [...positions.values()].every((other) => other === node || away(other) > 1.2 * away(node));
 }
 
 function isInside({ left, top, width, height }: Box, around: Box): boolean {

@@ -1,4 +1,4 @@
-import type { BookRuleId, Clue, Finding, SourcePlace } from "../../../rules/index.ts";
+import type { BookRuleId, Clue, Finding, SourceLocation } from "../../../rules/index.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 import type { StudentFunction } from "../lab/student-function.ts";
 import { workingHandlerOf } from "./handlers.ts";
@@ -23,45 +23,48 @@ const maxCodeLength = 160;
  * The lines that a finding names, or else at most one function of Raft, which is in `code`. A stack may name any
  * line of `withService`.
  */
-export function sourcePlacesOf(
+export function sourceLocationsOf(
   { rule, clues = [] }: Finding,
   code: StudentCode,
   withService = code,
-): readonly SourcePlace[] {
+): readonly SourceLocation[] {
   const lines = clues.filter((clue) => clue.kind === "line");
   if (lines.length > 0)
-    return distinctPlaces(lines.flatMap((clue) => placeOfLine(clue, withService) ?? []));
+    return distinctLocations(lines.flatMap((clue) => locationOfLine(clue, withService) ?? []));
   if (!guessingRules.includes(rule)) return [];
   const [owner, ...others] = clues
     .filter(({ kind }) => kind !== "write")
     .map((clue) => (clue.kind === "handler" ? workingHandlerOf(clue.method, code) : undefined));
   // If the evidence leaves several functions open, the first is right only every second time.
   const isOnlyOne = owner !== undefined && others.every((each) => each === owner);
-  return isOnlyOne ? [functionPlace(owner)] : [];
+  return isOnlyOne ? [functionLocation(owner)] : [];
 }
 
-/** Leaves out the places that add nothing to an earlier one. */
-export function distinctPlaces(places: readonly SourcePlace[]): readonly SourcePlace[] {
-  return places.filter((place, at) => {
-    const earlier = places.slice(0, at).filter(({ file }) => file === place.file);
-    return place.precision === "function"
-      ? earlier.every((each) => each.function !== place.function)
-      : earlier.every(({ line }) => line !== place.line);
+/** Leaves out the locations that add nothing to an earlier one. */
+export function distinctLocations(locations: readonly SourceLocation[]): readonly SourceLocation[] {
+  return locations.filter((location, at) => {
+    const earlier = locations.slice(0, at).filter(({ file }) => file === location.file);
+    return location.precision === "function"
+      ? earlier.every((each) => each.function !== location.function)
+      : earlier.every(({ line }) => line !== location.line);
   });
 }
 
 type LineClue = Extract<Clue, { readonly kind: "line" }>;
 
 /** Of a line that no stack shows, only the function is named. */
-function placeOfLine(clue: LineClue, code: StudentCode): SourcePlace | undefined {
-  const place = namedPlace(clue, code);
-  if (clue.isGuess !== true) return place;
-  const owner = code.functionAt(place.file, place.line);
-  return owner && functionPlace(owner);
+function locationOfLine(clue: LineClue, code: StudentCode): SourceLocation | undefined {
+  const location = resolveLineClue(clue, code);
+  if (clue.isGuess !== true) return location;
+  const owner = code.functionAt(location.file, location.line);
+  return owner && functionLocation(owner);
 }
 
 /** A stack has whole paths, which may lead through links. So the name of the file decides. */
-export function namedPlace({ file: path, line: number }: LineClue, code: StudentCode): SourcePlace {
+export function resolveLineClue(
+  { file: path, line: number }: LineClue,
+  code: StudentCode,
+): SourceLocation {
   const [folder, name = ""] = `/${path}`.split(/[\\/]/).slice(-2);
   // Raft and the service on top of it may have files of the same name.
   const file = code.files.find((each) => each.endsWith(`${folder}/${name}`)) ?? name;
@@ -74,7 +77,7 @@ export function namedPlace({ file: path, line: number }: LineClue, code: Student
   };
 }
 
-export function functionPlace({ file, name, line }: StudentFunction): SourcePlace {
+export function functionLocation({ file, name, line }: StudentFunction): SourceLocation {
   const code = shortenedCode(line.text);
   return { file, line: line.number, precision: "function", function: name, code };
 }

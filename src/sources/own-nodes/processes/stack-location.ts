@@ -1,6 +1,6 @@
 import { readFile, realpath, stat } from "node:fs/promises";
 import { isAbsolute, join, relative, resolve, sep } from "node:path";
-import type { SourcePlace } from "../../../rules/index.ts";
+import type { SourceLocation } from "../../../rules/index.ts";
 import type { Launch } from "./launch.ts";
 
 interface Frame {
@@ -24,10 +24,10 @@ const packageFolders = new Set(["site-packages", "dist-packages", "node_modules"
 const largestFile = 1_000_000;
 
 /** The innermost line of the student's own code in the stack that ends these lines. Never rejects. */
-export async function placeOfStack(
+export async function findOwnCodeInStack(
   lines: readonly string[],
   { folder, roots = [] }: Pick<Launch, "folder" | "roots">,
-): Promise<SourcePlace | undefined> {
+): Promise<SourceLocation | undefined> {
   const realRoots = await Promise.all(roots.map((root) => realpath(root).catch(() => root)));
   for (const { paths, line, name } of lastStackIn(lines)) {
     for (const each of paths) {

@@ -5,7 +5,7 @@ import {
   ringLayout,
   type RingLayout,
 } from "../../../../../src/views/panel/ring/ring-layout.ts";
-import { placeWords, type WordSize } from "../../../../../src/views/panel/ring/word-places.ts";
+import { placeWords, type WordSize } from "../../../../../src/views/panel/ring/label-positions.ts";
 
 function scene(
   count: number,
@@ -38,7 +38,7 @@ test("words cover neither nodes nor each other, and stay inside, whatever the si
         assert(box.left >= 0 && box.left + box.width <= width, about);
         assert(box.top >= 0 && box.top + box.height <= height, about);
         for (const other of boxes.slice(at + 1)) assert(!overlaps(box, other.box), about);
-        for (const { x, y } of layout.places.values()) {
+        for (const { x, y } of layout.positions.values()) {
           const { radius } = layout;
           const circle = {
             left: x - radius,
@@ -56,17 +56,17 @@ test("words cover neither nodes nor each other, and stay inside, whatever the si
 test("all nodes of a small cluster have both lines", () => {
   for (const count of [1, 3, 5]) {
     const { layout, words } = scene(count, 430, 500);
-    const places = placeWords(words, layout, [], { width: 430, height: 500 });
-    assert.equal(places.size, count);
-    assert([...places.values()].every(({ lines }) => lines === 2));
+    const positions = placeWords(words, layout, [], { width: 430, height: 500 });
+    assert.equal(positions.size, count);
+    assert([...positions.values()].every(({ lines }) => lines === 2));
   }
 });
 
 test("where there is little room, who matters more keeps its words", () => {
   const space = { width: 280, height: 120 };
   const { layout: ring, words } = scene(2, space.width, space.height);
-  const places = new Map(words.map(({ id }, at) => [id, { x: 95 + 90 * at, y: 80 }]));
-  const layout = { ...ring, places };
+  const positions = new Map(words.map(({ id }, at) => [id, { x: 95 + 90 * at, y: 80 }]));
+  const layout = { ...ring, positions };
   const all = placeWords(words, layout, [], space);
   const without = words.find(({ id }) => all.get(id)?.lines !== 2);
   assert(without !== undefined, "there was room for all");

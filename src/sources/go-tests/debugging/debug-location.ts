@@ -1,20 +1,20 @@
-import type { Cause, Diagnosis, SourcePlace } from "../../../rules/index.ts";
+import type { Cause, Diagnosis, SourceLocation } from "../../../rules/index.ts";
 import type { History } from "../../../run/history/index.ts";
 import type { EventOf, MessageId, NodeEvent, TraceEvent } from "../../../trace/index.ts";
 import { nodeNumberOf } from "../diagnosis/last-events.ts";
 
 /** Where the debugger stops first. Nodes are counted from 0, and statements as in `CodePosition`. */
-export type DebugPlace = StepPlace & { readonly shown?: ShownLine };
+export type DebugLocation = StepLocation & { readonly shown?: ShownLine };
 
-/** The first place of a diagnosis. The debugger goes on to it if it runs in the step, or else says why not. */
-export interface ShownLine extends Pick<SourcePlace, "file" | "line" | "precision"> {
+/** The first location of a diagnosis. The debugger goes on to it if it runs in the step, or else says why not. */
+export interface ShownLine extends Pick<SourceLocation, "file" | "line" | "precision"> {
   /** An earlier step will do, too: a request is often filled in before its goroutine starts. */
   readonly isAssignment: boolean;
-  /** The step that shows the mistake, if the place is an earlier step that has set a variable. */
+  /** The step that shows the mistake, if the location is an earlier step that has set a variable. */
   readonly laterStep?: number | undefined;
 }
 
-type StepPlace =
+type StepLocation =
   | { readonly kind: "start" }
   /** The step that begins with this statement. A clerk works for no node. */
   | { readonly kind: "step"; readonly node: number | null; readonly step: number }
@@ -42,7 +42,7 @@ export type NodeWork =
   | { readonly kind: "apply" }
   | { readonly kind: "handler"; readonly method: string }
   /** The debugger stops at the line itself, and not at the start of its step. */
-  | ({ readonly kind: "line" } & Pick<SourcePlace, "file" | "line">);
+  | ({ readonly kind: "line" } & Pick<SourceLocation, "file" | "line">);
 
 type Past = Pick<History, "events" | "journey">;
 
@@ -50,9 +50,9 @@ type Past = Pick<History, "events" | "journey">;
  * The start of the step that has led to a moment of a run in virtual time. A moment is a number of events, so
  * that of an event is its `seq` plus 1. Undefined if the tester or the network has done it.
  */
-export function placeOfMoment(past: Past, moment: number): DebugPlace | undefined {
+export function locationOfMoment(past: Past, moment: number): DebugLocation | undefined {
   const event = eventBefore(past, moment);
-  if (event?.kind === "dropped") return placeOfMessage(past, event.id);
+  if (event?.kind === "dropped") return locationOfMessage(past, event.id);
   if (event?.kind === "printed" && event.node === null && event.step !== undefined) {
     return { kind: "step", node: null, step: event.step };
   }
@@ -66,7 +66,7 @@ export function placeOfMoment(past: Past, moment: number): DebugPlace | undefine
   if (call === undefined && event.kind === "requested") {
     return { kind: "call", node, after, method: "Start" };
   }
-  if (event.kind === "received") return placeOfArrival(past, event.id, node, after);
+  if (event.kind === "received") return locationOfArrival(past, event.id, node, after);
   if (event.step !== undefined) return { kind: "step", node, step: event.step };
   return { kind: "last", node, until: after, work: workOf(event) };
 }
@@ -83,28 +83,28 @@ function clientCallOf(event: NodeEvent): number | undefined {
 }
 
 /** The start of the step that has sent a message. */
-export function placeOfMessage(past: Past, id: MessageId): DebugPlace | undefined {
+export function locationOfMessage(past: Past, id: MessageId): DebugLocation | undefined {
   const sent = sendingOf(past, id);
-  return sent && placeOfMoment(past, sent.seq + 1);
+  return sent && locationOfMoment(past, sent.seq + 1);
 }
 
 /** Variables, and then `=`, `:=`, `+=`, `++` or the like. */
 const assignment = /^[\w.*]+(?:\[[^\]]*\][\w.]*)*(?:, [^=]{1,80}=| ?[:+-]?=|\+\+|--)(?!=)/;
 
 /** The line that a diagnosis shows first, in the step that has broken the rule. */
-export function placeOfDiagnosis(past: Past, diagnosis: Diagnosis): DebugPlace {
+export function locationOfDiagnosis(past: Past, diagnosis: Diagnosis): DebugLocation {
   const { cause, seq, service } = diagnosis;
   if (service?.answer !== undefined && cause?.check === "answers-are-linearizable") {
     const { file, line, precision } = service.answer.place;
     const work: NodeWork = precision === "exact" ? { kind: "line", file, line } : { kind: "step" };
     return { kind: "last", node: null, until: service.answer.statement, work };
   }
-  const [place] = cause?.places ?? [];
-  if (cause === null || place === undefined) return stepOfDiagnosis(past, diagnosis);
-  const [{ file, line, precision, code }, { node }] = [place, cause];
+  const [location] = cause?.places ?? [];
+  if (cause === null || location === undefined) return stepOfDiagnosis(past, diagnosis);
+  const [{ file, line, precision, code }, { node }] = [location, cause];
   const shown = { file, line, precision, isAssignment: assignment.test(code) };
   const [write, event] = [writeOf(past, cause, seq), eventBefore(past, seq)];
-  if (node !== null && place.did?.kind === "wrote") {
+  if (node !== null && location.did?.kind === "wrote") {
     const until = write?.statement ?? event?.statement ?? null;
     return { kind: "last", node, until, work: { kind: "line", file, line }, shown };
   }
@@ -115,18 +115,18 @@ export function placeOfDiagnosis(past: Past, diagnosis: Diagnosis): DebugPlace {
 }
 
 /** The start of the step that shows the mistake. A panic, a hang or a stall stops at its line. */
-function stepOfDiagnosis(past: Past, { cause, seq }: Diagnosis): DebugPlace {
+function stepOfDiagnosis(past: Past, { cause, seq }: Diagnosis): DebugLocation {
   const event = eventBefore(past, seq);
-  const [node, place] = [cause?.node ?? null, cause?.places[0]];
-  const isOfStack = place?.precision === "exact" && place.did === undefined;
+  const [node, location] = [cause?.node ?? null, cause?.places[0]];
+  const isOfStack = location?.precision === "exact" && location.did === undefined;
   const isOwn =
     event?.node != null && (node ?? nodeNumberOf(event.node)) === nodeNumberOf(event.node);
-  const own = isOwn && !isOfStack ? placeOfMoment(past, seq) : undefined;
+  const own = isOwn && !isOfStack ? locationOfMoment(past, seq) : undefined;
   if (own !== undefined) return own;
   // A panic comes after the last event. After a stall, the tester's shutdown is of no interest.
   const until = isOfStack ? null : lastMessageBefore(past, seq);
-  const work: NodeWork = place
-    ? { kind: "line", file: place.file, line: place.line }
+  const work: NodeWork = location
+    ? { kind: "line", file: location.file, line: location.line }
     : { kind: "step" };
   return { kind: "last", node, until, work };
 }
@@ -136,10 +136,10 @@ function stepOfDiagnosis(past: Past, { cause, seq }: Diagnosis): DebugPlace {
  * often the work of a later step: a node counts a wrong vote, and another goroutine sends its first heartbeat.
  */
 function writeOf(past: Past, { node, places }: Cause, moment: number) {
-  const place = places.find(({ did, precision }) => did !== undefined || precision === "exact");
-  if (node === null || place?.did?.kind !== "wrote") return undefined;
-  const { name, value } = place.did;
-  const quoted = place.related?.find(({ role }) => role === "write") ?? place;
+  const location = places.find(({ did, precision }) => did !== undefined || precision === "exact");
+  if (node === null || location?.did?.kind !== "wrote") return undefined;
+  const { name, value } = location.did;
+  const quoted = location.related?.find(({ role }) => role === "write") ?? location;
   for (const event of past.events(moment - maxSkipped, moment).toReversed()) {
     if (event.kind !== "variablesChanged" || nodeNumberOf(event.node) !== node) continue;
     const hasValue = event.changes.some((change) => change[0] === name && change[1] === value);
@@ -152,7 +152,7 @@ function writeOf(past: Past, { node, places }: Cause, moment: number) {
 }
 
 /** In a recording, the id of a reply is that of its request plus 1. */
-function placeOfArrival(past: Past, id: MessageId, node: number, after: number): DebugPlace {
+function locationOfArrival(past: Past, id: MessageId, node: number, after: number): DebugLocation {
   const sent = sendingOf(past, id);
   if (sent !== undefined && isReply(sent)) {
     const step = sendingOf(past, id - 1)?.step;

@@ -1,36 +1,36 @@
-import type { Finding, SupportingLine, SourcePlace } from "../../../rules/index.ts";
+import type { Finding, SourceLocation, SupportingLine } from "../../../rules/index.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 import type { ProbedStatement } from "../lines/probed-statement.ts";
 import { clueWitnesses } from "./clue-witnesses.ts";
 import type { LinesThatRan } from "./lines-that-ran.ts";
-import { distinctPlaces, functionPlace, shortenedCode } from "./source-places.ts";
+import { distinctLocations, functionLocation, shortenedCode } from "./source-locations.ts";
 import { witnessesOf, type Witness } from "./witnesses.ts";
 
 /** The statements that were seen to do what a finding states. */
-export function witnessedPlaces(
+export function witnessedLocations(
   finding: Finding,
   lines: LinesThatRan,
   code: StudentCode,
-): readonly SourcePlace[] {
+): readonly SourceLocation[] {
   return witnessesOf(finding, lines, code).flatMap(
-    (each) => placeOf(each, lines.statements, code) ?? [],
+    (each) => locationOf(each, lines.statements, code) ?? [],
   );
 }
 
-/** A student reads every place, and each further one is less often right. */
-const maxCluePlaces = 2;
+/** A student reads every location, and each further one is less often right. */
+const maxClueLocations = 2;
 
 /** The statements that were seen to do the jobs that a finding is about. */
-export function cluePlaces(
+export function clueLocations(
   finding: Finding,
   lines: LinesThatRan,
   code: StudentCode,
-): readonly SourcePlace[] {
+): readonly SourceLocation[] {
   const { statements } = lines;
-  const places = clueWitnesses(finding, lines, code).flatMap((each) => {
-    return placeOf(each, statements, code) ?? wholeFunctionOf(each, statements, code) ?? [];
+  const locations = clueWitnesses(finding, lines, code).flatMap((each) => {
+    return locationOf(each, statements, code) ?? wholeFunctionOf(each, statements, code) ?? [];
   });
-  return distinctPlaces(places).slice(0, maxCluePlaces);
+  return distinctLocations(locations).slice(0, maxClueLocations);
 }
 
 /** A handler that has run to its end has decided in no single line, and a missing statement has none. */
@@ -38,13 +38,13 @@ function wholeFunctionOf(
   witness: Witness,
   statements: readonly ProbedStatement[],
   code: StudentCode,
-): SourcePlace | undefined {
+): SourceLocation | undefined {
   const inside = "site" in witness ? statements[witness.site] : undefined;
   const owner = inside && code.functionAt(inside.file, inside.line);
-  return owner && { ...functionPlace(owner), did: actOf(witness) };
+  return owner && { ...functionLocation(owner), did: actOf(witness) };
 }
 
-function actOf(witness: Witness): NonNullable<SourcePlace["did"]> {
+function actOf(witness: Witness): NonNullable<SourceLocation["did"]> {
   if (witness.kind === "leftUnset") return { kind: "leftUnset", name: witness.name };
   if (witness.kind !== "wrote") return { kind: witness.kind };
   return { kind: "wrote", name: witness.name, value: witness.write.text };
@@ -61,11 +61,11 @@ function decidingDepth(stack: readonly ProbedStatement[]): number {
   return decides === -1 ? stack.length - 1 : decides;
 }
 
-function placeOf(
+function locationOf(
   witness: Witness,
   statements: readonly ProbedStatement[],
   code: StudentCode,
-): SourcePlace | undefined {
+): SourceLocation | undefined {
   const stack = callChain(sitesOf(witness), statements, code);
   const at = witness.kind === "wrote" ? decidingDepth(stack) : 0;
   const [innermost, statement, caller] = [stack[0], stack[at], stack[at + 1]];

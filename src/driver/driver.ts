@@ -182,8 +182,8 @@ export class Driver {
     const { isReady } = this.#applier;
     const isLeading = this.#node.state.role.kind === "leader";
     const isForgetful = ignores(this.#node.state, "repeated-once");
-    const standing = { isLeading, isReady, isForgetful, now: this.#world.now() };
-    const decisions = asked.map((each) => this.#repeats.decide(each, standing));
+    const receiver = { isLeading, isReady, isForgetful, now: this.#world.now() };
+    const decisions = asked.map((each) => this.#repeats.decide(each, receiver));
     const requests = decisions.map(({ request }) => request);
     this.#world.record({ kind: "requested", requests });
     this.#proposals.ask(requests);

@@ -19,7 +19,7 @@ export function checkFiles(files: Files): readonly Told[] {
  * The status that the log language shows for an entry, and whether the entry was still there when the run
  * ended.
  */
-export interface Standing {
+export interface ShownEntryStatus {
   readonly file: string;
   readonly line: number;
   readonly kind: TokenKind;
@@ -30,7 +30,7 @@ export interface Standing {
  * For each entry: the status that its colour shows, and whether the entry stayed. When a run ends, all
  * nodes agree, so their logs then hold exactly the committed entries.
  */
-export function standingsIn(files: Files, end: Files): readonly Standing[] {
+export function entryStatusesIn(files: Files, end: Files): readonly ShownEntryStatus[] {
   const folder = read(files);
   const isLog = (file: string): boolean => kindOf(file) === "log";
   const final = [...end].find(([file]) => isLog(file))?.[1].split("\n") ?? [];

@@ -13,10 +13,10 @@ import type { TokenKind } from "../../src/sources/text/index.ts";
 import {
   checkFiles,
   codeOf,
+  entryStatusesIn,
   isAboveInformation,
-  standingsIn,
   toldText,
-  type Standing,
+  type ShownEntryStatus,
   type Told,
 } from "./check-files.ts";
 import type { Files } from "./written-cluster.ts";
@@ -32,7 +32,7 @@ const codes = { end: new Map(), middle: new Map(), torn: new Map() } satisfies R
 /**
  * For each status: how many entries had it in the middle of a run, and how many of these entries stayed.
  */
-const standings = new Map<TokenKind, { entries: number; stayed: number }>();
+const statuses = new Map<TokenKind, { entries: number; stayed: number }>();
 const folders = { end: 0, middle: 0, torn: 0 };
 let characters = 0;
 let checking = 0;
@@ -45,7 +45,7 @@ for (let seed = first; seed < first + seeds; seed++) {
   for (const told of checked("end", end))
     if (isAboveInformation(told)) tell(seed, "at its end", told);
   for (const files of middles) {
-    for (const standing of standingsIn(files, end)) tally(standing, seed);
+    for (const status of entryStatusesIn(files, end)) tally(status, seed);
     for (const told of checked("middle", files)) {
       if (told.problem.severity === "error") tell(seed, "in the middle", told);
     }
@@ -63,7 +63,7 @@ for (const moment of moments) {
   console.log(`${moment}: ${folders[moment]} folders`);
   for (const [code, times] of codes[moment]) console.log(`  ${code.padEnd(36)} ${times}`);
 }
-for (const [kind, { entries, stayed }] of standings) {
+for (const [kind, { entries, stayed }] of statuses) {
   console.log(`${kind}: ${entries} entries in the middle, ${stayed} of which stayed`);
 }
 const figures = {
@@ -107,11 +107,11 @@ function isOfTearing(file: string, { file: other, problem: { code } }: Told): bo
 /**
  * Counts an entry. A committed entry stays for ever, so an entry that is shown as committed must stay, too.
  */
-function tally({ file, line, kind, stayed }: Standing, seed: number): void {
-  const counted = standings.get(kind) ?? { entries: 0, stayed: 0 };
+function tally({ file, line, kind, stayed }: ShownEntryStatus, seed: number): void {
+  const counted = statuses.get(kind) ?? { entries: 0, stayed: 0 };
   counted.entries++;
   if (stayed) counted.stayed++;
-  standings.set(kind, counted);
+  statuses.set(kind, counted);
   if (kind !== "committed" || stayed) return;
   wrong++;
   console.log(

@@ -46,7 +46,7 @@ export async function pickLink(
     ...(all === undefined ? [] : [{ label: all, link: null }]),
     ...pairs.filter(among).map((link) => ({
       label: `${words.nameOf(link.from)} – ${words.nameOf(link.to)}`,
-      description: standingText(link, running, host),
+      description: statusText(link, running, host),
       link,
     })),
   ];
@@ -55,7 +55,7 @@ export async function pickLink(
 }
 
 /** Tells whether a link is cut or disturbed. The text is empty if it is neither. */
-function standingText(
+function statusText(
   { from, to }: DirectedLink,
   { watch, words }: RunningCluster,
   { t }: Host,

@@ -2,7 +2,7 @@ import type { NodeId } from "../../raft/index.ts";
 import { refusalText } from "../../views/wording/sentences/index.ts";
 import { leaderIn } from "../../trace/index.ts";
 import type { NodeChanged, Refused } from "../host/command-results.ts";
-import { isConfirmedArgument, nodeArgument, standingArgument } from "../host/arguments.ts";
+import { isConfirmedArgument, nodeArgument, voterStatusArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
 import { allNodes, nodeNamed, pickNode } from "./node-choice.ts";
@@ -15,7 +15,7 @@ export async function addNode(
   running: RunningCluster,
   host: Host,
 ): Promise<NodeChanged | Refused | undefined> {
-  const as = standingArgument(raw) ?? (await chosenStanding(host));
+  const as = voterStatusArgument(raw) ?? (await chooseVoterStatus(host));
   if (as === undefined) return undefined;
   const { cluster } = running;
   const before = new Set(cluster.members.map(({ id }) => id));
@@ -56,7 +56,7 @@ export async function removeNode(
   return { node };
 }
 
-function chosenStanding(host: Host): Promise<"voter" | "learner" | undefined> {
+function chooseVoterStatus(host: Host): Promise<"voter" | "learner" | undefined> {
   const items = [
     {
       label: host.t("As a voter"),

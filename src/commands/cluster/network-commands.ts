@@ -188,10 +188,10 @@ async function change(
   host: Host,
 ): Result {
   const refused = await performAll(running, actions, host.t("Changing the network"), host);
-  return refused ?? standingOf(running);
+  return refused ?? networkStatus(running);
 }
 
-function standingOf({ cluster, watch }: RunningCluster): NetworkStanding {
+function networkStatus({ cluster, watch }: RunningCluster): NetworkStanding {
   const { view } = watch;
   const cutLinks = cutLinksAmong(cluster.members, view);
   return { cutLinks, disturbances: view.disturbances };

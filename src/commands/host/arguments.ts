@@ -102,7 +102,7 @@ export function speedArgument(raw: unknown): number | null {
 }
 
 /** Reads `voter` or `learner`, or `{ as }` with one of them. */
-export function standingArgument(raw: unknown): "voter" | "learner" | null {
+export function voterStatusArgument(raw: unknown): "voter" | "learner" | null {
   const as = typeof raw === "string" ? raw : fieldsOf(raw)["as"];
   return as === "voter" || as === "learner" ? as : null;
 }

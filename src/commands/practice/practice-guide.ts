@@ -6,7 +6,7 @@ import {
   rowOfItem,
   type CourseExercise,
   type CourseItem,
-  type CourseStanding,
+  type CourseStatus,
   type LessonId,
   type OutlineRow,
   type PracticeOptions,
@@ -55,7 +55,7 @@ export class PracticeGuide {
       ownStorage: surface.ownStorage,
       hasDownload: surface.download !== undefined,
       look: surface.look,
-      changed: (standing, screen) => surface.show(courseOutlineOf(standing, t), screen),
+      changed: (status, screen) => surface.show(courseOutlineOf(status, t), screen),
     });
   }
 
@@ -63,16 +63,16 @@ export class PracticeGuide {
   async practise(raw: unknown): Promise<Practised | Refused | undefined> {
     const host = this.#host;
     const wanted = practiseArgument(raw);
-    const standing = await this.session.begin();
+    const status = await this.session.begin();
     if (wanted.kind === "first")
-      return await this.#go(this.session.upNext, standing, { opensOutline: true });
-    if (wanted.kind === "exercise") return await this.#go(exerciseNamed(wanted.id), standing);
+      return await this.#go(this.session.upNext, status, { opensOutline: true });
+    if (wanted.kind === "exercise") return await this.#go(exerciseNamed(wanted.id), status);
     if (wanted.kind === "lesson") {
       if (isLessonId(wanted.id)) return await this.#playLesson(wanted.id);
       return host.refuse(host.t("There is no lesson “{0}”.", wanted.id));
     }
     if (wanted.kind === "name")
-      await this.#storeName(await askStudentName(standing.answers.name, host));
+      await this.#storeName(await askStudentName(status.answers.name, host));
     else await this.#surface.showMistake?.();
     return undefined;
   }
@@ -108,15 +108,15 @@ export class PracticeGuide {
 
   async #go(
     item: CourseItem,
-    standing: CourseStanding,
+    status: CourseStatus,
     { opensOutline = false } = {},
   ): Promise<Practised | Refused | undefined> {
     if (item.kind === "lesson") return await this.#playLesson(item.id);
     const [host, surface] = [this.#host, this.#surface];
-    const row = rowOfItem(courseOutlineOf(standing, host.t), item);
+    const row = rowOfItem(courseOutlineOf(status, host.t), item);
     if (row !== undefined) surface.select(row, opensOutline);
     const visit = ++this.#visits;
-    if (!(await this.#hasName(item, standing))) {
+    if (!(await this.#hasName(item, status))) {
       // After a double click, the second prompt for the name has closed the first one.
       if (visit !== this.#visits) return undefined;
       const text = host.t("These questions count for your task, so they need your name.");
@@ -133,9 +133,9 @@ export class PracticeGuide {
   }
 
   /** Only the questions of a task need a name. Returns false if the student does not give it. */
-  async #hasName(exercise: CourseExercise, standing: CourseStanding): Promise<boolean> {
-    const isNeeded = exercise.kind === "questions" && standing.isAsked(exercise);
-    if (!isNeeded || standing.answers.name !== "") return true;
+  async #hasName(exercise: CourseExercise, status: CourseStatus): Promise<boolean> {
+    const isNeeded = exercise.kind === "questions" && status.isAsked(exercise);
+    if (!isNeeded || status.answers.name !== "") return true;
     return await this.#storeName(
       (await this.#surface.knownName?.()) ?? (await askStudentName("", this.#host)),
     );

@@ -9,24 +9,24 @@ export function tourCommands(guide: TourGuide) {
   return {
     "raftLab.startTour": async (raw, { host, panel }) => {
       await guide.start(host, fieldsOf(raw)["inPapersWords"] === true);
-      return standing(panel);
+      return tourStatus(panel);
     },
     "raftLab.tourNext": (_raw, { panel }) => {
       if (guide.tour === undefined) panel.session?.nextBeat();
       else guide.tour.next();
       panel.refresh();
-      return standing(panel);
+      return tourStatus(panel);
     },
     "raftLab.tourBack": (_raw, { panel }) => {
       (guide.tour ?? panel.session?.beats)?.back();
       panel.refresh();
-      return standing(panel);
+      return tourStatus(panel);
     },
     "raftLab.endTour": () => guide.end(),
   } satisfies CommandTable;
 }
 
-function standing({ guide, session }: Panel): TourStanding | undefined {
+function tourStatus({ guide, session }: Panel): TourStanding | undefined {
   const picture = guide?.picture(session?.beats.picture() ?? null) ?? null;
   if (picture === null) return undefined;
   const { at, count, isThere, text } = picture;

@@ -324,12 +324,12 @@ export class ObservedChecker {
         ({ needs }) =>
           needs.variables?.every((name) => this.#cluster.variables.knows(name)) ?? true,
       )
-      .map((rule) => ({ ...noCoverage, ...this.#standingOf(rule) }));
+      .map((rule) => ({ ...noCoverage, ...this.#statusOf(rule) }));
     const exercised = { ...this.#exercise.counts };
     return { ...joinCoverage(parts), exercised, unread: this.#footing.unread };
   }
 
-  #standingOf(rule: ObservedDetector): Partial<Coverage> {
+  #statusOf(rule: ObservedDetector): Partial<Coverage> {
     const { id, needs } = rule;
     const lacking = needs.occasions.filter((occasion) => this.#exercise.counts[occasion] === 0);
     const isSurelyIdle =

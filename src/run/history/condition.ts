@@ -1,6 +1,6 @@
 import type { LogIndex, NodeId, Role, Term } from "../../raft/index.ts";
 import { isObserved, type EventOf, type Moment, type TraceEvent } from "../../trace/index.ts";
-import { clusterCommit } from "./standing.ts";
+import { clusterCommit } from "./entry-status.ts";
 
 /** A condition that a user can wait for in a run. */
 export type WaitCondition =

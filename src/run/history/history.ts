@@ -32,7 +32,7 @@ import {
   type Totals,
 } from "./retention.ts";
 import { Scene } from "./scene.ts";
-import { clusterCommit, standingOf, type EntryStanding } from "./standing.ts";
+import { clusterCommit, computeEntryStatus, type EntryStatus } from "./entry-status.ts";
 import { beginStep, endOfOccasion, endOfStep, startOfStep } from "./steps.ts";
 import { Timeline, type Cut } from "./timeline.ts";
 
@@ -339,8 +339,8 @@ export class History {
   }
 
   /** Whether the entry at an index is committed at a moment, and why or why not. */
-  standingOf(index: number, moment: Moment): EntryStanding {
-    return standingOf(index, moment, this.commitOf(index));
+  entryStatus(index: number, moment: Moment): EntryStatus {
+    return computeEntryStatus(index, moment, this.commitOf(index));
   }
 
   /** The step of a node that caused the event before the moment `seq`. Undefined if no step did. */

@@ -29,11 +29,11 @@ export {
   clusterCommit,
   entriesThatCount,
   entryHeldBy,
-  type Copy,
-  type HowCommitted,
-  type EntryStanding,
   type CommitVerdict,
-} from "./standing.ts";
+  type Copy,
+  type EntryStatus,
+  type HowCommitted,
+} from "./entry-status.ts";
 export { momentOfStatement } from "./statement-moment.ts";
 export { excerptOf, type Excerpt } from "./excerpt.ts";
 export { momentWorthSeeing } from "./worth-seeing.ts";

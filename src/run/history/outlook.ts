@@ -22,7 +22,7 @@ import type { Coming } from "./coming.ts";
 import { missingOf } from "./missing.ts";
 import { outlookOfObserved, outlookOfObservedCluster } from "./outlook-observed.ts";
 import { canAsk, hasVoters, isUp, reachesQuorum } from "./reach.ts";
-import { configurationIn, type EntryStanding } from "./standing.ts";
+import { configurationIn, type EntryStatus } from "./entry-status.ts";
 
 /** What must happen next before the state of one node changes. */
 export function outlookOfNode(node: NodeId, moment: Moment): readonly Coming[] {
@@ -70,10 +70,7 @@ export function outlookOfCluster(moment: Moment): readonly Coming[] {
 }
 
 /** What comes next for one entry: what it still needs to be committed, or what will replace it. */
-export function outlookOfEntry(
-  { index, verdict }: EntryStanding,
-  moment: Moment,
-): readonly Coming[] {
+export function outlookOfEntry({ index, verdict }: EntryStatus, moment: Moment): readonly Coming[] {
   if (isObserved(moment)) return [];
   switch (verdict.kind) {
     case "committed": {

@@ -51,7 +51,7 @@ export class NodeOutput {
   #term: Term;
   #role: Role["kind"];
 
-  /** `Standing` is needed only if the first events of the node are unknown. */
+  /** `InitialOutputState` is needed only if the first events of the node are unknown. */
   constructor(
     self: NodeId,
     members: readonly Member[],

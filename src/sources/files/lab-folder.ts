@@ -33,7 +33,7 @@ import { addressOfFile, type FolderView } from "./documents/folder-view.ts";
 import { foldsOf } from "./editor/folds.ts";
 import { hoverAt } from "./editor/hover.ts";
 import { analyseFolder, type FolderAnalysis } from "./rules/folder-analysis.ts";
-import { committedPrefixOf } from "./rules/standing.ts";
+import { committedPrefixOf } from "./rules/entry-status.ts";
 import { logIn } from "./documents/log-in.ts";
 import { isMembersFile } from "./documents/members-file.ts";
 import { outlineOf } from "./editor/outline.ts";

@@ -3,12 +3,12 @@ import type { Button, Checklist, Item, Note, Project } from "../../views/checkli
 import type { Translate } from "../../views/wording/index.ts";
 import { isFinding, type MarkedRequirement } from "../marking/index.ts";
 import { labQuestions } from "../report/index.ts";
-import { filesStanding, isFindingInFiles } from "./files-standing.ts";
+import { filesStepStatus, isFindingInFiles } from "./files-step-status.ts";
 import { missingText } from "./missing-text.ts";
 import { nextMove, type Move } from "./next-move.ts";
 import type { LabProgress, WindowSituation } from "./progress.ts";
 import { offerFor } from "./projects.ts";
-import type { Standing } from "./standing.ts";
+import type { StepStatus } from "./step-status.ts";
 import { hintForScripts, hintOf, labStepsOf, titleOf, type LabStepId } from "./steps.ts";
 import { labelOf } from "./move-label.ts";
 import { needsTrust, trustOffer } from "./trust-offer.ts";
@@ -34,7 +34,7 @@ export function checklistOf(
   const situation = { ...now, isOwnProgram, scripts };
   const steps = labStepsOf(task, needsStepForRules(progress)).map((id) => ({
     id,
-    ...standingOf(id, progress, situation, t),
+    ...statusOf(id, progress, situation, t),
   }));
   // Python may need some seconds to start the scripts.
   const areScriptsStarting = scripts !== undefined && now.cluster === "busy";
@@ -43,7 +43,7 @@ export function checklistOf(
   const isToDo = ({ id, state }: (typeof steps)[number]) =>
     state === "open" && !(id === "tour" && isUnderWay);
   // An edited file would cost points in the report. A bug of a student's own nodes cannot be undone.
-  const isToUndo = ({ state }: Standing) => state === "broken" && !isOwnProgram;
+  const isToUndo = ({ state }: StepStatus) => state === "broken" && !isOwnProgram;
   const nextStep = steps.find((step) => isToDo(step) || isToUndo(step)) ?? steps.at(-1);
   const offers = kinds.map((kind) => offerFor(kind, progress, situation, t));
   // A teacher's task, or a lab with our nodes or with raftos, is what the student is working on.
@@ -135,30 +135,30 @@ function noteOf(
   return { text, isProblem: true, button: buttonOf({ kind: "openTask", path }) };
 }
 
-const done: Standing = { state: "done", text: "", move: null };
+const done: StepStatus = { state: "done", text: "", move: null };
 
-function standingOf(
+function statusOf(
   id: LabStepId,
   progress: LabProgress,
   situation: WindowSituation,
   t: Translate,
-): Standing {
-  if (id === "report") return reportStanding(progress, t);
+): StepStatus {
+  if (id === "report") return reportStatus(progress, t);
   if (id === "tour") {
     return situation.isTourTaken ? done : { state: "open", text: "", move: { kind: "takeTour" } };
   }
   const requirement = progress.requirements.find((each) => each.id === id);
   invariant(requirement !== undefined, "each requirement of the task is checked");
-  const ofFiles = id === "agree" ? filesStanding(progress, situation, t) : undefined;
-  return ofFiles ?? requirementStanding(requirement, progress, situation, t);
+  const ofFiles = id === "agree" ? filesStepStatus(progress, situation, t) : undefined;
+  return ofFiles ?? requirementStatus(requirement, progress, situation, t);
 }
 
-function requirementStanding(
+function requirementStatus(
   requirement: MarkedRequirement,
   { task, requirements, hasBegun }: LabProgress,
   situation: WindowSituation,
   t: Translate,
-): Standing {
+): StepStatus {
   if (requirement.verdict === "met") return done;
   const move = nextMove(requirement, task, situation);
   if (requirement.id === "practice") {
@@ -196,7 +196,7 @@ function practiceText({ practice, place, reason }: MarkedRequirement, t: Transla
   ].join(" ");
 }
 
-function reportStanding({ task, report, requirements }: LabProgress, t: Translate): Standing {
+function reportStatus({ task, report, requirements }: LabProgress, t: Translate): StepStatus {
   const step = { state: "open" } as const;
   const [points, maxPoints] = [sumOf(requirements, "points"), sumOf(requirements, "most")];
   if (report === null)

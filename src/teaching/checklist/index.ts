@@ -1,5 +1,5 @@
 export { checklistOf, type LabChecklist } from "./checklist.ts";
-export { areLogsWorthSeeing } from "./files-standing.ts";
+export { areLogsWorthSeeing } from "./files-step-status.ts";
 export type { Move } from "./next-move.ts";
 export type {
   ClusterNow,

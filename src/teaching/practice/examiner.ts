@@ -7,7 +7,7 @@ import {
 } from "../answers/index.ts";
 import { isPuzzleId, isWonBy, levelOf, readLevel, type Level } from "../puzzles/index.ts";
 import { questionKinds, type QuestionKind } from "../questions/index.ts";
-import { rightAnswersNeeded, CourseStanding, type PracticeSetting } from "./standing.ts";
+import { CourseStatus, rightAnswersNeeded, type PracticeSetting } from "./course-status.ts";
 
 /**
  * Finds out what answers reach, as marking does. It remembers its last results, so after a click it checks only
@@ -18,7 +18,7 @@ export class Examiner {
   /** By their texts. */
   #levels: ReadonlyMap<string, Level> = new Map();
 
-  async examine(setting: PracticeSetting, answers: PracticeAnswers): Promise<CourseStanding> {
+  async examine(setting: PracticeSetting, answers: PracticeAnswers): Promise<CourseStatus> {
     const pace = new Pace();
     const verdicts = new Map<string, boolean>();
     const holds = async (
@@ -53,7 +53,7 @@ export class Examiner {
       right.set(kind, Math.min(count, needed));
     }
     this.#verdicts = verdicts;
-    return new CourseStanding(setting, answers, { ownLevels, won, right });
+    return new CourseStatus(setting, answers, { ownLevels, won, right });
   }
 
   async #ownLevels(task: PracticeTask | null, pace: Pace): Promise<ReadonlyMap<string, Level>> {

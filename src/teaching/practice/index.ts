@@ -9,4 +9,4 @@ export {
   type PracticeOptions,
   type SavedPracticeState,
 } from "./practice-session.ts";
-export type { CourseStanding } from "./standing.ts";
+export type { CourseStatus } from "./course-status.ts";

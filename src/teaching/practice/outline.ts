@@ -3,7 +3,7 @@ import type { Translate } from "../../views/wording/index.ts";
 import { questionTitleOf } from "../questions/index.ts";
 import { courseChapters, isSameItem, type CourseItem } from "./course.ts";
 import { lessonTitle, type LessonId } from "./lessons.ts";
-import type { CourseStanding } from "./standing.ts";
+import type { CourseStatus } from "./course-status.ts";
 
 /** A row of the tree in the side bar. */
 export interface OutlineRow {
@@ -30,12 +30,12 @@ export type PractiseArgument =
   | { readonly showsMistake: true };
 
 /** The teacher's task, if there is one, and then the chapters. */
-export function courseOutlineOf(standing: CourseStanding, t: Translate): readonly OutlineRow[] {
-  const { asked, firstOpen } = standing;
+export function courseOutlineOf(status: CourseStatus, t: Translate): readonly OutlineRow[] {
+  const { asked, firstOpen } = status;
   const ofChapters = courseChapters.map(({ id, title, items }) => {
-    const done = items.filter((item) => standing.isDone(item)).length;
+    const done = items.filter((item) => status.isDone(item)).length;
     const isOpen = asked.length === 0 && items.some((item) => isSameItem(item, firstOpen));
-    const children = items.map((item) => itemRow(id, item, standing, t));
+    const children = items.map((item) => itemRow(id, item, status, t));
     return {
       ...groupRow(id, title(t), done === items.length, children),
       description: t("{0} of {1}", done, items.length),
@@ -43,7 +43,7 @@ export function courseOutlineOf(standing: CourseStanding, t: Translate): readonl
       isOpen,
     };
   });
-  return [...mistakeRows(standing, t), ...taskRows(standing, t), ...ofChapters];
+  return [...mistakeRows(status, t), ...taskRows(status, t), ...ofChapters];
 }
 
 /** The first row that opens an item. */
@@ -53,12 +53,12 @@ export function rowOfItem(rows: readonly OutlineRow[], item: CourseItem): Outlin
   )[0];
 }
 
-export function itemTitle(item: CourseItem, standing: CourseStanding, t: Translate): string {
+export function itemTitle(item: CourseItem, status: CourseStatus, t: Translate): string {
   switch (item.kind) {
     case "lesson":
       return lessonTitle(item.id, t);
     case "puzzle":
-      return standing.level(item.id)?.title ?? item.id;
+      return status.level(item.id)?.title ?? item.id;
     case "questions":
       return questionTitleOf(item.id, t);
     default:
@@ -71,10 +71,7 @@ const doneIcon = { id: "pass-filled", colour: "testing.iconPassed" };
 const kindIcons = { lesson: "play-circle", puzzle: "extensions", questions: "question" };
 const leaf = { isOpen: false, children: [] };
 
-function mistakeRows(
-  { setting: { mistake } }: CourseStanding,
-  t: Translate,
-): readonly OutlineRow[] {
+function mistakeRows({ setting: { mistake } }: CourseStatus, t: Translate): readonly OutlineRow[] {
   if (mistake === null) return [];
   return [
     {
@@ -89,13 +86,13 @@ function mistakeRows(
   ];
 }
 
-function taskRows(standing: CourseStanding, t: Translate): readonly OutlineRow[] {
-  const { asked, answers } = standing;
+function taskRows(status: CourseStatus, t: Translate): readonly OutlineRow[] {
+  const { asked, answers } = status;
   if (asked.length === 0) return [];
-  const points = asked.reduce((sum, item) => sum + standing.pointsFor(item), 0);
-  const maxPoints = asked.reduce((sum, item) => sum + standing.maxPointsFor(item), 0);
+  const points = asked.reduce((sum, item) => sum + status.pointsFor(item), 0);
+  const maxPoints = asked.reduce((sum, item) => sum + status.maxPointsFor(item), 0);
   const children = [
-    ...asked.map((item) => itemRow(taskKey, item, standing, t)),
+    ...asked.map((item) => itemRow(taskKey, item, status, t)),
     ...(answers.name === "" ? [] : [nameRow(answers.name, t)]),
   ];
   const description =
@@ -103,7 +100,7 @@ function taskRows(standing: CourseStanding, t: Translate): readonly OutlineRow[]
   const title = t("Your Task");
   return [
     {
-      ...groupRow(taskKey, title, standing.isTaskDone, children),
+      ...groupRow(taskKey, title, status.isTaskDone, children),
       description,
       ...tooltipOf(`${title}: ${description}`),
       isOpen: true,
@@ -134,21 +131,16 @@ function groupRow(key: string, label: string, isDone: boolean, children: readonl
  */
 const lettersInRow = 24;
 
-function itemRow(
-  parent: string,
-  item: CourseItem,
-  standing: CourseStanding,
-  t: Translate,
-): OutlineRow {
-  const label = itemTitle(item, standing, t);
-  const isDone = standing.isDone(item);
-  const { kind, state, about } = wordsFor(item, standing, t);
-  const points = parent === taskKey ? pointsText(item, standing, t) : null;
+function itemRow(parent: string, item: CourseItem, status: CourseStatus, t: Translate): OutlineRow {
+  const label = itemTitle(item, status, t);
+  const isDone = status.isDone(item);
+  const { kind, state, about } = wordsFor(item, status, t);
+  const points = parent === taskKey ? pointsText(item, status, t) : null;
   const summary = [kind, state, ...(points === null ? [] : [points])].join(", ");
   // A narrow side bar cuts off the end of a row, so the score comes first.
   const hasScore = points !== null || (item.kind === "questions" && !isDone);
   const text = hasScore
-    ? `${standing.pointsFor(item)}/${standing.maxPointsFor(item)} · ${label}`
+    ? `${status.pointsFor(item)}/${status.maxPointsFor(item)} · ${label}`
     : label;
   return {
     ...leaf,
@@ -162,28 +154,28 @@ function itemRow(
   };
 }
 
-function wordsFor(item: CourseItem, standing: CourseStanding, t: Translate) {
-  const isDone = standing.isDone(item);
+function wordsFor(item: CourseItem, status: CourseStatus, t: Translate) {
+  const isDone = status.isDone(item);
   switch (item.kind) {
     case "lesson": {
       const about = t("It plays on the cluster panel, and is done when it has played to its end.");
       return { kind: t("lesson"), state: isDone ? t("watched") : t("not watched"), about };
     }
     case "puzzle": {
-      const about = standing.level(item.id)?.puzzle.goal ?? "";
+      const about = status.level(item.id)?.puzzle.goal ?? "";
       return { kind: t("puzzle"), state: isDone ? t("solved") : t("not solved"), about };
     }
     case "questions": {
       const about = t("A wrong answer costs nothing, and you get a new question.");
-      return { kind: t("questions"), state: standing.tally(item.id, t), about };
+      return { kind: t("questions"), state: status.tally(item.id, t), about };
     }
     default:
       return unreachable(item);
   }
 }
 
-function pointsText(item: CourseItem, standing: CourseStanding, t: Translate): string {
-  const [points, maxPoints] = [standing.pointsFor(item), standing.maxPointsFor(item)];
+function pointsText(item: CourseItem, status: CourseStatus, t: Translate): string {
+  const [points, maxPoints] = [status.pointsFor(item), status.maxPointsFor(item)];
   if (points > 0 && points < maxPoints) return t("{0} of {1} points", points, maxPoints);
   return maxPoints === 1 ? t("1 point") : t("{0} points", maxPoints);
 }

@@ -12,7 +12,7 @@ import { lessonTitle } from "./lessons.ts";
 import { mergedAnswers } from "./merged-answers.ts";
 import { itemTitle } from "./outline.ts";
 import { QuestionAtHand } from "./question-at-hand.ts";
-import type { PracticeSetting, CourseStanding } from "./standing.ts";
+import type { CourseStatus, PracticeSetting } from "./course-status.ts";
 
 export interface PracticeOptions {
   readonly t: Translate;
@@ -23,7 +23,7 @@ export interface PracticeOptions {
   /** Looks at the workspace. `storage` is null unless the answers belong there. */
   readonly look: () => Promise<PracticeSetting & { readonly storage: AnswerStorage | null }>;
   /** Called after each step. The screen is the same object as before unless the page needs it. */
-  readonly changed: (standing: CourseStanding, screen: PracticeScreen | null) => void;
+  readonly changed: (status: CourseStatus, screen: PracticeScreen | null) => void;
 }
 
 /** What the page shows, in a form that outlasts a reload of the window. */
@@ -52,7 +52,7 @@ export class PracticeSession {
   /** The question that was last shown of each kind. It stays until the user asks for another one. */
   readonly #asked = new Map<QuestionKind, QuestionAtHand>();
   #storage: AnswerStorage;
-  #latest: CourseStanding | undefined;
+  #latest: CourseStatus | undefined;
   #shown: OpenExercise | undefined;
   /** The exercise that the user has left for its lesson. */
   #left: CourseExercise | undefined;
@@ -80,14 +80,12 @@ export class PracticeSession {
    */
   get upNext(): CourseExercise {
     const left = this.#left;
-    if (left !== undefined && !this.#standing.isDone(left)) return left;
-    return (
-      this.#standing.asked.find((each) => this.#leadsToDownload(each)) ?? this.#standing.firstOpen
-    );
+    if (left !== undefined && !this.#status.isDone(left)) return left;
+    return this.#status.asked.find((each) => this.#leadsToDownload(each)) ?? this.#status.firstOpen;
   }
 
   /** Reads the task and the answers again. Looking writes no new file. */
-  refresh(): Promise<CourseStanding> {
+  refresh(): Promise<CourseStatus> {
     return this.#inTurn(async () => {
       await this.#look();
       return await this.#tell();
@@ -95,7 +93,7 @@ export class PracticeSession {
   }
 
   /** As `refresh`, for a user who sets out to practise: earlier wins now go into the file of a course. */
-  begin(): Promise<CourseStanding> {
+  begin(): Promise<CourseStatus> {
     return this.#inTurn(async () => {
       await this.#look();
       await this.#carryOver();
@@ -104,7 +102,7 @@ export class PracticeSession {
   }
 
   /** As `refresh`, for the next student at this computer: the moves of the last one are gone. */
-  startAnew(): Promise<CourseStanding> {
+  startAnew(): Promise<CourseStatus> {
     return this.#inTurn(async () => {
       await this.#look();
       this.#plays.clear();
@@ -116,7 +114,7 @@ export class PracticeSession {
   }
 
   /** Stores something that did not happen on the page, such as a name or a lesson that was watched. */
-  store(change: AnswersChange): Promise<CourseStanding> {
+  store(change: AnswersChange): Promise<CourseStatus> {
     return this.#inTurn(async () => {
       await this.#look();
       await this.#carryOver();
@@ -141,7 +139,7 @@ export class PracticeSession {
   openFile(name: string, text: string, level: Level): Promise<void> {
     return this.#inTurn(async () => {
       await this.#look();
-      const asked = this.#standing.setting.task?.puzzles.find((each) => each.text === text);
+      const asked = this.#status.setting.task?.puzzles.find((each) => each.text === text);
       const shown = asked && this.#shownFor({ kind: "puzzle", id: asked.id });
       await this.#show(shown ?? { kind: "file", name, ...this.#newPlay(level) });
     });
@@ -169,14 +167,14 @@ export class PracticeSession {
     await this.#steps;
   }
 
-  get #standing(): CourseStanding {
+  get #status(): CourseStatus {
     invariant(this.#latest !== undefined, "each first step looks at the workspace");
     return this.#latest;
   }
 
   #leadsToDownload(exercise: CourseExercise): boolean {
-    const standing = this.#standing;
-    return this.#options.hasDownload === true && standing.isTaskDone && standing.isAsked(exercise);
+    const status = this.#status;
+    return this.#options.hasDownload === true && status.isTaskDone && status.isAsked(exercise);
   }
 
   #inTurn<Result>(step: () => Promise<Result>): Promise<Result> {
@@ -222,7 +220,7 @@ export class PracticeSession {
       return { kind: "questions", asked };
     }
     const { id } = exercise;
-    const level = this.#standing.level(id);
+    const level = this.#status.level(id);
     if (level === undefined) return undefined;
     const known = this.#plays.get(id);
     const play = known?.level === level ? known : this.#newPlay(level);
@@ -244,14 +242,14 @@ export class PracticeSession {
   #onward({ kind }: PracticeAction, shown: OpenExercise): CourseItem | undefined {
     if (shown.kind === "file") return undefined;
     const exercise = exerciseOf(shown);
-    if (kind === "next") return this.#standing.after(exercise);
+    if (kind === "next") return this.#status.after(exercise);
     if (kind === "another") return exercise;
     const id = lessonFor(exercise);
     return kind === "lesson" && id !== undefined ? { kind, id } : undefined;
   }
 
   async #answer(action: PracticeAction, asked: QuestionAtHand): Promise<void> {
-    const shown = this.#standing.answers;
+    const shown = this.#status.answers;
     if (action.kind === "answer") {
       await this.#storage.change((answers) => asked.withPicked(answers, shown, action.picked));
     } else if (action.kind === "play" && action.film === "proof" && asked.isAnsweredIn(shown)) {
@@ -296,37 +294,37 @@ export class PracticeSession {
   async #storeWin(id: string, moves: readonly string[]): Promise<void> {
     await this.#carryOver();
     await this.#storage.refresh();
-    const standing = await this.#examine();
-    const stored = standing.isDone({ kind: "puzzle", id })
-      ? standing.answers.puzzles.get(id)
+    const status = await this.#examine();
+    const stored = status.isDone({ kind: "puzzle", id })
+      ? status.answers.puzzles.get(id)
       : undefined;
     if (stored !== undefined && stored.length <= moves.length) return;
     await this.#storage.change((answers) => withSolution(answers, id, moves));
   }
 
-  async #examine(setting = this.#standing.setting): Promise<CourseStanding> {
+  async #examine(setting = this.#status.setting): Promise<CourseStatus> {
     this.#latest = await this.#examiner.examine(setting, this.#storage.answers);
     return this.#latest;
   }
 
-  async #tell(): Promise<CourseStanding> {
-    const standing = await this.#examine();
+  async #tell(): Promise<CourseStatus> {
+    const status = await this.#examine();
     this.#followFiles();
     const screen = this.#shown && this.#screenOf(this.#shown);
     if (screen !== undefined && !isSameScreen(screen, this.#screen)) {
       this.#screen = { ...screen, turn: ++this.#turn };
     }
-    this.#options.changed(standing, this.#screen);
-    return standing;
+    this.#options.changed(status, this.#screen);
+    return status;
   }
 
   /** The teacher may have changed the puzzle, and the answers may now lead to another question. */
   #followFiles(): void {
     const shown = this.#shown;
     if (shown === undefined || shown.kind === "file") return;
-    const { answers } = this.#standing;
+    const { answers } = this.#status;
     if (shown.kind === "questions" && shown.asked.fits(answers)) return;
-    if (shown.kind === "puzzle" && shown.level === this.#standing.level(shown.id)) return;
+    if (shown.kind === "puzzle" && shown.level === this.#status.level(shown.id)) return;
     // A puzzle that is gone can still be played. It may come back when its file is corrected.
     const renewed = this.#shownFor(exerciseOf(shown));
     if (renewed === undefined) return;
@@ -336,19 +334,19 @@ export class PracticeSession {
 
   #screenOf(shown: OpenExercise): PracticeScreen {
     const { t } = this.#options;
-    const standing = this.#standing;
+    const status = this.#status;
     const exercise = shown.kind === "file" ? undefined : exerciseOf(shown);
     const lesson = exercise && lessonFor(exercise);
     const offersDownload = exercise !== undefined && this.#leadsToDownload(exercise);
-    const next = exercise && !offersDownload ? standing.after(exercise) : undefined;
+    const next = exercise && !offersDownload ? status.after(exercise) : undefined;
     return {
       turn: this.#turn,
       coursePosition: shown.kind === "file" ? shown.name : coursePositionText(exerciseOf(shown), t),
       lesson: lesson === undefined ? null : lessonTitle(lesson, t),
-      next: next === undefined ? null : itemTitle(next, standing, t),
+      next: next === undefined ? null : itemTitle(next, status, t),
       offersDownload,
-      warning: this.#storage.warning ?? standing.setting.mistake,
-      exercise: shown.kind === "questions" ? shown.asked.screen(standing, t) : shown.attempt.screen,
+      warning: this.#storage.warning ?? status.setting.mistake,
+      exercise: shown.kind === "questions" ? shown.asked.screen(status, t) : shown.attempt.screen,
       film: this.#film,
     };
   }

@@ -18,7 +18,7 @@ import {
   type QuestionKind,
 } from "../questions/index.ts";
 import { mergedAnswers } from "./merged-answers.ts";
-import type { CourseStanding } from "./standing.ts";
+import type { CourseStatus } from "./course-status.ts";
 
 /** One numbered question. Its picks are only in the stored answers, so the page explains nothing that is not stored. */
 export class QuestionAtHand {
@@ -77,8 +77,8 @@ export class QuestionAtHand {
     return mergedAnswers(answers, withAnswer(noAnswers, this.kind, answer));
   }
 
-  screen(standing: CourseStanding, t: Translate): QuestionScreen {
-    const { answers } = standing;
+  screen(status: CourseStatus, t: Translate): QuestionScreen {
+    const { answers } = status;
     const { situation, board, parts } = this.question;
     const picks = this.#picksIn(answers);
     // Only these fields go to the page. The others would give away the answer.
@@ -90,7 +90,7 @@ export class QuestionAtHand {
     });
     const isRight = this.isAnsweredIn(answers) ? isRightAnswer(this.question, picks) : null;
     const title = questionTitleOf(this.kind, t);
-    const progress = standing.progressIn(this.kind);
+    const progress = status.progressIn(this.kind);
     const partCount = picks.length === 0 ? null : parts.length;
     return {
       kind: "question",

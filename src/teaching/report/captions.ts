@@ -107,18 +107,22 @@ function cutTexts(view: ClusterView, words: Words): readonly string[] {
 /** Says which nodes stood for election in one term, which of them won, and with whose votes. */
 export function electionText({ term, candidates, votes, leader }: Election, words: Words): string {
   const { t } = words;
-  const standing = candidates.map(({ node }) => node);
+  const candidateIds = candidates.map(({ node }) => node);
   if (leader === null) {
-    return standing.length === 1
-      ? t("{0} starts an election in term {1} but does not win.", namesText(standing, words), term)
+    return candidateIds.length === 1
+      ? t(
+          "{0} starts an election in term {1} but does not win.",
+          namesText(candidateIds, words),
+          term,
+        )
       : t(
           "{0} are candidates in term {1}, but none of them wins.",
-          namesText(standing, words),
+          namesText(candidateIds, words),
           term,
         );
   }
   const name = words.nameOf(leader.node);
-  const rivals = standing.filter((each) => each !== leader.node);
+  const rivals = candidateIds.filter((each) => each !== leader.node);
   const others = rivals.length === 0 ? [] : [rivalsText(rivals, term, words)];
   const voters = namesText(votes.slice(1), words);
   const won =

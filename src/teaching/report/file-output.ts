@@ -62,11 +62,11 @@ function linesOf(nodeOutput: NodeOutputDocument, node: string, { t }: Words): re
     const isImportant = importantKinds.has(said.kind) || line.endsWith("becomes candidate");
     const about = { node, isImportant, isFall: said.kind === "stopped" && role === "leader" };
     if (role === null) {
-      return [{ ...about, date: "", time: "", standing: "", text: line }];
+      return [{ ...about, date: "", time: "", status: "", text: line }];
     }
     const [date = "", , , ...words] = line.split(" | ");
-    const standing = t("term {0}, {1}", term ?? "?", role);
-    return [{ ...about, date, time: date.slice(11), standing, text: words.join(" | ") }];
+    const status = t("term {0}, {1}", term ?? "?", role);
+    return [{ ...about, date, time: date.slice(11), status, text: words.join(" | ") }];
   });
 }
 

@@ -107,7 +107,7 @@ export type ExcerptLine =
       readonly time: string;
       readonly node: string;
       /** Empty where the output has no terms. */
-      readonly standing: string;
+      readonly status: string;
       readonly text: string;
       readonly isImportant: boolean;
     }

@@ -6,7 +6,7 @@ import type { ExcerptLine, OutputColumns } from "./model.ts";
 export interface ReportOutputLine {
   readonly time: string;
   readonly node: string;
-  readonly standing: string;
+  readonly status: string;
   readonly text: string;
   readonly isImportant: boolean;
 }

@@ -119,9 +119,9 @@ function linesOf(part: ToldPart, words: Words, hasOwnLines: boolean): readonly L
     const { seq, time, node, term, role, sign } = told;
     if (seq < from || seq >= to) return [];
     if (hasOwnLines && told.text.startsWith(addedLinePrefix)) return [];
-    const standing = words.t("term {0}, {1}", term, roleText(role, words.t));
+    const status = words.t("term {0}, {1}", term, roleText(role, words.t));
     const text = sign === "down" || hasOwnLines ? withoutPaths(told.text) : told.text;
-    const said = { time: bareTimeText(time, 1), node: words.nameOf(node), standing, text };
+    const said = { time: bareTimeText(time, 1), node: words.nameOf(node), status, text };
     const line = { ...said, isImportant: isImportant(told) };
     return [{ order: orderOf({ part, seq }), run, isOfCrowd: crowd.has(seq), line }];
   });

@@ -128,18 +128,18 @@ function electionRow(
   words: Words,
 ): string[] {
   const [first] = candidates;
-  const standing = namesText(
+  const candidateNames = namesText(
     candidates.map(({ node }) => node),
     words,
   );
   // If the start of the election was not recorded, we do not know how long it took.
   const isWhole = first !== undefined && first !== leader;
   const begins = isWhole ? timeText(first.time, 10) : "";
-  if (leader === null) return [String(term), standing, without, "", begins, ""];
+  if (leader === null) return [String(term), candidateNames, without, "", begins, ""];
   const millis = isWhole ? leader.time - first.time : 0;
   const takes = isWhole ? timeText(millis, millis < 100 ? 1 : 10) : "";
   const count = votes.length === 0 ? "" : String(votes.length);
-  return [String(term), standing, words.nameOf(leader.node), count, begins, takes];
+  return [String(term), candidateNames, words.nameOf(leader.node), count, begins, takes];
 }
 
 /** For each entry: the leader that wrote it, the time of its commit, and the number of nodes that hold it. */
@@ -162,7 +162,7 @@ export function entriesTable(
     return commitTime(index, term, details.parts, words) ?? t("yes");
   };
   const rows = shown.flatMap((index) => {
-    const { entry, copies } = history.standingOf(index, moment);
+    const { entry, copies } = history.entryStatus(index, moment);
     if (entry === null) return [];
     const by = leaders.get(entry.term);
     const holders = copies.filter(({ what }) => what.kind === "saved" || what.kind === "saving");
@@ -191,7 +191,7 @@ export function entriesTable(
     rows,
   };
   const hasNoOp = shown.some((index) => {
-    return history.standingOf(index, moment).entry?.kind === "noOp";
+    return history.entryStatus(index, moment).entry?.kind === "noOp";
   });
   return [
     withoutEmptyColumns(table),

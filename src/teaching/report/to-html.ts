@@ -116,7 +116,7 @@ function tableHtml({ caption, columns, rows }: Table): string {
 function nodeOutputHtml({ caption, lines }: OutputExcerpt, labels: Labels): string {
   const told = lines.filter((line) => line.kind === "line");
   // Some output has no times or no terms. The table then has no column for them.
-  const parts = (["time", "node", "standing"] as const).filter((part) => {
+  const parts = (["time", "node", "status"] as const).filter((part) => {
     return told.some((line) => line[part] !== "");
   });
   const rows = lines.map((line) => {
@@ -147,12 +147,11 @@ function outputHtml({ caption, columns }: OutputColumns): string {
 
 /** A column is narrow, so it names the term and the role only where they change. */
 function columnHtml(lines: readonly ExcerptLine[]): string {
-  let standing = "";
+  let status = "";
   const parts = lines.map((line) => {
     if (line.kind === "gap") return `<p class="gap">… ${text(line.text)}</p>`;
-    const change =
-      line.standing === standing ? "" : `<p class="standing">${text(line.standing)}</p>`;
-    standing = line.standing;
+    const change = line.status === status ? "" : `<p class="standing">${text(line.status)}</p>`;
+    status = line.status;
     const time = line.time === "" ? "" : `<span class="time">${text(line.time)}</span> `;
     const said = line.isImportant ? `<b>${text(line.text)}</b>` : `<span>${text(line.text)}</span>`;
     return `${change}<p class="line">${time}${said}</p>`;

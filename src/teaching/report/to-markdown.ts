@@ -153,16 +153,16 @@ function tableText({ caption, columns, rows }: Table): readonly string[] {
 
 function nodeOutputText({ caption, lines }: OutputExcerpt): readonly string[] {
   const told = lines.filter((line) => line.kind === "line");
-  const widthOf = (part: "time" | "node" | "standing") =>
+  const widthOf = (part: "time" | "node" | "status") =>
     Math.max(0, ...told.map((line) => visible(line[part]).length));
-  const widths = { time: widthOf("time"), node: widthOf("node"), standing: widthOf("standing") };
+  const widths = { time: widthOf("time"), node: widthOf("node"), status: widthOf("status") };
   const shown = lines.map((line) => {
     if (line.kind === "gap") return `  … ${visible(line.text)}`;
     const parts = [
       line.isImportant ? ">" : " ",
       visible(line.time).padStart(widths.time),
       visible(line.node).padEnd(widths.node),
-      visible(line.standing).padEnd(widths.standing),
+      visible(line.status).padEnd(widths.status),
     ];
     return `${parts.filter((part, at) => at === 0 || part !== "").join("  ")}  ${visible(line.text)}`;
   });

@@ -13,7 +13,7 @@ export function roleWord({ isUp, role }: BoardNode, t: Translate): string {
 }
 
 /** The role and the term, as far as the board tells them. */
-export function standingWords(node: BoardNode, t: Translate): string {
+export function formatRoleAndTerm(node: BoardNode, t: Translate): string {
   const term = node.currentTerm === null ? "" : t("term {0}", node.currentTerm);
   return [roleWord(node, t), term].filter((part) => part !== "").join(", ");
 }

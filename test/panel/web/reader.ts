@@ -2,7 +2,7 @@
 import type { Tab } from "./site.ts";
 
 /** The last beat that the run has reached, from 0, and whether the run stands at it. */
-export interface Standing {
+export interface BeatStatus {
   readonly at: number;
   readonly isThere: boolean;
 }
@@ -19,8 +19,8 @@ export async function releaseTime({ page }: Tab): Promise<void> {
   await page.evaluate(() => Reflect.deleteProperty(performance, "now"));
 }
 
-/** Waits until the page shows one of these standings. It looks in every frame, because a locator is too slow. */
-export function reached({ panel }: Tab, ...wanted: readonly Standing[]): Promise<Standing> {
+/** Waits until the page shows one of these statuses. It looks in every frame, because a locator is too slow. */
+export function reached({ panel }: Tab, ...wanted: readonly BeatStatus[]): Promise<BeatStatus> {
   return panel.locator(".beat-foot").evaluate(async (foot, all) => {
     for (const end = Date.now() + 30_000; ; await new Promise(requestAnimationFrame)) {
       const at = Number.parseInt(foot.querySelector(".beat-count")?.textContent ?? "") - 1;
@@ -31,11 +31,11 @@ export function reached({ panel }: Tab, ...wanted: readonly Standing[]): Promise
   }, wanted);
 }
 
-export function atBeat(at: number): Standing {
+export function atBeat(at: number): BeatStatus {
   return { at, isThere: true };
 }
 
-export function onWayFrom(at: number): Standing {
+export function onWayFrom(at: number): BeatStatus {
   return { at, isThere: false };
 }
 

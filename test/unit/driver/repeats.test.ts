@@ -40,8 +40,8 @@ function repeats(saved: Persistent = nothingSaved) {
     ): RepeatDecision => {
       const [client = "", sequence] = written.split(".");
       const session = { client, sequence: Number(sequence), opened };
-      const standing = { isLeading: leads, isReady: ready, isForgetful: false, now: at };
-      return known.decide({ id: "r", command: "{}", session }, standing);
+      const receiver = { isLeading: leads, isReady: ready, isForgetful: false, now: at };
+      return known.decide({ id: "r", command: "{}", session }, receiver);
     },
   };
 }

@@ -90,15 +90,15 @@ test("a disk that has all is given nothing", () => {
 
 test("a write that was under way is done, and counts", () => {
   const state = started(["n1"]);
-  const standing: RaftState = {
+  const campaigning: RaftState = {
     ...state,
     currentTerm: 1,
     votedFor: "n1",
     role: { kind: "candidate", votes: new Set() },
   };
   const disk = { currentTerm: 1, votedFor: "n1", log: emptyLog };
-  assert.equal(takenOver(standing, disk).driver.state.role.kind, "candidate");
-  const { driver } = takenOver(standing, disk, { hasSaved: true });
+  assert.equal(takenOver(campaigning, disk).driver.state.role.kind, "candidate");
+  const { driver } = takenOver(campaigning, disk, { hasSaved: true });
   assert.equal(driver.state.role.kind, "leader");
 });
 

@@ -6,8 +6,8 @@ import { bugs } from "../../sabotage/bugs.ts";
 import {
   checkFiles,
   codeOf,
+  entryStatusesIn,
   isAboveInformation,
-  standingsIn,
   toldText,
 } from "../../logs/check-files.ts";
 import { momentsOf, scenarioByHand } from "../../logs/scenarios-by-hand.ts";
@@ -49,7 +49,7 @@ longTest("an entry that is shown as committed stays", () => {
   let committed = 0;
   for (const run of runs) {
     for (const { file, line, kind, stayed } of run.middles.flatMap((files) =>
-      standingsIn(files, ended(run)),
+      entryStatusesIn(files, ended(run)),
     )) {
       if (kind !== "committed") continue;
       committed++;

@@ -76,9 +76,9 @@ test("what freezes a state freezes its maps, its sets and its log", () => {
   const { acknowledged } = role.reading;
   assert.throws(() => acknowledged.set("B", 9));
   assert(Object.isFrozen(role.progress[0]));
-  const { role: standing } = freeze(candidate("1", 2).state);
-  assert(standing.kind === "candidate" && standing.votes instanceof Set);
-  const { votes } = standing;
+  const { role: campaigning } = freeze(candidate("1", 2).state);
+  assert(campaigning.kind === "candidate" && campaigning.votes instanceof Set);
+  const { votes } = campaigning;
   assert.throws(() => votes.add("D"));
   assert(Object.isFrozen(held.tail));
 });

@@ -328,9 +328,9 @@ test("who knows of no leader refuses at once, a candidate too", () => {
 });
 
 test("a follower that stands, or learns of a newer term, gives up what it has asked the leader", () => {
-  const standing = following();
-  read(standing, "a");
-  assert.deepEqual(toldIn(wake(standing, standing.state.electionDeadline)), ["a refused"]);
+  const campaigning = following();
+  read(campaigning, "a");
+  assert.deepEqual(toldIn(wake(campaigning, campaigning.state.electionDeadline)), ["a refused"]);
   const node = following();
   read(node, "a");
   assert.deepEqual(toldIn(receive(node, readIndexReply("a", 7, 3))), ["a refused"]);

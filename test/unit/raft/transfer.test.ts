@@ -134,9 +134,9 @@ test("who hears the leader votes all the same when the leader has asked for the 
 test("a TimeoutNow of an earlier term, or to who stands already, is too late", () => {
   const node = follower("1", 3);
   assert.deepEqual(receive(node, timeoutNow(2)), []);
-  const standing = candidate("1", 3);
-  assert.deepEqual(receive(standing, timeoutNow(3)), []);
-  assert.equal(standing.state.currentTerm, 3);
+  const campaigning = candidate("1", 3);
+  assert.deepEqual(receive(campaigning, timeoutNow(3)), []);
+  assert.equal(campaigning.state.currentTerm, 3);
 });
 
 test("an election that nobody asked for carries no such mark", () => {

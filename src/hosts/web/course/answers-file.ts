@@ -88,10 +88,10 @@ export class AnswersFile {
     const read = readAnswers(await bytesOf(file));
     if (read.kind === "unreadable")
       return void host.refuse(host.t("Nothing was loaded. {0}", read.problem));
-    const standing = await this.#guide.session.refresh();
-    if (areOfTwoStudents(standing.answers, read.answers))
-      return this.#refuseOther(standing.answers, read.answers);
-    const isWon = (id: string) => standing.isDone({ kind: "puzzle", id });
+    const status = await this.#guide.session.refresh();
+    if (areOfTwoStudents(status.answers, read.answers))
+      return this.#refuseOther(status.answers, read.answers);
+    const isWon = (id: string) => status.isDone({ kind: "puzzle", id });
     await this.#guide.session.store((answers) => withLoaded(answers, read.answers, isWon));
     this.#inFile = withLoaded(this.#inFile, read.answers, isWon);
     const [damage] = read.problems;

@@ -2,7 +2,7 @@ import type { LogDocument } from "../documents/documents.ts";
 import { isSameStoredEntry } from "../documents/log-line.ts";
 import { entryOf } from "../documents/log-shape.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";
-import { storedStandingOf } from "../rules/standing.ts";
+import { storedEntryStatusOf } from "../rules/entry-status.ts";
 
 /** The sign before an entry. It is `open` if the files do not show that the entry is committed. */
 export const entryMarks = { committed: "✓", open: "?", differs: "≠" } as const;
@@ -26,7 +26,7 @@ export function entryNoteOf(log: LogDocument, index: number, analysis: FolderAna
 }
 
 export function entryMarkOf(log: LogDocument, index: number, analysis: FolderAnalysis): EntryMark {
-  const standing = storedStandingOf(log, index, analysis);
-  if (standing === "uncommitted" || standing === "unknown") return "open";
-  return standing === "committed" ? "committed" : "differs";
+  const status = storedEntryStatusOf(log, index, analysis);
+  if (status === "uncommitted" || status === "unknown") return "open";
+  return status === "committed" ? "committed" : "differs";
 }

@@ -16,7 +16,7 @@ import { entryOf } from "../documents/log-shape.ts";
 import { wholeLine } from "../rules/log-lines-rule.ts";
 import { offsetAt, rangeIn } from "../documents/object-file.ts";
 import { commandInLine } from "./outline.ts";
-import { isDisputed, storedStandingOf } from "../rules/standing.ts";
+import { isDisputed, storedEntryStatusOf } from "../rules/entry-status.ts";
 
 type Line = readonly HoverPart[];
 
@@ -69,7 +69,7 @@ function entryHover(document: LogDocument, line: number, analysis: FolderAnalysi
           ]
         : [text("Sets "), { kind: "code", text: command }],
       ...whereElse(document, index, analysis).map((each) => [text(each)]),
-      standingLine(document, index, analysis),
+      statusLine(document, index, analysis),
     ],
   };
 }
@@ -103,7 +103,7 @@ function whereElse(
   ].filter((each) => each !== "");
 }
 
-function standingLine(log: LogDocument, index: number, analysis: FolderAnalysis): Line {
+function statusLine(log: LogDocument, index: number, analysis: FolderAnalysis): Line {
   if (isDisputed(log, index, analysis)) {
     return [
       text("Raft never lets logs differ in this way. Was one of these lines changed? "),
@@ -111,8 +111,8 @@ function standingLine(log: LogDocument, index: number, analysis: FolderAnalysis)
     ];
   }
   const known = analysis.commitment.known.get(log);
-  const standing = storedStandingOf(log, index, analysis);
-  switch (standing) {
+  const status = storedEntryStatusOf(log, index, analysis);
+  switch (status) {
     case "committed": {
       const { witness } = known ?? {};
       const how =
@@ -137,7 +137,7 @@ function standingLine(log: LogDocument, index: number, analysis: FolderAnalysis)
     case "unknown":
       return [text(copiesText(log, index, analysis)), section("5.4.2")];
     default:
-      return unreachable(standing);
+      return unreachable(status);
   }
 }
 

@@ -12,7 +12,7 @@ import type {
   StorageDocument,
 } from "../documents/documents.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";
-import { storedStandingOf, type StoredEntryStanding } from "../rules/standing.ts";
+import { storedEntryStatusOf, type StoredEntryStatus } from "../rules/entry-status.ts";
 
 /**
  * The tokens of the lines from `from` up to `to`, without line `to` itself. Tokens show what the grammar
@@ -63,15 +63,15 @@ function entryTokens(
   const command = { start: column + entry.commandStart, end: column + entry.commandEnd };
   const isSure = document.shape.entries[line] !== undefined;
   const kind = isSure
-    ? kindOfStanding(storedStandingOf(document, document.shape.firstIndex + line, analysis))
+    ? kindOfStatus(storedEntryStatusOf(document, document.shape.firstIndex + line, analysis))
     : undefined;
   const tokens = [token(line, term, "term")];
   if (kind !== undefined) tokens.push(token(line, command, kind));
   return tokens.toSorted(byStart);
 }
 
-function kindOfStanding(standing: StoredEntryStanding): TokenKind | undefined {
-  return standing === "unknown" ? undefined : standing;
+function kindOfStatus(status: StoredEntryStatus): TokenKind | undefined {
+  return status === "unknown" ? undefined : status;
 }
 
 function nodeOutputTokens(document: NodeOutputDocument, line: number): readonly Token[] {

@@ -51,8 +51,8 @@ export function withServiceDiagnosis(diagnosis: Diagnosis, evidence: ServiceEvid
   const requests = explanation?.requests ?? lastRequestIn(diagnosis.complaint, history);
   const service: ServiceDiagnosis = {
     raft: isCause
-      ? besideService(standingOf(evidence, null), explanation)
-      : standingOf(evidence, before),
+      ? besideService(statusOf(evidence, null), explanation)
+      : statusOf(evidence, before),
     ...(explanation && !isCause && { symptom: explanation.fact }),
     requests: history ? requests.map((each) => requestHistoryOf(each, history)) : [],
     notes: [
@@ -116,7 +116,7 @@ function lastRequestIn(complaint: string, history: ServiceHistory | undefined) {
   return last?.method === "Submit" ? [last] : [];
 }
 
-function standingOf(evidence: ServiceEvidence, cause: Cause | null): ServiceDiagnosis["raft"] {
+function statusOf(evidence: ServiceEvidence, cause: Cause | null): ServiceDiagnosis["raft"] {
   const { findings, raft } = evidence;
   const isInService = (locations: readonly SourceLocation[] = []) =>
     locations.length > 0 && locations.every(({ file }) => !raft.files.includes(file));

@@ -105,9 +105,9 @@ export class LastLook {
 
   #leftLock({ life, heldFor, taker, caller }: HeldLock): readonly Hang[] {
     // A node that works on may use this lock as a gate.
-    const isStanding = Math.min(heldFor, life.silentFor) >= maxHandOverMillis;
+    const isStuck = Math.min(heldFor, life.silentFor) >= maxHandOverMillis;
     const mayBeLeftToCaller = caller !== undefined && this.#isBusyIn(caller, life);
-    if (!isStanding || mayBeLeftToCaller) return [];
+    if (!isStuck || mayBeLeftToCaller) return [];
     const taken = this.#code.lineOf(taker);
     return this.#stalls.flatMap((stall) => {
       if (stall.life !== life || stall.blockage.kind !== "abandoned") return [];

@@ -36,7 +36,7 @@ export class TermSurvey {
   readonly #terms = new Map<Term, TermLines>();
   readonly #lastPositions = new Map<string, number>();
   /** The term for which a node stands, until it wins or goes on. */
-  readonly #standing = new Map<string, Term>();
+  readonly #candidacyTerms = new Map<string, Term>();
   readonly #lastStarts = new Map<string, Term>();
   readonly #lastTerms = new Map<string, Term>();
   /** The nodes that have started an election since their last win. */
@@ -112,7 +112,7 @@ export class TermSurvey {
     this.#lastPositions.set(node, position);
     this.#kinds.add(said.kind);
     this.#namesLeaders ||= "leader" in said && said.leader !== null;
-    const stood = this.#standing.get(node);
+    const stood = this.#candidacyTerms.get(node);
     const term = termNamedIn(at) ?? (said.kind === "counts" ? stood : null) ?? 0;
     if (stood !== undefined) this.#followCandidate(step, stood, term);
     if (said.kind === "stands") {
@@ -120,7 +120,7 @@ export class TermSurvey {
       this.#areStartsGuessed ||= at.isGuess;
       this.#candidates.add(node);
       if (term === 0) this.#termlessStarts++;
-      else for (const terms of [this.#standing, this.#lastStarts]) terms.set(node, term);
+      else for (const terms of [this.#candidacyTerms, this.#lastStarts]) terms.set(node, term);
     }
     if (term === 0) return;
     this.#highest = Math.max(this.#highest, term);
@@ -158,7 +158,7 @@ export class TermSurvey {
     const candidate = lines?.candidates.get(node);
     const votesLater = said.kind === "votes" && term > stood;
     if (this.#printsGivingUp && votesLater && candidate) candidate.isUnfinished = true;
-    if (endsCandidacy.has(said.kind)) this.#standing.delete(node);
+    if (endsCandidacy.has(said.kind)) this.#candidacyTerms.delete(node);
   }
 
   /** A line that speaks for a win in this term, which no line would have shown. `next` begins the next term. */
@@ -167,7 +167,7 @@ export class TermSurvey {
     const nodes = Math.max(3, this.#lastPositions.size);
     for (const [name, { first, hasStood, counted, voters, isUnfinished }] of lines.candidates) {
       const lastPosition = this.#lastPositions.get(name);
-      const standsAtEnd = next === undefined && this.#standing.has(name) && !first.at.isGuess;
+      const standsAtEnd = next === undefined && this.#candidacyTerms.has(name) && !first.at.isGuess;
       const votes = Math.max(counted.size, isUnfinished === true || standsAtEnd ? voters.size : 0);
       const hasMajority = 2 * (votes + 1) > nodes;
       const areWinsUnread = first.at.isGuess && !this.#kinds.has("leads");

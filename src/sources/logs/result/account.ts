@@ -47,7 +47,7 @@ export interface ClusterAccount {
   /** True if there may be times without a leader that the lines do not show. */
   readonly mayHideSpells: boolean;
   /** The most important thing to say about the leaders; null if nothing stands out. */
-  readonly standsOut: StandingOut | null;
+  readonly standsOut: NotableFact | null;
   /** Set if the wording is guessed. Then the account has only leaders and terms, a storm, and the tester's verdict. */
   readonly guess?: AccountGuess;
 }
@@ -68,7 +68,7 @@ export interface ToldSpell extends Pick<LeaderlessSpell, "nodes" | "from" | "mil
   readonly isListed: boolean;
 }
 
-export interface StandingOut {
+export interface NotableFact {
   /** Of two, the one with the higher rank matters more, and then the one with the greater size. */
   readonly rank: number;
   readonly size: number;
@@ -232,7 +232,7 @@ function* accountOf(
   const { ofNodes } = leaderless;
   return {
     ...told,
-    standsOut: standingOut({ ...told, cluster, isOfStudent, restart, ofNodes, pathOf }),
+    standsOut: findNotableFact({ ...told, cluster, isOfStudent, restart, ofNodes, pathOf }),
   };
 }
 
@@ -304,7 +304,7 @@ interface Facts extends Pick<ClusterAccount, "history" | "signs" | "endings" | "
   readonly pathOf: (file: string) => string;
 }
 
-type Remarkable = Omit<StandingOut, "rank"> | null;
+type Remarkable = Omit<NotableFact, "rank"> | null;
 
 /** The most important one is first. */
 const remarks: readonly ((facts: Facts) => Remarkable)[] = [
@@ -320,7 +320,7 @@ const remarks: readonly ((facts: Facts) => Remarkable)[] = [
 ];
 
 /** A failed test matters more than all that stands out in other runs. */
-function failureOf({ test }: LoggedCluster): StandingOut | null {
+function failureOf({ test }: LoggedCluster): NotableFact | null {
   const { hasPassed = true, complaints = [] } = test ?? {};
   // After some complaints the tester ends the program, and no line names the test as failed.
   const isAborted =
@@ -329,7 +329,7 @@ function failureOf({ test }: LoggedCluster): StandingOut | null {
   return { rank: remarks.length + 1, size: 0, text: "the test has failed", row: null };
 }
 
-function standingOut(facts: Facts): StandingOut | null {
+function findNotableFact(facts: Facts): NotableFact | null {
   const failure = failureOf(facts.cluster);
   for (const [position, remarkOn] of remarks.entries()) {
     const remark = remarkOn(facts);
@@ -417,7 +417,7 @@ function evidenceText({ signs, endings }: Facts, row: number): string {
 }
 
 /** `check` reports this storm, so the short result must not hide it. */
-function guessedStorm(cluster: LoggedCluster): StandingOut | null {
+function guessedStorm(cluster: LoggedCluster): NotableFact | null {
   const storms = resultOf(stormsIn(cluster));
   const found = longestOf(storms.filter(({ isFault }) => isFault || cluster.test === null));
   if (found === undefined) return null;

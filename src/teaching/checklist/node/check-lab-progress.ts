@@ -24,7 +24,7 @@ import {
   type Task,
 } from "../../marking/index.ts";
 import { asAsked, isDraftReport, readSource, typedIn } from "../../report/index.ts";
-import { isFindingInFiles } from "../files-standing.ts";
+import { isFindingInFiles } from "../files-step-status.ts";
 import type { FileError, LabProgress } from "../progress.ts";
 import { defaultLabTask } from "../steps.ts";
 

@@ -6,8 +6,8 @@ import { missingLogText, loggedIndexes, loggedRoleText } from "./logged-node.ts"
 import {
   configurationOf,
   isMajorityKnown,
+  membershipStatusIn,
   ownConfiguration,
-  standingIn,
   talliesOf,
   type VoterCount,
 } from "./voting.ts";
@@ -132,8 +132,8 @@ export function shownRoleText(node: NodePicture, picture: Picture, t: Translate)
   if (node.role === "leader") {
     return isStaleLeader(node, picture) ? t("leader (stale)") : t("leader");
   }
-  const standing = standingIn(configurationOf(picture), node.id);
-  switch (standing) {
+  const status = membershipStatusIn(configurationOf(picture), node.id);
+  switch (status) {
     case "voter":
       return t("follower");
     case "learner":
@@ -141,7 +141,7 @@ export function shownRoleText(node: NodePicture, picture: Picture, t: Translate)
     case "outside":
       return t("not a member");
     default:
-      return unreachable(standing);
+      return unreachable(status);
   }
 }
 

@@ -20,8 +20,8 @@ import { joined, namesOrCount, withFullStop, type Translate } from "../../wordin
 import {
   configurationOf,
   isMajorityKnown,
+  membershipStatusIn,
   shownLeaderIn,
-  standingIn,
   talliesOf,
 } from "./voting.ts";
 
@@ -279,7 +279,7 @@ function asidesOf(
   const nameOf = nameIn(picture);
   const configuration = configurationOf(picture);
   const learners = picture.members
-    .filter(({ id }) => standingIn(configuration, id) === "learner")
+    .filter(({ id }) => membershipStatusIn(configuration, id) === "learner")
     .map(({ id }) => nameOf(id));
   const lagging = leader === undefined ? [] : laggardsOf(picture, leader, t);
   return [

@@ -79,10 +79,10 @@ export function votersIn(configuration: Configuration): readonly NodeId[] {
   return membersIn(configuration).filter((id) => isVoter(configuration, id));
 }
 
-export type NodeStanding = "voter" | "learner" | "outside";
+export type MembershipStatus = "voter" | "learner" | "outside";
 
 /** Whether a node votes, only learns, or is outside the cluster. */
-export function standingIn(configuration: Configuration, node: NodeId): NodeStanding {
+export function membershipStatusIn(configuration: Configuration, node: NodeId): MembershipStatus {
   if (isVoter(configuration, node)) return "voter";
   return configuration.learners.includes(node) ? "learner" : "outside";
 }

@@ -104,7 +104,7 @@ export function tabAfter(tab: InspectorTab, key: string): InspectorTab | undefin
 }
 
 /** What became of a message, in a few words. */
-export function flightStanding(flight: FlightPicture, time: number, t: Translate): string {
+export function formatMessageStatus(flight: FlightPicture, time: number, t: Translate): string {
   const { sent, arrival, end } = flight;
   if (end !== null && end.time <= time) {
     return endText(flight, end, t);

@@ -2,7 +2,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import { characterWidth, commandSize } from "../../panel/view/index.ts";
 import type { Translate } from "../../wording/index.ts";
 import type { Board, BoardFrame, BoardNode, Spot } from "../board.ts";
-import { roleWord, standingWords, votersWords, voteWords } from "../node-words.ts";
+import { formatRoleAndTerm, roleWord, votersWords, voteWords } from "../node-words.ts";
 import { hasSpot, spotKey } from "../spots.ts";
 import { entrySignView, nodeSignView } from "./signs.ts";
 
@@ -139,7 +139,7 @@ function ownerView(node: BoardNode, { board, tellsState }: LogTable, t: Translat
     <span class="owner-words">
       <span
         ><b>${node.name}</b>
-        ${tellsState ? html`<span class="standing">${role}<span class="in-term">${standingWords(node, t).slice(role.length)}</span></span>` : nothing}</span
+        ${tellsState ? html`<span class="standing">${role}<span class="in-term">${formatRoleAndTerm(node, t).slice(role.length)}</span></span>` : nothing}</span
       >
       ${tellsState ? html`<span class="vote" title=${voters}>${voteWords(node, board, t)} <span class="visually-hidden">${voters}</span></span>` : nothing}
     </span>`;

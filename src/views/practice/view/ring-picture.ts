@@ -3,7 +3,7 @@ import { repeat } from "lit/directives/repeat.js";
 import { figureRadius, nodeFigure } from "../../panel/drawing/view/index.ts";
 import { nodeClasses } from "../../panel/view/index.ts";
 import type { BoardMessage, BoardNode, Spot } from "../board.ts";
-import { roleWord, standingWords, votersWords, voteWords } from "../node-words.ts";
+import { formatRoleAndTerm, roleWord, votersWords, voteWords } from "../node-words.ts";
 import type { Xy } from "../plane.ts";
 import { ringPlan, type Beside, type RingPlan } from "../ring-plan.ts";
 import { hasSpot, spotKey } from "../spots.ts";
@@ -92,7 +92,7 @@ function besideView(
     data-spot=${spotKey(spot)}
     tabindex="-1"
   >
-    <span class="visually-hidden">${node.name}: ${standingWords(node, t)}</span>
+    <span class="visually-hidden">${node.name}: ${formatRoleAndTerm(node, t)}</span>
     ${beside === "stateAndMoves" ? state : nothing} ${moveButtons(play, spot, desk)}
   </li>`;
 }

@@ -94,8 +94,8 @@ export class Aids {
       return { about: "node", coming: outlookOfNode(selection.node, moment) };
     }
     if (selection?.kind === "entry") {
-      const standing = this.#options.history.standingOf(selection.index, moment);
-      return { about: "entry", coming: outlookOfEntry(standing, moment) };
+      const status = this.#options.history.entryStatus(selection.index, moment);
+      return { about: "entry", coming: outlookOfEntry(status, moment) };
     }
     return { about: "cluster", coming: outlookOfCluster(moment) };
   }

@@ -87,12 +87,12 @@ function entryDetail(
   moment: Moment,
   { history, members, words }: DetailOptions,
 ): Detail | null {
-  const standing = history.standingOf(index, moment);
-  if (standing.entry === null) return null;
-  const isCommitted = standing.verdict.kind === "committed";
+  const status = history.entryStatus(index, moment);
+  if (status.entry === null) return null;
+  const isCommitted = status.verdict.kind === "committed";
   const copies = members.map(({ id: node }): EntryCopy => {
     const seen = moment.view.nodes.get(node);
-    const entry = seen && entryHeldBy(seen, index, standing.entry ?? undefined);
+    const entry = seen && entryHeldBy(seen, index, status.entry ?? undefined);
     const isUp = seen?.life.kind === "running";
     if (seen === undefined || entry === undefined) {
       return { node, entry: null, isUp, isSaved: false, isCommitted: false, isApplied: false };
@@ -102,11 +102,11 @@ function entryDetail(
       entry: entryLine(index, entry, words),
       isUp,
       isSaved: seen.savedIndex >= index,
-      isCommitted: isCommitted && entry.term === standing.entry?.term,
+      isCommitted: isCommitted && entry.term === status.entry?.term,
       isApplied: isUp && seen.lastApplied >= index,
     };
   });
-  return { kind: "entry", index, copies, why: whyTexts(standing, words) };
+  return { kind: "entry", index, copies, why: whyTexts(status, words) };
 }
 
 function entryLine(index: LogIndex, entry: Entry, words: Words): EntryLine {

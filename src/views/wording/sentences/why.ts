@@ -1,20 +1,15 @@
-import type {
-  Copy,
-  HowCommitted,
-  EntryStanding,
-  CommitVerdict,
-} from "../../../run/history/index.ts";
+import type { CommitVerdict, Copy, EntryStatus, HowCommitted } from "../../../run/history/index.ts";
 import { unreachable, type LogIndex, type NodeId, type Term } from "../../../raft/index.ts";
 import { joined, type CitedSentence } from "../index.ts";
 import type { Words } from "./words.ts";
 
 /** Why an entry is committed or not, and what would change it. */
-export function whyTexts(standing: EntryStanding, words: Words): readonly CitedSentence[] {
-  const { verdict, copies, isObserved } = standing;
-  if (isObserved) return observedTexts(standing, words);
+export function whyTexts(status: EntryStatus, words: Words): readonly CitedSentence[] {
+  const { verdict, copies, isObserved } = status;
+  if (isObserved) return observedTexts(status, words);
   return [
-    ...whereTexts(standing, words),
-    ...verdictTexts(verdict, standing, words),
+    ...whereTexts(status, words),
+    ...verdictTexts(verdict, status, words),
     ...copiesTexts(copies, words),
   ];
 }
@@ -24,7 +19,7 @@ export function whyTexts(standing: EntryStanding, words: Words): readonly CitedS
  * counted, or whether the program follows the paper. So these texts draw no conclusions.
  */
 function observedTexts(
-  { index, entry, copies, verdict }: EntryStanding,
+  { index, entry, copies, verdict }: EntryStatus,
   words: Words,
 ): readonly CitedSentence[] {
   if (entry === null) return [{ text: words.t("No log has an entry {0}.", index), section: "" }];
@@ -52,8 +47,8 @@ function observedTexts(
   ];
 }
 
-function whereTexts(standing: EntryStanding, words: Words): readonly CitedSentence[] {
-  const { index, entry, copies, needed, joint } = standing;
+function whereTexts(status: EntryStatus, words: Words): readonly CitedSentence[] {
+  const { index, entry, copies, needed, joint } = status;
   if (entry === null) return [];
   const holders = copies.filter(({ what }) => what.kind === "saved").map(({ node }) => node);
   const [count, all] = [holders.length, copies.length];
@@ -93,7 +88,7 @@ function whereTexts(standing: EntryStanding, words: Words): readonly CitedSenten
 function jointText(
   index: LogIndex,
   term: Term,
-  { incoming, outgoing }: NonNullable<EntryStanding["joint"]>,
+  { incoming, outgoing }: NonNullable<EntryStatus["joint"]>,
   names: string,
   words: Words,
 ): CitedSentence {
@@ -123,52 +118,47 @@ function jointVerdict(leader: NodeId, words: Words): readonly CitedSentence[] {
 
 function verdictTexts(
   verdict: CommitVerdict,
-  standing: EntryStanding,
+  status: EntryStatus,
   words: Words,
 ): readonly CitedSentence[] {
   switch (verdict.kind) {
     case "committed":
       return committedTexts(verdict.knownBy, verdict.how, words);
     case "spreading":
-      if (standing.joint !== null) return jointVerdict(verdict.leader, words);
+      if (status.joint !== null) return jointVerdict(verdict.leader, words);
       return [
         {
           text: words.t(
             "It is not committed: the leader, {0}, has counted {1} of the {2} copies it needs and keeps replicating it.",
             words.nameOf(verdict.leader),
             verdict.acknowledged.length,
-            standing.needed,
+            status.needed,
           ),
           section: "§5.3",
         },
       ];
     case "uncounted":
-      if (standing.joint !== null) return jointVerdict(verdict.leader, words);
+      if (status.joint !== null) return jointVerdict(verdict.leader, words);
       return [
         {
           text: words.t(
             "It is not committed yet: the leader, {0}, has acknowledgements for {1} of the {2} copies it needs.",
             words.nameOf(verdict.leader),
             verdict.acknowledged.length,
-            standing.needed,
+            status.needed,
           ),
           section: "§5.3",
         },
       ];
     case "olderTerm":
-      return olderTermTexts(
-        words.nameOf(verdict.leader),
-        verdict,
-        standing.entry?.term ?? 0,
-        words,
-      );
+      return olderTermTexts(words.nameOf(verdict.leader), verdict, status.entry?.term ?? 0, words);
     case "leaderLacks":
       return [
         {
           text: words.t(
             "The leader, {0}, has no entry {1}. The entry that other nodes have there is not committed, and the leader's next entries can replace it.",
             words.nameOf(verdict.leader),
-            standing.index,
+            status.index,
           ),
           section: "§5.3",
         },
@@ -183,7 +173,7 @@ function verdictTexts(
         },
       ];
     case "nowhere":
-      return [{ text: words.t("No log has an entry {0}.", standing.index), section: "" }];
+      return [{ text: words.t("No log has an entry {0}.", status.index), section: "" }];
     default:
       return unreachable(verdict);
   }

@@ -7,8 +7,8 @@ import {
   nodeArgument,
   readArgument,
   speedArgument,
-  standingArgument,
   submitArgument,
+  voterStatusArgument,
 } from "../../../../src/commands/host/arguments.ts";
 
 const treeItem = { id: "n2", name: "node2", address: "127.0.0.1:8001" };
@@ -30,7 +30,7 @@ test("what is not understood counts as not given", () => {
     assert.equal(speedArgument(raw), null);
     assert.equal(entryArgument(raw), null);
     assert.equal(isSelectedArgument(raw), false);
-    assert.equal(standingArgument(raw), null);
+    assert.equal(voterStatusArgument(raw), null);
     assert.equal(isConfirmedArgument(raw), false);
   }
 });
@@ -42,10 +42,10 @@ test("a node is given by name, by { node } or as an item of the tree", () => {
 });
 
 test("a node is added as a voter or a learner, and the removal of one is asked about unless it says", () => {
-  assert.equal(standingArgument("learner"), "learner");
-  assert.equal(standingArgument({ as: "voter" }), "voter");
-  assert.equal(standingArgument("leader"), null);
-  assert.equal(standingArgument(treeItem), null);
+  assert.equal(voterStatusArgument("learner"), "learner");
+  assert.equal(voterStatusArgument({ as: "voter" }), "voter");
+  assert.equal(voterStatusArgument("leader"), null);
+  assert.equal(voterStatusArgument(treeItem), null);
   assert.equal(isConfirmedArgument(treeItem), false);
   assert.equal(isConfirmedArgument({ node: "n2", isConfirmed: true }), true);
 });

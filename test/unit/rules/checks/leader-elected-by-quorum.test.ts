@@ -8,21 +8,21 @@ function findings(...lines: readonly Line[]) {
 }
 
 const started = [n1.starts(), n2.starts(), n3.starts()];
-const standing = [n1.entersTerm(2), n1.votes("n1", 2), n1.savingVote(2, "n1"), n1.saved(2)];
+const candidacy = [n1.entersTerm(2), n1.votes("n1", 2), n1.savingVote(2, "n1"), n1.saved(2)];
 
 test("a leader with its own vote and one more of three has won", () => {
-  assert.deepEqual(findings(...started, ...standing, n2.grants("n1", 2), n1.leads(2)), []);
+  assert.deepEqual(findings(...started, ...candidacy, n2.grants("n1", 2), n1.leads(2)), []);
 });
 
 test("a vote of another term does not count", () => {
-  assert.deepEqual(findings(...started, ...standing, n2.grants("n1", 1), n1.leads(2)), [
+  assert.deepEqual(findings(...started, ...candidacy, n2.grants("n1", 1), n1.leads(2)), [
     { text: "n1 became the leader of term 2 without the votes of n2, n3.", at: 8, because: [3] },
   ]);
 });
 
 test("a vote for somebody else, or one that was denied, does not count", () => {
   const given = [n2.grants("n3", 2), n3.denies("n1", 2)];
-  assert.deepEqual(findings(...started, ...standing, ...given, n1.leads(2)), [
+  assert.deepEqual(findings(...started, ...candidacy, ...given, n1.leads(2)), [
     { text: "n1 became the leader of term 2 without the votes of n2, n3.", at: 9, because: [3] },
   ]);
 });
@@ -35,13 +35,13 @@ test("a candidate's own vote does not count before it is saved", () => {
 });
 
 test("a member of whom the trace knows nothing may have voted", () => {
-  assert.deepEqual(findings(n1.starts(), ...standing, n1.leads(2)), []);
+  assert.deepEqual(findings(n1.starts(), ...candidacy, n1.leads(2)), []);
 });
 
 test("a candidate's own vote counts only in the term in which it was saved, and for itself", () => {
   const again = [n1.entersTerm(3), n1.votes("n1", 3), n2.grants("n1", 3), n1.leads(3)];
   assert.deepEqual(
-    findings(...started, ...standing, ...again).map(({ text }) => text),
+    findings(...started, ...candidacy, ...again).map(({ text }) => text),
     ["n1 became the leader of term 3 without the votes of n1, n3."],
   );
   const other = [n1.entersTerm(2), n1.savingVote(2, "n3"), n1.saved(2)];

@@ -41,7 +41,7 @@ test("a recording answers every question at every moment", () => {
       ballotsOf(moment, node);
       assert.equal(history.stateMachine(node, moment).size, 0);
     }
-    for (const index of [1, 2, 3]) outlookOfEntry(history.standingOf(index, moment), moment);
+    for (const index of [1, 2, 3]) outlookOfEntry(history.entryStatus(index, moment), moment);
   }
   assert.equal(history.ruleCounts.size, 0);
 });
@@ -76,7 +76,7 @@ test("the outlook of a recorded node follows from its view, the links and the vo
 test("an entry is in the recorded logs, and nothing is said about the copies that its leader counted", () => {
   const history = run();
   const moment = history.moment(history.count);
-  const first = history.standingOf(1, moment);
+  const first = history.entryStatus(1, moment);
   assert.equal(first.isObserved, true);
   // n4 has restarted, and does not know yet that the entry is committed.
   assert.deepEqual(first.verdict, {
@@ -84,7 +84,7 @@ test("an entry is in the recorded logs, and nothing is said about the copies tha
     knownBy: ["n0", "n1", "n2", "n3"],
     how: null,
   });
-  const second = history.standingOf(2, moment);
+  const second = history.entryStatus(2, moment);
   assert.deepEqual(
     second.copies.map(({ node, what }) => `${node} ${what.kind}`),
     ["n0 saved", "n1 saved", "n2 lacks", "n3 lacks", "n4 lacks"],

@@ -67,7 +67,7 @@ class Trial {
   }
 
   entry(index: number): readonly Coming[] {
-    return outlookOfEntry(this.history.standingOf(index, this.moment), this.moment);
+    return outlookOfEntry(this.history.entryStatus(index, this.moment), this.moment);
   }
 }
 

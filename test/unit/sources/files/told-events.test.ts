@@ -160,8 +160,8 @@ test("raftos's output has no terms, but its files tell how each node stands at t
   const files = visibleNamesIn(folder).map(
     (name) => [name, readFileSync(join(folder, name), "utf8")] as const,
   );
-  const standing = ["log-matching", "state-machine-safety", "commits-agree", "terms-in-order"];
-  assert.deepEqual(told(folderOf(new Map(files))).holds, standing);
+  const holding = ["log-matching", "state-machine-safety", "commits-agree", "terms-in-order"];
+  assert.deepEqual(told(folderOf(new Map(files))).holds, holding);
   const [first, ...others] = files.filter(([name]) => name.endsWith(".state_machine"));
   assert(first !== undefined && others.length > 0);
   const less = new Map(files);

@@ -7,7 +7,7 @@ import { checkOutWithCrlf } from "../../../support/crlf.ts";
 import { Sittings } from "../../../support/sittings.ts";
 import { folderOf, Lab } from "../../sources/live/lab.ts";
 
-async function standingOf(folder: string) {
+async function statusOf(folder: string) {
   const none = join(folder, "none");
   const paths = { workspace: null, folder, run: none, report: none };
   const { requirements, fileError } = await checkLabProgress(paths);
@@ -21,7 +21,7 @@ test("a failed start writes no term, and costs no points, nor does the term 0 of
   await first.agreed();
   await first.cluster.close();
   const { wal, nodeOutput } = first.cluster.filesOf("n2");
-  const before = await standingOf(folder);
+  const before = await statusOf(folder);
   assert.equal(before.fileError, undefined);
 
   await rename(wal, `${wal}.away`);
@@ -29,10 +29,10 @@ test("a failed start writes no term, and costs no points, nor does the term 0 of
   await second.cluster.close();
   assert.match(await readFile(nodeOutput, "utf8"), /\| term \? \| follower {2}\| stopped: .+\n$/);
   await rename(`${wal}.away`, wal);
-  assert.deepEqual(await standingOf(folder), before);
+  assert.deepEqual(await statusOf(folder), before);
 
   await appendFile(nodeOutput, "2026-11-25 12:20:31.250 | term 0 | follower  | stopped: EBUSY\n");
-  assert.deepEqual(await standingOf(folder), before);
+  assert.deepEqual(await statusOf(folder), before);
 });
 
 test("a cluster that Git has given CRLF goes on, without a notice or an error", async (t) => {
@@ -51,7 +51,7 @@ test("a cluster that Git has given CRLF goes on, without a notice or an error", 
   await second.write('{"x": 2}');
   await second.agreed();
   assert.deepEqual(await second.cluster.compareFiles(), []);
-  assert.equal((await standingOf(folder)).fileError, undefined);
+  assert.equal((await statusOf(folder)).fileError, undefined);
 });
 
 test("a lab and its kept runs give the same points and the same report with CRLF", async (t) => {
@@ -63,7 +63,7 @@ test("a lab and its kept runs give the same points and the same report with CRLF
   await lab.elect(leader);
   await lab.submit();
   await lab.stop();
-  const read = async () => [await standingOf(lab.folder), (await lab.report()).text];
+  const read = async () => [await statusOf(lab.folder), (await lab.report()).text];
   const before = await read();
   await checkOutWithCrlf(lab.folder);
   assert.deepEqual(await read(), before);

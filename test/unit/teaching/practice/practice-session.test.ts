@@ -70,7 +70,7 @@ class Student {
           storage: now && storage,
         });
       },
-      changed: (_standing, screen) => {
+      changed: (_status, screen) => {
         this.#screen = screen;
         this.textsAtScreens.push(file.text);
       },

@@ -30,7 +30,7 @@ function saying(text: string): Report {
     kind: "line",
     time: "1",
     node: text,
-    standing: text,
+    status: text,
     text,
     isImportant: true,
   } as const;

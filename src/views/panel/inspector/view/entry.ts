@@ -52,14 +52,14 @@ export function entryPart(detail: EntryDetail | null, scene: InspectorScene): Te
               <td>
                 ${copy.entry === null ? html`<span class="muted">–</span>` : termChip(copy.entry.term)}
               </td>
-              <td>${standingOf(copy, scene)}</td>
+              <td>${statusOf(copy, scene)}</td>
             </tr>`,
         )}
       </tbody>
     </table>`;
 }
 
-function standingOf(
+function statusOf(
   { entry, isUp, isSaved, isCommitted, isApplied }: EntryCopy,
   { picture, t }: InspectorScene,
 ): unknown {

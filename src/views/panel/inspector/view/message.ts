@@ -2,7 +2,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import type { CitedSentence } from "../../../wording/index.ts";
 import { momentTime } from "../../cluster/moment-time.ts";
 import { messageFaults } from "../../cluster/fault-actions.ts";
-import { flightStanding } from "../model.ts";
+import { formatMessageStatus } from "../model.ts";
 import { canBeDebugged, isOfOwnNodes, type Detail } from "../../protocol/protocol.ts";
 import {
   actionButtons,
@@ -28,7 +28,7 @@ export function messagePart(detail: MessageDetail | null, scene: InspectorScene)
   return html`<h2>${own?.method ?? flight.kind} ${termChip(flight.term)}</h2>
     <p class="lead">
       ${nodeLink(flight.from, scene)} → ${nodeLink(flight.to, scene)} ·
-      ${flightStanding(flight, time, t)}
+      ${formatMessageStatus(flight, time, t)}
     </p>
     ${actionButtons(messageFaults(flight, picture, time, t), {}, scene)}
     ${original === undefined ? nothing : originalPart(original, flight.id, scene)}

@@ -46,7 +46,7 @@ export class ColumnHead {
 
 function headLabel(column: LogTableColumn, { model, t }: GridScene): string {
   const { index, term, copies, command, isCommitted } = column;
-  const standing = standingOf(column, t);
+  const status = statusOf(column, t);
   if (term === null && isCommitted) return t("index {0}: before the known part of the logs", index);
   if (term === null) return t("index {0}: not in the most up-to-date log", index);
   return t(
@@ -55,11 +55,11 @@ function headLabel(column: LogTableColumn, { model, t }: GridScene): string {
     withCommand(term, command),
     copies,
     model.count,
-    standing,
+    status,
   );
 }
 
-function standingOf(
+function statusOf(
   { isCommitted, isWaiting, isBroken, isDisputed }: LogTableColumn,
   t: Translate,
 ): string {

@@ -26,12 +26,12 @@ import { metBy, votesAfter, type NodeStep, type MessageOfKind } from "../../../.
 export function explainElection(step: NodeStep): readonly Explanation[] {
   const { before, after } = step;
   const hasStood = after.role.kind === "candidate" && after.currentTerm > before.currentTerm;
-  if (hasStood) return [bySection("§5.2", standingText(step)), ...nextTimeout(step)];
+  if (hasStood) return [bySection("§5.2", candidacyText(step)), ...nextTimeout(step)];
   const hasWon = before.role.kind === "candidate" && after.role.kind === "leader";
   return hasWon ? victory(step) : [];
 }
 
-function standingText({ before, input, after, now }: NodeStep): string {
+function candidacyText({ before, input, after, now }: NodeStep): string {
   const { id, leaderHeard } = before;
   const stands = `${id} starts an election for term ${after.currentTerm}`;
   if (input.kind === "receive" && input.message.kind === "TimeoutNow") {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { filteredEvents, iconOf } from "../../../../../src/views/panel/events/event-filter.ts";
 import {
-  flightStanding,
+  formatMessageStatus,
   nodeActions,
   tabAfter,
   tabOf,
@@ -74,12 +74,12 @@ test("arrows go round the tabs, Home and End to the first and the last", () => {
 
 test("a message says how long it still takes, and how it ended once that time has come", () => {
   const t = createTranslator({});
-  assert.equal(flightStanding(sent, 150, t), "in flight, 50 ms left");
-  assert.equal(flightStanding(sent, 199.8, t), "about to arrive");
+  assert.equal(formatMessageStatus(sent, 150, t), "in flight, 50 ms left");
+  assert.equal(formatMessageStatus(sent, 199.8, t), "about to arrive");
   const ended = { ...sent, end: { time: 190, how: "cut" } } as const;
-  assert.equal(flightStanding(ended, 150, t), "in flight, 50 ms left");
-  assert.equal(flightStanding(ended, 190, t), "lost: the link is cut");
-  assert.equal(flightStanding(sent, 50, t), "not sent yet");
+  assert.equal(formatMessageStatus(ended, 150, t), "in flight, 50 ms left");
+  assert.equal(formatMessageStatus(ended, 190, t), "lost: the link is cut");
+  assert.equal(formatMessageStatus(sent, 50, t), "not sent yet");
 });
 
 function line(text: string, section = ""): EventLine {

@@ -81,7 +81,7 @@ test("with empty logs the keys reach the labels only", () => {
   assert.equal(positionAfterKey("End", { row: 0, index: null }, empty), null);
 });
 
-test("a cell is named by index, term, node and standing", () => {
+test("a cell is named by index, term, node and status", () => {
   const nodes = [holding("n1", 14, 12, { savedIndex: 12 }), holding("n2", 13, 12)];
   const logTable = {
     first: 13,

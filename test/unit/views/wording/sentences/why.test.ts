@@ -1,19 +1,19 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Copy, EntryStanding, CommitVerdict } from "../../../../../src/run/history/index.ts";
+import type { CommitVerdict, Copy, EntryStatus } from "../../../../../src/run/history/index.ts";
 import { whyTexts } from "../../../../../src/views/wording/sentences/why.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/words.ts";
 
 const words = { t: inEnglish, nameOf: (id: string) => id };
 const holding: Copy = { node: "n1", isUp: true, what: { kind: "saved" } };
 
-function standing(verdict: CommitVerdict, copies: readonly Copy[] = [holding]): EntryStanding {
+function status(verdict: CommitVerdict, copies: readonly Copy[] = [holding]): EntryStatus {
   const entry = { kind: "noOp", term: 2 } as const;
   return { index: 4, entry, copies, needed: 2, joint: null, verdict, isObserved: false };
 }
 
 function why(verdict: CommitVerdict, copies?: readonly Copy[]): string {
-  return whyTexts(standing(verdict, copies), words)
+  return whyTexts(status(verdict, copies), words)
     .map(({ text, section }) => `${text} ${section}`)
     .join("\n");
 }
@@ -24,7 +24,7 @@ test("§6: while two configurations are joint, both majorities are told", () => 
     outgoing: { held: 2, of: 3, needed: 2 },
   };
   const verdict = { kind: "spreading", leader: "n1", acknowledged: ["n1"] } as const;
-  const told = whyTexts({ ...standing(verdict), joint }, words);
+  const told = whyTexts({ ...status(verdict), joint }, words);
   assert.match(told[0]?.text ?? "", /stored on 2 of 5 new members \(3 needed\)/);
   assert.match(told[0]?.text ?? "", /on 2 of 3 old members \(2 needed\): n1/);
   assert.match(told[1]?.text ?? "", /majorities of both the new and the old members/);
@@ -66,7 +66,7 @@ test("why an entry is committed or not is told with the section that says so", (
   );
   assert.match(why({ kind: "leaderLacks", leader: "n2" }), /The leader, n2, has no entry 4/);
   assert.match(why({ kind: "noLeader" }), /There is no leader to commit it\..* §5\.2/);
-  const nowhere = { ...standing({ kind: "nowhere" }, []), entry: null };
+  const nowhere = { ...status({ kind: "nowhere" }, []), entry: null };
   assert.deepEqual(whyTexts(nowhere, words), [{ text: "No log has an entry 4.", section: "" }]);
 });
 

@@ -19,7 +19,7 @@ import type { FirstCommit } from "./commits.ts";
 import { hasVoters } from "./reach.ts";
 
 /** Whether the entry at an index is committed at a moment, and which nodes have it. */
-export interface EntryStanding {
+export interface EntryStatus {
   readonly index: LogIndex;
   /** The valid entry at this index: see `entriesThatCount`. Null if no log is that long. */
   readonly entry: Entry | null;
@@ -118,11 +118,11 @@ export interface HowCommitted {
 }
 
 /** `commit` is the commit that included the entry, if it is known. */
-export function standingOf(
+export function computeEntryStatus(
   index: LogIndex,
   moment: Moment,
   commit: FirstCommit | undefined,
-): EntryStanding {
+): EntryStatus {
   const entry = entriesThatCount(moment)(index) ?? null;
   const configuration = configurationIn(moment);
   const voters = membersIn(configuration).filter((id) => isVoter(configuration, id));
@@ -136,7 +136,7 @@ export function standingOf(
 function jointOf(
   { voters, outgoing }: Configuration,
   copies: readonly Copy[],
-): EntryStanding["joint"] {
+): EntryStatus["joint"] {
   if (outgoing.length === 0) return null;
   const majority = (nodes: readonly NodeId[]): Majority => {
     const held = copies.filter(({ node, what }) => what.kind === "saved" && nodes.includes(node));
@@ -235,7 +235,7 @@ function comingTo(node: NodeId, index: LogIndex, moment: Moment): WhyLogIsShort 
   return { isCut: false, isComing: false, nextIndex };
 }
 
-interface Case extends Omit<EntryStanding, "verdict"> {
+interface Case extends Omit<EntryStatus, "verdict"> {
   readonly moment: Moment;
   readonly commit: FirstCommit | undefined;
 }

@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   entriesThatCount,
+  type EntryStatus,
   type Moment,
-  type EntryStanding,
 } from "../../../../src/run/history/index.ts";
-import { standingOf } from "../../../../src/run/history/standing.ts";
+import { computeEntryStatus } from "../../../../src/run/history/entry-status.ts";
 import {
   logOf,
   paperOnly,
@@ -35,20 +35,20 @@ interface Given {
 test("an entry is committed because its leader counted a majority in its own term (§5.3)", () => {
   const moment = momentOf({ log: "1 1", leads: 1, commit: 2 }, { log: "1 1" }, { log: "1" });
   const commit = { index: 2, by: "n1", term: 1, seq: 9 };
-  const standing = standingOf(2, moment, commit);
-  assert.deepEqual(standing.verdict, {
+  const status = computeEntryStatus(2, moment, commit);
+  assert.deepEqual(status.verdict, {
     kind: "committed",
     knownBy: ["n1"],
     how: { kind: "counted", by: "n1", term: 1, index: 2 },
   });
-  assert.deepEqual(kindsOf(standing), ["saved", "saved", "lacks"]);
-  assert.equal(standing.needed, 2);
+  assert.deepEqual(kindsOf(status), ["saved", "saved", "lacks"]);
+  assert.equal(status.needed, 2);
 });
 
 test("an entry of an earlier term is committed along with one of the leader's own (§5.4.2)", () => {
   const moment = momentOf({ log: "1 3", leads: 3, commit: 2 }, { log: "1 3", commit: 1 });
-  const standing = standingOf(1, moment, { index: 2, by: "n1", term: 3, seq: 9 });
-  assert.deepEqual(standing.verdict, {
+  const status = computeEntryStatus(1, moment, { index: 2, by: "n1", term: 3, seq: 9 });
+  assert.deepEqual(status.verdict, {
     kind: "committed",
     knownBy: ["n1", "n2"],
     how: { kind: "takenAlong", by: "n1", term: 3, index: 2 },
@@ -63,10 +63,10 @@ test("a majority alone does not commit an entry of an earlier term (Figure 8)", 
     { log: "1" },
     { log: "1 3" },
   );
-  const standing = standingOf(2, moment, undefined);
+  const status = computeEntryStatus(2, moment, undefined);
   const verdict = { kind: "olderTerm", leader: "n1", leaderTerm: 4, ownEntry: 3 };
-  assert.deepEqual(standing.verdict, verdict);
-  assert.deepEqual(kindsOf(standing), ["saved", "saved", "saved", "lacks", "conflicts"]);
+  assert.deepEqual(status.verdict, verdict);
+  assert.deepEqual(kindsOf(status), ["saved", "saved", "saved", "lacks", "conflicts"]);
 });
 
 test("a leader counts for nothing once a log holds entries of a newer term", () => {
@@ -83,17 +83,17 @@ test("a leader counts for nothing once a log holds entries of a newer term", () 
 test("a leader without an entry of its own term has none that commits the earlier ones", () => {
   const moment = momentOf({ log: "1 2", leads: 4 }, { log: "1 2" }, { log: "1" });
   const verdict = { kind: "olderTerm", leader: "n1", leaderTerm: 4, ownEntry: null };
-  assert.deepEqual(standingOf(2, moment, undefined).verdict, verdict);
+  assert.deepEqual(computeEntryStatus(2, moment, undefined).verdict, verdict);
 });
 
 test("an entry on few logs is spreading, and is seen to be on its way", () => {
   const moment = momentOf({ log: "1 1", leads: 1, match: [0, 1, 0] }, { log: "1" }, { log: "" });
   const flying = { ...moment, inFlight: new Map([[7, flightOf("n2", 1, "1")]]) };
-  const standing = standingOf(2, flying, undefined);
+  const status = computeEntryStatus(2, flying, undefined);
   const verdict = { kind: "spreading", leader: "n1", acknowledged: ["n1"] };
-  assert.deepEqual(standing.verdict, verdict);
+  assert.deepEqual(status.verdict, verdict);
   assert.deepEqual(
-    standing.copies.map(({ what }) => what),
+    status.copies.map(({ what }) => what),
     [
       { kind: "saved" },
       { kind: "lacks", isCut: false, isComing: true, nextIndex: 2 },
@@ -107,7 +107,7 @@ test("an entry is not on its way over a link that is cut", () => {
   const cutLinks = new Set([linkName("n1", "n2")]);
   const inFlight = new Map([[7, flightOf("n2", 1, "1")]]);
   const parted = { ...moment, inFlight, view: { ...moment.view, cutLinks } };
-  assert.deepEqual(standingOf(2, parted, undefined).copies[1]?.what, {
+  assert.deepEqual(computeEntryStatus(2, parted, undefined).copies[1]?.what, {
     kind: "lacks",
     isCut: true,
     isComing: false,
@@ -121,29 +121,36 @@ test("an entry on a majority that its leader has not heard of is not counted yet
     { log: "1 1" },
     { log: "1 1" },
   );
-  const standing = standingOf(2, moment, undefined);
-  assert.deepEqual(standing.verdict, { kind: "uncounted", leader: "n1", acknowledged: ["n2"] });
-  assert.deepEqual(kindsOf(standing), ["saving", "saved", "saved"]);
+  const status = computeEntryStatus(2, moment, undefined);
+  assert.deepEqual(status.verdict, { kind: "uncounted", leader: "n1", acknowledged: ["n2"] });
+  assert.deepEqual(kindsOf(status), ["saving", "saved", "saved"]);
 });
 
 test("what the leader lacks was never committed", () => {
   const moment = momentOf({ log: "1 2", leads: 2 }, { log: "1 1 1" }, { log: "1" });
-  assert.deepEqual(standingOf(3, moment, undefined).verdict, { kind: "leaderLacks", leader: "n1" });
-  assert.deepEqual(kindsOf(standingOf(2, moment, undefined)), ["saved", "conflicts", "lacks"]);
+  assert.deepEqual(computeEntryStatus(3, moment, undefined).verdict, {
+    kind: "leaderLacks",
+    leader: "n1",
+  });
+  assert.deepEqual(kindsOf(computeEntryStatus(2, moment, undefined)), [
+    "saved",
+    "conflicts",
+    "lacks",
+  ]);
 });
 
 test("without a leader nobody commits, and the most up-to-date log counts (§5.4.1)", () => {
   const moment = momentOf({ log: "1 1 1" }, { log: "1 2" }, { log: "1 1", down: true });
-  const standing = standingOf(2, moment, undefined);
-  assert.deepEqual(standing.verdict, { kind: "noLeader" });
-  assert.equal(standing.entry?.term, 2);
-  assert.deepEqual(kindsOf(standing), ["conflicts", "saved", "conflicts"]);
+  const status = computeEntryStatus(2, moment, undefined);
+  assert.deepEqual(status.verdict, { kind: "noLeader" });
+  assert.equal(status.entry?.term, 2);
+  assert.deepEqual(kindsOf(status), ["conflicts", "saved", "conflicts"]);
   assert.equal(entriesThatCount(moment)(3)?.term, 1);
 });
 
 test("where no log reaches nothing stands", () => {
-  const standing = standingOf(9, momentOf({ log: "1", leads: 1 }), undefined);
-  assert.deepEqual([standing.verdict.kind, standing.entry], ["nowhere", null]);
+  const status = computeEntryStatus(9, momentOf({ log: "1", leads: 1 }), undefined);
+  assert.deepEqual([status.verdict.kind, status.entry], ["nowhere", null]);
 });
 
 test("what is committed counts, whatever a leader holds that should not be one", () => {
@@ -153,7 +160,11 @@ test("what is committed counts, whatever a leader holds that should not be one",
     { log: "1 2", commit: 1 },
   );
   assert.equal(entriesThatCount(moment)(2)?.term, 2);
-  assert.deepEqual(kindsOf(standingOf(2, moment, undefined)), ["conflicts", "saved", "saved"]);
+  assert.deepEqual(kindsOf(computeEntryStatus(2, moment, undefined)), [
+    "conflicts",
+    "saved",
+    "saved",
+  ]);
 });
 
 longTest("in a run, every commit was its leader's doing, by an entry of its own term", () => {
@@ -165,7 +176,7 @@ longTest("in a run, every commit was its leader's doing, by an entry of its own 
     const end = history.moment(events.length);
     const last = Math.max(...[...end.view.nodes.values()].map((node) => node.commitIndex));
     for (let index = 1; index <= last; index++) {
-      const { verdict } = history.standingOf(index, end);
+      const { verdict } = history.entryStatus(index, end);
       assert(verdict.kind === "committed" && verdict.how !== null, `seed ${seed}, entry ${index}`);
       const { by, term, index: top, kind } = verdict.how;
       const commit = history.commitOf(index);
@@ -194,12 +205,12 @@ test("§6: who counts is told by the configuration: learners do not, and of join
     { log: "1" },
   );
   const learning = { voters: ["n1", "n2", "n3"], outgoing: [], learners: ["n4", "n5"] };
-  const alone = standingOf(2, configured(moment, learning), undefined);
+  const alone = computeEntryStatus(2, configured(moment, learning), undefined);
   assert.deepEqual(kindsOf(alone), ["saved", "saved", "lacks"]);
   assert.deepEqual([alone.needed, alone.joint, alone.verdict.kind], [2, null, "uncounted"]);
 
   const joint = { voters: ["n3", "n4", "n5"], outgoing: ["n1", "n2", "n3"], learners: [] };
-  const both = standingOf(2, configured(moment, joint), undefined);
+  const both = computeEntryStatus(2, configured(moment, joint), undefined);
   assert.equal(both.verdict.kind, "spreading");
   assert.deepEqual(both.joint, {
     incoming: { held: 0, of: 3, needed: 2 },
@@ -207,8 +218,8 @@ test("§6: who counts is told by the configuration: learners do not, and of join
   });
 });
 
-function kindsOf(standing: EntryStanding): readonly string[] {
-  return standing.copies.map(({ what }) => what.kind);
+function kindsOf(status: EntryStatus): readonly string[] {
+  return status.copies.map(({ what }) => what.kind);
 }
 
 /** A moment at which the nodes n1, n2, … have these states. */

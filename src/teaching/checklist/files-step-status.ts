@@ -2,7 +2,7 @@ import { firstSentence } from "../../platform/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import { isFinding, type MarkedRequirement } from "../marking/index.ts";
 import type { LabProgress, WindowSituation } from "./progress.ts";
-import type { Standing } from "./standing.ts";
+import type { StepStatus } from "./step-status.ts";
 
 /** Of a larger cluster, the student need not open every log. */
 const enoughLogs = 3;
@@ -23,11 +23,11 @@ export function isFindingInFiles(requirement: MarkedRequirement): boolean {
  * The step in which the student compares the files. Undefined if there are none to look at, and the checker's
  * verdict says everything.
  */
-export function filesStanding(
+export function filesStepStatus(
   progress: LabProgress,
   { editorError, seenLogs = [], isOwnProgram = false }: WindowSituation,
   t: Translate,
-): Standing | undefined {
+): StepStatus | undefined {
   const { requirements, logs, fileError } = progress;
   const error = editorError ?? fileError;
   if (error !== undefined) {

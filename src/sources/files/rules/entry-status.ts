@@ -9,17 +9,17 @@ import { entryOf } from "../documents/log-shape.ts";
  * - `committed`: the entry is known to be committed;
  * - `stale`: another entry at the same index is known to be committed, so a leader will replace this one;
  * - `conflict`: another log holds another entry at the same index, and either may stay. The entry with the
- *   newer term does not always win (Figure 8). This is also the standing of a line that was edited after its commit;
+ *   newer term does not always win (Figure 8). This is also the status of a line that was edited after its commit;
  * - `uncommitted`: the files show some committed entries, but this entry is not among them;
  * - `unknown`: the files do not show any committed entry.
  */
-export type StoredEntryStanding = "committed" | "stale" | "conflict" | "uncommitted" | "unknown";
+export type StoredEntryStatus = "committed" | "stale" | "conflict" | "uncommitted" | "unknown";
 
-export function storedStandingOf(
+export function storedEntryStatusOf(
   log: LogDocument,
   index: number,
   analysis: FolderAnalysis,
-): StoredEntryStanding {
+): StoredEntryStatus {
   const { commitment, differences } = analysis;
   if (isCalledCommitted(log, index, analysis)) {
     return isDisputed(log, index, analysis) ? "conflict" : "committed";

@@ -30,7 +30,7 @@ export function rightAnswersNeeded(kind: QuestionKind, task: PracticeTask | null
 }
 
 /** How far a student is at one moment. */
-export class CourseStanding {
+export class CourseStatus {
   readonly setting: PracticeSetting;
   readonly answers: PracticeAnswers;
   /** What the task asks for, in its order. */

@@ -46,7 +46,7 @@ export function refusalOf(action: Action, situation: Situation): Refusal | null 
     case "healAll":
       return null;
     case "disturb":
-      return disturbanceRefusal(action, situation);
+      return linkFaultRefusal(action, situation);
     case "dropMessage":
     case "duplicateMessage":
       return flightRefusal(action.message, situation);
@@ -190,7 +190,7 @@ function partitionRefusal(
   return null;
 }
 
-function disturbanceRefusal(
+function linkFaultRefusal(
   { from, to, delay, loss }: Extract<Action, { kind: "disturb" }>,
   situation: Situation,
 ): Refusal | null {

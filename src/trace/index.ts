@@ -44,7 +44,7 @@ export { inputOf, proposalOf } from "./input-of.ts";
 export { endOfString, readJson } from "./json.ts";
 export {
   cutLinksAmong,
-  disturbanceOf,
+  findLinkFault,
   isSplit,
   linkName,
   linksAfter,

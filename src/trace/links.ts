@@ -5,7 +5,7 @@ import type { ClusterHappening, Disturbance } from "./event.ts";
 export interface Links {
   /** The links over which nothing arrives, by their `linkName`. */
   readonly cutLinks: ReadonlySet<string>;
-  /** If several disturbances include the same link, the last one counts. */
+  /** If several link faults include the same link, the last one counts. */
   readonly disturbances: readonly Disturbance[];
 }
 
@@ -28,7 +28,7 @@ export function cutLinksAmong(
 }
 
 /** What makes the messages of this link late or lost; undefined if nothing does. */
-export function disturbanceOf(
+export function findLinkFault(
   { disturbances }: Pick<Links, "disturbances">,
   from: NodeId,
   to: NodeId,
@@ -74,22 +74,22 @@ function linksBetween(groups: readonly (readonly NodeId[])[]): ReadonlySet<strin
 }
 
 /**
- * Adds a disturbance to the list. One without delay and loss is kept only if it makes an exception to an
+ * Adds a link fault to the list. One without delay and loss is kept only if it makes an exception to an
  * earlier one.
  */
 function disturbedBy(
   disturbances: readonly Disturbance[],
-  disturbance: Disturbance,
+  linkFault: Disturbance,
 ): readonly Disturbance[] {
-  const left = disturbances.filter((each) => !covers(disturbance, each));
-  const isNothing = disturbance.delay.max === 0 && disturbance.loss === 0;
-  const isNeeded = !isNothing || left.some((each) => touches(each, disturbance));
-  return isNeeded ? [...left, disturbance] : left;
+  const left = disturbances.filter((each) => !covers(linkFault, each));
+  const isNothing = linkFault.delay.max === 0 && linkFault.loss === 0;
+  const isNeeded = !isNothing || left.some((each) => touches(each, linkFault));
+  return isNeeded ? [...left, linkFault] : left;
 }
 
 type LinkEnds = Pick<Disturbance, "from" | "to">;
 
-/** True if this disturbance includes every link of the other one. */
+/** True if this link fault includes every link of the other one. */
 function covers({ from, to }: LinkEnds, other: LinkEnds): boolean {
   return (from === null || from === other.from) && (to === null || to === other.to);
 }

@@ -3,13 +3,13 @@ import { rules } from "../raft/index.ts";
 import {
   configurationSchema,
   countSchema,
-  disturbance,
   dropReasonSchema,
   entriesSchema,
   extensionsSchema,
   failureSchema,
   indexSchema,
   limitsSchema,
+  linkFaultFields,
   messageIdSchema,
   messageSchema,
   millisSchema,
@@ -247,7 +247,7 @@ export const recordSchema = v.variant("record", [
         v.array(v.string()),
         v.transform((links): ReadonlySet<string> => new Set(links)),
       ),
-      disturbances: list(v.strictObject(disturbance)),
+      disturbances: list(v.strictObject(linkFaultFields)),
     }),
     refusals: v.pipe(
       v.array(v.strictTuple([nodeIdSchema, refusalsSchema])),

@@ -144,7 +144,7 @@ export const link = { from: nodeIdSchema, to: nodeIdSchema };
 
 export const dropReasonSchema = v.picklist(["lost", "cut", "down", "disconnected"]);
 
-export const disturbance = {
+export const linkFaultFields = {
   from: v.nullable(nodeIdSchema),
   to: v.nullable(nodeIdSchema),
   delay: v.strictObject({ min: millisSchema, max: millisSchema }),

@@ -1,5 +1,5 @@
 import type { NodeId } from "../../raft/index.ts";
-import { disturbanceOf, linkName } from "../../trace/index.ts";
+import { findLinkFault, linkName } from "../../trace/index.ts";
 import type { Host } from "../host/host.ts";
 import type { PickItem } from "../host/questions.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
@@ -69,7 +69,7 @@ function statusText(
     return t("cut from {0} to {1}", words.nameOf(only.from), words.nameOf(only.to));
   }
   const isDisturbed = ways.some((way) => {
-    const found = disturbanceOf(view, way.from, way.to);
+    const found = findLinkFault(view, way.from, way.to);
     return found !== undefined && (found.delay.max > 0 || found.loss > 0);
   });
   return isDisturbed ? t("slow or lossy") : "";

@@ -1,6 +1,6 @@
 import { isQuorum, newestConfiguration, type NodeId } from "../../raft/index.ts";
 import {
-  disturbanceOf,
+  findLinkFault,
   linkName,
   type ClusterView,
   type Moment,
@@ -12,7 +12,7 @@ import {
 /** Whether messages from one node can arrive at another. */
 export function arrivesAt(view: ClusterView, from: NodeId, to: NodeId): boolean {
   if (view.cutLinks.size === 0 && view.disturbances.length === 0) return true;
-  return !view.cutLinks.has(linkName(from, to)) && (disturbanceOf(view, from, to)?.loss ?? 0) < 1;
+  return !view.cutLinks.has(linkName(from, to)) && (findLinkFault(view, from, to)?.loss ?? 0) < 1;
 }
 
 export function isUp({ view }: Pick<Moment, "view">, node: NodeId): boolean {

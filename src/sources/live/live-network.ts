@@ -1,5 +1,5 @@
 import {
-  disturbanceOf,
+  findLinkFault,
   linkName,
   linksAfter,
   wholeLinks,
@@ -64,7 +64,7 @@ export class LiveNetwork {
     const { recorder } = this.#options;
     const { from, to } = message;
     const id = ++this.#sent;
-    const isLost = Math.random() < (disturbanceOf(this.#links, from, to)?.loss ?? 0);
+    const isLost = Math.random() < (findLinkFault(this.#links, from, to)?.loss ?? 0);
     const arrival = isLost ? null : this.#arrival(message);
     recorder.node(from, { kind: "sent", id, message, arrival });
     if (arrival === null) return this.#drop(id, "lost");
@@ -192,12 +192,12 @@ export class LiveNetwork {
   #arrival(message: Message): Millis {
     const { from, to } = message;
     const { delayMillis } = this.#options;
-    const disturbance = disturbanceOf(this.#links, from, to);
+    const linkFault = findLinkFault(this.#links, from, to);
     const baseArrival =
       delayMillis === null ? this.#options.clock.now : this.#inOrder(message, delayMillis);
-    // Later messages may overtake a message that a user's disturbance delays. Otherwise they would still
-    // wait behind it after the disturbance has ended.
-    return disturbance === undefined ? baseArrival : baseArrival + within(disturbance.delay);
+    // Later messages may overtake a message that a user's link fault delays. Otherwise they would still
+    // wait behind it after the link fault has ended.
+    return linkFault === undefined ? baseArrival : baseArrival + within(linkFault.delay);
   }
 
   #inOrder(message: Message, delayMillis: Range): Millis {

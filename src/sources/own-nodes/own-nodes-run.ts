@@ -73,7 +73,7 @@ export interface OwnNodesWarning {
 export interface OwnNodesOptions {
   /** The title of the run, such as the name of the project's folder. */
   readonly name: string;
-  /** Decides which messages a disturbance loses, and how long it delays them. */
+  /** Decides which messages a link fault loses, and how long it delays them. */
   readonly seed: number;
   readonly onWarning?: (warning: OwnNodesWarning) => void;
   /** Gets the path of the run's folder, when the nodes have written their first file. */

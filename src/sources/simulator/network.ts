@@ -2,7 +2,7 @@ import type { Appointment } from "../../driver/index.ts";
 import type { Message, Millis, NodeId } from "../../raft/index.ts";
 import type { Agenda } from "./agenda.ts";
 import {
-  disturbanceOf,
+  findLinkFault,
   linkName,
   linksAfter,
   wholeLinks,
@@ -79,8 +79,8 @@ export class SimulatedNetwork {
     const { chance, recorder } = this.#options;
     const { loss, duplication, replay, replayDelay } = this.weather;
     const id = this.#made++;
-    const disturbance = disturbanceOf(this.#links, message.from, message.to);
-    const lost = chance.happens(loss) || chance.happens(disturbance?.loss ?? 0);
+    const linkFault = findLinkFault(this.#links, message.from, message.to);
+    const lost = chance.happens(loss) || chance.happens(linkFault?.loss ?? 0);
     const arrival = lost ? null : this.#arrival(message);
     recorder.node(message.from, { kind: "sent", id, message, arrival });
     if (arrival === null) recorder.cluster({ kind: "dropped", id, reason: "lost" });
@@ -191,8 +191,8 @@ export class SimulatedNetwork {
   #arrival(message: Message): Millis {
     const { now, chance } = this.#options;
     let arrival = now() + drawDelay(messageDelay(this.weather), chance);
-    const disturbance = disturbanceOf(this.#links, message.from, message.to);
-    if (disturbance !== undefined) arrival += chance.within(disturbance.delay);
+    const linkFault = findLinkFault(this.#links, message.from, message.to);
+    if (linkFault !== undefined) arrival += chance.within(linkFault.delay);
     for (const slow of this.slowness) {
       if (isSlow(slow, message) && chance.happens(slow.chance)) arrival += chance.within(slow.more);
     }

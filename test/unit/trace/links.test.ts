@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  disturbanceOf,
+  findLinkFault,
   linkName,
   linksAfter,
   wholeLinks,
@@ -31,7 +31,7 @@ function after(...happened: readonly ClusterHappening[]): Links {
 function losses(links: Links): readonly (number | undefined)[] {
   return ["n1 n2", "n2 n1", "n3 n1"].map((link) => {
     const [from = "", to = ""] = link.split(" ");
-    return disturbanceOf(links, from, to)?.loss;
+    return findLinkFault(links, from, to)?.loss;
   });
 }
 

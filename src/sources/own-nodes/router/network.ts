@@ -1,6 +1,6 @@
 import { draw, type Millis, type NodeId } from "../../../raft/index.ts";
 import {
-  disturbanceOf,
+  findLinkFault,
   linkName,
   linksAfter,
   wholeLinks,
@@ -75,7 +75,7 @@ export class RouterNetwork {
 
   /** Whether the link is neither cut nor disturbed. */
   isSound(from: NodeId, to: NodeId): boolean {
-    return !this.isCut(from, to) && disturbanceOf(this.#links, from, to) === undefined;
+    return !this.isCut(from, to) && findLinkFault(this.#links, from, to) === undefined;
   }
 
   isInFlight(id: MessageId): boolean {
@@ -164,10 +164,10 @@ export class RouterNetwork {
     }
     if (this.#isCutBetween(from, to)) return "cut";
     if (replyTo !== undefined && replyTo === this.#repeated) return "lost";
-    const disturbance = disturbanceOf(this.#links, nodes[from] ?? "", nodes[to] ?? "");
-    if (disturbance === undefined) return 0;
-    if (this.#chance() < disturbance.loss) return "lost";
-    const { min, max } = disturbance.delay;
+    const linkFault = findLinkFault(this.#links, nodes[from] ?? "", nodes[to] ?? "");
+    if (linkFault === undefined) return 0;
+    if (this.#chance() < linkFault.loss) return "lost";
+    const { min, max } = linkFault.delay;
     const delay = Math.round(min + this.#chance() * (max - min));
     const isFull =
       this.#flights.size >= limits.flights || this.#flightBytes + bytes > limits.flightBytes;

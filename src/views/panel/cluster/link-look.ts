@@ -1,5 +1,5 @@
 import type { NodeId } from "../../../raft/index.ts";
-import { disturbanceOf } from "../../../trace/index.ts";
+import { findLinkFault } from "../../../trace/index.ts";
 import type { Translate } from "../../wording/index.ts";
 import { sidesOf } from "./partition.ts";
 import type { Picture } from "../protocol/protocol.ts";
@@ -26,7 +26,7 @@ type Network = Pick<Picture, "cutLinks" | "disturbances">;
 
 export function wayOf(picture: Network, { from, to }: Ends): LinkDirection {
   const isCut = picture.cutLinks.some((link) => link.from === from && link.to === to);
-  const { delay, loss } = disturbanceOf(picture, from, to) ?? noFault;
+  const { delay, loss } = findLinkFault(picture, from, to) ?? noFault;
   return { isCut, delay, loss };
 }
 

@@ -103,7 +103,7 @@ export interface Picture extends ReadingAids {
   /** Messages on their way, and those that were lost less than `lostShownMillis` ago. */
   readonly flights: readonly FlightPicture[];
   readonly cutLinks: readonly { readonly from: NodeId; readonly to: NodeId }[];
-  /** The delays and losses that users have set. `disturbanceOf` tells which one applies to a link. */
+  /** The delays and losses that users have set. `findLinkFault` tells which one applies to a link. */
   readonly disturbances: readonly Disturbance[];
   readonly logTable: LogTablePicture;
   readonly timeline: TimelinePicture;

@@ -312,7 +312,7 @@ function clusterEventText(event: ClusterEvent, words: Words): string {
     case "allHealed":
       return words.t("All links are healed");
     case "disturbed":
-      return disturbanceText(event, words);
+      return linkFaultText(event, words);
     case "delayed":
       return words.t("Message {0} is delayed", event.id);
     case "paused":
@@ -347,7 +347,7 @@ function testEndText(
   return text === "" ? words.t("The test has failed") : words.t("The test has failed: {0}", text);
 }
 
-function disturbanceText({ from, to, delay, loss }: Disturbance, words: Words): string {
+function linkFaultText({ from, to, delay, loss }: Disturbance, words: Words): string {
   const name = (node: NodeId | null): string =>
     node === null ? words.t("all nodes") : words.nameOf(node);
   if (delay.max === 0 && loss === 0) {

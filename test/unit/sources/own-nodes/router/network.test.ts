@@ -6,7 +6,7 @@ import { elect, memoryNodes } from "./memory-nodes.ts";
 
 const hour = 3_600_000;
 
-function disturbance(millis: number, loss = 0): Action {
+function linkFault(millis: number, loss = 0): Action {
   return { kind: "disturb", from: null, to: null, delay: { min: millis, max: millis }, loss };
 }
 
@@ -44,7 +44,7 @@ test("a cut link loses messages in one direction, until it is healed", async (co
 
 test("a partition also loses the messages that are under way, and healAll ends it with the delay", async (context) => {
   const nodes = await memoryNodes(context);
-  await nodes.perform(disturbance(5));
+  await nodes.perform(linkFault(5));
   const [across, within] = [nodes.heartbeat("a", "c"), nodes.heartbeat("a", "b")];
   await nodes.perform({ kind: "partition", groups: [["a", "b"]] });
   await until("both fates", () => (across.fate !== "open" && within.fate !== "open") || undefined);
@@ -56,7 +56,7 @@ test("a partition also loses the messages that are under way, and healAll ends i
 test("the seed decides which messages are lost", async (context) => {
   const fatesBy = async (seed: number) => {
     const nodes = await memoryNodes(context, { seed });
-    await nodes.perform(disturbance(0, 0.3));
+    await nodes.perform(linkFault(0, 0.3));
     return Array.from({ length: 200 }, () => nodes.heartbeat("a", "b").fate);
   };
   const fates = await fatesBy(7);
@@ -68,7 +68,7 @@ test("the seed decides which messages are lost", async (context) => {
 
 test("a user can drop or hold one delayed message", async (context) => {
   const nodes = await memoryNodes(context);
-  await nodes.perform(disturbance(hour));
+  await nodes.perform(linkFault(hour));
   const [dropped, held] = [nodes.heartbeat("a", "b"), nodes.heartbeat("a", "c")];
   await nodes.settled();
   assert.equal((await nodes.perform({ kind: "dropMessage", message: dropped.id })).kind, "done");
@@ -121,7 +121,7 @@ test("huge messages are lost, and the user is told once", async (context) => {
 for (const limits of [{ flights: 2 }, { flightBytes: 250 }]) {
   test(`messages beyond the limit ${Object.keys(limits).join()} are lost, until there is room again`, async (context) => {
     const nodes = await memoryNodes(context, { limits });
-    await nodes.perform(disturbance(hour));
+    await nodes.perform(linkFault(hour));
     const sent = [1, 2, 3].map(() => nodes.heartbeat("a", "b"));
     assert.deepEqual(
       sent.map(({ fate }) => fate),

@@ -46,7 +46,14 @@ export function smallRaft(wire: TestedWire, { bug, byHand = false }: SmallRaftOp
   return { wire, nodes: 3, command, ...(client && { client }) };
 }
 
-/** The command of a node that misbehaves. `trouble` is a function of rafts/trouble.py. */
-export function troubleCommand(wire: TestedWire, trouble: string): readonly string[] {
-  return [debianPython, join(raftsFolder, "trouble.py"), trouble, wire, "{folder}", ...words[wire]];
+/** The command of a node that misbehaves. `misbehaviour` is a function of rafts/trouble.py. */
+export function misbehaviourCommand(wire: TestedWire, misbehaviour: string): readonly string[] {
+  return [
+    debianPython,
+    join(raftsFolder, "trouble.py"),
+    misbehaviour,
+    wire,
+    "{folder}",
+    ...words[wire],
+  ];
 }

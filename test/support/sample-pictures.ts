@@ -205,15 +205,15 @@ function disturbed(): SampleCluster {
   const noDelay = { min: 0, max: 0 };
   const slow = { min: 300, max: 900 };
   const others = cluster.simulator.members.map(({ id }) => id).filter((id) => id !== leader);
-  const troubles = [
+  const linkFaults = [
     { delay: slow, loss: 0 },
     { delay: noDelay, loss: 0.3 },
     { delay: slow, loss: 0.3 },
   ];
-  for (const [at, trouble] of troubles.entries()) {
+  for (const [at, linkFault] of linkFaults.entries()) {
     const other = others[at] ?? leader;
-    cluster.act({ kind: "disturb", from: leader, to: other, ...trouble });
-    cluster.act({ kind: "disturb", from: other, to: leader, ...trouble });
+    cluster.act({ kind: "disturb", from: leader, to: other, ...linkFault });
+    cluster.act({ kind: "disturb", from: other, to: leader, ...linkFault });
   }
   cluster.act({ kind: "cutLink", from: leader, to: others[3] ?? leader });
   cluster.submit(2, 400);

@@ -16,7 +16,7 @@ import { Clients } from "./clients.ts";
 import { drawClimate, type Profile, type Storm } from "./climate.ts";
 import { FaultCounter, type FaultCounts } from "./fault-counts.ts";
 import type { Shape } from "./partition.ts";
-import { Troubles } from "./troubles.ts";
+import { FaultInjector } from "./fault-injector.ts";
 
 /** The result of one seed. */
 export interface SeedReport {
@@ -81,7 +81,7 @@ class Run {
   readonly #checker: Checker;
   readonly #counter = new FaultCounter();
   readonly #clients: Clients;
-  readonly #troubles: Troubles;
+  readonly #faultInjector: FaultInjector;
   readonly #failures: string[] = [];
   #actions = 0;
 
@@ -102,7 +102,7 @@ class Run {
     const lent = { simulator: this.#simulator, chance: this.#chance, act };
     this.#clients = new Clients(lent);
     const count = this.#counter.count.bind(this.#counter);
-    this.#troubles = new Troubles({ ...lent, storm: this.#storm, count });
+    this.#faultInjector = new FaultInjector({ ...lent, storm: this.#storm, count });
     this.#simulator.subscribe((event) => {
       if (checks.length > 0) this.#checker.take(event);
       this.#counter.take(event);
@@ -120,11 +120,11 @@ class Run {
     while (this.#simulator.now < millis) {
       this.#simulator.runUntil(this.#simulator.now + chance.within(turn));
       if (chance.happens(submit)) {
-        this.#clients.submit(chance.happens(0.8) ? null : this.#troubles.anyone());
+        this.#clients.submit(chance.happens(0.8) ? null : this.#faultInjector.anyone());
       }
       if (chance.happens(read)) this.#clients.read();
       this.#clients.askAgain();
-      this.#troubles.disturb();
+      this.#faultInjector.disturb();
     }
   }
 
@@ -134,16 +134,16 @@ class Run {
   calm(): void {
     const simulator = this.#simulator;
     simulator.weather = fairWeather;
-    this.#troubles.mend();
+    this.#faultInjector.mend();
     this.#comeToRest(simulator.now);
     simulator.runUntil(simulator.now + 1000);
-    const members = this.#troubles.partOfIt();
+    const members = this.#faultInjector.partOfIt();
     this.#failures.push(...this.#clients.readEverywhere(members));
     // All nodes have applied the same entries now, so their snapshots must be equal.
     for (const node of members) this.#act({ kind: "compact", node });
     simulator.runUntil(simulator.now + 1000);
     if (!this.#isSettled()) this.#failures.push("no agreement in fair weather");
-    for (const id of this.#troubles.partOfIt()) this.#check(id);
+    for (const id of this.#faultInjector.partOfIt()) this.#check(id);
   }
 
   #comeToRest(begin: Millis): void {
@@ -152,14 +152,14 @@ class Run {
     let hasLed = false;
     let isAtRest = false;
     do {
-      this.#troubles.restartAll();
-      this.#troubles.retire();
+      this.#faultInjector.restartAll();
+      this.#faultInjector.retire();
       if (this.#clients.newestIndex === undefined) this.#clients.submit(null);
       // With low limits a leader takes few commands at a time, and many may be waiting by now.
       for (let i = 0; i < 20; i++) {
         simulator.runUntil(simulator.now + 25);
         hasLed ||=
-          this.#troubles.hasLeader() && simulator.now - begin <= timeoutsToLeader * timeout;
+          this.#faultInjector.hasLeader() && simulator.now - begin <= timeoutsToLeader * timeout;
         this.#clients.askAgain();
       }
       // The newest command may be committed on every node before there is a leader again. So a
@@ -176,7 +176,7 @@ class Run {
       size: this.#simulator.members.length,
       events: this.#simulator.eventCount,
       faults: this.#counter.counts,
-      partitions: this.#troubles.partitions,
+      partitions: this.#faultInjector.partitions,
       findings: this.#checker.findings,
       failures: [...this.#failures, ...failures],
       unknown: isChecked ? 0 : 1,
@@ -192,7 +192,7 @@ class Run {
 
   /** Whether the newest command is committed everywhere. */
   #isSettled(): boolean {
-    const states = this.#troubles.partOfIt().map((id) => this.#simulator.stateOf(id));
+    const states = this.#faultInjector.partOfIt().map((id) => this.#simulator.stateOf(id));
     const index = this.#clients.newestIndex;
     return index !== undefined && states.every((state) => (state?.commitIndex ?? 0) >= index);
   }

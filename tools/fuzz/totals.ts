@@ -33,7 +33,7 @@ export function totalsOf(report: SeedReport, repeat: string): Totals {
     faults,
     partitions,
     unknown,
-    troubled: isTroubled ? [troubleText(report, repeat)] : [],
+    troubled: isTroubled ? [failureText(report, repeat)] : [],
   };
 }
 
@@ -66,7 +66,7 @@ function sums<Name extends string>(
   return total;
 }
 
-function troubleText({ seed, size, findings, failures }: SeedReport, repeat: string): string {
+function failureText({ seed, size, findings, failures }: SeedReport, repeat: string): string {
   return [
     `seed ${seed} (${size} nodes): repeat with  ${repeat}`,
     ...findings.map(({ code, text, at, because }) => {

@@ -36,7 +36,7 @@ export function linkArgument(raw: unknown): LinkArgument | null {
 }
 
 /** How much later messages arrive, in milliseconds, and the probability that one is lost. */
-export interface Trouble {
+export interface LinkFaultOptions {
   readonly delay: { readonly min: number; readonly max: number };
   readonly loss: number;
 }
@@ -45,14 +45,14 @@ export interface Trouble {
  * Reads `{ delay?, loss? }`. `delay` is in milliseconds, one number or `{ min, max }`; `loss` is a
  * probability from 0 to 1.
  */
-export function troubleArgument(raw: unknown): Trouble | null {
+export function linkFaultArgument(raw: unknown): LinkFaultOptions | null {
   const { delay, loss } = fieldsOf(raw);
   const longer = delayIn(delay);
   if (longer === null && typeof loss !== "number") return null;
   return { delay: longer ?? { min: 0, max: 0 }, loss: typeof loss === "number" ? loss : 0 };
 }
 
-function delayIn(delay: unknown): Trouble["delay"] | null {
+function delayIn(delay: unknown): LinkFaultOptions["delay"] | null {
   if (typeof delay === "number") return { min: delay, max: delay };
   const { min, max } = fieldsOf(delay);
   return typeof min === "number" && typeof max === "number" ? { min, max } : null;

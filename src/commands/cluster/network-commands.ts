@@ -5,12 +5,17 @@ import type { NetworkStanding, Refused } from "../host/command-results.ts";
 import { hasJustReturned } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
-import { groupsArgument, linkArgument, sideArgument, troubleArgument } from "./fault-arguments.ts";
+import {
+  groupsArgument,
+  linkArgument,
+  linkFaultArgument,
+  sideArgument,
+} from "./fault-arguments.ts";
 import { pickLink, pickWay, waysOf, type DirectedLink } from "./link-choice.ts";
 import { allNodes, nodeNamed, pickNodes } from "./node-choice.ts";
 import { chosenNode, isStillWanted } from "./node-commands.ts";
 import { performAll, type ClusterChange } from "./perform-action.ts";
-import { chosenTrouble } from "./trouble-choice.ts";
+import { pickLinkFault } from "./link-fault-choice.ts";
 
 type Result = Promise<NetworkStanding | Refused | undefined>;
 
@@ -102,13 +107,13 @@ export function healLink(raw: unknown, running: RunningCluster, host: Host): Res
 export async function disturbNetwork(raw: unknown, running: RunningCluster, host: Host): Result {
   const title = host.t("Delay or Lose Messages");
   const given = linkArgument(raw);
-  const trouble = troubleArgument(raw);
+  const linkFault = linkFaultArgument(raw);
   const all = host.t("All links");
   const link =
     given ??
-    (trouble === null ? await pickLink({ title, running, among: () => true, all }, host) : null);
+    (linkFault === null ? await pickLink({ title, running, among: () => true, all }, host) : null);
   if (link === undefined) return undefined;
-  const chosen = trouble ?? (await chosenTrouble(title, running, host));
+  const chosen = linkFault ?? (await pickLinkFault(title, running, host));
   if (chosen === undefined) return undefined;
   const ways = link === null ? [{ from: null, to: null }] : waysOf(namedLink(link, running));
   return change(

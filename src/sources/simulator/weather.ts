@@ -2,7 +2,7 @@ import type { Preset } from "../../cluster/index.ts";
 import type { Millis } from "../../raft/index.ts";
 import type { TimeRange } from "./chance.ts";
 
-/** How often the network and the disks cause trouble. Each probability is for one message or one write. */
+/** How often the network and the disks have faults. Each probability is for one message or one write. */
 export interface Weather {
   readonly delay: TimeRange;
   readonly loss: number;

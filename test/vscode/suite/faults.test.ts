@@ -145,8 +145,8 @@ suite("faults at the user's hand", function () {
     assert.match(await refused("cutLink", { from: "n1", to: "n9" }), /no node n9/);
 
     const slow = await run<NetworkStanding>("disturbNetwork", { delay: 20, loss: 0.1 });
-    const trouble = { delay: { min: 20, max: 20 }, loss: 0.1 };
-    assert.deepEqual(slow.disturbances, [{ from: null, to: null, ...trouble }]);
+    const linkFault = { delay: { min: 20, max: 20 }, loss: 0.1 };
+    assert.deepEqual(slow.disturbances, [{ from: null, to: null, ...linkFault }]);
     assert.match(await refused("disturbNetwork", { loss: 2 }), /between 0 and 1/);
 
     const alone = await run<NetworkStanding>("isolateNode", "node3");

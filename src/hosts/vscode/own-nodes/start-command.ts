@@ -176,7 +176,7 @@ async function showFile(file: Uri, line = 1): Promise<void> {
 
 /**
  * Makes the listener for the warnings of one run. The output gets each with its last lines. Only the first of
- * each kind is a notification, because the other nodes mostly have the same trouble. The very first one
+ * each kind is a notification, because the other nodes mostly have the same problem. The very first one
  * heads the panel, so it needs none while the user sees that.
  */
 function warningTeller(

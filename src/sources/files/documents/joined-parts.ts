@@ -10,13 +10,13 @@ import {
 
 /** Gives a log its parts, if it is the logs of several nodes one after the other, as `cat` joins them. */
 export function withJoinedParts(log: LabLog): LabLog {
-  const { file, statements, troubles, holes = [], counts } = log;
+  const { file, statements, healthWarnings, holes = [], counts } = log;
   // The text in front of a line, such as a host or a pod, tells the nodes apart by itself.
   const isBare = ({ statement }: PlacedStatement) =>
     !statement.isOfStudent && !/[a-z]/i.test(statement.source);
   if (statements.filter(isBare).length * 2 <= statements.length) return log;
   const blocks = blocksIn(
-    [...statements, ...troubles].toSorted((one, other) => one.line - other.line),
+    [...statements, ...healthWarnings].toSorted((one, other) => one.line - other.line),
   );
   // `sort` makes a block of each process, and the next block may be of any node.
   if (blocks.length < 2 || unnamedProcessesIn(log).size > 0) return log;
@@ -27,7 +27,7 @@ export function withJoinedParts(log: LabLog): LabLog {
     return {
       ownFile: `${writerOf(file)} (from line ${from + 1}).log`,
       statements: statements.filter(isOwn),
-      troubles: troubles.filter(isOwn),
+      healthWarnings: healthWarnings.filter(isOwn),
       counts: counts && {
         ...counts,
         unread: { ...counts.unread, wins: counts.unread.wins.filter((line) => isOwn({ line })) },

@@ -13,7 +13,7 @@ export function placedInExport(
     ...each,
     line: lineOf(each.line),
   });
-  const { statements, troubles, holes = [], quotes = [], counts } = document;
+  const { statements, healthWarnings, holes = [], quotes = [], counts } = document;
   const { unread, ...numbers } = counts ?? noLineCounts();
   const forms = new Map([...unread.forms].map(([key, form]) => [key, moved(form)]));
   // Without labels, a line that names no node may be of any of the nodes.
@@ -34,7 +34,7 @@ export function placedInExport(
       ...document,
       ...(writer !== null && { ownFile: `${writer}.log` }),
       statements: kept.map(moved),
-      troubles: troubles.filter(isPlaced).map(moved),
+      healthWarnings: healthWarnings.filter(isPlaced).map(moved),
       holes: areMixed ? [] : holes.map(moved),
       quotes: new Map([...quotes].map(([line, text]) => [lineOf(line), text])),
       counts: {
@@ -74,14 +74,14 @@ export function wholeExport(read: readonly ReadLog[], notice: FileNotice | null)
       statements: logs
         .flatMap((log) => log.statements)
         .toSorted((one, other) => one.line - other.line),
-      troubles: logs.flatMap((log) => log.troubles),
+      healthWarnings: logs.flatMap((log) => log.healthWarnings),
       quotes: new Map(logs.flatMap((log) => [...(log.quotes ?? [])])),
       counts,
-      parts: logs.map(({ ownFile, statements, troubles, holes = [], counts: own }) => ({
+      parts: logs.map(({ ownFile, statements, healthWarnings, holes = [], counts: own }) => ({
         ...(ownFile && { ownFile }),
         counts: own,
         statements,
-        troubles,
+        healthWarnings,
         holes,
       })),
     },

@@ -135,7 +135,7 @@ function unreadLog(file: string, forms: readonly LineForm[], notice: FileNotice)
     kind: "labLog",
     file,
     statements: [],
-    troubles: [],
+    healthWarnings: [],
     lines: null,
     forms,
     unread: null,
@@ -344,7 +344,9 @@ class Reading implements ReadSoFar {
   }
 
   get #keptLines(): number {
-    return this.statements.length + this.#kept.troubles.length + this.#counts.unread.forms.size;
+    return (
+      this.statements.length + this.#kept.healthWarnings.length + this.#counts.unread.forms.size
+    );
   }
 
   /** Reads the text from `done` up to `end`. Both must be the end of a line. */
@@ -376,14 +378,14 @@ class Reading implements ReadSoFar {
     const statements = this.#kept.all();
     const isOfRaft =
       unread !== null ||
-      statements.length + this.#kept.troubles.length > 0 ||
+      statements.length + this.#kept.healthWarnings.length > 0 ||
       this.#counts.missed >= fewestStatements;
     if (!isOfRaft && damage === null) return null;
     const document = {
       kind: "labLog",
       file,
       statements,
-      troubles: this.#kept.troubles,
+      healthWarnings: this.#kept.healthWarnings,
       // A log that was read in part does not end where the reading did.
       holes: damage !== null ? [] : this.#holes.all(this.#before, this.#line),
       lines: null,

@@ -11,7 +11,7 @@ import {
 
 /**
  * The script of a seed. Two of three seeds vary an example script. The third is a free row of reigns: a node wins, gets
- * commands, meets trouble, and is deposed.
+ * commands, meets faults, and is deposed.
  */
 export function drawnScript(number: number, scope: ScriptScope): FaultScript {
   const fitting = exampleScriptsIn(scope);
@@ -47,9 +47,9 @@ class Playwright {
   readonly #nodes: number;
   readonly #hasSnapshots: boolean;
   /** Each seed leaves out most kinds of faults. All of them at once would only stop the cluster. */
-  readonly #troubles: readonly ScriptStepKind[];
+  readonly #faults: readonly ScriptStepKind[];
   readonly #deposals: readonly ScriptStepKind[];
-  readonly #troubleRate: number;
+  readonly #faultRate: number;
   readonly #holds: boolean;
 
   constructor(number: number, scope: ScriptScope, nodes?: number) {
@@ -57,7 +57,7 @@ class Playwright {
     this.#scope = scope;
     this.#nodes = nodes ?? this.#oneOf(3, 3, 3, 5);
     this.#hasSnapshots = scope.hasSnapshots && this.#chance(0.4);
-    this.#troubles = this.#someOf(
+    this.#faults = this.#someOf(
       "cutFromLeader",
       "loseReplies",
       "holdReplies",
@@ -76,10 +76,8 @@ class Playwright {
       "crash",
       "cutFromLeader",
     );
-    this.#troubleRate = this.#oneOf(0, 0.3, 0.6, 0.9);
-    this.#holds = [...this.#troubles, ...this.#deposals].some((kind) =>
-      /^(?:hold|slow)/.test(kind),
-    );
+    this.#faultRate = this.#oneOf(0, 0.3, 0.6, 0.9);
+    this.#holds = [...this.#faults, ...this.#deposals].some((kind) => /^(?:hold|slow)/.test(kind));
   }
 
   whole(): FaultScript {
@@ -93,7 +91,7 @@ class Playwright {
   /** A Raft may need another moment than the example script's, and most bugs are not in the paper. */
   varied(example: FaultScript): FaultScript {
     const rate = this.#oneOf(0, 0, 1, 3) / example.length;
-    const addition = () => this.#oneOf(this.#trouble(), this.#commands(), this.#moment());
+    const addition = () => this.#oneOf(this.#fault(), this.#commands(), this.#moment());
     return [
       ...example.slice(0, 1),
       ...(rate > 0 ? this.#weather() : []),
@@ -141,19 +139,19 @@ class Playwright {
     const troubled = () => [
       step("untilCandidate"),
       ...this.#maybe(0.6, () => [step("untilReplies", 1)]),
-      step(this.#oneOf(...this.#troubles), this.#oneOf(subject, subject, this.#anyNodes())),
+      step(this.#oneOf(...this.#faults), this.#oneOf(subject, subject, this.#anyNodes())),
       ...this.#maybe(this.#holds ? 0.5 : 0, () => [step("untilCandidate"), step("release")]),
     ];
-    return [...this.#maybe(this.#troubleRate / 3, troubled), step("untilWin")];
+    return [...this.#maybe(this.#faultRate / 3, troubled), step("untilWin")];
   }
 
   #work(): FaultScript {
-    const pauses = this.#troubles.some(
+    const pauses = this.#faults.some(
       (kind) => kind === "pauseAtLine" || kind === "pauseBeforeApply",
     );
     return this.#times(this.#oneOf(0, 1, 1, 2, 3), () => [
       ...this.#maybe(0.15, () => [step("heal")]),
-      ...this.#maybe(this.#troubleRate, () => this.#trouble()),
+      ...this.#maybe(this.#faultRate, () => this.#fault()),
       ...this.#maybe(0.7, () => this.#commands()),
       ...this.#moment(),
       ...this.#maybe(this.#holds ? 0.3 : 0, () => [
@@ -164,8 +162,8 @@ class Playwright {
     ]);
   }
 
-  #trouble(): FaultScript {
-    const kind = this.#oneOf(...this.#troubles);
+  #fault(): FaultScript {
+    const kind = this.#oneOf(...this.#faults);
     if (kind === "pauseAtLine") return [this.#pauseAtLine()];
     if (kind === "restart" && this.#chance(0.2))
       return [step("restartBetweenSaves", this.#oneOf(1, 1, 2, 3))];
@@ -204,7 +202,7 @@ class Playwright {
     const ally = this.#nodes === 5 && this.#chance(0.7) ? this.#follower() : 0;
     const fault = step(kind, kind === "cutFromLeader" ? this.#followers() : leader | ally);
     const commands = this.#maybe(0.6, () => this.#commands());
-    const restarts = this.#troubles.includes("restart") ? this.#troubleRate : 0;
+    const restarts = this.#faults.includes("restart") ? this.#faultRate : 0;
     return [
       ...(kind === "crash" ? [...commands, fault] : [fault, ...commands]),
       ...this.#maybe(restarts, () => [step("restart", this.#anyNodes())]),

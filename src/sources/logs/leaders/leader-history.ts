@@ -7,7 +7,7 @@ import { retoldRefusal } from "../programs/refusals.ts";
 import { commonestForm, type UnreadForm } from "../lines/unread-forms.ts";
 import type { HistoryGap } from "./gaps.ts";
 import { successionOf, type Leadership } from "./leaderships.ts";
-import { wasRemoved } from "../programs/trouble.ts";
+import { wasRemoved } from "../programs/etcd-server.ts";
 
 /** The leaders of a cluster and the time that each of them led, from the logs of other programs. */
 export interface LeaderHistory {

@@ -166,7 +166,7 @@ export function* resultWith(
       kind: "labLog",
       file,
       statements,
-      troubles: [],
+      healthWarnings: [],
       lines: null,
       forms,
       unread: null,

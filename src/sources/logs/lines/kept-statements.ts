@@ -1,6 +1,6 @@
 import type { Millis, Term } from "../../../raft/index.ts";
 import { withoutWrongCounter } from "./counter-unit.ts";
-import type { NodeTrouble, PlacedStatement, Statement } from "./statement.ts";
+import type { NodeHealthWarning, PlacedStatement, Statement } from "./statement.ts";
 import { withSteadySources } from "./steady-sources.ts";
 import { moment } from "./times.ts";
 
@@ -13,7 +13,7 @@ interface Series {
 /** After a longer silence the node may have been paused or started again, so both lines are kept. */
 const maxSilenceMillis: Millis = 10_000;
 /** A program may repeat a complaint many times a second. Within this time, only the first line is kept. */
-const sameTrouble: Millis = 5_000;
+const repeatedWarningMillis: Millis = 5_000;
 /** A closed connection shows the moment at which a node ended, so a later one is kept much sooner. */
 const sameClosing: Millis = 200;
 
@@ -28,7 +28,7 @@ export class KeptStatements {
   readonly #candidacies = new Map<string | null, Term | null>();
 
   /** The complaints and settings of processes, in the order of their lines. They are not among the statements. */
-  troubles: PlacedStatement[] = [];
+  healthWarnings: PlacedStatement[] = [];
   /** The time at which each complaint was kept last. */
   readonly #complained = new Map<string, Millis>();
   #time: Millis = -Infinity;
@@ -43,9 +43,9 @@ export class KeptStatements {
     // The log of another node may have been appended, which complains at the same times.
     if ((statement.time ?? NaN) < this.#time - moment) this.#complained.clear();
     this.#time = statement.time ?? this.#time;
-    if (statement.said.kind === "hasTrouble") return this.#addTrouble(placed, statement.said);
+    if (statement.said.kind === "hasTrouble") return this.#addHealthWarning(placed, statement.said);
     const { kind } = statement.said;
-    if (kind === "isConfigured") return void this.troubles.push(placed);
+    if (kind === "isConfigured") return void this.healthWarnings.push(placed);
     if (statement.isOfStudent && this.#isKnownCandidacy(statement)) return;
     if ("isOfLeader" in statement.said) {
       this.add({ ...placed, statement: { ...statement, said: actsAsLeader } });
@@ -64,22 +64,22 @@ export class KeptStatements {
     this.#kept.push(placed);
   }
 
-  /** All kept statements, in the order of their lines. It also corrects the sources of the troubles. */
+  /** All kept statements, in the order of their lines. It also corrects the sources of the health warnings. */
   all(): readonly PlacedStatement[] {
     this.#endSeries();
-    const lines = withSteadySources([...this.troubles, ...this.#kept]);
-    const { length } = this.troubles;
-    this.troubles = lines.slice(0, length);
+    const lines = withSteadySources([...this.healthWarnings, ...this.#kept]);
+    const { length } = this.healthWarnings;
+    this.healthWarnings = lines.slice(0, length);
     return withoutWrongCounter(lines.slice(length).toSorted((one, other) => one.line - other.line));
   }
 
-  #addTrouble(placed: PlacedStatement, { trouble, peer, isClosed }: NodeTrouble): void {
+  #addHealthWarning(placed: PlacedStatement, { symptom, peer, isClosed }: NodeHealthWarning): void {
     const { time, node, source } = placed.statement;
-    const key = `${trouble} ${peer} ${isClosed} ${node} ${source}`;
+    const key = `${symptom} ${peer} ${isClosed} ${node} ${source}`;
     const pause = Math.abs((time ?? 0) - (this.#complained.get(key) ?? -Infinity));
-    if (time === null || pause < (isClosed ? sameClosing : sameTrouble)) return;
+    if (time === null || pause < (isClosed ? sameClosing : repeatedWarningMillis)) return;
     this.#complained.set(key, time);
-    this.troubles.push(placed);
+    this.healthWarnings.push(placed);
   }
 
   /** A candidate's tag stands on many lines. Each of them would seem to start an election. */

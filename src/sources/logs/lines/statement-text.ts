@@ -1,5 +1,5 @@
 import { listed, shownText } from "../../text/index.ts";
-import type { NodeTrouble, Statement } from "./statement.ts";
+import type { NodeHealthWarning, Statement } from "./statement.ts";
 
 /** `1.2 s`, `90 s`, `60 min` or `9 h`. */
 export function secondsText(seconds: number): string {
@@ -59,7 +59,7 @@ export function statementText(
       return `${node} has lost entries: its log ends at ${said.last}, and ${said.committed} entries are committed.`;
     case "isSlow":
     case "hasTrouble":
-      return `${node} ${troubleText(said)}.`;
+      return `${node} ${healthWarningText(said)}.`;
     case "isConfigured":
       return `${node} prints its election timeout.`;
     case "differsInTime":
@@ -85,9 +85,9 @@ export function statementText(
   }
 }
 
-function troubleText({ trouble, peer, seconds }: NodeTrouble): string {
+function healthWarningText({ symptom, peer, seconds }: NodeHealthWarning): string {
   const delay = seconds === null || seconds < 0.1 ? null : secondsText(seconds);
-  switch (trouble) {
+  switch (symptom) {
     case "slowDisk":
       return `has waited ${delay ?? "long"} for its disk`;
     case "lateHeartbeat":
@@ -99,6 +99,6 @@ function troubleText({ trouble, peer, seconds }: NodeTrouble): string {
     case "silence":
       return `hears nothing from ${peer === null ? "the leader" : shownText(peer)}`;
     default:
-      return trouble satisfies never;
+      return symptom satisfies never;
   }
 }

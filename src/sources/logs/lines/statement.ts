@@ -140,8 +140,8 @@ export function newerTermReason(node: string): Pick<FormerLeader, "why" | "depos
 }
 
 /** What a program complains of, and what may cost a leader its leadership. */
-export interface NodeTrouble {
-  readonly trouble: "slowDisk" | "lateHeartbeat" | "slowLoop" | "lostConnection" | "silence";
+export interface NodeHealthWarning {
+  readonly symptom: "slowDisk" | "lateHeartbeat" | "slowLoop" | "lostConnection" | "silence";
   /** The node that is not reached or not heard; null if the line names none. */
   readonly peer: string | null;
   /** How long the delay was; null if the line does not say it. */
@@ -190,9 +190,9 @@ type Event =
   /** The leader says that this entry is committed, but the node's log ends before it. */
   | { readonly kind: "lacks"; readonly committed: LogIndex; readonly last: LogIndex }
   /** The node writes or sends too slowly. */
-  | ({ readonly kind: "isSlow" } & NodeTrouble)
+  | ({ readonly kind: "isSlow" } & NodeHealthWarning)
   /** The line is about a process, and not about one of its Raft groups. So it belongs to no cluster. */
-  | ({ readonly kind: "hasTrouble" } & NodeTrouble)
+  | ({ readonly kind: "hasTrouble" } & NodeHealthWarning)
   /** The process prints its settings, with a `timeout`. This line, too, belongs to no cluster. */
   | { readonly kind: "isConfigured" }
   /** The clocks of this node and the other one differ. */

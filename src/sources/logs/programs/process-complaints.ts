@@ -2,14 +2,14 @@ import { prefixOf, sourceIn } from "../lines/prefix.ts";
 import {
   unframed,
   type FollowerTimeout,
-  type NodeTrouble,
+  type NodeHealthWarning,
   type Statement,
 } from "../lines/statement.ts";
 import { timeInLine } from "../lines/times.ts";
-import { goSeconds } from "./trouble.ts";
+import { goSeconds } from "./etcd-server.ts";
 
 interface ComplaintForm {
-  readonly trouble: NodeTrouble["trouble"];
+  readonly symptom: NodeHealthWarning["symptom"];
   /** It may have the groups `peer`, `took` (as Go writes a length of time) and `millis`. */
   readonly pattern: RegExp;
   /** Has these groups instead, if they are in a field that may stand anywhere in the line. */
@@ -21,74 +21,74 @@ interface ComplaintForm {
 /** Each pattern is long enough that no student's line has it. */
 const forms: readonly ComplaintForm[] = [
   // etcd, as text and as JSON
-  { trouble: "lostConnection", pattern: /\bpeer (?<peer>[\da-f]{12,16}) became inactive/ },
+  { symptom: "lostConnection", pattern: /\bpeer (?<peer>[\da-f]{12,16}) became inactive/ },
   {
-    trouble: "lostConnection",
+    symptom: "lostConnection",
     pattern: /"peer became inactive [^"]{1,60}", ?"peer-id": ?"(?<peer>[\da-f]{1,16})"/,
   },
   // hashicorp/raft
   {
-    trouble: "lostConnection",
+    symptom: "lostConnection",
     pattern:
       /raft: [Ff]ailed to (?:contact|heartbeat to)(?:: (?:server-id|peer)=| )"?(?<peer>(?!quorum)[\w.-]{1,100}(?::\d{1,5})?)(?: time=(?<took>[\d.ms]{2,30}))?/,
   },
   {
-    trouble: "lostConnection",
+    symptom: "lostConnection",
     pattern: /"@message":"failed to (?:contact|heartbeat to)"/,
     field: /"(?:server-id|peer)":"(?<peer>[\w.:-]{1,100})"/,
   },
   // The workers of Nomad always have a call open at the leader.
   {
-    trouble: "lostConnection",
+    symptom: "lostConnection",
     pattern: /dequeue evaluation: (?:worker_id=\S{36} )?error="rpc error: EOF/,
   },
   // So has a member of MongoDB at the one from which it copies, which is most often the primary.
-  { trouble: "lostConnection", pattern: /"Recreating cursor for oplog fetcher due to error"/ },
+  { symptom: "lostConnection", pattern: /"Recreating cursor for oplog fetcher due to error"/ },
   {
-    trouble: "lostConnection",
+    symptom: "lostConnection",
     pattern: /"Heartbeat failed after max retries","attr":\{"target":"(?<peer>[^"]{1,255})"/,
   },
   // TiKV
   {
-    trouble: "lostConnection",
+    symptom: "lostConnection",
     pattern: /\["connection abort(?:ed)?"\]/,
     field: /\[store_id=(?<peer>\d{1,20})\]/,
     noun: "store ",
   },
   {
-    trouble: "slowLoop",
+    symptom: "slowLoop",
     pattern: / pending peers include \d{1,9} ready/,
     field: /\[takes=(?<millis>\d{1,9})\]/,
   },
   // CockroachDB
   {
-    trouble: "slowLoop",
+    symptom: "slowLoop",
     pattern: /(?:handle raft ready|raft ready handling): ‹?(?<took>[\d.]{1,12}›?s)/,
   },
   {
-    trouble: "slowDisk",
+    symptom: "slowDisk",
     pattern: /disk slowness detected: (?:.{1,300}? ongoing for (?<took>[\d.]{1,12}s))?/,
   },
-  { trouble: "lostConnection", pattern: /outgoing Raft queue to node (?<peer>\d{1,6})/, noun: "n" },
+  { symptom: "lostConnection", pattern: /outgoing Raft queue to node (?<peer>\d{1,6})/, noun: "n" },
   // KRaft
   {
-    trouble: "lostConnection",
+    symptom: "lostConnection",
     pattern:
       /\[RaftManager [^\]]{1,30}\] (?:Node|Disconnecting from node|Connection to node) (?<peer>\d{1,10}) /,
     noun: "node ",
   },
-  { trouble: "silence", pattern: /\[RaftManager [^\]]{1,30}\] [\w ]{1,50} due to fetch timeout/ },
+  { symptom: "silence", pattern: /\[RaftManager [^\]]{1,30}\] [\w ]{1,50} due to fetch timeout/ },
   {
-    trouble: "slowLoop",
+    symptom: "slowLoop",
     pattern: /Exceptionally slow controller event \S{1,100} took (?<millis>\d{1,9}) ms/,
   },
   // NATS. Two servers that dial each other close one of the two routes.
   {
-    trouble: "lostConnection",
+    symptom: "lostConnection",
     pattern:
       /\] (?<peer>[\w.-]{1,100}:\d{1,5}) - rid:\d{1,12} - Router connection closed(?!: Duplicate)/,
   },
-  { trouble: "slowLoop", pattern: /\bReadloop processing time: (?<took>[\d.hms]{2,30})/ },
+  { symptom: "slowLoop", pattern: /\bReadloop processing time: (?<took>[\d.hms]{2,30})/ },
 ];
 
 export const complaintWords =
@@ -119,7 +119,7 @@ function timeoutIn(line: string): FollowerTimeout | null {
 
 /** Reads a line in which a known program complains of a slow disk or loop, a lost connection, or silence. */
 export function readComplaintLine(line: string): Statement | null {
-  for (const { trouble, pattern, field, noun = "" } of forms) {
+  for (const { symptom, pattern, field, noun = "" } of forms) {
     const found = pattern.exec(line);
     if (found === null) continue;
     const { peer, took, millis } = (field?.exec(line) ?? found).groups ?? {};
@@ -131,10 +131,10 @@ export function readComplaintLine(line: string): Statement | null {
         : goSeconds(took.replace("›", ""));
     const said = {
       kind: "hasTrouble",
-      trouble,
+      symptom,
       peer: peer === undefined ? null : noun + peer,
       seconds,
-      ...(trouble === "lostConnection" && closedByPeer.test(line) && { isClosed: true as const }),
+      ...(symptom === "lostConnection" && closedByPeer.test(line) && { isClosed: true as const }),
     } as const;
     return { ...unframed, ...frameOf(line), said };
   }

@@ -11,7 +11,7 @@ import { unframed, type Statement } from "../lines/statement.ts";
 import { readStudentLine, studentWords } from "./student.ts";
 import { readSystemdLine, systemdWords } from "./systemd.ts";
 import { readTesterLine, testerWords } from "./tester.ts";
-import { readTroubleLine, troubleWords } from "./trouble.ts";
+import { etcdServerKeywords, readEtcdServerLine } from "./etcd-server.ts";
 import { unwrapped } from "../lines/unwrapped.ts";
 
 /**
@@ -66,7 +66,7 @@ const dialects = [
   { words: natsWords, read: readNatsLine },
   { words: rabbitWords, read: readRabbitLine },
   { words: systemdWords, read: readSystemdLine },
-  { words: troubleWords, read: readTroubleLine },
+  { words: etcdServerKeywords, read: readEtcdServerLine },
   { words: complaintWords, read: readComplaintLine },
 ];
 

@@ -7,7 +7,7 @@ import type { Leadership } from "../leaders/leaderships.ts";
 import { formatLogLocation } from "../lines/log-location.ts";
 import { nodeOfSource } from "../lines/prefix.ts";
 import { statementText } from "../lines/statement-text.ts";
-import type { FollowerTimeout, NodeTrouble, StatementContent } from "../lines/statement.ts";
+import type { FollowerTimeout, NodeHealthWarning, StatementContent } from "../lines/statement.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { placedAt, type LabLog } from "../runs/document.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
@@ -23,7 +23,7 @@ export interface LineFact {
 
 /** What a line says at the time of a change of leader. It is a fact, and need not be the cause. */
 export interface ChangeSign extends LineFact {
-  readonly kind: NodeTrouble["trouble"] | "stop";
+  readonly kind: NodeHealthWarning["symptom"] | "stop";
   /** False if the line is from the same second as the change, or a little later. */
   readonly isBefore: boolean;
 }
@@ -59,7 +59,7 @@ interface SignLine extends Pick<NodeStatement, "log" | "line" | "node" | "said">
 }
 
 export type LostConnection = Omit<SignLine, "said"> &
-  Pick<NodeTrouble, "peer" | "seconds"> & { readonly isClosed: boolean };
+  Pick<NodeHealthWarning, "peer" | "seconds"> & { readonly isClosed: boolean };
 
 /** The last line of a node before some time, and the time of its next one. */
 export interface SignOfLife extends Pick<SignLine, "log" | "line" | "time"> {
@@ -100,7 +100,7 @@ export class ChangeSigns {
       if (time === null || at.isGuess) continue;
       if (kindOf(said) !== null) own.push({ log, line, node, time, said });
       this.#showsProcesses ||=
-        said.kind === "starts" || said.kind === "isSlow" || log.troubles.length > 0;
+        said.kind === "starts" || said.kind === "isSlow" || log.healthWarnings.length > 0;
       if (said.timeout !== undefined) this.#settings.push({ log, line, node, time, said });
       const ofLog = getOrInsert(this.#firsts, log, () => new Map<string, NodeStatement>());
       if (!ofLog.has(node)) ofLog.set(node, at);
@@ -140,7 +140,7 @@ export class ChangeSigns {
     if (this.#sources.length === 0) return [];
     return [...this.#linesAround(time, 0)]
       .flatMap(({ log, line, node, time: at, said }) => {
-        if (said.kind !== "hasTrouble" || said.trouble !== "lostConnection") return [];
+        if (said.kind !== "hasTrouble" || said.symptom !== "lostConnection") return [];
         const { peer, seconds, isClosed = false } = said;
         return { log, line, node, time: at, peer, seconds, isClosed };
       })
@@ -152,7 +152,7 @@ export class ChangeSigns {
     const losses = this.#sources.flatMap(({ lines, shift }) => {
       const next = countWhile(lines, (each) => each.time <= from - shift);
       return lines.slice(next, next + 10 * maxLinesPerSide).flatMap(({ said, time }) => {
-        const isLoss = said.kind === "hasTrouble" && said.trouble === "lostConnection";
+        const isLoss = said.kind === "hasTrouble" && said.symptom === "lostConnection";
         const isOfNode = isLoss && (this.#names.get(said.peer ?? "") ?? said.peer) === node;
         return isOfNode && time + shift < to ? { ...said, time: time + shift } : [];
       });
@@ -206,7 +206,7 @@ export class ChangeSigns {
     for (const { at, kind, isBefore } of found) {
       const { node, said, log, line } = at;
 
-      const peer = "trouble" in said ? said.peer : null;
+      const peer = "symptom" in said ? said.peer : null;
       // It is enough that one node misses the leader. But each peer that the leader misses counts.
       const key = `${kind} ${peer ?? (kind === "silence" ? "" : node)}`;
       if (signs.has(key)) continue;
@@ -251,7 +251,7 @@ function nearLine(at: SignLine, leadership: Leadership, end: Millis): NearLine |
   const { leader } = leadership;
   const { node, time, said } = at;
   const kind = kindOf(said);
-  const { peer = null, seconds = null } = "trouble" in said ? said : {};
+  const { peer = null, seconds = null } = "symptom" in said ? said : {};
   // If the leader had stopped first, that line would be the end.
   const isTheEnd = kind === "stop" && node === leader && leadership.end.kind === "stopped";
   const isBefore = time < end || (time === end && (isTheEnd || kind === "silence"));
@@ -266,22 +266,22 @@ function nearLine(at: SignLine, leadership: Leadership, end: Millis): NearLine |
   return { at, kind, isBefore, rank: 2 * position + (isBefore ? 0 : 1) };
 }
 
-/** All Raft groups of a process share its troubles. `node` is the id or the process that the line names. */
-const knownTroubles = new WeakMap<LabLog, readonly SignLine[]>();
+/** All Raft groups of a process share its health warnings. `node` is the id or the process that the line names. */
+const knownHealthWarnings = new WeakMap<LabLog, readonly SignLine[]>();
 
 /** `firsts` has the first statement of each node in this log. */
 function sourceOf(log: LabLog, firsts: readonly NodeStatement[]): Source {
   const lines =
-    knownTroubles.get(log) ??
+    knownHealthWarnings.get(log) ??
     [log, ...(log.quietParts ?? [])]
-      .flatMap((part) => part.troubles.map((placed) => ({ part, ...placed })))
+      .flatMap((part) => part.healthWarnings.map((placed) => ({ part, ...placed })))
       .flatMap(({ part, line, statement: { time, node, source, said } }) =>
         time === null || (said.kind !== "hasTrouble" && said.kind !== "isConfigured")
           ? []
           : { log: part, line, time, said, node: node ?? nodeOfSource(source) },
       )
       .toSorted(byTime);
-  knownTroubles.set(log, lines);
+  knownHealthWarnings.set(log, lines);
   const writers = new Map<string, string | null>();
   let shift = 0;
   for (const { line, node, time } of firsts) {
@@ -294,7 +294,7 @@ function sourceOf(log: LabLog, firsts: readonly NodeStatement[]): Source {
 }
 
 function kindOf(said: StatementContent): ChangeSign["kind"] | null {
-  if (said.kind === "isSlow" || said.kind === "hasTrouble") return said.trouble;
+  if (said.kind === "isSlow" || said.kind === "hasTrouble") return said.symptom;
   if (said.kind === "stops") return "stop";
   // hashicorp/raft names the leader whose heartbeats have stopped.
   return said.kind === "names" && said.former !== undefined ? "silence" : null;
@@ -303,7 +303,7 @@ function kindOf(said: StatementContent): ChangeSign["kind"] | null {
 function textOf({ node, said }: SignLine): string {
   const peer = said.former?.leader ?? null;
   const told: StatementContent =
-    said.kind === "names" ? { kind: "hasTrouble", trouble: "silence", peer, seconds: null } : said;
+    said.kind === "names" ? { kind: "hasTrouble", symptom: "silence", peer, seconds: null } : said;
   return statementText(told, shownText(node), null).slice(0, -1);
 }
 

@@ -75,7 +75,7 @@ export interface LoggedCluster {
   /** Set if the reading contradicts itself, and no other one fits. Then `mayBeSeveralRuns` is true, too. */
   readonly contradiction?: Contradiction | undefined;
   readonly statements: readonly NodeStatement[];
-  /** The names in `statements`, by the ids and addresses that the lines have. A log's `troubles` need them. */
+  /** The names in `statements`, by the ids and addresses that the lines have. A log's `healthWarnings` need them. */
   readonly names?: NewNames;
   /** The nodes whose times were corrected in `statements`. Of the nodes in one log, one is named. */
   readonly wrongClocks: readonly WrongClock[];

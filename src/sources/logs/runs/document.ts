@@ -14,7 +14,7 @@ export interface LabLog {
   /** The lines that say something about Raft, in order. Most lines of a long log do not. */
   readonly statements: readonly PlacedStatement[];
   /** The lines in which a process complains, as of a lost connection. They belong to no cluster. */
-  readonly troubles: readonly PlacedStatement[];
+  readonly healthWarnings: readonly PlacedStatement[];
   /** Some of the times in which a process printed nothing, in order. */
   readonly holes?: readonly LogHole[];
   /** All lines, so that after an edit only the changed ones are read again; null if the text is not kept. */
@@ -30,7 +30,7 @@ export interface LabLog {
   /** Set if the file holds the logs of several nodes. Each has its oldest line first, wherever that stands. */
   readonly parts?: readonly Pick<
     LabLog,
-    "ownFile" | "statements" | "troubles" | "holes" | "counts"
+    "ownFile" | "statements" | "healthWarnings" | "holes" | "counts"
   >[];
   /** Set for one such part: the file that holds it, and the name that a file of its own would have. */
   readonly whole?: LabLog;
@@ -39,7 +39,7 @@ export interface LabLog {
   readonly hidesStarts?: boolean;
   /** The wins that belong to nobody, and of which no other line of their process tells. */
   readonly winsOfNobody?: readonly PlacedStatement[];
-  /** The rotated parts of this log that have only troubles. */
+  /** The rotated parts of this log that have only health warnings. */
   readonly quietParts?: readonly LabLog[];
   /** Set if this log, or a file that was found with it, was not read whole. */
   readonly inputDoubts?: readonly InputDoubt[];
@@ -81,7 +81,7 @@ export function statementsIn({
   text,
   starts,
   lines,
-}: Lines<Statement | null>): Pick<LabLog, "statements" | "troubles" | "holes"> {
+}: Lines<Statement | null>): Pick<LabLog, "statements" | "healthWarnings" | "holes"> {
   const holes = new Holes();
   const kept = new KeptStatements();
   for (const [line, statement] of lines.entries()) {
@@ -93,7 +93,7 @@ export function statementsIn({
   }
   return {
     statements: kept.all(),
-    troubles: kept.troubles,
+    healthWarnings: kept.healthWarnings,
     holes: holes.all(`${text}\n`, starts.length),
   };
 }
@@ -139,8 +139,8 @@ const notOfRaft: ReadonlySet<string> = new Set([
 ]);
 
 /** True if a file that was found in a folder is a log about Raft. */
-export function isLogOfRaft({ file, statements, troubles, unread, counts }: LabLog): boolean {
-  if (unread !== null || (troubles.length > 0 && logPartOf(file).mark !== "")) return true;
+export function isLogOfRaft({ file, statements, healthWarnings, unread, counts }: LabLog): boolean {
+  if (unread !== null || (healthWarnings.length > 0 && logPartOf(file).mark !== "")) return true;
   if (statements.every(({ statement }) => statement.group === everyGroup)) return false;
   if (statements.length >= fewestStatements) return true;
   // The log of a node may have just one line that we understand, and it may name the second leader.

@@ -10,7 +10,7 @@ import { wholeLogs, type WholeLog } from "./whole-logs.ts";
  */
 export function logsOfNodes(logs: readonly LabLog[]): readonly WholeLog[] {
   const nameOf = (log?: LabLog) => logPartOf(log?.file ?? "").whole;
-  const isQuiet = (log: LabLog) => log.statements.length === 0 && log.troubles.length > 0;
+  const isQuiet = (log: LabLog) => log.statements.length === 0 && log.healthWarnings.length > 0;
   const quiet = grouped(logs.filter(isQuiet), nameOf);
   const wholes = wholeLogs(logs.filter((log) => !isQuiet(log)));
   const byName = grouped(wholes, ({ files }) => nameOf(files[0]));

@@ -12,11 +12,11 @@ import { unnamedProcessesIn } from "./unnamed-processes.ts";
 
 /** The lines of a known program that nothing assigns to a node. `log` is a whole file, or one of its parts. */
 export function linesOfNobody(
-  log: Pick<LabLog, "statements" | "troubles">,
+  log: Pick<LabLog, "statements" | "healthWarnings">,
 ): ReadonlySet<PlacedStatement> {
   const labels = new Map<string, Label>();
   const nameless: PlacedStatement[] = [];
-  for (const lines of [log.statements, log.troubles]) {
+  for (const lines of [log.statements, log.healthWarnings]) {
     for (const placed of lines) {
       const { statement } = placed;
       if (statement.isOfStudent) continue;
@@ -50,7 +50,7 @@ export function withoutLinesOfNobody(log: LabLog): LabLog {
     ...log,
     whole: log.whole ?? log,
     statements: named === undefined ? [] : [named, ...rest],
-    troubles: log.troubles.filter((each) => !lost.has(each)),
+    healthWarnings: log.healthWarnings.filter((each) => !lost.has(each)),
     holes: [],
     hidesStarts: [...lost].some(({ statement }) => isStart(statement)),
     winsOfNobody: [...lost].filter(

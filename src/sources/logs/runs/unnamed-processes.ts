@@ -19,7 +19,7 @@ interface NumberedProcess {
  * follows which. Then a process that never names itself may be of any node. Returns the sources of its lines.
  */
 export function unnamedProcessesIn(
-  log: Pick<LabLog, "statements" | "troubles">,
+  log: Pick<LabLog, "statements" | "healthWarnings">,
 ): ReadonlySet<string> {
   const unnamed = [...grouped(processesIn(log), ({ label }) => label).values()]
     .filter((all) => !followEachOther(all))
@@ -31,11 +31,11 @@ export function unnamedProcessesIn(
 /** In the order of their first lines' times. */
 function processesIn({
   statements,
-  troubles,
-}: Pick<LabLog, "statements" | "troubles">): readonly NumberedProcess[] {
+  healthWarnings,
+}: Pick<LabLog, "statements" | "healthWarnings">): readonly NumberedProcess[] {
   const labels = new Map<string, ReturnType<typeof processOfSource>>();
   const processes = new Map<string, NumberedProcess>();
-  for (const lines of [statements, troubles]) {
+  for (const lines of [statements, healthWarnings]) {
     for (const { statement } of lines) {
       const { source, time, node, said, isOfStudent } = statement;
       if (isOfStudent || time === null) continue;

@@ -45,7 +45,7 @@ export function sentenceOfExit(
 }
 
 /** Whether these lines show a common reason why a program cannot start. */
-export function hasStartTrouble(lastLines: readonly string[]): boolean {
+export function showsStartupError(lastLines: readonly string[]): boolean {
   return causeIn(lastLines.join("\n")) !== undefined;
 }
 

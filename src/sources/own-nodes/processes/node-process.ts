@@ -1,7 +1,7 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { errorText } from "../../../platform/node/index.ts";
 import type { SourceLocation } from "../../../rules/index.ts";
-import { hasStartTrouble, sentenceOfExit, sentenceOfFailure } from "./end-sentence.ts";
+import { sentenceOfExit, sentenceOfFailure, showsStartupError } from "./end-sentence.ts";
 import { watchdogProgram } from "./watchdog.ts";
 import type { Launch } from "./launch.ts";
 import { LineSplitter } from "./line-splitter.ts";
@@ -152,7 +152,7 @@ export class NodeProcess {
     return {
       how: hasFailed ? `exit code ${code}` : `the signal ${String(signal)}`,
       location: await findOwnCodeInStack(this.#printed.tail, launch),
-      isLikeFailedStart: hasStartTrouble(this.lastLines),
+      isLikeFailedStart: showsStartupError(this.lastLines),
     };
   }
 

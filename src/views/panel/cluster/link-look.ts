@@ -34,7 +34,9 @@ const noFault = { delay: { min: 0, max: 0 }, loss: 0 };
 
 /** What a user has done to the network, in a few words; empty if nothing. */
 export function faultsText(picture: Network & Pick<Picture, "members">, t: Translate): string {
-  return [cutsText(picture, t), troublesText(picture, t)].filter((text) => text !== "").join(", ");
+  return [cutsText(picture, t), linkFaultsText(picture, t)]
+    .filter((text) => text !== "")
+    .join(", ");
 }
 
 function cutsText(picture: Network & Pick<Picture, "members">, t: Translate): string {
@@ -45,7 +47,7 @@ function cutsText(picture: Network & Pick<Picture, "members">, t: Translate): st
   return links === 1 ? t("1 link cut") : t("{0} links cut", links);
 }
 
-function troublesText({ disturbances }: Network, t: Translate): string {
+function linkFaultsText({ disturbances }: Network, t: Translate): string {
   const isSlow = disturbances.some(({ delay }) => delay.max > 0);
   const isLossy = disturbances.some(({ loss }) => loss > 0);
   if (isSlow) return isLossy ? t("slow and lossy links") : t("slow links");

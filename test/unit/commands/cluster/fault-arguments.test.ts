@@ -3,19 +3,19 @@ import { test } from "node:test";
 import {
   groupsArgument,
   linkArgument,
+  linkFaultArgument,
   messageArgument,
   millisArgument,
   sideArgument,
-  troubleArgument,
 } from "../../../../src/commands/cluster/fault-arguments.ts";
-import { delayIn, lossIn } from "../../../../src/commands/cluster/trouble-choice.ts";
+import { delayIn, lossIn } from "../../../../src/commands/cluster/link-fault-choice.ts";
 
 test("what is not understood counts as not given", () => {
   for (const raw of [undefined, null, 7, "n1", {}, { groups: "n1", nodes: [1], from: "n1" }]) {
     assert.equal(groupsArgument(raw), null);
     assert.equal(sideArgument(raw), null);
     assert.equal(linkArgument(raw), null);
-    assert.equal(troubleArgument(raw), null);
+    assert.equal(linkFaultArgument(raw), null);
     assert.equal(millisArgument(raw), null);
   }
   assert.equal(groupsArgument({ groups: [["n1"], [2]] }), null);
@@ -23,17 +23,17 @@ test("what is not understood counts as not given", () => {
   assert.equal(messageArgument({ message: "7" }), null);
 });
 
-test("a program names groups, a link, its trouble and a message", () => {
+test("a program names groups, a link, its fault and a message", () => {
   assert.deepEqual(groupsArgument({ groups: [["n1"], ["n2", "n3"]] }), [["n1"], ["n2", "n3"]]);
   assert.deepEqual(sideArgument({ nodes: ["n1"] }), ["n1"]);
   const link = { from: "n1", to: "n2" };
   assert.deepEqual(linkArgument(link), { ...link, isOneWay: false });
   assert.deepEqual(linkArgument({ ...link, isOneWay: true }), { ...link, isOneWay: true });
   const noDelay = { min: 0, max: 0 };
-  assert.deepEqual(troubleArgument({ loss: 0.5 }), { delay: noDelay, loss: 0.5 });
-  assert.deepEqual(troubleArgument({ delay: 9 }), { delay: { min: 9, max: 9 }, loss: 0 });
+  assert.deepEqual(linkFaultArgument({ loss: 0.5 }), { delay: noDelay, loss: 0.5 });
+  assert.deepEqual(linkFaultArgument({ delay: 9 }), { delay: { min: 9, max: 9 }, loss: 0 });
   const delay = { min: 1, max: 2 };
-  assert.deepEqual(troubleArgument({ delay, loss: 1 }), { delay, loss: 1 });
+  assert.deepEqual(linkFaultArgument({ delay, loss: 1 }), { delay, loss: 1 });
   assert.equal(messageArgument(7), 7);
   assert.equal(messageArgument({ message: 7 }), 7);
   assert.equal(millisArgument({ millis: 50 }), 50);

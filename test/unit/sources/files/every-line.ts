@@ -10,7 +10,7 @@ import type { Answer, Failure, NodeHappening, Notice } from "../../../../src/tra
 export function everyLine(): string {
   const nodeOutput = new NodeOutput("n2", members);
   const time = new Date(2026, 10, 25, 12, 20, 31).getTime();
-  return [...following, ...leading, ...troubles]
+  return [...following, ...leading, ...faults]
     .map((happening, seq) =>
       nodeOutput.lines({ seq, time: 0, node: "n2", ...happening }, time + seq),
     )
@@ -156,7 +156,7 @@ const failures: readonly Failure[] = [
   { kind: "damagedSnapshot", file: "127.0.0.1_8001.snapshot", line: 2, index: 4 },
 ];
 
-const troubles: readonly NodeHappening[] = [
+const faults: readonly NodeHappening[] = [
   ...notices.map((notice) => ({ kind: "noticed", notice }) as const),
   ...writing({ kind: "unanswered", action }),
   ...reading({ kind: "unanswered", action }),

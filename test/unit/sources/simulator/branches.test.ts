@@ -57,7 +57,7 @@ longTest("a simulation goes on with a run whose beginning is no longer known", (
  * Runs a cluster of three in which `trouble` happens after a while. Returns the simulation that
  * goes on from there.
  */
-function goneOn(trouble: (simulator: Simulator) => void): {
+function goneOn(fault: (simulator: Simulator) => void): {
   readonly simulator: Simulator;
   readonly events: readonly TraceEvent[];
 } {
@@ -66,7 +66,7 @@ function goneOn(trouble: (simulator: Simulator) => void): {
   const history = new History();
   first.subscribe((event) => history.take(event));
   first.runUntil(1000);
-  trouble(first);
+  fault(first);
   first.runUntil(1500);
   const past = pastOf(history, history.count, first);
   const simulator = new Simulator(recipeFrom(past, { ...options, seed: 2 }).options);

@@ -55,5 +55,5 @@ test("complaints are no statements of a cluster, and few of their repeats are ke
   );
   const folder = lab({ "a.log": `${[...wins(0, a, 2, b), ...repeats].join("\n")}\n` });
   const [log] = folder.view().labLogs;
-  assert.deepEqual([log?.statements.length, log?.troubles.length], [3, 2]);
+  assert.deepEqual([log?.statements.length, log?.healthWarnings.length], [3, 2]);
 });

@@ -30,7 +30,7 @@ const details: Readonly<Record<string, readonly string[]>> = {
   "nats.ts": ["JetStream cluster .{", "/^(?:Shutdown|Deleted)"],
   "process-complaints.ts": ["RaftManager|QuorumController", "by peer|"],
   "rabbitmq.ts": ["rabbit_", "previous term was", "}) -> (["],
-  "trouble.ts": ["exceeded-duration"],
+  "etcd-server.ts": ["exceeded-duration"],
 };
 
 for (const file of visibleNamesIn(folder).filter((name) => !withoutSentences.test(name))) {

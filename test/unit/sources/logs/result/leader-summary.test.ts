@@ -176,7 +176,7 @@ const tikv = (seconds: number, text: string) =>
 const region = (seconds: number, id: number, text: string) =>
   tikv(seconds, `["${text}"] [raft_id=${id + 1}] [region_id=${id}]`);
 
-test("the result for many Raft groups names the one that stands out, with the troubles of their process", () => {
+test("the result for many Raft groups names the one that stands out, with the health warnings of their process", () => {
   const lines = [
     ...[10, 20, 30].map((id) => region(0, id, "became leader at term 6")),
     tikv(

@@ -32,10 +32,10 @@ test("a link can be cut both ways or one, and healed where it is cut", () => {
   ];
   const at = (cutLinks: Picture["cutLinks"]) =>
     possible(linkFaults(there, { ...shown, cutLinks }, (id) => id, t));
-  const trouble = "Delay or Lose Messages…";
-  assert.deepEqual(at([]), ["Cut", "Cut n1 → n2", "Cut n2 → n1", trouble]);
-  assert.deepEqual(at([there]), ["Cut", "Heal", trouble]);
-  assert.deepEqual(at([there, back]), ["Heal", trouble]);
+  const linkFault = "Delay or Lose Messages…";
+  assert.deepEqual(at([]), ["Cut", "Cut n1 → n2", "Cut n2 → n1", linkFault]);
+  assert.deepEqual(at([there]), ["Cut", "Heal", linkFault]);
+  assert.deepEqual(at([there, back]), ["Heal", linkFault]);
   const [, oneWay] = linkFaults(back, shown, (id) => id, t);
   assert.deepEqual(oneWay?.target, { ...back, isOneWay: true });
 });

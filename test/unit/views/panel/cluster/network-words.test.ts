@@ -148,10 +148,10 @@ test("a few words say what there is to heal", () => {
   assert.equal(words({ cutLinks: apart(["n1", "n2"], ["n3", "n4", "n5"]) }), "Partitioned");
   assert.equal(words({ cutLinks: cuts("n1-n2") }), "1 link cut");
   assert.equal(words({ cutLinks: cuts("n1-n2", "n1>n3") }), "2 links cut");
-  const trouble = { from: null, to: null, delay: { min: 5, max: 5 }, loss: 0.5 };
-  assert.equal(words({ disturbances: [trouble] }), "slow and lossy links");
+  const linkFault = { from: null, to: null, delay: { min: 5, max: 5 }, loss: 0.5 };
+  assert.equal(words({ disturbances: [linkFault] }), "slow and lossy links");
   assert.equal(
-    words({ cutLinks: cuts("n1-n2"), disturbances: [{ ...trouble, loss: 0 }] }),
+    words({ cutLinks: cuts("n1-n2"), disturbances: [{ ...linkFault, loss: 0 }] }),
     "1 link cut, slow links",
   );
 });

@@ -5,7 +5,7 @@ import { timeInLine } from "../lines/times.ts";
 /** Why a node refuses all messages of another one, not only its requests for votes. */
 export const wasRemoved = "since it was removed";
 
-export const troubleWords =
+export const etcdServerKeywords =
   /tocommit\(|heartbeat on time|fdatasync|sync duration|clock d|removed|rejected the stream|starting local member|starting member|hutting down|closing etcd|published /;
 
 /**
@@ -13,7 +13,7 @@ export const troubleWords =
  * complains of lost entries, a slow disk, a wrong clock, or a member that was removed. Such a line rarely
  * names its node.
  */
-export function readTroubleLine(line: string): Statement | null {
+export function readEtcdServerLine(line: string): Statement | null {
   const said = lifeIn(line) ?? saidIn(line);
   if (said === null) return null;
   const { source, time: logged, end } = prefixOf(line);
@@ -59,7 +59,7 @@ function saidIn(line: string): StatementContent | null {
         line,
       )?.[1];
     const seconds = took === undefined ? null : goSeconds(took);
-    return { kind: "isSlow", trouble: isLate ? "lateHeartbeat" : "slowDisk", peer: null, seconds };
+    return { kind: "isSlow", symptom: isLate ? "lateHeartbeat" : "slowDisk", peer: null, seconds };
   }
   const clock = clockIn(line);
   if (clock !== null) return { kind: "differsInTime", ...clock };

@@ -9,19 +9,19 @@ import { suite, test, type TestContext } from "node:test";
 import { StartFailure, type OwnNodesWarning } from "../../src/sources/own-nodes/index.ts";
 import { until } from "../support/until.ts";
 import { isAlive, runNodes, setupOf, type RunningNodes } from "./running-nodes.ts";
-import { smallRaft, testedWires, troubleCommand, type TestedWire } from "./small-rafts.ts";
+import { misbehaviourCommand, smallRaft, testedWires, type TestedWire } from "./small-rafts.ts";
 
-/** Runs two right nodes beside this one. After its trouble, they must still elect a leader and commit. */
+/** Runs two right nodes beside this one. After it has misbehaved, they must still elect a leader and commit. */
 async function beside(
   wire: TestedWire,
   third: object,
-  awaitTrouble: (nodes: RunningNodes, node: string) => Promise<void>,
+  awaitMisbehaviour: (nodes: RunningNodes, node: string) => Promise<void>,
 ) {
   const setup = setupOf({ ...smallRaft(wire, { byHand: true }), nodes: [{}, {}, third] });
   const ended = await runNodes(setup, async (nodes) => {
     const [a = "", b = "", c = ""] = nodes.ids;
     await nodes.printed("is ready", a, b);
-    await awaitTrouble(nodes, c);
+    await awaitMisbehaviour(nodes, c);
     await nodes.elect(a, 1, b);
     await nodes.write(a, "1");
   });
@@ -60,14 +60,14 @@ suite("a node that misbehaves gets a clear sentence", { concurrency: 3 }, () => 
 
   void test("it exits", async () => {
     const { text, lastLines } = await warningAbout("udp", {
-      command: troubleCommand("udp", "exits"),
+      command: misbehaviourCommand("udp", "exits"),
     });
     assert.match(text, /ended with exit code 1\./);
     assert.equal(lastLines.at(-1), "has lost its way");
   });
 
   void test("it floods its output", async () => {
-    const third = { command: troubleCommand("maelstrom", "floods") };
+    const third = { command: misbehaviourCommand("maelstrom", "floods") };
     const { events } = await beside("maelstrom", third, (nodes, node) =>
       nodes.printed("lines are left out here", node),
     );
@@ -76,7 +76,7 @@ suite("a node that misbehaves gets a clear sentence", { concurrency: 3 }, () => 
 
   for (const wire of testedWires) {
     void test(`it sends garbage on the wire ${wire}`, async () => {
-      const { text } = await warningAbout(wire, { command: troubleCommand(wire, "garbage") });
+      const { text } = await warningAbout(wire, { command: misbehaviourCommand(wire, "garbage") });
       assert.match(
         text,
         /Hello, world.{1,20}that is not a message|neither plain gRPC nor plain HTTP/,
@@ -87,14 +87,14 @@ suite("a node that misbehaves gets a clear sentence", { concurrency: 3 }, () => 
   // A datagram cannot be huge.
   for (const wire of testedWires.filter((each) => each !== "udp")) {
     void test(`it sends a huge message on the wire ${wire}`, async () => {
-      const { text } = await warningAbout(wire, { command: troubleCommand(wire, "huge") });
+      const { text } = await warningAbout(wire, { command: misbehaviourCommand(wire, "huge") });
       assert.match(text, / 4 MB/);
     });
   }
 
   void test("the port in its code is taken", async (context) => {
     const { text, lastLines } = await warningAbout("maelstrom", {
-      command: troubleCommand("maelstrom", "binds"),
+      command: misbehaviourCommand("maelstrom", "binds"),
       environment: { FIXED_PORT: String(await takenPort(context)) },
     });
     assert.match(text, /Its port seems to be taken\./);
@@ -125,7 +125,7 @@ suite("no node and no child of a node is left", { concurrency: true }, () => {
       const words = ["run", "--wire", "maelstrom", "--nodes", "3", "--seconds", "300", "--"];
       const command = spawn(
         process.execPath,
-        [main, ...words, ...troubleCommand("maelstrom", "has_child")],
+        [main, ...words, ...misbehaviourCommand("maelstrom", "has_child")],
         { cwd: folder, env: { ...process.env, PIDS: file, TMPDIR: folder }, stdio: "ignore" },
       );
       context.after(() => command.kill("SIGKILL"));

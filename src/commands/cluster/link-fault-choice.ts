@@ -4,11 +4,11 @@ import { refusalText } from "../../views/wording/sentences/index.ts";
 import type { Host } from "../host/host.ts";
 import type { PickItem, TextValidation } from "../host/questions.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
-import type { Trouble } from "./fault-arguments.ts";
+import type { LinkFaultOptions } from "./fault-arguments.ts";
 
-interface TroubleItem extends PickItem {
+interface LinkFaultItem extends PickItem {
   /** Null for the item with which the user types another delay and loss. */
-  readonly trouble: Trouble | null;
+  readonly linkFault: LinkFaultOptions | null;
 }
 
 const none = { min: 0, max: 0 };
@@ -18,23 +18,24 @@ const pickable = { min: 5000, max: 5000 };
  * Lets the user choose how late messages arrive and how many are lost. The delays to choose from depend on
  * the timing of the cluster.
  */
-export async function chosenTrouble(
+export async function pickLinkFault(
   title: string,
   running: RunningCluster,
   host: Host,
-): Promise<Trouble | undefined> {
+): Promise<LinkFaultOptions | undefined> {
   const { history } = running;
   const { timing } = history.moment(history.count);
   const { heartbeatMillis, electionTimeoutMillis } = timing ?? paperTiming;
   const slow = { min: heartbeatMillis / 2, max: heartbeatMillis * 2 };
   const verySlow = { min: electionTimeoutMillis.min, max: electionTimeoutMillis.max };
-  const later = ({ min, max }: Trouble["delay"]) => host.t("delayed by {0} to {1} ms", min, max);
-  const items: readonly TroubleItem[] = [
-    { label: host.t("Slow"), description: later(slow), trouble: { delay: slow, loss: 0 } },
+  const later = ({ min, max }: LinkFaultOptions["delay"]) =>
+    host.t("delayed by {0} to {1} ms", min, max);
+  const items: readonly LinkFaultItem[] = [
+    { label: host.t("Slow"), description: later(slow), linkFault: { delay: slow, loss: 0 } },
     {
       label: host.t("Too slow for elections"),
       description: later(verySlow),
-      trouble: { delay: verySlow, loss: 0 },
+      linkFault: { delay: verySlow, loss: 0 },
     },
     // Our own cluster can be paused instead.
     ...(running.isOwnProgram
@@ -42,37 +43,37 @@ export async function chosenTrouble(
           {
             label: host.t("Slow enough to pick a message"),
             description: host.t("delayed by {0} s", pickable.max / 1000),
-            trouble: { delay: pickable, loss: 0 },
+            linkFault: { delay: pickable, loss: 0 },
           },
         ]
       : []),
     {
       label: host.t("Lossy"),
       description: host.t("one message in five is lost"),
-      trouble: { delay: none, loss: 0.2 },
+      linkFault: { delay: none, loss: 0.2 },
     },
     {
       label: host.t("Very lossy"),
       description: host.t("half of the messages are lost"),
-      trouble: { delay: none, loss: 0.5 },
+      linkFault: { delay: none, loss: 0.5 },
     },
     {
       label: host.t("Back to normal"),
       description: host.t("no delay and no loss"),
-      trouble: { delay: none, loss: 0 },
+      linkFault: { delay: none, loss: 0 },
     },
-    { label: host.t("Custom Delay and Loss…"), trouble: null },
+    { label: host.t("Custom Delay and Loss…"), linkFault: null },
   ];
   const placeholder = host.t("What should happen to these messages from now on?");
   const choice = await host.pickOne({ title, placeholder, items, active: items[0] });
-  return choice?.trouble === null ? askTrouble(title, running, host) : choice?.trouble;
+  return choice?.linkFault === null ? askLinkFault(title, running, host) : choice?.linkFault;
 }
 
-async function askTrouble(
+async function askLinkFault(
   title: string,
   running: RunningCluster,
   host: Host,
-): Promise<Trouble | undefined> {
+): Promise<LinkFaultOptions | undefined> {
   const delay = await host.askText({
     title,
     prompt: host.t("The extra delay in milliseconds: one number, or a range such as 200-800."),
@@ -105,7 +106,7 @@ function validate(text: string, isAcceptable: boolean, message: string): TextVal
 }
 
 /** Reads `200` or `200-800`; undefined for any other text. */
-export function delayIn(text: string): Trouble["delay"] | undefined {
+export function delayIn(text: string): LinkFaultOptions["delay"] | undefined {
   const [, min, max = min] = /^\s*(\d{1,7})(?:\s*[-–]\s*(\d{1,7}))?\s*$/.exec(text) ?? [];
   if (min === undefined || max === undefined) return undefined;
   const delay = { min: Number(min), max: Number(max) };

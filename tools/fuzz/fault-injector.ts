@@ -6,7 +6,7 @@ import type { Storm } from "./climate.ts";
 import type { FaultName } from "./fault-counts.ts";
 import { drawPartition, shuffled, type Partition, type Shape } from "./partition.ts";
 
-/** What `Troubles` needs for its work. */
+/** What `FaultInjector` needs for its work. */
 export interface Surroundings {
   readonly simulator: Simulator;
   readonly storm: Storm;
@@ -26,7 +26,7 @@ const calmRates = { min: 800, max: 1250 };
 const farthestJump = 1000;
 
 /** Disturbs the nodes of a cluster and its network, and mends them again. */
-export class Troubles {
+export class FaultInjector {
   readonly #around: Surroundings;
   readonly #partitions: Record<Shape, number> = {
     isolated: 0,

@@ -5,7 +5,7 @@ import { monitorEventLoopDelay } from "node:perf_hooks";
 import { History } from "../src/run/history/index.ts";
 import { paperTiming } from "../src/raft/index.ts";
 import { openRun, saveRun } from "../src/sources/saved/index.ts";
-import { Chance, fairWeather, Simulator } from "../src/sources/simulator/index.ts";
+import { fairWeather, RandomGenerator, Simulator } from "../src/sources/simulator/index.ts";
 import { median } from "./median.ts";
 
 export interface RunFigures {
@@ -85,9 +85,9 @@ function longRun(): History {
 }
 
 function seekIn(history: History, seed: number): readonly number[] {
-  const chance = new Chance(seed);
+  const random = new RandomGenerator(seed);
   return Array.from({ length: seeks }, () => {
-    const seq = chance.below(history.count + 1);
+    const seq = random.below(history.count + 1);
     const begin = performance.now();
     history.moment(seq);
     return performance.now() - begin;

@@ -9,7 +9,7 @@ import {
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import type { Action } from "../../src/cluster/index.ts";
-import { Chance } from "../../src/sources/simulator/chance.ts";
+import { RandomGenerator } from "../../src/sources/simulator/random-generator.ts";
 import { defaultTask, markSubmission } from "../../src/teaching/marking/index.ts";
 import { writeReport } from "../../src/teaching/report/index.ts";
 import { leaderIn } from "../../src/trace/index.ts";
@@ -26,7 +26,7 @@ const restTimeoutMillis = 40_000;
 export class RandomStudent {
   /** The moves so far, for the report of a failure. */
   readonly moves: string[] = [];
-  readonly #random: Chance;
+  readonly #random: RandomGenerator;
   readonly #lab: StudentLab;
   readonly #editor: ImitatedEditor;
   readonly #imitation: Imitation;
@@ -34,7 +34,7 @@ export class RandomStudent {
   #entries = 0;
 
   constructor(seed: number, lab: StudentLab, editor: ImitatedEditor, imitation: Imitation) {
-    this.#random = new Chance(seed);
+    this.#random = new RandomGenerator(seed);
     this.#lab = lab;
     this.#editor = editor;
     this.#imitation = imitation;

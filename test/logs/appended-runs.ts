@@ -1,5 +1,5 @@
 import { LabFolder } from "../../src/sources/files/index.ts";
-import { Chance } from "../../src/sources/simulator/index.ts";
+import { RandomGenerator } from "../../src/sources/simulator/index.ts";
 import { runSeed } from "../../tools/fuzz/index.ts";
 import { dialects, sparseDialects, WrittenLog } from "./dialects.ts";
 
@@ -8,16 +8,16 @@ import { dialects, sparseDialects, WrittenLog } from "./dialects.ts";
  * a random time. The clock goes on after a pause, or begins again, as in virtual time. Every error in such a log is false.
  */
 export function appendedRuns(seed: number) {
-  const chance = new Chance(seed ^ 0xa99e);
-  const dialect = chance.pick([...dialects, ...sparseDialects]);
+  const random = new RandomGenerator(seed ^ 0xa99e);
+  const dialect = random.pick([...dialects, ...sparseDialects]);
   if (dialect === undefined) throw new Error("there is no dialect");
-  const pause = chance.pick([null, 500, 5_000, 120_000]);
+  const pause = random.pick([null, 500, 5_000, 120_000]);
   let [text, start] = ["", 0];
-  for (let left = 2 + chance.below(2); left > 0; left--) {
+  for (let left = 2 + random.below(2); left > 0; left--) {
     const log = new WrittenLog(dialect);
-    const length = chance.within({ min: 500, max: 8_000 });
+    const length = random.within({ min: 500, max: 8_000 });
     runSeed(
-      chance.seed(),
+      random.seed(),
       (event) => {
         if (event.time <= length) log.take({ ...event, time: start + event.time });
       },

@@ -1,4 +1,4 @@
-import type { Chance } from "../../src/sources/simulator/index.ts";
+import type { RandomGenerator } from "../../src/sources/simulator/index.ts";
 import { kindOf } from "../../src/sources/text/index.ts";
 import type { Files } from "./written-cluster.ts";
 
@@ -17,16 +17,16 @@ export interface Change {
 }
 
 /** Draws a file, a line and a change. Undefined if that changes nothing. */
-export function drawChange(files: Files, chance: Chance): Change | undefined {
-  const file = chance.pick([...files.keys()]) ?? "";
-  const kind = chance.pick(changeKinds) ?? "value";
+export function drawChange(files: Files, random: RandomGenerator): Change | undefined {
+  const file = random.pick([...files.keys()]) ?? "";
+  const kind = random.pick(changeKinds) ?? "value";
   const original = files.get(file) ?? "";
   if (original === "") return undefined;
   const lines = original.trimEnd().split("\n");
-  const line = chance.below(lines.length);
+  const line = random.below(lines.length);
   const [own = "", next] = lines.slice(line);
   const changed = {
-    value: () => lines.with(line, withOtherValue(own, chance)),
+    value: () => lines.with(line, withOtherValue(own, random)),
     dropped: () => lines.toSpliced(line, 1),
     doubled: () => lines.toSpliced(line, 0, own),
     swapped: () => (next === undefined ? lines : lines.toSpliced(line, 2, next, own)),
@@ -46,21 +46,21 @@ const roles = ["follower ", "candidate", "leader   "];
 /** A number, a role, or a word that is a JSON value. */
 const values = /\d+|(?<=\| )(?:follower |candidate|leader {3})|(?<=: ")[A-Za-z]+/g;
 
-function withOtherValue(line: string, chance: Chance): string {
+function withOtherValue(line: string, random: RandomGenerator): string {
   // No rule reads the time of a line.
   const afterTime = line.indexOf(" | term ");
-  const found = chance.pick([...line.matchAll(values)].filter(({ index }) => index > afterTime));
+  const found = random.pick([...line.matchAll(values)].filter(({ index }) => index > afterTime));
   if (found === undefined) return line;
   const [value] = found;
   return (
-    line.slice(0, found.index) + otherThan(value, chance) + line.slice(found.index + value.length)
+    line.slice(0, found.index) + otherThan(value, random) + line.slice(found.index + value.length)
   );
 }
 
-function otherThan(value: string, chance: Chance): string {
-  if (roles.includes(value)) return chance.pick(roles) ?? value;
+function otherThan(value: string, random: RandomGenerator): string {
+  if (roles.includes(value)) return random.pick(roles) ?? value;
   if (Number.isNaN(Number(value))) return `${value}x`;
-  return String(Math.abs(Number(value) + (chance.pick([-3, -2, -1, 1, 2, 3, 10]) ?? 0)));
+  return String(Math.abs(Number(value) + (random.pick([-3, -2, -1, 1, 2, 3, 10]) ?? 0)));
 }
 
 /**

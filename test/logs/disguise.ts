@@ -1,7 +1,7 @@
 import { runSeed } from "../../tools/fuzz/index.ts";
 import { grouped } from "../../src/platform/index.ts";
 import type { Millis, Term } from "../../src/raft/index.ts";
-import { Chance } from "../../src/sources/simulator/index.ts";
+import { RandomGenerator } from "../../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
 import {
   dialects,
@@ -53,12 +53,12 @@ const damageKinds = [
 
 /** Draws a run, and writes it in a dialect. Then one form of line is dropped or reworded, or a file is cut. */
 export function disguisedLogs(seed: number): DisguisedLogs {
-  const chance = new Chance(seed ^ 0xd15c);
-  const dialect = drawnFrom([...dialects, ...sparseDialects], chance);
-  const { lines, ...truth } = runWithChanges(dialect, chance);
-  const [damage, layout] = [drawnFrom(damageKinds, chance), drawnFrom(layouts, chance)];
+  const random = new RandomGenerator(seed ^ 0xd15c);
+  const dialect = drawnFrom([...dialects, ...sparseDialects], random);
+  const { lines, ...truth } = runWithChanges(dialect, random);
+  const [damage, layout] = [drawnFrom(damageKinds, random), drawnFrom(layouts, random)];
   const ofElections = lines.map(({ happened }) => happened).filter((each) => !("index" in each));
-  const form = drawnFrom([...new Set(ofElections.map(({ kind }) => kind))], chance);
+  const form = drawnFrom([...new Set(ofElections.map(({ kind }) => kind))], random);
   const isOfForm = damage === "dropped" || damage === "reworded";
   const changed = lines.flatMap((line) => {
     if (!isOfForm || line.happened.kind !== form) return line;
@@ -66,8 +66,8 @@ export function disguisedLogs(seed: number): DisguisedLogs {
   });
   const isByNode = layout === "a file for each node" || layout === "files joined";
   const parts = [...grouped(changed, ({ node }) => (isByNode ? node : 0)).values()];
-  const victim = chance.below(parts.length);
-  const kept = parts.map((part, at) => (at === victim ? cut(part, damage, chance) : part));
+  const victim = random.below(parts.length);
+  const kept = parts.map((part, at) => (at === victim ? cut(part, damage, random) : part));
   return {
     ...truth,
     dialect: dialect.name,
@@ -84,14 +84,14 @@ export function textOfLines(lines: readonly WrittenLine[]): string {
   return lines.map(({ text }) => `${text}\n`).join("");
 }
 
-function drawnFrom<T>(choices: readonly T[], chance: Chance): T {
-  const choice = chance.pick(choices);
+function drawnFrom<T>(choices: readonly T[], random: RandomGenerator): T {
+  const choice = random.pick(choices);
   if (choice === undefined) throw new Error("there is nothing to draw from");
   return choice;
 }
 
 /** Draws runs until one has at least three nodes and three leaderships. */
-function runWithChanges(dialect: Dialect, chance: Chance) {
+function runWithChanges(dialect: Dialect, random: RandomGenerator) {
   for (;;) {
     const log = new WrittenLog(dialect);
     const leaderships: TrueLeadership[] = [];
@@ -125,7 +125,7 @@ function runWithChanges(dialect: Dialect, chance: Chance) {
         heard: new Map(),
       });
     };
-    const { size } = runSeed(chance.seed(), take, { isFixed: true, checks: [] });
+    const { size } = runSeed(random.seed(), take, { isFixed: true, checks: [] });
     if (size < 3 || leaderships.length < 3) continue;
     leaderships.sort((one, other) => one.term - other.term);
     return { lines: log.lines, size, leaderships, elections };
@@ -140,10 +140,14 @@ function reworded(text: string): string {
 }
 
 /** Cuts out between a tenth and a half of the lines. */
-function cut(lines: readonly WrittenLine[], where: string, chance: Chance): readonly WrittenLine[] {
-  const count = Math.ceil(lines.length * (0.1 + 0.4 * chance.next()));
+function cut(
+  lines: readonly WrittenLine[],
+  where: string,
+  random: RandomGenerator,
+): readonly WrittenLine[] {
+  const count = Math.ceil(lines.length * (0.1 + 0.4 * random.next()));
   const rest = lines.length - count;
-  const start = { head: 0, tail: rest, middle: chance.below(rest + 1) }[where];
+  const start = { head: 0, tail: rest, middle: random.below(rest + 1) }[where];
   return start === undefined ? lines : lines.toSpliced(start, count);
 }
 

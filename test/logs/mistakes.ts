@@ -8,7 +8,7 @@
  */
 import { parseArgs } from "node:util";
 import { isError } from "../../src/sources/files/causes/cause.ts";
-import { Chance } from "../../src/sources/simulator/index.ts";
+import { RandomGenerator } from "../../src/sources/simulator/index.ts";
 import { kindOf, type Problem } from "../../src/sources/text/index.ts";
 import { figuresLine } from "../../tools/fuzz/figures.ts";
 import { drawChange, hasTwoWitnesses, type Change } from "./change-line.ts";
@@ -64,10 +64,10 @@ const readers = new Map<string, { named: number; atChange: number; inUntouchedFi
 const lastShown = new Map<Files, Change>();
 
 for (let seed = first; seed < first + seeds; seed++) {
-  const chance = new Chance(seed);
-  const [source = "", folders = []] = chance.pick(sources) ?? [];
-  const files = chance.pick(folders);
-  const change = files && drawChange(files, chance);
+  const random = new RandomGenerator(seed);
+  const [source = "", folders = []] = random.pick(sources) ?? [];
+  const files = random.pick(folders);
+  const change = files && drawChange(files, random);
   if (files === undefined || change === undefined) continue;
   figures.changes++;
   const { check, editor } = problemsOf(files, change);

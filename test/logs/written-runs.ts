@@ -1,5 +1,5 @@
 import { runSeed } from "../../tools/fuzz/index.ts";
-import { Chance } from "../../src/sources/simulator/index.ts";
+import { RandomGenerator } from "../../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
 import { WrittenCluster, type Files } from "./written-cluster.ts";
 
@@ -29,15 +29,15 @@ const stormMillis = 6000;
 /** Runs a seed, and writes the files that its nodes would have written. */
 export function writeRun(seed: number): WrittenRun {
   // Another seed than that of the run, because the storm draws from that one.
-  const chance = new Chance(seed ^ 0x10c5);
+  const random = new RandomGenerator(seed ^ 0x10c5);
   const cluster = new WrittenCluster();
   const middles: Files[] = [];
-  const moments = new Moments(chance);
+  const moments = new Moments(random);
   const hasEnded = run(seed, (event) => {
     if (moments.isBefore(event)) middles.push(cluster.files());
     cluster.take(event);
   });
-  const torn = middles.map((files) => tear(files, chance)).filter((each) => each !== undefined);
+  const torn = middles.map((files) => tear(files, random)).filter((each) => each !== undefined);
   return { end: hasEnded ? cluster.files() : null, middles, torn };
 }
 
@@ -67,14 +67,14 @@ function run(seed: number, take: (event: TraceEvent) => void): boolean {
  * for a few milliseconds, while files change. Random times alone would miss them.
  */
 class Moments {
-  readonly #chance: Chance;
+  readonly #random: RandomGenerator;
   readonly #times: number[];
   #turns = turns;
   #isTurn = false;
 
-  constructor(chance: Chance) {
-    this.#chance = chance;
-    this.#times = Array.from({ length: times }, () => chance.below(stormMillis)).toSorted(
+  constructor(random: RandomGenerator) {
+    this.#random = random;
+    this.#times = Array.from({ length: times }, () => random.below(stormMillis)).toSorted(
       (one, other) => one - other,
     );
   }
@@ -86,7 +86,7 @@ class Moments {
     if (isTime) this.#times.shift();
     const isTurn = this.#isTurn;
     this.#isTurn = time < stormMillis && this.#turns > 0 && turning.has(kind);
-    this.#isTurn &&= this.#chance.happens(0.03);
+    this.#isTurn &&= this.#random.happens(0.03);
     if (this.#isTurn) this.#turns--;
     return isTime || isTurn;
   }
@@ -104,13 +104,13 @@ const turning: ReadonlySet<TraceEvent["kind"]> = new Set<TraceEvent["kind"]>([
 ]);
 
 /** Cuts off one of the files of a node at a random character. */
-function tear(files: Files, chance: Chance): Torn | undefined {
-  const file = chance.pick([...files.keys()].filter((name) => !name.endsWith(".json")));
+function tear(files: Files, random: RandomGenerator): Torn | undefined {
+  const file = random.pick([...files.keys()].filter((name) => !name.endsWith(".json")));
   const text = file === undefined ? "" : (files.get(file) ?? "");
   if (file === undefined || text === "") return undefined;
   // Half of the cuts are near the end, where a crash would interrupt a write.
-  const lost = chance.happens(0.5)
-    ? chance.below(Math.min(60, text.length))
-    : chance.below(text.length);
+  const lost = random.happens(0.5)
+    ? random.below(Math.min(60, text.length))
+    : random.below(text.length);
   return { file, files: new Map([...files, [file, text.slice(0, text.length - 1 - lost)]]) };
 }

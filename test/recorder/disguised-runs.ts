@@ -132,7 +132,7 @@ function* disguised({ records }: LabRun, disguise: Disguise): Generator<RawRecor
   const blobOf = (stream: string, values: readonly FieldValue[], at: number, isBody = true) => {
     const isUntyped = isBody && body === "untyped";
     const whole = getOrInsert(encoded, JSON.stringify(values), () => gobOf(values, isUntyped));
-    const isDamaged = damage === "some" && disguise.chance(`damage ${at}`) < 0.03;
+    const isDamaged = damage === "some" && disguise.happens(`damage ${at}`) < 0.03;
     const bytes = isDamaged ? whole.subarray(0, -2) : whole;
     return { stream, number: 0, bytes, runs: [0, bytes.length] };
   };

@@ -4,9 +4,9 @@ import { History } from "../../src/run/history/index.ts";
 import { drawClimate, runSeed } from "../../tools/fuzz/index.ts";
 import type { Member } from "../../src/cluster/index.ts";
 import {
-  Chance,
   fairWeather,
   pastOf,
+  RandomGenerator,
   recipeFrom,
   Simulator,
   type SimulatorOptions,
@@ -48,13 +48,13 @@ export function branchSeed(seed: number, moments: number): Branches {
 
 /** Does the same with any other run. */
 export function branchRun(source: Source, seed: number, moments: number): Branches {
-  const chance = new Chance(seed ^ 0xb4a9c);
+  const random = new RandomGenerator(seed ^ 0xb4a9c);
   const failures: string[] = [];
   let events = 0;
   for (let i = 0; i < moments; i++) {
     const { start, count } = source.history;
-    const at = start.seq + chance.below(count - start.seq + 1);
-    const branch = new Branch(source, at, chance);
+    const at = start.seq + random.below(count - start.seq + 1);
+    const branch = new Branch(source, at, random);
     const failure = branch.run();
     events += branch.events;
     if (failure !== undefined) failures.push(`seed ${seed} from event ${at} on: ${failure}`);
@@ -66,7 +66,7 @@ class Branch {
   readonly #simulator: Simulator;
   readonly #checker = new Checker(checks);
   readonly #replay = new Replay();
-  readonly #chance: Chance;
+  readonly #random: RandomGenerator;
   readonly #at: number;
   readonly #messages = new Set<number>();
   #next: number;
@@ -74,8 +74,12 @@ class Branch {
   #hasCommitted = false;
   #failure: string | undefined;
 
-  constructor({ events, history, members: first, options }: Source, at: number, chance: Chance) {
-    this.#chance = chance;
+  constructor(
+    { events, history, members: first, options }: Source,
+    at: number,
+    random: RandomGenerator,
+  ) {
+    this.#random = random;
     this.#at = at;
     const before = events.slice(0, at);
     const members = history.membersAt(at, first);
@@ -83,7 +87,7 @@ class Branch {
       return event.kind === "nodeAdded" ? (history.newcomer(event.member) ?? []) : [];
     });
     const past = pastOf(history, at, { members, known: [...first, ...newcomers] });
-    this.#simulator = new Simulator(recipeFrom(past, { ...options, seed: chance.seed() }).options);
+    this.#simulator = new Simulator(recipeFrom(past, { ...options, seed: random.seed() }).options);
     this.#next = at;
     for (const event of before) this.#check(event);
     this.#simulator.subscribe((event) => this.#take(event));
@@ -99,11 +103,11 @@ class Branch {
     // The run may have been paused at this moment.
     simulator.act("resume", { kind: "resume" });
     for (let turn = 0; turn < 30; turn++) {
-      const [node = "n1"] = [this.#chance.pick(simulator.members.map(({ id }) => id))];
+      const [node = "n1"] = [this.#random.pick(simulator.members.map(({ id }) => id))];
       if (turn % 5 === 2) simulator.act(`crash ${turn}`, { kind: "crash", node });
       if (turn % 5 === 4) simulator.act(`restart ${turn}`, { kind: "restart", node });
       this.#submit();
-      simulator.runUntil(simulator.now + this.#chance.below(60));
+      simulator.runUntil(simulator.now + this.#random.below(60));
     }
     simulator.weather = fairWeather;
     simulator.act("heal", { kind: "healAll" });

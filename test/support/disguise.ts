@@ -99,7 +99,7 @@ export class Disguise {
   constructor(seed: number, fixed?: Partial<Ways>) {
     this.#seed = seed;
     const way = <Way extends string>(name: string, shares: Readonly<Record<Way, number>>): Way => {
-      let rest = fixed === undefined ? this.chance(name) * 100 : 0;
+      let rest = fixed === undefined ? this.happens(name) * 100 : 0;
       for (const each in shares) if ((rest -= shares[each]) < 0) return each;
       throw new Error(`the shares of ${name} are less than 100`);
     };
@@ -130,7 +130,7 @@ export class Disguise {
   }
 
   /** A number from 0 to 1. The same question always gets the same number. */
-  chance(question: string): number {
+  happens(question: string): number {
     const known = this.#drawn.get(question);
     if (known !== undefined) return known;
     const bytes = createHash("sha256").update(`${this.#seed} ${question}`).digest();
@@ -207,7 +207,7 @@ export class Disguise {
     const name = trial === "flag" ? "RequestVote" : "PreVote";
     const tried = this.#call(name, flagged(true), (reply) => {
       const isLate = Number(reply["Term"]) > term;
-      const Term = isLate ? Number(reply["Term"]) : term - Math.round(this.chance("trial term"));
+      const Term = isLate ? Number(reply["Term"]) : term - Math.round(this.happens("trial term"));
       return this.#reply("VoteGranted", { Term, VoteGranted: !isLate }, term);
     });
     return [{ ...tried, isTrial: true }, real];
@@ -329,7 +329,7 @@ export class Disguise {
   }
 
   #shuffled(struct: string, fields: Body): Body {
-    const rank = (name: string): number => this.chance(`order ${struct} ${name}`);
+    const rank = (name: string): number => this.happens(`order ${struct} ${name}`);
     const sorted = Object.entries(fields).toSorted(([one], [other]) => rank(one) - rank(other));
     return Object.fromEntries(sorted);
   }
@@ -342,14 +342,14 @@ export class Disguise {
     if (names === "paper" || plausible === undefined || odd === undefined) return standard;
     // The index and the term of one entry are named alike.
     const stem = name.length > 5 && !name.startsWith("Entry") ? name.slice(0, 7) : name;
-    const isUnusual = names !== "plausible" && this.chance(`unusual ${stem}`) < 1 / 3;
+    const isUnusual = names !== "plausible" && this.happens(`unusual ${stem}`) < 1 / 3;
     if (!isUnusual) return this.#pick(`${struct} ${name}`, [standard, ...plausible.split(" ")]);
     if (names === "odd") return this.#pick(stem, odd.split(" "));
     return `F${Object.keys(otherNames).indexOf(name)}`;
   }
 
   #pick(question: string, names: readonly string[]): string {
-    return names[Math.floor(this.chance(`pick ${question}`) * names.length)] ?? "";
+    return names[Math.floor(this.happens(`pick ${question}`) * names.length)] ?? "";
   }
 }
 

@@ -56,10 +56,10 @@ function play(
   talk: Talk,
 ): void {
   const { body, damage } = disguise.ways;
-  const isTied = wire === "calls" || disguise.chance("in_reply_to") < 0.5;
+  const isTied = wire === "calls" || disguise.happens("in_reply_to") < 0.5;
   let sent = 0;
   const send = (from: number, to: number, method: string, fields: Body, replyTo?: number) => {
-    const isDamaged = damage === "some" && disguise.chance(`damage ${sent++}`) < 0.03;
+    const isDamaged = damage === "some" && disguise.happens(`damage ${sent++}`) < 0.03;
     const type = replyTo === undefined ? method : `${method}Reply`;
     const name = wire === "calls" ? `/raft/${method}` : body === "untyped" ? "message" : type;
     const untyped = wire === "calls" ? JSON.stringify(fields) : { rpc: type, ...fields };

@@ -1,5 +1,5 @@
 /** Runs a small Raft of three nodes in virtual time, right or with a bug, and lists its calls in the paper's words. */
-import { Chance } from "../../src/sources/simulator/index.ts";
+import { RandomGenerator } from "../../src/sources/simulator/index.ts";
 import type { Body, PaperEntry } from "./disguise.ts";
 
 /** Each bug is named after the rule that it breaks. */
@@ -51,17 +51,17 @@ class Node {
 
 /** After a calm second, one node after the other is cut off for a second, the leader every other time. */
 export function messageRun(seed: number, bug?: MessageBug): readonly CallStep[] {
-  const chance = new Chance(seed);
+  const random = new RandomGenerator(seed);
   const nodes = [new Node(), new Node(), new Node()];
   const steps: CallStep[] = [];
   const agenda = new Map<number, (() => void)[]>();
   let [time, cut, commands] = [0, -1, 0];
-  const wind = (node: Node) => (node.due = time + 300 + chance.below(300));
+  const wind = (node: Node) => (node.due = time + 300 + random.below(300));
 
   function travel(call: PaperCall, lost: "lost" | "replyLost", arrive: () => void): void {
-    const isLost = [call.from, call.to].includes(cut) || (time > 1000 && chance.happens(0.03));
+    const isLost = [call.from, call.to].includes(cut) || (time > 1000 && random.happens(0.03));
     if (isLost) return void steps.push({ time, call, kind: lost });
-    const arrival = time + 1 + chance.below(12);
+    const arrival = time + 1 + random.below(12);
     agenda.set(arrival, [...(agenda.get(arrival) ?? []), arrive]);
   }
 
@@ -134,7 +134,7 @@ export function messageRun(seed: number, bug?: MessageBug): readonly CallStep[] 
     if (node.role === "leader") {
       node.due = time + 80;
       if (bug === "quorum-holds-committed") node.commit = node.log.length - 1;
-      if (chance.happens(0.5)) node.log = [...node.log, { Term: node.term, Command: ++commands }];
+      if (random.happens(0.5)) node.log = [...node.log, { Term: node.term, Command: ++commands }];
     } else
       [node.term, node.vote, node.role, node.due] = [node.term + 1, me, "candidate", wind(node)];
     const act = node.role === "leader" ? replicate : askForVote;

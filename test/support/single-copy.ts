@@ -1,6 +1,6 @@
 import type { Operation } from "../../src/rules/linearizability/index.ts";
 import { unreachable } from "../../src/raft/index.ts";
-import { Chance } from "../../src/sources/simulator/index.ts";
+import { RandomGenerator } from "../../src/sources/simulator/index.ts";
 
 /** Applies an operation to a value. Returns the operation with its result, and the new value. */
 export function effectOf(
@@ -37,11 +37,11 @@ class SingleCopy {
   /** The value of each key before its last change. */
   readonly #older = new Map<string, string | null>();
   readonly #fault: Fault | undefined;
-  readonly #chance: Chance;
+  readonly #random: RandomGenerator;
 
-  constructor(fault: Fault | undefined, chance: Chance) {
+  constructor(fault: Fault | undefined, random: RandomGenerator) {
     this.#fault = fault;
-    this.#chance = chance;
+    this.#random = random;
   }
 
   valueOf(key: string): string | null {
@@ -51,7 +51,7 @@ class SingleCopy {
   /** Does the operation, and returns it with its result. */
   do(operation: Operation): Operation {
     const { key, op } = operation;
-    const fault = this.#fault !== undefined && this.#chance.happens(faultRate) ? this.#fault : null;
+    const fault = this.#fault !== undefined && this.#random.happens(faultRate) ? this.#fault : null;
     const isStale = op === "get" && fault === "reads are stale";
     const value = isStale ? (this.#older.get(key) ?? null) : this.valueOf(key);
     const done = effectOf(operation, value);
@@ -86,8 +86,8 @@ export interface Load {
  * always linearizable, because each operation takes effect at one moment between its call and its response.
  */
 export function useSingleCopy(load: Load): readonly Operation[] {
-  const chance = new Chance(load.seed);
-  const copy = new SingleCopy(load.fault, chance);
+  const random = new RandomGenerator(load.seed);
+  const copy = new SingleCopy(load.fault, random);
   const history: Operation[] = [];
   /**
    * For each client, the operation for which it waits: its position in the history, and whether it is done.
@@ -97,17 +97,17 @@ export function useSingleCopy(load: Load): readonly Operation[] {
 
   for (let now = 0; history.length < load.operations || busy.size > 0; now++) {
     unanswered = unanswered.filter((operation) => {
-      if (!chance.happens(0.02)) return true;
-      if (chance.happens(0.5)) copy.do(operation);
+      if (!random.happens(0.02)) return true;
+      if (random.happens(0.5)) copy.do(operation);
       return false;
     });
-    const client = `c${chance.below(load.clients)}`;
+    const client = `c${random.below(load.clients)}`;
     const turn = busy.get(client);
     const operation = turn === undefined ? undefined : history[turn.position];
     if (turn === undefined || operation === undefined) {
       if (history.length === load.operations) continue;
-      const drawn = draw(load, chance, { client, call: now, number: history.length, copy });
-      if (chance.happens(load.unknown)) unanswered.push(drawn);
+      const drawn = draw(load, random, { client, call: now, number: history.length, copy });
+      if (random.happens(load.unknown)) unanswered.push(drawn);
       else busy.set(client, { position: history.length, isDone: false });
       history.push(drawn);
     } else if (turn.isDone) {
@@ -128,12 +128,16 @@ interface Occasion {
   readonly copy: SingleCopy;
 }
 
-function draw(load: Load, chance: Chance, { client, call, number, copy }: Occasion): Operation {
+function draw(
+  load: Load,
+  random: RandomGenerator,
+  { client, call, number, copy }: Occasion,
+): Operation {
   const { keys, ops, values } = load;
-  const op = chance.pick(ops) ?? "get";
-  const key = `k${chance.below(keys)}`;
+  const op = random.pick(ops) ?? "get";
+  const key = `k${random.below(keys)}`;
   // The dot at the end keeps one value from being the beginning of another.
-  const text = `${values === undefined ? number : chance.below(values)}.`;
+  const text = `${values === undefined ? number : random.below(values)}.`;
   const asked = { client, key, call, ret: null, result: null };
   switch (op) {
     case "get":
@@ -143,7 +147,7 @@ function draw(load: Load, chance: Chance, { client, call, number, copy }: Occasi
       return { ...asked, op, value: text };
     case "cas": {
       // Mostly expects the current value, because otherwise it would hardly ever succeed.
-      const from = chance.happens(0.8) ? copy.valueOf(key) : text;
+      const from = random.happens(0.8) ? copy.valueOf(key) : text;
       return { ...asked, op, value: { from, to: text } };
     }
     default:

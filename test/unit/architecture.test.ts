@@ -20,7 +20,7 @@ function mayImport(folder: string, other: string): boolean {
 }
 
 /**
- * Names that give access to the clock, to chance or to the outside. Code that is replayed must not
+ * Names that give access to the clock, to randomness or to the outside. Code that is replayed must not
  * use them.
  */
 const impure =
@@ -233,7 +233,7 @@ test("only where the layers say so does code touch Node or a package", () => {
   }
 });
 
-test("code that must replay names no clock, no chance, no promise and no outside", () => {
+test("code that must replay names no clock, no randomness, no promise and no outside", () => {
   for (const { path, text } of files.filter(({ folder }) => replayed.includes(folder))) {
     // A source brings the replayed code into real time.
     if (path.endsWith("-source.ts")) continue;

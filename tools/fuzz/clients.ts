@@ -1,6 +1,6 @@
 import type { Action } from "../../src/cluster/index.ts";
 import type { LogIndex, NodeId } from "../../src/raft/index.ts";
-import type { Chance, Simulator } from "../../src/sources/simulator/index.ts";
+import type { RandomGenerator, Simulator } from "../../src/sources/simulator/index.ts";
 import type { ActionId, TraceEvent } from "../../src/trace/index.ts";
 import type { Operation } from "../../src/rules/linearizability/index.ts";
 import { checkClientHistory, ClientHistory } from "./client-history.ts";
@@ -9,7 +9,7 @@ import { StormClients } from "./storm-clients.ts";
 
 export interface ClientsOptions {
   readonly simulator: Simulator;
-  readonly chance: Chance;
+  readonly random: RandomGenerator;
   readonly act: (action: Action) => ActionId;
 }
 
@@ -21,7 +21,7 @@ const calmReads = { times: 5, millis: 400 };
 /** The clients of a cluster. Sends their commands and reads, and checks the responses. */
 export class Clients {
   readonly #simulator: Simulator;
-  readonly #chance: Chance;
+  readonly #random: RandomGenerator;
   readonly #act: (action: Action) => ActionId;
   /** Repeats each command until it is committed. Null if the clients of this run ask only once. */
   readonly #patient: StormClients | null;
@@ -32,11 +32,11 @@ export class Clients {
   readonly #acknowledged = new Map<string, LogIndex>();
   #newest = "";
 
-  constructor({ simulator, chance, act }: ClientsOptions) {
+  constructor({ simulator, random, act }: ClientsOptions) {
     this.#simulator = simulator;
-    this.#chance = chance;
+    this.#random = random;
     this.#act = act;
-    this.#patient = chance.happens(0.6) ? new StormClients(act) : null;
+    this.#patient = random.happens(0.6) ? new StormClients(act) : null;
   }
 
   /** The log index of each command that a client was told is committed. */
@@ -96,7 +96,7 @@ export class Clients {
 
   /** Reads from the leader, from a node that believes it leads, or from any node. */
   read(): void {
-    const name = this.#chance.happens(0.8) ? "x" : null;
+    const name = this.#random.happens(0.8) ? "x" : null;
     this.#act({ kind: "read", node: this.#reader(), name });
   }
 
@@ -116,10 +116,10 @@ export class Clients {
   }
 
   #reader(): NodeId | null {
-    const chance = this.#chance;
-    if (chance.happens(0.3)) return null;
+    const random = this.#random;
+    if (random.happens(0.3)) return null;
     const ids = this.#simulator.members.map(({ id }) => id);
     const leaders = ids.filter((id) => this.#simulator.stateOf(id)?.role.kind === "leader");
-    return chance.pick(chance.happens(0.5) && leaders.length > 0 ? leaders : ids) ?? null;
+    return random.pick(random.happens(0.5) && leaders.length > 0 ? leaders : ids) ?? null;
   }
 }

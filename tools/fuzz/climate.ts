@@ -6,9 +6,9 @@ import {
   type Limits,
 } from "../../src/raft/index.ts";
 import {
-  Chance,
-  type TimeRange,
+  RandomGenerator,
   type SimulatorOptions,
+  type TimeRange,
   type Weather,
 } from "../../src/sources/simulator/index.ts";
 
@@ -68,22 +68,22 @@ const sizes = [1, 2, 2, 3, 3, 3, 3, 4, 4, 4, 5, 5, 5, 7];
  * seeds, because one fault may hide a bug that another shows (swarm testing).
  */
 export function drawClimate(seed: number, profile: Profile): Climate {
-  const chance = new Chance(seed ^ 0xc11a);
+  const random = new RandomGenerator(seed ^ 0xc11a);
   /** A random value up to `max`: usually small, and 0 in a quarter of the cases. */
-  const at = (max: number): number => (chance.happens(0.25) ? 0 : max * chance.next() ** 2);
-  const size = chance.pick(sizes) ?? 3;
-  const extensions = drawExtensions(chance);
+  const at = (max: number): number => (random.happens(0.25) ? 0 : max * random.next() ** 2);
+  const size = random.pick(sizes) ?? 3;
+  const extensions = drawExtensions(random);
   const hasLease = extensions.lease !== undefined;
-  const isChanging = chance.happens(0.3);
+  const isChanging = random.happens(0.3);
   const weather: Weather = {
-    delay: chance.happens(0.3) ? { min: 10, max: 80 } : { min: 1, max: 20 },
+    delay: random.happens(0.3) ? { min: 10, max: 80 } : { min: 1, max: 20 },
     loss: at(0.3),
     duplication: at(0.3),
     replay: at(0.1),
     replayDelay: { min: 50, max: 3000 },
     spike: at(0.1),
     spikeDelay: { min: 50, max: 2000 },
-    disk: chance.happens(0.3) ? { min: 5, max: 40 } : { min: 1, max: 5 },
+    disk: random.happens(0.3) ? { min: 5, max: 40 } : { min: 1, max: 5 },
     stall: at(0.05),
     stallDelay: { min: 50, max: 800 },
     refusedWrites: at(0.005),
@@ -91,27 +91,27 @@ export function drawClimate(seed: number, profile: Profile): Climate {
   const storm: Storm = {
     millis: 6000,
     turn: { min: 5, max: 60 },
-    submit: 0.2 + 0.6 * chance.next(),
+    submit: 0.2 + 0.6 * random.next(),
     crash: at(0.08),
-    aimed: chance.next(),
-    restart: 0.05 + 0.3 * chance.next(),
-    blackout: chance.happens(0.1) ? 0.01 : 0,
+    aimed: random.next(),
+    restart: 0.05 + 0.3 * random.next(),
+    blackout: random.happens(0.1) ? 0.01 : 0,
     partition: at(0.08),
     partitionMillis: { min: 100, max: 2000 },
-    transfer: chance.happens(0.5) ? 0.05 * chance.next() ** 2 : 0,
+    transfer: random.happens(0.5) ? 0.05 * random.next() ** 2 : 0,
     timeOut: drawTimeOut(seed),
-    membership: isChanging ? 0.05 * chance.next() : 0,
+    membership: isChanging ? 0.05 * random.next() : 0,
     read: at(0.5),
     freeze: at(0.02),
     freezeMillis: { min: 20, max: 3000 },
-    clockRates: drawClockRates(hasLease, chance),
+    clockRates: drawClockRates(hasLease, random),
     // Leases are safe only if clocks do not jump.
     clockJump: hasLease ? 0 : at(0.01),
     // While members change, this code does not know how many nodes may be lost.
     damage: isChanging ? 0 : at(0.005),
   };
-  const favour = favourOf(profile, chance);
-  const takesSnapshots = chance.happens(0.4) || favour.takesSnapshots === true;
+  const favour = favourOf(profile, random);
+  const takesSnapshots = random.happens(0.4) || favour.takesSnapshots === true;
   return {
     options: {
       seed,
@@ -119,11 +119,11 @@ export function drawClimate(seed: number, profile: Profile): Climate {
       timing: paperTiming,
       extensions,
       weather: { ...weather, ...favour.weather },
-      limits: drawLimits(chance),
+      limits: drawLimits(random),
       // 1.5 s is so short that a session sometimes expires while its client waits for a leader.
-      sessionMillis: chance.happens(0.5) ? 1500 : 60_000,
+      sessionMillis: random.happens(0.5) ? 1500 : 60_000,
       ...(takesSnapshots
-        ? { snapshots: { entries: 1 + chance.below(30), keep: chance.below(8) } }
+        ? { snapshots: { entries: 1 + random.below(30), keep: random.below(8) } }
         : {}),
     },
     storm: { ...storm, ...favour.storm },
@@ -137,8 +137,8 @@ interface Favour {
   readonly takesSnapshots?: boolean;
 }
 
-function favourOf(profile: Profile, chance: Chance): Favour {
-  const some = (max: number): number => max * (0.2 + 0.8 * chance.next());
+function favourOf(profile: Profile, random: RandomGenerator): Favour {
+  const some = (max: number): number => max * (0.2 + 0.8 * random.next());
   switch (profile) {
     case "mixed":
       return {};
@@ -172,11 +172,11 @@ function favourOf(profile: Profile, chance: Chance): Favour {
   }
 }
 
-function drawExtensions(chance: Chance): Extensions {
-  const isExtended = chance.happens(0.5);
+function drawExtensions(random: RandomGenerator): Extensions {
+  const isExtended = random.happens(0.5);
   const both = { preVote: isExtended, checkQuorum: isExtended };
   // Leases need check-quorum.
-  const hasLease = isExtended && chance.happens(0.5);
+  const hasLease = isExtended && random.happens(0.5);
   return hasLease ? { ...both, lease: { clockDrift: leaseDrift } } : both;
 }
 
@@ -185,12 +185,12 @@ function drawExtensions(chance: Chance): Extensions {
  * and so the runs of known seeds.
  */
 function drawTimeOut(seed: number): number {
-  const chance = new Chance(seed ^ 0x71e0);
-  return chance.happens(0.25) ? 0.1 * chance.next() : 0;
+  const random = new RandomGenerator(seed ^ 0x71e0);
+  return random.happens(0.25) ? 0.1 * random.next() : 0;
 }
 
-function drawClockRates(hasLease: boolean, chance: Chance): TimeRange {
-  if (chance.happens(0.25)) return { min: 1000, max: 1000 };
+function drawClockRates(hasLease: boolean, random: RandomGenerator): TimeRange {
+  if (random.happens(0.25)) return { min: 1000, max: 1000 };
   // With a lease, the fastest clock may be ahead of the slowest by the lease's drift, and no more.
   if (hasLease) return { min: 1000, max: 1000 * (1 + leaseDrift) };
   return { min: 500, max: 2000 };
@@ -200,13 +200,13 @@ function drawClockRates(hasLease: boolean, chance: Chance): TimeRange {
  * How much a leader may send before it gets replies: often so little that it must wait for its
  * peers.
  */
-function drawLimits(chance: Chance): Limits {
-  const chunkCharacters = 20 + chance.below(100);
-  if (chance.happens(0.5)) return { ...usualLimits, chunkCharacters };
+function drawLimits(random: RandomGenerator): Limits {
+  const chunkCharacters = 20 + random.below(100);
+  if (random.happens(0.5)) return { ...usualLimits, chunkCharacters };
   return {
-    message: { entries: 1 + chance.below(8), characters: 20 + chance.below(200) },
-    window: { entries: 1 + chance.below(20), characters: 20 + chance.below(400) },
-    uncommittedCharacters: 100 + chance.below(1000),
+    message: { entries: 1 + random.below(8), characters: 20 + random.below(200) },
+    window: { entries: 1 + random.below(20), characters: 20 + random.below(400) },
+    uncommittedCharacters: 100 + random.below(1000),
     chunkCharacters,
   };
 }

@@ -1,6 +1,6 @@
 import type { Action } from "../../src/cluster/index.ts";
 import { configurationAt, membersIn, type Millis, type NodeId } from "../../src/raft/index.ts";
-import type { Chance, Simulator } from "../../src/sources/simulator/index.ts";
+import type { RandomGenerator, Simulator } from "../../src/sources/simulator/index.ts";
 import type { ActionId } from "../../src/trace/index.ts";
 import type { Storm } from "./climate.ts";
 import type { FaultName } from "./fault-counts.ts";
@@ -10,7 +10,7 @@ import { drawPartition, shuffled, type Partition, type Shape } from "./partition
 export interface Surroundings {
   readonly simulator: Simulator;
   readonly storm: Storm;
-  readonly chance: Chance;
+  readonly random: RandomGenerator;
   readonly act: (action: Action) => ActionId;
   /** Counts a fault that no event records. */
   readonly count: (fault: FaultName) => void;
@@ -53,22 +53,22 @@ export class FaultInjector {
 
   /** One turn of the storm. */
   disturb(): void {
-    const { chance, storm, act } = this.#around;
-    if (chance.happens(storm.crash)) act({ kind: "crash", node: this.#victim() });
-    if (chance.happens(storm.restart)) {
-      const node = chance.pick(this.down());
+    const { random, storm, act } = this.#around;
+    if (random.happens(storm.crash)) act({ kind: "crash", node: this.#victim() });
+    if (random.happens(storm.restart)) {
+      const node = random.pick(this.down());
       if (node !== undefined) act({ kind: "restart", node });
     }
-    if (chance.happens(storm.transfer)) act({ kind: "transfer", to: this.anyone() });
-    if (chance.happens(storm.timeOut)) act({ kind: "timeOut", node: this.anyone() });
-    if (chance.happens(storm.membership)) this.#changeMembers();
-    if (chance.happens(storm.freeze)) this.#freeze();
-    if (chance.happens(storm.clockJump)) this.#jump();
-    if (chance.happens(storm.damage)) this.#damage();
-    if (chance.happens(storm.blackout)) this.#blackOut();
+    if (random.happens(storm.transfer)) act({ kind: "transfer", to: this.anyone() });
+    if (random.happens(storm.timeOut)) act({ kind: "timeOut", node: this.anyone() });
+    if (random.happens(storm.membership)) this.#changeMembers();
+    if (random.happens(storm.freeze)) this.#freeze();
+    if (random.happens(storm.clockJump)) this.#jump();
+    if (random.happens(storm.damage)) this.#damage();
+    if (random.happens(storm.blackout)) this.#blackOut();
     const { partition } = storm;
     if ((this.#partition?.until ?? Infinity) <= this.#around.simulator.now) this.#heal();
-    if (this.#partition === undefined && chance.happens(partition)) this.#fallApart();
+    if (this.#partition === undefined && random.happens(partition)) this.#fallApart();
   }
 
   /**
@@ -129,8 +129,8 @@ export class FaultInjector {
   }
 
   anyone(): NodeId {
-    const { chance, simulator } = this.#around;
-    return chance.pick(simulator.members)?.id ?? "";
+    const { random, simulator } = this.#around;
+    return random.pick(simulator.members)?.id ?? "";
   }
 
   down(): readonly NodeId[] {
@@ -154,8 +154,8 @@ export class FaultInjector {
 
   /** A node that leads or believes that it leads, or any node. */
   #victim(): NodeId {
-    const { chance, storm } = this.#around;
-    const leader = chance.happens(storm.aimed) ? this.#leader() : undefined;
+    const { random, storm } = this.#around;
+    const leader = random.happens(storm.aimed) ? this.#leader() : undefined;
     return leader ?? this.anyone();
   }
 
@@ -165,37 +165,37 @@ export class FaultInjector {
   }
 
   #changeMembers(): void {
-    const { chance, simulator, act } = this.#around;
-    if (chance.happens(0.5) || simulator.members.length === 1) {
-      act({ kind: "addNode", as: chance.happens(0.2) ? "learner" : "voter" });
+    const { random, simulator, act } = this.#around;
+    if (random.happens(0.5) || simulator.members.length === 1) {
+      act({ kind: "addNode", as: random.happens(0.2) ? "learner" : "voter" });
       return;
     }
     // Removes the leader as often as all other nodes together, because its removal is the hardest
     // to get right.
-    const leader = chance.happens(0.5) ? this.#leader() : undefined;
+    const leader = random.happens(0.5) ? this.#leader() : undefined;
     act({ kind: "removeNode", node: leader ?? this.anyone() });
   }
 
   #freeze(): void {
-    const { chance, simulator, storm, count } = this.#around;
-    const millis = chance.within(storm.freezeMillis);
+    const { random, simulator, storm, count } = this.#around;
+    const millis = random.within(storm.freezeMillis);
     simulator.befall(this.#victim(), { kind: "freeze", millis });
     this.#awakeAt = Math.max(this.#awakeAt, simulator.now + millis);
     count("frozen");
   }
 
   #jump(): void {
-    const { chance, simulator, count } = this.#around;
-    const by = chance.within({ min: -farthestJump, max: farthestJump });
+    const { random, simulator, count } = this.#around;
+    const by = random.within({ min: -farthestJump, max: farthestJump });
     simulator.befall(this.anyone(), { kind: "clockJump", by });
     count("clockJumps");
   }
 
   #setClocks({ min, max }: Storm["clockRates"]): void {
-    const { chance, simulator, count } = this.#around;
+    const { random, simulator, count } = this.#around;
     if (min === max) return;
     for (const { id } of simulator.members) {
-      simulator.befall(id, { kind: "clockRate", rate: chance.within({ min, max }) });
+      simulator.befall(id, { kind: "clockRate", rate: random.within({ min, max }) });
       count("wrongClocks");
     }
   }
@@ -216,21 +216,21 @@ export class FaultInjector {
   }
 
   #blackOut(): void {
-    const { chance, simulator, act } = this.#around;
+    const { random, simulator, act } = this.#around;
     const all = simulator.members.map(({ id }) => id);
     for (const node of all) act({ kind: "crash", node });
-    for (const node of shuffled(all, chance)) {
-      simulator.runUntil(simulator.now + chance.below(200));
+    for (const node of shuffled(all, random)) {
+      simulator.runUntil(simulator.now + random.below(200));
       act({ kind: "restart", node });
     }
   }
 
   #fallApart(): void {
-    const { chance, simulator, storm, act } = this.#around;
+    const { random, simulator, storm, act } = this.#around;
     const members = simulator.members.map(({ id }) => id);
-    const partition = drawPartition(members, chance);
+    const partition = drawPartition(members, random);
     if (partition.links.length === 0) return;
-    this.#partition = { ...partition, until: simulator.now + chance.within(storm.partitionMillis) };
+    this.#partition = { ...partition, until: simulator.now + random.within(storm.partitionMillis) };
     this.#partitions[partition.shape]++;
     const { groups, links } = partition;
     if (groups !== null) act({ kind: "partition", groups });

@@ -1,5 +1,5 @@
 import { unreachable, type NodeId } from "../../src/raft/index.ts";
-import type { Chance } from "../../src/sources/simulator/index.ts";
+import type { RandomGenerator } from "../../src/sources/simulator/index.ts";
 
 export const shapes = ["isolated", "halves", "bridge", "ring", "oneWay"] as const;
 
@@ -23,9 +23,9 @@ export interface Partition {
 }
 
 /** Draws a partition of the members. In a very small cluster it may cut no link. */
-export function drawPartition(members: readonly NodeId[], chance: Chance): Partition {
-  const shape = chance.pick(shapes) ?? "isolated";
-  const order = shuffled(members, chance);
+export function drawPartition(members: readonly NodeId[], random: RandomGenerator): Partition {
+  const shape = random.pick(shapes) ?? "isolated";
+  const order = shuffled(members, random);
   const positions = new Map(order.map((node, i) => [node, i]));
   const half = Math.floor(order.length / 2);
   const isCut = (from: NodeId, to: NodeId): boolean => {
@@ -56,10 +56,10 @@ export function drawPartition(members: readonly NodeId[], chance: Chance): Parti
   return { shape, links, groups: hasGroups ? [order.slice(0, end), order.slice(end)] : null };
 }
 
-export function shuffled<T>(items: readonly T[], chance: Chance): readonly T[] {
+export function shuffled<T>(items: readonly T[], random: RandomGenerator): readonly T[] {
   const order = [...items];
   for (let last = order.length - 1; last > 0; last--) {
-    const other = chance.below(last + 1);
+    const other = random.below(last + 1);
     const [a, b] = [order[last], order[other]];
     if (a === undefined || b === undefined) continue;
     order[last] = b;

@@ -9,7 +9,7 @@ import {
   type RuleId,
 } from "../../src/raft/index.ts";
 import type { Finding } from "../../src/rules/index.ts";
-import { Chance, fairWeather, Simulator } from "../../src/sources/simulator/index.ts";
+import { fairWeather, RandomGenerator, Simulator } from "../../src/sources/simulator/index.ts";
 import type { ActionId, TraceEvent } from "../../src/trace/index.ts";
 import type { Operation } from "../../src/rules/linearizability/index.ts";
 import { Clients } from "./clients.ts";
@@ -75,7 +75,7 @@ export function runSeed(
 
 class Run {
   readonly #seed: number;
-  readonly #chance: Chance;
+  readonly #random: RandomGenerator;
   readonly #storm: Storm;
   readonly #simulator: Simulator;
   readonly #checker: Checker;
@@ -97,9 +97,9 @@ class Run {
     this.#storm = isFixed ? { ...storm, membership: 0 } : storm;
     this.#simulator = new Simulator({ ...(isFixed ? fixed : drawn), ignoring });
     // Uses other random numbers than the simulator, which draws from the seed itself.
-    this.#chance = new Chance(seed ^ 0x5eed);
+    this.#random = new RandomGenerator(seed ^ 0x5eed);
     const act = (action: Action): ActionId => this.#act(action);
-    const lent = { simulator: this.#simulator, chance: this.#chance, act };
+    const lent = { simulator: this.#simulator, random: this.#random, act };
     this.#clients = new Clients(lent);
     const count = this.#counter.count.bind(this.#counter);
     this.#faultInjector = new FaultInjector({ ...lent, storm: this.#storm, count });
@@ -116,13 +116,13 @@ class Run {
 
   storm(): void {
     const { millis, turn, submit, read } = this.#storm;
-    const chance = this.#chance;
+    const random = this.#random;
     while (this.#simulator.now < millis) {
-      this.#simulator.runUntil(this.#simulator.now + chance.within(turn));
-      if (chance.happens(submit)) {
-        this.#clients.submit(chance.happens(0.8) ? null : this.#faultInjector.anyone());
+      this.#simulator.runUntil(this.#simulator.now + random.within(turn));
+      if (random.happens(submit)) {
+        this.#clients.submit(random.happens(0.8) ? null : this.#faultInjector.anyone());
       }
-      if (chance.happens(read)) this.#clients.read();
+      if (random.happens(read)) this.#clients.read();
       this.#clients.askAgain();
       this.#faultInjector.disturb();
     }

@@ -1,5 +1,5 @@
 import type { Millis } from "../../src/raft/index.ts";
-import { Chance } from "../../src/sources/simulator/index.ts";
+import { RandomGenerator } from "../../src/sources/simulator/index.ts";
 import { timeWithoutLeader, type Conditions, type Timeouts } from "./trial.ts";
 
 /** The result of all trials with the same election timeouts. */
@@ -20,10 +20,10 @@ export function measure(
   { trials, seed }: Series,
   conditions: Conditions,
 ): Measured {
-  const chance = new Chance(seed);
+  const random = new RandomGenerator(seed);
   const times: Millis[] = [];
   for (let trial = 0; trial < trials; trial++) {
-    const time = timeWithoutLeader(chance.seed(), timeouts, conditions);
+    const time = timeWithoutLeader(random.seed(), timeouts, conditions);
     if (time !== null) times.push(time);
   }
   return { trials, times: times.toSorted((one, other) => one - other) };

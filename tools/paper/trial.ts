@@ -8,11 +8,11 @@ import {
   type Timing,
 } from "../../src/raft/index.ts";
 import {
-  Chance,
   fairWeather,
+  RandomGenerator,
   Simulator,
-  type TimeRange,
   type Slowness,
+  type TimeRange,
   type Weather,
 } from "../../src/sources/simulator/index.ts";
 
@@ -55,7 +55,7 @@ const unanswered: Slowness = {
   kinds: ["AppendEntriesReply"],
   from: others,
   to: [crashing],
-  chance: 1,
+  random: 1,
   more: { min: Number.MAX_SAFE_INTEGER / 2, max: Number.MAX_SAFE_INTEGER / 2 },
 };
 
@@ -78,7 +78,8 @@ export function timeWithoutLeader(
   // The next heartbeats leave together, so that the timers of the other servers start together. The
   // leader crashes at a random moment between these heartbeats and the ones that would follow.
   simulator.weather = { ...fairWeather, delay: rangeInUnits(delay), disk: rangeInUnits(write) };
-  const crash = simulator.now + heartbeatMillis + new Chance(seed ^ 0xc4a54).below(heartbeatMillis);
+  const crash =
+    simulator.now + heartbeatMillis + new RandomGenerator(seed ^ 0xc4a54).below(heartbeatMillis);
   simulator.runUntil(crash);
   invariant(leads(simulator, crashing), "who crashes has led until then");
   simulator.act("crash", { kind: "crash", node: crashing });

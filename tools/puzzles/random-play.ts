@@ -1,5 +1,5 @@
 import { Game, lineOfMove } from "../../src/sources/scenario/index.ts";
-import { Chance } from "../../src/sources/simulator/index.ts";
+import { RandomGenerator } from "../../src/sources/simulator/index.ts";
 import { Attempt, deadEndOf, type Level } from "../../src/teaching/puzzles/index.ts";
 import { createTranslator } from "../../src/views/wording/index.ts";
 
@@ -25,7 +25,7 @@ export async function playAtRandom(level: Level, seeds: number): Promise<RandomP
       const game = new Game(level, { ignoring });
       const lines: string[] = [];
       try {
-        playOut(game, level, new Chance(seed), lines);
+        playOut(game, level, new RandomGenerator(seed), lines);
         const [finding] = game.findings;
         if (ignoring.length === 0 && finding !== undefined) throw new Error(finding.text);
         if (!game.isWon) continue;
@@ -41,8 +41,8 @@ export async function playAtRandom(level: Level, seeds: number): Promise<RandomP
 }
 
 /** Chance alone seldom gets near the goal of a long puzzle. So a game begins with a part of the solution. */
-function playOut(game: Game, { puzzle }: Level, chance: Chance, lines: string[]): void {
-  for (const { text } of puzzle.solution.slice(0, chance.below(puzzle.solution.length))) {
+function playOut(game: Game, { puzzle }: Level, random: RandomGenerator, lines: string[]): void {
+  for (const { text } of puzzle.solution.slice(0, random.below(puzzle.solution.length))) {
     if (game.play(text) === undefined) lines.push(text);
   }
   let deadEnd: string | null = null;
@@ -50,7 +50,7 @@ function playOut(game: Game, { puzzle }: Level, chance: Chance, lines: string[])
     deadEnd ??= deadEndOf(game, createTranslator({}));
     const moves = game.moves();
     const newest = moves.filter(({ kind }) => kind === "deliver").slice(-4);
-    const move = chance.pick(newest.length > 0 && chance.happens(0.6) ? newest : moves);
+    const move = random.pick(newest.length > 0 && random.happens(0.6) ? newest : moves);
     if (move === undefined) return;
     const line = lineOfMove(move);
     lines.push(line);

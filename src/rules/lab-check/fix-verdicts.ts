@@ -57,7 +57,7 @@ function diagnosesIn(check: LabCheck): readonly Diagnosis[] {
 }
 
 /** A run of the course's test is costly. A bug is gone if so many runs would hardly have missed it. */
-const maxChanceOfMissing = 0.05;
+const maxMissProbability = 0.05;
 
 function courseVerdict(past: PastBug, check: LabCheck): FixVerdict {
   const { failure, isEarlier, tests, shown, runs } = past;
@@ -75,7 +75,8 @@ function courseVerdict(past: PastBug, check: LabCheck): FixVerdict {
         );
   if (isSame) return { ...known, kind: "stillFails" };
   const breaksSameRule = ofTests.some(({ diagnosis }) => diagnosis.cause?.check === cause?.check);
-  const isGone = !breaksSameRule && (1 - chanceOf(known.before)) ** passed < maxChanceOfMissing;
+  const isGone =
+    !breaksSameRule && (1 - probabilityOf(known.before)) ** passed < maxMissProbability;
   if (isGone) return { ...known, kind: "noLongerFails" };
   const fails = breaksSameRule || ofTests.some(({ isRefused }) => isRefused);
   return { ...known, kind: fails ? "failsInAnotherWay" : "unsure" };
@@ -147,14 +148,17 @@ export function failuresToReplay(check: LabCheck): Pick<LabCheck, "before" | "re
 function lowestRateOf(bug: LabBug, check: LabCheck): FailureRate {
   return fixVerdictsIn(check)
     .filter((verdict) => isStillFailing(bug, verdict))
-    .reduce((lowest, { before }) => (chanceOf(before) < chanceOf(lowest) ? before : lowest), {
-      failed: bug.shown,
-      runs: bug.runs,
-    });
+    .reduce(
+      (lowest, { before }) => (probabilityOf(before) < probabilityOf(lowest) ? before : lowest),
+      {
+        failed: bug.shown,
+        runs: bug.runs,
+      },
+    );
 }
 
 /** A bug that has shown in 3 of 3 runs need not show in every run. */
-function chanceOf({ failed, runs }: FailureRate): number {
+function probabilityOf({ failed, runs }: FailureRate): number {
   return failed / (runs + 1);
 }
 

@@ -437,7 +437,7 @@ const everyMove: readonly OfferedMove[] = (
 /** Longer than any game. A node gives up a read after an election timeout, which the player would not see. */
 const neverMillis = 86_400_000;
 
-/** The scenario without everything that depends on time or on chance. */
+/** The scenario without everything that depends on time or on randomness. */
 function timeless(scenario: Scenario): Scenario {
   const { limits } = scenario.settings;
   return {

@@ -104,7 +104,7 @@ export class ScenarioRun {
     const stage = this.#stage;
     switch (step.kind) {
       case "run":
-        yield* stage.runInSteps(stage.chance.within(step.millis));
+        yield* stage.runInSteps(stage.random.within(step.millis));
         return true;
       case "let": {
         const nodes = stage.choose(step.nodes);
@@ -291,7 +291,7 @@ export class ScenarioRun {
     const { members } = this.#stage;
     const chosen = this.#stage.choose(nodes);
     const [from, to] = side === "from" ? [chosen, members] : [members, chosen];
-    this.#stage.slow({ kinds: [messages], from, to, chance: 1, more });
+    this.#stage.slow({ kinds: [messages], from, to, random: 1, more });
     return true;
   }
 
@@ -318,7 +318,7 @@ export class ScenarioRun {
       case "fewer":
         return this.#stage.of(condition.set).length < condition.than;
       case "chance":
-        return this.#stage.chance.happens(condition.percent / 100);
+        return this.#stage.random.happens(condition.percent / 100);
       default:
         return unreachable(condition);
     }

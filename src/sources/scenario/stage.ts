@@ -13,7 +13,13 @@ import {
   type RaftState,
 } from "../../raft/index.ts";
 import type { Finding } from "../../rules/index.ts";
-import { Chance, Simulator, type DiskState, type Hand, type Slowness } from "../simulator/index.ts";
+import {
+  RandomGenerator,
+  Simulator,
+  type DiskState,
+  type Hand,
+  type Slowness,
+} from "../simulator/index.ts";
 import type { ActionId, TraceEvent } from "../../trace/index.ts";
 import { CutLinks } from "./links.ts";
 import type { Choice, Nodes, NodeSet, NodeStart, Scenario, WeatherName } from "./scenario.ts";
@@ -35,7 +41,7 @@ export interface StageOptions {
 
 /** The simulated cluster of a scenario. Its methods do what the steps of the scenario say. */
 export class Stage {
-  readonly chance: Chance;
+  readonly random: RandomGenerator;
   readonly links: CutLinks;
   readonly witness: ScenarioWitness;
   readonly #simulator: Simulator;
@@ -57,7 +63,7 @@ export class Stage {
     this.#wakesAtOnce = wakesAtOnce;
     const { seed, size, timing, extensions, settings, ignoring, isByHand } = scenario;
     // We change the seed a little, because the simulator uses the seed itself for its own random numbers.
-    this.chance = new Chance(seed ^ 0x5ce11a);
+    this.random = new RandomGenerator(seed ^ 0x5ce11a);
     const starts = [...scenario.nodes];
     this.#simulator = new Simulator({
       seed,
@@ -277,7 +283,7 @@ export class Stage {
     const left = [...from];
     const drawn: NodeId[] = [];
     while (drawn.length < count && left.length > 0) {
-      drawn.push(...left.splice(this.chance.below(left.length), 1));
+      drawn.push(...left.splice(this.random.below(left.length), 1));
     }
     return drawn;
   }

@@ -1,4 +1,4 @@
-export { Chance, type TimeRange } from "./chance.ts";
+export { RandomGenerator, type TimeRange } from "./random-generator.ts";
 export type { DiskState } from "./disk.ts";
 export type { Hand } from "./hand.ts";
 export type { Slowness } from "./network.ts";

@@ -13,12 +13,12 @@ import {
   type Moment,
   type Recorder,
 } from "../../trace/index.ts";
-import type { Chance, TimeRange } from "./chance.ts";
+import type { RandomGenerator, TimeRange } from "./random-generator.ts";
 import { drawDelay, messageDelay, type Weather } from "./weather.ts";
 
 export interface SimulatedNetworkOptions {
   readonly weather: Weather;
-  readonly chance: Chance;
+  readonly random: RandomGenerator;
   readonly agenda: Agenda;
   readonly recorder: Recorder;
   readonly now: () => Millis;
@@ -34,7 +34,7 @@ export interface Slowness {
   readonly from: readonly NodeId[];
   readonly to: readonly NodeId[];
   /** The probability that one of these messages takes longer. */
-  readonly chance: number;
+  readonly random: number;
   readonly more: TimeRange;
 }
 
@@ -76,22 +76,22 @@ export class SimulatedNetwork {
   }
 
   send(message: Message): void {
-    const { chance, recorder } = this.#options;
+    const { random, recorder } = this.#options;
     const { loss, duplication, replay, replayDelay } = this.weather;
     const id = this.#made++;
     const linkFault = findLinkFault(this.#links, message.from, message.to);
-    const lost = chance.happens(loss) || chance.happens(linkFault?.loss ?? 0);
+    const lost = random.happens(loss) || random.happens(linkFault?.loss ?? 0);
     const arrival = lost ? null : this.#arrival(message);
     recorder.node(message.from, { kind: "sent", id, message, arrival });
     if (arrival === null) recorder.cluster({ kind: "dropped", id, reason: "lost" });
     else this.#carry(id, message, arrival);
 
-    if (chance.happens(duplication)) {
+    if (random.happens(duplication)) {
       this.#copy(id, message, this.#arrival(message), { replay: false });
     }
-    if (chance.happens(replay)) {
-      const old = chance.pick(this.#past);
-      const late = this.#options.now() + chance.within(replayDelay);
+    if (random.happens(replay)) {
+      const old = random.pick(this.#past);
+      const late = this.#options.now() + random.within(replayDelay);
       if (old !== undefined) this.#copy(old.id, old.message, late, { replay: true });
     }
     this.#past[id % remembered] = { id, message };
@@ -189,12 +189,12 @@ export class SimulatedNetwork {
   }
 
   #arrival(message: Message): Millis {
-    const { now, chance } = this.#options;
-    let arrival = now() + drawDelay(messageDelay(this.weather), chance);
+    const { now, random } = this.#options;
+    let arrival = now() + drawDelay(messageDelay(this.weather), random);
     const linkFault = findLinkFault(this.#links, message.from, message.to);
-    if (linkFault !== undefined) arrival += chance.within(linkFault.delay);
+    if (linkFault !== undefined) arrival += random.within(linkFault.delay);
     for (const slow of this.slowness) {
-      if (isSlow(slow, message) && chance.happens(slow.chance)) arrival += chance.within(slow.more);
+      if (isSlow(slow, message) && random.happens(slow.random)) arrival += random.within(slow.more);
     }
     return arrival;
   }

@@ -19,7 +19,7 @@ import {
 } from "../../raft/index.ts";
 import type { ActionId, ClientRead, Failure, MessageId, Recorder } from "../../trace/index.ts";
 import type { Agenda } from "./agenda.ts";
-import type { Chance } from "./chance.ts";
+import type { RandomGenerator } from "./random-generator.ts";
 import { Disk, type DiskState } from "./disk.ts";
 import { NodeClock } from "./node-clock.ts";
 import { walOf, type LifeBefore, type NodePast } from "./past.ts";
@@ -32,7 +32,7 @@ export interface SimulatedSurroundings {
   readonly timing: Timing;
   readonly extensions: Extensions;
   readonly settings: DriverSettings;
-  readonly chance: Chance;
+  readonly random: RandomGenerator;
   readonly agenda: Agenda;
   /** Of `pieces` writes that were not synced, how many survive a crash. */
   readonly keeps: (pieces: number) => number;
@@ -119,7 +119,7 @@ export class SimulatedNode {
   }
 
   #begin(action: ActionId | null, takenOver?: LifeBefore): void {
-    const { founders, timing, extensions, chance, settings } = this.#around;
+    const { founders, timing, extensions, random, settings } = this.#around;
     const id = this.#id;
     // A node that was added later learns the members from its log.
     const members = founders.includes(id) ? founders : [];
@@ -135,7 +135,7 @@ export class SimulatedNode {
     });
     this.#life = life;
     const { saved } = this.#disk;
-    const seed = chance.seed();
+    const seed = random.seed();
     const driver = life.begin({
       id,
       members,
@@ -311,10 +311,10 @@ class Life implements World {
   }
 
   save(changes: readonly Change[], saved: () => void): void {
-    const { chance, weather } = this.#around;
+    const { random, weather } = this.#around;
     const { disk, whenAwake, crashMidWrite } = this.#body;
     disk.write(changes);
-    const isRefused = chance.happens(weather().refusedWrites);
+    const isRefused = random.happens(weather().refusedWrites);
     this.#begin(() => {
       // If the node has stopped, `Disk.crash` has already decided how much of this write survives.
       if (this.#driver?.isRunning !== true) return;
@@ -335,9 +335,9 @@ class Life implements World {
   }
 
   #begin(end: () => void): void {
-    const { chance, agenda, weather, now } = this.#around;
+    const { random, agenda, weather, now } = this.#around;
     const due = { kind: "work", node: this.#body.id } as const;
-    agenda.add(now() + drawDelay(diskDelay(weather()), chance), due, end);
+    agenda.add(now() + drawDelay(diskDelay(weather()), random), due, end);
   }
 
   apply(): void {

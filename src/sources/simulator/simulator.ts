@@ -23,7 +23,7 @@ import {
 } from "../../raft/index.ts";
 import { Recorder, type ActionId, type Refusal } from "../../trace/index.ts";
 import { TimedAgenda, type Agenda } from "./agenda.ts";
-import { Chance } from "./chance.ts";
+import { RandomGenerator } from "./random-generator.ts";
 import type { DiskState } from "./disk.ts";
 import { Hand } from "./hand.ts";
 import { SimulatedNetwork, type Slowness } from "./network.ts";
@@ -117,7 +117,7 @@ export class Simulator implements Cluster {
   constructor(options: SimulatorOptions) {
     const { seed, size, timing, extensions = paperOnly, weather, saved, timings } = options;
     const { snapshots, limits, sessionMillis, ignoring, past = noPast(size, saved) } = options;
-    const chance = new Chance(seed);
+    const random = new RandomGenerator(seed);
     const { moment, members, founders } = past;
     this.#past = past;
     this.#known = [...past.known];
@@ -131,7 +131,7 @@ export class Simulator implements Cluster {
     const agenda: Agenda = this.hand ?? this.#agenda;
     this.#network = new SimulatedNetwork({
       weather,
-      chance,
+      random,
       agenda,
       recorder,
       now,
@@ -148,9 +148,9 @@ export class Simulator implements Cluster {
         ...(sessionMillis === undefined ? {} : { sessionMillis }),
         ...(ignoring === undefined ? {} : { ignoring }),
       },
-      chance,
+      random,
       agenda,
-      keeps: (pieces: number) => (this.hand === null ? chance.below(pieces + 1) : 0),
+      keeps: (pieces: number) => (this.hand === null ? random.below(pieces + 1) : 0),
       recorder,
       now,
       weather: () => this.#network.weather,

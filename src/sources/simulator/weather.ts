@@ -1,6 +1,6 @@
 import type { Preset } from "../../cluster/index.ts";
 import type { Millis } from "../../raft/index.ts";
-import type { TimeRange } from "./chance.ts";
+import type { TimeRange } from "./random-generator.ts";
 
 /** How often the network and the disks have faults. Each probability is for one message or one write. */
 export interface Weather {
@@ -62,7 +62,7 @@ export function diskDelay({ disk, stall, stallDelay }: Weather): Delay {
 
 export function drawDelay(
   { base, rare, more }: Delay,
-  chance: { within(range: TimeRange): Millis; happens(probability: number): boolean },
+  random: { within(range: TimeRange): Millis; happens(probability: number): boolean },
 ): Millis {
-  return chance.within(base) + (chance.happens(rare) ? chance.within(more) : 0);
+  return random.within(base) + (random.happens(rare) ? random.within(more) : 0);
 }

@@ -1,5 +1,5 @@
 import { majorityOf, type Term } from "../../raft/index.ts";
-import { Chance } from "../../sources/simulator/index.ts";
+import { RandomGenerator } from "../../sources/simulator/index.ts";
 import type { Film, BoardFrame } from "../../views/practice/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
@@ -17,9 +17,9 @@ import { whyVotes } from "./why-vote.ts";
  * 2. The other nodes that vote for the marked node. Ids: the other running nodes, and `none`.
  */
 export function electionQuestion(seed: number, t: Translate): Question {
-  const chance = new Chance(seed);
-  const cluster = drawCluster(chance);
-  const candidate = drawCandidate(chance, cluster);
+  const random = new RandomGenerator(seed);
+  const cluster = drawCluster(random);
+  const candidate = drawCandidate(random, cluster);
   return {
     situation: situationOf(cluster, t),
     board: gameOf(cluster, t).board,
@@ -49,13 +49,13 @@ const shapes = [
   { size: 5, down: 2 },
 ] as const;
 
-function drawCluster(chance: Chance): Cluster {
-  const { size, down } = oneOf(chance, shapes);
-  const isLengthMisleading = chance.happens(0.7);
+function drawCluster(random: RandomGenerator): Cluster {
+  const { size, down } = oneOf(random, shapes);
+  const isLengthMisleading = random.happens(0.7);
   for (;;) {
-    const states = reachableStates(chance, { size, terms: 3 + chance.below(4), maxLogLength: 6 });
+    const states = reachableStates(random, { size, terms: 3 + random.below(4), maxLogLength: 6 });
     const disks = states.at(-1)?.disks ?? [];
-    const stopped = shuffled(chance, disks).slice(0, down);
+    const stopped = shuffled(random, disks).slice(0, down);
     const cluster = { disks, running: disks.filter((disk) => !stopped.includes(disk)) };
     const winners = idsOf(winnersOf(cluster, byRule));
     if (winners.length === cluster.running.length) continue;
@@ -65,12 +65,12 @@ function drawCluster(chance: Chance): Cluster {
 }
 
 /** A candidate for which all or none vote teaches least, so it is drawn less often. */
-function drawCandidate(chance: Chance, cluster: Cluster): DrawnNode {
+function drawCandidate(random: RandomGenerator, cluster: Cluster): DrawnNode {
   const weighted = cluster.running.flatMap((disk) => {
     const { length } = votersOf(cluster, disk, byRule);
     return length === 0 || length === cluster.running.length - 1 ? [disk] : [disk, disk, disk];
   });
-  return oneOf(chance, weighted);
+  return oneOf(random, weighted);
 }
 
 const byLength: Voting = (candidate, voter) => candidate.log.length >= voter.log.length;

@@ -1,5 +1,5 @@
 import { majorityOf, type NodeId, type Term } from "../../raft/index.ts";
-import type { Chance } from "../../sources/simulator/index.ts";
+import type { RandomGenerator } from "../../sources/simulator/index.ts";
 import { agreedLength, canWin, oneOf, shuffled, votersFor, type DrawnLog } from "./reachable.ts";
 import { holdsEntry } from "./survival.ts";
 
@@ -25,7 +25,7 @@ const maxLogLength = 5;
  * Any change to the order of the draws changes the question of every seed.
  */
 export function drawLeaderships(
-  chance: Chance,
+  random: RandomGenerator,
   size: number,
   count: number,
 ): readonly DrawnLeadership[] {
@@ -35,11 +35,11 @@ export function drawLeaderships(
   const leaderships: DrawnLeadership[] = [];
   while (leaderships.length < count) {
     const previous = leaderships.at(-1);
-    const leader = drawLeader(chance, nodes, previous?.log ?? []);
+    const leader = drawLeader(random, nodes, previous?.log ?? []);
     if (leader.log.length === maxLogLength) break;
     // An election without a winner leaves a term without entries.
-    const term = previous === undefined ? 1 : previous.term + (chance.happens(0.15) ? 2 : 1);
-    const leadership = drawLeadership(chance, nodes, {
+    const term = previous === undefined ? 1 : previous.term + (random.happens(0.15) ? 2 : 1);
+    const leadership = drawLeadership(random, nodes, {
       leader,
       term,
       isLast: leaderships.length === count - 1,
@@ -57,29 +57,33 @@ export function reachedIn({ leader, before, after }: DrawnLeadership): readonly 
   );
 }
 
-function drawLeader(chance: Chance, nodes: readonly DrawnLog[], newest: readonly Term[]): DrawnLog {
+function drawLeader(
+  random: RandomGenerator,
+  nodes: readonly DrawnLog[],
+  newest: readonly Term[],
+): DrawnLog {
   const able = nodes.filter((node) => canWin(node, nodes));
   const behind = able.filter((node) => !holdsEntry(node, newest));
-  return oneOf(chance, behind.length > 0 && chance.happens(0.85) ? behind : able);
+  return oneOf(random, behind.length > 0 && random.happens(0.85) ? behind : able);
 }
 
 function drawLeadership(
-  chance: Chance,
+  random: RandomGenerator,
   before: readonly DrawnLog[],
   { leader, term, isLast }: { leader: DrawnLog; term: Term; isLast: boolean },
 ): DrawnLeadership {
   const others = before.filter((node) => node !== leader);
   const needed = majorityOf(before.length) - 1;
-  const voters = shuffled(chance, votersFor(leader, others)).slice(0, needed);
-  const added = chance.happens(0.6) ? [term] : [term, term];
+  const voters = shuffled(random, votersFor(leader, others)).slice(0, needed);
+  const added = random.happens(0.6) ? [term] : [term, term];
   const log = [...leader.log, ...added].slice(0, maxLogLength);
-  const isHeard = isLast || chance.happens(0.2);
-  const reach = isHeard ? needed + chance.below(2) : chance.below(needed);
-  const reached = term === 1 ? others : shuffled(chance, others).slice(0, reach);
+  const isHeard = isLast || random.happens(0.2);
+  const reach = isHeard ? needed + random.below(2) : random.below(needed);
+  const reached = term === 1 ? others : shuffled(random, others).slice(0, reach);
   const after = before.map((node) => {
     if (node === leader) return { ...node, currentTerm: term, log };
     if (reached.includes(node)) {
-      const sent = chance.within({ min: Math.max(1, leader.log.length), max: log.length });
+      const sent = random.within({ min: Math.max(1, leader.log.length), max: log.length });
       const hasNewEntries = sent > agreedLength(log, node.log);
       if (hasNewEntries) return { ...node, currentTerm: term, log: log.slice(0, sent) };
     }

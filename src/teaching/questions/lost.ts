@@ -1,5 +1,5 @@
 import { majorityOf } from "../../raft/index.ts";
-import { Chance } from "../../sources/simulator/index.ts";
+import { RandomGenerator } from "../../sources/simulator/index.ts";
 import type { Film } from "../../views/practice/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { boardOfLogs } from "./board-of-logs.ts";
@@ -29,7 +29,7 @@ import {
  *    if no chain of leaders loses the entry. The part marks the entry in every log that has it.
  */
 export function lostQuestion(seed: number, t: Translate): Question {
-  const asked = drawCase(new Chance(seed));
+  const asked = drawCase(new RandomGenerator(seed));
   return {
     situation: t(
       "These {0} nodes have no leader, and no message is under way. Any node may start elections, crash and come back, and any message may be lost.",
@@ -80,16 +80,16 @@ const lessons = [
   isGuardedInConflict,
 ];
 
-function drawCase(chance: Chance): EntryAndLogs {
-  const size = oneOf(chance, [3, 5, 5]);
-  const teaches = oneOf(chance, lessons);
+function drawCase(random: RandomGenerator): EntryAndLogs {
+  const size = oneOf(random, [3, 5, 5]);
+  const teaches = oneOf(random, lessons);
   for (;;) {
-    const nodes = drawLeaderships(chance, size, 4 + chance.below(2)).at(-1)?.after ?? [];
+    const nodes = drawLeaderships(random, size, 4 + random.below(2)).at(-1)?.after ?? [];
     const entries = nodes.flatMap(({ log }, at) =>
       prefixesOf(log).filter((entry) => nodes.findIndex((node) => holdsEntry(node, entry)) === at),
     );
     const cases = entries.map((entry) => ({ nodes, entry })).filter(teaches);
-    if (cases.length > 0) return oneOf(chance, cases);
+    if (cases.length > 0) return oneOf(random, cases);
   }
 }
 

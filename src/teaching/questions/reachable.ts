@@ -1,5 +1,5 @@
 import { invariant, majorityOf, type NodeId, type Term } from "../../raft/index.ts";
-import type { Chance } from "../../sources/simulator/index.ts";
+import type { RandomGenerator } from "../../sources/simulator/index.ts";
 import { compareLogEnds, isAhead, type LogComparison } from "../../trace/index.ts";
 
 /** What a node has on its disk. The log has only the terms of its entries, as in the paper's figures. */
@@ -37,19 +37,22 @@ export interface ReachedState {
  *
  * Any change to the order of the draws changes the question of every seed.
  */
-export function reachableStates(chance: Chance, history: HistoryShape): readonly ReachedState[] {
+export function reachableStates(
+  random: RandomGenerator,
+  history: HistoryShape,
+): readonly ReachedState[] {
   const { size, terms, maxLogLength } = history;
   let disks: readonly DrawnNode[] = Array.from({ length: size }, (_, at) => {
     return { id: `n${at + 1}`, currentTerm: 0, votedFor: null, log: [] };
   });
   const states: ReachedState[] = [];
   for (let term = 1; term <= terms; term++) {
-    const isElected = term === 1 || chance.happens(0.75);
+    const isElected = term === 1 || random.happens(0.75);
     const candidates = isElected ? disks.filter((each) => canWin(each, disks)) : disks;
-    const candidate = oneOf(chance, candidates);
+    const candidate = oneOf(random, candidates);
     if (isElected && candidate.log.length >= maxLogLength) break;
-    disks = afterElection(chance, disks, { candidate, term, isElected });
-    if (isElected) disks = afterLeading(chance, disks, { ...history, leader: candidate, term });
+    disks = afterElection(random, disks, { candidate, term, isElected });
+    if (isElected) disks = afterLeading(random, disks, { ...history, leader: candidate, term });
     states.push({ term, candidate: candidate.id, isElected, disks });
   }
   return states;
@@ -84,20 +87,20 @@ export function agreedLength(log: readonly Term[], other: readonly Term[]): numb
   return first < 0 ? log.length : first;
 }
 
-export function oneOf<T>(chance: Chance, choices: readonly T[]): T {
-  const choice = chance.pick(choices);
+export function oneOf<T>(random: RandomGenerator, choices: readonly T[]): T {
+  const choice = random.pick(choices);
   invariant(choice !== undefined, "there is something to choose from");
   return choice;
 }
 
-export function shuffled<T>(chance: Chance, items: readonly T[]): readonly T[] {
+export function shuffled<T>(random: RandomGenerator, items: readonly T[]): readonly T[] {
   const left = [...items];
-  return items.flatMap(() => left.splice(chance.below(left.length), 1));
+  return items.flatMap(() => left.splice(random.below(left.length), 1));
 }
 
 /** The request reaches just enough voters for a win, or too few. Some nodes that refuse get it, too. */
 function afterElection(
-  chance: Chance,
+  random: RandomGenerator,
   disks: readonly DrawnNode[],
   { candidate, term, isElected }: { candidate: DrawnNode; term: Term; isElected: boolean },
 ): readonly DrawnNode[] {
@@ -105,19 +108,19 @@ function afterElection(
     (disk) => disk !== candidate && isAsUpToDate(candidate.log, disk.log),
   );
   const needed = Math.floor(disks.length / 2);
-  const voters = shuffled(chance, willing).slice(0, isElected ? needed : chance.below(needed));
+  const voters = shuffled(random, willing).slice(0, isElected ? needed : random.below(needed));
   return disks.map((disk) => {
     if (disk === candidate || voters.includes(disk)) {
       return { ...disk, currentTerm: term, votedFor: candidate.id };
     }
-    const refuses = !willing.includes(disk) && chance.happens(0.3);
+    const refuses = !willing.includes(disk) && random.happens(0.3);
     return refuses ? { ...disk, currentTerm: term, votedFor: null } : disk;
   });
 }
 
 /** The leader appends its no-op and some commands. Each other node gets its log up to some index, or nothing. */
 function afterLeading(
-  chance: Chance,
+  random: RandomGenerator,
   disks: readonly DrawnNode[],
   {
     leader,
@@ -126,12 +129,12 @@ function afterLeading(
     mayMissFirst = false,
   }: HistoryShape & { leader: DrawnNode; term: Term },
 ): readonly DrawnNode[] {
-  const added = Array.from({ length: oneOf(chance, [1, 1, 2, 2, 3]) }, () => term);
+  const added = Array.from({ length: oneOf(random, [1, 1, 2, 2, 3]) }, () => term);
   const log = [...leader.log, ...added].slice(0, maxLogLength);
   return disks.map((disk) => {
     if (disk.id === leader.id) return { ...disk, log };
-    if ((term > 1 || mayMissFirst) && chance.happens(0.6)) return disk;
-    const sent = chance.within({ min: Math.max(1, leader.log.length), max: log.length });
+    if ((term > 1 || mayMissFirst) && random.happens(0.6)) return disk;
+    const sent = random.within({ min: Math.max(1, leader.log.length), max: log.length });
     return {
       id: disk.id,
       currentTerm: term,

@@ -1,5 +1,5 @@
 import { invariant, type LogIndex, type Message, type Term } from "../../raft/index.ts";
-import { Chance } from "../../sources/simulator/index.ts";
+import { RandomGenerator } from "../../sources/simulator/index.ts";
 import type { BoardFrame, Film } from "../../views/practice/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
@@ -23,7 +23,7 @@ import { QuestionGame } from "./question-game.ts";
  * 2. The entries that the marked follower deletes. Ids: `n2:4` …, and `none`.
  */
 export function repairQuestion(seed: number, t: Translate): Question {
-  const nodes = drawLogs(new Chance(seed));
+  const nodes = drawLogs(new RandomGenerator(seed));
   const game = staged(nodes, t);
   const { board } = game;
   const [leader, follower] = [game.diskOf(nodes.sender.id), game.diskOf(nodes.receiver.id)];
@@ -54,16 +54,16 @@ interface Repair {
 }
 
 /** The answer is drawn first, and then logs that have it. So no answer is much more frequent than others. */
-function drawLogs(chance: Chance): RequestNodes {
-  const agreed = oneOf(chance, [0, 1, 1, 2, 2, 3, 3, 4, 4, 5]);
+function drawLogs(random: RandomGenerator): RequestNodes {
+  const agreed = oneOf(random, [0, 1, 1, 2, 2, 3, 3, 4, 4, 5]);
   const deleted = oneOf(
-    chance,
+    random,
     [0, 1, 2, 2, 3, 3, 4].filter(
       (count) => agreed + count > 0 && agreed + count <= maxQuestionLogLength,
     ),
   );
   return drawRequestNodes(
-    chance,
+    random,
     { maxLogLength: maxQuestionLogLength, mayMissFirst: agreed === 0 },
     (nodes) => {
       const { sender, receiver } = nodes;

@@ -1,6 +1,6 @@
 import { invariant, type Term } from "../../raft/index.ts";
 import type { Letter } from "../../sources/scenario/index.ts";
-import { Chance } from "../../sources/simulator/index.ts";
+import { RandomGenerator } from "../../sources/simulator/index.ts";
 import type { Film, Spot } from "../../views/practice/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
@@ -21,12 +21,12 @@ import { deliveryOf, QuestionGame } from "./question-game.ts";
  *    After a granted vote there is no second part.
  */
 export function replyQuestion(seed: number, t: Translate): Question {
-  const chance = new Chance(seed);
-  const script = drawScript(chance, t);
+  const random = new RandomGenerator(seed);
+  const script = drawScript(random, t);
   const { game, letter } = staged(script, t);
   const { board } = game;
   const exchange = exchangeOf(game, letter);
-  const parts = [replyPart(exchange, script, chance, t), ...laterParts(exchange, chance, t)];
+  const parts = [replyPart(exchange, script, random, t), ...laterParts(exchange, random, t)];
   return {
     situation: situationOf(exchange, t),
     board,
@@ -101,14 +101,14 @@ function situationOf({ request, sender, receiver }: Exchange, t: Translate): str
 function replyPart(
   exchange: Exchange,
   { correction }: RequestScript,
-  chance: Chance,
+  random: RandomGenerator,
   t: Translate,
 ): AskedPart {
   const { request, receiver, isYes, replyTerm, marked } = exchange;
   const isSameTerm = request.term === receiver.currentTerm;
   const wrongTerm = isSameTerm ? replyTerm + 1 : Math.min(request.term, receiver.currentTerm);
-  const terms = shuffled(chance, [replyTerm, wrongTerm]);
-  const options = shuffled(chance, [true, false]).flatMap((yes) =>
+  const terms = shuffled(random, [replyTerm, wrongTerm]);
+  const options = shuffled(random, [true, false]).flatMap((yes) =>
     terms.map((term) => ({
       id: idOf(yes, term),
       at: null,
@@ -169,20 +169,24 @@ function termCorrection(
       );
 }
 
-function laterParts(exchange: Exchange, chance: Chance, t: Translate): readonly AskedPart[] {
+function laterParts(
+  exchange: Exchange,
+  random: RandomGenerator,
+  t: Translate,
+): readonly AskedPart[] {
   const { request, isYes } = exchange;
-  if (!isYes) return [reasonPart(exchange, chance, t)];
+  if (!isYes) return [reasonPart(exchange, random, t)];
   return request.kind === "AppendEntries" ? [logEndPart(exchange, request, t)] : [];
 }
 
-function reasonPart(exchange: Exchange, chance: Chance, t: Translate): AskedPart {
+function reasonPart(exchange: Exchange, random: RandomGenerator, t: Translate): AskedPart {
   const conditions = receiverConditions(exchange, t);
   const [broken, ...others] = conditions.filter(({ holds }) => !holds);
   invariant(broken !== undefined && others.length === 0, "exactly one rule refuses the request");
   return {
     prompt: t("Why does {0} refuse?", nodeName(exchange.receiver.id)),
     picks: "one",
-    options: shuffled(chance, conditions).map(({ id, label }) => ({ id, at: null, label })),
+    options: shuffled(random, conditions).map(({ id, label }) => ({ id, at: null, label })),
     marked: exchange.marked,
     right: [broken.id],
     why: broken.why,

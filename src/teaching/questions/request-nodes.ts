@@ -1,5 +1,5 @@
 import { invariant } from "../../raft/index.ts";
-import type { Chance } from "../../sources/simulator/index.ts";
+import type { RandomGenerator } from "../../sources/simulator/index.ts";
 import {
   isAsUpToDate,
   oneOf,
@@ -22,14 +22,14 @@ export interface RequestNodes {
 
 /** Draws states that can occur until one fits, with its nodes in any order. */
 export function drawRequestNodes(
-  chance: Chance,
+  random: RandomGenerator,
   history: Omit<HistoryShape, "size" | "terms">,
   fits: (nodes: RequestNodes) => boolean,
 ): RequestNodes {
   for (;;) {
-    const states = reachableStates(chance, { ...history, size: 3, terms: 6 });
+    const states = reachableStates(random, { ...history, size: 3, terms: 6 });
     const trios = states.slice(2).flatMap(triosIn).filter(fits);
-    if (trios.length > 0) return oneOf(chance, trios);
+    if (trios.length > 0) return oneOf(random, trios);
   }
 }
 

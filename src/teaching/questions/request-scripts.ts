@@ -1,5 +1,5 @@
 import type { Letter } from "../../sources/scenario/index.ts";
-import type { Chance } from "../../sources/simulator/index.ts";
+import type { RandomGenerator } from "../../sources/simulator/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import {
   canSenderLead,
@@ -15,14 +15,14 @@ import type { QuestionGame } from "./question-game.ts";
 export interface RequestScript {
   readonly kind: "RequestVote" | "AppendEntries";
   readonly nodes: RequestNodes;
-  /** Plays the nodes, and returns the request. It draws no chance, so the proof can play it again. */
+  /** Plays the nodes, and returns the request. It uses no randomness, so the proof can play it again. */
   readonly play: (game: QuestionGame) => Letter;
   /** Corrects a student who expects the opposite reply. */
   readonly correction: string;
 }
 
 /** Half of the requests are refused, each by exactly one rule of Figure 2. */
-export function drawScript(chance: Chance, t: Translate): RequestScript {
+export function drawScript(random: RandomGenerator, t: Translate): RequestScript {
   const votes = [
     staleVote,
     spentVote,
@@ -39,13 +39,13 @@ export function drawScript(chance: Chance, t: Translate): RequestScript {
     replacedEntries,
     delayedEntries,
   ];
-  return oneOf(chance, [...votes, ...entries])(chance, t);
+  return oneOf(random, [...votes, ...entries])(random, t);
 }
 
 /** All three nodes begin in the same term, so that every vote of the receiver is given in the game. */
-function drawVoters(chance: Chance, fits: (nodes: RequestNodes) => boolean): RequestNodes {
+function drawVoters(random: RandomGenerator, fits: (nodes: RequestNodes) => boolean): RequestNodes {
   const nodes = drawRequestNodes(
-    chance,
+    random,
     { maxLogLength: 6 },
     (each) => hasLaterTerms(each) && fits(each),
   );
@@ -74,8 +74,8 @@ function rivals(
   return { kind: "RequestVote", nodes, play } as const;
 }
 
-function staleVote(chance: Chance, t: Translate): RequestScript {
-  const nodes = drawVoters(chance, (each) => isSenderFit(each) && !isThirdFit(each));
+function staleVote(random: RandomGenerator, t: Translate): RequestScript {
+  const nodes = drawVoters(random, (each) => isSenderFit(each) && !isThirdFit(each));
   return {
     ...rivals(nodes, { third: 2, sender: 1 }),
     correction: t(
@@ -84,8 +84,8 @@ function staleVote(chance: Chance, t: Translate): RequestScript {
   };
 }
 
-function spentVote(chance: Chance, t: Translate): RequestScript {
-  const nodes = drawVoters(chance, (each) => isSenderFit(each) && isThirdFit(each));
+function spentVote(random: RandomGenerator, t: Translate): RequestScript {
+  const nodes = drawVoters(random, (each) => isSenderFit(each) && isThirdFit(each));
   return {
     ...rivals(nodes, { third: 1, sender: 1 }),
     correction: t(
@@ -94,11 +94,11 @@ function spentVote(chance: Chance, t: Translate): RequestScript {
   };
 }
 
-function candidateBehind(chance: Chance, t: Translate): RequestScript {
-  const isLonger = chance.happens(0.5);
-  const isNewerTerm = chance.happens(0.6);
+function candidateBehind(random: RandomGenerator, t: Translate): RequestScript {
+  const isLonger = random.happens(0.5);
+  const isNewerTerm = random.happens(0.6);
   const nodes = drawVoters(
-    chance,
+    random,
     (each) =>
       !isSenderFit(each) &&
       (!isLonger || leadOfSender(each) > 0) &&
@@ -112,16 +112,16 @@ function candidateBehind(chance: Chance, t: Translate): RequestScript {
   };
 }
 
-function voteOfOlderTerm(chance: Chance, t: Translate): RequestScript {
-  const nodes = drawVoters(chance, (each) => isSenderFit(each) && isThirdFit(each));
+function voteOfOlderTerm(random: RandomGenerator, t: Translate): RequestScript {
+  const nodes = drawVoters(random, (each) => isSenderFit(each) && isThirdFit(each));
   return {
     ...rivals(nodes, { third: 1, sender: 2 }),
     correction: t("A vote counts only in its term. In a newer term the node can vote again."),
   };
 }
 
-function repeatedVote(chance: Chance, t: Translate): RequestScript {
-  const nodes = drawVoters(chance, isSenderFit);
+function repeatedVote(random: RandomGenerator, t: Translate): RequestScript {
+  const nodes = drawVoters(random, isSenderFit);
   const { sender, receiver } = nodes;
   return {
     kind: "RequestVote",
@@ -136,10 +136,10 @@ function repeatedVote(chance: Chance, t: Translate): RequestScript {
   };
 }
 
-function shortCandidate(chance: Chance, t: Translate): RequestScript {
-  const isShorter = chance.happens(0.6);
+function shortCandidate(random: RandomGenerator, t: Translate): RequestScript {
+  const isShorter = random.happens(0.6);
   const nodes = drawVoters(
-    chance,
+    random,
     (each) => isSenderFit(each) && !isThirdFit(each) && leadOfSender(each) <= (isShorter ? -1 : 0),
   );
   return {
@@ -152,11 +152,11 @@ function shortCandidate(chance: Chance, t: Translate): RequestScript {
 
 /** The leader's log leaves room for its no-op and for this many commands. */
 function drawLeader(
-  chance: Chance,
+  random: RandomGenerator,
   fits: (nodes: RequestNodes) => boolean,
   commands = 0,
 ): RequestNodes {
-  return drawRequestNodes(chance, { maxLogLength: maxQuestionLogLength }, (nodes) => {
+  return drawRequestNodes(random, { maxLogLength: maxQuestionLogLength }, (nodes) => {
     const hasRoom = nodes.sender.log.length + 1 + commands <= maxQuestionLogLength;
     return hasRoom && hasLaterTerms(nodes) && canSenderLead(nodes) && fits(nodes);
   });
@@ -169,8 +169,8 @@ function submit(game: QuestionGame, { sender }: RequestNodes, commands: number):
 const agreedIn = ({ sender, receiver }: RequestNodes) => agreedLength(sender.log, receiver.log);
 
 /** The first request of a new leader. */
-function firstRequest(chance: Chance, nodes: RequestNodes) {
-  const isAsked = chance.happens(0.5);
+function firstRequest(random: RandomGenerator, nodes: RequestNodes) {
+  const isAsked = random.happens(0.5);
   const play = (game: QuestionGame): Letter => {
     electSender(game, nodes, isAsked);
     return game.newest(nodes.sender.id, nodes.receiver.id);
@@ -178,9 +178,9 @@ function firstRequest(chance: Chance, nodes: RequestNodes) {
   return { kind: "AppendEntries", nodes, play } as const;
 }
 
-function staleLeader(chance: Chance, t: Translate): RequestScript {
-  const nodes = drawLeader(chance, (each) => agreedIn(each) === each.sender.log.length);
-  const first = firstRequest(chance, nodes);
+function staleLeader(random: RandomGenerator, t: Translate): RequestScript {
+  const nodes = drawLeader(random, (each) => agreedIn(each) === each.sender.log.length);
+  const first = firstRequest(random, nodes);
   return {
     ...first,
     play: (game) => {
@@ -193,21 +193,21 @@ function staleLeader(chance: Chance, t: Translate): RequestScript {
   };
 }
 
-function missingEntry(chance: Chance, t: Translate): RequestScript {
-  const nodes = drawLeader(chance, (each) => leadOfSender(each) > 0);
+function missingEntry(random: RandomGenerator, t: Translate): RequestScript {
+  const nodes = drawLeader(random, (each) => leadOfSender(each) > 0);
   return {
-    ...firstRequest(chance, nodes),
+    ...firstRequest(random, nodes),
     correction: t("A log never has a hole. The follower must have the entry before the new ones."),
   };
 }
 
-function conflictingEntry(chance: Chance, t: Translate): RequestScript {
+function conflictingEntry(random: RandomGenerator, t: Translate): RequestScript {
   const nodes = drawLeader(
-    chance,
+    random,
     (each) => leadOfSender(each) <= 0 && agreedIn(each) < each.sender.log.length,
   );
   return {
-    ...firstRequest(chance, nodes),
+    ...firstRequest(random, nodes),
     correction: t(
       "It is not enough to have an entry at prevLogIndex. Its term must be prevLogTerm.",
     ),
@@ -215,10 +215,10 @@ function conflictingEntry(chance: Chance, t: Translate): RequestScript {
 }
 
 /** The leader goes back until its request fits the receiver's log. Then it gets commands that the request lacks. */
-function fittingRequest(chance: Chance, fits: (nodes: RequestNodes) => boolean) {
-  const commands = chance.below(3);
-  const nodes = drawLeader(chance, fits, commands);
-  const first = firstRequest(chance, nodes);
+function fittingRequest(random: RandomGenerator, fits: (nodes: RequestNodes) => boolean) {
+  const commands = random.below(3);
+  const nodes = drawLeader(random, fits, commands);
+  const first = firstRequest(random, nodes);
   const { sender, receiver } = nodes;
   const play = (game: QuestionGame): Letter => {
     let request = first.play(game);
@@ -236,29 +236,29 @@ function fittingRequest(chance: Chance, fits: (nodes: RequestNodes) => boolean) 
   return { ...first, play };
 }
 
-function newEntries(chance: Chance, t: Translate): RequestScript {
+function newEntries(random: RandomGenerator, t: Translate): RequestScript {
   return {
-    ...fittingRequest(chance, (each) => agreedIn(each) === each.receiver.log.length),
+    ...fittingRequest(random, (each) => agreedIn(each) === each.receiver.log.length),
     correction: t(
       "The follower's log may lag behind the leader's. Only the entry at prevLogIndex must match.",
     ),
   };
 }
 
-function replacedEntries(chance: Chance, t: Translate): RequestScript {
+function replacedEntries(random: RandomGenerator, t: Translate): RequestScript {
   return {
-    ...fittingRequest(chance, (each) => agreedIn(each) < each.receiver.log.length),
+    ...fittingRequest(random, (each) => agreedIn(each) < each.receiver.log.length),
     correction: t(
       "A conflict after prevLogIndex is no reason to refuse. The follower deletes such entries.",
     ),
   };
 }
 
-function delayedEntries(chance: Chance, t: Translate): RequestScript {
-  const [replicated, unsent] = [1 + chance.below(2), chance.below(3)];
-  const nodes = drawLeader(chance, () => true, replicated + unsent);
+function delayedEntries(random: RandomGenerator, t: Translate): RequestScript {
+  const [replicated, unsent] = [1 + random.below(2), random.below(3)];
+  const nodes = drawLeader(random, () => true, replicated + unsent);
   const { sender, receiver } = nodes;
-  const first = firstRequest(chance, nodes);
+  const first = firstRequest(random, nodes);
   return {
     ...first,
     play: (game) => {

@@ -1,5 +1,5 @@
 import { invariant, majorityOf, type LogIndex, type NodeId } from "../../raft/index.ts";
-import { Chance } from "../../sources/simulator/index.ts";
+import { RandomGenerator } from "../../sources/simulator/index.ts";
 import type { Film, Option } from "../../views/practice/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
@@ -31,7 +31,7 @@ import {
  * Ids in both parts: the leader's entries, such as `n2:4` for index 4 of the leader `n2`, and `none`.
  */
 export function safeQuestion(seed: number, t: Translate): Question {
-  const asked = drawCase(new Chance(seed));
+  const asked = drawCase(new RandomGenerator(seed));
   const { leader, term, after } = asked.leadership;
   return {
     situation: t(
@@ -97,23 +97,23 @@ const lessons = [
   isSafeUncommitted,
 ];
 
-function drawCase(chance: Chance): LeaderProgress {
-  const size = oneOf(chance, [3, 5, 5]);
-  const teaches = oneOf(chance, lessons);
+function drawCase(random: RandomGenerator): LeaderProgress {
+  const size = oneOf(random, [3, 5, 5]);
+  const teaches = oneOf(random, lessons);
   for (;;) {
-    const leadership = drawLeaderships(chance, size, 3 + chance.below(3)).at(-1);
-    const asked = leadership && caseOf(leadership, drawUnheard(chance, leadership));
+    const leadership = drawLeaderships(random, size, 3 + random.below(3)).at(-1);
+    const asked = leadership && caseOf(leadership, drawUnheard(random, leadership));
     if (asked !== undefined && teaches(asked)) return asked;
   }
 }
 
 /** Only followers that got several entries, so that the leader has heard of all but the last one. */
-function drawUnheard(chance: Chance, leadership: DrawnLeadership): readonly DrawnLog[] {
+function drawUnheard(random: RandomGenerator, leadership: DrawnLeadership): readonly DrawnLog[] {
   return reachedIn(leadership).filter(
     ({ id, log }) =>
       leadership.before.some(
         (old) => old.id === id && agreedLength(log, old.log) < log.length - 1,
-      ) && chance.happens(0.4),
+      ) && random.happens(0.4),
   );
 }
 

@@ -1,4 +1,4 @@
-import { Chance } from "../../sources/simulator/index.ts";
+import { RandomGenerator } from "../../sources/simulator/index.ts";
 import type { Film } from "../../views/practice/index.ts";
 import { joined, type CitedSentence, type Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
@@ -22,12 +22,12 @@ import { FilmRecorder } from "./film-recorder.ts";
  *      an index, and differ before it), `start` (a term begins at different indexes in two logs).
  */
 export function togetherQuestion(seed: number, t: Translate): Question {
-  const chance = new Chance(seed);
+  const random = new RandomGenerator(seed);
   const situation = t(
     "These 3 nodes follow every rule of Raft. Messages can be lost, and nodes can crash and come back.",
   );
-  if (chance.happens(0.5)) {
-    const { leaderships, nodes } = drawPossible(chance);
+  if (random.happens(0.5)) {
+    const { leaderships, nodes } = drawPossible(random);
     const why = whyPossible(leaderships, t);
     return {
       situation,
@@ -36,14 +36,14 @@ export function togetherQuestion(seed: number, t: Translate): Question {
       proof: () => historyFilm(leaderships, t),
     };
   }
-  const asksPosition = chance.happens(0.5);
-  const { nodes, flaw } = drawImpossible(chance, asksPosition);
+  const asksPosition = random.happens(0.5);
+  const { nodes, flaw } = drawImpossible(random, asksPosition);
   return {
     situation,
     board: boardOfLogs(nodes),
     parts: [
       possiblePart("no", whyNot(t), t),
-      asksPosition ? positionPart(nodes, flaw, t) : rulePart(shuffled(chance, logRules), flaw, t),
+      asksPosition ? positionPart(nodes, flaw, t) : rulePart(shuffled(random, logRules), flaw, t),
     ],
     proof: () => refusalFilm(nodes, flaw, t),
   };
@@ -51,12 +51,12 @@ export function togetherQuestion(seed: number, t: Translate): Question {
 
 const newestTerm = 5;
 
-function drawPossible(chance: Chance): {
+function drawPossible(random: RandomGenerator): {
   leaderships: readonly DrawnLeadership[];
   nodes: readonly DrawnLog[];
 } {
   for (;;) {
-    const leaderships = drawLeaderships(chance, 3, 3 + chance.below(2));
+    const leaderships = drawLeaderships(random, 3, 3 + random.below(2));
     const { term, after: nodes } = leaderships.at(-1) ?? { term: 0, after: [] };
     if (term <= newestTerm && looksSuspicious(nodes)) return { leaderships, nodes };
   }
@@ -64,14 +64,14 @@ function drawPossible(chance: Chance): {
 
 /** With `hasOnePosition`, only one log or one pair of logs breaks the rule. */
 function drawImpossible(
-  chance: Chance,
+  random: RandomGenerator,
   hasOnePosition: boolean,
 ): { nodes: readonly DrawnLog[]; flaw: Flaw } {
-  const rule = oneOf(chance, logRules);
+  const rule = oneOf(random, logRules);
   for (;;) {
-    const possible = drawPossible(chance).nodes;
+    const possible = drawPossible(random).nodes;
     for (let tries = 0; tries < 30; tries++) {
-      const nodes = withOneChange(chance, possible);
+      const nodes = withOneChange(random, possible);
       const flaws = flawsOf(nodes);
       const [flaw] = flaws;
       if (flaw === undefined || (hasOnePosition && flaws.length > 1)) continue;
@@ -82,10 +82,10 @@ function drawImpossible(
 }
 
 /** One entry gets the term of another. First entries stay, because they are equal in all possible boards. */
-function withOneChange(chance: Chance, nodes: readonly DrawnLog[]): readonly DrawnLog[] {
-  const changed = oneOf(chance, nodes);
-  const position = 1 + chance.below(changed.log.length - 1);
-  const term = oneOf(chance, [...new Set(nodes.flatMap(({ log }) => log))]);
+function withOneChange(random: RandomGenerator, nodes: readonly DrawnLog[]): readonly DrawnLog[] {
+  const changed = oneOf(random, nodes);
+  const position = 1 + random.below(changed.log.length - 1);
+  const term = oneOf(random, [...new Set(nodes.flatMap(({ log }) => log))]);
   const log = changed.log.map((old, at) => (at === position ? term : old));
   return nodes.map((node) => (node === changed ? { ...node, log } : node));
 }

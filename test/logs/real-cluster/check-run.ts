@@ -240,8 +240,8 @@ function isRightKind(kind: Ending["kind"], { fault, hasSteppedDown }: TrueLeader
 
 /** Without a handover, the followers wait for most of their timeout. */
 function mayBeHandover(real: TrueLeadership, timeoutMillis: Millis): boolean {
-  const hadTheChance = real.fault === "stopped" || real.fault === "unforced";
-  return hadTheChance && lengthsAfter(real).some(({ from }) => from < timeoutMillis / 2);
+  const hadOpportunity = real.fault === "stopped" || real.fault === "unforced";
+  return hadOpportunity && lengthsAfter(real).some(({ from }) => from < timeoutMillis / 2);
 }
 
 function widthOf(ending: Ending | null): CheckedEnd["width"] {

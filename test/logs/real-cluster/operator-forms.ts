@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Millis } from "../../../src/raft/index.ts";
-import { Chance } from "../../../src/sources/simulator/index.ts";
+import { RandomGenerator } from "../../../src/sources/simulator/index.ts";
 import { realNodeNames } from "./real-nodes.ts";
 import { withClockAhead, type KeptRun, type TimedText } from "./kept-run.ts";
 import type { TimeWindow } from "./true-run.ts";
@@ -79,10 +79,10 @@ function withLines(
 /** Keeps between a tenth and six tenths of the run's time. */
 function excerpt(name: string, form: OperatorForm, seed: number): OperatorForm {
   const windowOf = ({ truth }: KeptRun) => {
-    const chance = new Chance(seed);
+    const random = new RandomGenerator(seed);
     const [start, end] = [truth[0]?.time ?? 0, truth.at(-1)?.time ?? 0];
-    const length = (end - start) * (0.1 + chance.next() / 2);
-    const from = start + (end - start - length) * chance.next();
+    const length = (end - start) * (0.1 + random.next() / 2);
+    const from = start + (end - start - length) * random.next();
     return { from, to: from + length };
   };
   const cut = withLines(`${name}-${seed}`, form, (run) => {

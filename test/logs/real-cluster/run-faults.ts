@@ -1,16 +1,16 @@
 import { mkdirSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Chance } from "../../../src/sources/simulator/index.ts";
+import { RandomGenerator } from "../../../src/sources/simulator/index.ts";
 import { RealNodes } from "./real-nodes.ts";
 import type { RealNodeConfig, RealProgram } from "./real-program.ts";
 
 /** Runs three nodes through all faults. The seed decides the order and the times. */
 export async function runFaults(program: RealProgram, seed: number, folder: string): Promise<void> {
   mkdirSync(folder, { recursive: true });
-  const chance = new Chance(seed);
+  const random = new RandomGenerator(seed);
   const nodes = await RealNodes.open(program, folder);
-  const rest = () => sleep(chance.within({ min: 3000, max: 8000 }) + program.timeoutMillis / 2);
-  const blink = () => sleep(chance.within({ min: 100, max: program.timeoutMillis / 3 }));
+  const rest = () => sleep(random.within({ min: 3000, max: 8000 }) + program.timeoutMillis / 2);
+  const blink = () => sleep(random.within({ min: 100, max: program.timeoutMillis / 3 }));
   try {
     nodes.record(`program: ${program.name}, seed ${seed}, timeout ${program.timeoutMillis} ms`);
     for (const node of nodes.configs) await nodes.start(node);
@@ -21,7 +21,7 @@ export async function runFaults(program: RealProgram, seed: number, folder: stri
       await nodes.leader();
       await rest();
       const leader = await nodes.leader();
-      const [fault] = left.splice(chance.below(left.length), 1);
+      const [fault] = left.splice(random.below(left.length), 1);
       if (fault === undefined) return;
       const followers = nodes.configs.filter((node) => node !== leader);
       await fault({ nodes, leader, followers, rest, blink });

@@ -346,7 +346,7 @@ test("a leader that steps down waits a whole election timeout before it asks for
   }
 });
 
-test("chance is part of the state: the same state draws the same timeout (§5.2)", () => {
+test("the random generator is part of the state: the same state draws the same timeout (§5.2)", () => {
   const { state } = follower("1", 1);
   const deadlineOf = (changes: Partial<RaftState>) => {
     const node = RaftNode.at({ ...state, ...changes });

@@ -8,7 +8,7 @@ import {
   type Message,
   type RaftState,
 } from "../../../src/raft/index.ts";
-import { Chance, Simulator } from "../../../src/sources/simulator/index.ts";
+import { RandomGenerator, Simulator } from "../../../src/sources/simulator/index.ts";
 import {
   emptyView,
   linkName,
@@ -40,18 +40,18 @@ longTest("another seed gives another trace", () => {
 
 /** A cluster in the weather of a seed. It is disturbed a little between the moments. */
 function* moments(seed: number): Generator<{ simulator: Simulator; events: TraceEvent[] }> {
-  const chance = new Chance(seed ^ 0x100c);
+  const random = new RandomGenerator(seed ^ 0x100c);
   const simulator = new Simulator(drawClimate(seed, "mixed").options);
   const events: TraceEvent[] = [];
   simulator.subscribe((event) => events.push(event));
   const nodes = simulator.members.map(({ id }) => id);
   for (let turn = 0; turn < 60; turn++) {
-    simulator.runUntil(simulator.now + chance.below(80));
-    const [node = "n1", other = "n1"] = [chance.pick(nodes), chance.pick(nodes)];
+    simulator.runUntil(simulator.now + random.below(80));
+    const [node = "n1", other = "n1"] = [random.pick(nodes), random.pick(nodes)];
     const up = simulator.stateOf(node) !== undefined;
-    if (chance.happens(0.2)) simulator.act(`c${turn}`, { kind: up ? "crash" : "restart", node });
-    if (chance.happens(0.1)) simulator.act(`l${turn}`, { kind: "cutLink", from: node, to: other });
-    if (chance.happens(0.2)) simulator.act(`h${turn}`, { kind: "healLink", from: node, to: other });
+    if (random.happens(0.2)) simulator.act(`c${turn}`, { kind: up ? "crash" : "restart", node });
+    if (random.happens(0.1)) simulator.act(`l${turn}`, { kind: "cutLink", from: node, to: other });
+    if (random.happens(0.2)) simulator.act(`h${turn}`, { kind: "healLink", from: node, to: other });
     if (turn % 3 === 1) simulator.act(`r${turn}`, { kind: "read", node: other, name: "x" });
     if (turn % 20 === 13) simulator.act(`t${turn}`, { kind: "transfer", to: other });
     simulator.act(`s${turn}`, { kind: "submit", node: null, command: `{"x": ${turn}}` });

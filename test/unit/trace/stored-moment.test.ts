@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Chance } from "../../../src/sources/simulator/index.ts";
+import { RandomGenerator } from "../../../src/sources/simulator/index.ts";
 import {
   decodeTrace,
   TraceDecoder,
@@ -48,9 +48,9 @@ longTest("a trace that begins with any moment of a stormy run is read back as it
   for (let seed = 0; seed < drawn(40); seed++) {
     const { events } = runOf(seed, 30, true);
     const history = historyOf(events);
-    const chance = new Chance(seed);
+    const random = new RandomGenerator(seed);
     for (let i = 0; i < 4; i++) {
-      const from = history.moment(1 + chance.below(events.length));
+      const from = history.moment(1 + random.below(events.length));
       const rest = events.slice(from.seq, from.seq + 20);
       const decoded = read(written(from, rest));
       assert.deepEqual(decoded, { about, from: plain(from), events: rest, problems: [] });

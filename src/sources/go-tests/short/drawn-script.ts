@@ -56,7 +56,7 @@ class Playwright {
     this.#generator = Math.floor(draw(number).value * 2 ** 32);
     this.#scope = scope;
     this.#nodes = nodes ?? this.#oneOf(3, 3, 3, 5);
-    this.#hasSnapshots = scope.hasSnapshots && this.#chance(0.4);
+    this.#hasSnapshots = scope.hasSnapshots && this.#withProbability(0.4);
     this.#faults = this.#someOf(
       "cutFromLeader",
       "loseReplies",
@@ -155,7 +155,7 @@ class Playwright {
       ...this.#maybe(0.7, () => this.#commands()),
       ...this.#moment(),
       ...this.#maybe(this.#holds ? 0.3 : 0, () => [
-        this.#chance(0.3) ? step("releaseAtSend", this.#anyNodes()) : step("release"),
+        this.#withProbability(0.3) ? step("releaseAtSend", this.#anyNodes()) : step("release"),
         ...this.#moment(),
       ]),
       ...this.#maybe(pauses ? 0.4 : 0, () => [step("resume")]),
@@ -165,7 +165,7 @@ class Playwright {
   #fault(): FaultScript {
     const kind = this.#oneOf(...this.#faults);
     if (kind === "pauseAtLine") return [this.#pauseAtLine()];
-    if (kind === "restart" && this.#chance(0.2))
+    if (kind === "restart" && this.#withProbability(0.2))
       return [step("restartBetweenSaves", this.#oneOf(1, 1, 2, 3))];
     return [
       step(kind, kind === "restart" ? this.#oneOf(subject, this.#anyNodes()) : this.#followers()),
@@ -199,7 +199,7 @@ class Playwright {
   /** A leader that is cut off still accepts commands, which later conflict with those of the next one. */
   #deposal(): FaultScript {
     const kind = this.#oneOf(...this.#deposals);
-    const ally = this.#nodes === 5 && this.#chance(0.7) ? this.#follower() : 0;
+    const ally = this.#nodes === 5 && this.#withProbability(0.7) ? this.#follower() : 0;
     const fault = step(kind, kind === "cutFromLeader" ? this.#followers() : leader | ally);
     const commands = this.#maybe(0.6, () => this.#commands());
     const restarts = this.#faults.includes("restart") ? this.#faultRate : 0;
@@ -231,7 +231,7 @@ class Playwright {
   }
 
   #maybe(rate: number, make: () => FaultScript): FaultScript {
-    return this.#chance(rate) ? make() : [];
+    return this.#withProbability(rate) ? make() : [];
   }
 
   #oneOf<Item>(...items: readonly Item[]): Item {
@@ -240,7 +240,7 @@ class Playwright {
     return item;
   }
 
-  #chance(rate: number): boolean {
+  #withProbability(rate: number): boolean {
     return this.#below(1000) < 1000 * rate;
   }
 

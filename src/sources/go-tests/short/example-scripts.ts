@@ -17,7 +17,7 @@ export function exampleScriptsToRecord(scope: ScriptScope): readonly FaultScript
 const conflictingTail = "N3 E2 w P1 S5 w S3 a p120 H p300 S1 a";
 
 /**
- * The situations that the paper warns of. Blind chance needs thousands of seeds to reach the longer ones. They
+ * The situations that the paper warns of. A purely random search needs thousands of seeds to reach the longer ones. They
  * only inject faults, and expect nothing of a Raft. `request/script.ts` explains the letters.
  */
 const examples: readonly FaultScript[] = [

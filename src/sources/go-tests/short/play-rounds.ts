@@ -63,7 +63,7 @@ export function roundPlayer(
         RAFTLAB_ROUNDS: rounds
           .map(({ number, script }) => `${number}:${scriptText(script)}`)
           .join(),
-        // A package may draw chance before the first round, and the replay of a seed sets this, too.
+        // A package may draw random numbers before the first round, and the replay of a seed sets this, too.
         RAFTLAB_SEED: String(rounds[0]?.number),
         RAFTLAB_ROUND_TRACE: path,
         RAFTLAB_QUIET: "1",

@@ -11,7 +11,7 @@ const lines = /\bRAFT \[(\w{1,40}) - ([^\]]{1,80})\] (.{1,400})/;
 
 /**
  * Each cluster of NATS has a group of this name. So logs of two clusters both have it. The names of other groups
- * are drawn by chance.
+ * are drawn at random.
  */
 export const metaGroup = "group _meta_";
 

@@ -26,7 +26,7 @@ export interface Breach {
   readonly details: () => Omit<Details, "range">;
 }
 
-/** A form of line is probably misread if it breaks a rule this often, and at every third chance or more. */
+/** A form of line is probably misread if it breaks a rule this often, and at every third opportunity or more. */
 const fewestRepeats = 6;
 
 interface Hint {

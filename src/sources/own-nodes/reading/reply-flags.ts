@@ -159,7 +159,7 @@ export class ReplyFlags {
     if (value === flag.yes) flag.agreed++;
     else if (by !== "weak") flag.contradicted++;
     flag.isDoubted ||= value !== flag.yes;
-    // A broken Raft may refuse at every chance, too, but it then gets nowhere.
+    // A broken Raft may refuse at every opportunity, too, but it then gets nowhere.
     const isContradicted = by === "progress" && flag.agreed === 0 && flag.contradicted > 2;
     // A win on `vote_granted: false` is more likely a bug than a habit, so that reading stays a guess.
     const isRefuted = isContradicted && !(flag.isOfPaper && flag.meaning === "voteGranted");

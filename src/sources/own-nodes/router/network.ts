@@ -166,9 +166,9 @@ export class RouterNetwork {
     if (replyTo !== undefined && replyTo === this.#repeated) return "lost";
     const linkFault = findLinkFault(this.#links, nodes[from] ?? "", nodes[to] ?? "");
     if (linkFault === undefined) return 0;
-    if (this.#chance() < linkFault.loss) return "lost";
+    if (this.#random() < linkFault.loss) return "lost";
     const { min, max } = linkFault.delay;
-    const delay = Math.round(min + this.#chance() * (max - min));
+    const delay = Math.round(min + this.#random() * (max - min));
     const isFull =
       this.#flights.size >= limits.flights || this.#flightBytes + bytes > limits.flightBytes;
     if (delay === 0 || !isFull) return delay;
@@ -232,7 +232,7 @@ export class RouterNetwork {
     return this.isCut(nodes[from] ?? "", nodes[to] ?? "");
   }
 
-  #chance(): number {
+  #random(): number {
     const { value, next } = draw(this.#generator);
     this.#generator = next;
     return value;

@@ -83,7 +83,7 @@ export async function askWithShortLog(stage: SeriesStage): Promise<void> {
   const others = stage.running.filter((id) => id !== leader);
   const follows = (id: NodeId) => !messages.mayLead(id);
   await stage.until(() => others.every(follows), entryTimeout);
-  const node = stage.chance.pick(others.filter(follows));
+  const node = stage.random.pick(others.filter(follows));
   if (node === undefined || stage.isOver) return;
   await stage.begin({ kind: "cutFollower", node }, stage.apart(node));
   // A program may count its entries in its own way, so one entry more would prove nothing.
@@ -145,9 +145,9 @@ const disturbedMessages = { wanted: 100, min: 10 };
 
 /** Loses messages, and lets the others overtake each other. That shows a leader that misreads a late reply. */
 export async function disturb(stage: SeriesStage): Promise<void> {
-  const { chance, messages } = stage;
+  const { random, messages } = stage;
   if ((await stage.awaitLeader(", so no message was lost")) === undefined) return;
-  const [lossPercent, max] = [10 + 5 * chance.below(3), 20 + 10 * chance.below(4)];
+  const [lossPercent, max] = [10 + 5 * random.below(3), 20 + 10 * random.below(4)];
   await stage.begin(
     { kind: "disturb", lossPercent, delay: max },
     { kind: "disturb", from: null, to: null, loss: lossPercent / 100, delay: { min: 0, max } },

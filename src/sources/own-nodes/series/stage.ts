@@ -1,7 +1,7 @@
 import type { Action } from "../../../cluster/index.ts";
 import { sleep } from "../../../platform/index.ts";
 import type { Millis, NodeId } from "../../../raft/index.ts";
-import { Chance } from "../../simulator/index.ts";
+import { RandomGenerator } from "../../simulator/index.ts";
 import { setupName } from "../setup/index.ts";
 import type { AimId } from "./aims.ts";
 import { MessageWatch } from "./message-watch.ts";
@@ -24,7 +24,7 @@ const lookAgain: Millis = 20;
 /** What the steps of a series work with: the nodes, the clients and the messages. It keeps what they have seen. */
 export class SeriesStage {
   readonly control: SeriesControl;
-  readonly chance: Chance;
+  readonly random: RandomGenerator;
   readonly clients: Workload;
   readonly messages = new MessageWatch();
   readonly reached = new Set<AimId>();
@@ -40,8 +40,8 @@ export class SeriesStage {
   constructor(control: SeriesControl, options: StageOptions) {
     this.control = control;
     this.#options = options;
-    this.chance = new Chance(options.seed);
-    this.clients = new Workload(control, new Chance(this.chance.seed()), options.signal);
+    this.random = new RandomGenerator(options.seed);
+    this.clients = new Workload(control, new RandomGenerator(this.random.seed()), options.signal);
   }
 
   get running(): readonly NodeId[] {

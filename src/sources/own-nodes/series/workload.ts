@@ -1,6 +1,6 @@
 import { sleep } from "../../../platform/index.ts";
 import type { Millis, NodeId } from "../../../raft/index.ts";
-import type { Chance } from "../../simulator/index.ts";
+import type { RandomGenerator } from "../../simulator/index.ts";
 import type { OwnNodesControl } from "../own-nodes-run.ts";
 import type { ClientOperation, ClientOutcome } from "../wire.ts";
 
@@ -41,13 +41,13 @@ const questionsForKeys = 200;
  */
 export class Workload {
   readonly #control: SeriesControl;
-  readonly #chance: Chance;
+  readonly #random: RandomGenerator;
   readonly #signal: AbortSignal;
   /** The requests that wait for a response, each with the means to give it up. */
   readonly #open = new Map<AbortController, Promise<unknown>>();
   /** A node gets only one question of a kind at a time, so a slow program is not flooded. */
   readonly #busy = new Set<string>();
-  /** The keys of the clients that ask by chance, each with its last two confirmed values. */
+  /** The keys of the clients that ask at random, each with its last two confirmed values. */
   #keys = new Map<string, readonly string[]>();
   /** Only the steps of the series write this key. */
   #probeKey: string;
@@ -60,9 +60,9 @@ export class Workload {
   #hushed: { readonly spared: NodeId | undefined } | undefined;
 
   /** `signal` aborts when the series is over. */
-  constructor(control: SeriesControl, chance: Chance, signal: AbortSignal) {
+  constructor(control: SeriesControl, random: RandomGenerator, signal: AbortSignal) {
     this.#control = control;
-    this.#chance = chance;
+    this.#random = random;
     this.#signal = signal;
     // Keys are used up more slowly than one a second, so a later series in the same run has new ones.
     this.#lastKey = Math.floor(control.readTime() / 1000);
@@ -158,7 +158,7 @@ export class Workload {
 
   #askSomebody(): void {
     if (!this.canWrite) return;
-    const [any, isAny] = [this.#chance.pick(this.#running), this.#chance.happens(1 / 10)];
+    const [any, isAny] = [this.#random.pick(this.#running), this.#random.happens(1 / 10)];
     const node = isAny ? any : (this.#control.leader() ?? any);
     const operation = this.#someOperation();
     const busyKey = `${operation.kind} ${"from" in operation} ${node}`;
@@ -170,8 +170,8 @@ export class Workload {
 
   #someOperation(): ClientOperation {
     while (this.#keys.size < 2) this.#keys.set(this.#newKey(), []);
-    const [key, values] = this.#chance.pick([...this.#keys]) ?? ["", []];
-    const [share, from] = [this.#chance.next(), this.#chance.pick(values)];
+    const [key, values] = this.#random.pick([...this.#keys]) ?? ["", []];
+    const [share, from] = [this.#random.next(), this.#random.pick(values)];
     if (share < 1 / 2 && this.canRead) return { kind: "read", key };
     const isCas = share > 7 / 8 && from !== undefined && this.#control.operations.includes("cas");
     return { ...this.#write(key), ...(isCas && { from }) };
@@ -180,7 +180,7 @@ export class Workload {
   /** See `knock`. */
   #knockAtFollower(): void {
     const spared = [this.#hushed?.spared, this.#control.leader()];
-    const node = this.#chance.pick(this.#running.filter((id) => !spared.includes(id)));
+    const node = this.#random.pick(this.#running.filter((id) => !spared.includes(id)));
     if (node !== undefined && this.canRead) this.readAt(node);
   }
 

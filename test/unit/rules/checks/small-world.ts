@@ -71,16 +71,16 @@ class SmallWorld {
   }
 
   step(): void {
-    const chance = this.#chance();
+    const roll = this.#nextRandom();
     const slot = this.#slots[this.#pick(this.#slots.length)];
     if (slot === undefined) return;
-    if (chance < this.#crashing) this.#crash(slot);
-    else if (chance < 0.02) this.#restart(slot);
-    else if (chance < 0.023) this.#cutOff.add(slot.id);
-    else if (chance < 0.026) this.#cutOff.clear();
-    else if (chance < 0.06) this.#request(slot);
-    else if (chance < 0.4) this.#finishSaving(slot);
-    else if (chance < 1 - this.#hurry && this.#flights.length > 0) this.#deliver();
+    if (roll < this.#crashing) this.#crash(slot);
+    else if (roll < 0.02) this.#restart(slot);
+    else if (roll < 0.023) this.#cutOff.add(slot.id);
+    else if (roll < 0.026) this.#cutOff.clear();
+    else if (roll < 0.06) this.#request(slot);
+    else if (roll < 0.4) this.#finishSaving(slot);
+    else if (roll < 1 - this.#hurry && this.#flights.length > 0) this.#deliver();
     else this.#wakeNext();
   }
 
@@ -109,7 +109,7 @@ class SmallWorld {
   #send(from: NodeId, message: Message): void {
     const id = this.#messages++;
     const isCut = this.#cutOff.has(from) || this.#cutOff.has(message.to);
-    const lost = isCut || this.#chance() < this.#losing;
+    const lost = isCut || this.#nextRandom() < this.#losing;
     this.#recorder.node(from, { kind: "sent", id, message, arrival: lost ? null : this.#now });
     if (!lost) this.#flights.push({ id, message });
     if (this.#flights.length > 200) this.#flights.shift();
@@ -120,10 +120,10 @@ class SmallWorld {
    * arrive again much later.
    */
   #deliver(): void {
-    const at = this.#pick(Math.min(this.#flights.length, this.#chance() < 0.1 ? 200 : 8));
+    const at = this.#pick(Math.min(this.#flights.length, this.#nextRandom() < 0.1 ? 200 : 8));
     const flight = this.#flights[at];
     if (flight === undefined) return;
-    if (this.#chance() > 0.1) this.#flights.splice(at, 1);
+    if (this.#nextRandom() > 0.1) this.#flights.splice(at, 1);
     const { id, message } = flight;
     this.#slots.find((slot) => slot.id === message.to)?.driver?.receive(id, message);
   }
@@ -165,14 +165,14 @@ class SmallWorld {
     if (slot.driver === null) this.#start(slot);
   }
 
-  #chance(): number {
+  #nextRandom(): number {
     const { value, next } = draw(this.#random);
     this.#random = next;
     return value;
   }
 
   #pick(count: number): number {
-    return Math.floor(this.#chance() * count);
+    return Math.floor(this.#nextRandom() * count);
   }
 }
 

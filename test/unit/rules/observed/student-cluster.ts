@@ -7,7 +7,7 @@ import type {
   Reply,
   Request,
 } from "../../../../src/rules/observed/index.ts";
-import { Chance } from "../../../../src/sources/simulator/index.ts";
+import { RandomGenerator } from "../../../../src/sources/simulator/index.ts";
 
 /** Ways in which correct solutions differ from Figure 2. */
 export const habits = [
@@ -74,7 +74,7 @@ class StudentNode {
  */
 export class StudentCluster {
   readonly nodes: readonly StudentNode[];
-  readonly #chance: Chance;
+  readonly #random: RandomGenerator;
   readonly #traits: readonly Trait[];
   readonly #onFact: (fact: ClusterFact) => void;
   /** By millisecond. */
@@ -86,7 +86,7 @@ export class StudentCluster {
   #diverged = Infinity;
 
   constructor(seed: number, traits: readonly Trait[], onFact: (fact: ClusterFact) => void) {
-    this.#chance = new Chance(seed);
+    this.#random = new RandomGenerator(seed);
     this.#traits = traits;
     this.#onFact = onFact;
     this.nodes = Array.from({ length: seed % 2 === 0 ? 3 : 5 }, () => new StudentNode());
@@ -109,12 +109,12 @@ export class StudentCluster {
 
   #tick(): void {
     for (const [me, node] of this.nodes.entries()) {
-      if (this.#chance.happens(node.isConnected ? (node.role === "leader" ? 0.06 : 0.01) : 0.06)) {
+      if (this.#random.happens(node.isConnected ? (node.role === "leader" ? 0.06 : 0.01) : 0.06)) {
         node.isConnected = !node.isConnected;
       }
-      if (this.#chance.happens(0.004)) this.#restart(me, node);
+      if (this.#random.happens(0.004)) this.#restart(me, node);
       if (node.role === "leader") {
-        while (this.#chance.happens(0.3)) this.#start(me, node);
+        while (this.#random.happens(0.3)) this.#start(me, node);
         this.#sendAll(me, node);
       } else if (this.#time >= node.deadline) this.#elect(me, node);
     }
@@ -131,7 +131,7 @@ export class StudentCluster {
     const [term, command] = [node.term, `${++this.#commands}`];
     const index = node.log.push({ kind: "command", term, command });
     this.#tell({ kind: "started", node: me, command, index, term, isLeader: true });
-    if (this.#chance.happens(0.5)) this.#sendAll(me, node);
+    if (this.#random.happens(0.5)) this.#sendAll(me, node);
   }
 
   #elect(me: NodeNumber, node: StudentNode): void {
@@ -197,10 +197,10 @@ export class StudentCluster {
     const isStamped = this.#has("stamps the entries that it sends");
     const entries = node.log.slice(prev).map((entry) => (isStamped ? { ...entry, term } : entry));
     const request = { kind: "AppendEntries", term, entries, leaderCommit } as const;
-    if (this.#has("sends heartbeats that name no entry") && this.#chance.happens(0.4)) {
+    if (this.#has("sends heartbeats that name no entry") && this.#random.happens(0.4)) {
       return { ...request, entries: [], prevLogIndex: 0, prevLogTerm: 0 };
     }
-    if (this.#has("sends heartbeats without entries") && this.#chance.happens(0.6))
+    if (this.#has("sends heartbeats without entries") && this.#random.happens(0.6))
       entries.length = 0;
     const isShifted = this.#has("sends nextIndex as PrevLogIndex") && entries.length > 0;
     const prevLogIndex = isShifted ? prev + 1 : prev;
@@ -280,7 +280,7 @@ export class StudentCluster {
     const call: Call = { from, to, method: request.kind, request };
     const { life } = caller;
     const end = (reply?: Reply): void => {
-      const isOk = reply !== undefined && caller.life === life && !this.#chance.happens(0.1);
+      const isOk = reply !== undefined && caller.life === life && !this.#random.happens(0.1);
       call.returned = { time: this.#time, isOk };
       this.#tell({ kind: "returned", call });
       if (!isOk) return;
@@ -295,13 +295,13 @@ export class StudentCluster {
       this.#later(to, 2, () => {
         call.reply = reply;
         this.#tell({ kind: "answered", call });
-        this.#later(from, this.#chance.happens(0.05) ? 200 : 4, () => end(reply));
+        this.#later(from, this.#random.happens(0.05) ? 200 : 4, () => end(reply));
       });
     };
-    this.#later(from, this.#chance.happens(0.03) ? 80 : 2, () => {
+    this.#later(from, this.#random.happens(0.03) ? 80 : 2, () => {
       this.#tell({ kind: "called", call });
-      if (!caller.isConnected || !callee.isConnected || this.#chance.happens(0.1)) return end();
-      this.#later(to, this.#chance.happens(0.05) ? 150 : 8, () => {
+      if (!caller.isConnected || !callee.isConnected || this.#random.happens(0.1)) return end();
+      this.#later(to, this.#random.happens(0.05) ? 150 : 8, () => {
         this.#tell({ kind: "arrived", call });
         this.#later(to, 2, respond);
       });
@@ -313,13 +313,13 @@ export class StudentCluster {
   }
 
   #wait(node: StudentNode): void {
-    node.deadline = this.#time + 100 + this.#chance.below(120);
+    node.deadline = this.#time + 100 + this.#random.below(120);
   }
 
   /** Runs within this time, unless the node has restarted by then. */
   #later(me: NodeNumber, millis: number, run: () => void): void {
     const life = this.nodes[me]?.life;
-    (this.#due[this.#time + this.#chance.below(millis + 1)] ??= []).push(() => {
+    (this.#due[this.#time + this.#random.below(millis + 1)] ??= []).push(() => {
       if (this.nodes[me]?.life === life) run();
     });
   }

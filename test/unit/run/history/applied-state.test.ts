@@ -4,7 +4,7 @@ import { StateMachine } from "../../../../src/cluster/index.ts";
 import type { History, Moment } from "../../../../src/run/history/index.ts";
 import { AppliedState } from "../../../../src/run/history/applied-state.ts";
 import { logOf, slice, type Log } from "../../../../src/raft/index.ts";
-import { Chance } from "../../../../src/sources/simulator/index.ts";
+import { RandomGenerator } from "../../../../src/sources/simulator/index.ts";
 import { drawn } from "../../../support/drawn.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { historyOf, runOf } from "./runs.ts";
@@ -19,9 +19,9 @@ longTest(
     for (let seed = 1; seed <= drawn(20); seed++) {
       const { events, simulator } = runOf(seed);
       const history = historyOf(events);
-      const chance = new Chance(seed);
+      const random = new RandomGenerator(seed);
       for (let look = 0; look < 20; look++) {
-        const moment = history.moment(chance.below(events.length + 1));
+        const moment = history.moment(random.below(events.length + 1));
         for (const { id } of simulator.members) {
           const found = [...history.stateMachine(id, moment)];
           assert.deepEqual(found, [...applied(id, moment)], `seed ${seed}, ${id} at ${moment.seq}`);

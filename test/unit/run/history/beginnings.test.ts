@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { History } from "../../../../src/run/history/index.ts";
 import type { Message } from "../../../../src/raft/index.ts";
-import { Chance } from "../../../../src/sources/simulator/index.ts";
+import { RandomGenerator } from "../../../../src/sources/simulator/index.ts";
 import type { MessageId, TraceEvent } from "../../../../src/trace/index.ts";
 import { drawn } from "../../../support/drawn.ts";
 import { findingOf } from "../../../support/findings.ts";
@@ -43,7 +43,7 @@ test("a run that is explored from a moment on shows every later one as it was", 
   for (const seed of seeds) {
     const { events } = runOf(seed, 40);
     const whole = historyOf(events);
-    const begin = 1 + new Chance(seed).below(events.length);
+    const begin = 1 + new RandomGenerator(seed).below(events.length);
     const landed = landedBefore(events, begin);
     const part = new History({ from: whole.moment(begin), landed });
     assert.equal(part.start.seq, begin);
@@ -75,7 +75,7 @@ test("its timeline begins with what each node was", () => {
 test("a fork that is told the same events shows the same run", () => {
   for (const seed of seeds) {
     const { events } = runOf(seed, 50);
-    const cut = new Chance(seed).below(events.length + 1);
+    const cut = new RandomGenerator(seed).below(events.length + 1);
     const whole = new History();
     for (const at of events) {
       whole.take(at);

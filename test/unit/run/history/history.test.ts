@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { clusterCommit, History, type Moment } from "../../../../src/run/history/index.ts";
 import { Scene } from "../../../../src/run/history/scene.ts";
 import { InvariantViolation } from "../../../../src/raft/index.ts";
-import { Chance } from "../../../../src/sources/simulator/index.ts";
+import { RandomGenerator } from "../../../../src/sources/simulator/index.ts";
 import { emptyView, viewAfter, type TraceEvent } from "../../../../src/trace/index.ts";
 import { drawn } from "../../../support/drawn.ts";
 import { longTest } from "../../../support/long-test.ts";
@@ -18,9 +18,9 @@ longTest("any moment is what the simulator was then, in whichever order one look
   for (const seed of seeds) {
     const { events, stops } = runOf(seed);
     const history = historyOf(events);
-    const chance = new Chance(seed);
+    const random = new RandomGenerator(seed);
     for (let look = 0; look < 60; look++) {
-      const { seq, states } = pick(stops, chance);
+      const { seq, states } = pick(stops, random);
       assert.deepEqual(history.moment(seq).states, states, `${repeat(seed)}, at ${seq}`);
     }
   }
@@ -43,9 +43,9 @@ test("a moment tells the view, and the messages in flight with when they were se
   for (const seed of seeds) {
     const { events } = runOf(seed);
     const history = historyOf(events);
-    const chance = new Chance(seed);
+    const random = new RandomGenerator(seed);
     for (let look = 0; look < 10; look++) {
-      const seq = chance.below(events.length + 1);
+      const seq = random.below(events.length + 1);
       const moment = history.moment(seq);
       const past = events.slice(0, seq);
       assert.deepEqual(moment.view, past.reduce(viewAfter, emptyView), repeat(seed));
@@ -91,9 +91,9 @@ longTest("old events are let go of in whole chunks, and the rest stays true", ()
     if (events.length < keep + 1024) continue;
     assert(bounded.start.seq > 0);
     assert(bounded.count - bounded.start.seq >= keep);
-    const chance = new Chance(seed);
+    const random = new RandomGenerator(seed);
     for (let look = 0; look < 30; look++) {
-      const { seq, states } = pick(stops, chance);
+      const { seq, states } = pick(stops, random);
       const moment = bounded.moment(seq);
       if (seq < bounded.start.seq) {
         assert.equal(moment.seq, bounded.start.seq);
@@ -143,10 +143,10 @@ test("a time leads to the moment after all that happened until then", () => {
   for (const seed of seeds.slice(0, 5)) {
     const { events } = runOf(seed);
     const history = historyOf(events);
-    const chance = new Chance(seed);
+    const random = new RandomGenerator(seed);
     const last = events.at(-1)?.time ?? 0;
     for (let look = 0; look < 100; look++) {
-      const time = chance.below(last + 20) - 5;
+      const time = random.below(last + 20) - 5;
       const expected = events.filter((event) => event.time <= time).length;
       assert.equal(history.seqAt(time), expected, `${repeat(seed)}, time ${time}`);
     }

@@ -2,7 +2,11 @@ import { History } from "../../../../src/run/history/index.ts";
 import type { Action } from "../../../../src/cluster/index.ts";
 import { drawClimate } from "../../../../tools/fuzz/index.ts";
 import { paperOnly, paperTiming, type Millis, type RaftState } from "../../../../src/raft/index.ts";
-import { Chance, fairWeather, Simulator } from "../../../../src/sources/simulator/index.ts";
+import {
+  fairWeather,
+  RandomGenerator,
+  Simulator,
+} from "../../../../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
 
 // A run of a cluster with many faults, and the state of the cluster at each moment.
@@ -35,7 +39,7 @@ export interface Stop {
  * ms each. With `meddling`, users also do everything else that they can.
  */
 export function runOf(seed: number, turns = 60, meddling = false): Run {
-  const chance = new Chance(seed ^ 0xe49);
+  const random = new RandomGenerator(seed ^ 0xe49);
   const { options } = drawClimate(seed, "mixed");
   const size = 3 + 2 * (seed % 2);
   const simulator = new Simulator({ ...options, size, extensions: paperOnly });
@@ -48,17 +52,17 @@ export function runOf(seed: number, turns = 60, meddling = false): Run {
   };
   const nodes = simulator.members.map(({ id }) => id);
   for (let turn = 0; turn < turns; turn++) {
-    simulator.runUntil(simulator.now + chance.below(80), look);
-    const [node = "n1", other = "n1"] = [chance.pick(nodes), chance.pick(nodes)];
+    simulator.runUntil(simulator.now + random.below(80), look);
+    const [node = "n1", other = "n1"] = [random.pick(nodes), random.pick(nodes)];
     const isUp = simulator.stateOf(node) !== undefined;
-    const kind = isUp ? (chance.happens(0.3) ? "crash" : null) : "restart";
+    const kind = isUp ? (random.happens(0.3) ? "crash" : null) : "restart";
     if (kind !== null) simulator.act(`c${turn}`, { kind, node });
-    if (chance.happens(0.1)) simulator.act(`l${turn}`, { kind: "cutLink", from: node, to: other });
-    if (chance.happens(0.2)) simulator.act(`h${turn}`, { kind: "healLink", from: node, to: other });
+    if (random.happens(0.1)) simulator.act(`l${turn}`, { kind: "cutLink", from: node, to: other });
+    if (random.happens(0.2)) simulator.act(`h${turn}`, { kind: "healLink", from: node, to: other });
     const message = events.findLast((event) => event.kind === "sent")?.id ?? 0;
     const fault = meddling ? faultOf(turn, node, other, message) : null;
     if (fault !== null) simulator.act(`f${turn}`, fault);
-    const command = `{"x${chance.below(5)}": ${turn}, "y": "${turn}"}`;
+    const command = `{"x${random.below(5)}": ${turn}, "y": "${turn}"}`;
     simulator.act(`s${turn}`, { kind: "submit", node: null, command });
     simulator.runUntil(simulator.now, look);
   }
@@ -123,8 +127,8 @@ export function historyOf(events: readonly TraceEvent[], keep?: number): History
   return history;
 }
 
-export function pick<Item>(items: readonly Item[], chance: Chance): Item {
-  const item = chance.pick(items);
+export function pick<Item>(items: readonly Item[], random: RandomGenerator): Item {
+  const item = random.pick(items);
   if (item === undefined) throw new Error("nothing to pick from");
   return item;
 }

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { History, type Mark } from "../../../../src/run/history/index.ts";
 import { emptyLog, paperTiming, type Millis, type NodeId } from "../../../../src/raft/index.ts";
-import { Chance } from "../../../../src/sources/simulator/index.ts";
+import { RandomGenerator } from "../../../../src/sources/simulator/index.ts";
 import { Recorder, type NodeHappening } from "../../../../src/trace/index.ts";
 import { findingOf } from "../../../support/findings.ts";
 import { longTest } from "../../../support/long-test.ts";
@@ -18,9 +18,9 @@ longTest("a lane tells at any time what its node was, and in which term", () => 
   for (const seed of seeds) {
     const { events } = runOf(seed);
     const history = historyOf(events);
-    const chance = new Chance(seed);
+    const random = new RandomGenerator(seed);
     for (let look = 0; look < 40; look++) {
-      const time = chance.below(history.end + 1);
+      const time = random.below(history.end + 1);
       const { view } = history.moment(history.seqAt(time));
       for (const [id, { items }] of history.timeline.lanes) {
         const node = view.nodes.get(id);

@@ -17,7 +17,7 @@ interface Content {
 type Names = ReadonlyMap<string, Content>;
 
 /** Returns whether the next unsynced write is on the disk all the same. */
-export type Chance = () => boolean;
+export type CoinFlip = () => boolean;
 
 /**
  * Simulates what a folder has after a power cut: everything that was synced, and any of the other
@@ -89,12 +89,12 @@ export class Platter {
   }
 
   /** The files that a power cut would leave now, by their names. Each byte is one character. */
-  left(chance: Chance): Readonly<Record<string, string>> {
+  left(coinFlip: CoinFlip): Readonly<Record<string, string>> {
     let changes = 0;
-    while (changes < this.#names.length - 1 && chance()) changes++;
+    while (changes < this.#names.length - 1 && coinFlip()) changes++;
     const names = this.#names[changes] ?? [];
     return Object.fromEntries(
-      [...names].map(([name, content]) => [name, remains(content, chance).toString("latin1")]),
+      [...names].map(([name, content]) => [name, remains(content, coinFlip).toString("latin1")]),
     );
   }
 
@@ -114,19 +114,19 @@ export class Platter {
 
 const sectorBytes = 512;
 
-function remains({ synced, unsynced }: Content, chance: Chance): Buffer {
+function remains({ synced, unsynced }: Content, coinFlip: CoinFlip): Buffer {
   let bytes = synced;
   for (const change of unsynced) {
     if ("end" in change) {
-      if (chance()) bytes = withLength(bytes, change.end);
+      if (coinFlip()) bytes = withLength(bytes, change.end);
       continue;
     }
     const end = change.at + change.bytes.length;
     // The file may already have its new length, but not yet the new bytes.
-    if (chance()) bytes = withLength(bytes, Math.max(bytes.length, end));
+    if (coinFlip()) bytes = withLength(bytes, Math.max(bytes.length, end));
     for (let at = change.at; at < end;) {
       const next = Math.min((Math.floor(at / sectorBytes) + 1) * sectorBytes, end);
-      if (chance()) {
+      if (coinFlip()) {
         bytes = withLength(bytes, Math.max(bytes.length, next));
         change.bytes.copy(bytes, at, at - change.at, next - change.at);
       }

@@ -22,7 +22,7 @@ import {
   taken,
   tryToOpen,
 } from "./node-folder.ts";
-import { Platter, type Chance } from "./platter.ts";
+import { Platter, type CoinFlip } from "./platter.ts";
 import { longTest } from "../../../support/long-test.ts";
 
 test("a snapshot is synced before it has its name, and the wal is cut after that", async (t) => {
@@ -80,14 +80,14 @@ longTest(
     let seed = 0;
     const stop = watchDisk(t, folder, {
       before(step) {
-        const look = (what: string, chance: Chance): void => {
-          const files = platter.left(chance);
+        const look = (what: string, coinFlip: CoinFlip): void => {
+          const files = platter.left(coinFlip);
           const when = `${what}, before ${nameOf(step)}`;
           left.set(JSON.stringify([files, possible]), { when, files, possible });
         };
         look("the process killed", () => true);
         look("only what was synced", () => false);
-        for (let n = 0; n < drawn(4); n++) look(`seed ${++seed}`, chanceOf(seed));
+        for (let n = 0; n < drawn(4); n++) look(`seed ${++seed}`, createCoinFlip(seed));
       },
       done: (step) => platter.done(step),
     });
@@ -113,7 +113,7 @@ longTest(
   },
 );
 
-function chanceOf(seed: number): Chance {
+function createCoinFlip(seed: number): CoinFlip {
   let generator = seed;
   return () => {
     const { value, next } = draw(generator);

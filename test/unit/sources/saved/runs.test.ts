@@ -24,7 +24,11 @@ import {
   type RunAbout,
 } from "../../../../src/sources/saved/index.ts";
 import { encodeEvent, type NodeHappening, type TraceEvent } from "../../../../src/trace/index.ts";
-import { Chance, fairWeather, Simulator } from "../../../../src/sources/simulator/index.ts";
+import {
+  fairWeather,
+  RandomGenerator,
+  Simulator,
+} from "../../../../src/sources/simulator/index.ts";
 import { paperTiming } from "../../../../src/raft/index.ts";
 import { drawn } from "../../../support/drawn.ts";
 import { observedRun, Observer } from "../../../support/observed-run.ts";
@@ -442,15 +446,15 @@ longTest(
     await saveRun(historyOf(runOf(3, 60).events, 512), path, about);
     const text = await readFile(path, "utf8");
     const numbers = [...text.matchAll(/(?<=[:[,])\d+/g)];
-    const chance = new Chance(7);
+    const random = new RandomGenerator(7);
     const ends = new Set<string>();
     for (let i = 0; i < drawn(90); i++) {
       // Half of the changes are in the moment at the beginning of the file. It is much shorter than
       // the events, but more can go wrong in it.
-      const match = numbers[chance.below(i % 2 === 0 ? 400 : numbers.length)];
+      const match = numbers[random.below(i % 2 === 0 ? 400 : numbers.length)];
       assert(match !== undefined);
       const { 0: number, index } = match;
-      const other = chance.pick([0, 1, Number(number) + 1, 1_000_000]);
+      const other = random.pick([0, 1, Number(number) + 1, 1_000_000]);
       await writeFile(path, text.slice(0, index) + other + text.slice(index + number.length));
       const found = await openRun(path);
       ends.add(found.problem?.kind ?? "whole");

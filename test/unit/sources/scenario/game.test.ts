@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { lastIndex, rules } from "../../../../src/raft/index.ts";
 import { Game, gameLimits, lineOfMove } from "../../../../src/sources/scenario/index.ts";
-import { Chance } from "../../../../src/sources/simulator/index.ts";
+import { RandomGenerator } from "../../../../src/sources/simulator/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { calm, gameAfter, linesOf, never, puzzleText, scenarioIn, wins } from "./puzzles.ts";
 import { text } from "./texts.ts";
@@ -244,12 +244,12 @@ longTest(
     );
     const leftOut = [...rules.map(({ id }) => [id]), ...rules.map(() => [])];
     for (const [seed, ignoring] of leftOut.entries()) {
-      const chance = new Chance(seed);
+      const random = new RandomGenerator(seed);
       const game = new Game(scenario, { ignoring });
       for (let count = 0; count < 80; count++) {
         const moves = game.moves();
         const waiting = moves.filter((move) => move.kind === "deliver").slice(-3);
-        const move = chance.pick(waiting.length > 0 && chance.happens(0.7) ? waiting : moves);
+        const move = random.pick(waiting.length > 0 && random.happens(0.7) ? waiting : moves);
         assert(move !== undefined);
         assert.equal(game.play(lineOfMove(move)), undefined);
         const kinds = game.last?.events.map(({ kind }) => kind) ?? [];

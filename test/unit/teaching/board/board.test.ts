@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { rules } from "../../../../src/raft/index.ts";
 import { Game } from "../../../../src/sources/scenario/index.ts";
-import { Chance } from "../../../../src/sources/simulator/index.ts";
+import { RandomGenerator } from "../../../../src/sources/simulator/index.ts";
 import { boardFrameOf, offersOf, playFrame, winOf } from "../../../../src/teaching/board/index.ts";
 import { inEnglish as t } from "../../../../src/views/wording/sentences/index.ts";
 import { longTest } from "../../../support/long-test.ts";
@@ -275,7 +275,7 @@ longTest(
       puzzleText(`${all} sync n2; node n3 log 1 1; ${calm.replace("n1 by", "n3 by")}; ${never}`),
     );
     for (const [seed, ignoring] of [[], [], [], ...rules.map(({ id }) => [id])].entries()) {
-      const chance = new Chance(seed);
+      const random = new RandomGenerator(seed);
       const game = new Game(scenario, { ignoring, isQuick: true });
       for (let count = 0; count < 50; count++) {
         const offers = offersOf(game, t);
@@ -286,7 +286,7 @@ longTest(
           ),
         );
         const newest = offers.filter(({ kind }) => kind === "deliver").slice(-3);
-        const offer = chance.pick(newest.length > 0 && chance.happens(0.7) ? newest : offers);
+        const offer = random.pick(newest.length > 0 && random.happens(0.7) ? newest : offers);
         assert.equal(game.play(offer?.line ?? ""), undefined);
         const frame = boardFrameOf(game, t);
         const said = frame.effects.map((each) => each.text).join(" ");

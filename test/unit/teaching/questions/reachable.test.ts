@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Chance } from "../../../../src/sources/simulator/index.ts";
+import { RandomGenerator } from "../../../../src/sources/simulator/index.ts";
 import { reachableStates } from "../../../../src/teaching/questions/reachable.ts";
 import { drawn } from "../../../support/drawn.ts";
 
@@ -11,7 +11,7 @@ const histories = Array.from({ length: drawn(120) }, (_, seed) => {
     maxLogLength: 7,
     mayMissFirst: seed % 3 === 0,
   };
-  return reachableStates(new Chance(seed), shape);
+  return reachableStates(new RandomGenerator(seed), shape);
 });
 
 void test("in every drawn state, two logs with the same entry are the same up to it", () => {

@@ -6,7 +6,7 @@ import {
   maxAheadMillis,
 } from "../../../../src/views/panel/clock.ts";
 import type { ClockPicture } from "../../../../src/views/panel/protocol/protocol.ts";
-import { Chance } from "../../../../src/sources/simulator/index.ts";
+import { RandomGenerator } from "../../../../src/sources/simulator/index.ts";
 
 const told = (time: number, more: Partial<ClockPicture> = {}): ClockPicture => ({
   position: "live",
@@ -68,15 +68,15 @@ test("a clock that stands shows the time it was told", () => {
 
 test("time never goes back while it runs, however late updates come", () => {
   for (let seed = 1; seed <= 50; seed++) {
-    const chance = new Chance(seed);
+    const random = new RandomGenerator(seed);
     const clock = new DisplayClock();
     let [now, known, last] = [0, 0, Number.NEGATIVE_INFINITY];
     clock.tell(told(0), 0);
     for (let turn = 0; turn < 300; turn++) {
-      now += chance.below(60);
+      now += random.below(60);
       // Updates from the host come late, some later than others, but always in their order.
-      if (chance.happens(0.4)) {
-        known = Math.max(known, now - chance.below(120));
+      if (random.happens(0.4)) {
+        known = Math.max(known, now - random.below(120));
         clock.tell(told(known), now);
       }
       const shown = clock.at(now);
@@ -88,10 +88,10 @@ test("time never goes back while it runs, however late updates come", () => {
 
 test("what is shown stays near the host's time, however updates jitter", () => {
   for (let seed = 1; seed <= 50; seed++) {
-    const chance = new Chance(seed);
+    const random = new RandomGenerator(seed);
     const clock = new DisplayClock();
     for (let now = 0; now < 20_000; now += 33) {
-      clock.tell(told(now - chance.below(30)), now);
+      clock.tell(told(now - random.below(30)), now);
       const off = now - clock.at(now);
       assert(off >= drawnBehindMillis - 31 && off < drawnBehindMillis + 60, `seed ${seed}: ${off}`);
     }

@@ -5,18 +5,18 @@ import { test } from "node:test";
 import { setTimeout as after } from "node:timers/promises";
 import type { Action } from "../../../../../src/cluster/index.ts";
 import { linkLimits } from "../../../../../src/hosts/web/link/link.ts";
-import { Chance } from "../../../../../src/sources/simulator/index.ts";
+import { RandomGenerator } from "../../../../../src/sources/simulator/index.ts";
 import { drawn } from "../../../../support/drawn.ts";
 import { until } from "../../../../support/until.ts";
 import { lessonRun, pictureText, scriptedPage, type ScriptedPage } from "./scripted-page.ts";
 
 const never = new AbortController().signal;
 
-function drawnAction(chance: Chance, { running }: ScriptedPage): Action {
+function drawnAction(random: RandomGenerator, { running }: ScriptedPage): Action {
   const { cluster, history, sessions } = running();
-  const [node = "n1", other = "n2"] = [0, 1].map(() => chance.pick(cluster.members)?.id);
-  const message = chance.pick([...history.moment(history.count).inFlight.keys()]) ?? 0;
-  const command = `{"x":"?>~ ${chance.below(99)}&#%"}`;
+  const [node = "n1", other = "n2"] = [0, 1].map(() => random.pick(cluster.members)?.id);
+  const message = random.pick([...history.moment(history.count).inFlight.keys()]) ?? 0;
+  const command = `{"x":"?>~ ${random.below(99)}&#%"}`;
   const actions: readonly Action[] = [
     { kind: "submit", node: null, command, session: sessions.begin() },
     { kind: "submit", node, command },
@@ -41,7 +41,7 @@ function drawnAction(chance: Chance, { running }: ScriptedPage): Action {
     { kind: "setSpeed", speed: 99.5 },
     { kind: history.view.paused ? "resume" : "pause" },
   ];
-  return chance.pick(actions) ?? assert.fail();
+  return random.pick(actions) ?? assert.fail();
 }
 
 /** A repeated action has another id. */
@@ -67,25 +67,25 @@ const starts = [
 for (let seed = 0; seed < drawn(24); seed++) {
   const start = starts[seed % starts.length] ?? "";
   test(`after random actions and branches in #${start}, a link gives the same run (seed ${seed})`, async (context) => {
-    const chance = new Chance(seed);
+    const random = new RandomGenerator(seed);
     const page = await scriptedPage(context, start);
     const branch = () => {
-      const event = chance.below((page.panel.run?.history.count ?? 0) + 1);
+      const event = random.below((page.panel.run?.history.count ?? 0) + 1);
       return page.run("raftLab.goOnFromHere", { event, seed });
     };
     const act = (action: Action) => void page.running().perform(action, never);
     if (page.panel.otherRun !== undefined) await branch();
     for (let count = 0; count < 60; count++) {
       if (count % 20 === 0) act({ kind: "setSpeed", speed: start.startsWith("seed") ? 100 : 10 });
-      if (chance.happens(0.04)) await branch();
-      if (page.running().watch.view.paused && chance.happens(0.5)) act({ kind: "resume" });
-      act(drawnAction(chance, page));
+      if (random.happens(0.04)) await branch();
+      if (page.running().watch.view.paused && random.happens(0.5)) act({ kind: "resume" });
+      act(drawnAction(random, page));
       // The real time decides where an action lands. A link must not depend on it.
-      await after(chance.below(4));
+      await after(random.below(4));
     }
     await page.running().perform({ kind: "setSpeed", speed: 100 }, never);
     const { history } = page.running();
-    if (chance.happens(0.5)) page.session().seek(chance.below(history.count));
+    if (random.happens(0.5)) page.session().seek(random.below(history.count));
     const [link, parts, count] = [page.copy(), drawnParts(page), history.count];
     const { isPast } = page.session();
     // The same things must happen in both runs after the link's end.

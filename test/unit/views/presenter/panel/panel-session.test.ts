@@ -12,7 +12,11 @@ import type {
 } from "../../../../../src/views/panel/index.ts";
 import { loading, modelAfter } from "../../../../../src/views/panel/model.ts";
 import { entryAt, paperTiming } from "../../../../../src/raft/index.ts";
-import { Chance, fairWeather, Simulator } from "../../../../../src/sources/simulator/index.ts";
+import {
+  fairWeather,
+  RandomGenerator,
+  Simulator,
+} from "../../../../../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../../../../../src/trace/index.ts";
 import { inEnglish, entryText } from "../../../../../src/views/wording/sentences/index.ts";
 import { drawn } from "../../../../support/drawn.ts";
@@ -91,7 +95,7 @@ function assertSame(found: Picture, expected: Picture, where: string): void {
 longTest("changes put into the picture before give the picture after, live", () => {
   for (let seed = 1; seed <= drawn(20); seed++) {
     const { events, simulator } = runOf(seed);
-    const chance = new Chance(seed);
+    const random = new RandomGenerator(seed);
     const history = new History();
     const checker = new Checker(checks, (finding) => history.note(finding));
     const session = sessionOf(history, simulator.members);
@@ -99,7 +103,7 @@ longTest("changes put into the picture before give the picture after, live", () 
     for (const event of events) {
       history.take(event);
       checker.take(event);
-      if (!chance.happens(0.02)) continue;
+      if (!random.happens(0.02)) continue;
       picture = updated(picture, session);
       const fresh = sessionOf(history, simulator.members);
       assertSame(picture, opened(fresh.nextUpdate()), `seed ${seed} at ${event.seq}`);

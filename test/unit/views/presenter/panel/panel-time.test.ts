@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { History } from "../../../../../src/run/history/index.ts";
 import type { ClockPicture, PanelUpdate, Source } from "../../../../../src/views/panel/index.ts";
 import { DisplayClock } from "../../../../../src/views/panel/clock.ts";
-import { Chance } from "../../../../../src/sources/simulator/index.ts";
+import { RandomGenerator } from "../../../../../src/sources/simulator/index.ts";
 import { drawn } from "../../../../support/drawn.ts";
 import { runOf } from "../../../run/history/runs.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
@@ -21,7 +21,7 @@ type Session = InstanceType<typeof PanelSession>;
  */
 class Window {
   now = 0;
-  readonly #chance: Chance;
+  readonly #random: RandomGenerator;
   readonly #session: Session;
   readonly #clock = new DisplayClock();
   #onTheirWay: { readonly at: number; readonly clock: ClockPicture }[] = [];
@@ -30,15 +30,15 @@ class Window {
   #last = Number.NEGATIVE_INFINITY;
   frames = 0;
 
-  constructor(session: Session, chance: Chance) {
+  constructor(session: Session, random: RandomGenerator) {
     this.#session = session;
-    this.#chance = chance;
+    this.#random = random;
   }
 
   /** Lets real time pass. Now and then something blocks everything for long. */
   pass(): void {
-    const chance = this.#chance;
-    this.now += chance.happens(0.03) ? chance.below(900) : 1 + chance.below(40);
+    const random = this.#random;
+    this.now += random.happens(0.03) ? random.below(900) : 1 + random.below(40);
   }
 
   /** Looks for an update, as the pump does. */
@@ -49,7 +49,7 @@ class Window {
     const clock = clockIn(this.#session.nextUpdate());
     if (clock === undefined) return;
     const last = this.#onTheirWay.at(-1)?.at ?? 0;
-    this.#onTheirWay.push({ at: Math.max(last, now + this.#chance.below(80)), clock });
+    this.#onTheirWay.push({ at: Math.max(last, now + this.#random.below(80)), clock });
   }
 
   /** The page takes the updates that have arrived, and draws. */
@@ -83,17 +83,17 @@ longTest(
       const history = new History();
       for (const event of events) history.take(event);
       const source: Source = guidedSource(seed);
-      const chance = new Chance(seed);
-      const speed = chance.pick([0.05, 0.3, 1, 4]) ?? 1;
+      const random = new RandomGenerator(seed);
+      const speed = random.pick([0.05, 0.3, 1, 4]) ?? 1;
       const { members } = simulator;
       const session = new PanelSession({ history, members, source: () => source, speed });
-      const window = new Window(session, chance);
+      const window = new Window(session, random);
       session.seek(40);
       session.playOrPause();
       for (let turn = 0; turn < 300; turn++) {
         window.pass();
-        if (chance.happens(0.02) && session.isPast) session.playOrPause();
-        if (chance.happens(0.7)) window.look();
+        if (random.happens(0.02) && session.isPast) session.playOrPause();
+        if (random.happens(0.7)) window.look();
         window.frame(`seed ${seed}, turn ${turn}`);
       }
       assert(window.frames > 250);
@@ -107,7 +107,7 @@ longTest(
     for (let seed = 1; seed <= drawn(12); seed++) {
       const { events, simulator } = runOf(seed, 100);
       const history = new History();
-      const chance = new Chance(seed);
+      const random = new RandomGenerator(seed);
       const cluster = { time: 0, paused: false };
       const session = new PanelSession({
         history,
@@ -115,7 +115,7 @@ longTest(
         source: () => (cluster.paused ? pausedSource : liveSource),
         now: () => cluster.time,
       });
-      const window = new Window(session, chance);
+      const window = new Window(session, random);
       let taken = 0;
       for (let turn = 0; turn < 300; turn++) {
         const before = window.now;
@@ -126,8 +126,8 @@ longTest(
           const event = events[taken];
           if (event !== undefined) history.take(event);
         }
-        if (chance.happens(0.02)) cluster.paused = !cluster.paused;
-        if (chance.happens(0.7)) window.look();
+        if (random.happens(0.02)) cluster.paused = !cluster.paused;
+        if (random.happens(0.7)) window.look();
         window.frame(`seed ${seed}, turn ${turn}`);
       }
       assert(window.frames > 250);

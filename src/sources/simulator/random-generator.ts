@@ -7,7 +7,7 @@ export interface TimeRange {
 }
 
 /** Random numbers. The same seed always gives the same numbers. */
-export class Chance {
+export class RandomGenerator {
   #state: number;
 
   constructor(seed: number) {

@@ -5,7 +5,7 @@ import {
   type ClusterAccount,
   type LeaderHistory,
   type Leadership,
-  type ToldSpell,
+  type ReportedLeaderlessInterval,
 } from "../../src/sources/logs/index.ts";
 import type { Problem } from "../../src/sources/text/index.ts";
 import { textOfLines, type DisguisedLogs, type TrueLeadership } from "./disguise.ts";
@@ -33,7 +33,7 @@ export function checkDisguise(logs: DisguisedLogs): DisguiseVerdict {
   const falsehoods = [
     ...(runs > 1 ? [`runs: ${runs} runs`] : []),
     ...histories.flatMap((history) => truth.falseRows(history)),
-    ...accounts.flatMap(({ spells }) => truth.falseSpells(spells)),
+    ...accounts.flatMap(({ intervals }) => truth.falseIntervals(intervals)),
     ...(runs > 1 ? [] : histories.flatMap((history) => truth.falseCounts(history))),
     ...truth.falseResult(accounts),
     ...accounts.flatMap((account) => truth.falseEndings(account)),
@@ -105,8 +105,8 @@ class Truth {
   }
 
   /** No node may have won during a time that is told as one without a leader. */
-  falseSpells(spells: readonly ToldSpell[]): readonly string[] {
-    return spells.flatMap(({ from, millis, mayHaveHadLeader }) => {
+  falseIntervals(intervals: readonly ReportedLeaderlessInterval[]): readonly string[] {
+    return intervals.flatMap(({ from, millis, mayHaveHadLeader }) => {
       const [start, end] = [
         simulated(from) + this.#blur,
         simulated(from) + millis - namedLateMillis,
@@ -154,7 +154,7 @@ class Truth {
     });
   }
 
-  /** The first and the last of the three lines. The second one chooses among the spells. */
+  /** The first and the last of the three lines. The second one chooses among the intervals. */
   falseResult(accounts: readonly ClusterAccount[]): readonly string[] {
     const { leaders, standsOut } = summarizeLeaders(accounts);
     const won = this.#logs.leaderships.filter(({ term, from }) => this.#covers(term, from)).length;

@@ -8,7 +8,7 @@ export {
   endingTexts,
   type AccountGuess,
   type ClusterAccount,
-  type ToldSpell,
+  type ReportedLeaderlessInterval,
 } from "./result/account.ts";
 export {
   byImportance,

@@ -61,7 +61,7 @@ export function checkRun(
     const about = `${leader} from ${clock(from)}, term ${term ?? "unknown"},`;
     mistakes.push({ kind: "invented", about, text: "did not win then, or is told twice" });
   }
-  mistakes.push(...mistakesInOtherSpells(accounts, truth, offsets));
+  mistakes.push(...mistakesInOtherIntervals(accounts, truth, offsets));
   const admitsGaps = accounts.some(({ history }) => history.isAtLeast.leaderships);
   const ends: CheckedEnd[] = [];
   for (const real of truth.leaderships) {
@@ -205,12 +205,14 @@ function* mistakesInEnd(
 }
 
 /** A time without a leader that is not told as lying between two leaderships must not cover a true leadership. */
-function* mistakesInOtherSpells(
+function* mistakesInOtherIntervals(
   accounts: readonly ClusterAccount[],
   { leaderships }: TrueRun,
   offsets: readonly Millis[],
 ): Generator<RunMistake> {
-  for (const { from, millis, row, mayHaveHadLeader } of accounts.flatMap(({ spells }) => spells)) {
+  for (const { from, millis, row, mayHaveHadLeader } of accounts.flatMap(
+    ({ intervals }) => intervals,
+  )) {
     if (row !== undefined || mayHaveHadLeader) continue;
     const coversLeader = (ahead: Millis) =>
       leaderships.some((real) => {

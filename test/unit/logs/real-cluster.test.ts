@@ -106,8 +106,8 @@ test("a span is too wide beyond 1 s only if the loss of the connection is logged
 });
 
 test("no time without a leader may cover a true leadership", () => {
-  const withSpell = (from: string, millis: number) => {
-    const spell = {
+  const withInterval = (from: string, millis: number) => {
+    const interval = {
       nodes: [],
       from: at(from),
       millis,
@@ -116,10 +116,10 @@ test("no time without a leader may cover a true leadership", () => {
       mayHaveHadLeader: false,
       isListed: true,
     } as const;
-    return mistakesWith((account) => ({ ...account, spells: [spell] }));
+    return mistakesWith((account) => ({ ...account, intervals: [interval] }));
   };
-  assert.deepEqual(withSpell("03:54:50.000", 20_000), []);
-  assert.deepEqual(withSpell("03:54:50.000", 29_000), ["span"]);
+  assert.deepEqual(withInterval("03:54:50.000", 20_000), []);
+  assert.deepEqual(withInterval("03:54:50.000", 29_000), ["span"]);
 });
 
 test("a kind of end must be right or unknown", () => {

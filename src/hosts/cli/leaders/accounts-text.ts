@@ -72,7 +72,7 @@ function tableText(account: ClusterAccount, maxRows: number): string {
   if (account.guess !== undefined) return guessedRunText(account.history, account.guess, maxRows);
   const { name, leaderships, elections, refusals, gaps } = account.history;
   const isEmpty = leaderships.length + elections + refusals.size + gaps.length === 0;
-  if (!isEmpty || account.spells.some(({ isListed }) => isListed)) {
+  if (!isEmpty || account.intervals.some(({ isListed }) => isListed)) {
     return leaderHistoryText(account.history, account, maxRows);
   }
   return `${name === "" ? "" : `${oneLine(name)}\n`}A node asked whether it would get votes. No recognised line shows a candidate or a leader.\n`;

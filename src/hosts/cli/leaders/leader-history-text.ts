@@ -19,7 +19,7 @@ import { oneLine } from "../../../sources/files/node/index.ts";
 import { listed } from "../../../sources/text/index.ts";
 import { aligned } from "../../../views/wording/index.ts";
 
-type Remarks = Pick<ClusterAccount, "signs" | "endings" | "spells" | "standsOut">;
+type Remarks = Pick<ClusterAccount, "signs" | "endings" | "intervals" | "standsOut">;
 
 /**
  * The leaders of one cluster, one row for each, as `raft-lab leaders` prints them. If there are more than
@@ -89,14 +89,14 @@ const maxIntervals = 3;
 /** The lines about gaps and times without a leader, by the row before which they stand. */
 function notesBetween(
   { leaderships, gaps, offset }: LeaderHistory,
-  { spells }: Remarks,
+  { intervals }: Remarks,
 ): ReadonlyMap<number, readonly string[]> {
   const notes = new Map<number, string[]>();
   let row = 0;
-  for (const spell of spells.filter(({ isListed }) => isListed)) {
-    while (row < leaderships.length && (leaderships[row]?.from ?? 0) <= spell.from) row++;
-    const text = `${logTimeText(spell.from, offset)}  no leader for ${boundsText(spell.millis, spell.max)}${witnessText(spell)}`;
-    addToGroup(notes, spell.row === undefined ? row : spell.row + 1, text);
+  for (const interval of intervals.filter(({ isListed }) => isListed)) {
+    while (row < leaderships.length && (leaderships[row]?.from ?? 0) <= interval.from) row++;
+    const text = `${logTimeText(interval.from, offset)}  no leader for ${boundsText(interval.millis, interval.max)}${witnessText(interval)}`;
+    addToGroup(notes, interval.row === undefined ? row : interval.row + 1, text);
   }
   for (const texts of notes.values()) {
     const more = texts.length - maxIntervals;
@@ -127,7 +127,7 @@ function shownRows(
 }
 
 /** Stands for the rows from `from` up to `to`, without that one. */
-function foldText(told: LeaderHistory, { spells }: Remarks, from: number, to: number): string {
+function foldText(told: LeaderHistory, { intervals }: Remarks, from: number, to: number): string {
   const rows = told.leaderships.slice(from, to);
   const counts = [...grouped(rows, ({ leader }) => leader)]
     .toSorted(([, one], [, other]) => other.length - one.length)
@@ -136,7 +136,7 @@ function foldText(told: LeaderHistory, { spells }: Remarks, from: number, to: nu
   const terms =
     first?.term == null || last?.term == null ? "" : `, terms ${first.term} to ${last.term}`;
   const gaps = told.gaps.filter(({ before }) => before > from && before < to).length;
-  const hidden = spells.filter(
+  const hidden = intervals.filter(
     (each) => each.isListed && each.from >= (first?.from ?? NaN) && each.from < (last?.from ?? NaN),
   ).length;
   const among = [

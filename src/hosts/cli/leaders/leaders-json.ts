@@ -28,7 +28,7 @@ function runOf(account: ClusterAccount) {
 }
 
 function knownRunOf(account: ClusterAccount) {
-  const { title: name, history, endings, spells } = account;
+  const { title: name, history, endings, intervals } = account;
   return {
     name,
     format: "known",
@@ -41,7 +41,7 @@ function knownRunOf(account: ClusterAccount) {
       leadsAtEnd: leadsAtEnd(leadership, endings[row] ?? null),
       guessed: leadership.isGuess,
     })),
-    withoutLeader: spells.map(({ from, millis, max, nodes, mayHaveHadLeader }) => ({
+    withoutLeader: intervals.map(({ from, millis, max, nodes, mayHaveHadLeader }) => ({
       from: timeOf(from),
       leastMillis: Math.floor(millis),
       mostMillis: max === null ? null : Math.ceil(max),

@@ -9,7 +9,7 @@ import { RecentPast } from "./recent-past.ts";
 import { Services } from "./services.ts";
 
 /** A time in which some handler of a node is always running. In a flood, thousands wait for the lock at once. */
-interface BusySpell {
+interface BusyInterval {
   /** Every state that the node has had on its disk. */
   readonly states: PersistedState[];
   begun: number;
@@ -38,7 +38,7 @@ export class ObservedCluster {
   #hasTermZero = false;
   /** The calls whose handlers are running. `first` is where their states begin in `#busy`. */
   readonly #open = new Map<Call, { readonly first: number; readonly term: Term }>();
-  readonly #busy = new Map<NodeNumber, BusySpell>();
+  readonly #busy = new Map<NodeNumber, BusyInterval>();
 
   constructor(logOf: LogOf) {
     this.logOf = logOf;

@@ -15,12 +15,12 @@ import { hasOnlyWarnings, isStart, type NodeStatement } from "../runs/node-state
 import { lastFirstTerm } from "../runs/terms-across.ts";
 import { leadershipEndingOf, type Ending } from "./endings.ts";
 import {
+  formatLeaderlessInterval,
   leaderlessIn,
-  longSpell,
-  notableSpell,
+  leaderlessWarningMillis,
+  notableLeaderlessMillis,
   periodSpans,
-  spellText,
-  type LeaderlessSpell,
+  type LeaderlessInterval,
 } from "./leaderless.ts";
 import { quotedLinesOf, type QuotedLine } from "./quoted-lines.ts";
 import { misreadingText, runDoubtsOf, uncertainText, type RunDoubt } from "./run-doubts.ts";
@@ -43,9 +43,9 @@ export interface ClusterAccount {
   /** For each leadership, how and when it ended; null if the lines do not show it. */
   readonly endings: readonly (Ending | null)[];
   /** The times without a leader, in order. */
-  readonly spells: readonly ToldSpell[];
+  readonly intervals: readonly ReportedLeaderlessInterval[];
   /** True if there may be times without a leader that the lines do not show. */
-  readonly mayHideSpells: boolean;
+  readonly mayHideIntervals: boolean;
   /** The most important thing to say about the leaders; null if nothing stands out. */
   readonly standsOut: NotableFact | null;
   /** Set if the wording is guessed. Then the account has only leaders and terms, a storm, and the tester's verdict. */
@@ -57,12 +57,15 @@ export interface AccountGuess extends Pick<GuessedLeaders, "doubt"> {
   readonly quotes: readonly QuotedLine[];
 }
 
-export interface ToldSpell extends Pick<LeaderlessSpell, "nodes" | "from" | "millis" | "endsWith"> {
+export interface ReportedLeaderlessInterval extends Pick<
+  LeaderlessInterval,
+  "nodes" | "from" | "millis" | "endsWith"
+> {
   /** True if the lines leave open whether another node had a leader. */
   readonly mayHaveHadLeader: boolean;
   /** `millis` is the least that it has lasted, and this the most; null if no line shows when it began. */
   readonly max: Millis | null;
-  /** Set if the spell lies between the leadership in this row and the next. */
+  /** Set if the interval lies between the leadership in this row and the next. */
   readonly row?: number;
   /** True if it is worth a row among the leaderships. */
   readonly isListed: boolean;
@@ -112,7 +115,7 @@ export function* accountsInSteps(
     const { leaderships, elections, refusals, gaps } = history;
     const isTelling =
       leaderships.length + elections + refusals.size + gaps.length > 0 ||
-      account.spells.some(({ isListed }) => isListed) ||
+      account.intervals.some(({ isListed }) => isListed) ||
       statements.some(({ said, isGuess }) => said.kind === "asks" && !isGuess);
     if (isTelling)
       accounts.set(cluster, { ...account, doubts: runDoubtsOf(cluster, guessed, pathOf) });
@@ -141,8 +144,8 @@ function* guessedAccountOf(
     raftGroup: cluster.raftGroup ?? null,
     signs: [],
     endings: [],
-    spells: [],
-    mayHideSpells: true,
+    intervals: [],
+    mayHideIntervals: true,
     standsOut: failureOf(cluster) ?? (guessed.doubt === null ? guessedStorm(cluster) : null),
     guess: { doubt: guessed.doubt, quotes: yield* quotedLinesOf(cluster, guessed) },
   };
@@ -200,11 +203,11 @@ function* accountOf(
   const isOfStudent =
     cluster.test !== null ||
     (first !== undefined && placedAt(first.log, first.line)?.statement.isOfStudent === true);
-  const changes = endings.flatMap((ending, row): readonly ToldSpell[] => {
+  const changes = endings.flatMap((ending, row): readonly ReportedLeaderlessInterval[] => {
     if (ending?.leaderless == null) return [];
     const { min: millis, max, nodes, mayHaveHadLeader } = ending.leaderless;
     const isListed =
-      millis >= notableSpell || (!isOfStudent && !ending.isHandover && millis >= 100);
+      millis >= notableLeaderlessMillis || (!isOfStudent && !ending.isHandover && millis >= 100);
     const from = Math.min(ending.latest - lines.grain, leaderships[row + 1]?.from ?? Infinity);
     return [{ nodes, from, millis, max, endsWith: "leader", mayHaveHadLeader, row, isListed }];
   });
@@ -213,22 +216,22 @@ function* accountOf(
   );
   const isShutDown = endsWithShutdown(statements, leaderships.at(-1));
   const searches = leaderless.ofCluster.filter(
-    (spell) => !spans.overlap(spell) && !(isShutDown && spell.endsWith === "log"),
+    (interval) => !spans.overlap(interval) && !(isShutDown && interval.endsWith === "log"),
   );
-  const seen = searchSpells(searches, cluster, history, finder.nodeCount);
-  const spells = [...changes, ...seen]
+  const seen = searchIntervals(searches, cluster, history, finder.nodeCount);
+  const intervals = [...changes, ...seen]
     // Beside the time in which the only node was down, a short spell says nothing.
-    .filter(({ millis }) => restart === undefined || millis >= notableSpell)
+    .filter(({ millis }) => restart === undefined || millis >= notableLeaderlessMillis)
     .toSorted((one, other) => one.from - other.from);
-  const mayHideSpells =
+  const mayHideIntervals =
     history.isAtLeast.leaderships ||
     beginsInChange(statements, succession.claims[0]) ||
     restart !== undefined ||
     seen.length < searches.length ||
     changes.length < leaderships.length - 1 ||
-    (spells.at(-1)?.endsWith !== "log" && !isShutDown && !isLedToEnd(leaderships.at(-1)));
+    (intervals.at(-1)?.endsWith !== "log" && !isShutDown && !isLedToEnd(leaderships.at(-1)));
   yield;
-  const told = { history, title, raftGroup, signs, endings, spells, mayHideSpells };
+  const told = { history, title, raftGroup, signs, endings, intervals, mayHideIntervals };
   const { ofNodes } = leaderless;
   return {
     ...told,
@@ -237,26 +240,26 @@ function* accountOf(
 }
 
 /** The times in which nodes look for a leader, and which do not lie between two leaderships that follow each other. */
-function searchSpells(
-  searches: readonly LeaderlessSpell[],
+function searchIntervals(
+  searches: readonly LeaderlessInterval[],
   { mayBeSeveralRuns }: LoggedCluster,
   { leaderships, gaps }: LeaderHistory,
   nodeCount: number,
-): readonly ToldSpell[] {
+): readonly ReportedLeaderlessInterval[] {
   const showsWins = nodeCount > 1 && leaderships.some(({ basis }) => basis === "win");
   const missesWins = leaderships.slice(1).some(({ basis }) => basis === "leaderWork");
   const gapSpans = new Spans(
     gaps.map(({ from, to }) => ({ from: from ?? -Infinity, to: to ?? Infinity })),
   );
-  return searches.flatMap((spell) => {
-    const { nodes, from, millis, endsWith, first } = spell;
-    const mayHideWin = !showsWins || missesWins || gapSpans.overlap(spell);
+  return searches.flatMap((interval) => {
+    const { nodes, from, millis, endsWith, first } = interval;
+    const mayHideWin = !showsWins || missesWins || gapSpans.overlap(interval);
     // A known program says when it finds a leader. A student's line about it may not be understood.
     if (mayBeSeveralRuns || (first.isGuess && mayHideWin)) return [];
     // While a minority looks for a leader, a leader may work on in lines that are not understood.
     const isMinority = (first.isGuess || endsWith === "unknown") && 2 * nodes.length <= nodeCount;
     const mayHaveHadLeader = mayHideWin || isMinority;
-    const isListed = millis >= notableSpell;
+    const isListed = millis >= notableLeaderlessMillis;
     return { nodes, from, millis, max: null, endsWith, mayHaveHadLeader, isListed };
   });
 }
@@ -281,7 +284,8 @@ function endsWithShutdown(
   const end = last.end.time;
   const isStopped = new Map<string, boolean>();
   for (const { node, said, time } of statements) {
-    const stopsNow = said.kind === "stops" && Math.abs((time ?? NaN) - end) < notableSpell;
+    const stopsNow =
+      said.kind === "stops" && Math.abs((time ?? NaN) - end) < notableLeaderlessMillis;
     if (stopsNow && said.isAbrupt !== true) isStopped.set(node, true);
     else if (said.kind === "starts" || !isStopped.has(node)) isStopped.set(node, false);
   }
@@ -295,12 +299,12 @@ function isLedToEnd(last: Leadership | undefined): boolean {
   return last?.end.kind === "leadsOn" || last?.end.kind === "unread";
 }
 
-interface Facts extends Pick<ClusterAccount, "history" | "signs" | "endings" | "spells"> {
+interface Facts extends Pick<ClusterAccount, "history" | "signs" | "endings" | "intervals"> {
   readonly cluster: LoggedCluster;
   readonly isOfStudent: boolean;
   /** The last new start of the only node; undefined if there is none, or if several nodes have lines. */
   readonly restart: NodeStatement | undefined;
-  readonly ofNodes: readonly LeaderlessSpell[];
+  readonly ofNodes: readonly LeaderlessInterval[];
   readonly pathOf: (file: string) => string;
 }
 
@@ -364,21 +368,21 @@ function twoLeaders({ cluster, history: { leaderships }, pathOf }: Facts): Remar
 }
 
 function longWithoutLeader(facts: Facts): Remarkable {
-  const { history, spells, endings, ofNodes } = facts;
-  const ofCluster = longestOf(spells.filter(({ millis }) => millis >= longSpell));
-  const spell = ofCluster ?? longestOf(ofNodes);
-  if (spell === undefined) return null;
+  const { history, intervals, endings, ofNodes } = facts;
+  const ofCluster = longestOf(intervals.filter(({ millis }) => millis >= leaderlessWarningMillis));
+  const interval = ofCluster ?? longestOf(ofNodes);
+  if (interval === undefined) return null;
   const row =
     ofCluster?.row ??
-    history.leaderships.findLastIndex(({ from }) => from !== null && from <= spell.from);
+    history.leaderships.findLastIndex(({ from }) => from !== null && from <= interval.from);
   // One node may lose a leader that leads on. Then the end of that leadership is another event.
   const isItsEnd =
     ofCluster?.row === row ||
-    Math.abs((endings[row]?.noticed ?? Infinity) - spell.from) < notableSpell;
+    Math.abs((endings[row]?.noticed ?? Infinity) - interval.from) < notableLeaderlessMillis;
   const length = ofCluster && boundsText(ofCluster.millis, ofCluster.max);
   const how = isItsEnd ? `${afterEndingText(facts, row)}${evidenceText(facts, row)}` : "";
-  const text = `${spellText(ofCluster?.mayHaveHadLeader === false ? { ...spell, nodes: [] } : spell, history.offset, length)}${how}`;
-  return { text, size: spell.millis, row: row === -1 ? null : row };
+  const text = `${formatLeaderlessInterval(ofCluster?.mayHaveHadLeader === false ? { ...interval, nodes: [] } : interval, history.offset, length)}${how}`;
+  return { text, size: interval.millis, row: row === -1 ? null : row };
 }
 
 /** How a leadership has ended, as it follows the name of the leader. */

@@ -8,7 +8,12 @@ import {
   periodText,
   usefulUpperBound,
 } from "../lines/shown-time.ts";
-import { afterEndingText, longestOf, type ClusterAccount, type ToldSpell } from "./account.ts";
+import {
+  afterEndingText,
+  longestOf,
+  type ClusterAccount,
+  type ReportedLeaderlessInterval,
+} from "./account.ts";
 import { nodeNamesText } from "./leaderless.ts";
 import { uncertainText, type RunDoubt } from "./run-doubts.ts";
 
@@ -154,42 +159,48 @@ function spanText(from: Millis, to: Millis, offset: number): string {
 }
 
 function leaderlessText(accounts: readonly ClusterAccount[]): string {
-  const spells = accounts.flatMap((account) =>
-    account.spells.map((spell) => ({ spell, account, millis: spell.millis })),
+  const intervals = accounts.flatMap((account) =>
+    account.intervals.map((interval) => ({ interval, account, millis: interval.millis })),
   );
-  const { spell, account } = longestOf(spells) ?? {};
-  const mayHide = accounts.some(({ mayHideSpells }) => mayHideSpells);
-  const length = boundsText(spell?.millis ?? 0, spell?.max ?? null);
-  const isOpenEnded = usefulUpperBound(spell?.millis ?? 0, spell?.max ?? null) === null;
-  const saysLittle = (spell?.millis ?? 0) < (mayHide ? 1000 : isOpenEnded ? 100 : 0);
-  if (spell === undefined || account === undefined || (saysLittle && spell.endsWith !== "log")) {
+  const { interval, account } = longestOf(intervals) ?? {};
+  const mayHide = accounts.some(({ mayHideIntervals }) => mayHideIntervals);
+  const length = boundsText(interval?.millis ?? 0, interval?.max ?? null);
+  const isOpenEnded = usefulUpperBound(interval?.millis ?? 0, interval?.max ?? null) === null;
+  const saysLittle = (interval?.millis ?? 0) < (mayHide ? 1000 : isOpenEnded ? 100 : 0);
+  if (
+    interval === undefined ||
+    account === undefined ||
+    (saysLittle && interval.endsWith !== "log")
+  ) {
     if (accounts.every(({ history }) => history.span === null))
       return "unknown, because the lines have no timestamp that Raft Lab can read";
-    if (!mayHide && spell === undefined) return "no line shows such a period";
+    if (!mayHide && interval === undefined) return "no line shows such a period";
     return accounts.some(({ history }) => history.gaps.length > 0)
       ? "unknown, because the history has a gap"
       : "unknown, because the lines do not show when each leader was lost and the next one was found";
   }
-  const { from, millis, endsWith, row } = spell;
+  const { from, millis, endsWith, row } = interval;
   const { offset, leaderships } = account.history;
   const where = accounts.length === 1 ? "" : ` in ${titleOf(account)}`;
   const start = `from ${logTimeText(from, offset)}`;
   if (endsWith === "log" && millis < 1000)
-    return `unknown, because the log ends without a known leader${where}, ${start}${witnessText(spell)}`;
+    return `unknown, because the log ends without a known leader${where}, ${start}${witnessText(interval)}`;
   if (row === undefined)
-    return `${length}${where}, ${start}${endsWith === "log" ? " to the end of the log" : ""}${witnessText(spell)}`;
-  // Only the end of such a spell has a line.
+    return `${length}${where}, ${start}${endsWith === "log" ? " to the end of the log" : ""}${witnessText(interval)}`;
+  // Only the end of such an interval has a line.
   const end = logTimeText(leaderships[row + 1]?.from ?? from, offset);
   // A wide span of another change may hide a longer time than the one that has surely lasted longest.
-  const mayBeLonger = ({ spell: other }: { spell: ToldSpell }) =>
-    other.row !== undefined && (other.max ?? Infinity) > (spell.max ?? Infinity);
+  const mayBeLonger = ({ interval: other }: { interval: ReportedLeaderlessInterval }) =>
+    other.row !== undefined && (other.max ?? Infinity) > (interval.max ?? Infinity);
   const more =
-    !isOpenEnded && (mayHide || spells.some(mayBeLonger)) ? "; another may have been longer" : "";
-  return `${length}${where}, until ${end}${witnessText(spell) || afterEndingText(account, row)}${more}`;
+    !isOpenEnded && (mayHide || intervals.some(mayBeLonger))
+      ? "; another may have been longer"
+      : "";
+  return `${length}${where}, until ${end}${witnessText(interval) || afterEndingText(account, row)}${more}`;
 }
 
-/** Whose lines show the spell, if that matters. */
-export function witnessText({ nodes, mayHaveHadLeader }: ToldSpell): string {
+/** Whose lines show the interval, if that matters. */
+export function witnessText({ nodes, mayHaveHadLeader }: ReportedLeaderlessInterval): string {
   const who = nodeNamesText(nodes.toSorted());
   return mayHaveHadLeader ? `, as far as ${who} knew; other nodes may have had one` : "";
 }

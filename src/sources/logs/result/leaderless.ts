@@ -15,7 +15,7 @@ import {
 import { Spans } from "./spans.ts";
 
 /** A time in which some nodes knew no leader. A node whose log is missing may have had one. */
-export interface LeaderlessSpell extends Period {
+export interface LeaderlessInterval extends Period {
   readonly nodes: readonly string[];
   /** The first line that shows it, and the line of the next leader or else the last line that shows it. */
   readonly first: NodeStatement;
@@ -39,18 +39,18 @@ export interface LeaderSearch {
 }
 
 export interface Leaderless {
-  /** The spells in which no line of any node shows a leader: those of a second or more, and one at the end. */
-  readonly ofCluster: LeaderlessSpell[];
-  /** The long spells of single nodes, while a leader was at work. */
-  readonly ofNodes: LeaderlessSpell[];
+  /** The intervals in which no line of any node shows a leader: those of a second or more, and one at the end. */
+  readonly ofCluster: LeaderlessInterval[];
+  /** The long intervals of single nodes, while a leader was at work. */
+  readonly ofNodes: LeaderlessInterval[];
   /** For each leadership, the followers that had left it when the next one began, the first one first. */
   readonly departures: Map<LeaderClaim, readonly LeaderSearch[]>;
 }
 
-/** A spell of this length gets a row among the leaderships. */
-export const notableSpell: Millis = 10_000;
-/** A spell of this length gets a warning. */
-export const longSpell: Millis = 60_000;
+/** An interval of this length gets a row among the leaderships. */
+export const notableLeaderlessMillis: Millis = 10_000;
+/** An interval of this length gets a warning. */
+export const leaderlessWarningMillis: Millis = 60_000;
 /** Lines that are closer than this may be about one event, and threads may print them in any order. */
 export const sameEvent: Millis = 200;
 
@@ -150,7 +150,7 @@ class Watch {
   #add(
     searches: readonly LeaderSearch[],
     led: NodeStatement | null,
-    endsWith: LeaderlessSpell["endsWith"],
+    endsWith: LeaderlessInterval["endsWith"],
     isOfCluster: boolean,
   ): void {
     if (searches[0] === undefined) return;
@@ -164,11 +164,15 @@ class Watch {
     // Every cluster begins without a leader, in its first terms. An excerpt may begin with the loss of one.
     const isLoss = isFirst && first.said.context === "endsLeader";
     const isOpening = isFirst && endsWith === "leader" && !isLoss && (termIn(first) ?? 0) <= 2;
-    const ofCluster = isOpening ? notableSpell : endsWith === "log" || isLoss ? 0 : moment;
-    const shortest = isOfCluster ? ofCluster : longSpell;
+    const ofCluster = isOpening
+      ? notableLeaderlessMillis
+      : endsWith === "log" || isLoss
+        ? 0
+        : moment;
+    const shortest = isOfCluster ? ofCluster : leaderlessWarningMillis;
     // That a student's node prints no line about a leader does not show that it has none.
     if (millis < shortest || (first.isGuess && !isOfCluster)) return;
-    const spell = {
+    const interval = {
       nodes: searches.map(({ node }) => node),
       first,
       last,
@@ -177,13 +181,13 @@ class Watch {
       endsWith,
       isFirst,
     };
-    this.found[isOfCluster ? "ofCluster" : "ofNodes"].push(spell);
+    this.found[isOfCluster ? "ofCluster" : "ofNodes"].push(interval);
   }
 }
 
 /** `m2 knows no leader for 135 s, from 12:30:48 to 12:33:03`. */
-export function spellText(
-  { nodes, from, millis, endsWith }: Omit<LeaderlessSpell, "first" | "last" | "isFirst">,
+export function formatLeaderlessInterval(
+  { nodes, from, millis, endsWith }: Omit<LeaderlessInterval, "first" | "last" | "isFirst">,
   offset: number,
   length = `${endsWith === "leader" ? "" : "at least "}${lengthText(millis)}`,
 ): string {

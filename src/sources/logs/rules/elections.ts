@@ -1,11 +1,11 @@
 import type { Term } from "../../../raft/index.ts";
 import { type Findings, type ProblemKind, shownText } from "../../text/index.ts";
 import {
-  longSpell,
+  formatLeaderlessInterval,
   leaderlessIn,
+  leaderlessWarningMillis,
   periodSpans,
-  spellText,
-  type LeaderlessSpell,
+  type LeaderlessInterval,
   type Period,
 } from "../result/leaderless.ts";
 import { stormPaceText, stormsIn, type LeaderStorm } from "../result/storms.ts";
@@ -82,11 +82,11 @@ export function* checkElections(cluster: LoggedCluster, found: Findings): Genera
   const lonely = checkFailingCandidates(cluster, { told, telling, mayHideWin }, found);
   const periods = periodSpans([...toldSeries, ...lonely].map(periodOf));
   const { ofCluster, ofNodes } = yield* leaderlessIn(cluster.statements);
-  for (const spell of [...ofCluster, ...ofNodes]) {
+  for (const interval of [...ofCluster, ...ofNodes]) {
     // The first node of a cluster waits until the others are started.
-    const isOpening = spell.isFirst && spell.endsWith === "leader";
-    if (spell.millis < longSpell || spell.first.isGuess || isOpening) continue;
-    if (!periods.overlap(spell)) tellSpell(spell, found);
+    const isOpening = interval.isFirst && interval.endsWith === "leader";
+    if (interval.millis < leaderlessWarningMillis || interval.first.isGuess || isOpening) continue;
+    if (!periods.overlap(interval)) reportInterval(interval, found);
   }
 }
 
@@ -178,7 +178,7 @@ function tellWithoutLeader(
     const millis = (last.at.time ?? 0) - (first.at.time ?? 0);
     const every =
       millis <= 0 ? " in each term" : ` every ${Math.round(millis / (elections.length - 1))} ms`;
-    const length = millis < longSpell ? "" : ` for ${lengthText(millis)},`;
+    const length = millis < leaderlessWarningMillis ? "" : ` for ${lengthText(millis)},`;
     const none =
       mayHideWin || elections.some(({ at }) => at.isGuess)
         ? `no recognised line shows a winner of these ${elections.length} elections`
@@ -195,11 +195,12 @@ function tellWithoutLeader(
   });
 }
 
-function tellSpell(spell: LeaderlessSpell, found: Findings): void {
-  const { first, last, endsWith } = spell;
-  const text = spellText(spell, first.offset);
+function reportInterval(interval: LeaderlessInterval, found: Findings): void {
+  const { first, last, endsWith } = interval;
+  const text = formatLeaderlessInterval(interval, first.offset);
   // The text about a single node begins with its name, which keeps its case.
-  const sentence = spell.nodes.length === 1 ? text : text.charAt(0).toUpperCase() + text.slice(1);
+  const sentence =
+    interval.nodes.length === 1 ? text : text.charAt(0).toUpperCase() + text.slice(1);
   found.add(first.log.file, noLeader, () => ({
     range: locationOfLogLine(first).range,
     fact: `${sentence}.`,

@@ -47,7 +47,12 @@ function printed(statements: readonly NodeStatement[]): readonly string[] {
   const rest = { name: "", elections: 0, refusals: new Map(), span: null, offset: 0, clocks: [] };
   const whole = { gaps: [], isAtLeast: { leaderships: false, elections: false }, unreadForm: null };
   const history = { ...rest, ...whole, leaderships: leadershipsOf(statements) };
-  const text = leaderHistoryText(history, { signs: [], endings: [], spells: [], standsOut: null });
+  const text = leaderHistoryText(history, {
+    signs: [],
+    endings: [],
+    intervals: [],
+    standsOut: null,
+  });
   return text
     .replaceAll(/ {2,80}/g, " ")
     .split("\n")

@@ -96,7 +96,9 @@ function rowsOf(files: Readonly<Record<string, readonly string[]>>): readonly st
   const texts = Object.entries(files).map(([name, lines]) => [name, lines.join("\n")] as const);
   return leaderHistoriesIn(lab(Object.fromEntries(texts)).view().labLogs)
     .flatMap((each) =>
-      leaderHistoryText(each, { signs: [], endings: [], spells: [], standsOut: null }).split("\n"),
+      leaderHistoryText(each, { signs: [], endings: [], intervals: [], standsOut: null }).split(
+        "\n",
+      ),
     )
     .filter((row) => row.includes(" leads "))
     .map((row) => row.replaceAll(/\d{4}-\d\d-\d\d /g, "").replaceAll(/ {2,80}/g, ", "));

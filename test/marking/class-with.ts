@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import type { TestContext } from "node:test";
-import { carriedHtml } from "../../src/sources/saved/index.ts";
+import { embedFileAsHtml } from "../../src/sources/saved/index.ts";
 import type { MarkedClass } from "../../src/teaching/marking/index.ts";
 import { emptySeal } from "../../src/teaching/report/page/seal.ts";
 import { zipOf } from "../support/zip-of.ts";
@@ -31,8 +31,10 @@ export function zipWith(files: Contents): Buffer {
 
 /** A page that carries these files, as a lab report does. */
 export async function reportWith(files: Contents): Promise<string> {
-  const carried = Object.entries(files).map(([name, text]) => carriedHtml(name, Buffer.from(text)));
-  return `<!doctype html>${emptySeal}<h1>Raft Lab Report</h1>${(await Promise.all(carried)).join("\n")}`;
+  const embedded = Object.entries(files).map(([name, text]) =>
+    embedFileAsHtml(name, Buffer.from(text)),
+  );
+  return `<!doctype html>${emptySeal}<h1>Raft Lab Report</h1>${(await Promise.all(embedded)).join("\n")}`;
 }
 
 /** The files of a raftos cluster that earn full marks. */

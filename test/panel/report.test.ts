@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import type { Browser } from "playwright-core";
-import { carriedFiles, htmlOfReport } from "../../src/sources/saved/index.ts";
+import { embeddedFiles, htmlOfReport } from "../../src/sources/saved/index.ts";
 import { reportFormOf } from "../../src/sources/text/index.ts";
 import { typedIn, writeReport } from "../../src/teaching/report/index.ts";
 import { chromiumPath, launchChromium } from "../../tools/chromium.mjs";
@@ -77,7 +77,7 @@ test("a report can be read by all, at 400 px and in a dark room, and asks for no
     typedIn(saved)?.answers.at(-1)?.answer,
     "Because of the majority.\nIt has a second line.",
   );
-  const [run] = carriedFiles(Buffer.from(saved));
+  const [run] = embeddedFiles(Buffer.from(saved));
   assert.deepEqual(Buffer.from((await run?.unpack()) ?? []), await readFile(source));
   // Chromium drops hidden elements when it saves a page as one file, or as text.
   const session = await page.context().newCDPSession(page);

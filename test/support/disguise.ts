@@ -255,8 +255,8 @@ export class Disguise {
   }
 
   #entry({ Term, Command }: PaperEntry, index: number): Body {
-    const carried = this.ways.entryIndex === "carried" && { Index: index + this.#shift };
-    const entry = { EntryTerm: this.#termAt(index, Term), Command, ...carried };
+    const indexField = this.ways.entryIndex === "carried" && { Index: index + this.#shift };
+    const entry = { EntryTerm: this.#termAt(index, Term), Command, ...indexField };
     return this.#renamed("entry", entry);
   }
 

@@ -5,22 +5,22 @@
 // `reading/`, `writing/` and `packed/`, which need no Node.
 
 export {
-  carriedFiles,
-  carriedRun,
-  carriedTaskRun,
   carryLimits,
+  embeddedFiles,
+  embeddedRunName,
+  embeddedTaskRunName,
   htmlOfReport,
-  isCarriedRun,
+  isEmbeddedRun,
   lackHtml,
   lacksFiles,
   lineEndsIn,
+  parseEmbeddedTaskNumber,
   reportTooLarge,
-  taskOfCarried,
-  type CarriedFile,
-} from "./packed/carried-files.ts";
+  type EmbeddedFile,
+} from "./packed/embedded-files.ts";
 export { earlierCopies } from "./node/earlier-work.ts";
 export { isReportAt, mayHoldRunAt, openRun } from "./node/open-run.ts";
-export { carriedHtml, pageWith, TooLargeForPage, type PageContent } from "./node/pack.ts";
+export { embedFileAsHtml, pageWith, TooLargeForPage, type PageContent } from "./node/pack.ts";
 export { RunStorage } from "./node/run-storage.ts";
 export { saveRun } from "./node/save-run.ts";
 export { listClusterHistoryFiles } from "./node/cluster-history-folder.ts";

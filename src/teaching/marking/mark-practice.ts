@@ -93,8 +93,8 @@ export async function reportsOfPracticeIn({
   for (const page of pagesAmong(files)) {
     const content = await ifReadable(page.read());
     if (content === undefined || lacksFiles(content)) continue;
-    const carried = (await ifReadable(filesOfReport(withContent(page, content), budget))) ?? [];
-    if (carried.map(heldFileName).join() === answersFileName) reports.push(page);
+    const embedded = (await ifReadable(filesOfReport(withContent(page, content), budget))) ?? [];
+    if (embedded.map(heldFileName).join() === answersFileName) reports.push(page);
   }
   return reports;
 }

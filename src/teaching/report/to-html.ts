@@ -17,9 +17,9 @@ import { pageHtml } from "./page/page-html.ts";
 
 /**
  * Writes the report as one HTML file that loads nothing: the pictures are embedded, and there is no script.
- * `carried` are the hidden elements with its run and its node files.
+ * `embedded` are the hidden elements with its run and its node files.
  */
-export function toHtml(report: Report, carried: readonly string[] = []): string {
+export function toHtml(report: Report, embedded: readonly string[] = []): string {
   const { title, name, date, studentNumber = null, warning, summary, labels, sections } = report;
   const fields = [
     field(labels.name, name),
@@ -33,7 +33,7 @@ export function toHtml(report: Report, carried: readonly string[] = []): string 
     ...(summary === "" ? [] : [`<p class="summary">${prose(summary)}</p>`]),
     ...sections.map((section) => sectionHtml(section, labels)),
     "</main>",
-    ...carried,
+    ...embedded,
   ];
   return pageHtml({ title, language: labels.language }, body.join("\n"));
 }

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { LabFolder } from "../../../src/sources/files/index.ts";
-import { carriedFiles, carriedHtml, openRun } from "../../../src/sources/saved/index.ts";
+import { embeddedFiles, embedFileAsHtml, openRun } from "../../../src/sources/saved/index.ts";
 import { defaultTask, markClass } from "../../../src/teaching/marking/index.ts";
 import { carry } from "../../../src/teaching/report/node/carry.ts";
 import { createTranslator } from "../../../src/views/wording/index.ts";
@@ -31,8 +31,8 @@ async function run(...words: readonly string[]) {
 
 /** The same single file, from a browser that keeps hidden elements. */
 function mhtmlWithRun(): string {
-  const carried = html.slice(html.indexOf("</main>"), html.indexOf("</body>"));
-  const quoted = carried.replaceAll("=", "=3D").replace(/(?:=3D|[^=\n]){25}/g, "$&=\r\n");
+  const embedded = html.slice(html.indexOf("</main>"), html.indexOf("</body>"));
+  const quoted = embedded.replaceAll("=", "=3D").replace(/(?:=3D|[^=\n]){25}/g, "$&=\r\n");
   return mhtml.replace("</main>", quoted);
 }
 
@@ -103,8 +103,8 @@ test("no command reads a report as a log", async (t) => {
 test("every reader refuses a report that packs too many lines", async (t) => {
   const lines = Buffer.alloc(600_000, "\n");
   const packing = async (...files: readonly (readonly [string, Buffer])[]) => {
-    const carried = await Promise.all(files.map(([name, bytes]) => carriedHtml(name, bytes)));
-    return html.slice(0, html.indexOf("</main>")) + carried.join("");
+    const embedded = await Promise.all(files.map(([name, bytes]) => embedFileAsHtml(name, bytes)));
+    return html.slice(0, html.indexOf("</main>")) + embedded.join("");
   };
   const folder = await folderWith(t, {
     "files.html": await packing(["node1.log", lines], ["node2.log", lines]),
@@ -122,7 +122,7 @@ test("every reader refuses a report that packs too many lines", async (t) => {
 test("the files of a report unpack to at most 200 MB together", async () => {
   const page = (await reportWith({ "a.log": "" })).replace('bytes="0"', 'bytes="50000000"');
   const reasons: string[] = [];
-  for (const { unpack } of carriedFiles(Buffer.from(page.repeat(5)))) {
+  for (const { unpack } of embeddedFiles(Buffer.from(page.repeat(5)))) {
     reasons.push(await unpack().then(() => "", String));
   }
   assert.deepEqual(

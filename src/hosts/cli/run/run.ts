@@ -15,7 +15,7 @@ import {
   type Setup,
   type SetupFlags,
 } from "../../../sources/own-nodes/index.ts";
-import { carriedRun } from "../../../sources/saved/index.ts";
+import { embeddedRunName } from "../../../sources/saved/index.ts";
 import { shownJsonText } from "../../../sources/text/index.ts";
 import { UsageError, wrongExitCode } from "../failure.ts";
 import { subcommand } from "../subcommand.ts";
@@ -105,7 +105,7 @@ async function runOwnNodes(asked: OwnNodesAsked, terminal: Terminal): Promise<nu
   const folder = ended.result.kept?.folder;
   // With the run beside them, the files of raftos are all that a report needs.
   if (setup.wire === "raftos" && folder != null)
-    await saveOut(ended.run, join(setup.project, folder, carriedRun), terminal, ended.steps);
+    await saveOut(ended.run, join(setup.project, folder, embeddedRunName), terminal, ended.steps);
   if (asked.out !== undefined && !(await saveOut(ended.run, asked.out, terminal, ended.steps))) {
     return exitCodes.wrong;
   }

@@ -11,7 +11,7 @@ import {
 } from "vscode";
 import { textOfUserFile } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
-import { carriedFiles, isCarriedRun, carryLimits } from "../../../sources/saved/index.ts";
+import { carryLimits, embeddedFiles, isEmbeddedRun } from "../../../sources/saved/index.ts";
 import {
   fieldsIn,
   findBrowser,
@@ -152,7 +152,7 @@ export class ReportEditor {
   }
 
   #draw(html: string): void {
-    const carried = carriedFiles(Buffer.from(html));
+    const embedded = embeddedFiles(Buffer.from(html));
     this.#post({
       kind: "report",
       body: safeBody(html),
@@ -160,9 +160,9 @@ export class ReportEditor {
       fields: fieldsIn(html).map(({ kind, label, repeats, text }) => {
         return { key: { kind, label, repeats }, text };
       }),
-      actions: this.#actions(carried.some(isCarriedRun)),
+      actions: this.#actions(embedded.some(isEmbeddedRun)),
       isReadOnly: this.#file === undefined,
-      carries: carried.length > 0,
+      carries: embedded.length > 0,
       strings: pageStrings(),
     });
   }

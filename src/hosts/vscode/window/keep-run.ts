@@ -1,6 +1,10 @@
 import { l10n, Uri, workspace, type ExtensionContext, type LogOutputChannel } from "vscode";
 import type { RunningCluster } from "../../../commands/index.ts";
-import { carriedRun, ClusterHistoryStorage, RunStorage } from "../../../sources/saved/index.ts";
+import {
+  ClusterHistoryStorage,
+  embeddedRunName,
+  RunStorage,
+} from "../../../sources/saved/index.ts";
 import { errorText, pathExists } from "../../../platform/node/index.ts";
 import { notify } from "../ui/notifications.ts";
 
@@ -59,7 +63,7 @@ export async function copyLastRunTo(
   folder: string,
   { extension, channel }: Keeping,
 ): Promise<void> {
-  const copy = Uri.joinPath(Uri.file(folder), carriedRun);
+  const copy = Uri.joinPath(Uri.file(folder), embeddedRunName);
   if (!(await pathExists(folder)) || (await pathExists(copy.fsPath))) return;
   const copied = workspace.fs.copy(keptRuns(extension).last, copy);
   await copied.then(undefined, (error: unknown) => channel.warn(errorText(error)));

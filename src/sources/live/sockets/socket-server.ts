@@ -9,10 +9,10 @@ import { Connection, type ConnectionEvents } from "./connection.ts";
 import {
   closeFollows,
   hostOf,
-  isCarriedBy,
   loopback,
   offeredToken,
   protocol,
+  setUnderlyingStream,
   socketLimits,
 } from "./sockets.ts";
 
@@ -128,7 +128,7 @@ class SocketServer implements NodeServer {
     const status = this.#refusal(request);
     if (status !== undefined) return refuse(socket, status);
     this.#websockets.handleUpgrade(request, socket, head, (websocket) => {
-      isCarriedBy(websocket, socket);
+      setUnderlyingStream(websocket, socket);
       const connection = new Connection(websocket, this.#options);
       this.#connections.add(connection);
       websocket.once("close", () => this.#connections.delete(connection));

@@ -41,14 +41,14 @@ export function dial(port: number, token: string): WebSocket {
     // By default the Host header omits port 80; we always need the port.
     headers: { host: hostOf(port) },
   });
-  websocket.on("upgrade", ({ socket }) => isCarriedBy(websocket, socket));
+  websocket.on("upgrade", ({ socket }) => setUnderlyingStream(websocket, socket));
   return websocket;
 }
 
 const streams = new WeakMap<WebSocket, Duplex>();
 
 /** Tells `send` which stream carries the frames of this WebSocket. */
-export function isCarriedBy(websocket: WebSocket, stream: Duplex): void {
+export function setUnderlyingStream(websocket: WebSocket, stream: Duplex): void {
   streams.set(websocket, stream);
 }
 

@@ -4,7 +4,7 @@ import { isJsonObject } from "../is-json-object.ts";
 import { byName, integerOf, parsed, type Payload } from "./payload.ts";
 
 /** An entry as a message carries it. */
-export interface CarriedEntry {
+export interface MessageEntry {
   /** Undefined if the entry does not show its term. */
   readonly term: Term | undefined;
   /** Null if the entry is empty. */
@@ -34,7 +34,7 @@ export class EntryForms {
   }
 
   /** `term` is that of the request. No entry has a later one. */
-  read(carried: unknown, term: Term): CarriedEntry {
+  read(carried: unknown, term: Term): MessageEntry {
     const value = parsed(carried);
     if (isJsonObject(value)) return this.#ofObject(value, term);
     const parts = typeof value === "string" ? value.trim().split(/[\s,:;|]/) : value;
@@ -42,7 +42,7 @@ export class EntryForms {
     return { term: own, command: value === null ? null : textOf(value), index: undefined };
   }
 
-  #ofObject(fields: Payload, term: Term): CarriedEntry {
+  #ofObject(fields: Payload, term: Term): MessageEntry {
     const names = Object.keys(fields);
     const termName = this.#names.term ?? names.find((name) => roleOf(name).isTerm) ?? "";
     const indexName = this.#names.index ?? names.find((name) => roleOf(name).isIndex) ?? "";

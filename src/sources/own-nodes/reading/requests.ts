@@ -2,11 +2,11 @@ import { unreachable, type Entry, type LogIndex, type Term } from "../../../raft
 import type { NodeNumber, Request } from "../../../rules/observed/index.ts";
 import type { Corrections } from "../../translation/index.ts";
 import { CommitCounting } from "./commit-counting.ts";
-import { EntryForms, type CarriedEntry } from "./entry-forms.ts";
+import { EntryForms, type MessageEntry } from "./entry-forms.ts";
 import type { Gaps, LostEntries } from "./gaps.ts";
 import type { MessageFields } from "./message-fields.ts";
 import type { RequestKind } from "./message-kind.ts";
-import { entryOfCarried, SentEntries, type SenderInTerm } from "./sent-entries.ts";
+import { SentEntries, toLogEntry, type SenderInTerm } from "./sent-entries.ts";
 
 export interface ReadRequest {
   /** For the rules. It has only what we are sure of. */
@@ -194,7 +194,7 @@ export class Requests {
    * field or the student has named it. Unless a prevLogTerm vouches for the entry before, the first request
    * that continues a log shows this: it repeats that entry, or follows an entry 1 that nobody has sent.
    */
-  #checkCounting(name: string, index: LogIndex, term?: Term, first?: CarriedEntry): void {
+  #checkCounting(name: string, index: LogIndex, term?: Term, first?: MessageEntry): void {
     if (this.#hasContinued || index === 0 || first === undefined) return;
     this.#hasContinued = true;
     if ((term ?? 0) > 0) return;
@@ -206,14 +206,14 @@ export class Requests {
     name: string,
     sender: SenderInTerm,
     index: LogIndex | undefined,
-    carried: readonly CarriedEntry[],
+    carried: readonly MessageEntry[],
   ): readonly Entry[] {
     const { term } = sender;
     if (carried.length === 0) return [];
     if (index === undefined) this.#lose("unplacedEntries", name);
     else if (index + carried.length > indexLimit) this.#lose("longLog", name);
     if (index === undefined || index + carried.length > indexLimit) {
-      return carried.map((each) => entryOfCarried(each, term));
+      return carried.map((each) => toLogEntry(each, term));
     }
     return carried.map((each, at) => {
       const own = index + 1 + at;
@@ -226,7 +226,7 @@ export class Requests {
       const entry = this.#sent.place(own, each, sender);
       // A leader never changes its log. We have rather misread the request than found such a bug.
       if (entry === undefined) this.#lose("movedEntries", name);
-      return entry ?? entryOfCarried(each, term);
+      return entry ?? toLogEntry(each, term);
     });
   }
 

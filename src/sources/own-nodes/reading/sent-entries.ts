@@ -1,6 +1,6 @@
 import type { Entry, LogIndex, Term } from "../../../raft/index.ts";
 import type { NodeNumber } from "../../../rules/observed/index.ts";
-import type { CarriedEntry } from "./entry-forms.ts";
+import type { MessageEntry } from "./entry-forms.ts";
 
 /** A leader in its term. */
 export interface SenderInTerm {
@@ -50,13 +50,13 @@ export class SentEntries {
     return this.#sent.get(index)?.some(({ entry }) => (term ?? entry.term) === entry.term) === true;
   }
 
-  has(index: LogIndex, { term, command }: CarriedEntry): boolean {
+  has(index: LogIndex, { term, command }: MessageEntry): boolean {
     const known = this.#sent.get(index) ?? [];
     return known.some((each) => each.command === command && each.entry.term === term);
   }
 
   /** Undefined if this leader has sent another entry for the index before. */
-  place(index: LogIndex, carried: CarriedEntry, sender: SenderInTerm): Entry | undefined {
+  place(index: LogIndex, carried: MessageEntry, sender: SenderInTerm): Entry | undefined {
     const known = this.#sent.get(index) ?? [];
     const { term, command } = carried;
     const same = known.find(
@@ -69,7 +69,7 @@ export class SentEntries {
       same.sender = sender;
       return same.entry;
     }
-    const entry = this.#reworded(index, carried) ?? entryOfCarried(carried, sender.term);
+    const entry = this.#reworded(index, carried) ?? toLogEntry(carried, sender.term);
     this.#sent.set(index, [...known.slice(1 - maxAtIndex), { entry, command, sender }]);
     return entry;
   }
@@ -78,7 +78,7 @@ export class SentEntries {
    * A follower may store an entry in a form of its own, and send it so when it leads. It is another entry only
    * if its term had two leaders, or if we know it from another index.
    */
-  #reworded(index: LogIndex, { term, command }: CarriedEntry): Entry | undefined {
+  #reworded(index: LogIndex, { term, command }: MessageEntry): Entry | undefined {
     const first = this.#sent.get(index)?.find(({ entry }) => entry.term === term)?.entry;
     if (first === undefined || this.#leaders.get(first.term) === null) return undefined;
     for (let near = index - maxDistance; near <= index + maxDistance; near++) {
@@ -90,7 +90,7 @@ export class SentEntries {
 }
 
 /** An entry that does not show its term gets `defaultTerm`. */
-export function entryOfCarried({ term, command }: CarriedEntry, defaultTerm: Term): Entry {
+export function toLogEntry({ term, command }: MessageEntry, defaultTerm: Term): Entry {
   const own = Math.max(term ?? defaultTerm, 0);
   return command === null ? { kind: "noOp", term: own } : { kind: "command", term: own, command };
 }

@@ -9,7 +9,7 @@ import {
   type ClusterHistoryFile,
   type StoredFile,
 } from "../cluster-history/history-files.ts";
-import { carryLimits } from "../packed/carried-files.ts";
+import { carryLimits } from "../packed/embedded-files.ts";
 
 /** The parts of the history of the cluster in a folder, oldest first. Nothing of them is read yet. */
 export async function listClusterHistoryFiles(

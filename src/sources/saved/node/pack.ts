@@ -1,6 +1,6 @@
 import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
-import { carriedElement } from "../packed/carried-files.ts";
+import { embeddedElement } from "../packed/embedded-files.ts";
 import { pageDataId, pageDataVersion, pageLimits, type CourseTexts } from "../packed/page-data.ts";
 import type { PackedBytes } from "../packed/unpack.ts";
 
@@ -56,8 +56,8 @@ async function packedCourse(course: CourseTexts): Promise<PackedBytes> {
 }
 
 /** A file as a hidden element of a report. */
-export async function carriedHtml(name: string, bytes: Uint8Array): Promise<string> {
-  return carriedElement(name, await packBytes([bytes]));
+export async function embedFileAsHtml(name: string, bytes: Uint8Array): Promise<string> {
+  return embeddedElement(name, await packBytes([bytes]));
 }
 
 async function packBytes(pieces: Iterable<string | Uint8Array>): Promise<PackedBytes> {

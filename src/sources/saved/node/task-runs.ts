@@ -9,7 +9,7 @@ import {
   runFoldersName,
 } from "../../../platform/node/index.ts";
 import { taskOfNote } from "../../text/index.ts";
-import { carriedRun } from "../packed/carried-files.ts";
+import { embeddedRunName } from "../packed/embedded-files.ts";
 
 /** The paths of a run of own nodes, and of the folder with what they wrote. */
 interface RunPaths {
@@ -47,7 +47,7 @@ export async function newestTaskRuns(
   const found = new Map<number, TaskRun>();
   for (const folder of await runFoldersIn(project)) {
     if (runFolderNumber(basename(folder)) >= before) continue;
-    const [task, run] = [await taskOfFolder(folder), join(folder, carriedRun)];
+    const [task, run] = [await taskOfFolder(folder), join(folder, embeddedRunName)];
     if (task !== undefined && !found.has(task) && (await pathExists(run)))
       found.set(task, { task, folder, run });
   }

@@ -8,13 +8,13 @@ import {
 import type { RunFile, RunProblem } from "../reading/saved-source.ts";
 import { partNamed, type PartName } from "../cluster-history/history-files.ts";
 import {
-  carriedFiles,
   carryLimits,
+  embeddedFiles,
   htmlOfReport,
-  isCarriedRun,
+  isEmbeddedRun,
   reportTooLarge,
-  type CarriedFile,
-} from "./carried-files.ts";
+  type EmbeddedFile,
+} from "./embedded-files.ts";
 import { pageDataIn, type PageData } from "./page-data.ts";
 import { CannotUnpack } from "./unpack.ts";
 
@@ -33,7 +33,7 @@ export async function openRunFile(file: RunFile, given: OpenRunOptions = {}): Pr
   return await orRefused(async () => {
     // A student can type anything into a report, also what looks like the data of a page.
     const data = isReport ? undefined : pageDataIn(htmlOfReport(page));
-    const [first, ...others] = data?.run ? [data.run] : carriedFiles(page).filter(isCarriedRun);
+    const [first, ...others] = data?.run ? [data.run] : embeddedFiles(page).filter(isEmbeddedRun);
     if (first === undefined) {
       return refused("foreign", "It is not a lab report that contains a run, or an exported run.");
     }
@@ -43,7 +43,7 @@ export async function openRunFile(file: RunFile, given: OpenRunOptions = {}): Pr
 }
 
 /** A saved run in a report. `partId` is undefined unless it is a part of a cluster's history. */
-export interface ReportedRun extends CarriedFile {
+export interface ReportedRun extends EmbeddedFile {
   readonly partId: PartName | undefined;
 }
 
@@ -51,7 +51,7 @@ export interface ReportedRun extends CarriedFile {
 export async function runsOfReport(file: RunFile): Promise<readonly ReportedRun[]> {
   const isReport = reportFormOf(await firstBytes(file, bytesLookedAt)) !== null;
   if (!isReport || file.size > carryLimits.fileBytes) return [];
-  const runs = carriedFiles(await firstBytes(file, file.size)).filter(isCarriedRun);
+  const runs = embeddedFiles(await firstBytes(file, file.size)).filter(isEmbeddedRun);
   return runs.map((run) => ({ ...run, partId: partNamed(run.name) }));
 }
 

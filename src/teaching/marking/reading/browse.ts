@@ -8,7 +8,7 @@ import { filesOfReport, pagesAmong } from "./reports.ts";
 /** The paths of all files of a submission, with those that its reports carry. Reports come first, then node files. */
 export function pathsIn(stored: StoredSubmission): Promise<readonly string[]> {
   return withSubmission(stored, async (listing) => {
-    const files = [...listing.files, ...(await carriedIn(listing, () => true))];
+    const files = [...listing.files, ...(await embeddedFilesIn(listing, () => true))];
     return files
       .toSorted((one, other) => rankOf(one) - rankOf(other) || (one.path < other.path ? -1 : 1))
       .map(({ path }) => path);
@@ -35,26 +35,26 @@ export function pathOnDisk(stored: StoredSubmission, file: string): Promise<stri
  */
 export function readFileIn(stored: StoredSubmission, file: string): Promise<string> {
   return withSubmission(stored, async (listing) => {
-    const carried = await carriedIn(listing, ({ path }) => file.startsWith(`${path}/`));
-    const found = [...listing.files, ...carried].find(({ path }) => path === file);
+    const embedded = await embeddedFilesIn(listing, ({ path }) => file.startsWith(`${path}/`));
+    const found = [...listing.files, ...embedded].find(({ path }) => path === file);
     if (found === undefined) throw new UnreadableSubmission(`${file} is no longer there.`);
     if (isDocument(file)) throw new UnreadableSubmission(`Unpack the zip to open ${file}.`);
     return textOfBytes(await found.read());
   });
 }
 
-async function carriedIn(
+async function embeddedFilesIn(
   { files, budget }: Listing,
   isWanted: (page: HeldFile) => boolean,
 ): Promise<readonly HeldFile[]> {
-  const carried: HeldFile[] = [];
+  const embedded: HeldFile[] = [];
   for (const page of pagesAmong(files).filter(isWanted)) {
     try {
-      carried.push(...(await filesOfReport(page, budget)));
+      embedded.push(...(await filesOfReport(page, budget)));
     } catch (error) {
       // The marks say why this page cannot be read.
       if (!(error instanceof UnreadableSubmission)) throw error;
     }
   }
-  return carried;
+  return embedded;
 }

@@ -1,4 +1,4 @@
-import { CannotUnpack, carriedFiles } from "../../../sources/saved/index.ts";
+import { CannotUnpack, embeddedFiles } from "../../../sources/saved/index.ts";
 import { reportFormOf, type ReportForm } from "../../../sources/text/index.ts";
 import { isKeptReport, isPage } from "../file-types.ts";
 import { limits, pathIn, UnreadableSubmission, type Budget, type HeldFile } from "./held-file.ts";
@@ -38,9 +38,9 @@ export function pagesAmong(files: readonly HeldFile[]): readonly HeldFile[] {
  * @throws Unreadable
  */
 export async function filesOfReport(page: HeldFile, budget: Budget): Promise<readonly HeldFile[]> {
-  const carried = carriedFiles(await page.read());
-  budget.takeFiles(page.path, carried.length);
-  return carried.map(({ name, bytes, unpack }) => {
+  const embedded = embeddedFiles(await page.read());
+  budget.takeFiles(page.path, embedded.length);
+  return embedded.map(({ name, bytes, unpack }) => {
     const path = pathIn(page.path, name);
     const read = async () => {
       budget.take(path, bytes);

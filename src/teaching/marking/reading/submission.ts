@@ -14,13 +14,13 @@ import {
   readLineForms,
 } from "../../../sources/files/node/index.ts";
 import {
-  carriedRun,
   clusterNamedIn,
+  embeddedRunName,
   openClusterHistory,
   openRunIn,
+  parseEmbeddedTaskNumber,
   partNamed,
   selectClusterHistoryFiles,
-  taskOfCarried,
 } from "../../../sources/saved/index.ts";
 import type { RunInFile } from "../evidence/run.ts";
 import { isGzippedLog, isOtherArchive, isRun } from "../file-types.ts";
@@ -82,7 +82,7 @@ export async function readFiles(
   }
   const evidence = { lab, folder: chosen.path, run: null };
   // A run of own nodes lies beside their files, and may show a broken rule that the files do not.
-  const ownRun = files.filter(({ path }) => path === pathIn(chosen.path, carriedRun));
+  const ownRun = files.filter(({ path }) => path === pathIn(chosen.path, embeddedRunName));
   const hasOwnRun = ownRun.length > 0 && lab !== null && !lab.view().isOfRaftLab;
   const readsRuns = lab === null || hasOwnRun || needsRun(evidence);
   const clusterHistory = readsRuns ? await readSubmittedHistory(files, chosen, problems) : [];
@@ -300,7 +300,8 @@ async function readEarlierTasks(
 ): Promise<readonly RunInFile[]> {
   const runs: RunInFile[] = [];
   for (const file of files) {
-    if (folderOf(file) !== path || taskOfCarried(heldFileName(file)) === undefined) continue;
+    if (folderOf(file) !== path || parseEmbeddedTaskNumber(heldFileName(file)) === undefined)
+      continue;
     const { opened } = (await readRun([file], problems)) ?? {};
     if (opened?.kind === "run") runs.push({ file: file.path, opened });
   }

@@ -2,17 +2,17 @@ import { textOfBytes } from "../../../cluster/index.ts";
 import { kindOf } from "../../../sources/text/index.ts";
 import {
   CannotUnpack,
-  carriedFiles,
-  carriedHtml,
-  carriedRun,
-  carriedTaskRun,
   carryLimits,
+  embeddedFiles,
+  embeddedRunName,
+  embeddedTaskRunName,
+  embedFileAsHtml,
   lackHtml,
   lineEndsIn,
   milestonesIn,
   partNamed,
   partsToDrop,
-  type CarriedFile,
+  type EmbeddedFile,
   type OpenedPart,
 } from "../../../sources/saved/index.ts";
 import type { Translate } from "../../../views/wording/index.ts";
@@ -21,7 +21,7 @@ import { runWithoutPaths } from "../without-paths.ts";
 import type { EarlierTask, Originals } from "./read-source.ts";
 
 /** What an HTML report carries, so that it can be marked and opened without any other file. */
-export interface Carried {
+export interface ReportAttachments {
   /** A hidden element for each file, and one more if files are missing beside the answers. */
   readonly elements: readonly string[];
   /** Sentences about what the report cannot carry. */
@@ -43,9 +43,9 @@ export async function carry(
   { files, run, hasOtherLogs, answers, parts = [], earlierTasks = [] }: ToCarry,
   t: Translate,
   room: number = carryLimits.pageBytes,
-): Promise<Carried> {
+): Promise<ReportAttachments> {
   const ofAnswers =
-    answers === undefined ? [] : [await carriedHtml(answersFileName, Buffer.from(answers))];
+    answers === undefined ? [] : [await embedFileAsHtml(answersFileName, Buffer.from(answers))];
   const ofNodes = await packed(files, room - lengthOf(ofAnswers));
   const left = room - lengthOf([...ofAnswers, ...(ofNodes ?? [])]);
   const text = await run?.();
@@ -54,7 +54,7 @@ export async function carry(
       ? []
       : text === null
         ? null
-        : await packed(new Map([[carriedRun, runWithoutPaths(text)]]), left);
+        : await packed(new Map([[embeddedRunName, runWithoutPaths(text)]]), left);
   const ofHistory = await packedHistory(parts, left);
   const ofTasks = await packedTasks(earlierTasks, left - lengthOf(ofRun ?? []));
   const leftOut = [
@@ -93,7 +93,7 @@ async function packedTasks(
   for (const { task, text } of tasks) {
     const run = await text();
     if (run === null) return null;
-    runs.set(carriedTaskRun(task), runWithoutPaths(run));
+    runs.set(embeddedTaskRunName(task), runWithoutPaths(run));
   }
   return await packed(runs, room);
 }
@@ -106,7 +106,7 @@ async function packedHistory(
   const all = [];
   for (const { file, content } of parts) {
     const text = runWithoutPaths(textOfBytes(content));
-    const element = await carriedHtml(file.name, Buffer.from(text));
+    const element = await embedFileAsHtml(file.name, Buffer.from(text));
     all.push({ element, bytes: element.length, milestones: milestonesIn(content) });
   }
   const dropped = partsToDrop(all, { bytes: room, parts: Infinity });
@@ -129,7 +129,7 @@ async function packed(
     const bytes = Buffer.from(text);
     lines += lineEndsIn(bytes);
     if (bytes.length > carryLimits.fileBytes || lines > carryLimits.lines) return null;
-    elements.push(await carriedHtml(name, bytes));
+    elements.push(await embedFileAsHtml(name, bytes));
     if (lengthOf(elements) > room) return null;
   }
   return elements;
@@ -141,25 +141,25 @@ function lengthOf(elements: readonly string[]): number {
 
 /** Whether the runs and the node output in a new report go on from those in an old one. */
 export async function continues(html: string, old: string): Promise<boolean> {
-  const files = carriedFiles(Buffer.from(html));
-  const oldFiles = carriedFiles(Buffer.from(old));
+  const files = embeddedFiles(Buffer.from(html));
+  const oldFiles = embeddedFiles(Buffer.from(old));
   const reached = new Set(await milestonesOf(files));
   if (!(await milestonesOf(oldFiles)).every((each) => reached.has(each))) return false;
   for (const before of oldFiles) {
     const { name } = before;
-    if (name !== carriedRun && kindOf(name) !== "nodeOutput") continue;
+    if (name !== embeddedRunName && kindOf(name) !== "nodeOutput") continue;
     const now = files.find((each) => each.name === name);
     const [earlier, later] = [await textOf(before), now && (await textOf(now))];
     if (earlier === undefined || later === undefined) return false;
     // Two files of the same run differ in their first lines, but not in their events.
-    const parts = name === carriedRun ? outerEventsOf(earlier) : [earlier];
+    const parts = name === embeddedRunName ? outerEventsOf(earlier) : [earlier];
     if (!parts.every((part) => later.includes(part))) return false;
   }
   return true;
 }
 
-/** The milestones in the carried parts of a history, each with its cluster. */
-async function milestonesOf(files: readonly CarriedFile[]): Promise<readonly string[]> {
+/** The milestones in the embedded parts of a history, each with its cluster. */
+async function milestonesOf(files: readonly EmbeddedFile[]): Promise<readonly string[]> {
   const found: string[] = [];
   for (const file of files) {
     const cluster = partNamed(file.name)?.cluster;
@@ -179,7 +179,7 @@ export async function keepsPractice(html: string, old: string): Promise<boolean>
 }
 
 async function practiceIn(html: string) {
-  const file = carriedFiles(Buffer.from(html)).find(({ name }) => name === answersFileName);
+  const file = embeddedFiles(Buffer.from(html)).find(({ name }) => name === answersFileName);
   const read = readAnswers((file && (await textOf(file))) ?? "");
   return read.kind === "answers" ? read.answers : undefined;
 }
@@ -189,7 +189,7 @@ function outerEventsOf(trace: string): readonly string[] {
   return starts.map((start) => trace.slice(start, trace.indexOf("\n", start + 1)));
 }
 
-async function textOf({ unpack }: CarriedFile): Promise<string | undefined> {
+async function textOf({ unpack }: EmbeddedFile): Promise<string | undefined> {
   try {
     return textOfBytes(await unpack());
   } catch (error) {

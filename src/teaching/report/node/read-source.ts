@@ -17,20 +17,20 @@ import {
 } from "../../../sources/files/node/index.ts";
 import {
   CannotUnpack,
-  carriedFiles,
-  carriedRun,
   carryLimits,
   clusterNamedIn,
+  embeddedFiles,
+  embeddedRunName,
   filesOfTasksWithoutRun,
-  isCarriedRun,
+  isEmbeddedRun,
   listClusterHistoryFiles,
   openRun,
   openRunIn,
+  parseEmbeddedTaskNumber,
   runsOfLab,
   selectClusterHistoryFiles,
-  taskOfCarried,
-  type CarriedFile,
   type ClusterHistoryFile,
+  type EmbeddedFile,
   type OpenedRun,
 } from "../../../sources/saved/index.ts";
 import { taskOfNote } from "../../../sources/text/index.ts";
@@ -166,26 +166,26 @@ async function folderOfRun(path: string, opened: OpenedRun): Promise<string | un
   if (opened.kind !== "run" || opened.about?.run?.kind !== "ownNodes") return undefined;
   const projects = [dirname(path), join(path, "../../.."), "."];
   for (const folder of (await Promise.all(projects.map(runFoldersIn))).flat()) {
-    const start = await startOf(join(folder, carriedRun)).catch(() => null);
+    const start = await startOf(join(folder, embeddedRunName)).catch(() => null);
     if (start && textOfBytes(start).includes(`"date":${opened.about.date},`)) return folder;
   }
   return undefined;
 }
 
 /** Reads the run, the node files and the answers that an HTML report carries. */
-export function readCarried(html: string, options: ReadingOptions): Promise<ReportSource> {
+export function readEmbeddedSource(html: string, options: ReadingOptions): Promise<ReportSource> {
   return orUnreadable(options, async () => {
-    const carried = carriedFiles(Buffer.from(html));
-    if (carried.length === 0) {
+    const embedded = embeddedFiles(Buffer.from(html));
+    if (embedded.length === 0) {
       return { kind: "unreadable", reason: "The report contains no run and no node files." };
     }
     const files = new Map<string, string>();
-    const parts = carried.filter((file) => isCarriedRun(file) && file.name !== carriedRun);
-    for (const file of carried) {
+    const parts = embedded.filter((file) => isEmbeddedRun(file) && file.name !== embeddedRunName);
+    for (const file of embedded) {
       if (!parts.includes(file)) files.set(file.name, textOfBytes(await file.unpack()));
     }
-    const [run, text] = [files.get(carriedRun), files.get(answersFileName)];
-    files.delete(carriedRun);
+    const [run, text] = [files.get(embeddedRunName), files.get(answersFileName)];
+    files.delete(embeddedRunName);
     files.delete(answersFileName);
     const answers = text === undefined ? null : { text, read: readAnswers(text) };
     if (run === undefined) {
@@ -203,12 +203,12 @@ export function readCarried(html: string, options: ReadingOptions): Promise<Repo
 }
 
 async function tasksAmong(
-  carried: readonly CarriedFile[],
+  embedded: readonly EmbeddedFile[],
   options: ReadingOptions,
 ): Promise<readonly OpenedTask[]> {
   const tasks: OpenedTask[] = [];
-  for (const { name, unpack } of carried) {
-    const task = taskOfCarried(name);
+  for (const { name, unpack } of embedded) {
+    const task = parseEmbeddedTaskNumber(name);
     if (task === undefined) continue;
     const bytes = await unpack();
     const text = () => Promise.resolve(textOfBytes(bytes));
@@ -283,7 +283,7 @@ async function readFolder(named: string, options: ReadingOptions): Promise<Repor
   const answers = await readAnswersAt(join(named, answersFileName));
   if (lab.checked.length > 0) {
     const clusterHistory = await listClusterHistoryFiles(path);
-    const run = join(path, carriedRun);
+    const run = join(path, embeddedRunName);
     const hasRun = clusterHistory.length === 0 && (await startOf(run).catch(() => null)) !== null;
     const opened = hasRun ? await openRun(run, options) : undefined;
     if (opened?.kind === "run" && opened.about?.run?.kind === "ownNodes") {
@@ -301,7 +301,7 @@ async function readFolder(named: string, options: ReadingOptions): Promise<Repor
 
 /** Whether the report of a run shows all node files that lie in its project. */
 async function hasOnlyEarlierTasks(project: string, runFolder: string): Promise<boolean> {
-  if (!(await pathExists(join(runFolder, carriedRun)))) return false;
+  if (!(await pathExists(join(runFolder, embeddedRunName)))) return false;
   const shown = await filesOfTasksWithoutRun(runFolder);
   const { names } = await labFilesIn(project);
   return names.length > 0 && names.every((name) => shown.includes(resolve(project, name)));

@@ -31,7 +31,7 @@ import { withTyped } from "../with-typed.ts";
 import { carry, continues, keepsPractice } from "./carry.ts";
 import { findBrowser } from "./find-browser.ts";
 import { printPdf } from "./print-pdf.ts";
-import { readCarried, readSource, type ReadingOptions } from "./read-source.ts";
+import { readEmbeddedSource, readSource, type ReadingOptions } from "./read-source.ts";
 import { keepBeside, readReportFile, whyNotWritten } from "./disk.ts";
 
 /** A report can be written to files with these endings. */
@@ -114,12 +114,12 @@ export async function writeReport(
   try {
     const made = await make(request, page, t, options);
     if (made.kind !== "made") return made;
-    const { report, carried } = made;
+    const { report, embedded } = made;
     const fields = page === null ? [] : fieldsIn(page);
     if (browser !== null) return await print(toHtml(withTyped(report, fields, t)), browser);
     return form === ".md"
       ? await writeMarkdown(withTyped(report, fields, t), out)
-      : await writeHtml({ report, carried, fields }, request, t, options);
+      : await writeHtml({ report, embedded, fields }, request, t, options);
   } catch (error) {
     options.signal?.throwIfAborted();
     // Only errors of the system are about the file. Any other one is a mistake of ours.
@@ -165,7 +165,7 @@ async function make(
   };
   const found = await (page === null
     ? readSource(source, folder, reading)
-    : readCarried(page, reading));
+    : readEmbeddedSource(page, reading));
   if (found.kind !== "source") return found;
   if (found.run?.problem != null) remarked(found.run.problem);
   const isHtml = extname(out).toLowerCase() === ".html";
@@ -180,7 +180,7 @@ async function make(
     earlierTasks,
     answers: answers?.text ?? undefined,
   };
-  const carried = isHtml ? await carry(originals, t) : { elements: [], leftOut: [] };
+  const embedded = isHtml ? await carry(originals, t) : { elements: [], leftOut: [] };
   const practice = answers && practicePart(answers.read, request.practice, t);
   const drawing = await loadDrawing();
   signal?.throwIfAborted();
@@ -191,7 +191,7 @@ async function make(
     ...(name !== undefined && { name }),
     questions: questions.length > 0 || page === null ? questions : questionsIn(page),
     ...(practice && { practice: practice.section }),
-    leftOut: [...clusterHistory.problems, ...carried.leftOut, ...found.remarks],
+    leftOut: [...clusterHistory.problems, ...embedded.leftOut, ...found.remarks],
     t,
     draw: (picture: PictureRequest) => drawing.draw(picture),
   };
@@ -208,7 +208,7 @@ async function make(
   // Drawing blocks this thread. Waiting here lets a cancellation arrive that was sent meanwhile.
   await setImmediate();
   signal?.throwIfAborted();
-  return { kind: "made", report, carried: carried.elements } as const;
+  return { kind: "made", report, embedded: embedded.elements } as const;
 }
 
 function questionsIn(page: string): readonly string[] {
@@ -217,7 +217,7 @@ function questionsIn(page: string): readonly string[] {
 
 interface NewPage {
   readonly report: Report;
-  readonly carried: readonly string[];
+  readonly embedded: readonly string[];
   /** The fields of the source, if that is a report. */
   readonly fields: readonly ReportField[];
 }
@@ -235,7 +235,7 @@ async function writeHtml(
     return !page.fields.some((each) => each.label === label && each.text === text);
   });
   const report = withTyped(page.report, [...page.fields, ...others], t);
-  const html = await sealed(toHtml(report, page.carried));
+  const html = await sealed(toHtml(report, page.embedded));
   const loss = old === null || score === undefined ? null : await reportLoss(old, html, score);
   signal?.throwIfAborted();
   if (loss !== null && keepsBetter) return { kind: "exists", path: out, loss };

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { makeRunFolder } from "../../../../src/platform/node/index.ts";
-import { aboutOf, carriedRun, saveRun } from "../../../../src/sources/saved/index.ts";
+import { aboutOf, embeddedRunName, saveRun } from "../../../../src/sources/saved/index.ts";
 import { defaultTask, markSubmission } from "../../../../src/teaching/marking/index.ts";
 import { writeReport } from "../../../../src/teaching/report/index.ts";
 import { savedOwnRun } from "../../../support/saved-own-run.ts";
@@ -25,7 +25,7 @@ async function projectAfter(
       isSilent: task === 3,
       prints,
     });
-    await saveRun(history, join(folder, carriedRun), aboutOf(run));
+    await saveRun(history, join(folder, embeddedRunName), aboutOf(run));
     await writeFile(join(folder, `task${task}_node1.txt`), `done writing run${at + 1}\n`);
     const log = task === 3 ? '{"term": 1, "command": {"x": 1}}\n' : "";
     for (const port of [8000, 8001, 8002])
@@ -59,7 +59,7 @@ test("one report shows and carries the newest run of each task, and earns the po
 
 test("a damaged run of an earlier task is named, and its scripts' files are still shown", async (context) => {
   const { project, reportOf } = await projectAfter(context, [2, 3]);
-  await writeFile(join(project, "raft-lab-runs/run-1", carriedRun), "damaged");
+  await writeFile(join(project, "raft-lab-runs/run-1", embeddedRunName), "damaged");
   assert.match(await reportOf(".", "a.md"), /writing run1[^]*The run of task 2 cannot be read/);
 });
 
@@ -76,7 +76,7 @@ test("the output of a restarted script is shown once, with the lines that its fi
 });
 
 for (const folder of [".", "second"]) {
-  test(`the text files in "${folder}" of a task without a run are shown and carried, but no old ones of the run's task`, async (context) => {
+  test(`the text files in "${folder}" of a task without a run are shown and embedded, but no old ones of the run's task`, async (context) => {
     const { project, reportOf } = await projectAfter(context, [3], ["done writing run1"]);
     for (const name of [folder, "old"]) await mkdir(join(project, name), { recursive: true });
     await writeFile(join(project, folder, "task2_node1.txt"), "done writing alone\n");

@@ -3,7 +3,7 @@ import { cp, mkdtemp, readdir, readFile, rm, writeFile, appendFile } from "node:
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { carriedFiles, openRun, saveRun } from "../../../../../src/sources/saved/index.ts";
+import { embeddedFiles, openRun, saveRun } from "../../../../../src/sources/saved/index.ts";
 import {
   fieldsIn,
   ReportFile,
@@ -53,9 +53,9 @@ async function write(name: string, request: Partial<ReportRequest> = {}) {
   return { ...outcome, out, text: await readFile(out, "utf8") };
 }
 
-async function carriedIn(html: string): Promise<Record<string, string>> {
+async function embeddedIn(html: string): Promise<Record<string, string>> {
   const files: Record<string, string> = {};
-  for (const { name, unpack } of carriedFiles(Buffer.from(html))) {
+  for (const { name, unpack } of embeddedFiles(Buffer.from(html))) {
     files[name] = Buffer.from(await unpack()).toString();
   }
   return files;
@@ -81,17 +81,17 @@ longTest(
   "an HTML report carries its run and the files of its nodes, and opens as a run",
   async () => {
     const { text, out } = await write("carries.html", { folder: lab });
-    const carried = await carriedIn(text);
+    const embedded = await embeddedIn(text);
     const ofNodes = (await readdir(lab)).filter((name) =>
       /\.(?:log|storage|state_machine|json)$/.test(name),
     );
-    assert.deepEqual(Object.keys(carried), ["run.rafttrace", ...ofNodes.toSorted()]);
+    assert.deepEqual(Object.keys(embedded), ["run.rafttrace", ...ofNodes.toSorted()]);
     for (const name of ofNodes)
-      assert.equal(carried[name], await readFile(join(lab, name), "utf8"), name);
+      assert.equal(embedded[name], await readFile(join(lab, name), "utf8"), name);
     const opened = await openRun(out);
     assert.equal(opened.kind === "run" && opened.history.count, short.history.count);
     const alone = await write("files.html", { source: lab });
-    assert.deepEqual(Object.keys(await carriedIn(alone.text)), ofNodes.toSorted());
+    assert.deepEqual(Object.keys(await embeddedIn(alone.text)), ofNodes.toSorted());
     const refused = await openRun(alone.out);
     assert.match(refused.problem?.text ?? "", /not a lab report that contains a run/);
   },
@@ -109,10 +109,10 @@ test("no path of the computer is in the packed data, but what a client submitted
   await appendFile(join(failed, "node1.log"), line);
   const request = { source: await saved(run, "failed.rafttrace"), folder: failed };
   const { text, out } = await write("failed.html", request);
-  const carried = await carriedIn(text);
-  assert.doesNotMatch(text + Object.values(carried).join(""), /Users\\|\\anna/);
-  assert.match(carried["node1.log"] ?? "", /open 'x\.wal'\)\n$/);
-  assert.match(carried["run.rafttrace"] ?? "", /\/usr\/bin\/env/);
+  const embedded = await embeddedIn(text);
+  assert.doesNotMatch(text + Object.values(embedded).join(""), /Users\\|\\anna/);
+  assert.match(embedded["node1.log"] ?? "", /open 'x\.wal'\)\n$/);
+  assert.match(embedded["run.rafttrace"] ?? "", /\/usr\/bin\/env/);
   assert.equal((await openRun(out)).problem, null);
 });
 
@@ -126,12 +126,12 @@ test("what does not fit into a report is left out whole, and the report says so"
     return carry({ files, run: () => Promise.resolve(run), hasOtherLogs: false }, inEnglish, 1000);
   };
   const [longRun, longLog] = [await packed("", noise), await packed(noise, "")];
-  assert.deepEqual(Object.keys(await carriedIn(longRun.elements.join(""))), [
+  assert.deepEqual(Object.keys(await embeddedIn(longRun.elements.join(""))), [
     "a.storage",
     "a.raft.log",
   ]);
   assert.match(longRun.leftOut.join(), /^The run is too long/);
-  assert.deepEqual(Object.keys(await carriedIn(longLog.elements.join(""))), ["run.rafttrace"]);
+  assert.deepEqual(Object.keys(await embeddedIn(longLog.elements.join(""))), ["run.rafttrace"]);
   assert.match(longLog.leftOut.join(), /^The node files are too large/);
 });
 
@@ -210,7 +210,7 @@ longTest(
     assert.equal((await write("done.html", { ...request, source: longer })).keptAs, null);
     const other = await saved(new ToldRun(5, 5).run(10), "other.rafttrace");
     const { keptAs } = await write("done.html", { ...request, source: other });
-    const kept = await carriedIn(await readFile(keptAs ?? assert.fail(), "utf8"));
+    const kept = await embeddedIn(await readFile(keptAs ?? assert.fail(), "utf8"));
     assert.equal(kept["run.rafttrace"], await readFile(longer, "utf8"));
   },
 );

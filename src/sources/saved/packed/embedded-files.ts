@@ -4,7 +4,7 @@ import { partNamed } from "../cluster-history/history-files.ts";
 import { CannotUnpack, unpackBytes, type PackedBytes } from "./unpack.ts";
 
 /** A file that an HTML report carries in packed form. */
-export interface CarriedFile {
+export interface EmbeddedFile {
   /** A name without a folder. */
   readonly name: string;
   /** The size after unpacking, as the report declares it. */
@@ -14,21 +14,21 @@ export interface CarriedFile {
 }
 
 /** The name under which a report carries its run. */
-export const carriedRun = "run.rafttrace";
+export const embeddedRunName = "run.rafttrace";
 
 /** The name under which a report of the raftos lab carries the run of an earlier task. */
-export function carriedTaskRun(task: number): string {
+export function embeddedTaskRunName(task: number): string {
   return `task${task}.rafttrace`;
 }
 
-/** Undefined unless `carriedTaskRun` gives this name. */
-export function taskOfCarried(name: string): number | undefined {
+/** Undefined unless `embeddedTaskRunName` gives this name. */
+export function parseEmbeddedTaskNumber(name: string): number | undefined {
   const task = Number(name.charAt("task".length));
-  return task > 0 && name === carriedTaskRun(task) ? task : undefined;
+  return task > 0 && name === embeddedTaskRunName(task) ? task : undefined;
 }
 
-/** Whether a carried file is the report's run, or a part of its cluster's history. */
-export function isCarriedRun({ name }: Pick<CarriedFile, "name">): boolean {
+/** Whether an embedded file is the report's run, or a part of its cluster's history. */
+export function isEmbeddedRun({ name }: Pick<EmbeddedFile, "name">): boolean {
   return name.endsWith(".rafttrace");
 }
 
@@ -68,7 +68,7 @@ const version = 1;
  * A file as a hidden element of a page: gzip in base64. A browser that saves the page keeps such an element,
  * and neither line ends nor the page's encoding can change its data.
  */
-export function carriedElement(name: string, { bytes, gzip }: PackedBytes): string {
+export function embeddedElement(name: string, { bytes, gzip }: PackedBytes): string {
   const about = `data-version="${version}" data-bytes="${bytes}"`;
   return `<div hidden ${marker}${encodeURIComponent(name)}" ${about}>${gzip}</div>`;
 }
@@ -85,10 +85,10 @@ export function lacksFiles(page: Uint8Array): boolean {
 }
 
 /** The files that a page carries; empty if it carries none. Nothing is unpacked yet. */
-export function carriedFiles(page: Uint8Array): readonly CarriedFile[] {
+export function embeddedFiles(page: Uint8Array): readonly EmbeddedFile[] {
   const html = htmlOfReport(page);
   const used = { bytes: 0, lines: { runs: 0, others: 0 } };
-  const files: CarriedFile[] = [];
+  const files: EmbeddedFile[] = [];
   // Text of the page may hold the marker, too. But there it does not stand between `<` and `>`.
   for (let start = html.indexOf("<"); start !== -1 && files.length < carryLimits.files;) {
     const end = html.indexOf(">", start);
@@ -108,7 +108,7 @@ interface Used {
   readonly lines: Record<"runs" | "others", number>;
 }
 
-function fileOf(tag: string, gzip: string, used: Used): CarriedFile {
+function fileOf(tag: string, gzip: string, used: Used): EmbeddedFile {
   const given = nameIn(tag);
   const name = given ?? "unnamed";
   const stated = Number(/data-version="(\d{1,9})"/.exec(tag)?.[1]);
@@ -129,7 +129,7 @@ function fileOf(tag: string, gzip: string, used: Used): CarriedFile {
     if (content === "larger") {
       throw new CannotUnpack(`The report's copy of ${name} is larger than the report declares.`);
     }
-    const kind = name === carriedRun || partNamed(name) !== undefined ? "runs" : "others";
+    const kind = name === embeddedRunName || partNamed(name) !== undefined ? "runs" : "others";
     const lines = lineEndsIn(content) + used.lines[kind];
     if (lines > carryLimits.lines) throw beyond(name, "1,000,000 lines");
     used.lines[kind] = lines;

@@ -1,18 +1,24 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CannotUnpack, carriedFiles, carriedHtml } from "../../../../src/sources/saved/index.ts";
+import {
+  CannotUnpack,
+  embeddedFiles,
+  embedFileAsHtml,
+} from "../../../../src/sources/saved/index.ts";
 
 const files = {
   "run.rafttrace": '{"rafttrace":2}\n'.repeat(500),
   "nöde 1.storage": "",
   "a.log": "ü\r\n",
 };
-const elements = Object.entries(files).map(([name, text]) => carriedHtml(name, Buffer.from(text)));
+const elements = Object.entries(files).map(([name, text]) =>
+  embedFileAsHtml(name, Buffer.from(text)),
+);
 const page = `<!DOCTYPE html>\n<body>\n${(await Promise.all(elements)).join("\n")}\n</body>\n`;
 
 async function unpackedFrom(bytes: Uint8Array): Promise<Record<string, string>> {
   const found: Record<string, string> = {};
-  for (const { name, bytes: size, unpack } of carriedFiles(bytes)) {
+  for (const { name, bytes: size, unpack } of embeddedFiles(bytes)) {
     const data = await unpack();
     assert.equal(data.length, size);
     found[name] = Buffer.from(data).toString();
@@ -20,7 +26,7 @@ async function unpackedFrom(bytes: Uint8Array): Promise<Record<string, string>> 
   return found;
 }
 
-test("carried files survive what editors and browsers do to a page", async () => {
+test("embedded files survive what editors and browsers do to a page", async () => {
   const utf16 = Buffer.from(`\ufeff${page}`, "utf16le");
   const forms = {
     unchanged: Buffer.from(page),
@@ -37,10 +43,10 @@ test("carried files survive what editors and browsers do to a page", async () =>
   }
 });
 
-test("a page carries nothing just because its text speaks of carried files", () => {
+test("a page carries nothing just because its text speaks of embedded files", () => {
   const said = '<p>&lt;div data-raft-lab-file="a.log" data-version="1"&gt;</p>';
   for (const html of ["", "<p>Hello", "<<<<", said]) {
-    assert.deepEqual(carriedFiles(Buffer.from(html)), [], html);
+    assert.deepEqual(embeddedFiles(Buffer.from(html)), [], html);
   }
 });
 
@@ -56,7 +62,7 @@ test("a file that cannot be unpacked says why", async () => {
     [page.replace("run.rafttrace", "%"), /copy of unnamed is damaged/],
   ];
   for (const [html, says] of cases) {
-    const [file = assert.fail()] = carriedFiles(Buffer.from(html));
+    const [file = assert.fail()] = embeddedFiles(Buffer.from(html));
     await assert.rejects(file.unpack(), (error) => {
       assert(error instanceof CannotUnpack);
       assert.match(error.message, says);

@@ -23,7 +23,7 @@ const cache = join(root, ".vscode-test");
  * @param {(folder: string) => Promise<void>} fill gets an empty folder
  * @returns {Promise<string>} the path of the finished folder
  */
-export async function keptFolder(name, what, fill) {
+export async function cachedFolder(name, what, fill) {
   const finished = join(cache, name);
   if (existsSync(finished)) return finished;
   await removeLeftovers();

@@ -9,7 +9,7 @@ import { copyFile, mkdir, readdir, readFile, writeFile } from "node:fs/promises"
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { nodeForTools } from "./bootstrap.mjs";
-import { forgetArchive, keptFolder, unpack } from "./downloads.mjs";
+import { cachedFolder, forgetArchive, unpack } from "./downloads.mjs";
 import { installedNode, installNode } from "./node-package.mjs";
 import { cleanEnvironment, npm, runQuietly } from "./npm.mjs";
 
@@ -99,7 +99,7 @@ const forTests =
 export async function prepareServer(version) {
   const { codeServer, integrity, node } = releases[version];
   const release = { name: "code-server", version: codeServer, integrity };
-  const server = await keptFolder(
+  const server = await cachedFolder(
     `code-server-${codeServer}`,
     `Fetching a VS Code server (${version})`,
     (folder) => fetchServer(release, folder),
@@ -155,7 +155,7 @@ async function shareServiceWorker(vscode) {
  */
 async function prepareNode(version) {
   const fill = async (/** @type {string} */ folder) => void (await installNode(version, folder));
-  return installedNode(await keptFolder(`node-${version}`, `Fetching Node ${version}`, fill));
+  return installedNode(await cachedFolder(`node-${version}`, `Fetching Node ${version}`, fill));
 }
 
 /**

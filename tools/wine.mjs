@@ -4,7 +4,7 @@ import { openSync, closeSync } from "node:fs";
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { forgetArchive, keptFolder, unpack } from "./downloads.mjs";
+import { cachedFolder, forgetArchive, unpack } from "./downloads.mjs";
 import { cleanEnvironment, root, timed } from "./npm.mjs";
 import { whyMissing } from "./programs.mjs";
 
@@ -51,7 +51,7 @@ export async function openWindows() {
 
 /** Fetches Node for Windows if it is not there yet, and returns its path. */
 export async function nodeForWindows() {
-  const home = await keptFolder(
+  const home = await cachedFolder(
     `${release.name}-${release.version}`,
     `Fetching Node ${release.version} for Windows`,
     async (folder) => {

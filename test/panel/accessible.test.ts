@@ -4,7 +4,7 @@ import { test } from "node:test";
 import type { Page } from "playwright-core";
 import type { Selection } from "../../src/views/panel/index.ts";
 import { drawsFewer } from "../support/drawn.ts";
-import { keptOf, loadSample } from "../support/sample-pictures.ts";
+import { loadSample, savedPageState } from "../support/sample-pictures.ts";
 import { faultsOf } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";
 import { drawn, showSample } from "./preview.ts";
@@ -89,7 +89,7 @@ for (const [index, look] of looks.entries()) {
   const selected = isRefusal ? "a refused request" : (selection?.kind ?? "nothing");
   test(`${sample}, with ${selected} selected, can be read by all: ${worn.join(", ")}`, async () => {
     const shown = await loadSample(sample, selection);
-    const state = keptOf(shown, selection);
+    const state = savedPageState(shown, selection);
     const preview = await server.open({
       theme: "dark",
       width: 1600,

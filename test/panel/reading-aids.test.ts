@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { drawsFewer } from "../support/drawn.ts";
-import { keptOf, loadSample } from "../support/sample-pictures.ts";
+import { loadSample, savedPageState } from "../support/sample-pictures.ts";
 import type { Selection } from "../../src/views/panel/index.ts";
 import { actAndRespond, clickInMenu, drawn, showSample, type Preview } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
@@ -18,7 +18,7 @@ async function withPage(
   look: (preview: Preview, act: (what: () => Promise<void>) => Promise<void>) => Promise<void>,
 ): Promise<void> {
   const shown = await loadSample(sample, selection);
-  const state = keptOf(shown, selection);
+  const state = savedPageState(shown, selection);
   const preview = await server.open({
     theme: "dark",
     width,

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import type { Page } from "playwright-core";
 import type { Selection } from "../../src/views/panel/index.ts";
 import { drawsFewer, repetition } from "../support/drawn.ts";
-import { keptOf, openSample } from "../support/sample-pictures.ts";
+import { openSample, savedPageState } from "../support/sample-pictures.ts";
 import { showSample } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
@@ -64,7 +64,7 @@ test("a page in which a node is selected looks as if the node had been selected 
   const found: unknown[] = [];
   for (const from of [selection, null]) {
     const sample = openSample("n3", from);
-    const preview = await server.open({ ...room, state: keptOf(sample, from) });
+    const preview = await server.open({ ...room, state: savedPageState(sample, from) });
     const { page } = preview;
     await showSample(preview, sample);
     if (from === null) await page.locator(".ring [data-node='n2']").click();
@@ -100,7 +100,7 @@ async function hiddenOf(name: string): Promise<readonly string[]> {
   const hidden: string[] = [];
   for (const selection of selections) {
     const sample = openSample(name, selection);
-    const state = keptOf(sample, selection);
+    const state = savedPageState(sample, selection);
     const preview = await server.open({ theme: "dark", width: 1600, height: 900, state });
     const { page, errors } = preview;
     try {

@@ -11,7 +11,7 @@ import {
   digestOfLab,
   findGo,
   findLab,
-  keptCheck,
+  loadSavedCheck,
   type CheckTask,
 } from "../../src/sources/go-tests/index.ts";
 import { changedLab } from "./changed-lab.ts";
@@ -76,7 +76,7 @@ test("a check goes on after a hidden bug, finds the one that fails a test, and f
   assert.deepEqual(first.bugs[0].tests, ["TestRejoin2B"]);
   assert(bugsOf(first).includes("hidden entries-are-saved null"), bugsOf(first).join());
   assert.deepEqual(
-    labResultOf((await keptCheck(lab)) ?? assert.fail("not kept")).parts,
+    labResultOf((await loadSavedCheck(lab)) ?? assert.fail("not kept")).parts,
     first.parts,
   );
 
@@ -128,12 +128,12 @@ test("a result is old after a change of the conventions, because the rules then 
 });
 
 test("code that Go cannot build gets the compiler's errors, and the last result stays", async () => {
-  const kept = await keptCheck(lab);
+  const kept = await loadSavedCheck(lab);
   await writeFile(join(lab, "raft.go"), `${right}\nfunc unfinished() { nowhere() }\n`);
   const { code, out } = await command(lab);
   assert.equal(code, 1);
   assert.match(out, /raft\.go:\d+:\d+: undefined: nowhere[^]*Go cannot build the tests\.\n$/);
-  assert.deepEqual(await keptCheck(lab), kept);
+  assert.deepEqual(await loadSavedCheck(lab), kept);
 });
 
 test("the lab is found from a folder above it and from a test file, and several labs are listed", async () => {

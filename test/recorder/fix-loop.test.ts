@@ -10,9 +10,9 @@ import {
   type LabCheckResult,
 } from "../../src/rules/lab-check/index.ts";
 import {
-  changeKeptCheck,
   checkLab,
   findGo,
+  updateSavedCheck,
   type CheckTask,
 } from "../../src/sources/go-tests/index.ts";
 import { checkOf, counterexampleWith } from "../unit/rules/lab-check/checks.ts";
@@ -29,7 +29,7 @@ async function studentLab(context: TestContext, stored?: LabCheck) {
   const root = await changedLab(timings, []);
   context.after(() => rm(root, { recursive: true, force: true }));
   const folder = join(root, "raft");
-  await changeKeptCheck(folder, () => stored);
+  await updateSavedCheck(folder, () => stored);
   const right = await readFile(join(folder, "raft.go"), "utf8");
   /** Checks the right code with these edits, until the result is enough. */
   return async (

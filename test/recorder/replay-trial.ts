@@ -20,9 +20,9 @@ import {
   type LabCheck,
 } from "../../src/rules/lab-check/index.ts";
 import {
-  changeKeptCheck,
   CheckWorker,
   findGo,
+  updateSavedCheck,
   type GoLab,
 } from "../../src/sources/go-tests/index.ts";
 import { writePlainOverlay } from "../../src/sources/go-tests/instrument/overlay.ts";
@@ -116,7 +116,7 @@ function hashOf(value: object): number {
 /** Runs the short tests until a violation is measured, or this many runs have shown none. */
 async function search(lab: GoLab, maxRuns: number): Promise<LabCheck> {
   const empty = emptyCheck("", []);
-  await changeKeptCheck(lab.folder, () => empty);
+  await updateSavedCheck(lab.folder, () => empty);
   const stop = new AbortController();
   const task = { folder: lab.folder, go, way: "own", millis: 60_000, only: [shortTest] } as const;
   // Some mistakes flood the network, so that no run ends.
@@ -138,7 +138,7 @@ async function search(lab: GoLab, maxRuns: number): Promise<LabCheck> {
 }
 
 async function replay(lab: GoLab, before: LabCheck) {
-  await changeKeptCheck(lab.folder, () => before);
+  await updateSavedCheck(lab.folder, () => before);
   await writeHelpers(lab);
   const stop = new AbortController();
   const begin = performance.now();

@@ -236,9 +236,9 @@ async function write(
   for (const file of files) {
     const result = await writeResults(file, textFor(file), marked);
     if (result.kind === "notWritten") failures.push(`${file} cannot be written: ${result.why}`);
-    else if (result.kept !== null) {
+    else if (result.backup !== null) {
       const old = result.wasLink ? `${file} was a link. It` : `The old ${file} was different. It`;
-      err(`${oneLine(`${old} is kept as ${result.kept}.`)}\n`);
+      err(`${oneLine(`${old} is kept as ${result.backup}.`)}\n`);
     }
   }
   if (failures.length > 0) throw new UsageError(...failures);

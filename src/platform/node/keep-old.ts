@@ -6,18 +6,18 @@ import { isPresence } from "./regular-file.ts";
 export async function keepOld(file: string): Promise<string> {
   const ending = extname(file);
   for (let count = 1; ; count++) {
-    const kept = join(dirname(file), `${basename(file, ending)}.old-${count}${ending}`);
+    const backup = join(dirname(file), `${basename(file, ending)}.old-${count}${ending}`);
     try {
       // A rename would replace a file of this name, so we claim the name first.
-      await writeFile(kept, "", { flag: "wx" });
+      await writeFile(backup, "", { flag: "wx" });
     } catch (error) {
       if (isPresence(error)) continue;
       throw error;
     }
-    await rename(file, kept).catch(async (error: unknown) => {
-      await rm(kept, { force: true });
+    await rename(file, backup).catch(async (error: unknown) => {
+      await rm(backup, { force: true });
       throw error;
     });
-    return kept;
+    return backup;
   }
 }

@@ -49,7 +49,7 @@ const chunkSize = 512;
 /** To explain an event, we search at least this many events before it for the step that caused it. */
 const minLookbackEvents = 256;
 /** The number of steps to keep, because a panel asks for the same few again and again. */
-const keptSteps = 16;
+const maxCachedSteps = 16;
 
 interface Chunk extends Totals {
   readonly from: Moment;
@@ -350,7 +350,7 @@ export class History {
     if (event === undefined || event.node === null) return undefined;
     const { from } = this.#chunkOf(seq - minLookbackEvents);
     const step = stepOfLast(event, this.events(from.seq, seq), from, this.#messageOf);
-    if (this.#stepsBehind.size >= keptSteps) this.#stepsBehind.clear();
+    if (this.#stepsBehind.size >= maxCachedSteps) this.#stepsBehind.clear();
     this.#stepsBehind.set(seq, step);
     return step;
   }

@@ -49,7 +49,7 @@ export {
 export { testWorkerJob } from "./check/test-worker-job.ts";
 export { checkJob, CheckWorker } from "./check/check-worker.ts";
 export { endedRunIn } from "./check/ended-runs.ts";
-export { changeKeptCheck, keptCheck } from "./check/kept-check.ts";
+export { loadSavedCheck, updateSavedCheck } from "./check/saved-check.ts";
 export { Builds } from "./running/builds.ts";
 export { closing, codeOnly, testHeads } from "./lab/go-source.ts";
 export { findGo, goFor, goIn, type Go, type GoForLab } from "./lab/go.ts";

@@ -5,7 +5,7 @@ import { Builds } from "./running/builds.ts";
 import { goEnvironment } from "./running/go-environment.ts";
 import { labIn } from "./lab/lab.ts";
 import { oneRunSource, recordingDescription } from "./one-run-source.ts";
-import { keepSeedRun, keptRun } from "./search/past-runs.ts";
+import { keepSeedRun, loadSeedRun } from "./search/past-runs.ts";
 import {
   hasBrokenRule,
   isWrong,
@@ -207,7 +207,7 @@ class VirtualRun {
   /** Records a seed, and compares the run with `found` of the search, or else with the seed's last run. */
   async #replay(seed: WholeSeed, found?: TriedSeed): Promise<VirtualResult> {
     const { signal, ...options } = this.#options;
-    const before = found ?? (await keptRun(options.folder, seed));
+    const before = found ?? (await loadSeedRun(options.folder, seed));
     this.#seed = seed;
     this.#task.onMessage({ kind: "seed", seed });
     let schedule = "";

@@ -12,14 +12,14 @@ import { markOf } from "./file-guard.ts";
 export type OnNotice = (notice: Notice) => void;
 
 /** Says under which name we have kept a file that another program had changed. */
-export type Kept = Extract<Notice, { kind: "fileDiffers" }>;
+export type MovedAsideNotice = Extract<Notice, { kind: "fileDiffers" }>;
 
 /**
  * Renames a file that another program has changed to `NAME.differs`, then `NAME.differs-2`, and so on. We
  * never delete these files, because they hold a user's text. But some programs, such as sync clients, bring
  * back the same version again and again. All these copies get one file.
  */
-export async function keepAside(path: string): Promise<Kept> {
+export async function keepAside(path: string): Promise<MovedAsideNotice> {
   const file = basename(path);
   const folder = dirname(path);
   const first = `${file}.differs`;
@@ -64,7 +64,7 @@ async function textOf(path: string): Promise<Buffer | undefined> {
  * Like `moveAside`, but returns null if the file does not exist. An editor may be about to put its
  * new version there.
  */
-export async function keepAsideIfThere(path: string): Promise<Kept | null> {
+export async function keepAsideIfThere(path: string): Promise<MovedAsideNotice | null> {
   try {
     return await keepAside(path);
   } catch (error) {

@@ -41,7 +41,7 @@ export { clockAt, moment, timeInLine } from "./lines/times.ts";
 export { isAddress } from "./runs/member-names.ts";
 export { writerOf } from "./runs/document.ts";
 export { charactersLookedBack, Holes } from "./lines/holes.ts";
-export { KeptStatements } from "./lines/kept-statements.ts";
+export { StatementCollector } from "./lines/statement-collector.ts";
 export { countLine, isOfNode, noLineCounts } from "./lines/line-counts.ts";
 export { charactersAround, linesInSpan, spanAround, type LineSpan } from "./lines/line-span.ts";
 export { Effort, fit, readTemplate } from "./lines/line-template.ts";

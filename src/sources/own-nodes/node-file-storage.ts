@@ -11,7 +11,7 @@ import {
 } from "../../platform/node/index.ts";
 import { kindOf } from "../text/index.ts";
 import { foreignFolders } from "./is-unchanged-since.ts";
-import type { KeptFiles } from "./own-nodes-run.ts";
+import type { SavedNodeFiles } from "./own-nodes-run.ts";
 import { holdsPackages, type Setup } from "./setup/index.ts";
 
 const limits = { files: 500, megabytes: 50, entries: 20_000 };
@@ -74,7 +74,7 @@ export class NodeFileStorage {
   }
 
   /** Call it after the nodes have ended. Undefined if they wrote nothing. Never rejects. */
-  async close(): Promise<KeptFiles | undefined> {
+  async close(): Promise<SavedNodeFiles | undefined> {
     this.#stopping.abort();
     await this.#looking;
     await this.#look();

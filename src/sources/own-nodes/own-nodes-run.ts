@@ -81,7 +81,7 @@ export interface OwnNodesOptions {
 }
 
 /** What the nodes wrote. It is plain data. */
-export interface KeptFiles {
+export interface SavedNodeFiles {
   /** The path of the run's folder from the project; null if nothing could be kept. */
   readonly folder: string | null;
   readonly files: number;
@@ -115,7 +115,7 @@ export interface OwnNodesResult {
   /** Whether a node has restarted without its term. */
   readonly hasLostTerm: boolean;
   /** Missing if the nodes wrote no file that is kept. */
-  readonly kept?: KeptFiles | undefined;
+  readonly kept?: SavedNodeFiles | undefined;
   /** How many files of an earlier run were left out of the nodes' copies. */
   readonly oldFiles?: number | undefined;
 }

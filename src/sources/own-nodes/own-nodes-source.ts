@@ -47,9 +47,9 @@ async function makeReady(
     readerFor: (run) => new MessageReader(run, setup.messages),
     async close() {
       await wire.close();
-      const kept = await storage.close();
+      const saved = await storage.close();
       await launches.remove();
-      return kept;
+      return saved;
     },
   };
 }

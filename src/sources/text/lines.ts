@@ -30,7 +30,7 @@ export function* readLines<Line>(
 ): Generator<void, Lines<Line>> {
   const starts = startsOfLines(text);
   const count = starts.length - 1;
-  const same = linesKept(before, text, starts);
+  const same = countUnchangedLines(before, text, starts);
   const kept = { first: Math.max(0, same.first - reach), last: Math.max(0, same.last - reach) };
   const changed: Line[] = [];
   let done = starts[kept.first] ?? 0;
@@ -83,7 +83,7 @@ function startsOfLines(text: string): number[] {
 }
 
 /** How many lines at the start and at the end of the text have not changed. */
-function linesKept<Line>(
+function countUnchangedLines<Line>(
   before: Lines<Line>,
   text: string,
   starts: readonly number[],

@@ -28,7 +28,7 @@ export function isPage(name: string): boolean {
 }
 
 /** The copy that an update keeps of an old report. It is not marked. */
-export function isKeptReport(name: string): boolean {
+export function isReportBackup(name: string): boolean {
   return name.endsWith(".bak");
 }
 

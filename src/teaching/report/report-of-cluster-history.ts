@@ -7,7 +7,7 @@ import type { Report } from "./model.ts";
 import { contradictionsSection, hasContradictions, reportOfFiles } from "./report-of-files.ts";
 import { reportOfRun, type ReportOptions } from "./report-of-run.ts";
 
-/** Makes the report of a cluster's folder: of all runs that it has kept, or else of its node files alone. */
+/** Makes the report of a cluster's folder: of all runs that it has saved, or else of its node files alone. */
 export function reportOfClusterHistory(
   clusterHistory: OpenedClusterHistory,
   lab: LabFolder,
@@ -19,14 +19,14 @@ export function reportOfClusterHistory(
   const parts = clusterHistory.parts.map(({ file, opened, isAfterGap }) => {
     return { history: opened.history, members: opened.members, run: file.run, isAfterGap };
   });
-  const kept = {
+  const saved = {
     parts,
     lacksEnd:
       clusterHistory.lacksEnd ||
       goesFurther(lab, history, history.membersAt(history.count, members)),
   };
   const contradictions = hasContradictions(lab) ? [contradictionsSection(lab, options)] : [];
-  const run = { history, members, about, verdicts, files: lab.view(), problem: null, kept };
+  const run = { history, members, about, verdicts, files: lab.view(), problem: null, saved };
   return reportOfRun({ ...run, contradictions }, options);
 }
 

@@ -52,8 +52,8 @@ export interface RunToReport {
     readonly task: number;
     readonly run: Omit<RunToReport, "files">;
   }[];
-  /** All runs that the cluster has kept in its folder. The fields above are then those of the last part. */
-  readonly kept?: {
+  /** All runs that the cluster has saved in its folder. The fields above are then those of the last part. */
+  readonly saved?: {
     readonly parts: readonly RunPart[];
     /** True if something came after the last part. */
     readonly lacksEnd: boolean;
@@ -98,8 +98,8 @@ export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
 
 /** `drawn` counts the figures of the whole report. */
 function toldRun(run: RunToReport, { t, draw }: ReportOptions, drawn: { count: number }): ToldRun {
-  const { history, members: first, about, kept } = run;
-  const details = collectReportDetails(partsToTell(run), kept?.lacksEnd ?? false);
+  const { history, members: first, about, saved } = run;
+  const details = collectReportDetails(partsToTell(run), saved?.lacksEnd ?? false);
   const words = { t, nameOf: namesIn(details) };
   const members = history.membersAt(details.to, first);
   const isOfScripts = about?.run?.kind === "ownNodes" && about.run.wire === "raftos";
@@ -112,7 +112,7 @@ function toldRun(run: RunToReport, { t, draw }: ReportOptions, drawn: { count: n
   const onDisk = run.files === null ? [] : filesIn(run.files);
   const files = onDisk.length > 0 || history.isObserved ? onDisk : filesOfRun(details, members);
   const sections = [
-    clusterSection(telling, about?.run ?? null, kept !== undefined),
+    clusterSection(telling, about?.run ?? null, saved !== undefined),
     firstElectionSection(telling),
     successionSection(telling),
     outageSection(telling),
@@ -144,8 +144,8 @@ function namesIn({ parts }: ReportDetails): Words["nameOf"] {
 }
 
 /** A live cluster may have run before its first run that we have. In any other run, the nodes are new. */
-function partsToTell({ history, members, about, kept }: RunToReport): readonly RunPart[] {
-  const [first = { history, members, run: 1, isAfterGap: false }, ...later] = kept?.parts ?? [];
+function partsToTell({ history, members, about, saved }: RunToReport): readonly RunPart[] {
+  const [first = { history, members, run: 1, isAfterGap: false }, ...later] = saved?.parts ?? [];
   const hasPast =
     about?.run?.kind === "live" && (first.history.start.seq > 0 || startsWithPast(first.history));
   return [{ ...first, isAfterGap: first.isAfterGap || hasPast }, ...later];

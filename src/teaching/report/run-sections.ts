@@ -56,7 +56,7 @@ const maxSpanMillis = 18_000;
 export function clusterSection(
   { details, members, words }: Telling,
   run: TraceAbout["run"],
-  isKept: boolean,
+  isSaved: boolean,
 ): Section {
   const { t } = words;
   const { timing } = details.history.moment(details.to);
@@ -75,7 +75,7 @@ export function clusterSection(
   const { history, from, to } = details;
   const lasted = history.timeAt(to) - history.timeAt(from + 1);
   // A saved history ends with the last work, and not with the run.
-  if (!isKept) texts.push(t("The run lasts {0}.", timeText(lasted, 100)));
+  if (!isSaved) texts.push(t("The run lasts {0}.", timeText(lasted, 100)));
   if (details.last.namesRun) {
     texts.push(t("Each start of the cluster begins a new run, whose time counts from 0."));
   }

@@ -2,7 +2,7 @@ import { unreachable, type NodeId } from "../../raft/index.ts";
 import { nodeAtFault, shownDiagnosis } from "./cluster/failure.ts";
 import {
   hasDiagnosis,
-  keptEvents,
+  maxEventLines,
   needsDetails,
   virtualSeedOf,
   type ClosedBecause,
@@ -63,8 +63,8 @@ export const loading: PanelModel = {
 };
 
 /** The page keeps only this many messages and marks of the timeline. Older ones are not shown. */
-const keptMessages = 500;
-const keptMarks = 3000;
+const maxMessages = 500;
+const maxMarks = 3000;
 /**
  * A message that has arrived is still drawn for this long, because the page draws a little behind
  * the host.
@@ -198,7 +198,7 @@ function flightsAfter(
   const messages = merge(picture.messages, flights).map((flight) =>
     gone.has(flight.id) ? arrived(flight, time) : flight,
   );
-  return { flights: withoutOld(merged, time), messages: messages.slice(-keptMessages) };
+  return { flights: withoutOld(merged, time), messages: messages.slice(-maxMessages) };
 }
 
 function arrived(flight: FlightPicture, time: number): FlightPicture {
@@ -231,7 +231,7 @@ function eventsAfter(
   added: readonly EventLine[],
 ): readonly EventLine[] {
   const last = before.at(-1)?.seq ?? -1;
-  return [...before, ...added.filter(({ seq }) => seq > last)].slice(-keptEvents);
+  return [...before, ...added.filter(({ seq }) => seq > last)].slice(-maxEventLines);
 }
 
 function timelineAfter(before: TimelinePicture, change: TimelineChange): TimelinePicture {
@@ -249,7 +249,7 @@ function timelineAfter(before: TimelinePicture, change: TimelineChange): Timelin
     marks:
       marks.length === 0
         ? before.marks
-        : [...before.marks, ...marks].filter(({ time }) => time >= start).slice(-keptMarks),
+        : [...before.marks, ...marks].filter(({ time }) => time >= start).slice(-maxMarks),
     lanes: all,
     ...(chapters && { chapters }),
   };

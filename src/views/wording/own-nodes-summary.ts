@@ -21,7 +21,7 @@ export function ownNodesSummary(nodes: SummedNodes, t: Translate): OwnNodesSumma
     ...(hasMessages ? (series?.remarks ?? []) : []),
     ...clientTexts(nodes),
     ...oldFilesTexts(nodes, t),
-    ...keptTexts(nodes, t),
+    ...savedFilesTexts(nodes, t),
   ].filter((note) => rows.every(({ text }) => text !== note));
   if (!hasMessages) {
     const sentence = t("Raft Lab read no message between the nodes, so nothing was checked.");
@@ -144,7 +144,7 @@ function oldFilesTexts({ result: { oldFiles = 0 } }: SummedNodes, t: Translate):
   ];
 }
 
-function keptTexts({ result: { kept } }: SummedNodes, t: Translate): readonly string[] {
+function savedFilesTexts({ result: { kept } }: SummedNodes, t: Translate): readonly string[] {
   if (kept?.folder == null) return kept?.problems ?? [];
   const files = kept.files === 1 ? t("1 file") : t("{0} files", kept.files);
   return [t("What the nodes wrote is kept in {0}: {1}.", kept.folder, files), ...kept.problems];

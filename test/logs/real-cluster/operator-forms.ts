@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Millis } from "../../../src/raft/index.ts";
 import { RandomGenerator } from "../../../src/sources/simulator/index.ts";
 import { realNodeNames } from "./real-nodes.ts";
-import { withClockAhead, type KeptRun, type TimedText } from "./kept-run.ts";
+import { withClockAhead, type SavedRealRun, type TimedText } from "./saved-run.ts";
 import type { TimeWindow } from "./true-run.ts";
 
 /** One way in which the logs of a run reach an operator. */
@@ -15,9 +15,9 @@ export interface OperatorForm {
   /** Set if the form lacks lines, labels or a right clock. The result may then say less, but nothing false. */
   readonly isLossy?: true;
   /** The time that the form covers, if that is not the whole run. */
-  readonly windowOf?: (run: KeptRun) => TimeWindow;
+  readonly windowOf?: (run: SavedRealRun) => TimeWindow;
   /** Writes the files into an existing folder, and returns the path that the operator would name. */
-  write(run: KeptRun, folder: string): string;
+  write(run: SavedRealRun, folder: string): string;
 }
 
 const hour = 3_600_000;
@@ -65,7 +65,7 @@ type LineFilter = (line: TimedText) => boolean;
 function withLines(
   name: string,
   form: OperatorForm,
-  filterFor: (run: KeptRun) => LineFilter,
+  filterFor: (run: SavedRealRun) => LineFilter,
 ): OperatorForm {
   return {
     name,
@@ -78,7 +78,7 @@ function withLines(
 
 /** Keeps between a tenth and six tenths of the run's time. */
 function excerpt(name: string, form: OperatorForm, seed: number): OperatorForm {
-  const windowOf = ({ truth }: KeptRun) => {
+  const windowOf = ({ truth }: SavedRealRun) => {
     const random = new RandomGenerator(seed);
     const [start, end] = [truth[0]?.time ?? 0, truth.at(-1)?.time ?? 0];
     const length = (end - start) * (0.1 + random.next() / 2);
@@ -109,7 +109,11 @@ function textOf(log: readonly TimedText[], ahead: Millis = 0): string {
   return log.map(({ text }) => `${withClockAhead(text, ahead)}\n`).join("");
 }
 
-function oneFile(name: string, file: string, contentOf: (run: KeptRun) => string): OperatorForm {
+function oneFile(
+  name: string,
+  file: string,
+  contentOf: (run: SavedRealRun) => string,
+): OperatorForm {
   return {
     name,
     write(run, folder) {
@@ -145,7 +149,7 @@ function inBothOrders(
   file: string,
   exported: (lines: readonly Collected[]) => string,
 ): readonly OperatorForm[] {
-  const collected = ({ logs }: KeptRun) =>
+  const collected = ({ logs }: SavedRealRun) =>
     [...logs]
       .flatMap(([node, log]) => {
         let latest = 0;

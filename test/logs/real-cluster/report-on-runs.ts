@@ -3,7 +3,7 @@ import { basename, join, resolve } from "node:path";
 import { aligned } from "../../../src/views/wording/index.ts";
 import { grouped } from "../../../src/platform/index.ts";
 import { checkRun, type CheckedEnd, type RunVerdict } from "./check-run.ts";
-import { readKeptRun } from "./kept-run.ts";
+import { readSavedRealRun } from "./saved-run.ts";
 import type { OperatorForm } from "./operator-forms.ts";
 import { toldAbout } from "./told-about-run.ts";
 import { disagreementsWithApi, trueRunOf } from "./true-run.ts";
@@ -24,7 +24,7 @@ export async function reportOnRuns(
   const all: CheckedRun[] = [];
   let hasTruth = true;
   for (const [index, folder] of folders.entries()) {
-    const run = readKeptRun(folder);
+    const run = readSavedRealRun(folder);
     const truth = trueRunOf(run);
     const name = basename(resolve(folder));
     console.log(`${name}: ${truth.leaderships.length} true leaderships`);

@@ -1,5 +1,5 @@
 import type { Millis } from "../../../src/raft/index.ts";
-import type { KeptRun, TimedText } from "./kept-run.ts";
+import type { SavedRealRun, TimedText } from "./saved-run.ts";
 
 /** What really happened in a run. */
 export interface TrueRun extends TimeWindow {
@@ -85,7 +85,7 @@ interface NodeLine extends TimedText {
   readonly node: string;
 }
 
-export function trueRunOf(run: KeptRun): TrueRun {
+export function trueRunOf(run: SavedRealRun): TrueRun {
   const [, program = "unnamed", timeout = "1000"] =
     /^program: ([\w-]+), seed \S+ timeout (\d+)/.exec(run.truth[0]?.text ?? "") ?? [];
   return {
@@ -97,7 +97,7 @@ export function trueRunOf(run: KeptRun): TrueRun {
   };
 }
 
-function trueLeadershipsOf(run: KeptRun): readonly TrueLeadership[] {
+function trueLeadershipsOf(run: SavedRealRun): readonly TrueLeadership[] {
   const lines = [...run.logs]
     .flatMap(([node, log]) => log.map((line) => ({ ...line, node })))
     .toSorted((one, other) => one.time - other.time);
@@ -183,7 +183,7 @@ function aloneSince(leader: string, truth: readonly TimedText[], time: Millis): 
 
 /** Where the winners' lines and the responses of the API disagree. If they do, the run has no truth. */
 export function disagreementsWithApi(
-  { truth }: KeptRun,
+  { truth }: SavedRealRun,
   leaderships: readonly TrueLeadership[],
 ): readonly string[] {
   const claims = truth.filter(({ text }) => text.includes(" says by its API that it leads"));

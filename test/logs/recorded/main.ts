@@ -26,9 +26,9 @@ if (
   process.exit(2);
 }
 for (const lab of labs.map((each) => resolve(each))) {
-  const kept = join(store, lab.replaceAll(/\W+/g, "_"));
-  if (!existsSync(kept))
-    recordLogs(lab, kept, join(import.meta.dirname, "../../../dist/raft-lab.cjs"));
+  const savedFolder = join(store, lab.replaceAll(/\W+/g, "_"));
+  if (!existsSync(savedFolder))
+    recordLogs(lab, savedFolder, join(import.meta.dirname, "../../../dist/raft-lab.cjs"));
 }
 
 type CheckedLog = ReturnType<typeof checkLog> & { readonly solution: string };

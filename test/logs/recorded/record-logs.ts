@@ -22,13 +22,13 @@ const runs = {
 
 /**
  * Runs tests of the MIT lab in the folder `lab` with its prints switched on. Writes each output and its recording
- * into the folder `kept`. In the last run the nodes save nothing, so the test fails, often with two leaders in a term.
+ * into the folder `savedFolder`. In the last run the nodes save nothing, so the test fails, often with two leaders in a term.
  */
-export function recordLogs(lab: string, kept: string, command: string): void {
+export function recordLogs(lab: string, savedFolder: string, command: string): void {
   const scratch = mkdtempSync(join(tmpdir(), "recorded-logs-"));
   const copy = join(scratch, basename(lab));
   const record = (name: string, words: readonly string[]) => {
-    const out = join(kept, `${name}.rafttrace`);
+    const out = join(savedFolder, `${name}.rafttrace`);
     const { stderr } = spawnSync(
       process.execPath,
       [command, "record", copy, ...words, "--format", "json", "--out", out],
@@ -38,11 +38,11 @@ export function recordLogs(lab: string, kept: string, command: string): void {
         maxBuffer: 100_000_000,
       },
     );
-    writeFileSync(join(kept, `${name}.log`), stderr);
+    writeFileSync(join(savedFolder, `${name}.log`), stderr);
     return stderr.toString();
   };
   try {
-    mkdirSync(kept, { recursive: true });
+    mkdirSync(savedFolder, { recursive: true });
     cpSync(dirname(lab), scratch, { recursive: true });
     changeSources(copy, withPrints);
     for (const [name, words] of Object.entries(runs)) if (!hasPrints(record(name, words))) return;

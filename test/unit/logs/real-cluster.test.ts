@@ -3,13 +3,13 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import type { ClusterAccount, Ending, Leadership } from "../../../src/sources/logs/index.ts";
 import { checkRun } from "../../logs/real-cluster/check-run.ts";
-import { readKeptRun, withClockAhead } from "../../logs/real-cluster/kept-run.ts";
+import { readSavedRealRun, withClockAhead } from "../../logs/real-cluster/saved-run.ts";
 import { toldAbout } from "../../logs/real-cluster/told-about-run.ts";
 import { disagreementsWithApi, trueRunOf } from "../../logs/real-cluster/true-run.ts";
 
 // `npm run trial -- logs:etcd` makes such a run, and checks it in all forms.
 const folder = fileURLToPath(new URL("../../fixtures/real-clusters/etcd", import.meta.url));
-const run = readKeptRun(folder);
+const run = readSavedRealRun(folder);
 const truth = trueRunOf(run);
 const told = await toldAbout(folder);
 const [killed, paused, stopped, alone] = [0, 1, 2, 3];

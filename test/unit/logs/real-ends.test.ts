@@ -6,7 +6,7 @@ import { test, type TestContext } from "node:test";
 import { gunzipSync } from "node:zlib";
 import { visibleNamesIn } from "../../support/visible-names.ts";
 import { checkRun } from "../../logs/real-cluster/check-run.ts";
-import { readKeptRun } from "../../logs/real-cluster/kept-run.ts";
+import { readSavedRealRun } from "../../logs/real-cluster/saved-run.ts";
 import { operatorForms } from "../../logs/real-cluster/operator-forms.ts";
 import { toldAbout } from "../../logs/real-cluster/told-about-run.ts";
 import { trueRunOf } from "../../logs/real-cluster/true-run.ts";
@@ -43,7 +43,7 @@ for (const [program, [kinds, longest]] of Object.entries(runs)) {
   test(`each span contains the truth about a real cluster of ${program}, and each kind of end is right`, async (t) => {
     const folder = unpacked(t, program);
     const told = await toldAbout(folder);
-    const verdict = checkRun(trueRunOf(readKeptRun(folder)), told);
+    const verdict = checkRun(trueRunOf(readSavedRealRun(folder)), told);
     assert.deepEqual(verdict.mistakes, []);
     const endings = told.accounts.flatMap((account) =>
       account.endings.flatMap((each) => each ?? []),
@@ -75,7 +75,7 @@ const lossyCases = [
 for (const [program, name, what] of lossyCases) {
   test(`nothing false is said about ${what}: ${program}, ${name}`, async (t) => {
     const folder = unpacked(t, program);
-    const run = readKeptRun(folder);
+    const run = readSavedRealRun(folder);
     const form = operatorForms.find((each) => each.name === name) ?? assert.fail(name);
     const told = await toldAbout(form.write(run, mkdtempSync(join(folder, "form-"))));
     const { result, mistakes } = checkRun(trueRunOf(run), told, {

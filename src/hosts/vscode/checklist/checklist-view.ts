@@ -32,7 +32,7 @@ import { onPageRequest, postToPage, showPage } from "../ui/show-page.ts";
 import { threadFor } from "../ui/thread.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import { folderOfFinishedFiles } from "../window/finished-files.ts";
-import { keptRuns } from "../window/keep-run.ts";
+import { savedRunUris } from "../window/keep-run.ts";
 import { labReportOf } from "../window/lab-report.ts";
 import { hasLastRun, isLastRunOfOwnProgram } from "../window/last-run.ts";
 import type { Parts } from "../window/parts.ts";
@@ -222,7 +222,7 @@ export class ChecklistView implements Disposable {
     const paths = {
       workspace: workspaceOnDisk()?.fsPath ?? null,
       folder,
-      run: keptRuns(extension).last.fsPath,
+      run: savedRunUris(extension).last.fsPath,
       report: labReportOf(extension).fsPath,
       ...(await pathsOfOwnNodes(extension)),
       isOwnProgram: isLastRunOfOwnProgram(extension),

@@ -4,7 +4,7 @@ import { newestTaskRuns, runsOfLab } from "../../../sources/saved/index.ts";
 import type { LabScripts } from "../../../teaching/checklist/index.ts";
 import type { LabWorkPaths } from "../../../teaching/checklist/node/index.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
-import { keptRuns } from "../window/keep-run.ts";
+import { savedRunUris } from "../window/keep-run.ts";
 import { hasLastRun, isLastRunOfOwnProgram, lastRunFolder } from "../window/last-run.ts";
 import { lastSetupFile, lastSetupTask } from "../window/last-setup.ts";
 
@@ -28,7 +28,7 @@ export async function labScripts(extension: ExtensionContext): Promise<LabScript
 export async function pathsOfOwnNodes(extension: ExtensionContext): Promise<Partial<LabWorkPaths>> {
   const folder = lastRunFolder(extension);
   if (folder !== undefined) {
-    const { last, earlier } = await runsOfLab({ folder, run: keptRuns(extension).last.fsPath });
+    const { last, earlier } = await runsOfLab({ folder, run: savedRunUris(extension).last.fsPath });
     return { ...last, hasOwnFiles: true, earlierRuns: earlier.map(({ run }) => run) };
   }
   const [project, task] = [projectOf(extension), lastSetupTask(extension)];

@@ -127,14 +127,14 @@ export class LogDetection implements Disposable {
   }
 
   get #answers(): Readonly<Record<string, unknown>> {
-    const kept: unknown = this.#extension.workspaceState.get(memoryKey);
-    return typeof kept === "object" && kept !== null ? { ...kept } : {};
+    const saved: unknown = this.#extension.workspaceState.get(memoryKey);
+    return typeof saved === "object" && saved !== null ? { ...saved } : {};
   }
 
   async #remember({ uri }: TextDocument, answer: Answer): Promise<void> {
     const others = Object.entries(this.#answers).filter(([key]) => key !== uri.toString());
-    const kept = [...others, [uri.toString(), answer] as const].slice(-maxRemembered);
-    await this.#extension.workspaceState.update(memoryKey, Object.fromEntries(kept));
+    const saved = [...others, [uri.toString(), answer] as const].slice(-maxRemembered);
+    await this.#extension.workspaceState.update(memoryKey, Object.fromEntries(saved));
   }
 }
 

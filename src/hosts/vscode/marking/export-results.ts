@@ -53,8 +53,8 @@ async function save(content: string, uri: Uri, folder: Uri, success: string): Pr
     return;
   }
   const text =
-    result.kept === null
+    result.backup === null
       ? success
-      : l10n.t("{0} The old file is kept as {1}.", success, fileNameOf(Uri.file(result.kept)));
+      : l10n.t("{0} The old file is kept as {1}.", success, fileNameOf(Uri.file(result.backup)));
   notify("information", text, []);
 }

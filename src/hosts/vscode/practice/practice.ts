@@ -175,8 +175,8 @@ const key = "raftLab.practice.place";
 
 /** What the page showed before the window was reloaded; undefined if that cannot be shown again. */
 function lastState({ workspaceState }: ExtensionContext): SavedPracticeState | undefined {
-  const kept: unknown = workspaceState.get(key);
-  const [id, ...moves] = Array.isArray(kept) ? kept.map(String) : [];
+  const saved: unknown = workspaceState.get(key);
+  const [id, ...moves] = Array.isArray(saved) ? saved.map(String) : [];
   return id === undefined ? undefined : { exercise: exerciseNamed(id), moves };
 }
 

@@ -30,8 +30,8 @@ export class FailingSeeds {
 
   constructor(memory: Pick<Memento, "get" | "update">) {
     this.#memory = memory;
-    const kept: unknown = memory.get(memoryKey);
-    this.#seeds = Array.isArray(kept) ? kept.flatMap((each: unknown) => decoded(each) ?? []) : [];
+    const saved: unknown = memory.get(memoryKey);
+    this.#seeds = Array.isArray(saved) ? saved.flatMap((each: unknown) => decoded(each) ?? []) : [];
   }
 
   get newest(): LabSeed | undefined {

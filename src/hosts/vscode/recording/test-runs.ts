@@ -53,7 +53,7 @@ export class TestRuns {
   readonly #origins = new WeakMap<Run, SeedOrigin>();
   readonly #closing = new AbortController();
   readonly #under = new Set<Promise<unknown>>();
-  #kept: readonly Run[] = [];
+  #recentRuns: readonly Run[] = [];
 
   constructor(
     parts: RecordingParts,
@@ -77,7 +77,7 @@ export class TestRuns {
 
   /** The recording that has begun last. */
   get newest(): Run | undefined {
-    return this.#kept[0];
+    return this.#recentRuns[0];
   }
 
   originOf(run: Run): SeedOrigin | undefined {
@@ -145,7 +145,7 @@ export class TestRuns {
     const { lab } = order.tests[0];
     const digest = await digestOfLab(lab);
     const keep = (run: Run): void => {
-      this.#kept = [run, ...this.#kept].slice(0, maxRecentRuns);
+      this.#recentRuns = [run, ...this.#recentRuns].slice(0, maxRecentRuns);
       const { seed } = progress;
       const name = seed && l10n.t("Seed {0}", seedName(seed));
       keepOpen(name ?? nameOfTests(order.tests), run, this.#parts.lab.runs);
@@ -180,7 +180,7 @@ export class TestRuns {
     const name = nameOfTests(tests);
     const again = seedToRepeat(order, progress);
     const run = { name, same: { ...argumentsFor(tests), isRace, group }, again };
-    const isShown = this.#parts.panel.otherRun === this.#kept[0];
+    const isShown = this.#parts.panel.otherRun === this.#recentRuns[0];
     const isInSight = isShown && this.#parts.panel.isVisible;
     if (recorded === undefined) {
       if (search === undefined) return;

@@ -6,7 +6,7 @@ import { isDraftReport } from "../../../teaching/report/index.ts";
 import { readSettings } from "../ui/settings.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import { folderOfFinishedFiles } from "../window/finished-files.ts";
-import { keptRuns } from "../window/keep-run.ts";
+import { savedRunUris } from "../window/keep-run.ts";
 import { labReportOf } from "../window/lab-report.ts";
 import { isLastRunOfOwnProgram, lastRunFolder } from "../window/last-run.ts";
 import type { Parts } from "../window/parts.ts";
@@ -26,9 +26,9 @@ export async function labSubject(parts: Parts): Promise<ReportSubject | undefine
   const historyFiles = folder ? await listClusterHistoryFiles(folder.fsPath).catch(() => []) : [];
   if (folder !== undefined && historyFiles.length > 0)
     return { kind: "file", uri: folder, isClusterHistory: true };
-  // At rest the panel forgets the lab after an hour or two of heartbeats. The kept run leaves those out.
+  // At rest the panel forgets the lab after an hour or two of heartbeats. The saved run leaves those out.
   if (latestStarted?.history.start.seq === 0) return { kind: "run", run: latestStarted.run };
-  const { last } = keptRuns(extension);
+  const { last } = savedRunUris(extension);
   await lastRun.settled();
   if (await isThere(last)) return { kind: "file", uri: last, ...(folder && { folder }) };
   if (latestStarted !== undefined) return { kind: "run", run: latestStarted.run };

@@ -6,7 +6,7 @@ import { aboutOf, saveRun as write } from "../../../sources/saved/index.ts";
 import { removePatiently } from "../../../platform/node/index.ts";
 import { earlierWorkItems } from "../window/earlier-work-items.ts";
 import { folderOfFinishedFiles } from "../window/finished-files.ts";
-import { keptRuns } from "../window/keep-run.ts";
+import { savedRunUris } from "../window/keep-run.ts";
 import { hasLastRun, lastRunFolder } from "../window/last-run.ts";
 import { runExtension, type CommandId } from "../ui/manifest.ts";
 import type { Parts } from "../window/parts.ts";
@@ -93,10 +93,10 @@ export async function chooseSubject(
       await lastRun.settled();
       const folder = lastRunFolder(extension);
       const files = folder !== undefined && { folder: Uri.file(folder) };
-      return { kind: "file", uri: keptRuns(extension).last, ...files } as const;
+      return { kind: "file", uri: savedRunUris(extension).last, ...files } as const;
     },
   };
-  const { previous } = keptRuns(extension);
+  const { previous } = savedRunUris(extension);
   const hasPrevious = await workspace.fs.stat(previous).then(
     () => true,
     () => false,

@@ -7,7 +7,7 @@ import type { RunOpened } from "../ui/api.ts";
 import { fileArgument } from "../ui/arguments.ts";
 import { pickOne } from "../ui/ask.ts";
 import { earlierWorkItems, type RunItem } from "../window/earlier-work-items.ts";
-import { keptRuns } from "../window/keep-run.ts";
+import { savedRunUris } from "../window/keep-run.ts";
 import { runExtension } from "../ui/manifest.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import type { Parts } from "../window/parts.ts";
@@ -35,7 +35,7 @@ export async function openLastRun(
 ): Promise<RunOpened | Refused | undefined> {
   const { extension, lab, lastRun } = parts;
   const earlier = await earlierWorkItems({ extension, lastRun });
-  const { last, previous } = keptRuns(extension);
+  const { last, previous } = savedRunUris(extension);
   // If a cluster runs, the panel can show its run anyway, so the run before it is meant.
   const uri = lab.started.kind === "idle" ? last : previous;
   const missing = l10n.t("There is no earlier run in this workspace.");

@@ -1,7 +1,7 @@
 import { env, l10n, Uri } from "vscode";
 import type { PickItem } from "../../../commands/index.ts";
 import { earlierCopies } from "../../../sources/saved/index.ts";
-import { keptRuns } from "./keep-run.ts";
+import { savedRunUris } from "./keep-run.ts";
 import type { Parts } from "./parts.ts";
 
 export interface RunItem extends PickItem {
@@ -15,7 +15,7 @@ export async function earlierWorkItems({
 }: Pick<Parts, "extension" | "lastRun">): Promise<readonly RunItem[]> {
   await lastRun.keepForgotten();
   // A broken folder must not prevent a report on another run. The storage warns when it cannot use the folder.
-  const copies = await earlierCopies(keptRuns(extension).folder.fsPath).catch(() => []);
+  const copies = await earlierCopies(savedRunUris(extension).folder.fsPath).catch(() => []);
   return copies.map(({ path, until }) => ({
     label: l10n.t("Work until {0}", dayAndTimeText(until)),
     detail: l10n.t("An earlier part of a long run"),

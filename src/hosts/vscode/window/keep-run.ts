@@ -15,7 +15,7 @@ export interface Keeping {
 }
 
 /** A run that is saved while it goes on. */
-export type KeptRun = Pick<RunStorage, "close" | "keep" | "keepForgotten" | "settled">;
+export type AutosavedRun = Pick<RunStorage, "close" | "keep" | "keepForgotten" | "settled">;
 
 /**
  * Saves the run of a live cluster in the storage of the extension while it goes on. If that fails, the
@@ -26,8 +26,8 @@ export function keepRun(
   { extension, channel }: Keeping,
   before: Promise<void> = Promise.resolve(),
   folderOfFiles: () => string | undefined = () => undefined,
-): KeptRun {
-  const { last, previous } = keptRuns(extension);
+): AutosavedRun {
+  const { last, previous } = savedRunUris(extension);
   const { about, date } = run.description;
   const storage = new RunStorage({
     cluster,
@@ -65,7 +65,7 @@ export async function copyLastRunTo(
 ): Promise<void> {
   const copy = Uri.joinPath(Uri.file(folder), embeddedRunName);
   if (!(await pathExists(folder)) || (await pathExists(copy.fsPath))) return;
-  const copied = workspace.fs.copy(keptRuns(extension).last, copy);
+  const copied = workspace.fs.copy(savedRunUris(extension).last, copy);
   await copied.then(undefined, (error: unknown) => channel.warn(errorText(error)));
 }
 
@@ -95,7 +95,7 @@ function unsavedText(error: unknown): string {
   );
 }
 
-export interface KeptRuns {
+export interface SavedRunUris {
   readonly folder: Uri;
   /** The run of the cluster that runs now, or of the last one. */
   readonly last: Uri;
@@ -103,7 +103,7 @@ export interface KeptRuns {
   readonly previous: Uri;
 }
 
-export function keptRuns({ storageUri, globalStorageUri }: ExtensionContext): KeptRuns {
+export function savedRunUris({ storageUri, globalStorageUri }: ExtensionContext): SavedRunUris {
   const folder = Uri.joinPath(storageUri ?? globalStorageUri, "runs");
   return {
     folder,

@@ -1,7 +1,7 @@
 import type { Disposable, ExtensionContext, Memento } from "vscode";
 import type { Lab } from "../../../commands/index.ts";
 import type { ClusterHistoryStorage } from "../../../sources/saved/index.ts";
-import { autosaveClusterHistory, keepRun, type Keeping, type KeptRun } from "./keep-run.ts";
+import { autosaveClusterHistory, keepRun, type AutosavedRun, type Keeping } from "./keep-run.ts";
 
 const rememberedRun = "raftLab.hasLastRun";
 const rememberedKind = "raftLab.isLastRunOfOwnProgram";
@@ -9,7 +9,7 @@ const rememberedFolder = "raftLab.lastRunFolder";
 
 /** Saves the run of each cluster that is started, until the cluster is stopped: as the last run, and in its history. */
 export class LastRun implements Disposable {
-  #kept: KeptRun | undefined;
+  #saved: AutosavedRun | undefined;
   #clusterHistory: ClusterHistoryStorage | undefined;
   #closing = Promise.resolve();
 
@@ -19,20 +19,20 @@ export class LastRun implements Disposable {
 
   #follow({ started }: Lab, parts: Keeping): void {
     if (started.kind === "idle") this.dispose();
-    if (started.kind !== "running" || this.#kept !== undefined) return;
+    if (started.kind !== "running" || this.#saved !== undefined) return;
     const { running } = started;
-    this.#kept = keepRun(running, parts, this.#closing, () => lastRunFolder(parts.extension));
+    this.#saved = keepRun(running, parts, this.#closing, () => lastRunFolder(parts.extension));
     this.#clusterHistory = autosaveClusterHistory(running, parts);
     void mementoOf(parts.extension).update(rememberedRun, true);
     void mementoOf(parts.extension).update(rememberedKind, running.isOwnProgram);
   }
 
   dispose(): void {
-    const [kept, clusterHistory] = [this.#kept, this.#clusterHistory];
-    this.#kept = undefined;
+    const [saved, clusterHistory] = [this.#saved, this.#clusterHistory];
+    this.#saved = undefined;
     this.#clusterHistory = undefined;
-    if (kept !== undefined)
-      this.#closing = Promise.all([kept.close(), clusterHistory?.close()]).then(() => {});
+    if (saved !== undefined)
+      this.#closing = Promise.all([saved.close(), clusterHistory?.close()]).then(() => {});
   }
 
   /**
@@ -41,7 +41,7 @@ export class LastRun implements Disposable {
    */
   async settled(): Promise<void> {
     await this.#closing;
-    await Promise.all([this.#kept?.settled(), this.#clusterHistory?.keep()]);
+    await Promise.all([this.#saved?.settled(), this.#clusterHistory?.keep()]);
   }
 
   /** Resolves when the history in the cluster's folder ends with the newest work. */
@@ -53,13 +53,13 @@ export class LastRun implements Disposable {
   /** Resolves as `settled` does, after the newest events were written, too. */
   async keep(): Promise<void> {
     await this.#closing;
-    await this.#kept?.keep();
+    await this.#saved?.keep();
   }
 
   /** Resolves as `settled` does, after the work that the panel has forgotten was copied to a file. */
   async keepForgotten(): Promise<void> {
     await this.#closing;
-    await this.#kept?.keepForgotten();
+    await this.#saved?.keepForgotten();
   }
 
   close(): Promise<void> {

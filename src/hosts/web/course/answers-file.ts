@@ -15,7 +15,7 @@ import { onDroppedFile } from "../ui/dropped-files.ts";
 import { chooseFile, download } from "../ui/files.ts";
 import type { WebHost } from "../ui/host.ts";
 import type { BrowserAnswers } from "./browser-answers.ts";
-import { keepMoves } from "./kept-moves.ts";
+import { keepMoves } from "./saved-moves.ts";
 
 /** Carries the answers out of the browser and back into it, as the file that `raft-lab mark` marks. */
 export class AnswersFile {

@@ -18,7 +18,7 @@ import type { BarItem } from "../window/bar.ts";
 import type { WebParts } from "../window/parts.ts";
 import { AnswersFile } from "./answers-file.ts";
 import { BrowserAnswers } from "./browser-answers.ts";
-import { keepMoves, keptMoves } from "./kept-moves.ts";
+import { keepMoves, loadPuzzleMoves } from "./saved-moves.ts";
 import { OutlineList } from "./outline-list.ts";
 
 /** The puzzles and questions in the web page: their frame, the outline beside it, and the teacher's task. */
@@ -52,7 +52,7 @@ export class WebCourse {
       reveal: () => this.#reveal(),
       select: (row, opens) => this.#outline.select(row, opens),
       download: () => file.download(),
-      lastState: () => (this.#screen === null ? keptMoves() : undefined),
+      lastState: () => (this.#screen === null ? loadPuzzleMoves() : undefined),
     });
     const file: AnswersFile = new AnswersFile(host, this.guide, this.#answers);
     this.#outline = new OutlineList(shell.containers.outline, {

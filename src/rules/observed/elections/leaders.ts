@@ -8,7 +8,7 @@ import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { Highest } from "../model/highest.ts";
 import { ofMessages } from "../model/needs.ts";
-import { writeClue, type KeptLead } from "../model/node-variables.ts";
+import { writeClue, type MissedStepDown } from "../model/node-variables.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { isFailedTest } from "../model/test-end.ts";
 
@@ -80,8 +80,8 @@ function electedByQuorum(unchecked: string): ObservedDetector {
         const before = elections.of(node, request.term - 1);
         if (election === undefined) {
           const reason = withoutElection(call, received, before, unchecked);
-          const kept = cluster.variables.keptLeads.get(node);
-          if (kept?.term !== request.term) return { about, call, node, ...reason };
+          const missedStepDown = cluster.variables.missedStepDowns.get(node);
+          if (missedStepDown?.term !== request.term) return { about, call, node, ...reason };
           const cause = reason.cause ?? "it has taken over this term, and has stayed leader";
           return {
             about,
@@ -90,7 +90,7 @@ function electedByQuorum(unchecked: string): ObservedDetector {
             text: reason.text,
             cause,
             advice: mustStepDown,
-            clues: [kept.clue],
+            clues: [missedStepDown.clue],
           };
         }
         const hasLedBefore = leaderships.has(`${node} ${request.term - 1}`);
@@ -130,7 +130,7 @@ export const roleFollowsVotes: ObservedDetector = {
     return (fact, found, at) => {
       elections.take(fact);
       if (isFailedTest(fact))
-        for (const each of cluster.variables.keptLeads) found(stayedLeader(...each));
+        for (const each of cluster.variables.missedStepDowns) found(stayedLeader(...each));
       const step = cluster.variables.stepIn(fact);
       if (step?.now.role?.value !== "leader" || step.before.role?.value !== "candidate") return;
       const [{ node }, term] = [step, cluster.variables.termIn(step.now)];
@@ -146,7 +146,7 @@ export const roleFollowsVotes: ObservedDetector = {
 };
 
 /** It is a hint, because the test may have ended just before the role would have changed. */
-function stayedLeader(node: NodeNumber, { term, at, clue }: KeptLead): ObservedFinding {
+function stayedLeader(node: NodeNumber, { term, at, clue }: MissedStepDown): ObservedFinding {
   const text = `node ${node} adopts term ${term} and stays leader, although it was not elected in this term`;
   const blame = { about: `${node} ${term}`, call: null, node, at, clues: [clue] };
   return { ...blame, text, advice: mustStepDown, certainty: "likely" };

@@ -28,7 +28,7 @@ interface AppliedJump extends Omit<CommitStep, "name"> {
 }
 
 /** A leader's term has risen, and its role has not changed. */
-export interface KeptLead {
+export interface MissedStepDown {
   readonly term: Term;
   readonly at: TraceEvent;
   readonly clue: Clue;
@@ -46,7 +46,7 @@ export class NodeVariables {
   committed: LogIndex = 0;
   readonly #nodes = new Map<NodeNumber, ReadVariables>();
   readonly #jumps = new Map<NodeNumber, readonly AppliedJump[]>();
-  readonly #keptLeads = new Map<NodeNumber, KeptLead>();
+  readonly #missedStepDowns = new Map<NodeNumber, MissedStepDown>();
   readonly #leads = remembered<string, true>();
   /** The variable whose value a node has sent as its term. */
   #termName: string | undefined;
@@ -91,8 +91,8 @@ export class NodeVariables {
   }
 
   /** The nodes that have taken over a newer term as leaders, and still have that role. */
-  get keptLeads(): ReadonlyMap<NodeNumber, KeptLead> {
-    return this.#keptLeads;
+  get missedStepDowns(): ReadonlyMap<NodeNumber, MissedStepDown> {
+    return this.#missedStepDowns;
   }
 
   /** The newest ones since the node has started, oldest first. */
@@ -103,7 +103,7 @@ export class NodeVariables {
   /** Called after every rule has seen the fact. */
   settle(fact: ClusterFact): void {
     if (fact.kind === "appeared")
-      for (const each of [this.#nodes, this.#jumps, this.#keptLeads]) each.delete(fact.node);
+      for (const each of [this.#nodes, this.#jumps, this.#missedStepDowns]) each.delete(fact.node);
     if (fact.kind !== "called" || this.#nodes.size === 0) return;
     const { from, request } = fact.call;
     const term = this.#nodes.get(from)?.currentTerm;
@@ -133,9 +133,9 @@ export class NodeVariables {
     const term = this.termIn(now) ?? 0;
     if (now.role?.value === "leader") this.#leads.set(`${node} ${term}`, true);
     const staysLeader = before.role?.value === "leader" && now.role?.value === "leader";
-    if (!staysLeader) return void this.#keptLeads.delete(node);
+    if (!staysLeader) return void this.#missedStepDowns.delete(node);
     if (now.currentTerm === undefined || term <= (this.termIn(before) ?? term)) return;
-    this.#keptLeads.set(node, { term, at, clue: writeClue(now.currentTerm.name, at) });
+    this.#missedStepDowns.set(node, { term, at, clue: writeClue(now.currentTerm.name, at) });
   }
 
   #noteJump(node: NodeNumber, { lastApplied, indexShift }: ReadVariables, at: TraceEvent): void {

@@ -9,7 +9,7 @@ import { ofSavedLogs } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { lastIndexOf, savedTermAt } from "../model/placed-log.ts";
 import { endOf } from "../model/rebuilt-log.ts";
-import { keptTailWatch } from "./kept-tails.ts";
+import { watchStaleLogTails } from "./stale-log-tails.ts";
 
 interface AcceptedAppend {
   readonly call: PlacedAppend;
@@ -155,9 +155,9 @@ export const conflictIsRemoved: ObservedDetector = {
   needs: ofSavedLogs,
   watch(cluster) {
     const conflicts = new SavedConflicts(cluster);
-    const keptTailIn = keptTailWatch(cluster);
+    const staleTailIn = watchStaleLogTails(cluster);
     return (fact, found) => {
-      const tail = keptTailIn(fact);
+      const tail = staleTailIn(fact);
       if (tail !== undefined) found(tail);
       for (const each of conflicts.take(fact))
         if (each.memory === "old") found(conflictFinding(each));

@@ -44,7 +44,7 @@ const kindOfHash = { string: 1, number: 2, word: 3, array: 4, object: 5 } as con
 export const notBlank = /[^ \t\r\n]/;
 
 /** After a value was read, the stacks keep at most this many slots for the next value. */
-const keptLength = 1_000;
+const maxRetainedSlots = 1_000;
 
 const words: readonly (readonly [word: string, isStrict: boolean])[] = [
   ["true", true],
@@ -242,7 +242,7 @@ export class JsonScanner {
   #forget(): void {
     this.#text = "";
     for (const stack of [this.#frames, this.#keys, this.#lows, this.#highs]) {
-      if (stack.length > keptLength) stack.length = keptLength;
+      if (stack.length > maxRetainedSlots) stack.length = maxRetainedSlots;
     }
   }
 

@@ -155,8 +155,8 @@ class Gathered implements OutputFacts {
    * committed: a crash loses entries that were not saved, and brings back the ones that they had replaced.
    */
   #start(entries: number): void {
-    const kept = committedOnDisk(this.committed, this.replacements, entries);
-    const index = Math.min(kept, entries);
+    const saved = committedOnDisk(this.committed, this.replacements, entries);
+    const index = Math.min(saved, entries);
     this.committed = this.committed === null || index === 0 ? null : { ...this.committed, index };
     this.replacements = [];
     this.#maxLogLength = entries;

@@ -3,18 +3,18 @@ import { basename } from "node:path";
 import { retryRead } from "../../../platform/node/index.ts";
 import { errorName } from "../../../cluster/index.ts";
 import {
-  charactersLookedBack,
-  Holes,
-  KeptStatements,
-  type LineForm,
   charactersAround,
-  spanAround,
-  type LineSpan,
+  charactersLookedBack,
+  countLine,
+  Holes,
+  noLineCounts,
   readStatement,
+  spanAround,
+  StatementCollector,
   tellingWords,
   unreadProgram,
-  countLine,
-  noLineCounts,
+  type LineForm,
+  type LineSpan,
   type PlacedStatement,
 } from "../../logs/index.ts";
 import { bytesLookedAt, reportFormOf } from "../../text/index.ts";
@@ -316,7 +316,7 @@ export function damageOf(error: unknown): FileNotice {
 class Reading implements ReadSoFar {
   unread: string | null = null;
   readonly #quotes = new Map<number, string>();
-  readonly #kept = new KeptStatements();
+  readonly #kept = new StatementCollector();
   readonly #holes = new Holes();
   /** The end of the text that was read. */
   #before = "";

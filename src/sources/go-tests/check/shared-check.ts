@@ -1,22 +1,22 @@
 import { failuresToReplay, withNotes, type LabCheck } from "../../../rules/lab-check/index.ts";
-import { changeKeptCheck, keptCheck, type CheckKeeping } from "./kept-check.ts";
+import { loadSavedCheck, updateSavedCheck, type CheckKeeping } from "./saved-check.ts";
 
 type Change = (check: LabCheck) => LabCheck;
 
-/** A running check. Another one may run at the same time, so each adds only its own changes to the kept file. */
+/** A running check. Another one may run at the same time, so each adds only its own changes to the saved file. */
 export class SharedCheck {
   readonly #folder: string;
   #check: LabCheck;
   readonly #unkept: Change[] = [];
 
-  /** Goes on with the kept check if that is of the same code. Otherwise `empty` replaces it, and takes over its failures to replay. */
+  /** Goes on with the saved check if that is of the same code. Otherwise `empty` replaces it, and takes over its failures to replay. */
   static async open(folder: string, empty: LabCheck): Promise<SharedCheck> {
-    const after = (kept: LabCheck | undefined): LabCheck => {
-      if (kept === undefined) return empty;
-      return kept.digest === empty.digest ? kept : { ...empty, ...failuresToReplay(kept) };
+    const after = (saved: LabCheck | undefined): LabCheck => {
+      if (saved === undefined) return empty;
+      return saved.digest === empty.digest ? saved : { ...empty, ...failuresToReplay(saved) };
     };
-    const keeping = await changeKeptCheck(folder, after);
-    const check = keeping.kind === "kept" ? keeping.check : after(await keptCheck(folder));
+    const keeping = await updateSavedCheck(folder, after);
+    const check = keeping.kind === "kept" ? keeping.check : after(await loadSavedCheck(folder));
     return new SharedCheck(folder, check);
   }
 
@@ -42,14 +42,14 @@ export class SharedCheck {
   /** Keeps the check for the last time. The result has a note if that has failed. */
   async close(): Promise<LabCheck> {
     const { kind } = await this.#exchange();
-    return kind === "kept" ? this.#check : withNotes(this.#check, [notKeptNotes[kind]]);
+    return kind === "kept" ? this.#check : withNotes(this.#check, [notSavedNotes[kind]]);
   }
 
   async #exchange(): Promise<CheckKeeping> {
     const [own, changes] = [this.#check, [...this.#unkept]];
-    const keeping = await changeKeptCheck(this.#folder, (kept) => {
-      if (kept === undefined) return own;
-      return kept.digest === own.digest ? changed(kept, changes) : undefined;
+    const keeping = await updateSavedCheck(this.#folder, (saved) => {
+      if (saved === undefined) return own;
+      return saved.digest === own.digest ? changed(saved, changes) : undefined;
     });
     if (keeping.kind === "kept") {
       this.#unkept.splice(0, changes.length);
@@ -63,7 +63,7 @@ function changed(first: LabCheck, changes: readonly Change[]): LabCheck {
   return changes.reduce((check, change) => change(check), first);
 }
 
-const notKeptNotes = {
+const notSavedNotes = {
   declined:
     "This result is not saved, because the saved one is for a different version of your code.",
   newer:

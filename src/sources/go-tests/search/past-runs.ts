@@ -27,8 +27,8 @@ export async function keepSeedRun(lab: string, seed: WholeSeed, run: PastRun): P
   }
 }
 
-/** The run of this seed that was kept for the lab in this folder; undefined if there is none. */
-export async function keptRun(lab: string, seed: WholeSeed): Promise<PastRun | undefined> {
+/** The run of this seed that was saved for the lab in this folder; undefined if there is none. */
+export async function loadSeedRun(lab: string, seed: WholeSeed): Promise<PastRun | undefined> {
   const text = await runsFolder()
     .then((folder) => readFile(join(folder, nameOf(lab, seed)), "utf8"))
     .catch(() => "");

@@ -1,5 +1,5 @@
 export { goFile } from "./go-file.ts";
-export { keepingFolder } from "./kept-patch.ts";
+export { keepingFolder } from "./patch-cache.ts";
 export { virtualGoFor } from "./virtual-go.ts";
 export { stillWorking, virtualEditionFor } from "./virtual-edition.ts";
 export { memoryTestsAmong } from "./memory-tests.ts";

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join, sep } from "node:path";
 import { errorText, pathExists } from "../../../platform/node/index.ts";
 import type { GoLab } from "../lab/lab.ts";
-import { keepingFolder, keepPatch, linkTo } from "./kept-patch.ts";
+import { keepingFolder, keepPatch, linkTo } from "./patch-cache.ts";
 import { markedText, MissingAnchor, patchLibrary } from "./library-patch.ts";
 import { outputOf } from "./output-of.ts";
 import { flawOfPatch, type VirtualGoProgress } from "./proof.ts";

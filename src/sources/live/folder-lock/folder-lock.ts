@@ -9,7 +9,7 @@ import {
   FolderLost,
   removePatiently,
 } from "../../../platform/node/index.ts";
-import { identityOf, KeptHold } from "./kept-hold.ts";
+import { identityOf, RenewingLease } from "./renewing-lease.ts";
 import { isSameMachine, thisMachine, type Machine } from "./machine.ts";
 import { holderOf } from "./process-file.ts";
 import {
@@ -131,7 +131,7 @@ export async function lockFolder(folder: string, options: LockOptions = {}): Pro
         release();
       }
     });
-    const hold: KeptHold = new KeptHold({
+    const hold: RenewingLease = new RenewingLease({
       folder,
       identity,
       paths,

@@ -14,7 +14,7 @@ import {
   completed,
   keepAside,
   keepAsideIfThere,
-  type Kept,
+  type MovedAsideNotice,
   type OnNotice,
 } from "../derived-file.ts";
 import {
@@ -250,7 +250,7 @@ export class RaftosLogFile {
 
   /** Creates a new file. We copy its beginning from the old one, which has changed only further down. */
   static async #createFrom(
-    kept: Kept,
+    kept: MovedAsideNotice,
     path: string,
     { log, beginning }: LogFileOptions,
   ): Promise<RaftosLogFile> {
@@ -403,7 +403,7 @@ async function writeNext(file: FileHandle, end: number, text: string | Buffer): 
   else await writeAt(file, end, text);
 }
 
-function begins(path: string, after: LogIndex, kept: Kept | null): Notice {
+function begins(path: string, after: LogIndex, kept: MovedAsideNotice | null): Notice {
   return { kind: "logFileBegins", file: basename(path), after, keptAs: kept?.keptAs ?? null };
 }
 

@@ -1,7 +1,7 @@
 import { countWhile } from "../../../platform/index.ts";
 import { logPartOf, nodeOf, boundsOf, type Lines, type TextRange } from "../../text/index.ts";
 import { Holes, type LogHole } from "../lines/holes.ts";
-import { KeptStatements } from "../lines/kept-statements.ts";
+import { StatementCollector } from "../lines/statement-collector.ts";
 import { lineCountsIn, noLineCounts, type CountedLines } from "../lines/line-counts.ts";
 import type { LineForm } from "../programs/line-form.ts";
 import { readStatement, unreadProgram } from "../programs/read-line.ts";
@@ -83,17 +83,17 @@ export function statementsIn({
   lines,
 }: Lines<Statement | null>): Pick<LabLog, "statements" | "healthWarnings" | "holes"> {
   const holes = new Holes();
-  const kept = new KeptStatements();
+  const collector = new StatementCollector();
   for (const [line, statement] of lines.entries()) {
     if (statement === null) continue;
     const [from, to] = boundsOf(text, starts, line);
     const placed = { line, length: to - from, statement };
-    kept.add(placed);
+    collector.add(placed);
     holes.add(placed, () => text.slice(0, from));
   }
   return {
-    statements: kept.all(),
-    healthWarnings: kept.healthWarnings,
+    statements: collector.all(),
+    healthWarnings: collector.healthWarnings,
     holes: holes.all(`${text}\n`, starts.length),
   };
 }

@@ -1,5 +1,5 @@
 import { observedKinds } from "../../../rules/checks/index.ts";
-import type { KeptFiles, OwnNodesOptions, OwnNodesSource } from "../own-nodes-run.ts";
+import type { OwnNodesOptions, OwnNodesSource, SavedNodeFiles } from "../own-nodes-run.ts";
 import type { Switchboard } from "../wire.ts";
 import { routerLimits, type RouterLimits } from "./limits.ts";
 import { Router, type RouterOptions } from "./router.ts";
@@ -10,7 +10,7 @@ export interface ReadyNodes extends Pick<RouterOptions, "wire" | "launcher" | "r
   readonly wireName: string;
   readonly oldFiles?: number;
   /** Closes the wire, keeps what the nodes wrote, and removes what was made for them. Never rejects. */
-  close(): Promise<KeptFiles | undefined | void>;
+  close(): Promise<SavedNodeFiles | undefined | void>;
 }
 
 /** A source whose nodes `open` makes ready. Only the end of its run closes them. */

@@ -139,9 +139,9 @@ async function runFaults(stage: SeriesStage, seconds: number | undefined): Promi
     isLast = seconds === undefined || left() <= (1 + restartsShare) * (before - left());
   }
   if (!mayBegin()) return;
-  const hasKeptState = await restartOne(stage);
+  const hasSavedState = await restartOne(stage);
   await stage.heal();
-  if (!hasKeptState || !mayBegin()) return;
+  if (!hasSavedState || !mayBegin()) return;
   await restartAll(stage);
   if (seconds !== undefined) await stage.until(() => false, left());
 }

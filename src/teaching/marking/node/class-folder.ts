@@ -6,12 +6,12 @@ import { nodeOf } from "../../../sources/text/index.ts";
 import { linesFileName } from "../../../sources/files/node/index.ts";
 import { isPassedOver } from "../../../sources/text/index.ts";
 import { answerLimits, holdsAnswers, isAnswersFile } from "../../answers/index.ts";
-import { isJsonName, isKeptReport } from "../file-types.ts";
+import { isJsonName, isReportBackup } from "../file-types.ts";
 import { handInsAmong, type ClassEntry, type HandIn } from "../hand-ins.ts";
 import { peopleListed } from "../person.ts";
 import { siteNamesIn } from "../site-names.ts";
 import { isTaskFile } from "./find-task.ts";
-import { isKeptCopy } from "./write-results.ts";
+import { isResultsBackup } from "./write-results.ts";
 
 export interface ClassFolder {
   readonly handIns: readonly HandIn[];
@@ -30,7 +30,7 @@ export async function readClassFolder(
 ): Promise<ClassFolder> {
   const isKnown = (name: string) => {
     const path = resolve(folder, name);
-    return known.some((each) => path === each || isKeptCopy(path, each));
+    return known.some((each) => path === each || isResultsBackup(path, each));
   };
   const entries = (await listFolder(folder))
     .filter(({ name }) => !isOfSystem(name) && !isOfMarking(name) && !isKnown(name))
@@ -51,7 +51,7 @@ export async function readClassFolder(
 
 /** Other JSON in the folder is the teacher's, such as the marks of last time. */
 async function isWork(folder: string, { name, kind }: ClassEntry): Promise<boolean> {
-  if (kind !== "file" || isKeptReport(name)) return false;
+  if (kind !== "file" || isReportBackup(name)) return false;
   if (!isJsonName(name)) return await isReportAt(join(folder, name));
   if (isAnswersFile(name)) return true;
   const reading = readRegular(join(folder, name), answerLimits.fileBytes);

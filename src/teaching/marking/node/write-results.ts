@@ -10,8 +10,8 @@ import {
 import { isWithin } from "../../../sources/files/node/index.ts";
 
 export type WrittenResults =
-  /** `kept` is the new name of what had this name before; null if there was nothing, or the same text. */
-  | { readonly kind: "written"; readonly kept: string | null; readonly wasLink: boolean }
+  /** `backup` is the new name of what had this name before; null if there was nothing, or the same text. */
+  | { readonly kind: "written"; readonly backup: string | null; readonly wasLink: boolean }
   /** `why` completes the sentence "The file cannot be written: …". */
   | { readonly kind: "notWritten"; readonly why: string };
 
@@ -33,7 +33,8 @@ export async function writeResults(
     const wasLink = old?.isSymbolicLink() ?? false;
     if (old?.isDirectory()) return { kind: "notWritten", why: "it is a folder" };
     if (old?.isFile() && old.size === Buffer.byteLength(text)) {
-      if ((await readFile(file, "utf8")) === text) return { kind: "written", kept: null, wasLink };
+      if ((await readFile(file, "utf8")) === text)
+        return { kind: "written", backup: null, wasLink };
     }
     // Marks are private. If only the teacher could read the old file, the same holds for the new one.
     const draft = await createReplacement(temporary, file);
@@ -42,9 +43,9 @@ export async function writeResults(
     } finally {
       await draft.close();
     }
-    const kept = old === undefined ? null : await keepOld(file);
+    const backup = old === undefined ? null : await keepOld(file);
     await rename(temporary, file);
-    return { kind: "written", kept, wasLink };
+    return { kind: "written", backup, wasLink };
   } catch (error) {
     await rm(temporary, { force: true }).catch(() => {});
     const why = isAbsence(error)
@@ -72,6 +73,6 @@ async function linkOnTheWay(folder: string, marked: string): Promise<string | un
 }
 
 /** Whether `path` is an old version of `file` that `writeResults` has kept. */
-export function isKeptCopy(path: string, file: string): boolean {
+export function isResultsBackup(path: string, file: string): boolean {
   return path.replace(/\.old-\d{1,9}(?=\.\w{1,9}$)/, "") === file;
 }

@@ -1,6 +1,6 @@
 import { CannotUnpack, embeddedFiles } from "../../../sources/saved/index.ts";
 import { reportFormOf, type ReportForm } from "../../../sources/text/index.ts";
-import { isKeptReport, isPage } from "../file-types.ts";
+import { isPage, isReportBackup } from "../file-types.ts";
 import { limits, pathIn, UnreadableSubmission, type Budget, type HeldFile } from "./held-file.ts";
 
 /** Looks at the start of so many files of a submission, the largest first. docs/marking.md lists this limit, too. */
@@ -9,7 +9,7 @@ const maxScanned = 500;
 /** The same files, of which each lab report has its `reportForm`. */
 export async function withReportForms(files: readonly HeldFile[]): Promise<HeldFile[]> {
   const largest = files
-    .filter(({ path }) => !isKeptReport(path))
+    .filter(({ path }) => !isReportBackup(path))
     .toSorted((one, other) => other.bytes - one.bytes)
     .slice(0, maxScanned);
   const forms = new Map<HeldFile, ReportForm | null>();

@@ -31,7 +31,7 @@ export type { Strings };
 export const messagesAround = { before: 20_000, after: 5000, limit: 400 };
 
 /** The page keeps this many of the newest lines of events. */
-export const keptEvents = 300;
+export const maxEventLines = 300;
 
 /**
  * Updates from the host to the panel. The first is `opened` or `closed`; `changed` builds on

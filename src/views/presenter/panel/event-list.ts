@@ -1,6 +1,6 @@
 import type { Finding } from "../../../rules/index.ts";
 import type { History } from "../../../run/history/index.ts";
-import { isPlayedLog, keptEvents, type EventLine, type Source } from "../../panel/index.ts";
+import { isPlayedLog, maxEventLines, type EventLine, type Source } from "../../panel/index.ts";
 import type { MessageId, TraceEvent } from "../../../trace/index.ts";
 import { inNames, replacementText, type Words } from "../../wording/sentences/index.ts";
 import { isOfLinks, isSameWork, linksText } from "./link-lines.ts";
@@ -58,7 +58,7 @@ export class EventList {
     const from = this.#toldTo;
     this.#toldTo = Math.max(from, this.#reach(seq, isPast));
     const lines = this.#newestLines(from, this.#toldTo);
-    this.#moments = [...this.#moments, ...lines.map((line) => line.seq)].slice(-keptEvents);
+    this.#moments = [...this.#moments, ...lines.map((line) => line.seq)].slice(-maxEventLines);
     return lines;
   }
 
@@ -110,7 +110,7 @@ export class EventList {
       lines.push(line);
       // Details do not count, or they would leave the list nearly empty while they are hidden.
       if (line.isDetail !== true) mainLines++;
-      if (mainLines === linesBefore || lines.length === keptEvents - linesAfter) break;
+      if (mainLines === linesBefore || lines.length === maxEventLines - linesAfter) break;
     }
     return lines.toReversed();
   }

@@ -38,7 +38,7 @@ for (const mark of marks) {
     for (const name of await readdir(folder)) {
       await cp(join(folder, name), join(folder, copyOf(name, mark)), { recursive: true });
     }
-    // The sync client has given the name of a kept run to an older, shorter version.
+    // The sync client has given the name of a saved run to an older, shorter version.
     const runs = join(folder, "kept-runs");
     for (const name of await readdir(runs)) {
       const bytes = await readFile(join(runs, name));

@@ -42,57 +42,57 @@ async function started(t: TestContext, keys: object = {}) {
 }
 
 test("the files of raftos lie side by side in a new folder, and other files apart", async (t) => {
-  const { storage, at, project, kept } = await started(t);
+  const { storage, at, project, kept: saved } = await started(t);
   assert.deepEqual(await readdir(at(1, ".")), ["node.py"]);
   const names = ["logs/127.0.0.1_8000.log", "task3_node1.txt", "notes", "__pycache__/node.pyc"];
   for (const name of names) await write(at(1, name));
   for (const name of ["notes", "task3_node1.txt"]) await write(at(2, name));
-  const folder = relative(project, kept);
+  const folder = relative(project, saved);
   assert.deepEqual(await storage.close(), { folder, files: 5, problems: [] });
   assert.equal(
-    (await namesIn(kept)).join(" "),
+    (await namesIn(saved)).join(" "),
     "127.0.0.1_8000.log node1/notes node2/notes node2/task3_node1.txt task3_node1.txt",
   );
-  assert.equal(await readFile(join(kept, "../run-9/task3_node1.txt"), "utf8"), "earlier");
+  assert.equal(await readFile(join(saved, "../run-9/task3_node1.txt"), "utf8"), "earlier");
 });
 
 test("the files of another program are not taken for those of raftos", async (t) => {
-  const { storage, at, kept } = await started(t, { wire: "grpc" });
+  const { storage, at, kept: saved } = await started(t, { wire: "grpc" });
   await write(at(1, "a.storage"));
   await storage.close();
-  assert.deepEqual(await namesIn(kept), ["node1/a.storage"]);
+  assert.deepEqual(await namesIn(saved), ["node1/a.storage"]);
 });
 
 test("without copies, only the files of raftos are kept, and no file means no folder", async (t) => {
-  const { storage, at, kept } = await started(t, { copy: false });
+  const { storage, at, kept: saved } = await started(t, { copy: false });
   await write(at(1, "essay.txt"));
   assert.equal(await storage.close(), undefined);
   await write(at(1, "a.storage"));
   await storage.close();
-  assert.deepEqual(await namesIn(kept), ["a.storage"]);
+  assert.deepEqual(await namesIn(saved), ["a.storage"]);
 });
 
 test("a copy follows its file during the run, unless the student has edited it", async (t) => {
-  const { storage, at, kept } = await started(t);
+  const { storage, at, kept: saved } = await started(t);
   const names = ["a.storage", "b.storage", "c.storage", "d.storage"];
   for (const name of names) await write(at(1, name));
-  await until("the copies", () => readFile(join(kept, "d.storage")).catch(() => undefined));
-  for (const name of ["a.storage", "c.storage"]) await write(join(kept, name), "edited");
+  await until("the copies", () => readFile(join(saved, "d.storage")).catch(() => undefined));
+  for (const name of ["a.storage", "c.storage"]) await write(join(saved, name), "edited");
   for (const name of ["a.storage", "b.storage"]) await write(at(1, name), "newer");
   for (const name of ["c.storage", "d.storage"]) await rm(at(1, name));
   assert.match((await storage.close())?.problems.join() ?? "", /changed a\.storage, so it stays/);
-  const texts = (await namesIn(kept)).map((name) => readFile(join(kept, name), "utf8"));
+  const texts = (await namesIn(saved)).map((name) => readFile(join(saved, name), "utf8"));
   assert.deepEqual(await Promise.all(texts), ["edited", "newer", "edited"]);
 });
 
 test("the limit is told, with a file that it has left out", async (t) => {
-  const { storage, at, kept } = await started(t);
+  const { storage, at, kept: saved } = await started(t);
   await truncate(await write(at(1, "film")), 50_000_000);
   await write(at(2, "b.storage"));
   assert.deepEqual((await storage.close())?.problems, [
     "The limit for a run is 500 files and 50 MB, and it was reached. Not saved, or saved only in part: node1/film.",
   ]);
-  assert.deepEqual(await namesIn(kept), ["b.storage"]);
+  assert.deepEqual(await namesIn(saved), ["b.storage"]);
 });
 
 test("a sleep during a look does not put off the next look for hours", async (t) => {

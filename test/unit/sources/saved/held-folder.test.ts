@@ -30,7 +30,7 @@ async function hasCrash(folder: string): Promise<boolean> {
   );
 }
 
-test("the kept runs go on after a failed check of the folder, and end only if it is lost", async (t) => {
+test("the saved runs go on after a failed check of the folder, and end only if it is lost", async (t) => {
   for (const [error, goesOn] of [
     [Object.assign(new Error("busy"), { code: "EBUSY" }), true],
     [new FolderLost({ kind: "moved" }), false],
@@ -44,7 +44,7 @@ test("the kept runs go on after a failed check of the folder, and end only if it
   }
 });
 
-test("the kept runs go on while a sync client has taken cluster.json away", async (t) => {
+test("the saved runs go on while a sync client has taken cluster.json away", async (t) => {
   const { lab, leader } = await running(t, { partBytes: 1000 });
   const path = join(lab.folder, "cluster.json");
   await rename(path, `${path}.away`);

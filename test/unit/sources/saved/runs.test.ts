@@ -416,7 +416,7 @@ longTest(
 );
 
 /** Keeps a run, lets it rest until the history has forgotten all work, and closes it after `last`. */
-async function keptOverLongRest(context: TestContext, last: NodeHappening) {
+async function savedOverLongRest(context: TestContext, last: NodeHappening) {
   const folder = await folderOf(context);
   const run = historyOf(runOf(3, 20).events, 4096);
   const listeners = new Set<Listener>();
@@ -426,17 +426,17 @@ async function keptOverLongRest(context: TestContext, last: NodeHappening) {
   for (let count = 0; count < 20_001; count++) happen(run, listeners, { kind: "woke" });
   happen(run, listeners, last);
   await storage.close();
-  return { run, work, kept: (await opened(join(folder, "run.rafttrace"))).history };
+  return { run, work, saved: (await opened(join(folder, "run.rafttrace"))).history };
 }
 
-test("a long rest before the stop does not push the work out of the kept run", async (context) => {
-  const { work, kept } = await keptOverLongRest(context, { kind: "woke" });
-  assert.deepEqual([kept.start.seq, kept.count], [0, work]);
+test("a long rest before the stop does not push the work out of the saved run", async (context) => {
+  const { work, saved } = await savedOverLongRest(context, { kind: "woke" });
+  assert.deepEqual([saved.start.seq, saved.count], [0, work]);
 });
 
 test("work after a long rest is kept, with the past that the history still has", async (context) => {
-  const { run, kept } = await keptOverLongRest(context, { kind: "leaderKnown", leaderId: null });
-  assertSame(kept, run);
+  const { run, saved } = await savedOverLongRest(context, { kind: "leaderKnown", leaderId: null });
+  assertSame(saved, run);
 });
 
 longTest(

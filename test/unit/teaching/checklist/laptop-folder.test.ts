@@ -54,7 +54,7 @@ test("a cluster that Git has given CRLF goes on, without a notice or an error", 
   assert.equal((await statusOf(folder)).fileError, undefined);
 });
 
-test("a lab and its kept runs give the same points and the same report with CRLF", async (t) => {
+test("a lab and its saved runs give the same points and the same report with CRLF", async (t) => {
   const lab = await Sittings.open(t, 1);
   await lab.start();
   const leader = await lab.elect();

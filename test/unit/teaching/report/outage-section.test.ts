@@ -56,7 +56,7 @@ for (const [what, isOutage, settings, steps] of [
     ["crash n1 n2", "expect role candidate on n3 within 1 s", "run 50 ms"],
   ],
 ] as const) {
-  test(`${what}: ${isOutage ? "an outage, which the kept runs never drop" : "no outage"}`, () => {
+  test(`${what}: ${isOutage ? "an outage, which the saved runs never drop" : "no outage"}`, () => {
     const history = historyOf(settings, steps);
     assert.equal(outageIn([history]) !== undefined, isOutage);
     const finder = new MilestoneFinder(history);

@@ -90,7 +90,7 @@ export class CheckCommands implements Disposable {
     ];
   }
 
-  /** Shows what is kept about these labs. */
+  /** Shows what is saved about these labs. */
   async show(labs: readonly StudentLab[]): Promise<void> {
     this.#labs = labs;
     await this.#checked.read(labs);

@@ -6,10 +6,10 @@ import {
   type LabCheck,
 } from "../../../../rules/lab-check/index.ts";
 import {
-  changeKeptCheck,
   CheckWorker,
   digestOfLab,
-  keptCheck,
+  loadSavedCheck,
+  updateSavedCheck,
   type CheckEnd,
   type CheckProgressMessage,
   type CheckTask,
@@ -50,11 +50,11 @@ export class CheckedLabs implements Disposable {
     return this.#running.has(keyOf(lab));
   }
 
-  /** Reads what is kept, which the terminal may have written, and looks whether the code has changed since. */
+  /** Reads what is saved, which the terminal may have written, and looks whether the code has changed since. */
   async read(labs: readonly StudentLab[]): Promise<void> {
     for (const lab of labs) {
       const known = this.of(keyOf(lab));
-      const check = (await keptCheck(lab.folder)) ?? known?.result?.check;
+      const check = (await loadSavedCheck(lab.folder)) ?? known?.result?.check;
       const isOld = check !== undefined && check.digest !== (await digestOfLab(lab));
       if (this.isRunning(lab)) continue;
       this.#change(lab, { isOld, ...(check !== undefined && { result: resultOfCheck(check) }) });
@@ -103,12 +103,12 @@ export class CheckedLabs implements Disposable {
     digest: string,
     runs: readonly EndedRun[],
   ): Promise<LabResult | undefined> {
-    const keeping = await changeKeptCheck(lab.folder, (kept) => {
-      if (kept?.digest !== digest) return undefined;
+    const keeping = await updateSavedCheck(lab.folder, (saved) => {
+      if (saved?.digest !== digest) return undefined;
       // A seed that has failed before is no new run.
       const isNew = ({ failure }: EndedRun) =>
-        !kept.failures.some(({ seed }) => seed !== null && seed === failure?.seed);
-      return runs.filter(isNew).reduce(withRun, kept);
+        !saved.failures.some(({ seed }) => seed !== null && seed === failure?.seed);
+      return runs.filter(isNew).reduce(withRun, saved);
     });
     if (keeping.kind !== "kept") return undefined;
     await this.read([lab]);

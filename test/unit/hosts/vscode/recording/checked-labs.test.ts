@@ -3,7 +3,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { changeKeptCheck, findLab } from "../../../../../src/sources/go-tests/index.ts";
+import { findLab, updateSavedCheck } from "../../../../../src/sources/go-tests/index.ts";
 import { checkOf, failing } from "../../../rules/lab-check/checks.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
@@ -26,7 +26,7 @@ test("a save runs no code for a stored failure, until the user has started a che
     (await findLab(join(import.meta.dirname, "../../../../recorder/lab/raft"))) ??
     assert.fail("no lab");
   const lab = { ...found, name: "raft", uri: Object.create({ toString: () => "file:///raft" }) };
-  await changeKeptCheck(lab.folder, () => checkOf(["TestB3B"], [failing("TestB3B", null)]));
+  await updateSavedCheck(lab.folder, () => checkOf(["TestB3B"], [failing("TestB3B", null)]));
   const labs = new CheckedLabs(
     Object.create({ asAbsolutePath: () => assert.fail("a worker starts") }),
   );

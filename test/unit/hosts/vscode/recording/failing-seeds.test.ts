@@ -25,12 +25,12 @@ test("each test keeps its last failing seed across a reload", async () => {
   const seeds = reload();
   const [first, other, last] = [seedWith({}), seedWith({ test: "TestB" }), seedWith({ number: 2 })];
   for (const each of [first, other, last]) await seeds.remember(each);
-  const kept = reload();
+  const saved = reload();
   assert.deepEqual(
-    [kept.of(folder, seed.test), kept.of(folder, "TestB"), kept.newest],
+    [saved.of(folder, seed.test), saved.of(folder, "TestB"), saved.newest],
     [last, other, last],
   );
-  assert.equal(kept.of("file:///copy/raft", seed.test), undefined);
+  assert.equal(saved.of("file:///copy/raft", seed.test), undefined);
 });
 
 test("a seed is forgotten when it passes, also with a newer Go, but not when another seed passes", async () => {

@@ -82,7 +82,7 @@ test("a report can be about work that the panel has forgotten", async (context) 
   assert.deepEqual(subject, { kind: "file", uri: { fsPath: copy } });
 });
 
-test("after a long rest the lab's report is about the kept run, which still has the lab", async () => {
+test("after a long rest the lab's report is about the saved run, which still has the lab", async () => {
   const joinPath = (_base: unknown, ...names: readonly string[]) => ({ fsPath: names.join("/") });
   Object.assign(vscode.Uri, { joinPath, file: (fsPath: string) => ({ fsPath }) });
   Object.assign(vscode.workspace.fs, { stat: () => Promise.resolve({}) });

@@ -41,9 +41,9 @@ test("the run of a cluster is kept in the storage of the extension, with the one
   const lengths: number[] = [];
   for (const seed of [3, 4]) {
     const run = new History();
-    const kept = keep(run);
+    const saved = keep(run);
     for (const event of runOf(seed, 20).events) run.take(event);
-    await kept.close();
+    await saved.close();
     lengths.unshift(run.count);
   }
   assert.deepEqual(await readdir(join(folder, "runs")), ["last.rafttrace", "previous.rafttrace"]);
@@ -55,13 +55,13 @@ test("the run of a cluster is kept in the storage of the extension, with the one
   assert.deepEqual(told, []);
 });
 
-test("the kept run is private, whatever the umask allows", withModes, async (context) => {
+test("the saved run is private, whatever the umask allows", withModes, async (context) => {
   setUmask(context, 0);
   const { folder, keep } = await storage(context);
   const run = new History();
-  const kept = keep(run);
+  const saved = keep(run);
   for (const event of runOf(3, 20).events) run.take(event);
-  await kept.close();
+  await saved.close();
   assert.equal(await modeOf(join(folder, "runs", "last.rafttrace")), "600");
 });
 
@@ -69,10 +69,10 @@ test("where nothing can be written that is told once, and the run goes on", asyn
   const { folder, told, keep } = await storage(context);
   await writeFile(join(folder, "runs"), "a file has the name of the folder");
   const run = new History();
-  const kept = keep(run);
+  const saved = keep(run);
   for (const event of runOf(3, 20).events) run.take(event);
-  await kept.close();
-  await kept.close();
+  await saved.close();
+  await saved.close();
   assert.equal(told.length, 1);
   assert.match(
     told[0] ?? "",

@@ -10,7 +10,7 @@ import {
   withRun,
   type EndedRun,
 } from "../../../../../src/rules/lab-check/index.ts";
-import { keptCheck } from "../../../../../src/sources/go-tests/check/kept-check.ts";
+import { loadSavedCheck } from "../../../../../src/sources/go-tests/check/saved-check.ts";
 import { SharedCheck } from "../../../../../src/sources/go-tests/check/shared-check.ts";
 import { checkOf, passing } from "../../../rules/lab-check/checks.ts";
 import { drawnTests, randomRuns } from "../../../rules/lab-check/random-runs.ts";
@@ -29,8 +29,8 @@ async function labFor(context: TestContext) {
   await open();
   const checks = join(folder, "raft-lab", "virtual-time", "checks");
   const [name = ""] = await readdir(checks);
-  const kept = async () => (await keptCheck(folder)) ?? assert.fail("nothing is kept");
-  return { open, kept, file: join(checks, name) };
+  const saved = async () => (await loadSavedCheck(folder)) ?? assert.fail("nothing is kept");
+  return { open, saved, file: join(checks, name) };
 }
 
 /** Each run ends while the one before it is being written. */
@@ -46,22 +46,22 @@ async function finish(shared: SharedCheck, runs: readonly EndedRun[]) {
 const onePass = passing("TestA3A", 1);
 
 test("two checks at once lose no run, and count none twice", async (context) => {
-  const { open, kept, file } = await labFor(context);
+  const { open, saved, file } = await labFor(context);
   const property = fc.asyncProperty(randomRuns, randomRuns, async (...both) => {
     await rm(file);
     await Promise.all(both.map(async (runs) => finish(await open(), runs)));
     const alone = checkOf(drawnTests, both.flat());
-    assert.deepEqual(labResultOf(await kept()).parts, labResultOf(alone).parts);
+    assert.deepEqual(labResultOf(await saved()).parts, labResultOf(alone).parts);
   });
   await fc.assert(property, { seed: 72, numRuns: 4, endOnFailure: true });
 });
 
 test("a check of old code does not replace that of the new code", async (context) => {
-  const { open, kept } = await labFor(context);
+  const { open, saved } = await labFor(context);
   const old = await open("old");
   const newer = await finish(await open("new"), onePass);
   assert.match((await finish(old, onePass)).notes.join(), /not saved/);
-  assert.deepEqual(await kept(), newer);
+  assert.deepEqual(await saved(), newer);
 });
 
 test("a result of a newer version is not replaced, and the check says so", async (context) => {
@@ -74,22 +74,22 @@ test("a result of a newer version is not replaced, and the check says so", async
 });
 
 test("a damaged file and the lock of a killed check hold up no later one", async (context) => {
-  const { open, kept, file } = await labFor(context);
+  const { open, saved, file } = await labFor(context);
   await writeFile(file, '{"vers');
   await mkdir(`${file}.lock`);
   await utimes(`${file}.lock`, 1, 1);
-  assert.deepEqual(await finish(await open(), onePass), await kept());
+  assert.deepEqual(await finish(await open(), onePass), await saved());
 });
 
 test("a result of version 1 opens whole, but does not claim that all rules were checked", async (context) => {
-  const { open, kept, file } = await labFor(context);
+  const { open, saved, file } = await labFor(context);
   const released = new URL(
     "../../../../released/393e0ce/2-lab-answer/answer.json",
     import.meta.url,
   );
   const text = await readFile(released, "utf8");
   await writeFile(file, text);
-  const { unread, unjudged, ...rest } = await kept();
+  const { unread, unjudged, ...rest } = await saved();
   // The reader adds the parts of each cause.
   const read = JSON.stringify(rest, (key, value: unknown) => (key === "parts" ? undefined : value));
   assert.deepEqual(JSON.parse(read), {
@@ -106,7 +106,7 @@ test("a result of version 1 opens whole, but does not claim that all rules were 
 });
 
 test("the short tests of version 2 become one row, which is replayed after an edit", async (context) => {
-  const { open, kept, file } = await labFor(context);
+  const { open, saved, file } = await labFor(context);
   const released = new URL(
     "../../../../released/6086e86/2-lab-answer/answer.json",
     import.meta.url,
@@ -115,7 +115,7 @@ test("the short tests of version 2 become one row, which is replayed after an ed
   const [failure] = old.failures;
   const before = [{ key: "", failure, isEarlier: false, tests: [failure.test], shown: 1, runs: 9 }];
   await writeFile(file, JSON.stringify({ ...old, before }));
-  const { bugs, verdicts } = labResultOf(await kept());
+  const { bugs, verdicts } = labResultOf(await saved());
   assert.deepEqual(
     bugs.map(({ shown, runs }) => [shown, runs]),
     [[2, 24]],
@@ -125,7 +125,7 @@ test("the short tests of version 2 become one row, which is replayed after an ed
     [["stillFails", { failed: 1, runs: 9 }]],
   );
   await open("edited");
-  const { replays } = await kept();
+  const { replays } = await saved();
   assert.deepEqual(
     replays.map(({ counterexample }) => counterexample.seed),
     [failure.seed],

@@ -8,7 +8,7 @@ import { History } from "../../../../src/run/history/index.ts";
 import { openRun, RunStorage } from "../../../../src/sources/saved/index.ts";
 import { Observer } from "../../../support/observed-run.ts";
 
-test("the kept run of another program has the findings and the gaps that came after its first write", async (context) => {
+test("the saved run of another program has the findings and the gaps that came after its first write", async (context) => {
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-runs-"));
   context.after(() => rm(folder, { recursive: true }));
   const path = join(folder, "last.rafttrace");
@@ -28,21 +28,21 @@ test("the kept run of another program has the findings and the gaps that came af
     remarks: () => ({ missing }),
     failed: (error) => assert.fail(String(error)),
   });
-  const kept = async () => {
+  const saved = async () => {
     const opened = await openRun(path);
     assert(opened.kind === "run");
     const { missing: gaps = [] } = opened.run.description;
     return [...opened.history.findings.map(({ text }) => text), ...gaps];
   };
   await storage.keep();
-  assert.deepEqual(await kept(), []);
+  assert.deepEqual(await saved(), []);
 
   const at = observer.events[4] ?? assert.fail();
   const rule = cite("clients", "answers-are-linearizable");
   history.note({ ...rule, certainty: "proved", text: "An old value.", at, because: [] });
   await storage.keep();
-  assert.deepEqual(await kept(), ["An old value."]);
+  assert.deepEqual(await saved(), ["An old value."]);
   missing = ["No read was answered."];
   await storage.close();
-  assert.deepEqual(await kept(), ["An old value.", "No read was answered."]);
+  assert.deepEqual(await saved(), ["An old value.", "No read was answered."]);
 });

@@ -4,7 +4,7 @@ import type { SavedPracticeState } from "../../../teaching/practice/index.ts";
 /** In `sessionStorage`, so each tab has its own. A phone reloads a tab by itself. */
 const key = `raftLab.practice.moves ${location.pathname}${location.search}`;
 
-const kept = v.object({ id: v.string(), moves: v.array(v.string()) });
+const savedSchema = v.object({ id: v.string(), moves: v.array(v.string()) });
 
 /** Keeps the moves of the puzzle that is shown, for a reload. Null forgets them. */
 export function keepMoves(state: SavedPracticeState | null): void {
@@ -16,9 +16,9 @@ export function keepMoves(state: SavedPracticeState | null): void {
   }
 }
 
-export function keptMoves(): SavedPracticeState | undefined {
+export function loadPuzzleMoves(): SavedPracticeState | undefined {
   try {
-    const { id, moves } = v.parse(kept, JSON.parse(sessionStorage.getItem(key) ?? ""));
+    const { id, moves } = v.parse(savedSchema, JSON.parse(sessionStorage.getItem(key) ?? ""));
     return { exercise: { kind: "puzzle", id }, moves };
   } catch {
     return undefined;

@@ -4,7 +4,7 @@ import type { Millis } from "../../../src/raft/index.ts";
 import { realNodeNames } from "./real-nodes.ts";
 
 /** The folder of a run. It is read without the product, which must not check itself. */
-export interface KeptRun {
+export interface SavedRealRun {
   /** The lines of truth.txt, without their times. */
   readonly truth: readonly TimedText[];
   /** The lines of each node. A line that prints no time has the time at which a collector would get it. */
@@ -16,7 +16,7 @@ export interface TimedText {
   readonly text: string;
 }
 
-export function readKeptRun(folder: string): KeptRun {
+export function readSavedRealRun(folder: string): SavedRealRun {
   const linesOf = (file: string) =>
     readFileSync(join(folder, file), "utf8").replace(/\n$/, "").split("\n");
   const truth = linesOf("truth.txt").map((line) => ({

@@ -21,7 +21,7 @@ const sameClosing: Millis = 200;
  * Collects the statements of a log. A program may print a line for each heartbeat. Of such repeats only the
  * first and the last are kept, until something else happens in the cluster.
  */
-export class KeptStatements {
+export class StatementCollector {
   readonly #kept: PlacedStatement[] = [];
   readonly #series = new Map<string, Series>();
   /** The term of each student's node that is a candidate now. */

@@ -25,7 +25,7 @@ import {
 } from "./running-mark.ts";
 import { takeStopRequest } from "./stop-request.ts";
 
-export interface KeptHoldOptions {
+export interface RenewingLeaseOptions {
   readonly folder: string;
   /** See `identityOf`. */
   readonly identity: string | null;
@@ -54,9 +54,9 @@ const sureMillis = 2 * lookMillis;
 const renewMillis = 10_000;
 
 /** Our hold on a folder. The folder is ours as long as the mark in it is ours. */
-export class KeptHold implements FolderHold {
+export class RenewingLease implements FolderHold {
   readonly told: FolderListener;
-  readonly #options: KeptHoldOptions;
+  readonly #options: RenewingLeaseOptions;
   readonly #timer: NodeJS.Timeout;
   #beats = 0;
   #renewedAt: number;
@@ -68,7 +68,7 @@ export class KeptHold implements FolderHold {
   #lost: FolderLost | undefined;
   #isOver = false;
 
-  constructor(options: KeptHoldOptions) {
+  constructor(options: RenewingLeaseOptions) {
     this.told = options.told;
     this.#options = options;
     this.#sureAt = options.machine.now();

@@ -7,7 +7,7 @@ import { keepingFolder } from "../virtual/index.ts";
 import { decodeCheck, isNewerCheck } from "./check-schema.ts";
 
 /** The last check of the lab in this folder; undefined if there is none, or if it cannot be read. */
-export async function keptCheck(folder: string): Promise<LabCheck | undefined> {
+export async function loadSavedCheck(folder: string): Promise<LabCheck | undefined> {
   try {
     return decodeCheck(await jsonAt(await pathFor(folder)));
   } catch {
@@ -21,19 +21,19 @@ export type CheckKeeping =
   | { readonly kind: "declined" | "newer" | "unwritable" };
 
 /** Changes the check in the user's cache. The terminal and VS Code may both do so at the same time. */
-export async function changeKeptCheck(
+export async function updateSavedCheck(
   folder: string,
-  change: (kept: LabCheck | undefined) => LabCheck | undefined,
+  change: (saved: LabCheck | undefined) => LabCheck | undefined,
 ): Promise<CheckKeeping> {
   try {
     const path = await pathFor(folder);
     return await withFileLock(path, async (): Promise<CheckKeeping> => {
       const json = await jsonAt(path);
       if (isNewerCheck(json)) return { kind: "newer" };
-      const kept = decodeCheck(json);
-      const check = change(kept);
+      const saved = decodeCheck(json);
+      const check = change(saved);
       if (check === undefined) return { kind: "declined" };
-      if (check !== kept) await writeAtomically(path, JSON.stringify(check), "user");
+      if (check !== saved) await writeAtomically(path, JSON.stringify(check), "user");
       return { kind: "kept", check };
     });
   } catch {

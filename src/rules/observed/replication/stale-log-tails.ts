@@ -8,7 +8,7 @@ import { savedEndOf } from "../model/placed-log.ts";
  * Figure 13, steps 6 and 7: entries stay behind a snapshot only if the log has the snapshot's last entry. Terms never
  * fall within a log, so an older entry behind it proves a conflict. Returns a function that gets every fact.
  */
-export function keptTailWatch(cluster: ObservedCluster) {
+export function watchStaleLogTails(cluster: ObservedCluster) {
   /** The last snapshot that each node has got, if its sender's saved log confirms its index and term. */
   const received = new Map<NodeNumber, CallOf<"InstallSnapshot">>();
   /** The lines that a handler has run are known only at its reply, so a finding waits for that. */

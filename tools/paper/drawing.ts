@@ -53,7 +53,7 @@ export const looks = [
   { light: "#7a33b5", dark: "#cf9dff", dashes: "" },
 ] as const;
 
-export const grounds = { light: "#ffffff", dark: "#161b22" } as const;
+export const backgroundColours = { light: "#ffffff", dark: "#161b22" } as const;
 
 const size = { width: 860, margin: 24, plot: 330 };
 const area = { left: 78, right: 648, height: 232 };
@@ -165,9 +165,9 @@ function style(): string {
   const colours = (theme: "light" | "dark"): string => {
     const [ink, quiet, faint] = inks[theme];
     return [
-      `.ground{fill:${grounds[theme]};stroke:${faint}}`,
+      `.ground{fill:${backgroundColours[theme]};stroke:${faint}}`,
       `text{fill:${quiet}}.title{fill:${ink}}.grid{stroke:${faint}}`,
-      `.mark{fill:${grounds[theme]};stroke:${quiet}}`,
+      `.mark{fill:${backgroundColours[theme]};stroke:${quiet}}`,
       ...looks.map((look, position) => `.look${position}{stroke:${look[theme]}}`),
     ].join("");
   };

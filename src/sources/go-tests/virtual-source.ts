@@ -21,7 +21,12 @@ import type {
   VirtualRunMessage,
 } from "./request/search.ts";
 import type { TriedSeed } from "./search/try-seed.ts";
-import { drawnNumber, searchSeeds, tryEachTest, type Ground } from "./search/search-seeds.ts";
+import {
+  drawnNumber,
+  searchSeeds,
+  tryEachTest,
+  type SearchEnvironment,
+} from "./search/search-seeds.ts";
 import type { Seed, WholeSeed } from "./request/seed.ts";
 import { SeedTally } from "./search/tally.ts";
 import {
@@ -157,11 +162,11 @@ class VirtualRun {
   }
 
   async #search(
-    ground: Ground,
+    searchEnvironment: SearchEnvironment,
     aim: Exclude<VirtualTask["aim"], { readonly kind: "seed" }>,
   ): Promise<VirtualResult> {
     const { signal } = this.#options;
-    const tally = new SeedTally(ground.tests);
+    const tally = new SeedTally(searchEnvironment.tests);
     const begin = performance.now();
     const tell = (): SearchCount => {
       const count = tally.countAfter(performance.now() - begin);
@@ -181,24 +186,24 @@ class VirtualRun {
     const telling = setInterval(tell, progressIntervalMillis);
     try {
       await (aim.kind === "search"
-        ? searchSeeds(ground, aim.search, { signal, onTried })
-        : tryEachTest(ground, aim, { signal, onTried }));
+        ? searchSeeds(searchEnvironment, aim.search, { signal, onTried })
+        : tryEachTest(searchEnvironment, aim, { signal, onTried }));
     } finally {
       clearInterval(telling);
     }
     this.#count = tell();
-    for (const each of failures) await keepSeedRun(ground.lab.folder, each.seed, each);
+    for (const each of failures) await keepSeedRun(searchEnvironment.lab.folder, each.seed, each);
     const { failure } = tally;
     const [loop] = loops.values();
     if (loop !== undefined) {
-      const tests = ground.tests.filter((test) => loops.has(test));
+      const tests = searchEnvironment.tests.filter((test) => loops.has(test));
       if (failure === undefined && !signal.aborted)
         return this.#realTimeFor(tests, loop.text, loop.seed);
       this.#notify(neverWaitsNotice(loop.text, tests, false, loop.seed));
     }
     if (failure === undefined) {
-      this.#notify(nothingFoundNotice(this.#count, ground.tests, tally.hinted));
-      const missing = [...ground.program.missing, ...tally.passed.missing];
+      this.#notify(nothingFoundNotice(this.#count, searchEnvironment.tests, tally.hinted));
+      const missing = [...searchEnvironment.program.missing, ...tally.passed.missing];
       return this.#ran({ ...tally.passed, missing });
     }
     return this.#replay(failure.seed, failure);

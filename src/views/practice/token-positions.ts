@@ -42,7 +42,7 @@ interface Disc {
 }
 
 /** The ring without its messages. */
-interface Ground {
+interface Environment {
   readonly width: number;
   readonly height: number;
   /** How much the tokens are magnified. */
@@ -66,7 +66,7 @@ interface WantedToken extends Omit<MessageToken, "at"> {
 export function tokensOn(
   links: readonly Link[],
   perLink: number,
-  ground: Ground,
+  environment: Environment,
 ): ReadonlyMap<string, MessageToken> {
   const wanted = links.toReversed().flatMap(({ way, keys }) =>
     keys.slice(-perLink).map((key, position) => {
@@ -77,32 +77,36 @@ export function tokensOn(
     wanted.map((token) => ({ ...token, isLong: isLong(token.others) }));
   const short = withLength(() => false);
   for (const tokens of [withLength(() => true), withLength((others) => others > 0), short]) {
-    const placed = placedInOrder(tokens, ground, false);
+    const placed = placedInOrder(tokens, environment, false);
     if (placed.size === wanted.length) return placed;
     // The tokens that have found no place choose first.
     const hasPosition = ({ key }: WantedToken) => Number(placed.has(key));
     const order = tokens.toSorted((one, other) => hasPosition(one) - hasPosition(other));
-    const again = placedInOrder(order, ground, false);
+    const again = placedInOrder(order, environment, false);
     if (again.size === wanted.length) return again;
   }
-  return placedInOrder(short, ground, ground.mayCoverLines);
+  return placedInOrder(short, environment, environment.mayCoverLines);
 }
 
-function placedInOrder(wanted: readonly WantedToken[], ground: Ground, mayCoverLines: boolean) {
+function placedInOrder(
+  wanted: readonly WantedToken[],
+  environment: Environment,
+  mayCoverLines: boolean,
+) {
   const ways = [...new Set(wanted.map(({ way }) => way))];
-  const taken = [...ground.nodes, ...ways.map(headOf)];
+  const taken = [...environment.nodes, ...ways.map(headOf)];
   const tokens = new Map<string, MessageToken>();
   for (const token of wanted) {
     const { key, way, others, isLong } = token;
     const placeBeside = (lines: readonly MessageWay[]) =>
       positionsOn(way).find((at) =>
-        discsOf(at, token, ground).every((disc) => isFree(disc, taken, lines, ground)),
+        discsOf(at, token, environment).every((disc) => isFree(disc, taken, lines, environment)),
       );
     const at =
       placeBeside(ways.filter((each) => each !== way)) ??
       (mayCoverLines ? placeBeside([]) : undefined);
     if (at === undefined) continue;
-    taken.push(...discsOf(at, token, ground));
+    taken.push(...discsOf(at, token, environment));
     tokens.set(key, { at, others, isLong });
   }
   return tokens;
@@ -133,7 +137,7 @@ function isFree(
   { at, radius }: Disc,
   taken: readonly Disc[],
   lines: readonly MessageWay[],
-  { width, height, buttons }: Ground,
+  { width, height, buttons }: Environment,
 ): boolean {
   const room = radius + minGap;
   return (
@@ -147,7 +151,7 @@ function isFree(
 function discsOf(
   { x, y }: Xy,
   { isLong, others }: WantedToken,
-  { scale }: Ground,
+  { scale }: Environment,
 ): readonly Disc[] {
   const middles = isLong ? [-tokenLength / 2, 0, tokenLength / 2] : [0];
   const shift = others > 0 ? pileShift / 2 : 0;

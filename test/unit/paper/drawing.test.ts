@@ -1,6 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { draw, grounds, looks, type Axis, type Point } from "../../../tools/paper/drawing.ts";
+import {
+  backgroundColours,
+  draw,
+  looks,
+  type Axis,
+  type Point,
+} from "../../../tools/paper/drawing.ts";
 
 const texts = { title: "Times", description: "One line.", marks: "of others" };
 
@@ -28,11 +34,11 @@ test("what the axis does not reach is not drawn", () => {
   assert.equal(curveOf(axis, []).length, 0);
 });
 
-test("lines stand out from their ground, and differ in more than their colour", () => {
+test("lines stand out from their background, and differ in more than their colour", () => {
   for (const theme of ["light", "dark"] as const) {
     for (const look of looks) {
-      const ratio = contrast(look[theme], grounds[theme]);
-      assert(ratio >= 4.5, `${look[theme]} on ${grounds[theme]}: ${ratio.toFixed(1)}`);
+      const ratio = contrast(look[theme], backgroundColours[theme]);
+      assert(ratio >= 4.5, `${look[theme]} on ${backgroundColours[theme]}: ${ratio.toFixed(1)}`);
     }
   }
   assert.equal(new Set(looks.map(({ dashes }) => dashes)).size, looks.length);

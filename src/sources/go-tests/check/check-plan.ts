@@ -25,7 +25,7 @@ type Planned = Pick<CheckOrder, "test" | "way"> &
   Partial<Pick<CheckOrder, "isRealTime" | "number">>;
 
 /** What the program that Go has built can do, and what it is asked for. */
-export interface PlanGround {
+export interface PlanEnvironment {
   /** The number of the first new seed. */
   readonly number: number;
   readonly hasHarshFaults: boolean;
@@ -59,7 +59,7 @@ export class CheckPlan {
     check: LabCheck,
     chosen: readonly string[],
     way: Exclude<RunWay, "harsh">,
-    { number, hasHarshFaults, isRealTime, isReplayOnly = false }: PlanGround,
+    { number, hasHarshFaults, isRealTime, isReplayOnly = false }: PlanEnvironment,
   ) {
     [this.#way, this.#number, this.#hasHarshFaults] = [way, number, hasHarshFaults];
     this.#isReplayOnly = isReplayOnly;

@@ -7,7 +7,10 @@ import { endsSearch, searchJob, type SearchWorkerTask } from "./search-job.ts";
 import type { TriedSeed } from "./try-seed.ts";
 
 /** What all workers of a search have in common. */
-export type Ground = Pick<SearchWorkerTask, "environment" | "isRace" | "lab" | "program" | "tests">;
+export type SearchEnvironment = Pick<
+  SearchWorkerTask,
+  "environment" | "isRace" | "lab" | "program" | "tests"
+>;
 
 export interface SearchListener {
   readonly signal: AbortSignal;
@@ -22,7 +25,7 @@ const stopTimeoutMillis = 3000;
 
 /** Tries seeds in several workers. It ends with the first seed that fails or stops virtual time, and reports it last. */
 export async function searchSeeds(
-  ground: Ground,
+  environment: SearchEnvironment,
   search: Search,
   { signal, onTried }: SearchListener,
 ): Promise<void> {
@@ -39,7 +42,7 @@ export async function searchSeeds(
     };
   });
   const found = new AbortController();
-  await runWorkers(ground, plans, search.thread, {
+  await runWorkers(environment, plans, search.thread, {
     signal: AbortSignal.any([signal, found.signal]),
     onTried(tried) {
       onTried(tried);
@@ -50,13 +53,13 @@ export async function searchSeeds(
 
 /** Tries one seed with each test, with the tester's own faults. A failure does not stop the other tests. */
 export async function tryEachTest(
-  ground: Ground,
+  environment: SearchEnvironment,
   { thread, atOnce = defaultWorkerCount() }: Pick<Search, "atOnce" | "thread">,
   listener: SearchListener,
 ): Promise<void> {
   const plan = { kind: "once", number: drawnNumber() } as const;
-  const plans = Array.from({ length: Math.min(atOnce, ground.tests.length) }, () => plan);
-  await runWorkers(ground, plans, thread, listener);
+  const plans = Array.from({ length: Math.min(atOnce, environment.tests.length) }, () => plan);
+  await runWorkers(environment, plans, thread, listener);
 }
 
 /** Five digits are easy to type, and two searches seldom share many seeds. */
@@ -65,7 +68,7 @@ export function drawnNumber(): number {
 }
 
 async function runWorkers(
-  ground: Ground,
+  environment: SearchEnvironment,
   plans: readonly SearchWorkerTask["plan"][],
   thread: Search["thread"],
   listener: SearchListener,
@@ -77,7 +80,7 @@ async function runWorkers(
     if (!signal.aborted) listener.onTried(tried);
   };
   const work = async (plan: SearchWorkerTask["plan"]): Promise<void> => {
-    const worker: SearchWorkerTask = { ...ground, folder, plan };
+    const worker: SearchWorkerTask = { ...environment, folder, plan };
     try {
       await (thread === undefined
         ? searchJob(worker, { signal, send: onMessage })

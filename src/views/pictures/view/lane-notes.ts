@@ -59,11 +59,11 @@ export function laneNotes(scene: LanesScene, t: Translate): SVGElement {
     const hasArrived = flight.end !== null && !isLost;
     const isInside = end.x >= shape.left && end.x <= shape.right;
     if (flight.kind !== "RequestVoteReply" || !hasArrived || !isInside) continue;
-    const ground = svg("circle", { class: "cell-plate", cx: end.x, cy: end.y, r: 7.6 });
+    const background = svg("circle", { class: "cell-plate", cx: end.x, cy: end.y, r: 7.6 });
     const ballot = new BallotMark();
     ballot.draw(flight.success === true ? "granted" : "refused", end.x, end.y);
     ballot.element.style.setProperty("--term", termColour(flight.term));
-    element.append(ground, ballot.element);
+    element.append(background, ballot.element);
   }
   return element;
 }

@@ -34,7 +34,7 @@ export function explainRequestVote(step: NodeStep, request: VoteRequest): readon
   if (termReasonOf(step, request) === "notAdopted") return [];
   const met = metBy(step, request);
   const reason = voteReasonOf(met, request);
-  if (reason.kind === "granted") return grounds(reason, met, request);
+  if (reason.kind === "granted") return grantReasons(reason, met, request);
   const refusal = `${met.id} refuses to vote for ${request.from}`;
   return reason.objections.map((each) =>
     byRule(each.kind, `${refusal}: ${objectionText(each, met, request)}`),
@@ -96,7 +96,7 @@ function disregarded(step: NodeStep, request: VoteRequest): Explanation | undefi
   return before.extensions.checkQuorum ? bySection("§6", `${text}.`) : undefined;
 }
 
-function grounds(
+function grantReasons(
   { isRepeated, despite }: Extract<VoteReason, { readonly kind: "granted" }>,
   voter: RaftState,
   request: VoteRequest,

@@ -181,8 +181,8 @@ function seedOf({ wholeSeedOf, program }: Build, test: string, number: number) {
 
 async function searchWay(build: Build, test: string, more = {}): Promise<Way> {
   const { name, seedTrier, lab, program, folder } = build;
-  const bench = { lab, program, folder, environment: { ...environment, ...more } };
-  const trySeed = await seedTrier(bench, signal);
+  const searchEnvironment = { lab, program, folder, environment: { ...environment, ...more } };
+  const trySeed = await seedTrier(searchEnvironment, signal);
   const attempt = async (number: number) =>
     (await trySeed(seedOf(build, test, number))) ?? refuse("a seed was stopped");
   return { name, attempt, outcomes: [], seconds: 0 };

@@ -11,7 +11,7 @@ import {
   type FaultScript,
 } from "../../src/sources/go-tests/request/script.ts";
 import { shortSeed } from "../../src/sources/go-tests/request/seed.ts";
-import type { SeedBench } from "../../src/sources/go-tests/search/try-seed.ts";
+import type { SeedEnvironment } from "../../src/sources/go-tests/search/try-seed.ts";
 import { roundPlayer, type Round } from "../../src/sources/go-tests/short/play-rounds.ts";
 import {
   exampleScriptsIn,
@@ -24,7 +24,7 @@ const builds = new Builds();
 const scope = { hasCrashes: true, hasSnapshots: true };
 const [strict, lenient] = ["0 false true false", "0 false false false"];
 let [go, root] = ["", ""];
-let bench: SeedBench;
+let playerEnvironment: SeedEnvironment;
 
 const variants = inRaft([
   ["heartbeat = 20", "heartbeat = 60"],
@@ -77,7 +77,7 @@ before(async () => {
   const build = await builds.virtualFor(lab, { folder: lab.folder, go, run: "." });
   assert(build.kind === "ready");
   assert.deepEqual(build.program.short, { kind: "built", hasSnapshots: true });
-  bench = { lab, program: build.program, environment: {}, folder: root };
+  playerEnvironment = { lab, program: build.program, environment: {}, folder: root };
 });
 
 after(async () => {
@@ -87,9 +87,13 @@ after(async () => {
 
 /** The first round that fails, or else the last one. */
 async function lastRound(bug: string, scripts: readonly FaultScript[], contract = strict) {
-  const environment = { ...bench.program.environment, RAFTLAB_CONTRACT: contract, RAFT_BREAK: bug };
+  const environment = {
+    ...playerEnvironment.program.environment,
+    RAFTLAB_CONTRACT: contract,
+    RAFT_BREAK: bug,
+  };
   const play = roundPlayer(
-    { ...bench, program: { ...bench.program, environment } },
+    { ...playerEnvironment, program: { ...playerEnvironment.program, environment } },
     new AbortController().signal,
   );
   const played = await play(scripts.map((script, number) => ({ script, number })));
@@ -103,7 +107,7 @@ function scriptOf(text: string): FaultScript {
 function recorded({ number, script }: Round, bug: string) {
   const seed = shortSeed(number, scriptText(script));
   return recordTests(
-    { folder: bench.lab.folder, go, run: "", seed, environment: { RAFT_BREAK: bug } },
+    { folder: playerEnvironment.lab.folder, go, run: "", seed, environment: { RAFT_BREAK: bug } },
     builds,
   );
 }
@@ -120,7 +124,9 @@ for (const [bug, kind, action] of [
     const pausing = eachExampleTwice.filter((example) => /[BC]/.test(scriptText(example)));
     const round = await lastRound(bug, pausing);
     assert.equal(round.violation, kind);
-    const code = (await readFile(join(bench.lab.folder, "raft.go"), "utf8")).split("\n");
+    const code = (await readFile(join(playerEnvironment.lab.folder, "raft.go"), "utf8")).split(
+      "\n",
+    );
     const line = 1 + code.findIndex((each) => each.includes(`// ${bug}`));
     const [diagnosis] = (await recorded(round, bug)).diagnoses;
     const trace = diagnosis?.harm?.steps.join(" ") ?? "";

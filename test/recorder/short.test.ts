@@ -10,7 +10,7 @@ import { Builds, checkLab, findGo, recordTests } from "../../src/sources/go-test
 import { labIn } from "../../src/sources/go-tests/lab/lab.ts";
 import { scriptIn, scriptText } from "../../src/sources/go-tests/request/script.ts";
 import { shortSeed } from "../../src/sources/go-tests/request/seed.ts";
-import type { SeedBench } from "../../src/sources/go-tests/search/try-seed.ts";
+import type { SeedEnvironment } from "../../src/sources/go-tests/search/try-seed.ts";
 import { withMistakeAndLogs } from "../../src/sources/go-tests/short/counterexample.ts";
 import { aimedScript, drawnScript } from "../../src/sources/go-tests/short/drawn-script.ts";
 import {
@@ -26,7 +26,7 @@ const builds = new Builds();
 const scope = { hasCrashes: true, hasSnapshots: true };
 const { signal } = new AbortController();
 let [go, root] = ["", ""];
-let bench: SeedBench;
+let playerEnvironment: SeedEnvironment;
 
 const variants = inRaft([
   ["Start(command interface{})", "Start(command Command)"],
@@ -60,7 +60,7 @@ before(async () => {
   const build = await builds.virtualFor(lab, { folder: lab.folder, go, run: "." });
   assert(build.kind === "ready");
   assert.deepEqual(build.program.short, { kind: "built", hasSnapshots: true });
-  bench = { lab, program: build.program, environment: {}, folder: root };
+  playerEnvironment = { lab, program: build.program, environment: {}, folder: root };
 });
 
 after(async () => {
@@ -70,11 +70,15 @@ after(async () => {
 
 function playerWith(bug: string, contract?: string) {
   const environment = {
-    ...bench.program.environment,
+    ...playerEnvironment.program.environment,
     ...(contract && { RAFTLAB_CONTRACT: contract }),
   };
   return roundPlayer(
-    { ...bench, program: { ...bench.program, environment }, environment: { RAFT_BREAK: bug } },
+    {
+      ...playerEnvironment,
+      program: { ...playerEnvironment.program, environment },
+      environment: { RAFT_BREAK: bug },
+    },
     signal,
   );
 }
@@ -102,7 +106,7 @@ async function firstViolation(bug: string, kind = ""): Promise<PlayedRound> {
 function recorded({ number, script }: Round, bug: string) {
   const seed = shortSeed(number, scriptText(script));
   return recordTests(
-    { folder: bench.lab.folder, go, run: "", seed, environment: { RAFT_BREAK: bug } },
+    { folder: playerEnvironment.lab.folder, go, run: "", seed, environment: { RAFT_BREAK: bug } },
     builds,
   );
 }
@@ -144,7 +148,7 @@ for (const [bug, kind, rule] of [
 test("a node crashes between two saves, and the trace names their lines", async () => {
   const round = await firstViolation("saves-twice");
   const [diagnosis] = (await recorded(round, "saves-twice")).diagnoses;
-  const code = (await readFile(join(bench.lab.folder, "raft.go"), "utf8")).split("\n");
+  const code = (await readFile(join(playerEnvironment.lab.folder, "raft.go"), "utf8")).split("\n");
   const line = 1 + code.findIndex((each) => each.includes('"saves-twice"'));
   const trace = diagnosis?.harm?.steps.join(" ") ?? "";
   assert(trace.includes(`between its saves at raft.go:${line} and raft.go:${line + 2},`), trace);
@@ -191,11 +195,14 @@ test("a lack of progress is no violation", async () => {
 
 test("a call that does not return is no violation if the nodes share a lock", async () => {
   const environment = {
-    ...bench.program.environment,
+    ...playerEnvironment.program.environment,
     RAFTLAB_SHARES_LOCKS: "true",
     RAFT_BREAK: "applies-under-the-lock",
   };
-  const play = roundPlayer({ ...bench, program: { ...bench.program, environment } }, signal);
+  const play = roundPlayer(
+    { ...playerEnvironment, program: { ...playerEnvironment.program, environment } },
+    signal,
+  );
   const [round] = await play([await firstViolation("applies-under-the-lock")]);
   assert.equal(round?.trace.end, "stalled");
 });
@@ -212,7 +219,10 @@ test("a process that is stopped keeps its finished rounds, and the cut one is no
   const folder = await mkdtemp(join(root, "rounds-"));
   const stop = new AbortController();
   const endless = roundOf(`N5w${"p99999".repeat(100)}`);
-  const playing = roundPlayer({ ...bench, folder }, stop.signal)([roundOf("N3w"), endless]);
+  const playing = roundPlayer(
+    { ...playerEnvironment, folder },
+    stop.signal,
+  )([roundOf("N3w"), endless]);
   while ((await readRoundTraces(folder)).length < 2) await setTimeout(10);
   stop.abort();
   assert.deepEqual(
@@ -252,7 +262,7 @@ async function checked(
   bug: string,
   isEnough: (result: LabCheckResult) => boolean,
 ): Promise<LabCheckResult> {
-  const { folder } = bench.lab;
+  const { folder } = playerEnvironment.lab;
   const code = await readFile(join(folder, "raft.go"), "utf8");
   await writeFile(
     join(folder, "raft.go"),
@@ -289,7 +299,7 @@ test("a check proves a bug that the course's test passes, its seed runs again, a
     version: () => Promise.resolve(""),
   };
   const code = await runCommandLine(
-    ["record", bench.lab.folder, "--virtual", "--seed", bugs[0]?.failure.seed ?? ""],
+    ["record", playerEnvironment.lab.folder, "--virtual", "--seed", bugs[0]?.failure.seed ?? ""],
     terminal,
   );
   assert.equal(code, 1);

@@ -4,7 +4,7 @@ import { join, relative } from "node:path";
 import type { EndedRun } from "../../../src/rules/lab-check/index.ts";
 import {
   testWorkerJob,
-  type CheckBench,
+  type CheckEnvironment,
 } from "../../../src/sources/go-tests/check/test-worker-job.ts";
 import type { CheckOrder } from "../../../src/sources/go-tests/check/check-plan.ts";
 import { digestOfLab } from "../../../src/sources/go-tests/index.ts";
@@ -17,7 +17,7 @@ import {
 } from "../../../src/sources/go-tests/running/virtual-program.ts";
 import type { LineMistake } from "./line-mistakes.ts";
 
-export type BuiltSolution = CheckBench & { readonly program: VirtualProgram };
+export type BuiltSolution = CheckEnvironment & { readonly program: VirtualProgram };
 
 /** Every run has this seed, so that the trial can be repeated. */
 const seedNumber = 1;

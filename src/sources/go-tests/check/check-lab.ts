@@ -124,15 +124,16 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckEnd> {
       },
     );
     for (const test of ofMemory) plan.leaveVirtualTime(test);
-    const bench = { lab, go: task.go, digest, program, environment, folder };
+    const checkEnvironment = { lab, go: task.go, digest, program, environment, folder };
     const ways: readonly RunWay[] = task.way === "race" ? ["race"] : ["own", "harsh"];
     const dispatcher = new Dispatcher(shared, plan, {
       tests: chosen,
       ways: isRealTime || isReplayOnly ? [] : ways,
     });
-    const hasShortTests = (await decideFit(shared, bench, signal)) && isChosen(shortTest);
+    const hasShortTests =
+      (await decideFit(shared, checkEnvironment, signal)) && isChosen(shortTest);
     const run = new CheckRun({
-      bench,
+      checkEnvironment,
       shared,
       plan,
       dispatcher,

@@ -5,7 +5,7 @@ import type { LabCheck } from "../../../rules/lab-check/index.ts";
 import { digestOfLab } from "../debugging/lab-digest.ts";
 import { defaultWorkerCount, realTimeWorkerCount } from "../search/worker-count.ts";
 import { drawnNumber } from "../search/search-seeds.ts";
-import { testWorkerJob, type CheckBench, type TestWorkerMessage } from "./test-worker-job.ts";
+import { testWorkerJob, type CheckEnvironment, type TestWorkerMessage } from "./test-worker-job.ts";
 import type { CheckOrder, CheckPlan } from "./check-plan.ts";
 import type { Dispatcher, WorkerConnection } from "./dispatcher.ts";
 import type { SharedCheck } from "./shared-check.ts";
@@ -13,7 +13,7 @@ import { shortRunner } from "./short-runner.ts";
 import { ShortTests } from "./short-tests.ts";
 
 interface CheckConfig {
-  readonly bench: CheckBench;
+  readonly checkEnvironment: CheckEnvironment;
   readonly shared: SharedCheck;
   readonly plan: CheckPlan;
   readonly dispatcher: Dispatcher;
@@ -53,15 +53,15 @@ export class CheckRun {
   #deciding = Promise.resolve();
 
   constructor(config: CheckConfig) {
-    const { bench, shared, shortTests, millis } = config;
-    const { program } = bench;
+    const { checkEnvironment, shared, shortTests, millis } = config;
+    const { program } = checkEnvironment;
     const signal = AbortSignal.any([config.signal, this.#over.signal]);
     this.#config = config;
     this.#signal = signal;
     this.#workers = program === null ? realTimeWorkerCount() : defaultWorkerCount();
     this.#shortBudget = this.#workers * Math.min(headStartMillis, millis / 4);
     if (program === null || shortTests === "none") return;
-    const runner = shortRunner({ ...bench, program }, signal, () => this.#over.abort());
+    const runner = shortRunner({ ...checkEnvironment, program }, signal, () => this.#over.abort());
     const onUpdate = () => this.#showProgress();
     this.#short = new ShortTests({ shared, runner, signal, onUpdate, firstNumber: drawnNumber() });
   }
@@ -92,12 +92,12 @@ export class CheckRun {
   }
 
   async #watch(): Promise<void> {
-    const { bench, shared, dispatcher, millis } = this.#config;
+    const { checkEnvironment, shared, dispatcher, millis } = this.#config;
     while (!this.#signal.aborted) {
       this.#showProgress();
       await sleep(progressMillis, this.#signal);
       await shared.keep();
-      if (bench.program !== null && performance.now() - this.#begin >= millis) {
+      if (checkEnvironment.program !== null && performance.now() - this.#begin >= millis) {
         this.#late.abort();
         dispatcher.endTime();
       }
@@ -110,7 +110,7 @@ export class CheckRun {
   }
 
   async #hasChanged(): Promise<boolean> {
-    const { lab, digest } = this.#config.bench;
+    const { lab, digest } = this.#config.checkEnvironment;
     return (await digestOfLab(lab)) !== digest;
   }
 
@@ -156,7 +156,7 @@ export class CheckRun {
     line: WorkerConnection,
     beforeOrder?: (spent: Millis) => Promise<void>,
   ): Promise<void> {
-    const { bench, thread } = this.#config;
+    const { checkEnvironment, thread } = this.#config;
     const signal = AbortSignal.any([this.#signal, line.signal]);
     const nextOrder = async (spent: Millis) => {
       await this.#guard(beforeOrder?.(spent));
@@ -175,8 +175,8 @@ export class CheckRun {
     const connect = (listener: typeof send) => void (send = listener);
     try {
       await (thread === undefined
-        ? testWorkerJob(bench, { signal, send: onMessage, onOrder: connect })
-        : runInThread(thread, bench, { signal, onMessage, connect, stopTimeoutMillis }));
+        ? testWorkerJob(checkEnvironment, { signal, send: onMessage, onOrder: connect })
+        : runInThread(thread, checkEnvironment, { signal, onMessage, connect, stopTimeoutMillis }));
     } catch (error) {
       if (!signal.aborted) throw error;
     } finally {

@@ -2,7 +2,7 @@ import { emptyShortRecord, withNotes, type ShortFit } from "../../../rules/lab-c
 import { scriptStep as step, type FaultScript } from "../request/script.ts";
 import type { PlayedRound } from "../short/play-rounds.ts";
 import { sentencesOf } from "../short/round-trace.ts";
-import type { CheckBench } from "./test-worker-job.ts";
+import type { CheckEnvironment } from "./test-worker-job.ts";
 import type { SharedCheck } from "./shared-check.ts";
 import { shortRunner, type ShortRunner } from "./short-runner.ts";
 import { unwrittenLettersOf } from "./unwritten-parts.ts";
@@ -10,10 +10,10 @@ import { unwrittenLettersOf } from "./unwritten-parts.ts";
 /** Whether the short tests fit the lab. Gives the check their record. No later run takes a fit back. */
 export async function decideFit(
   shared: SharedCheck,
-  bench: CheckBench,
+  checkEnvironment: CheckEnvironment,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const { lab, program } = bench;
+  const { lab, program } = checkEnvironment;
   if (!program?.short) return false;
   const decide = (fit: ShortFit): boolean => {
     shared.change((check) => ({
@@ -24,7 +24,7 @@ export async function decideFit(
   };
   if (program.short.kind === "unfit") return decide({ lacking: [], misfit: program.short.why });
   if (shared.check.short?.misfit === "") return true;
-  const runner = shortRunner({ ...bench, program }, signal);
+  const runner = shortRunner({ ...checkEnvironment, program }, signal);
   const lacking = [
     ...(await unwrittenLettersOf(lab)),
     ...(program.short.hasSnapshots ? [] : ["D"]),

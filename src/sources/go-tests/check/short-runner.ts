@@ -10,10 +10,10 @@ import {
 import { digestOfLab } from "../debugging/lab-digest.ts";
 import { scriptIn, scriptText } from "../request/script.ts";
 import { seedIn, seedText, shortSeed, type WholeSeed } from "../request/seed.ts";
-import { seedTrier, type SeedBench } from "../search/try-seed.ts";
+import { seedTrier, type SeedEnvironment } from "../search/try-seed.ts";
 import { roundPlayer, type PlayedRound, type Round } from "../short/play-rounds.ts";
 import { findViolation } from "../short/round-trace.ts";
-import { diagnoseSeed, type CheckBench } from "./test-worker-job.ts";
+import { diagnoseSeed, type CheckEnvironment } from "./test-worker-job.ts";
 import { uncheckedRulesIn } from "./ended-runs.ts";
 
 /** Runs short tests with one build of a lab. Calls may overlap. A round that was stopped has no result. */
@@ -36,23 +36,23 @@ interface ReadRound {
 
 /** `onEdited` is called if a diagnosis finds that the code has changed. It would then name wrong lines. */
 export function shortRunner(
-  bench: CheckBench & SeedBench,
+  checkEnvironment: CheckEnvironment & SeedEnvironment,
   ofCheck: AbortSignal,
   onEdited?: () => void,
 ): ShortRunner {
-  const { identity } = bench.program;
+  const { identity } = checkEnvironment.program;
   const idleFolders: string[] = [];
   let trier: ReturnType<typeof seedTrier> | undefined;
   return {
     identity,
     async play(rounds, signal = ofCheck) {
-      const folder = idleFolders.pop() ?? (await mkdtemp(join(bench.folder, "rounds-")));
-      const played = await roundPlayer({ ...bench, folder }, signal)(rounds);
+      const folder = idleFolders.pop() ?? (await mkdtemp(join(checkEnvironment.folder, "rounds-")));
+      const played = await roundPlayer({ ...checkEnvironment, folder }, signal)(rounds);
       idleFolders.push(folder);
       return played;
     },
     async read(round) {
-      trier ??= seedTrier(bench, ofCheck);
+      trier ??= seedTrier(checkEnvironment, ofCheck);
       const tried = await (await trier)(seedOfRound(round, identity));
       if (tried === undefined || tried.isRefused || !(tried.isJudged || tried.hasFailed))
         return undefined;
@@ -60,8 +60,9 @@ export function shortRunner(
     },
     async diagnose(round) {
       const { failure } =
-        (await diagnoseSeed(seedOfRound(round, identity), "harsh", bench, ofCheck)) ?? {};
-      const isEdited = (await digestOfLab(bench.lab)) !== bench.digest;
+        (await diagnoseSeed(seedOfRound(round, identity), "harsh", checkEnvironment, ofCheck)) ??
+        {};
+      const isEdited = (await digestOfLab(checkEnvironment.lab)) !== checkEnvironment.digest;
       if (isEdited) onEdited?.();
       if (isEdited || ofCheck.aborted || !failure?.diagnosis) return undefined;
       return { diagnosis: failure.diagnosis, seconds: failure.seconds };

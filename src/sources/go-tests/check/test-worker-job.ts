@@ -12,12 +12,12 @@ import { TesterOutput } from "../output/tester-output.ts";
 import { recordTests } from "../recording/record-tests.ts";
 import { seedText, type WholeSeed } from "../request/seed.ts";
 import { wholeSeedOf, type VirtualProgram } from "../running/virtual-program.ts";
-import { seedTrier, type SeedBench } from "../search/try-seed.ts";
+import { seedTrier, type SeedEnvironment } from "../search/try-seed.ts";
 import type { CheckOrder } from "./check-plan.ts";
 import { endedRunIn, uncheckedRulesIn } from "./ended-runs.ts";
 
 /** What one core needs for its part of a check. */
-export interface CheckBench extends Omit<SeedBench, "program"> {
+export interface CheckEnvironment extends Omit<SeedEnvironment, "program"> {
   readonly go: string;
   readonly digest: string;
   /** Null if only real time is used. */
@@ -49,9 +49,12 @@ interface WorkerLink extends Pick<ThreadChannel<TestWorkerMessage>, "send" | "si
 const largestRecording = 64 * 1024 * 1024;
 
 /** Says that it is ready, and then the outcome of each order, until an order is null. */
-export async function testWorkerJob(bench: CheckBench, link: WorkerLink): Promise<void> {
+export async function testWorkerJob(
+  checkEnvironment: CheckEnvironment,
+  link: WorkerLink,
+): Promise<void> {
   const { signal } = link;
-  const obey = await obeyerOf(bench, link);
+  const obey = await obeyerOf(checkEnvironment, link);
   let give = (_order: CheckOrder | null): void => {};
   link.onOrder((order) => give(order));
   signal.addEventListener("abort", () => give(null));
@@ -68,9 +71,9 @@ export async function testWorkerJob(bench: CheckBench, link: WorkerLink): Promis
   link.send(message);
 }
 
-async function obeyerOf(bench: CheckBench, link: WorkerLink) {
+async function obeyerOf(checkEnvironment: CheckEnvironment, link: WorkerLink) {
   const { signal } = link;
-  const { lab, go, program, environment, digest } = bench;
+  const { lab, go, program, environment, digest } = checkEnvironment;
   const options = { folder: lab.folder, go, environment, signal, largestRecording };
   const isSameCode = async () => !signal.aborted && (await digestOfLab(lab)) === digest;
 
@@ -98,7 +101,7 @@ async function obeyerOf(bench: CheckBench, link: WorkerLink) {
   };
 
   if (program === null) return inRealTime;
-  const trySeed = await seedTrier({ ...bench, program }, signal);
+  const trySeed = await seedTrier({ ...checkEnvironment, program }, signal);
   const sayFailed = (seed: WholeSeed, way: RunWay) =>
     link.send({ kind: "failed", failed: { test: seed.test, way, seed: seedText(seed) } });
 
@@ -114,7 +117,7 @@ async function obeyerOf(bench: CheckBench, link: WorkerLink) {
     const seen = { seed: seedText(seed), isRefused, symptom, isDoubtful: false, seconds: 0 };
     if (!isRefused && known.includes(symptom)) return ended({ ...seen, diagnosis: null });
     sayFailed(seed, way);
-    const again = await diagnoseSeed(seed, way, { ...bench, program }, signal);
+    const again = await diagnoseSeed(seed, way, { ...checkEnvironment, program }, signal);
     if (!(await isSameCode())) return { kind: "void" };
     if (again?.failure) return ended({ ...again.failure, isRefused, symptom });
     // The failure has not come again, so the test depends on more than its seed. It has failed all the same.
@@ -134,7 +137,7 @@ async function obeyerOf(bench: CheckBench, link: WorkerLink) {
 export async function diagnoseSeed(
   seed: WholeSeed,
   way: RunWay,
-  { lab, go, program, environment }: CheckBench & SeedBench,
+  { lab, go, program, environment }: CheckEnvironment & SeedEnvironment,
   signal: AbortSignal,
 ): Promise<EndedRun | undefined> {
   const built = { kind: "ready", program, notices: [] } as const;

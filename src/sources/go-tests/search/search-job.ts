@@ -4,11 +4,11 @@ import { isPresence, type ThreadChannel } from "../../../platform/node/index.ts"
 import type { Millis } from "../../../raft/index.ts";
 import type { RunnableSeed } from "../request/seed.ts";
 import { wholeSeedOf } from "../running/virtual-program.ts";
-import { seedTrier, type SeedBench, type TriedSeed } from "./try-seed.ts";
+import { seedTrier, type SeedEnvironment, type TriedSeed } from "./try-seed.ts";
 import { searchTurn, Turns } from "./turns.ts";
 
 /** The part of a search that one core does. */
-export interface SearchWorkerTask extends SeedBench {
+export interface SearchWorkerTask extends SeedEnvironment {
   readonly isRace: boolean;
   readonly tests: readonly string[];
   readonly plan: Share | Once;

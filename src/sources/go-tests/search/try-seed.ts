@@ -19,7 +19,7 @@ import { ReadingBudget, type Depth } from "./reading-budget.ts";
 import { lengthOf } from "./replay-notice.ts";
 
 /** What one core needs to try seeds. */
-export interface SeedBench {
+export interface SeedEnvironment {
   readonly lab: GoLab;
   readonly program: VirtualProgram;
   readonly environment: Readonly<Record<string, string>>;
@@ -72,8 +72,8 @@ const largestRead = 16 * 1024 * 1024;
  * Some seeds of a costly test are not recorded, and the tester alone checks them. If it fails such a seed, the seed
  * runs again and is read. The recorder does not change the run.
  */
-export async function seedTrier(bench: SeedBench, signal: AbortSignal) {
-  const { lab, program } = bench;
+export async function seedTrier(seedEnvironment: SeedEnvironment, signal: AbortSignal) {
+  const { lab, program } = seedEnvironment;
   const raft = await readStudentCode([lab.raftFolder], lab.folder);
   const known: Known = {
     code: await readStackSource(lab),
@@ -83,9 +83,9 @@ export async function seedTrier(bench: SeedBench, signal: AbortSignal) {
   };
   const budget = new ReadingBudget(lab.folder !== lab.raftFolder);
   const tryAt = async (seed: WholeSeed, depth: Depth, onRefused?: () => void) => {
-    const folder = await mkdtemp(join(bench.folder, "seed-"));
+    const folder = await mkdtemp(join(seedEnvironment.folder, "seed-"));
     const begin = performance.now();
-    const ran = await runAt(depth, seed, { ...bench, folder }, known, signal);
+    const ran = await runAt(depth, seed, { ...seedEnvironment, folder }, known, signal);
     const running = performance.now() - begin;
     if (ran !== undefined && isRefusedByTester(ran) && ran.faults.endlessLoop === null)
       onRefused?.();
@@ -126,7 +126,7 @@ interface SeedRun {
 async function runAt(
   depth: Depth,
   seed: WholeSeed,
-  { lab, program, folder, environment }: SeedBench,
+  { lab, program, folder, environment }: SeedEnvironment,
   { code }: Known,
   signal: AbortSignal,
 ): Promise<SeedRun | undefined> {

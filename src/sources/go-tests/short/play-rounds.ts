@@ -25,7 +25,7 @@ export interface PlayedRound extends Round {
 /** Plays rounds until one shows a violation, and returns those that it has played. A round that was stopped is left out. */
 export type RoundPlayer = (rounds: readonly Round[]) => Promise<readonly PlayedRound[]>;
 
-interface PlayerBench {
+interface PlayerEnvironment {
   readonly lab: { readonly folder: string };
   readonly program: { readonly path: string; readonly environment: Variables };
   readonly environment: Variables;
@@ -45,7 +45,7 @@ const unexplainedExit = "its program has ended outside your code";
 
 /** Each call plays in one process, without a recording. A round whose process dies without a reason runs again. */
 export function roundPlayer(
-  { lab, program, environment, folder }: PlayerBench,
+  { lab, program, environment, folder }: PlayerEnvironment,
   signal: AbortSignal,
 ): RoundPlayer {
   const path = join(folder, roundTraceFileName);

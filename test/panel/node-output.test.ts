@@ -75,7 +75,7 @@ test("the newest lines are in sight, until one reads older ones", async () => {
   await tell({ ...update, lines: update.lines.slice(0, half) });
   await tell({
     kind: "changed",
-    surroundings: update.surroundings,
+    metadata: update.metadata,
     lines: update.lines.slice(half),
   });
   const newest = page.locator(`.line[data-at="${update.lines.at(-1)?.at}"]`);
@@ -87,7 +87,7 @@ test("the newest lines are in sight, until one reads older ones", async () => {
   await page.mouse.move(500, 150);
   await page.mouse.wheel(0, -400);
   await page.locator(".newest .button").waitFor();
-  await tell({ kind: "changed", surroundings: update.surroundings, lines: [] });
+  await tell({ kind: "changed", metadata: update.metadata, lines: [] });
   await drawn(page);
   assert(!(await isInSight()));
   await page.locator(".newest .button").click();
@@ -120,7 +120,7 @@ test("a line is reached and chosen by keys, and asks for its moment", async () =
   const seq = await page.evaluate(() => Number(document.activeElement?.getAttribute("data-seq")));
   assert.deepEqual((await requestsOf(preview)).at(-1), { kind: "travel", seq });
   // The focus stays on the line, and the panel's keys for going through time work here, too.
-  await tell({ kind: "changed", surroundings: { ...update.surroundings, moment: seq }, lines: [] });
+  await tell({ kind: "changed", metadata: { ...update.metadata, moment: seq }, lines: [] });
   await page.locator(".newest .button", { hasText: "Back to live" }).waitFor();
   for (const key of [",", ".", "e", "Shift+E"]) await page.keyboard.press(key);
   assert.deepEqual(
@@ -131,8 +131,8 @@ test("a line is reached and chosen by keys, and asks for its moment", async () =
     })),
   );
   const other = update.lines.find((line) => line.seq > seq) ?? assert.fail();
-  const moved = { ...update.surroundings, moment: other.seq + 1 };
-  await tell({ kind: "changed", surroundings: moved, lines: [] });
+  const moved = { ...update.metadata, moment: other.seq + 1 };
+  await tell({ kind: "changed", metadata: moved, lines: [] });
   await page.locator(".line.is-now:focus").waitFor();
   await page.keyboard.press("l");
   assert.deepEqual((await requestsOf(preview)).at(-1), { kind: "newest" });

@@ -7,7 +7,7 @@ import type { FaultName } from "./fault-counts.ts";
 import { drawPartition, shuffled, type Partition, type Shape } from "./partition.ts";
 
 /** What `FaultInjector` needs for its work. */
-export interface Surroundings {
+export interface FaultEnvironment {
   readonly simulator: Simulator;
   readonly storm: Storm;
   readonly random: RandomGenerator;
@@ -27,7 +27,7 @@ const farthestJump = 1000;
 
 /** Disturbs the nodes of a cluster and its network, and mends them again. */
 export class FaultInjector {
-  readonly #around: Surroundings;
+  readonly #around: FaultEnvironment;
   readonly #partitions: Record<Shape, number> = {
     isolated: 0,
     halves: 0,
@@ -41,7 +41,7 @@ export class FaultInjector {
   /** When all frozen nodes run again. */
   #awakeAt: Millis = 0;
 
-  constructor(around: Surroundings) {
+  constructor(around: FaultEnvironment) {
     this.#around = around;
     this.#setClocks(around.storm.clockRates);
   }

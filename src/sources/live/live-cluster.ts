@@ -26,7 +26,7 @@ import { LiveNode } from "./live-node.ts";
 import { pathsOf, type NodePaths } from "./node-paths.ts";
 import { MemberChanges } from "./member-changes.ts";
 import { Roster } from "./roster.ts";
-import type { SnapshotAfter, LiveSurroundings } from "./surroundings.ts";
+import type { LiveNodeEnvironment, SnapshotAfter } from "./node-environment.ts";
 
 export interface LiveClusterOptions {
   readonly folder: string;
@@ -57,7 +57,7 @@ export class LiveCluster implements Cluster {
   readonly #network: LiveNetwork;
   readonly #roster: Roster;
   readonly #nodes: Map<NodeId, LiveNode>;
-  readonly #around: LiveSurroundings;
+  readonly #around: LiveNodeEnvironment;
   /** The outputs of all nodes since the start, each with the file to which we write it. */
   readonly #nodeOutputs = new Map<
     NodeId,

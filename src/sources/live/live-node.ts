@@ -7,7 +7,7 @@ import { clusterFileName } from "./cluster-file.ts";
 import { crashMarkOf, markCrash } from "./crash-marks.ts";
 import { errorText } from "../../platform/node/index.ts";
 import { openNodeFiles } from "./node-files.ts";
-import type { LiveSurroundings } from "./surroundings.ts";
+import type { LiveNodeEnvironment } from "./node-environment.ts";
 import { NodeLife } from "./node-life.ts";
 
 type Phase =
@@ -21,7 +21,7 @@ type Phase =
  */
 export class LiveNode {
   readonly member: Member;
-  readonly #around: LiveSurroundings;
+  readonly #around: LiveNodeEnvironment;
   #phase: Phase = { kind: "down" };
   /** The current start, or the last one if the node is not starting. */
   #starting: Promise<void> = Promise.resolve();
@@ -30,7 +30,7 @@ export class LiveNode {
   #closed = false;
   #imported: boolean;
 
-  constructor(member: Member, around: LiveSurroundings) {
+  constructor(member: Member, around: LiveNodeEnvironment) {
     this.member = member;
     this.#around = around;
     this.#imported = around.imported;

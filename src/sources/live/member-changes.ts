@@ -11,12 +11,12 @@ import { clusterFileName } from "./cluster-file.ts";
 import { LiveNode } from "./live-node.ts";
 import { pathsOf } from "./node-paths.ts";
 import type { Roster } from "./roster.ts";
-import type { LiveSurroundings } from "./surroundings.ts";
+import type { LiveNodeEnvironment } from "./node-environment.ts";
 import { WalFile } from "./wal/wal-file.ts";
 
 /** The parts of a live cluster that we need to change its members. */
 export interface MemberChangeParts {
-  readonly around: LiveSurroundings;
+  readonly around: LiveNodeEnvironment;
   readonly roster: Roster;
   readonly nodes: Map<NodeId, LiveNode>;
   readonly leader: () => LiveNode | undefined;
@@ -31,7 +31,7 @@ export interface MemberChangeParts {
  */
 export class MemberChanges {
   readonly #lent: MemberChangeParts;
-  readonly #around: LiveSurroundings;
+  readonly #around: LiveNodeEnvironment;
   /**
    * The nodes that a user wants to remove, each with the action that asked for it. The action is null if it
    * came before the last start of the cluster.

@@ -19,7 +19,7 @@ import type { NodeFiles } from "./node-files.ts";
 import { paced } from "../../platform/index.ts";
 import { Peers } from "./sockets/peers.ts";
 import { listen, type NodeServer } from "./sockets/socket-server.ts";
-import type { LiveSurroundings } from "./surroundings.ts";
+import type { LiveNodeEnvironment } from "./node-environment.ts";
 import { TornWrite } from "./wal/wal-file.ts";
 
 /**
@@ -33,7 +33,7 @@ type Ended = (isCrash: boolean) => void;
 /** One life of a node: its driver, its sockets, its open files. */
 export class NodeLife implements World {
   readonly #member: Member;
-  readonly #around: LiveSurroundings;
+  readonly #around: LiveNodeEnvironment;
   readonly #files: NodeFiles;
   readonly #ended: Ended;
   readonly peers: Peers;
@@ -47,7 +47,7 @@ export class NodeLife implements World {
   /** The action that asked for a crash in the middle of the next write. */
   #plannedCrash: ActionId | null = null;
 
-  constructor(member: Member, around: LiveSurroundings, files: NodeFiles, ended: Ended) {
+  constructor(member: Member, around: LiveNodeEnvironment, files: NodeFiles, ended: Ended) {
     this.#member = member;
     this.#around = around;
     this.#files = files;

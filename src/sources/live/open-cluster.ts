@@ -23,7 +23,7 @@ import { readRaftosFolder, type RaftosNode } from "./raftos/import-raftos.ts";
 import { LiveCluster } from "./live-cluster.ts";
 import { pathsOf, type NodePaths } from "./node-paths.ts";
 import { loopback } from "./sockets/sockets.ts";
-import type { SnapshotAfter } from "./surroundings.ts";
+import type { SnapshotAfter } from "./node-environment.ts";
 import { WalFile } from "./wal/wal-file.ts";
 
 /** What we found in a folder in which a cluster should start. */

@@ -26,7 +26,7 @@ import { walOf, type LifeBefore, type NodePast } from "./past.ts";
 import { diskDelay, drawDelay, type Weather } from "./weather.ts";
 
 /** What each node gets from its simulator. */
-export interface SimulatedSurroundings {
+export interface SimulatedNodeEnvironment {
   /** The first members of the cluster. */
   readonly founders: readonly NodeId[];
   readonly timing: Timing;
@@ -65,7 +65,7 @@ export type Mishap =
  */
 export class SimulatedNode {
   readonly #id: NodeId;
-  readonly #around: SimulatedSurroundings;
+  readonly #around: SimulatedNodeEnvironment;
   readonly #disk: Disk;
   readonly #clock: NodeClock;
   #life: Life | undefined;
@@ -80,7 +80,7 @@ export class SimulatedNode {
    * `past` has the disk of the node and the error of its clock, if the simulation continues another run.
    * It also says why the node cannot start, if it cannot.
    */
-  constructor(id: NodeId, around: SimulatedSurroundings, past?: Omit<NodePast, "life">) {
+  constructor(id: NodeId, around: SimulatedNodeEnvironment, past?: Omit<NodePast, "life">) {
     this.#id = id;
     this.#around = around;
     this.#disk = new Disk(past?.disk);
@@ -252,7 +252,7 @@ interface Body {
   readonly id: NodeId;
   readonly disk: Disk;
   readonly clock: NodeClock;
-  readonly around: SimulatedSurroundings;
+  readonly around: SimulatedNodeEnvironment;
   readonly whenAwake: (act: () => void) => void;
   readonly crashMidWrite: (action: ActionId) => void;
   readonly ended: () => void;
@@ -262,7 +262,7 @@ interface Body {
 /** The world of a node from one start to the next stop. Work that is not finished by then has no effect. */
 class Life implements World {
   readonly #body: Body;
-  readonly #around: SimulatedSurroundings;
+  readonly #around: SimulatedNodeEnvironment;
   #driver: Driver | undefined;
   #alarm: Appointment | undefined;
   /** The time of the alarm, on the node's own clock. */

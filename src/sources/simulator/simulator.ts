@@ -32,7 +32,7 @@ import {
   SimulatedNode,
   type DriverSettings,
   type Mishap,
-  type SimulatedSurroundings,
+  type SimulatedNodeEnvironment,
 } from "./simulated-node.ts";
 import type { Weather } from "./weather.ts";
 
@@ -81,7 +81,7 @@ export class Simulator implements Cluster {
   readonly #agenda = new TimedAgenda();
   readonly #recorder: Recorder;
   readonly #nodes: Map<NodeId, SimulatedNode>;
-  readonly #around: SimulatedSurroundings;
+  readonly #around: SimulatedNodeEnvironment;
   /** All nodes that were ever members. */
   readonly #known: Member[];
   readonly #network: SimulatedNetwork;

@@ -18,7 +18,7 @@ export type NodeOutputModel =
 
 export interface OpenModel {
   readonly kind: "open";
-  readonly surroundings: NodeOutputHeading;
+  readonly metadata: NodeOutputHeading;
   readonly lines: readonly NumberedLine[];
   readonly before: readonly NumberedLine[];
   readonly strings: Strings;
@@ -30,13 +30,13 @@ export function nodeOutputModelAfter(
   update: NodeOutputUpdate,
 ): NodeOutputModel {
   if (update.kind === "closed") return update;
-  const { surroundings, lines } = update;
+  const { metadata, lines } = update;
   if (update.kind === "opened") {
-    return { kind: "open", surroundings, lines, before: update.before, strings: update.strings };
+    return { kind: "open", metadata, lines, before: update.before, strings: update.strings };
   }
   // The host sends no change before it has sent everything.
   if (model.kind !== "open") return model;
-  return { ...model, surroundings, lines: [...model.lines, ...lines] };
+  return { ...model, metadata, lines: [...model.lines, ...lines] };
 }
 
 /** The width of the times beside the columns, in pixels. */

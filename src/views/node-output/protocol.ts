@@ -14,7 +14,7 @@ export type NodeOutputUpdate =
    */
   | {
       readonly kind: "opened";
-      readonly surroundings: NodeOutputHeading;
+      readonly metadata: NodeOutputHeading;
       readonly lines: readonly NumberedLine[];
       /** For each node, its last line before `lines`. */
       readonly before: readonly NumberedLine[];
@@ -23,7 +23,7 @@ export type NodeOutputUpdate =
   /** New lines, which follow those that the page has already. */
   | {
       readonly kind: "changed";
-      readonly surroundings: NodeOutputHeading;
+      readonly metadata: NodeOutputHeading;
       readonly lines: readonly NumberedLine[];
     };
 

@@ -37,7 +37,7 @@ const intervalMillis = { timers: 160, whole: 1000 };
 /** The page. It keeps the model, and draws again when the model or the time changes. */
 class Page {
   readonly #host = connectToHost<PanelRequest, PanelUpdate | PageOrder>();
-  readonly #surroundings: ViewContext;
+  readonly #context: ViewContext;
   #clock = new DisplayClock();
   #stage: StageView;
   readonly #beats = new BeatView(this.#host.send, () => this.#drawNext());
@@ -62,7 +62,7 @@ class Page {
   #hop: ReturnType<typeof setTimeout> | undefined;
 
   constructor() {
-    this.#surroundings = {
+    this.#context = {
       send: this.#host.send,
       select: (selection: Selection | null) => this.#select(selection),
       choose: (group) => {
@@ -71,7 +71,7 @@ class Page {
       },
     };
     this.#stage = this.#newStage();
-    this.#closed = new ClosedView(this.#surroundings);
+    this.#closed = new ClosedView(this.#context);
     this.#model = { ...loading, ...readSavedState(this.#host.savedState) };
   }
 
@@ -110,7 +110,7 @@ class Page {
   }
 
   #newStage(): StageView {
-    return new StageView(this.#surroundings, {
+    return new StageView(this.#context, {
       onResize: () => this.#drawNext(),
       toggleDetails: () => this.#toggleDetails(),
     });

@@ -65,7 +65,7 @@ export function plainCode(text: string): string {
     .replaceAll("included", "include");
 }
 
-interface Surroundings {
+interface FileEnvironment {
   readonly file: string;
   /** The text of each line of the file. */
   readonly texts: readonly string[];
@@ -73,7 +73,10 @@ interface Surroundings {
   readonly structs: ReadonlyMap<string, readonly string[]>;
 }
 
-export function studentFunctionOf(parsed: ParsedFunction, around: Surroundings): StudentFunction {
+export function studentFunctionOf(
+  parsed: ParsedFunction,
+  around: FileEnvironment,
+): StudentFunction {
   const statements: GoStatement[] = [];
   const line = lineOf(parsed.node, around);
   const owner = { ...parsed, file: around.file, line, statements, code: "" };
@@ -88,12 +91,12 @@ type Part = GoNode | string;
 
 class StatementReader {
   readonly #owner: StudentFunction;
-  readonly #around: Surroundings;
+  readonly #around: FileEnvironment;
   readonly #statements: GoStatement[];
   /** The variable that holds the node. */
   readonly #self: string | undefined;
 
-  constructor(owner: StudentFunction, around: Surroundings, statements: GoStatement[]) {
+  constructor(owner: StudentFunction, around: FileEnvironment, statements: GoStatement[]) {
     this.#owner = owner;
     this.#around = around;
     this.#statements = statements;
@@ -218,7 +221,7 @@ const groups = new Set([
   "var_spec_list",
 ]);
 
-function lineOf({ line }: GoNode, { texts }: Surroundings): StudentLine {
+function lineOf({ line }: GoNode, { texts }: FileEnvironment): StudentLine {
   return { number: line, text: texts[line - 1]?.trim() ?? "" };
 }
 

@@ -33,7 +33,7 @@ const alias = "raftlabLines";
 const does = { onlyReads: 0, mayWrite: 1, mayWriteMap: 2, mayWait: 3, applies: 4 } as const;
 
 /** What is around a statement. */
-interface Surroundings {
+interface StatementEnvironment {
   /** The declared function; empty in the value of a package variable. */
   readonly name: string;
   /** Those of the innermost function. */
@@ -97,11 +97,11 @@ class Probes {
     }
   }
 
-  #addToBlock(block: GoNode | undefined, around: Surroundings): void {
+  #addToBlock(block: GoNode | undefined, around: StatementEnvironment): void {
     for (const statement of statementsIn(block)) this.#addToStatement(statement, around);
   }
 
-  #addToStatement(outer: GoNode, around: Surroundings): void {
+  #addToStatement(outer: GoNode, around: StatementEnvironment): void {
     let statement: GoNode | undefined = outer;
     while (statement?.type === "labeled_statement") statement = namedChildren(statement)[1];
     if (statement === undefined || statement.type === "empty_statement") return;
@@ -112,7 +112,7 @@ class Probes {
     this.#addInside(statement, around);
   }
 
-  #addInside(statement: GoNode, around: Surroundings): void {
+  #addInside(statement: GoNode, around: StatementEnvironment): void {
     this.#addToLiterals(statement, around.name);
     const under = ({ line }: GoNode, isElse = false) => ({ ...around, guard: { line, isElse } });
     switch (statement.type) {
@@ -136,7 +136,7 @@ class Probes {
     }
   }
 
-  #addToLoop(loop: GoNode, around: Surroundings): void {
+  #addToLoop(loop: GoNode, around: StatementEnvironment): void {
     const [clause, body] = [namedChildren(loop)[0], childAs(loop, "body")];
     const update = childAs(clause, "update");
     // Without a probe of its own, `rf.lastApplied++` would count as the last statement of the body.
@@ -151,7 +151,7 @@ class Probes {
     this.#addToBlock(body, around);
   }
 
-  #probe(statement: GoNode, { name, parameters, guard }: Surroundings): string {
+  #probe(statement: GoNode, { name, parameters, guard }: StatementEnvironment): string {
     const head = headOf(statement);
     const opening = head.find(({ type }) => type === "func_literal" || hasStatements(type));
     const values = namedChildren(childAs(statement, "right"));

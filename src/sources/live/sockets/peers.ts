@@ -3,16 +3,16 @@ import type { Message, NodeId } from "../../../raft/index.ts";
 import { PeerConnection, type PeerState } from "./peer-connection.ts";
 import type { MessageFrame } from "./frames.ts";
 import { MessageEncoder } from "./message-encoder.ts";
-import type { LiveSurroundings } from "../surroundings.ts";
+import type { LiveNodeEnvironment } from "../node-environment.ts";
 
 /** A node's connections to all its peers, during one life of the node. */
 export class Peers {
   readonly #self: NodeId;
-  readonly #around: LiveSurroundings;
+  readonly #around: LiveNodeEnvironment;
   readonly #ways = new Map<NodeId, PeerConnection>();
   readonly #encoder = new MessageEncoder();
 
-  constructor(self: NodeId, around: LiveSurroundings) {
+  constructor(self: NodeId, around: LiveNodeEnvironment) {
     this.#self = self;
     this.#around = around;
   }

@@ -17,7 +17,7 @@ import { bareTimeText, createTranslator, timeText, type Translate } from "../../
 import { roleOf } from "./head-row.ts";
 import { iconOfLine } from "./line-look.ts";
 
-interface Surrounding {
+interface RowContext {
   readonly t: Translate;
   readonly isMerged: boolean;
   /**
@@ -32,12 +32,12 @@ interface Surrounding {
 
 /** Draws all lines in rows. A row that has not changed is not drawn again. */
 export function lineRows(model: OpenModel, arrangement: Arrangement): unknown {
-  const { surroundings, lines, before } = model;
-  const { nodes, closeMillis, moment } = surroundings;
+  const { metadata, lines, before } = model;
+  const { nodes, closeMillis, moment } = metadata;
   const columns = { nodes: nodes.map(({ id }) => id), closeMillis, before };
   const isMerged = arrangement === "merged";
   const rows = isMerged ? rowsByTime(lines, columns) : rowsOf(lines, columns);
-  const around: Surrounding = {
+  const around: RowContext = {
     t: createTranslator(model.strings),
     isMerged,
     moment,
@@ -53,7 +53,7 @@ export function lineRows(model: OpenModel, arrangement: Arrangement): unknown {
 }
 
 /** A text that changes only if the row must be drawn again. */
-function signatureOf({ time, cells }: Row, { moment, now }: Surrounding): string {
+function signatureOf({ time, cells }: Row, { moment, now }: RowContext): string {
   const parts = cells.map(({ node, lines, lane }) => {
     const told = lines.map(({ line }) => `${line.at}${stateOf(line, moment, now)}`);
     return `${node} ${told.join(" ")} ${lane?.what} ${lane?.term}`;
@@ -66,7 +66,7 @@ function stateOf({ seq }: NumberedLine, moment: number | null, now: number | nul
   return seq === now ? "is-now" : "";
 }
 
-function rowOf({ time, cells }: Row, around: Surrounding): TemplateResult {
+function rowOf({ time, cells }: Row, around: RowContext): TemplateResult {
   return html`<div class=${time === null ? "row" : "row begins"} role="row">
     <div class="time" role="gridcell">${time === null ? nothing : bareTimeText(time)}</div>
     ${cells.map((cell) => cellOf(cell, around))}
@@ -74,7 +74,7 @@ function rowOf({ time, cells }: Row, around: Surrounding): TemplateResult {
 }
 
 /** The lines of a node in one row. If other nodes have more lines there, the room below stays empty. */
-function cellOf({ node, lines, lane }: Cell, around: Surrounding): TemplateResult {
+function cellOf({ node, lines, lane }: Cell, around: RowContext): TemplateResult {
   return html`<div class="cell" role="gridcell">
     ${lines.map((line) => lineOf(node, line, around))}
     <div class=${`rest ${lookOf(lane)}`}></div>
@@ -88,7 +88,7 @@ function lookOf(lane: NodeAfterLine | null): string {
 function lineOf(
   node: NodeId,
   { line, lane, isNewTerm }: LineInColumn,
-  around: Surrounding,
+  around: RowContext,
 ): TemplateResult {
   const { moment, now, t, isMerged, nodes } = around;
   const state = stateOf(line, moment, now);
@@ -116,7 +116,7 @@ function lineOf(
 /**
  * The name of the leader in a line. The line has only its address, and the name helps to find the node.
  */
-function whoOf({ sign, text }: NumberedLine, { addresses }: Surrounding): unknown {
+function whoOf({ sign, text }: NumberedLine, { addresses }: RowContext): unknown {
   const who = sign === "leader" ? addresses.get(text.split(" ").at(-1) ?? "") : undefined;
   return who === undefined ? nothing : html` <span class="who">${who}</span>`;
 }

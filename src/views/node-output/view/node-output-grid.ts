@@ -79,8 +79,8 @@ export class NodeOutputGrid {
     this.#model = model;
     // `before` changes only when other lines come, so the request is answered.
     if (before?.before !== model.before) this.#isAsking = false;
-    const { surroundings, strings } = model;
-    const { nodes, moment } = surroundings;
+    const { metadata, strings } = model;
+    const { nodes, moment } = metadata;
     const t = createTranslator(strings);
     const arrangement = arrangementFor(this.#chosen, nodes.length, this.#scroller.clientWidth);
     const anchor = this.#anchor();
@@ -90,12 +90,12 @@ export class NodeOutputGrid {
     this.#grid.style.setProperty("--time-length", String(longest));
     this.#title.textContent = t("Node output");
     this.#grid.setAttribute("aria-label", this.#title.textContent);
-    this.#none.hidden = surroundings.prints === undefined || model.lines.length > 0;
+    this.#none.hidden = metadata.prints === undefined || model.lines.length > 0;
     this.#none.textContent =
-      surroundings.prints === "unrecorded"
+      metadata.prints === "unrecorded"
         ? t("In real time, your prints are in the test output. In virtual time, they appear here.")
         : t("Your nodes have printed nothing.");
-    const head = headRow(surroundings, arrangement, t, {
+    const head = headRow(metadata, arrangement, t, {
       arrange: (wanted) => this.#arrange(wanted),
       open: (node) => this.#options.send({ kind: "open", node }),
     });
@@ -103,7 +103,7 @@ export class NodeOutputGrid {
     if (this.#grid.querySelector('.line[tabindex="0"]') === null) {
       makeReachable(this.#grid, [...this.#grid.querySelectorAll<HTMLElement>(".line")].at(-1));
     }
-    const hasMoved = moment !== (before?.surroundings.moment ?? null);
+    const hasMoved = moment !== (before?.metadata.moment ?? null);
     this.#drawn = arrangement;
     this.#scroll(hasMoved, moment, anchor);
     this.#drawNewest();
@@ -112,7 +112,7 @@ export class NodeOutputGrid {
 
   #redraw(): void {
     if (this.#model === null || this.#scroller.clientWidth === 0) return;
-    const { nodes } = this.#model.surroundings;
+    const { nodes } = this.#model.metadata;
     const fitting = arrangementFor(this.#chosen, nodes.length, this.#scroller.clientWidth);
     if (fitting !== this.#drawn) this.draw(this.#model);
     else if (this.#follows) this.#toEnd();
@@ -125,7 +125,7 @@ export class NodeOutputGrid {
   #arrange(wanted: Arrangement): void {
     const model = this.#model;
     if (model === null) return;
-    const { length } = model.surroundings.nodes;
+    const { length } = model.metadata.nodes;
     const fitting = arrangementFor(null, length, this.#scroller.clientWidth);
     this.#chosen = wanted === fitting ? null : wanted;
     this.#options.keep(this.#chosen);
@@ -190,7 +190,7 @@ export class NodeOutputGrid {
     const model = this.#model;
     if (model === null) return;
     const { scrollTop, clientHeight, scrollHeight } = this.#scroller;
-    const { moment, hasEarlier, hasLater } = model.surroundings;
+    const { moment, hasEarlier, hasLater } = model.metadata;
     const isAtEnd = scrollTop + clientHeight >= scrollHeight - endSlack;
     // A page that gets smaller is no longer at its end, although the user has not scrolled up.
     const isUp = scrollTop < this.#top;
@@ -208,8 +208,8 @@ export class NodeOutputGrid {
    * around the visible ones.
    */
   #gatherLess(): void {
-    const { lines, surroundings } = this.#model ?? { lines: [], surroundings: undefined };
-    if (this.#follows || surroundings?.hasLater !== false) return;
+    const { lines, metadata } = this.#model ?? { lines: [], metadata: undefined };
+    if (this.#follows || metadata?.hasLater !== false) return;
     if (lines.length <= maxWhileReading) return;
     const anchor = this.#anchor();
     if (anchor !== null) this.#look(Number(anchor.at));
@@ -225,7 +225,7 @@ export class NodeOutputGrid {
     const model = this.#model;
     if (model === null) return;
     const t = createTranslator(model.strings);
-    const isPast = model.surroundings.moment !== null;
+    const isPast = model.metadata.moment !== null;
     const words = isPast ? t("Back to live") : t("Newest lines");
     this.#newest.hidden = this.#follows;
     render(
@@ -237,7 +237,7 @@ export class NodeOutputGrid {
   }
 
   #toNewest(): void {
-    const { moment, hasLater } = this.#model?.surroundings ?? {};
+    const { moment, hasLater } = this.#model?.metadata ?? {};
     this.#follows = true;
     if (moment !== null || hasLater === true) this.#options.send({ kind: "newest" });
     this.#toEnd();
@@ -265,7 +265,7 @@ export class NodeOutputGrid {
     const model = this.#model;
     const wanted = new Set(selectedLines(this.#grid));
     if (model === null || wanted.size === 0) return;
-    const names = new Map(model.surroundings.nodes.map(({ id, name }) => [id, name]));
+    const names = new Map(model.metadata.nodes.map(({ id, name }) => [id, name]));
     const lines = model.lines.filter(({ at }) => wanted.has(at));
     event.clipboardData?.setData(
       "text/plain",

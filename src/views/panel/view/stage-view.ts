@@ -44,15 +44,15 @@ export class StageView implements View {
   #height = 0;
   #headHeight = { width: 0, height: 0 };
 
-  constructor(surroundings: ViewContext, { onResize, toggleDetails }: StageHandlers) {
-    this.#ring = new RingView(surroundings);
-    this.#logTable = new LogTableView(surroundings);
-    this.#timeline = new TimelineView(surroundings);
-    const inspector = new InspectorView(surroundings);
-    const events = new EventsView(surroundings);
-    const status = new StatusView(surroundings);
-    this.#toolbar = new ToolbarView(surroundings, toggleDetails);
-    const group = new GroupView(surroundings, this.element);
+  constructor(context: ViewContext, { onResize, toggleDetails }: StageHandlers) {
+    this.#ring = new RingView(context);
+    this.#logTable = new LogTableView(context);
+    this.#timeline = new TimelineView(context);
+    const inspector = new InspectorView(context);
+    const events = new EventsView(context);
+    const status = new StatusView(context);
+    this.#toolbar = new ToolbarView(context, toggleDetails);
+    const group = new GroupView(context, this.element);
     // The parts that measure sizes come first, because nothing has changed yet in this frame. The
     // ring, which moves, comes last.
     this.#parts = [

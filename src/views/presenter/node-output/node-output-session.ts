@@ -49,7 +49,7 @@ export class NodeOutputSession {
   /** The line in the middle of those that the page shows; null if the page follows the newest line. */
   #around: number | null = null;
   #moment: number | null = null;
-  #surroundings = "";
+  #metadata = "";
 
   constructor(options: NodeOutputSessionOptions) {
     this.#options = options;
@@ -84,11 +84,11 @@ export class NodeOutputSession {
     }
     const to = this.#around === null ? lines.end : told.to;
     this.#told = { from: told.from, to };
-    const surroundings = this.#surroundingsAt(seq);
-    const text = JSON.stringify(surroundings);
-    if (to === told.to && text === this.#surroundings) return undefined;
-    this.#surroundings = text;
-    return { kind: "changed", surroundings, lines: lines.between(told.to, to) };
+    const metadata = this.#metadataAt(seq);
+    const text = JSON.stringify(metadata);
+    if (to === told.to && text === this.#metadata) return undefined;
+    this.#metadata = text;
+    return { kind: "changed", metadata, lines: lines.between(told.to, to) };
   }
 
   /** Makes sure that the page has the line of the shown moment. */
@@ -114,14 +114,14 @@ export class NodeOutputSession {
     const to = Math.min(lines.end, (this.#around ?? lines.end) + shown.usually / 2);
     const from = Math.max(lines.start, to - shown.usually);
     this.#told = { from, to };
-    const surroundings = this.#surroundingsAt(seq);
-    this.#surroundings = JSON.stringify(surroundings);
+    const metadata = this.#metadataAt(seq);
+    this.#metadata = JSON.stringify(metadata);
     const { strings = {} } = this.#options;
     const [found, before] = [lines.between(from, to), lines.lastBefore(from)];
-    return { kind: "opened", surroundings, lines: found, before, strings };
+    return { kind: "opened", metadata, lines: found, before, strings };
   }
 
-  #surroundingsAt(seq: number): NodeOutputHeading {
+  #metadataAt(seq: number): NodeOutputHeading {
     const { history, hasFiles, hasOwnLines = false, lacksPrints = false } = this.#options;
     const moment = history.moment(seq);
     const { heartbeatMillis } = moment.timing ?? paperTiming;

@@ -15,7 +15,7 @@ import type {
   NodeOutputHeading,
 } from "../../../../src/views/node-output/protocol.ts";
 
-const surroundings: NodeOutputHeading = {
+const metadata: NodeOutputHeading = {
   nodes: [{ id: "n1", name: "node1", address: "127.0.0.1:8000", what: "leader", term: 2 }],
   moment: null,
   closeMillis: 300,
@@ -59,9 +59,9 @@ test("the page may ask for what it knows, and for nothing else", () => {
 });
 
 test("lines that follow come to those that are there; other lines replace them", () => {
-  const opened = { kind: "opened", surroundings, before: [], strings: {} } as const;
+  const opened = { kind: "opened", metadata, before: [], strings: {} } as const;
   const first = nodeOutputModelAfter({ kind: "loading" }, { ...opened, lines: [line(0)] });
-  const second = nodeOutputModelAfter(first, { kind: "changed", surroundings, lines: [line(1)] });
+  const second = nodeOutputModelAfter(first, { kind: "changed", metadata, lines: [line(1)] });
   const third = nodeOutputModelAfter(second, { ...opened, lines: [line(9)] });
   const numbers = [first, second, third].map((model) =>
     model.kind === "open" ? model.lines.map(({ at }) => at) : null,

@@ -14,7 +14,7 @@ export function ownNodesHead(
   source: Source,
   { name, wire }: { readonly name: string; readonly wire: string },
   t: Translate,
-  surroundings: ViewContext,
+  context: ViewContext,
 ): TemplateResult {
   const { guesses = [], missing = [], summary, warnings = [] } = source;
   const tested =
@@ -27,7 +27,7 @@ export function ownNodesHead(
   return html`<section class="scenario" aria-label=${t("Your Own Nodes")}>
     <div class="scenario-words">
       <h2>${name}</h2>
-      <p class="muted">${t("Your own nodes")} · ${wire} · ${nodesFileLink(source, surroundings)}</p>
+      <p class="muted">${t("Your own nodes")} · ${wire} · ${nodesFileLink(source, context)}</p>
       ${guesses.length === 0 ? nothing : guessesPart(guesses, t)} ${tested}
       ${warningsPart(warnings, t)}
     </div>

@@ -24,19 +24,19 @@ export function runHead(
   source: Source,
   file: FilePicture,
   t: Translate,
-  surroundings: ViewContext,
+  context: ViewContext,
 ): TemplateResult {
   const { about: of, without, isObserved, missing = [], logSummary } = source;
   const { name } = file;
   const about = savedText(of, file, t);
   const words = html`
     ${about === "" ? null : html`<p class="muted">${about}${seedPart(of, t)}</p>`}
-    ${againButton(source, t, surroundings)} ${rulesLeftOut(without, t)}
+    ${againButton(source, t, context)} ${rulesLeftOut(without, t)}
     ${isObserved && logSummary === undefined ? unrecorded(t, of) : null}
-    ${logSummary && renderLogResult(logSummary.answer, source, t, surroundings)}
+    ${logSummary && renderLogResult(logSummary.answer, source, t, context)}
     ${missingPart(missing, t)} ${problemLine(file)}
   `;
-  return headOf({ label: t("Saved Run"), name, words, close: t("Close the Run") }, surroundings);
+  return headOf({ label: t("Saved Run"), name, words, close: t("Close the Run") }, context);
 }
 
 /** Who led in a played log, in the words of `raft-lab leaders`. */
@@ -92,18 +92,17 @@ export function recordingHead(
   source: Source,
   { outcome, complaint }: VerdictPicture,
   t: Translate,
-  surroundings: ViewContext,
+  context: ViewContext,
 ): TemplateResult {
   const { about, group, remarks = [] } = source;
   const name = about?.kind === "recording" ? about.test : "";
   const told = html`${complaint === undefined ? null : html`<p>${complaint}</p>`}
   ${unrecorded(t, about)}`;
   const words = html`<p class="muted">${outcomeText(outcome, t)}${seedPart(about, t)}</p>
-    ${outcome === null ? null : againButton(source, t, surroundings)} ${told}
-    ${remarks.map(remarkLine)}`;
+    ${outcome === null ? null : againButton(source, t, context)} ${told} ${remarks.map(remarkLine)}`;
   const close = t("Close the Test");
   const title = testTitle(name, group, t);
-  return headOf({ label: t("Recording"), name: title, words, close }, surroundings);
+  return headOf({ label: t("Recording"), name: title, words, close }, context);
 }
 
 interface Head {

@@ -7,12 +7,12 @@ import type { ViewContext } from "../../drawing/view/view.ts";
 export function runsHead(
   runs: Picture["runs"],
   t: Translate,
-  surroundings: ViewContext,
+  context: ViewContext,
 ): TemplateResult | null {
   const origin = runs.find(({ isShown }) => isShown)?.from?.id;
   const listed = runs.filter(({ id, isOfTour }) => isOfTour !== true || id === origin);
   if (listed.length < 2) return null;
-  const { send } = surroundings;
+  const { send } = context;
   const isBranch = runs.some(({ isShown, from }) => isShown && from !== null);
   const item = (run: RunPicture): TemplateResult => {
     const { id, name, isShown, from, isOfTour } = run;
@@ -44,7 +44,7 @@ export function runsHead(
     <ul>
       ${listed.map(item)}
     </ul>
-    ${isBranch ? null : differenceLine(runs, t, surroundings)}
+    ${isBranch ? null : differenceLine(runs, t, context)}
   </nav>`;
 }
 

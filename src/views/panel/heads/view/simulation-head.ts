@@ -12,7 +12,7 @@ export function simulationHead(
   seed: number,
   runs: Picture["runs"],
   t: Translate,
-  surroundings: ViewContext,
+  context: ViewContext,
 ): TemplateResult {
   const branch = runs.find(({ isShown, from }) => isShown && from !== null);
   const close = branch === undefined ? t("Close the Simulation") : t("Close the Branch");
@@ -29,7 +29,7 @@ export function simulationHead(
                 ${t("It uses no files or ports. Seed {0} and the same actions always reproduce this run.", seed)}
               </p>`
           : html`<p>${branchText(branch, runs, t)}</p>
-              ${differenceLine(runs, t, surroundings)}`
+              ${differenceLine(runs, t, context)}`
       }
       ${rulesLeftOut(without, t)}
       ${
@@ -38,7 +38,7 @@ export function simulationHead(
           : html`<p class="scenario-without"><b>${t("Try this:")}</b> ${advice}</p>`
       }
     </div>
-    ${closeButton(close, () => surroundings.send({ kind: "run", command: "closeSimulation" }))}
+    ${closeButton(close, () => context.send({ kind: "run", command: "closeSimulation" }))}
   </section>`;
 }
 

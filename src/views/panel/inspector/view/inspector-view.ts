@@ -27,7 +27,7 @@ const redrawMillis = 150;
 /** Shows all that is known about the selected thing. */
 export class InspectorView implements View {
   readonly element = html("div", "inspector");
-  readonly #surroundings: ViewContext;
+  readonly #context: ViewContext;
   #tab: InspectorTab = "node";
   #selection: PanelModel["selection"] = null;
   #drawn: { readonly model: PanelModel; readonly tab: InspectorTab; readonly at: number } | null =
@@ -38,8 +38,8 @@ export class InspectorView implements View {
   #variable: string | undefined;
   #isSeen = false;
 
-  constructor(surroundings: ViewContext) {
-    this.#surroundings = surroundings;
+  constructor(context: ViewContext) {
+    this.#context = context;
     const resized = new ResizeObserver(() => {
       this.#isSeen = this.element.clientHeight > 0;
       if (this.#last !== null) this.draw(this.#last.model, this.#last.time);
@@ -69,7 +69,7 @@ export class InspectorView implements View {
     if (isSame && runs && performance.now() - before.at < redrawMillis) return;
     this.#drawn = { model, tab: this.#tab, at: performance.now() };
     const scene: InspectorScene = {
-      ...this.#surroundings,
+      ...this.#context,
       picture,
       time,
       nameOf: nameIn(picture),
@@ -89,7 +89,7 @@ export class InspectorView implements View {
     const node = inspectedNode(picture, null);
     if (node === undefined || this.#asked === node.id) return;
     this.#asked = node.id;
-    this.#surroundings.send({ kind: "inspect", node: node.id });
+    this.#context.send({ kind: "inspect", node: node.id });
   }
 
   /** Scrolls to a rule that is followed, because the list is longer than its pane. */
@@ -114,7 +114,7 @@ export class InspectorView implements View {
     const close =
       model.selection === null || isDebuggingLayout(scene.picture.source)
         ? nothing
-        : closeButton(t("Close"), () => this.#surroundings.select(null));
+        : closeButton(t("Close"), () => this.#context.select(null));
     if (!model.showsDetails) {
       return template`${close}<div class="pane" role="group" tabindex="0" aria-label=${t("Inspector")}>
         ${this.#pane(model, scene)}

@@ -12,13 +12,13 @@ import type { ViewContext, View } from "../../drawing/view/view.ts";
  */
 export class GroupView implements View {
   readonly element = html("div", "group-bar");
-  readonly #surroundings: ViewContext;
+  readonly #context: ViewContext;
   readonly #stage: HTMLElement;
   #model: PanelModel | null = null;
 
   /** `stage` holds all nodes of the page. */
-  constructor(surroundings: ViewContext, stage: HTMLElement) {
-    this.#surroundings = surroundings;
+  constructor(context: ViewContext, stage: HTMLElement) {
+    this.#context = context;
     this.#stage = stage;
     this.element.hidden = true;
     this.element.setAttribute("role", "group");
@@ -70,13 +70,13 @@ export class GroupView implements View {
   #choose(group: readonly string[]): void {
     // The next key may come before the next frame, so the model must change at once.
     if (this.#model !== null) this.#model = { ...this.#model, group };
-    this.#surroundings.choose(group);
+    this.#context.choose(group);
   }
 
   #cutOff(): void {
     const nodes = this.#group();
     if (nodes.length === 0 || nodes.length === this.#model?.picture?.members.length) return;
-    this.#surroundings.send({ kind: "run", command: "partition", nodes });
+    this.#context.send({ kind: "run", command: "partition", nodes });
     this.#choose([]);
   }
 

@@ -50,7 +50,7 @@ export class StatusView implements View {
    * entry.
    */
   readonly #spoken = html("div", "visually-hidden");
-  readonly #surroundings: ViewContext;
+  readonly #context: ViewContext;
   #drawn = "";
   #inputs: readonly unknown[] = [];
   #fitted = "";
@@ -60,8 +60,8 @@ export class StatusView implements View {
   #openFold: string | null | undefined;
   #last: PanelModel | null = null;
 
-  constructor(surroundings: ViewContext) {
-    this.#surroundings = surroundings;
+  constructor(context: ViewContext) {
+    this.#context = context;
     this.#spoken.setAttribute("role", "status");
     this.#spoken.setAttribute("aria-live", "polite");
     this.element.append(this.#shown, this.#spoken);
@@ -116,7 +116,7 @@ export class StatusView implements View {
       this.#openFold = name;
       if (this.#last !== null) this.#drawModel(this.#last);
     };
-    const scene = { ...this.#surroundings, picture, t };
+    const scene = { ...this.#context, picture, t };
     render(
       template`${runsHead(runs, t, scene)}
         ${diagnosisHead(diagnosis, { name: this.#openFold, open }, scene)} ${refusalLine(refusal)}`,
@@ -141,7 +141,7 @@ export class StatusView implements View {
     this.#drawn = key;
     const mayBreakRules = source.isObserved || source.without.length > 0;
     render(
-      template`${runsHead(runs, t, this.#surroundings)} ${this.#head(picture, t)}
+      template`${runsHead(runs, t, this.#context)} ${this.#head(picture, t)}
         <div class="headline" ?data-fixed=${source.hasControl} ?data-tall=${mayBreakRules}>
           <div class="say">${titleLine(headline, t)} ${notesLine(headline, refusal, event)}</div>
           <div class="chips">${this.#chips(picture, t)}</div>
@@ -156,12 +156,12 @@ export class StatusView implements View {
   #head(picture: Picture, t: Translate): TemplateResult | null {
     const { source, runs } = picture;
     const { about, file, lesson, verdict, hasControl } = source;
-    if (file !== undefined) return runHead(source, file, t, this.#surroundings);
-    if (about?.kind === "ownNodes") return ownNodesHead(source, about, t, this.#surroundings);
-    if (lesson !== undefined) return scenarioHead(picture, lesson, t, this.#surroundings);
-    if (verdict !== undefined) return recordingHead(source, verdict, t, this.#surroundings);
+    if (file !== undefined) return runHead(source, file, t, this.#context);
+    if (about?.kind === "ownNodes") return ownNodesHead(source, about, t, this.#context);
+    if (lesson !== undefined) return scenarioHead(picture, lesson, t, this.#context);
+    if (verdict !== undefined) return recordingHead(source, verdict, t, this.#context);
     const seed = hasControl ? seedOf(source.about) : null;
-    return seed === null ? null : simulationHead(source, seed, runs, t, this.#surroundings);
+    return seed === null ? null : simulationHead(source, seed, runs, t, this.#context);
   }
 
   #speak(text: string): void {
@@ -184,8 +184,8 @@ export class StatusView implements View {
     const [first] = counted;
     const isPast = clock.position === "past";
     return [
-      isPast ? this.#pastChip(source, t) : sourceChip(source, t, this.#surroundings),
-      ...faultsChip(picture, t, this.#surroundings),
+      isPast ? this.#pastChip(source, t) : sourceChip(source, t, this.#context),
+      ...faultsChip(picture, t, this.#context),
       first === undefined
         ? (this.#editedChip(source, t) ?? quietChip(picture, t))
         : template`<button class="chip has-findings" title=${t("Go to the first finding")} @click=${() => this.#goTo(first)}>
@@ -208,7 +208,7 @@ export class StatusView implements View {
     const text = count === 1 ? t("1 file differs") : t("{0} files differ", count);
     if (!isGoingOn(source)) return chip("warning", text, "chip has-findings");
     return template`<button class="chip has-findings" title=${t("Check {0}", source.edited?.join(", ") ?? "")}
-      @click=${() => this.#surroundings.send({ kind: "run", command: "checkCluster" })}
+      @click=${() => this.#context.send({ kind: "run", command: "checkCluster" })}
     >${chipContent("warning", text)}</button>`;
   }
 
@@ -221,15 +221,12 @@ export class StatusView implements View {
     const icon = isSimulated ? "beaker" : "history";
     const state = isSimulated ? t("Simulated") : t("Past");
     const action = isGoingOn(source) ? t("Return to live") : t("Go to the end");
-    return actionChip(
-      { look: "past", icon, state, action, command: "goLive" },
-      this.#surroundings.send,
-    );
+    return actionChip({ look: "past", icon, state, action, command: "goLive" }, this.#context.send);
   }
 
   #goTo({ seq, check }: FindingLine): void {
-    this.#surroundings.select({ kind: "finding", seq, check });
-    this.#surroundings.send({ kind: "seek", seq });
+    this.#context.select({ kind: "finding", seq, check });
+    this.#context.send({ kind: "seek", seq });
   }
 }
 

@@ -134,7 +134,7 @@ test("the page is told everything, then what is new, and nothing while nothing i
   const session = run.session();
   session.read(never);
   const first = opened(session.nextUpdate(run.live));
-  assert.equal(first.surroundings.nodes.filter(({ what }) => what === "leader").length, 1);
+  assert.equal(first.metadata.nodes.filter(({ what }) => what === "leader").length, 1);
   assert.equal(session.nextUpdate(run.live), undefined);
   const crashed = run.crashLeader();
   session.read(never);
@@ -143,7 +143,7 @@ test("the page is told everything, then what is new, and nothing while nothing i
   assert.equal(second.lines[0]?.at, first.lines.length);
   const signs = second.lines.map(({ node, sign }) => `${node === crashed} ${sign}`);
   assert(signs.indexOf("true down") < signs.indexOf("false leads"));
-  assert.equal(second.surroundings.nodes.find(({ id }) => id === crashed)?.what, "down");
+  assert.equal(second.metadata.nodes.find(({ id }) => id === crashed)?.what, "down");
 });
 
 test("a page that was loaded anew is told everything again", () => {
@@ -160,19 +160,19 @@ test("the page has the lines around the panel's moment, however old that is", ()
   const session = run.session();
   session.read(never);
   const newest = opened(session.nextUpdate(run.live));
-  assert(newest.surroundings.hasEarlier);
+  assert(newest.metadata.hasEarlier);
   const seq = 200;
   const past = opened(session.nextUpdate({ seq, isPast: true }));
-  assert.equal(past.surroundings.moment, seq);
-  assert(past.surroundings.hasLater);
+  assert.equal(past.metadata.moment, seq);
+  assert(past.metadata.hasLater);
   assert((past.lines[0]?.seq ?? Infinity) < seq && (past.lines.at(-1)?.seq ?? 0) > seq);
   // The page gets new lines only when the panel is live again.
   run.submit(2);
   session.read(never);
   assert.equal(session.nextUpdate({ seq, isPast: true }), undefined);
   const back = opened(session.nextUpdate(run.live));
-  assert.equal(back.surroundings.moment, null);
-  assert.equal(back.surroundings.hasLater, false);
+  assert.equal(back.metadata.moment, null);
+  assert.equal(back.metadata.hasLater, false);
 });
 
 test("the page can look at earlier lines, and gets few at a time", () => {
@@ -184,7 +184,7 @@ test("the page can look at earlier lines, and gets few at a time", () => {
   for (;;) {
     assert(update.lines.length <= 900);
     seen.push([...update.lines]);
-    if (!update.surroundings.hasEarlier) break;
+    if (!update.metadata.hasEarlier) break;
     const first = update.lines[0]?.at ?? 0;
     session.onRequest({ kind: "look", at: first });
     update = opened(session.nextUpdate(run.live));

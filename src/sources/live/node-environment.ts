@@ -13,7 +13,7 @@ export interface SnapshotAfter {
 }
 
 /** What a live cluster gives to each of its nodes. */
-export interface LiveSurroundings extends NodeFilesOptions {
+export interface LiveNodeEnvironment extends NodeFilesOptions {
   /** The nodes with which the cluster began. */
   readonly founders: readonly NodeId[];
   /** The nodes that belong to the cluster now. */

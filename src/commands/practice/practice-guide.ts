@@ -91,7 +91,7 @@ export class PracticeGuide {
   }
 
   /** The answers for a file. Those to a task need a name; undefined if the student does not give it. */
-  async answersToHandIn(): Promise<PracticeAnswers | undefined> {
+  async answersToSubmit(): Promise<PracticeAnswers | undefined> {
     const { answers, asked } = await this.session.refresh();
     if (asked.length === 0 || answers.name !== "") return answers;
     const why = this.#host.t(

@@ -1,5 +1,5 @@
 import type { LineForm } from "../../sources/logs/index.ts";
-import type { HandIn } from "./hand-ins.ts";
+import type { SubmissionInput } from "./group-submissions.ts";
 import { checkSubmission, type CheckedSubmission, type Evidence } from "./check-submission.ts";
 import { traitsOf, type Traits } from "./likeness.ts";
 import {
@@ -18,8 +18,8 @@ import { linkProblems, someOf, whyNothing, type WhyNothing } from "./reading/why
 import { isPracticeAlone, type Task } from "./task.ts";
 import { typedReportsIn } from "./typed-reports.ts";
 
-/** A hand-in, and the folder that holds its uploads. */
-export interface StoredHandIn extends HandIn {
+/** A submission, and the folder that holds its uploads. */
+export interface StoredSubmissionInput extends SubmissionInput {
   readonly root: string;
 }
 
@@ -39,17 +39,20 @@ export interface MarkedOne {
 }
 
 /** Marks one submission. It never rejects: whatever goes wrong becomes the problem of this submission. */
-export async function markOne(handIn: StoredHandIn, standard: Standard): Promise<MarkedOne> {
+export async function markOne(
+  input: StoredSubmissionInput,
+  standard: Standard,
+): Promise<MarkedOne> {
   try {
-    return await withSubmission(handIn, async (listing) => {
-      const { submission, traits } = await markListed(handIn, listing, standard);
+    return await withSubmission(input, async (listing) => {
+      const { submission, traits } = await markListed(input, listing, standard);
       // This comes last, because it reads the reports again, and that counts for the limits.
       const typed = await typedReportsIn(listing.files);
       const remarks = [...submission.remarks, ...typed.remarks];
       return { submission: { ...submission, remarks, reports: typed.reports }, traits };
     });
   } catch (error) {
-    return unmarked(handIn, standard.task, problemText(error));
+    return unmarked(input, standard.task, problemText(error));
   }
 }
 
@@ -62,8 +65,8 @@ export async function markReport(
   const file = { path, bytes: html.length, onDisk: null, read: () => Promise.resolve(html) };
   const listing = { files: [file], problems: [], passedOver: [], budget: new Budget() };
   try {
-    const handIn = { name: path, folder: path, uploads: [] };
-    return (await markListed(handIn, listing, { task, forms: [] })).submission.requirements;
+    const input = { name: path, folder: path, uploads: [] };
+    return (await markListed(input, listing, { task, forms: [] })).submission.requirements;
   } catch (error) {
     if (error instanceof UnreadableSubmission) return [];
     throw error;
@@ -71,8 +74,8 @@ export async function markReport(
 }
 
 /** The result for a submission that could not be marked. */
-export function unmarked(handIn: HandIn, task: Task, problem: string): MarkedOne {
-  return { submission: rowOf(handIn, task, { problem, byHand: false, remarks: [] }), traits: [] };
+export function unmarked(input: SubmissionInput, task: Task, problem: string): MarkedOne {
+  return { submission: rowOf(input, task, { problem, byHand: false, remarks: [] }), traits: [] };
 }
 
 export function problemText(error: unknown): string {
@@ -84,13 +87,13 @@ export function problemText(error: unknown): string {
 export const unaskedPractice = "The submission contains practice, but the task asks for none.";
 
 async function markListed(
-  handIn: HandIn,
+  input: SubmissionInput,
   listing: Listing,
   standard: Standard,
 ): Promise<MarkedOne> {
   const { task } = standard;
   if (task.practice === undefined) {
-    const { submission, traits } = await markCluster(handIn, listing, standard);
+    const { submission, traits } = await markCluster(input, listing, standard);
     const isUnasked = submission.problem !== null && (await hasPractice(listing));
     const remarks = [...submission.remarks, ...(isUnasked ? [unaskedPractice] : [])];
     return { submission: { ...submission, remarks }, traits };
@@ -104,9 +107,9 @@ async function markListed(
         : practice.file === "none"
           ? whyNothing(listing, problems, "answers")
           : { problem: practice.requirement.reason, byHand: false, remarks: problems };
-    return { submission: withPractice(rowOf(handIn, task, why), practice, task), traits: [] };
+    return { submission: withPractice(rowOf(input, task, why), practice, task), traits: [] };
   }
-  const { submission, traits } = await markCluster(handIn, listing, standard);
+  const { submission, traits } = await markCluster(input, listing, standard);
   const practice = await markPractice(listing, task.practice);
   const row = practice.file === "read" ? await unlessOnlyPractice(submission, listing) : submission;
   return { submission: withPractice(row, practice, task), traits };
@@ -165,7 +168,7 @@ interface Candidate extends CheckedSubmission {
  * them counts. So nobody loses points by handing in both.
  */
 async function markCluster(
-  handIn: HandIn,
+  input: SubmissionInput,
   listing: Listing,
   { task, forms, readsAll }: Standard,
 ): Promise<MarkedOne> {
@@ -195,11 +198,11 @@ async function markCluster(
     (one, other) => pointsOf(other) - pointsOf(one) || metIn(other) - metIn(one),
   );
   if (best === undefined) {
-    return { submission: rowOf(handIn, task, whyNothing(listing, problems)), traits: [] };
+    return { submission: rowOf(input, task, whyNothing(listing, problems)), traits: [] };
   }
   const remarks = [...fewOf(problems), ...best.remarks, ...hiddenBy(best, candidates)];
   const { requirements, uncounted } = best;
-  const row = rowOf(handIn, task, { problem: null, byHand: false, remarks: [] });
+  const row = rowOf(input, task, { problem: null, byHand: false, remarks: [] });
   return {
     submission: { ...row, points: pointsOf(best), requirements, remarks, uncounted },
     traits: candidates.map(({ traits }) => traits),
@@ -207,7 +210,7 @@ async function markCluster(
 }
 
 function rowOf(
-  { name, folder, uploads }: HandIn,
+  { name, folder, uploads }: SubmissionInput,
   task: Task,
   { problem, byHand, remarks }: Pick<MarkedSubmission, keyof WhyNothing>,
 ): MarkedSubmission {

@@ -33,7 +33,7 @@ import { onPageRequest, pageStrings, postToPage, showPage } from "../ui/show-pag
 import { labReportOf } from "../window/lab-report.ts";
 import type { Parts } from "../window/parts.ts";
 import { fileNameOf } from "../ui/uri-of.ts";
-import { offerFile, printElsewhere, savePdf, type Download } from "./hand-in.ts";
+import { offerFile, printElsewhere, savePdf, type Download } from "./export-report.ts";
 import type { PrintCopies } from "./node/print-copies.ts";
 
 /** What was typed is saved at most this much later. So a large report is not written for every key. */

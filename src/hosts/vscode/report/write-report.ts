@@ -12,7 +12,7 @@ import { fileNameOf, uriOf } from "../ui/uri-of.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import { labReportOf } from "../window/lab-report.ts";
 import type { Parts } from "../window/parts.ts";
-import { tellOfCopy } from "./hand-in.ts";
+import { tellOfCopy } from "./export-report.ts";
 import { isThere, labSubject, ownAnswers } from "./lab-subject.ts";
 import type { ReportEditors } from "./report-editors.ts";
 import { reportInThread } from "./report-in-thread.ts";

@@ -43,7 +43,7 @@ export class AnswersFile {
   }
 
   async download(): Promise<void> {
-    const answers = await this.#guide.answersToHandIn();
+    const answers = await this.#guide.answersToSubmit();
     if (answers === undefined) return;
     const text = answersText(answers);
     // A tab of its own may not have the answers that were stored in another site's frame.

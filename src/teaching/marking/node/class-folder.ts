@@ -7,14 +7,14 @@ import { linesFileName } from "../../../sources/files/node/index.ts";
 import { isPassedOver } from "../../../sources/text/index.ts";
 import { answerLimits, holdsAnswers, isAnswersFile } from "../../answers/index.ts";
 import { isJsonName, isReportBackup } from "../file-types.ts";
-import { handInsAmong, type ClassEntry, type HandIn } from "../hand-ins.ts";
+import { groupSubmissions, type ClassEntry, type SubmissionInput } from "../group-submissions.ts";
 import { peopleListed } from "../person.ts";
 import { siteNamesIn } from "../site-names.ts";
 import { isTaskFile } from "./find-task.ts";
 import { isResultsBackup } from "./write-results.ts";
 
 export interface ClassFolder {
-  readonly handIns: readonly HandIn[];
+  readonly inputs: readonly SubmissionInput[];
   /** Names everything in the folder that is in no submission. */
   readonly notes: readonly string[];
 }
@@ -44,9 +44,9 @@ export async function readClassFolder(
   for (const entry of entries.filter((each) => !isHidden(each))) {
     shown.push({ ...entry, isWork: await isWork(folder, entry) });
   }
-  const { handIns, strays } = handInsAmong(shown, await listedPeople(folder));
+  const { inputs, strays } = groupSubmissions(shown, await listedPeople(folder));
   const unused = [...strays, ...entries.filter(isHidden).map(({ name }) => name)];
-  return { handIns, notes: unused.length === 0 ? [] : [straysText(unused)] };
+  return { inputs, notes: unused.length === 0 ? [] : [straysText(unused)] };
 }
 
 /** Other JSON in the folder is the teacher's, such as the marks of last time. */

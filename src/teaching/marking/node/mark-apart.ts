@@ -10,21 +10,21 @@ import {
   unmarked,
   type MarkedOne,
   type Standard,
-  type StoredHandIn,
+  type StoredSubmissionInput,
 } from "../mark-one.ts";
 
 interface Pile {
-  readonly handIns: readonly StoredHandIn[];
+  readonly inputs: readonly StoredSubmissionInput[];
   readonly standard: Standard;
 }
 
 /** Marks submissions in order, and sends each result. The first message is null: the thread has started. */
 export const submissionsJob: Job<Pile, MarkedOne | null, void> = async (pile, link) => {
   link.send(null);
-  for (const handIn of pile.handIns) {
+  for (const input of pile.inputs) {
     // A result that still waits in this thread would be lost if the next submission ended the thread.
     await link.rest();
-    link.send(await markOne(handIn, pile.standard));
+    link.send(await markOne(input, pile.standard));
   }
 };
 
@@ -42,18 +42,18 @@ export interface ApartOptions {
  * reason, and a new thread marks the rest.
  */
 export async function markApart(
-  { handIns, standard }: Pile,
+  { inputs, standard }: Pile,
   { thread, signal, timeoutSeconds = 60 }: ApartOptions,
   onResult: (marked: MarkedOne) => void,
 ): Promise<void> {
   let done = 0;
-  while (done < handIns.length) {
+  while (done < inputs.length) {
     const late = new AbortController();
     let timer: NodeJS.Timeout | undefined;
     try {
       await runInThread<MarkedOne | null, void>(
         thread,
-        { handIns: handIns.slice(done), standard } satisfies Pile,
+        { inputs: inputs.slice(done), standard } satisfies Pile,
         {
           signal: AbortSignal.any([late.signal, ...(signal ? [signal] : [])]),
           onMessage: (marked) => {
@@ -69,13 +69,13 @@ export async function markApart(
       signal?.throwIfAborted();
       // If the thread has not even started, no submission is to blame.
       if (timer === undefined) throw error;
-      const handIn = handIns[done++];
+      const input = inputs[done++];
       const problem = late.signal.aborted
         ? `Raft Lab gave up on this submission after ${timeoutSeconds} seconds.`
         : error instanceof ThreadOutOfMemory
           ? "Raft Lab ran out of memory while it read this submission."
           : problemText(error);
-      if (handIn !== undefined) onResult(unmarked(handIn, standard.task, problem));
+      if (input !== undefined) onResult(unmarked(input, standard.task, problem));
     } finally {
       clearTimeout(timer);
     }

@@ -12,7 +12,7 @@ import {
   unaskedPractice,
   type MarkedOne,
   type Standard,
-  type StoredHandIn,
+  type StoredSubmissionInput,
 } from "../mark-one.ts";
 import type { MarkedClass, MarkedSubmission } from "../marked.ts";
 import { remarksOnNames, withNameRemarks } from "../name-remarks.ts";
@@ -50,9 +50,9 @@ export async function markClass(
     ...ownPuzzlesOf(task, taskFolder ?? folder),
     ...ownFiles.map((path) => resolve(path)),
   ];
-  const { handIns, notes } = await readClassFolder(folder, own);
+  const { inputs, notes } = await readClassFolder(folder, own);
   const { forms, problems } = await teacherLines(folder, taskFolder);
-  const stored = handIns.map((handIn) => ({ ...handIn, root: folder }));
+  const stored = inputs.map((input) => ({ ...input, root: folder }));
   progress(0, stored.length);
   const marked = await markEach(stored, { task, forms }, options, (done) => {
     progress(done, stored.length);
@@ -88,7 +88,7 @@ export async function markSubmission(
   options: Pick<MarkOptions, "taskFolder" | "thread"> = {},
 ): Promise<MarkedSubmission> {
   const { forms, problems } = await teacherLines(dirname(resolve(path)), options.taskFolder);
-  const [marked] = await markEach([await handInAt(path)], { task, forms }, options);
+  const [marked] = await markEach([await submissionInputAt(path)], { task, forms }, options);
   invariant(marked !== undefined, "every submission gets a result");
   const { submission } = marked;
   const remarks = [...submission.remarks, ...remarksOnNames(submission, null), ...problems];
@@ -102,25 +102,25 @@ function ownPuzzlesOf({ practice }: Task, taskFolder: string): readonly string[]
 }
 
 async function markEach(
-  handIns: readonly StoredHandIn[],
+  inputs: readonly StoredSubmissionInput[],
   standard: Standard,
   { thread, signal }: MarkOptions,
   tell: (done: number) => void = () => {},
 ): Promise<readonly MarkedOne[]> {
   const all: MarkedOne[] = [];
   const onResult = (marked: MarkedOne) => tell(all.push(marked));
-  if (thread !== undefined) await markApart({ handIns, standard }, { thread, signal }, onResult);
+  if (thread !== undefined) await markApart({ inputs, standard }, { thread, signal }, onResult);
   else {
-    for (const handIn of handIns) {
+    for (const input of inputs) {
       signal?.throwIfAborted();
-      onResult(await markOne(handIn, standard));
+      onResult(await markOne(input, standard));
     }
   }
   return all;
 }
 
 /** The user has named this path. So it may be a link. */
-export async function handInAt(path: string): Promise<StoredHandIn> {
+export async function submissionInputAt(path: string): Promise<StoredSubmissionInput> {
   const folder = basename(path);
   const real = await realpath(path).catch(() => resolve(path));
   const isFile = (await stat(real).catch(() => undefined))?.isFile() ?? false;
@@ -153,8 +153,8 @@ async function readHandout(
   options: MarkOptions,
 ): Promise<{ readonly traits: readonly Traits[]; readonly problems: readonly string[] }> {
   const found = await Promise.all(paths.map((path) => stat(path).catch(() => undefined)));
-  const handIns = await Promise.all(paths.filter((_, at) => found[at]).map(handInAt));
-  const marked = await markEach(handIns, standard, options);
+  const inputs = await Promise.all(paths.filter((_, at) => found[at]).map(submissionInputAt));
+  const marked = await markEach(inputs, standard, options);
   return {
     traits: marked.flatMap(({ traits }) => traits),
     problems: paths

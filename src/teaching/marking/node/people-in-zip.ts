@@ -1,10 +1,10 @@
 import { nodeOf } from "../../../sources/text/index.ts";
 import { answersFileName, holdsAnswers, isAnswersFile } from "../../answers/index.ts";
 import { isDocument, isJsonName, isPage, isRun, isZip } from "../file-types.ts";
-import { handInsAmong, type ClassEntry } from "../hand-ins.ts";
+import { groupSubmissions, type ClassEntry } from "../group-submissions.ts";
 import { heldFileName, UnreadableSubmission, type HeldFile } from "../reading/held-file.ts";
 import { withSubmission } from "../reading/listing.ts";
-import { handInAt } from "./mark-class.ts";
+import { submissionInputAt } from "./mark-class.ts";
 
 /**
  * The people who would each get a row if this zip were unpacked as the folder of a class. Empty for any other
@@ -13,7 +13,7 @@ import { handInAt } from "./mark-class.ts";
 export async function peopleInZip(path: string): Promise<readonly string[]> {
   if (!isZip(path)) return [];
   try {
-    return await withSubmission(await handInAt(path), ({ files }) => peopleAmong(files));
+    return await withSubmission(await submissionInputAt(path), ({ files }) => peopleAmong(files));
   } catch (error) {
     if (error instanceof UnreadableSubmission) return [];
     throw error;
@@ -34,7 +34,7 @@ async function peopleAmong(files: readonly HeldFile[]): Promise<readonly string[
     const isOfOneLab = defaultNames.has(name) || (kind === "file" && nodeOf(name) !== null);
     if (!isOfOneLab) entries.set(name, { name, kind, isWork: true });
   }
-  return handInsAmong([...entries.values()]).handIns.map(({ name }) => name);
+  return groupSubmissions([...entries.values()]).inputs.map(({ name }) => name);
 }
 
 /** The folder of one student's lab has these side by side. */

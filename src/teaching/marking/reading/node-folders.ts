@@ -8,7 +8,7 @@ import {
 import { grouped } from "../../../platform/index.ts";
 import { runFolderNumber, runFoldersName } from "../../../platform/node/index.ts";
 import { isGzippedLog, isOtherArchive } from "../file-types.ts";
-import { isOfEarlierAttempt } from "../hand-ins.ts";
+import { isOfEarlierAttempt } from "../group-submissions.ts";
 import { folderOf, heldFileName, type HeldFile } from "./held-file.ts";
 
 export interface NodeFolder {

@@ -24,16 +24,16 @@ function studentWith(task: PracticeTask | null, more: Partial<PracticeSurface> =
 
 test("the answers to a task are handed in only with a name, which is asked for until it is given", async () => {
   const { host, guide } = studentWith(onePuzzle);
-  assert.equal(await guide.answersToHandIn(), undefined);
+  assert.equal(await guide.answersToSubmit(), undefined);
   host.type("Ann Example");
-  assert.equal((await guide.answersToHandIn())?.name, "Ann Example");
-  assert.equal((await guide.answersToHandIn())?.name, "Ann Example");
+  assert.equal((await guide.answersToSubmit())?.name, "Ann Example");
+  assert.equal((await guide.answersToSubmit())?.name, "Ann Example");
   assert.equal(host.shown.length, 2);
 });
 
 test("without a task, the answers need no name", async () => {
   const { host, guide } = studentWith(null);
-  assert.deepEqual([(await guide.answersToHandIn())?.name, host.shown], ["", []]);
+  assert.deepEqual([(await guide.answersToSubmit())?.name, host.shown], ["", []]);
 });
 
 async function winTask({ guide, screen }: ReturnType<typeof studentWith>): Promise<void> {

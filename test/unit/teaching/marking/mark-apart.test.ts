@@ -11,12 +11,12 @@ longTest(
   "a submission that ends its thread, or never ends, costs no other its marks",
   async (t) => {
     const root = await folderWith(t, fullMarks);
-    const handIns = ["anna", "fatal", "ben", "endless", "cem"].map((name) => {
+    const inputs = ["anna", "fatal", "ben", "endless", "cem"].map((name) => {
       return { name, folder: name, root, uploads: [{ name: ".", at: "" }] };
     });
     const rows: string[] = [];
     await markApart(
-      { handIns, standard: { task: defaultTask, forms: [] } },
+      { inputs, standard: { task: defaultTask, forms: [] } },
       { thread: { module, job: "submissions" }, timeoutSeconds: 3 },
       ({ submission: { name, problem, points } }) => rows.push(`${name}: ${problem ?? points}`),
     );

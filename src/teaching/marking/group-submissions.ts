@@ -15,7 +15,7 @@ export interface ClassEntry {
 }
 
 /** Everything that one person handed in. */
-export interface HandIn {
+export interface SubmissionInput {
   /** The name of the person. */
   readonly name: string;
   /** The name of the first upload. It identifies the submission. */
@@ -24,16 +24,16 @@ export interface HandIn {
 }
 
 export interface SortedClass {
-  readonly handIns: readonly HandIn[];
+  readonly inputs: readonly SubmissionInput[];
   /** The names of the entries that belong to nobody. */
   readonly strays: readonly string[];
 }
 
 /**
  * Sorts the entries of a class's folder by person. `listed` has the people for names that tell nothing. Each
- * entry ends up in one hand-in, or among the strays.
+ * entry ends up in one submission, or among the strays.
  */
-export function handInsAmong(
+export function groupSubmissions(
   entries: readonly ClassEntry[],
   listed: ReadonlyMap<string, string> = new Map(),
 ): SortedClass {
@@ -58,7 +58,7 @@ export function handInsAmong(
     sites,
   );
   return {
-    handIns: uploads.map((each) => {
+    inputs: uploads.map((each) => {
       const folder = each[0]?.name ?? "";
       return { name: people.get(folder) ?? folder, folder, uploads: each };
     }),

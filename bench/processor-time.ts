@@ -14,10 +14,10 @@ export function processorSeconds(): number {
 
 /** The processor time of plain tests, up to their first failure. A script around them notes it. */
 export async function plainRun(lab: GoLab, options: RecordOptions, scratch: string) {
-  const order = { ...options, onOutput() {} };
+  const config = { ...options, onOutput() {} };
   const plain = await mkdtemp(join(scratch, "plain-"));
   const servers = lab.shape === "processes" ? await prepareServers(lab, plain) : undefined;
-  for (const build of servers?.builds ?? []) await runGo(["build", ...build], lab.root, order);
+  for (const build of servers?.builds ?? []) await runGo(["build", ...build], lab.root, config);
   const timer = join(plain, "timer");
   const move = servers === undefined ? "" : `cd '${servers.testFolder}'`;
   const script = `#!/usr/bin/env bash\n${move}\n"$@"\ncode=$?\nLC_ALL=C\ntimes > "$0.out"\nexit $code\n`;
@@ -25,7 +25,7 @@ export async function plainRun(lab: GoLab, options: RecordOptions, scratch: stri
   const overlay = await writePlainOverlay(lab, plain);
   const flags = overlay === undefined ? [] : ["-overlay", overlay];
   flags.push("-vet=off", "-failfast", "-timeout=20m", "-exec", timer);
-  const exitCode = await goTest(lab, options, flags, order);
+  const exitCode = await goTest(lab, options, flags, config);
   // The shell writes the time of the programs in its second line, like `0m1.250s 0m0.310s`.
   const [, line = ""] = (await readFile(`${timer}.out`, "utf8")).split("\n");
   const times = line.split(" ").map((time) => time.split("m").map(Number.parseFloat));

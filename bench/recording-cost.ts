@@ -90,8 +90,8 @@ async function runPlain(): Promise<void> {
   const overlay = await writePlainOverlay(lab, scratch);
   const flags = overlay === undefined ? [] : ["-overlay", overlay];
   let output = "";
-  const order = { go, environment, onOutput: (text: string) => void (output += text) };
-  expectPassed(await goTest(lab, { folder: lab.folder, run, go }, flags, order), output);
+  const config = { go, environment, onOutput: (text: string) => void (output += text) };
+  expectPassed(await goTest(lab, { folder: lab.folder, run, go }, flags, config), output);
 }
 
 /** The time of the command's own process, without the programs that it starts. */

@@ -170,8 +170,8 @@ async function built(named: string, number: number) {
 }
 
 function plainRuns({ lab, options }: Solution, test: string, more = {}) {
-  const order = { ...options, run: `^${test}$`, environment: { ...environment, ...more } };
-  return Promise.all(Array.from({ length: runs }, () => plainRun(lab, order, scratch)));
+  const config = { ...options, run: `^${test}$`, environment: { ...environment, ...more } };
+  return Promise.all(Array.from({ length: runs }, () => plainRun(lab, config, scratch)));
 }
 
 /** As in a search, every second seed has harsh faults. */
@@ -200,8 +200,8 @@ function aloneWay(build: Build, test: string, more = {}): Way {
     const seed = seedOf(build, test, number);
     let output = "";
     const onOutput = (text: string) => void (output = (output + text).slice(-10_000));
-    const order = { environment: { ...environment, ...more }, onOutput };
-    const ran = await runSeed(program, lab, seed, folder, order);
+    const config = { environment: { ...environment, ...more }, onOutput };
+    const ran = await runSeed(program, lab, seed, folder, config);
     const counts = seed.faults === "own" || isUnsafeVerdict(output);
     return { hasFailed: ran.exitCode !== 0 && counts, isJudged: false };
   };

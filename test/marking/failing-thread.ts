@@ -6,7 +6,7 @@ const failingJob: typeof submissionsJob = (pile, link) =>
   submissionsJob(pile, {
     signal: link.signal,
     rest: () => link.rest(),
-    onOrder: (listener) => link.onOrder(listener),
+    onRequest: (listener) => link.onRequest(listener),
     send: (marked) => {
       const name = marked?.submission.name;
       if (name === "fatal") process.exit(1);

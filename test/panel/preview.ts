@@ -10,7 +10,7 @@ import type { Browser, Page } from "playwright-core";
 import type { NodeOutputUpdate } from "../../src/views/node-output/index.ts";
 import type { Checklist } from "../../src/views/checklist/index.ts";
 import type { MarksUpdate } from "../../src/views/marks/index.ts";
-import type { PageOrder, PanelUpdate } from "../../src/views/panel/index.ts";
+import type { PageExportRequest, PanelUpdate } from "../../src/views/panel/index.ts";
 import type { PracticeUpdate } from "../../src/views/practice/index.ts";
 import { launchChromium } from "../../tools/chromium.mjs";
 import type { Sample } from "../support/sample-pictures.ts";
@@ -39,7 +39,13 @@ export interface PreviewOptions {
 export interface Preview {
   readonly page: Page;
   readonly tell: (
-    update: PanelUpdate | PageOrder | NodeOutputUpdate | MarksUpdate | Checklist | PracticeUpdate,
+    update:
+      | PanelUpdate
+      | PageExportRequest
+      | NodeOutputUpdate
+      | MarksUpdate
+      | Checklist
+      | PracticeUpdate,
   ) => Promise<void>;
   /** Changes the theme, as a user does while the page is open. */
   readonly wear: (theme: PreviewTheme) => Promise<void>;

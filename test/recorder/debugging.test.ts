@@ -376,9 +376,9 @@ test("the diagnosis of a wrong leader stops at its line after the vote, and not 
 
 test("a loop without statements can be paused, and if we are killed in it, nothing is left", async (t) => {
   const driver = pathToFileURL(join(import.meta.dirname, "../support/debug-driver.ts")).href;
-  const order = { ...launch, location: { kind: "start" }, environment: { RAFT_BREAK: "spins" } };
+  const config = { ...launch, location: { kind: "start" }, environment: { RAFT_BREAK: "spins" } };
   const script = `
-    const driver = new (await import(${JSON.stringify(driver)})).DebugDriver(${JSON.stringify(order)});
+    const driver = new (await import(${JSON.stringify(driver)})).DebugDriver(${JSON.stringify(config)});
     await driver.launch();
     await driver.setBreakpoints(${JSON.stringify(source)}, [{ line: ${lineOf('for broken == "spins"')} }]);
     await driver.move("continue");

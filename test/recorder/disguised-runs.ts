@@ -60,8 +60,8 @@ export async function recordLabRuns(): Promise<{ right: LabRun[]; wrong: LabRun[
       const path = join(folder, "recording");
       await writeFile(path, "");
       const environment = { RAFT_BREAK: bug, RAFTLAB_RECORDING: path, RAFTLAB_LIMIT: "16000000" };
-      const order = { environment, signal: undefined, onOutput() {} };
-      await runSeed(build.program, lab, { number, faults: "own", test }, folder, order);
+      const config = { environment, signal: undefined, onOutput() {} };
+      await runSeed(build.program, lab, { number, faults: "own", test }, folder, config);
       const records = [...new RecordDecoder().take(await readFile(path))];
       return { test, bug, records: records.slice(0, maxRecords) };
     };
@@ -176,10 +176,10 @@ function* disguised({ records }: LabRun, disguise: Disguise): Generator<RawRecor
     } else if (record.kind === "answered") {
       const { forth = [], back = [], end = "" } = open.get(record.id) ?? {};
       const main = mainLocationIn(forth);
-      const order = [...forth.entries()].toSorted(
+      const config = [...forth.entries()].toSorted(
         ([one], [other]) => Number(other === main) - Number(one === main),
       );
-      for (const [location, call] of order) {
+      for (const [location, call] of config) {
         const id = record.id + location * idStep;
         if (location !== main) yield { process, micros, kind: "arrived", id };
         const data = record.isOk ? blobOf("", [call.reply(bodyOf(record))], at) : record.data;

@@ -43,7 +43,7 @@ export const diskBugs: readonly Bug[] = [
   {
     name: "after a failed sync a node goes on saving",
     id: "",
-    file: "sources/live/wal/in-order.ts",
+    file: "sources/live/wal/serial-queue.ts",
     find: "this.#last.then(work)",
     replace: "this.#last.catch(() => {}).then(work)",
     caughtBy: [anyCallFails],

@@ -25,7 +25,7 @@ export interface ThreadChannel<Word> {
   /** A fast job waits for this between words. Undefined if the listener has kept up. */
   rest(): Promise<void> | undefined;
   /** Gets the requests for the job from now on. The job must send a message before it can expect any. */
-  onOrder(listener: (order: never) => void): void;
+  onRequest(listener: (request: never) => void): void;
 }
 
 /** Where a job is: the path of a module that calls `serveJobs`, and the job's name there. */
@@ -40,8 +40,8 @@ export interface ThreadOptions<Word> {
   readonly signal: AbortSignal;
   /** Gets the words of the job, in order. Other work can run between two words. */
   readonly onMessage?: (word: Word) => void;
-  /** Gets the function that sends an order to the job while it works. An order is plain data. */
-  readonly connect?: (send: (order: unknown) => void) => void;
+  /** Gets the function that sends a request to the job while it works. A request is plain data. */
+  readonly connect?: (send: (request: unknown) => void) => void;
   /** How long a stopped job may take to clean up. After that, or by default at once, its thread is ended. */
   readonly stopTimeoutMillis?: number;
 }
@@ -51,7 +51,7 @@ type ThreadMessage<Word, Result> =
   | { readonly kind: "result"; readonly result: Result };
 
 /** The listener confirms each word with a message, so that the channel needs no shared memory. */
-type ParentMessage<Order = unknown> = "ack" | "stop" | { readonly order: Order };
+type ParentMessage<Request = unknown> = "ack" | "stop" | { readonly request: Request };
 
 /** The job has filled its heap, and its thread has ended. The message is for the user. */
 export class ThreadOutOfMemory extends Error {
@@ -94,7 +94,7 @@ export async function runInThread<Word, Result>(
     workerData: { job, task },
     resourceLimits: limitsFor(heapMegabytes),
   });
-  connect?.((order) => worker.postMessage({ order } satisfies ParentMessage));
+  connect?.((request) => worker.postMessage({ request } satisfies ParentMessage));
   let stopTimer: NodeJS.Timeout | undefined;
   const stop = (): void => {
     worker.postMessage("stop" satisfies ParentMessage);
@@ -152,7 +152,7 @@ class PortLink implements ThreadChannel<unknown> {
   readonly #unsent: unknown[] = [];
   readonly #resting: (() => void)[] = [];
   #unheard = 0;
-  #obey: ((order: never) => void) | undefined;
+  #obey: ((request: never) => void) | undefined;
 
   readonly signal = this.#stopping.signal;
 
@@ -160,7 +160,7 @@ class PortLink implements ThreadChannel<unknown> {
     this.#port = port;
     port.on("message", (message: ParentMessage<never>) => {
       if (message === "stop") return this.#stopping.abort();
-      if (message !== "ack") return this.#obey?.(message.order);
+      if (message !== "ack") return this.#obey?.(message.request);
       this.#unheard--;
       this.#send();
     });
@@ -176,7 +176,7 @@ class PortLink implements ThreadChannel<unknown> {
     return new Promise((resolve) => this.#resting.push(resolve));
   }
 
-  onOrder(listener: (order: never) => void): void {
+  onRequest(listener: (request: never) => void): void {
     this.#obey = listener;
   }
 

@@ -2,7 +2,7 @@ import { unreachable } from "../../raft/index.ts";
 import type { Operation } from "./operation.ts";
 import type { Allowance } from "./allowance.ts";
 import { idle, type SearchMove } from "./moves.ts";
-import { hasOrder } from "./order-search.ts";
+import { hasLinearization } from "./order-search.ts";
 import { Values } from "./values.ts";
 
 /**
@@ -33,7 +33,7 @@ export function isLinearizable(
     const move = span === undefined ? moveOf(operation, values) : traceOf(operation, values, span);
     if (move !== undefined) moves.push(move);
   }
-  return hasOrder(moves, values, allowance);
+  return hasLinearization(moves, values, allowance);
 }
 
 export interface WriteSpan {

@@ -18,7 +18,7 @@ import type { Value, Values } from "./values.ts";
  * Whether the moves can be put in an order in which each takes effect between its call and its
  * return, on a value that fits. Undefined if the allowance ran out first.
  */
-export function hasOrder(
+export function hasLinearization(
   moves: readonly SearchMove[],
   values: Values,
   allowance: Allowance,

@@ -36,7 +36,7 @@ export interface InThreadOptions<Message> extends Pick<ThreadOptions<Message>, "
 /**
  * A source that works in a thread of its own, because it makes more events than the editor could wait for.
  * The job must come from `createSourceJob`. Such a source checks its events itself. It has no control, but its
- * caller can send orders to the job.
+ * caller can send requests to the job.
  */
 export function inThread<Message, Result>(
   thread: Thread,
@@ -75,7 +75,7 @@ export function sourceJob<Task, Message, Result>(
   make: (
     task: Task,
     tell: (message: Message) => void,
-    link: Pick<ThreadChannel<never>, "onOrder" | "signal">,
+    link: Pick<ThreadChannel<never>, "onRequest" | "signal">,
   ) => RunSource<Result> | Promise<RunSource<Result>>,
 ): Job<Task, SourceWord<Message>, Result> {
   return async (task, link) => {

@@ -218,8 +218,8 @@ class VirtualRun {
     let schedule = "";
     const onSchedule = (text: string) => void (schedule = text);
     const record = (more: Pick<RecordOptions, "onEndlessLoop">) => {
-      const order = { ...options, ...more, seed, names: [seed.test], onSchedule };
-      return oneRunSource(order, this.#builds).feed(this.#into, signal);
+      const config = { ...options, ...more, seed, names: [seed.test], onSchedule };
+      return oneRunSource(config, this.#builds).feed(this.#into, signal);
     };
     const loops: string[] = [];
     let recorded = await record(found ? {} : { onEndlessLoop: (loop) => void loops.push(loop) });

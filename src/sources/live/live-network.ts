@@ -194,13 +194,13 @@ export class LiveNetwork {
     const { delayMillis } = this.#options;
     const linkFault = findLinkFault(this.#links, from, to);
     const baseArrival =
-      delayMillis === null ? this.#options.clock.now : this.#inOrder(message, delayMillis);
+      delayMillis === null ? this.#options.clock.now : this.#fifoArrival(message, delayMillis);
     // Later messages may overtake a message that a user's link fault delays. Otherwise they would still
     // wait behind it after the link fault has ended.
     return linkFault === undefined ? baseArrival : baseArrival + within(linkFault.delay);
   }
 
-  #inOrder(message: Message, delayMillis: Range): Millis {
+  #fifoArrival(message: Message, delayMillis: Range): Millis {
     const link = linkName(message.from, message.to);
     const drawn = this.#options.clock.now + this.#delay(message, delayMillis);
     const arrival = Math.max(drawn, this.#newest.get(link) ?? 0);

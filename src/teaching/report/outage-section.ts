@@ -3,7 +3,7 @@ import { invariant, type NodeId } from "../../raft/index.ts";
 import { leaderFallText } from "./fall-texts.ts";
 import type { Section } from "./model.ts";
 import { namesText } from "./names.ts";
-import { orderOf, whenText, type PartMoment } from "./parts.ts";
+import { momentSortKey, whenText, type PartMoment } from "./parts.ts";
 import { clusterFigure, paragraph, type Telling } from "./run-sections.ts";
 import { isUnbroken, type ReportDetails } from "./report-details.ts";
 
@@ -63,7 +63,7 @@ const eventsToSave = 32;
 /** The latest crash before a moment, unless it was in another run or a gap may hide a later one. */
 function crashTexts(moment: PartMoment, { details, words }: Telling): string[] {
   const { t, nameOf } = words;
-  const fall = details.falls.findLast((each) => orderOf(each) < orderOf(moment));
+  const fall = details.falls.findLast((each) => momentSortKey(each) < momentSortKey(moment));
   if (fall === undefined || !isUnbroken(fall.part, moment.part)) {
     return [t("Too many nodes have crashed.")];
   }

@@ -90,7 +90,7 @@ export function isKeptDown(history: History, { kind, node, time, seq }: TraceEve
 }
 
 /** A number by which the moments of all parts are in order. */
-export function orderOf({ part, seq }: PartMoment): number {
+export function momentSortKey({ part, seq }: PartMoment): number {
   return part.offset + seq;
 }
 

@@ -6,7 +6,7 @@ import type { Words } from "../../views/wording/sentences/index.ts";
 import { bareTimeText, roleText } from "../../views/wording/index.ts";
 import { outputExcerptOf, inColumns, isImportant, type ReportOutputLine } from "./node-output.ts";
 import type { OutputExcerpt, ExcerptLine, OutputColumns } from "./model.ts";
-import { orderOf, type PartMoment, type ToldPart } from "./parts.ts";
+import { momentSortKey, type PartMoment, type ToldPart } from "./parts.ts";
 import type { ReportDetails } from "./report-details.ts";
 import { withoutPaths } from "./without-paths.ts";
 
@@ -26,7 +26,7 @@ const ofClients: ReadonlySet<TraceEvent["kind"]> = new Set([
 ]);
 
 interface LineAtMoment {
-  /** The moment before the line's event, as `orderOf` counts it. */
+  /** The moment before the line's event, as `momentSortKey` counts it. */
   readonly order: number;
   readonly run: number;
   /** True if the columns leave the line out. */
@@ -81,7 +81,7 @@ export class QuotedOutput {
     caption: string,
     { from, to }: { readonly from?: PartMoment; readonly to?: PartMoment } = {},
   ): readonly OutputColumns[] {
-    const [first, end] = [from ? orderOf(from) : 0, to ? orderOf(to) : Infinity];
+    const [first, end] = [from ? momentSortKey(from) : 0, to ? momentSortKey(to) : Infinity];
     const lines = this.#lines
       .filter(
         (each) => each.run === run && each.order >= first && each.order < end && !each.isOfCrowd,
@@ -94,7 +94,7 @@ export class QuotedOutput {
 
   /** The output about these events of a part, in order of time. */
   of(part: ToldPart, events: readonly number[], caption: string): readonly OutputExcerpt[] {
-    const wanted = new Set(events.map((seq) => orderOf({ part, seq })));
+    const wanted = new Set(events.map((seq) => momentSortKey({ part, seq })));
     const lines = this.#lines.filter(({ order }) => wanted.has(order)).map(({ line }) => line);
     if (lines.length === 0) return [];
     const excerpt = outputExcerptOf(lines, maxLines, this.#words);
@@ -123,7 +123,7 @@ function linesOf(part: ToldPart, words: Words, hasOwnLines: boolean): readonly L
     const text = sign === "down" || hasOwnLines ? withoutPaths(told.text) : told.text;
     const said = { time: bareTimeText(time, 1), node: words.nameOf(node), status, text };
     const line = { ...said, isImportant: isImportant(told) };
-    return [{ order: orderOf({ part, seq }), run, isOfCrowd: crowd.has(seq), line }];
+    return [{ order: momentSortKey({ part, seq }), run, isOfCrowd: crowd.has(seq), line }];
   });
 }
 

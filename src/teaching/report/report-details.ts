@@ -17,7 +17,7 @@ import {
 } from "../../trace/index.ts";
 import {
   isKeptDown,
-  orderOf,
+  momentSortKey,
   toldParts,
   type PartMoment,
   type RunPart,
@@ -369,7 +369,9 @@ class Reader {
     election.candidates = election.candidates.filter(
       (each) =>
         isUnbroken(each.part, part) &&
-        !this.#falls.some((fall) => fall.node === each.node && orderOf(fall) > orderOf(each)),
+        !this.#falls.some(
+          (fall) => fall.node === each.node && momentSortKey(fall) > momentSortKey(each),
+        ),
     );
     // If the election began in a gap, some of its votes may have arrived there.
     const hasAllVotes =
@@ -461,7 +463,8 @@ export function successionToTell(details: ReportDetails): Succession | undefined
         each.node === before.leader.node &&
         (details.parts.length === 1 || each.term === before.term);
       const isBetween =
-        orderOf(each) > orderOf(before.leader) && orderOf(each) < orderOf(next.leader);
+        momentSortKey(each) > momentSortKey(before.leader) &&
+        momentSortKey(each) < momentSortKey(next.leader);
       return each.wasLeader && isSameLeader && isBetween;
     });
     const { gaps, run } = next.leader.part;
@@ -480,13 +483,16 @@ export function successionToTell(details: ReportDetails): Succession | undefined
 export function fallWithoutHeir(details: ReportDetails): Fall | undefined {
   const last = wonElections(details).at(-1);
   return details.falls.find(
-    (fall) => fall.wasLeader && last !== undefined && orderOf(fall) > orderOf(last.leader),
+    (fall) =>
+      fall.wasLeader && last !== undefined && momentSortKey(fall) > momentSortKey(last.leader),
   );
 }
 
 /** The first start of a node after it went down. */
 export function restartAfter(fall: Fall, { starts }: ReportDetails): Deed | undefined {
-  return starts.find((each) => each.node === fall.node && orderOf(each) > orderOf(fall));
+  return starts.find(
+    (each) => each.node === fall.node && momentSortKey(each) > momentSortKey(fall),
+  );
 }
 
 /** The findings of all parts, in order. */

@@ -18,7 +18,14 @@ import { outputIn, showsCrash } from "./file-output.ts";
 import { firstWrite } from "./first-write.ts";
 import type { Block, Figure, Section } from "./model.ts";
 import { comparisonsOf, type StoredNodeFiles } from "./node-files.ts";
-import { commitAt, inRunText, orderOf, whenText, type PartMoment, type ToldPart } from "./parts.ts";
+import {
+  commitAt,
+  inRunText,
+  momentSortKey,
+  whenText,
+  type PartMoment,
+  type ToldPart,
+} from "./parts.ts";
 import type { Figures, PictureSpan, PictureToDraw } from "./pictures.ts";
 import {
   fallWithoutHeir,
@@ -332,8 +339,11 @@ const maxReasons = 6;
 function whyTexts({ details, words }: Telling, from: Deed, to: Deed): readonly string[] {
   const deeds = details.elections
     .flatMap(({ candidates, leader }) => [...candidates, ...(leader === null ? [] : [leader])])
-    .filter((deed) => orderOf(deed) > orderOf(from) && orderOf(deed) <= orderOf(to))
-    .toSorted((one, other) => orderOf(one) - orderOf(other));
+    .filter(
+      (deed) =>
+        momentSortKey(deed) > momentSortKey(from) && momentSortKey(deed) <= momentSortKey(to),
+    )
+    .toSorted((one, other) => momentSortKey(one) - momentSortKey(other));
   const shown =
     deeds.length <= maxReasons ? deeds : [...deeds.slice(0, 2), ...deeds.slice(2 - maxReasons)];
   return shown.flatMap(({ part, seq }) => {

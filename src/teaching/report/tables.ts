@@ -6,7 +6,7 @@ import { entryText, type Words } from "../../views/wording/sentences/index.ts";
 import { roleText, timeText } from "../../views/wording/index.ts";
 import type { Block, Table } from "./model.ts";
 import { namesText } from "./names.ts";
-import { orderOf, runCell, whenText, type KnownCommit, type ToldPart } from "./parts.ts";
+import { momentSortKey, runCell, whenText, type KnownCommit, type ToldPart } from "./parts.ts";
 import { findingsOf, type Election, type ReportDetails } from "./report-details.ts";
 
 /** A table has at most this many rows. A sentence below it names what is left out. */
@@ -69,7 +69,7 @@ export function electionsTable(
       const deed = each.leader ?? each.candidates[0];
       return deed === undefined ? [] : [{ ...each, deed }];
     })
-    .toSorted((one, other) => orderOf(one.deed) - orderOf(other.deed));
+    .toSorted((one, other) => momentSortKey(one.deed) - momentSortKey(other.deed));
   // If there are too many elections, only those with a winner are shown.
   const won = held.filter(({ leader }) => leader !== null);
   const told = held.length <= maxRows ? held : won.slice(-maxRows);

@@ -6,7 +6,7 @@ import { Frames } from "./frames.ts";
 import { choiceBy, loading, modelAfter, type PanelModel } from "./model.ts";
 import {
   needsDetails,
-  type PageOrder,
+  type PageExportRequest,
   type PanelUpdate,
   type Selection,
 } from "./protocol/protocol.ts";
@@ -36,7 +36,7 @@ const intervalMillis = { timers: 160, whole: 1000 };
 
 /** The page. It keeps the model, and draws again when the model or the time changes. */
 class Page {
-  readonly #host = connectToHost<PanelRequest, PanelUpdate | PageOrder>();
+  readonly #host = connectToHost<PanelRequest, PanelUpdate | PageExportRequest>();
   readonly #context: ViewContext;
   #clock = new DisplayClock();
   #stage: StageView;
@@ -167,9 +167,10 @@ class Page {
   }
 
   /** Does what the host needs from the page for an export, and responds. */
-  #respond(order: PageOrder): void {
-    const response = order.kind === "paint" ? painted(order.svg, order.scale) : this.#stage.lanes;
-    this.#host.send({ kind: "answered", ticket: order.ticket, answer: response });
+  #respond(request: PageExportRequest): void {
+    const response =
+      request.kind === "paint" ? painted(request.svg, request.scale) : this.#stage.lanes;
+    this.#host.send({ kind: "answered", ticket: request.ticket, answer: response });
   }
 
   #select(selection: Selection | null): void {

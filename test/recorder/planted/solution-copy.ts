@@ -6,7 +6,7 @@ import {
   testWorkerJob,
   type CheckEnvironment,
 } from "../../../src/sources/go-tests/check/test-worker-job.ts";
-import type { CheckOrder } from "../../../src/sources/go-tests/check/check-plan.ts";
+import type { TestWorkerRequest } from "../../../src/sources/go-tests/check/check-plan.ts";
 import { digestOfLab } from "../../../src/sources/go-tests/index.ts";
 import { labIn, type GoLab } from "../../../src/sources/go-tests/lab/lab.ts";
 import {
@@ -109,14 +109,14 @@ export async function checkedRuns(
   tests: readonly string[],
   built: BuiltSolution,
 ): Promise<readonly EndedRun[]> {
-  const orders = tests.map((test): CheckOrder => {
+  const orders = tests.map((test): TestWorkerRequest => {
     return { test, way: "own", isRealTime: false, number: seedNumber, known: [] };
   });
   const runs: EndedRun[] = [];
-  let send = (_order: CheckOrder | null): void => {};
+  let send = (_request: TestWorkerRequest | null): void => {};
   await testWorkerJob(built, {
     signal: AbortSignal.timeout(timeoutMillis.check),
-    onOrder: (listener) => void (send = listener),
+    onRequest: (listener) => void (send = listener),
     send(message) {
       if (message.kind === "ended") runs.push(message.run);
       if (message.kind !== "failed") send(orders.shift() ?? null);

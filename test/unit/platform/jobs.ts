@@ -35,7 +35,7 @@ async function fail(_: null, link: ThreadChannel<number>): Promise<never> {
 
 function double(_: null, link: ThreadChannel<string>): Promise<number> {
   link.send("ready");
-  return new Promise((resolve) => link.onOrder((order: number) => resolve(2 * order)));
+  return new Promise((resolve) => link.onRequest((request: number) => resolve(2 * request)));
 }
 
 void serveJobs({

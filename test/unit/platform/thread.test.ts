@@ -36,8 +36,8 @@ test("the words of a job come in order and before its result, and it never runs 
   assert(maxAhead <= 5, `${maxAhead} words ahead`);
 });
 
-test("a job gets an order while it works", async () => {
-  let send: ((order: unknown) => void) | undefined;
+test("a job gets a request while it works", async () => {
+  let send: ((request: unknown) => void) | undefined;
   const thread = { module: join(import.meta.dirname, "jobs.ts"), job: "double" };
   const result = await runInThread(thread, null, {
     signal: new AbortController().signal,

@@ -17,7 +17,7 @@ import { t } from "../ui/translate.ts";
 import type {
   NodesFailure,
   OwnNodesMessage,
-  OwnNodesOrder,
+  OwnNodesRequest,
   OwnNodesTask,
 } from "./own-nodes-job.ts";
 
@@ -52,7 +52,7 @@ export class NodesInThread implements RunSource, HostedCluster {
   #into: RunInput | undefined;
   /** What the thread has made before the run began. */
   readonly #early: ((into: RunInput) => void)[] = [];
-  #send: (order: OwnNodesOrder) => void = () => {};
+  #send: (request: OwnNodesRequest) => void = () => {};
   #time: Millis = 0;
   #hasStarted: () => void = () => {};
   /** Resolves when the thread has ended: with the reason, or with null if it was stopped. */

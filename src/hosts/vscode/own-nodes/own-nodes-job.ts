@@ -21,7 +21,7 @@ export interface OwnNodesTask {
   readonly seed: number;
 }
 
-export type OwnNodesOrder =
+export type OwnNodesRequest =
   | { readonly kind: "act"; readonly id: ActionId; readonly action: Action }
   | { readonly kind: "runSeries"; readonly seed: number }
   | { readonly kind: "cancelSeries" };
@@ -47,7 +47,7 @@ export const ownNodesJob = sourceJob<OwnNodesTask, OwnNodesMessage, NodesFailure
     const source = await openOwnNodes(setup, { name, seed, onWarning, onFolder }).catch(reasonOf);
     if ("lastLines" in source) return failed(source);
     const { description, members, control } = source;
-    link.onOrder(obeying(control, tell, link.signal));
+    link.onRequest(obeying(control, tell, link.signal));
     return {
       description,
       members,
@@ -77,24 +77,24 @@ function obeying(
   control: OwnNodesControl,
   tell: (message: OwnNodesMessage) => void,
   stopped: AbortSignal,
-): (order: OwnNodesOrder) => void {
+): (request: OwnNodesRequest) => void {
   let series = new AbortController();
   stopped.addEventListener("abort", () => series.abort());
   const onStep = (step: SeriesStep) => tell({ kind: "seriesStep", step });
-  return (order) => {
-    switch (order.kind) {
+  return (request) => {
+    switch (request.kind) {
       case "act":
-        return control.act(order.id, order.action);
+        return control.act(request.id, request.action);
       case "runSeries":
         if (stopped.aborted) return undefined;
         series = new AbortController();
-        return void runSeries(control, { seed: order.seed, onStep }, series.signal).then((result) =>
-          tell({ kind: "seriesEnded", result }),
+        return void runSeries(control, { seed: request.seed, onStep }, series.signal).then(
+          (result) => tell({ kind: "seriesEnded", result }),
         );
       case "cancelSeries":
         return series.abort();
       default:
-        return unreachable(order);
+        return unreachable(request);
     }
   };
 }

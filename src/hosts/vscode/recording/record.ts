@@ -25,7 +25,7 @@ import type { VirtualProgress } from "./virtual-progress.ts";
 import type { TestMode } from "./way-choice.ts";
 
 /** The tests to record, all of one lab, and how to run them. */
-export interface RecordingOrder extends TestMode {
+export interface RecordingConfig extends TestMode {
   readonly tests: readonly [LabTest, ...LabTest[]];
   readonly go: string;
 }
@@ -57,12 +57,12 @@ const restMillis = 33;
 
 /** Runs tests and shows on the panel what the nodes do. Returns undefined if the run was stopped. */
 export async function record(
-  order: RecordingOrder,
+  config: RecordingConfig,
   recorder: RecorderWindow,
 ): Promise<TestRecorded | undefined> {
   const { extension, problems, testRun, signal, tell } = recorder;
-  const { tests, isRace, repeat, search, seed, go, group } = order;
-  const report = await TestReport.of(testRun, tests, isPlain(order));
+  const { tests, isRace, repeat, search, seed, go, group } = config;
+  const report = await TestReport.of(testRun, tests, isPlain(config));
   problems.forget(tests);
   const names = tests.map(({ name }) => name);
   const source = inThread<RecordingMessage, TestsResult | undefined>(
@@ -82,10 +82,10 @@ export async function record(
     { stopTimeoutMillis, onMessage: (message) => onMessage(message, report, recorder) },
   );
   const run = new Run(source, { retention: { keep: keptEvents } });
-  const show = new Show(run, order, recorder);
+  const show = new Show(run, config, recorder);
   // The very first build compiles Go's own library, which takes a minute or more.
   const building = setTimeout(() => {
-    if (!show.hasBegun && isPlain(order)) tell(l10n.t("Go is building the test"));
+    if (!show.hasBegun && isPlain(config)) tell(l10n.t("Go is building the test"));
   }, longBuildMillis);
   let told: TestsResult | undefined;
   try {
@@ -130,17 +130,17 @@ function isPlain({ repeat, search, seed }: TestMode): boolean {
 /** A recording on the panel, from its first event on. */
 class Show {
   readonly #run: Run;
-  readonly #order: RecordingOrder;
+  readonly #config: RecordingConfig;
   readonly #recorder: RecorderWindow;
   readonly #refreshing: Throttle;
   #test: LabTest;
   #hasBegun = false;
 
-  constructor(run: Run, order: RecordingOrder, recorder: RecorderWindow) {
+  constructor(run: Run, config: RecordingConfig, recorder: RecorderWindow) {
     this.#run = run;
-    this.#order = order;
+    this.#config = config;
     this.#recorder = recorder;
-    this.#test = order.tests[0];
+    this.#test = config.tests[0];
     this.#refreshing = new Throttle(restMillis, () => {
       if (recorder.panel.otherRun === run) recorder.panel.refresh();
     });
@@ -173,7 +173,7 @@ class Show {
   }
 
   #enter(name: string): void {
-    this.#test = this.#order.tests.find((each) => each.name === name) ?? this.#test;
-    if (isPlain(this.#order)) this.#recorder.tell(name);
+    this.#test = this.#config.tests.find((each) => each.name === name) ?? this.#test;
+    if (isPlain(this.#config)) this.#recorder.tell(name);
   }
 }

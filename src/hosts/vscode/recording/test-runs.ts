@@ -12,7 +12,7 @@ import { labSeed, type FailingSeeds, type LabSeed } from "./failing-seeds.ts";
 import type { StudentLab } from "./labs.ts";
 import type { Problems } from "./problems.ts";
 import { readyFor } from "./readiness.ts";
-import { record, type RecordingOrder } from "./record.ts";
+import { record, type RecordingConfig } from "./record.ts";
 import { tellResult } from "./result-text.ts";
 import { argumentsFor } from "./test-choice.ts";
 import type { KnownComplaint } from "./test-report.ts";
@@ -87,7 +87,7 @@ export class TestRuns {
   /** Runs tests of one lab, and ends `run` after them. */
   start(
     run: TestRun,
-    tests: RecordingOrder["tests"],
+    tests: RecordingConfig["tests"],
     way: TestMode,
     token?: CancellationToken,
   ): Promise<TestsEnded> {
@@ -112,7 +112,7 @@ export class TestRuns {
 
   async #start(
     run: TestRun,
-    tests: RecordingOrder["tests"],
+    tests: RecordingConfig["tests"],
     way: TestMode,
     signal: AbortSignal,
   ): Promise<TestsEnded> {
@@ -122,10 +122,10 @@ export class TestRuns {
       for (const { item } of tests) run.skipped(item);
       return ready;
     }
-    const order = { tests, ...way, go: ready.go.path };
+    const config = { tests, ...way, go: ready.go.path };
     try {
-      return await withProgress(titleOf(order), (cancelled, tell) =>
-        this.#record(order, run, AbortSignal.any([cancelled, signal]), tell),
+      return await withProgress(titleOf(config), (cancelled, tell) =>
+        this.#record(config, run, AbortSignal.any([cancelled, signal]), tell),
       );
     } catch (error) {
       // The Test Explorer does not show errors that a run throws, so we report them.
@@ -136,24 +136,24 @@ export class TestRuns {
   }
 
   async #record(
-    order: RecordingOrder,
+    config: RecordingConfig,
     testRun: TestRun,
     signal: AbortSignal,
     tell: (message: string) => void,
   ): Promise<TestsResult | undefined> {
     const progress = new VirtualProgress(tell);
-    const { lab } = order.tests[0];
+    const { lab } = config.tests[0];
     const digest = await digestOfLab(lab);
     const keep = (run: Run): void => {
       this.#recentRuns = [run, ...this.#recentRuns].slice(0, maxRecentRuns);
       const { seed } = progress;
       const name = seed && l10n.t("Seed {0}", seedName(seed));
-      keepOpen(name ?? nameOfTests(order.tests), run, this.#parts.lab.runs);
-      const again = seedToRepeat(order, progress);
+      keepOpen(name ?? nameOfTests(config.tests), run, this.#parts.lab.runs);
+      const again = seedToRepeat(config, progress);
       if (seed && again) this.#origins.set(run, { lab, seed, again, digest });
     };
     const note = async (result: TestsResult): Promise<KnownComplaint> => {
-      const known = await this.#checked.note(lab, digest, endedRunsOf(result, order));
+      const known = await this.#checked.note(lab, digest, endedRunsOf(result, config));
       return (test) => Promise.resolve(known && complaintAbout(test, known));
     };
     const recorder = {
@@ -166,19 +166,19 @@ export class TestRuns {
       keep,
       note,
     };
-    const recorded = await record(order, recorder);
-    if (!this.#closing.signal.aborted) await this.#conclude(order, recorded, progress);
+    const recorded = await record(config, recorder);
+    if (!this.#closing.signal.aborted) await this.#conclude(config, recorded, progress);
     return recorded;
   }
 
   async #conclude(
-    order: RecordingOrder,
+    config: RecordingConfig,
     recorded: TestsResult | undefined,
     progress: VirtualProgress,
   ): Promise<void> {
-    const { tests, isRace, repeat, search, group } = order;
+    const { tests, isRace, repeat, search, group } = config;
     const name = nameOfTests(tests);
-    const again = seedToRepeat(order, progress);
+    const again = seedToRepeat(config, progress);
     const run = { name, same: { ...argumentsFor(tests), isRace, group }, again };
     const isShown = this.#parts.panel.otherRun === this.#recentRuns[0];
     const isInSight = isShown && this.#parts.panel.isVisible;
@@ -187,7 +187,7 @@ export class TestRuns {
       tellStoppedSearch(run, progress);
       if (again !== undefined) await this.#failing.remember(again);
     } else if (isVirtual(recorded)) {
-      if (order.isDebugged !== true) tellVirtualResult(run, recorded, isShown, isInSight);
+      if (config.isDebugged !== true) tellVirtualResult(run, recorded, isShown, isInSight);
       if (again === undefined) return;
       await (hasSeedPassed(recorded) ? this.#failing.forget(again) : this.#failing.remember(again));
     } else {
@@ -200,7 +200,7 @@ export class TestRuns {
 }
 
 function seedToRepeat(
-  { tests, group }: RecordingOrder,
+  { tests, group }: RecordingConfig,
   { seed }: VirtualProgress,
 ): LabSeed | undefined {
   return seed && labSeed(tests[0].lab.uri.toString(), seed, group);
@@ -211,7 +211,7 @@ function nameOfTests([first, ...others]: readonly [LabTest, ...LabTest[]]): stri
   return others.length === 0 ? first.name : first.lab.name;
 }
 
-function titleOf({ tests, repeat, search }: RecordingOrder): string {
+function titleOf({ tests, repeat, search }: RecordingConfig): string {
   const name = nameOfTests(tests);
   if (search !== undefined) return l10n.t("Looking for a failure in {0}", name);
   return repeat === null ? l10n.t("Recording {0}", name) : l10n.t("Repeating {0}", name);

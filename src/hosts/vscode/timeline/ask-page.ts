@@ -1,7 +1,7 @@
 import type { WebviewPanel } from "vscode";
 import {
   decodePanelRequest,
-  type PageOrder,
+  type PageExportRequest,
   type PanelRequest,
 } from "../../../views/panel/index.ts";
 
@@ -10,7 +10,7 @@ type PageResponse = Extract<PanelRequest, { readonly kind: "answered" }>["answer
  * An order without its ticket. Each kind is treated alone, because `Omit` on all kinds together would drop
  * the fields that only one kind has.
  */
-type Untold<Order> = Order extends PageOrder ? Omit<Order, "ticket"> : never;
+type Untold<Request> = Request extends PageExportRequest ? Omit<Request, "ticket"> : never;
 
 /** The page must load and answer within this time. */
 const timeoutMillis = 10_000;
@@ -22,10 +22,10 @@ let tickets = 0;
  */
 export function askPage(
   { webview }: Pick<WebviewPanel, "webview">,
-  order: Untold<PageOrder>,
+  pageRequest: Untold<PageExportRequest>,
 ): Promise<PageResponse | undefined> {
   const ticket = ++tickets;
-  const ask = () => void webview.postMessage({ ...order, ticket });
+  const ask = () => void webview.postMessage({ ...pageRequest, ticket });
   return new Promise((resolve) => {
     const end = (response: PageResponse | undefined) => {
       clearTimeout(timer);

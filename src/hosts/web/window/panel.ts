@@ -1,7 +1,7 @@
 import { Panel, type Host, type Lab } from "../../../commands/index.ts";
 import {
   decodePanelRequest,
-  type PageOrder,
+  type PageExportRequest,
   type PanelRequest,
   type PanelUpdate,
 } from "../../../views/panel/index.ts";
@@ -53,10 +53,10 @@ export class PanelInFrame extends Panel {
   }
 
   /** Asks the page for something that only it can do. */
-  ask(order: PageOrder): Promise<PageResponse> {
+  ask(request: PageExportRequest): Promise<PageResponse> {
     return new Promise((resolve) => {
       this.#waiting.push(resolve);
-      this.frame.post(order);
+      this.frame.post(request);
     });
   }
 

@@ -10,7 +10,7 @@ import { seedIn } from "../request/seed.ts";
 import { Turns } from "../search/turns.ts";
 
 /** One run that a worker must make. */
-export interface CheckOrder {
+export interface TestWorkerRequest {
   readonly test: string;
   readonly way: RunWay;
   /** A run with `-race` is in real time, too, if virtual time cannot make it. */
@@ -21,8 +21,8 @@ export interface CheckOrder {
   readonly known: readonly string[];
 }
 
-type Planned = Pick<CheckOrder, "test" | "way"> &
-  Partial<Pick<CheckOrder, "isRealTime" | "number">>;
+type Planned = Pick<TestWorkerRequest, "test" | "way"> &
+  Partial<Pick<TestWorkerRequest, "isRealTime" | "number">>;
 
 /** What the program that Go has built can do, and what it is asked for. */
 export interface PlanEnvironment {
@@ -89,7 +89,7 @@ export class CheckPlan {
   }
 
   /** Undefined if no further run would tell anything. */
-  next(check: LabCheck): CheckOrder | undefined {
+  next(check: LabCheck): TestWorkerRequest | undefined {
     const planned =
       this.#first.shift() ??
       (this.#isReplayOnly ? this.#nextReplay(check) : this.#mostTelling(check));

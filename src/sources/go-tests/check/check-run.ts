@@ -6,7 +6,7 @@ import { digestOfLab } from "../debugging/lab-digest.ts";
 import { defaultWorkerCount, realTimeWorkerCount } from "../search/worker-count.ts";
 import { drawnNumber } from "../search/search-seeds.ts";
 import { testWorkerJob, type CheckEnvironment, type TestWorkerMessage } from "./test-worker-job.ts";
-import type { CheckOrder, CheckPlan } from "./check-plan.ts";
+import type { CheckPlan, TestWorkerRequest } from "./check-plan.ts";
 import type { Dispatcher, WorkerConnection } from "./dispatcher.ts";
 import type { SharedCheck } from "./shared-check.ts";
 import { shortRunner } from "./short-runner.ts";
@@ -116,7 +116,7 @@ export class CheckRun {
 
   async #runWorker(): Promise<void> {
     const { dispatcher, plan, shortTests } = this.#config;
-    await this.#runOrders(dispatcher.connect(), async (spent) => {
+    await this.#runRequests(dispatcher.connect(), async (spent) => {
       this.#decideInRealTime();
       // After a save, all verdicts come before any shrinking.
       if (shortTests === "replay") return;
@@ -128,7 +128,8 @@ export class CheckRun {
   }
 
   #decideInRealTime(): void {
-    const decide = () => this.#guard(this.#runOrders(this.#config.dispatcher.connect("deciding")));
+    const decide = () =>
+      this.#guard(this.#runRequests(this.#config.dispatcher.connect("deciding")));
     this.#deciding = this.#deciding.then(decide);
   }
 
@@ -151,31 +152,31 @@ export class CheckRun {
     }
   }
 
-  /** Runs tests of the course in a worker that starts with the first one. `beforeOrder` gets the last run's time. */
-  async #runOrders(
+  /** Runs tests of the course in a worker that starts with the first one. `beforeRequest` gets the last run's time. */
+  async #runRequests(
     line: WorkerConnection,
-    beforeOrder?: (spent: Millis) => Promise<void>,
+    beforeRequest?: (spent: Millis) => Promise<void>,
   ): Promise<void> {
     const { checkEnvironment, thread } = this.#config;
     const signal = AbortSignal.any([this.#signal, line.signal]);
-    const nextOrder = async (spent: Millis) => {
-      await this.#guard(beforeOrder?.(spent));
-      return signal.aborted ? null : line.nextOrder();
+    const nextRequest = async (spent: Millis) => {
+      await this.#guard(beforeRequest?.(spent));
+      return signal.aborted ? null : line.nextRequest();
     };
-    const first = await nextOrder(0);
+    const first = await nextRequest(0);
     if (first === null) return;
-    let send = (_order: CheckOrder | null): void => {};
+    let send = (_request: TestWorkerRequest | null): void => {};
     let sending = Promise.resolve();
     const onMessage = (message: TestWorkerMessage): void => {
       line.report(message);
       if (message.kind === "ready") send(first);
       else if (message.kind === "failed") this.#showProgress();
-      else sending = this.#guard(nextOrder(message.millis).then(send));
+      else sending = this.#guard(nextRequest(message.millis).then(send));
     };
     const connect = (listener: typeof send) => void (send = listener);
     try {
       await (thread === undefined
-        ? testWorkerJob(checkEnvironment, { signal, send: onMessage, onOrder: connect })
+        ? testWorkerJob(checkEnvironment, { signal, send: onMessage, onRequest: connect })
         : runInThread(thread, checkEnvironment, { signal, onMessage, connect, stopTimeoutMillis }));
     } catch (error) {
       if (!signal.aborted) throw error;

@@ -97,7 +97,7 @@ export class CheckWorker {
 export function checkJob(_task: null, link: ThreadChannel<WorkerMessage>): Promise<never> {
   return new Promise((_resolve, reject) => {
     let stop = new AbortController();
-    link.onOrder((request: WorkerRequest) => {
+    link.onRequest((request: WorkerRequest) => {
       if (request === "stop") return stop.abort();
       stop = new AbortController();
       const signal = AbortSignal.any([link.signal, stop.signal]);

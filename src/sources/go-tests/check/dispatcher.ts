@@ -9,7 +9,7 @@ import {
 } from "../../../rules/lab-check/index.ts";
 import { seedIn } from "../request/seed.ts";
 import type { TestWorkerMessage, TestWorkerOutcome } from "./test-worker-job.ts";
-import type { CheckOrder, CheckPlan } from "./check-plan.ts";
+import type { CheckPlan, TestWorkerRequest } from "./check-plan.ts";
 import type { SharedCheck } from "./shared-check.ts";
 
 /** The dispatcher's end of the line to one worker. */
@@ -18,7 +18,7 @@ export interface WorkerConnection {
   readonly signal: AbortSignal;
   report(message: TestWorkerMessage): void;
   /** Null if the worker has nothing more to do. */
-  nextOrder(): CheckOrder | null;
+  nextRequest(): TestWorkerRequest | null;
 }
 
 interface WorkerState {
@@ -37,7 +37,7 @@ interface Scope {
 const longRunMillis: Millis = 60_000;
 
 /**
- * Gives the workers their orders, and books what they report. It follows each failure to its end, before the plan's
+ * Gives the workers their requests, and records what they report. It follows each failure to its end, before the plan's
  * runs and even after the time is over: a failed seed gets its diagnosis, and an excused one a run in real time.
  */
 export class Dispatcher {
@@ -65,7 +65,8 @@ export class Dispatcher {
     return {
       signal: worker.stop.signal,
       report: (message) => this.#report(worker, message),
-      nextOrder: () => (job === "plan" ? this.#nextOrder(worker) : this.#orderToDecide()) ?? null,
+      nextRequest: () =>
+        (job === "plan" ? this.#nextRequest(worker) : this.#requestToDecide()) ?? null,
     };
   }
 
@@ -91,10 +92,11 @@ export class Dispatcher {
     }
   }
 
-  #nextOrder(worker: WorkerState): CheckOrder | undefined {
+  #nextRequest(worker: WorkerState): TestWorkerRequest | undefined {
     if (worker.stop.signal.aborted) return undefined;
     return (
-      this.#orderToRead(worker) ?? (this.#isLate ? undefined : this.#plan.next(this.#shared.check))
+      this.#requestToRead(worker) ??
+      (this.#isLate ? undefined : this.#plan.next(this.#shared.check))
     );
   }
 
@@ -120,14 +122,14 @@ export class Dispatcher {
     this.#shared.change((check) => withStuckNote(check, outcome.loop, outcome.seed));
   }
 
-  #orderToRead(worker: WorkerState): CheckOrder | undefined {
+  #requestToRead(worker: WorkerState): TestWorkerRequest | undefined {
     worker.failed = this.#unread.shift();
     if (worker.failed === undefined) return undefined;
     const { test, way, seed } = worker.failed;
     return { test, way, isRealTime: false, number: seedIn(seed)?.number ?? 0, known: [] };
   }
 
-  #orderToDecide(): CheckOrder | undefined {
+  #requestToDecide(): TestWorkerRequest | undefined {
     const test = undecidedTests(this.#shared.check).find((name) => this.#decidable.has(name));
     if (test === undefined) return undefined;
     this.#decidable.delete(test);

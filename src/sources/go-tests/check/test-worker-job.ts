@@ -13,7 +13,7 @@ import { recordTests } from "../recording/record-tests.ts";
 import { seedText, type WholeSeed } from "../request/seed.ts";
 import { wholeSeedOf, type VirtualProgram } from "../running/virtual-program.ts";
 import { seedTrier, type SeedEnvironment } from "../search/try-seed.ts";
-import type { CheckOrder } from "./check-plan.ts";
+import type { TestWorkerRequest } from "./check-plan.ts";
 import { endedRunIn, uncheckedRulesIn } from "./ended-runs.ts";
 
 /** What one core needs for its part of a check. */
@@ -30,9 +30,9 @@ export type TestWorkerMessage =
   | { readonly kind: "failed"; readonly failed: UnreadSeed }
   | TestWorkerOutcome;
 
-export type TestWorkerOutcome = { readonly test: string; readonly millis: Millis } & OrderEnd;
+export type TestWorkerOutcome = { readonly test: string; readonly millis: Millis } & RequestOutcome;
 
-type OrderEnd =
+type RequestOutcome =
   | { readonly kind: "ended"; readonly run: EndedRun; readonly hint?: string | undefined }
   /** This loop has stopped virtual time. */
   | { readonly kind: "stuck"; readonly loop: string; readonly seed: string }
@@ -42,31 +42,31 @@ type OrderEnd =
   | { readonly kind: "void" };
 
 interface WorkerLink extends Pick<ThreadChannel<TestWorkerMessage>, "send" | "signal"> {
-  onOrder(listener: (order: CheckOrder | null) => void): void;
+  onRequest(listener: (request: TestWorkerRequest | null) => void): void;
 }
 
 /** A diagnosis reads this many bytes of a run. A Raft that floods the network must not hold up the check. */
 const largestRecording = 64 * 1024 * 1024;
 
-/** Says that it is ready, and then the outcome of each order, until an order is null. */
+/** Says that it is ready, and then the outcome of each request, until a request is null. */
 export async function testWorkerJob(
   checkEnvironment: CheckEnvironment,
   link: WorkerLink,
 ): Promise<void> {
   const { signal } = link;
   const obey = await obeyerOf(checkEnvironment, link);
-  let give = (_order: CheckOrder | null): void => {};
-  link.onOrder((order) => give(order));
+  let give = (_request: TestWorkerRequest | null): void => {};
+  link.onRequest((request) => give(request));
   signal.addEventListener("abort", () => give(null));
   let message: TestWorkerMessage = { kind: "ready" };
   while (!signal.aborted) {
-    const coming = new Promise<CheckOrder | null>((resolve) => void (give = resolve));
+    const coming = new Promise<TestWorkerRequest | null>((resolve) => void (give = resolve));
     link.send(message);
-    const order = await coming;
-    if (order === null) return;
+    const request = await coming;
+    if (request === null) return;
     const begin = performance.now();
-    const end = await obey(order);
-    message = { ...end, test: order.test, millis: performance.now() - begin };
+    const end = await obey(request);
+    message = { ...end, test: request.test, millis: performance.now() - begin };
   }
   link.send(message);
 }
@@ -77,7 +77,7 @@ async function obeyerOf(checkEnvironment: CheckEnvironment, link: WorkerLink) {
   const options = { folder: lab.folder, go, environment, signal, largestRecording };
   const isSameCode = async () => !signal.aborted && (await digestOfLab(lab)) === digest;
 
-  const inRealTime = async ({ test, way }: CheckOrder): Promise<OrderEnd> => {
+  const inRealTime = async ({ test, way }: TestWorkerRequest): Promise<RequestOutcome> => {
     const broken: Diagnosis[] = [];
     const onBrokenRules = (found: readonly Diagnosis[]) => void broken.push(...found);
     const output = new TesterOutput();
@@ -105,7 +105,10 @@ async function obeyerOf(checkEnvironment: CheckEnvironment, link: WorkerLink) {
   const sayFailed = (seed: WholeSeed, way: RunWay) =>
     link.send({ kind: "failed", failed: { test: seed.test, way, seed: seedText(seed) } });
 
-  const withSeed = async (seed: WholeSeed, { test, way, known }: CheckOrder): Promise<OrderEnd> => {
+  const withSeed = async (
+    seed: WholeSeed,
+    { test, way, known }: TestWorkerRequest,
+  ): Promise<RequestOutcome> => {
     const tried = await trySeed(seed, () => sayFailed(seed, way));
     if (tried === undefined) return { kind: "unended", seed: seedText(seed) };
     const { hasFailed, isRefused, isJudged, symptom, endlessLoop } = tried;
@@ -125,11 +128,11 @@ async function obeyerOf(checkEnvironment: CheckEnvironment, link: WorkerLink) {
     return ended({ ...seen, seconds: tried.millis / 1000, diagnosis });
   };
 
-  return (order: CheckOrder): Promise<OrderEnd> => {
-    const { test, way, isRealTime, number } = order;
-    if (isRealTime) return inRealTime(order);
+  return (request: TestWorkerRequest): Promise<RequestOutcome> => {
+    const { test, way, isRealTime, number } = request;
+    if (isRealTime) return inRealTime(request);
     const faults = way === "harsh" ? "harsh" : "own";
-    return withSeed(wholeSeedOf(program, { test, number, faults }, way === "race"), order);
+    return withSeed(wholeSeedOf(program, { test, number, faults }, way === "race"), request);
   };
 }
 

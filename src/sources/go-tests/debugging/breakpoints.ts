@@ -3,7 +3,7 @@ import { relative, sep } from "node:path";
 import { errorText } from "../../../platform/node/index.ts";
 import type { DebugProgram } from "./debug-program.ts";
 import type { DebuggedRun } from "./debugged-run.ts";
-import type { Halt } from "./orders.ts";
+import type { Halt } from "./debuggee-protocol.ts";
 
 export interface WantedBreakpoint {
   readonly line: number;
@@ -66,7 +66,7 @@ export class StudentBreakpoints {
     return responses;
   }
 
-  /** The sites, as an order has them. */
+  /** The sites, as a stop request has them. */
   get sites() {
     const sitesOf = (hasCondition: boolean) => {
       const chosen = this.#all.filter(({ condition }) => (condition !== "") === hasCondition);

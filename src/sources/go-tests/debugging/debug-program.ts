@@ -9,7 +9,7 @@ import { buildVirtual, runSeed, type VirtualProgram } from "../running/virtual-p
 import { goFile } from "../virtual/index.ts";
 import type { DebugLaunch } from "./debug-protocol.ts";
 import { digestOfLab } from "./lab-digest.ts";
-import type { ScoutOrder } from "./orders.ts";
+import type { ScanRequest } from "./debuggee-protocol.ts";
 
 /** The tests of a lab, built for the debugger. All runs of a session use it, whatever is edited meanwhile. */
 export interface DebugProgram {
@@ -66,11 +66,11 @@ async function flagsFor(lab: GoLab): Promise<readonly string[]> {
   ];
 }
 
-/** Makes the folder of one run, with its first order. */
-export async function prepareRun({ folder: parent, lab, launch }: DebugProgram, order: object) {
+/** Makes the folder of one run, with its first request. */
+export async function prepareRun({ folder: parent, lab, launch }: DebugProgram, request: object) {
   const folder = await mkdtemp(join(parent, "run-"));
-  const [orders, reports] = [join(folder, "orders"), join(folder, "reports")];
-  await writeFile(orders, `${JSON.stringify(order)}\n`);
+  const [requests, reports] = [join(folder, "orders"), join(folder, "reports")];
+  await writeFile(requests, `${JSON.stringify(request)}\n`);
   await writeFile(reports, "");
   // Since 2025 the tester leaves a file in TMPDIR for each test that it gives up.
   const own = {
@@ -80,18 +80,18 @@ export async function prepareRun({ folder: parent, lab, launch }: DebugProgram, 
     RAFTLAB_RECORDING: "",
     TMPDIR: folder,
   };
-  return { folder, orders, reports, environment: { ...launch.environment, ...own } };
+  return { folder, requests, reports, environment: { ...launch.environment, ...own } };
 }
 
 /** Runs the seed without Delve, and returns the last thing that it finds and that is wanted. */
 export async function scout<Found>(
   built: DebugProgram,
-  order: ScoutOrder,
+  request: ScanRequest,
   schema: v.GenericSchema<Found>,
   signal: AbortSignal,
   isWanted: (found: Found) => boolean = () => true,
 ): Promise<Found | undefined> {
-  const { folder, reports, environment } = await prepareRun(built, order);
+  const { folder, reports, environment } = await prepareRun(built, request);
   try {
     const { program, lab, launch } = built;
     await runSeed(program, lab, launch.seed, folder, { environment, signal, onOutput() {} });

@@ -5,7 +5,7 @@ import { startOfSeed } from "../running/virtual-program.ts";
 import type { ConsolePrints } from "./console-prints.ts";
 import { lastReportIn, prepareRun, type DebugProgram } from "./debug-program.ts";
 import { Delve } from "./delve.ts";
-import { greetingSchema, haltSchema, type Halt, type StopOrder } from "./orders.ts";
+import { greetingSchema, haltSchema, type Halt, type StopRequest } from "./debuggee-protocol.ts";
 import { studentFramesIn, type StudentFrame } from "./student-frames.ts";
 
 export type RunOutcome =
@@ -33,7 +33,7 @@ export class DebuggedRun {
   /** The statement at which a value was first set by hand. */
   alteredAt: number | undefined;
   readonly #built: DebugProgram;
-  #files: { folder: string; orders: string; schedule: string } | undefined;
+  #files: { folder: string; requests: string; schedule: string } | undefined;
   #reports: FileHandle | undefined;
   #delve: Delve | undefined;
   /** Delve gives the program a process group of its own. */
@@ -78,9 +78,9 @@ export class DebuggedRun {
 
   async #startDelve(prints: ConsolePrints): Promise<readonly string[]> {
     const { launch, lab, program } = this.#built;
-    const { folder, orders, reports, environment } = await prepareRun(this.#built, {});
+    const { folder, requests, reports, environment } = await prepareRun(this.#built, {});
     const start = await startOfSeed(program, launch.seed, folder);
-    this.#files = { folder, orders, schedule: start.schedule };
+    this.#files = { folder, requests, schedule: start.schedule };
     this.#reports = await open(reports);
     this.#delve = await Delve.start({
       path: launch.delve,
@@ -91,10 +91,10 @@ export class DebuggedRun {
     return start.parameters;
   }
 
-  /** Runs until the order is fulfilled. Without one, the last order still holds. */
-  async go(order?: StopOrder): Promise<RunOutcome> {
+  /** Runs until the request is fulfilled. Without one, the last request still holds. */
+  async go(request?: StopRequest): Promise<RunOutcome> {
     this.#isGoing = true;
-    await (order === undefined ? this.#ordering : this.order(order));
+    await (request === undefined ? this.#ordering : this.sendRequest(request));
     const stop = await this.delve.resume("continue").finally(() => {
       this.#isGoing = false;
       clearInterval(this.#stuck);
@@ -112,9 +112,9 @@ export class DebuggedRun {
     return { kind: "panicked", text: stop.text, frame: frames.find((each) => each.hasProbes) };
   }
 
-  /** A running program takes the new order within a moment. */
-  order(order: StopOrder): Promise<unknown> {
-    const [path, line] = [this.#files?.orders ?? "", `${JSON.stringify(order)}\n`];
+  /** A running program takes the new request within a moment. */
+  sendRequest(request: StopRequest): Promise<unknown> {
+    const [path, line] = [this.#files?.requests ?? "", `${JSON.stringify(request)}\n`];
     // If the file is gone, so is the program, and Delve says so.
     return (this.#ordering = this.#ordering.then(() => appendFile(path, line)).catch(() => {}));
   }

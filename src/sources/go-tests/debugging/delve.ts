@@ -5,7 +5,7 @@ import * as v from "valibot";
 import { guardGroup } from "../../../platform/node/index.ts";
 import { withMacAdvice } from "./mac-advice.ts";
 
-export interface DelveOrder {
+export interface DelveConfig {
   /** The path of the program `dlv`. */
   readonly path: string;
   readonly folder: string;
@@ -48,7 +48,7 @@ export class Delve {
   #unread: Buffer = Buffer.alloc(0);
   #seq = 0;
 
-  static async start({ path, folder, environment, onOutput }: DelveOrder): Promise<Delve> {
+  static async start({ path, folder, environment, onOutput }: DelveConfig): Promise<Delve> {
     const server = createServer({ noDelay: true }).listen(0, "127.0.0.1");
     server.maxConnections = 1;
     try {

@@ -6,19 +6,19 @@ import {
   foundStatementSchema,
   type Halt,
   type StatementPattern,
-  type StopOrder,
-} from "./orders.ts";
+  type StopRequest,
+} from "./debuggee-protocol.ts";
 
-/** The order that takes a new run to a location. Undefined if the run has no such location. */
-export async function orderFor(
+/** The request that takes a new run to a location. Undefined if the run has no such location. */
+export async function stopRequestFor(
   location: DebugLocation,
   built: DebugProgram,
   signal: AbortSignal,
-): Promise<StopOrder | undefined> {
+): Promise<StopRequest | undefined> {
   const { statements } = built.program;
   switch (location.kind) {
     case "start":
-      return orderForStart(built);
+      return stopRequestForStart(built);
     case "step":
       return { statement: location.step };
     case "nextStep":
@@ -75,15 +75,15 @@ export async function wayToShownLine(
     return staying(`that ${what} had not run${who} by then`);
   }
   const steps = [statement, shown.laterStep ?? statement];
-  const order = { last: { node, sites }, end: Math.max(...steps) + maxStatementsPerStep };
-  const found = await scout(built, order, foundStatementSchema, signal, (each) => {
+  const request = { last: { node, sites }, end: Math.max(...steps) + maxStatementsPerStep };
+  const found = await scout(built, request, foundStatementSchema, signal, (each) => {
     return each.statement < statement ? shown.isAssignment : steps.includes(each.step);
   });
   return found ?? staying(`that ${what} does not run${who} in the step that shows the mistake`);
 }
 
 /** For the student, a run starts in `Make`. Package variables and helpers of the tester may run before that. */
-export function orderForStart({ program }: DebugProgram): StopOrder {
+export function stopRequestForStart({ program }: DebugProgram): StopRequest {
   const sites = firstSitesOf(program.statements, "Make");
   return sites.length > 0 ? { next: { node: null, sites } } : { statement: 1 };
 }
@@ -96,8 +96,8 @@ export async function lastStatementOf(
 ): Promise<number | undefined> {
   const pattern = patternOf(work, built.program.statements);
   if ((pattern.sites ?? pattern.entries)?.length === 0) return undefined;
-  const order = { last: { node, ...pattern }, end: until === null ? null : until + 1 };
-  const found = await scout(built, order, foundStatementSchema, signal);
+  const request = { last: { node, ...pattern }, end: until === null ? null : until + 1 };
+  const found = await scout(built, request, foundStatementSchema, signal);
   return work.kind === "line" ? found?.statement : found?.step;
 }
 

@@ -2,7 +2,7 @@ import { basename } from "node:path";
 import * as v from "valibot";
 import type { ProbedStatement } from "../lines/probed-statement.ts";
 import type { DebuggedRun } from "./debugged-run.ts";
-import type { Halt, StudentThread } from "./orders.ts";
+import type { Halt, StudentThread } from "./debuggee-protocol.ts";
 
 /** A part of the struct `Raft` of one life of a node. */
 export interface WatchedField {

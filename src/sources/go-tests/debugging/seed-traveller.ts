@@ -3,10 +3,15 @@ import type { ConsolePrints } from "./console-prints.ts";
 import type { DebugLocation } from "./debug-location.ts";
 import { scout, type DebugProgram } from "./debug-program.ts";
 import { DebuggedRun, type RunOutcome } from "./debugged-run.ts";
-import { lastStatementOf, orderFor, orderForStart, wayToShownLine } from "./first-stop.ts";
+import {
+  lastStatementOf,
+  stopRequestFor,
+  stopRequestForStart,
+  wayToShownLine,
+} from "./first-stop.ts";
 import type { WatchedField } from "./inspection.ts";
-import { anyDepth, foundWriteSchema } from "./orders.ts";
-import type { Halt, StopOrder, StudentThread } from "./orders.ts";
+import { anyDepth, foundWriteSchema } from "./debuggee-protocol.ts";
+import type { Halt, StopRequest, StudentThread } from "./debuggee-protocol.ts";
 
 /** The program stands still here. */
 export interface Standpoint {
@@ -41,7 +46,7 @@ export class SeedTraveller {
   readonly #breakpoints: StudentBreakpoints;
   readonly #runs = new Set<DebuggedRun>();
   /** The move forwards that is under way. */
-  #forwards: { readonly run: DebuggedRun; goal: StopOrder; isPaused: boolean } | undefined;
+  #forwards: { readonly run: DebuggedRun; goal: StopRequest; isPaused: boolean } | undefined;
 
   constructor(built: DebugProgram, prints: ConsolePrints) {
     [this.#built, this.#prints] = [built, prints];
@@ -50,13 +55,13 @@ export class SeedTraveller {
 
   async setBreakpoints(path: string, wanted: readonly WantedBreakpoint[]) {
     const responses = await this.#breakpoints.set(path, wanted);
-    await this.#forwards?.run.order({ ...this.#forwards.goal, ...this.#breakpoints.sites });
+    await this.#forwards?.run.sendRequest({ ...this.#forwards.goal, ...this.#breakpoints.sites });
     return responses;
   }
 
   async begin(location: DebugLocation, signal: AbortSignal): Promise<MoveResult> {
-    const order = await orderFor(location, this.#built, signal);
-    const found = order && (await this.#runAgain(order, signal));
+    const request = await stopRequestFor(location, this.#built, signal);
+    const found = request && (await this.#runAgain(request, signal));
     if (found === undefined) {
       const note = "The run does not reach that moment, so the debugger has stopped at its start.";
       return { ...(await this.#backTo(1, signal)), reason: "entry", note, isAstray: true };
@@ -104,7 +109,7 @@ export class SeedTraveller {
     const forwards = this.#forwards;
     if (forwards === undefined) return false;
     [forwards.goal, forwards.isPaused] = [{ statement: 1 }, true];
-    void forwards.run.order(forwards.goal);
+    void forwards.run.sendRequest(forwards.goal);
     forwards.run.insist();
     return true;
   }
@@ -146,14 +151,14 @@ export class SeedTraveller {
       return { ...(await this.#backTo(statement, signal)), reason: "breakpoint", note: hit?.note };
     }
     const note = "No breakpoint is hit earlier, so this is the start of the run.";
-    const start = await this.#backTo(halt.statement, signal, orderForStart(this.#built));
+    const start = await this.#backTo(halt.statement, signal, stopRequestForStart(this.#built));
     return { ...start, reason: "entry", note };
   }
 
   async lastWrite(from: Standpoint, field: WatchedField, signal: AbortSignal): Promise<MoveResult> {
     const { name, life, path } = field;
-    const order = { watch: { life, path }, end: endOfSameRun(from) };
-    const write = await scout(this.#built, order, foundWriteSchema, signal);
+    const request = { watch: { life, path }, end: endOfSameRun(from) };
+    const write = await scout(this.#built, request, foundWriteSchema, signal);
     if (write === undefined) throw new Error(`Nothing has written ${name} before this statement.`);
     const { statement, isFirst, before, after } = write;
     if (isFirst && after === "") throw new Error(`This node has no ${name}, and has never had it.`);
@@ -174,7 +179,7 @@ export class SeedTraveller {
     for (const run of others) this.#runs.delete(run);
   }
 
-  async #goForwards(from: Standpoint, goal: StopOrder, signal: AbortSignal): Promise<MoveResult> {
+  async #goForwards(from: Standpoint, goal: StopRequest, signal: AbortSignal): Promise<MoveResult> {
     const { run } = from;
     const forwards = (this.#forwards = { run, goal, isPaused: false as boolean });
     let outcome: RunOutcome;
@@ -244,8 +249,8 @@ export class SeedTraveller {
     return this.#backTo(endOfSameRun(from), signal);
   }
 
-  /** The run stops before `statement` if it fulfils the order `earlier`. */
-  async #backTo(statement: number, signal: AbortSignal, earlier: StopOrder = {}) {
+  /** The run stops before `statement` if it fulfils the request `earlier`. */
+  async #backTo(statement: number, signal: AbortSignal, earlier: StopRequest = {}) {
     const found = await this.#runAgain({ statement, ...earlier }, signal);
     if (found === undefined) {
       const { test } = this.#built.launch.seed;
@@ -254,9 +259,9 @@ export class SeedTraveller {
     return { kind: "stopped", ...found, reason: "step" } as const;
   }
 
-  #runAgain(order: StopOrder, signal: AbortSignal): Promise<Standpoint | undefined> {
+  #runAgain(request: StopRequest, signal: AbortSignal): Promise<Standpoint | undefined> {
     return this.#withNewRun(signal, async (run) => {
-      const outcome = await run.go(order);
+      const outcome = await run.go(request);
       return outcome.kind === "halted" ? { run, halt: outcome.halt } : undefined;
     });
   }

@@ -20,8 +20,8 @@ import {
   plainRunText,
   recordingName,
   runTests,
-  type TestOrder,
   type Ran,
+  type TestConfig,
 } from "../running/run-tests.ts";
 import { isReported, verdictOnSeed } from "../diagnosis/seed-verdict.ts";
 import { readerFor, ServiceReader } from "./service-reader.ts";
@@ -214,7 +214,7 @@ export async function recordTests(options: RecordOptions, builds?: Built): Promi
 }
 
 interface Starter {
-  readonly start: (order: TestOrder) => Promise<Ran>;
+  readonly start: (config: TestConfig) => Promise<Ran>;
   /** Only in virtual time: the statements that have probes. */
   readonly statements?: readonly ProbedStatement[];
 }
@@ -229,19 +229,19 @@ async function starterFor(
   const { seed } = options;
   if (seed === undefined) {
     const program = await builds?.programFor(lab, options);
-    const start = (order: TestOrder) =>
+    const start = (config: TestConfig) =>
       program === undefined
-        ? runTests(lab, folder, options, order)
-        : runProgram(program, lab, folder, order);
+        ? runTests(lab, folder, options, config)
+        : runProgram(program, lab, folder, config);
     return { start };
   }
   const build = await builds?.virtualFor(lab, options);
   if (build?.kind !== "ready") {
     throw new Error(build?.kind === "unavailable" ? build.why : "the tests cannot be built");
   }
-  const start = async (order: TestOrder) => {
-    const environment = { RAFTLAB_INSIGHT: "1", ...order.environment };
-    const ran = await runSeed(build.program, lab, seed, folder, { ...order, environment });
+  const start = async (config: TestConfig) => {
+    const environment = { RAFTLAB_INSIGHT: "1", ...config.environment };
+    const ran = await runSeed(build.program, lab, seed, folder, { ...config, environment });
     options.onSchedule?.(ran.schedule);
     return ran;
   };

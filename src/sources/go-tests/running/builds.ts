@@ -67,14 +67,14 @@ export class Builds {
     const { environment = {}, go, isRace, isVerbose, run, signal } = options;
     const key = JSON.stringify([lab, environment, go, isRace, isVerbose, run]);
     if (latest?.key === key && latest.state === (await stateOf(latest.sources))) return latest;
-    const order = { environment, go, signal, onOutput() {} };
-    const sources = await sourcesOf(lab, order);
+    const config = { environment, go, signal, onOutput() {} };
+    const sources = await sourcesOf(lab, config);
     if (sources === undefined) return undefined;
     const state = await stateOf(sources);
     const folder = await makeTemporaryFolder("build");
     // A run may be about to start the program of the build before.
     await this.#keep([...this.#folders.slice(-1), folder]);
-    const program = await buildTests(lab, folder, options, { ...order, buildFolder: folder });
+    const program = await buildTests(lab, folder, options, { ...config, buildFolder: folder });
     return signal?.aborted === true ? undefined : { key, sources, state, program };
   }
 

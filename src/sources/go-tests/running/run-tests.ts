@@ -10,7 +10,7 @@ import { prepareServers, type ServerPrograms } from "./server-processes.ts";
 /** The name of the recording, which the tests write into the temporary folder. */
 export const recordingName = "recording";
 
-export type TestOrder = Pick<ProcessRun, "buildFolder" | "environment" | "signal"> & {
+export type TestConfig = Pick<ProcessRun, "buildFolder" | "environment" | "signal"> & {
   /** The path of the program `go`. */
   readonly go: string;
   readonly onOutput: (text: string) => void;
@@ -27,12 +27,12 @@ export async function runTests(
   lab: GoLab,
   folder: string,
   options: RecordOptions,
-  order: TestOrder,
+  config: TestConfig,
 ): Promise<Ran> {
   const { path: overlay, missing } = await realTimeOverlay(lab, folder);
-  const errors = new BuildErrors(order.onOutput);
+  const errors = new BuildErrors(config.onOutput);
   const onOutput = (text: string): void => errors.take(text);
-  const exitCode = await runOnce(lab, folder, options, overlay, { ...order, onOutput });
+  const exitCode = await runOnce(lab, folder, options, overlay, { ...config, onOutput });
   const isBuilt = errors.text === "" || (await stat(join(folder, recordingName))).size > 0;
   const isPlain = isPlainInRealTime(lab);
   if (isBuilt || isPlain || overlay === undefined || exitCode === null || exitCode === 0) {
@@ -40,10 +40,10 @@ export async function runTests(
     // Virtual time is no help if the code does not build.
     return { exitCode, missing: isPlain && !isBuilt ? [] : missing };
   }
-  const own = new BuildErrors(order.onOutput);
+  const own = new BuildErrors(config.onOutput);
   const onOwnOutput = (text: string): void => own.take(text);
   const again = await runOnce(lab, folder, options, await writePlainOverlay(lab, folder), {
-    ...order,
+    ...config,
     onOutput: onOwnOutput,
   });
   own.tell();
@@ -59,14 +59,14 @@ async function runOnce(
   folder: string,
   options: RecordOptions,
   overlay: string | undefined,
-  order: TestOrder,
+  config: TestConfig,
 ): Promise<number | null> {
   const flags = buildFlags(options, overlay);
-  if (lab.shape === "oneProcess") return goTest(lab, options, flags, order);
+  if (lab.shape === "oneProcess") return goTest(lab, options, flags, config);
   const servers = await prepareServers(lab, folder);
-  const built = await buildServers(lab, servers, flags, order);
+  const built = await buildServers(lab, servers, flags, config);
   if (built !== 0) return built;
-  return goTest(lab, options, [...flags, ...servers.test], order);
+  return goTest(lab, options, [...flags, ...servers.test], config);
 }
 
 export const plainRunText =
@@ -82,10 +82,10 @@ export async function buildServers(
   lab: GoLab,
   { builds }: ServerPrograms,
   flags: readonly string[],
-  order: TestOrder,
+  config: TestConfig,
 ): Promise<number | null> {
   for (const build of builds) {
-    const exitCode = await runGo(["build", ...flags, ...build], lab.root, order);
+    const exitCode = await runGo(["build", ...flags, ...build], lab.root, config);
     if (exitCode !== 0) return exitCode;
   }
   return 0;
@@ -106,9 +106,9 @@ export function goTest(
   lab: GoLab,
   { run, isVerbose = false }: RecordOptions,
   flags: readonly string[],
-  order: TestOrder,
+  config: TestConfig,
 ): Promise<number | null> {
-  const environment = { ...order.environment, ...lab.environment };
+  const environment = { ...config.environment, ...lab.environment };
   // The lab of 2018 was written for a Go whose `go test` did not run `go vet` yet.
   const vet = lab.edition === 2018 ? ["-vet=off"] : [];
   // The Makefile of 2026 gives the sharded lab more than Go's ten minutes.
@@ -119,7 +119,7 @@ export function goTest(
     ["test", "-count=1", "-run", run, ...vet, ...timeout, ...verbose, ...flags],
     lab.folder,
     {
-      ...order,
+      ...config,
       environment,
     },
   );
@@ -128,8 +128,8 @@ export function goTest(
 export async function runGo(
   parameters: readonly string[],
   folder: string,
-  { go, ...order }: TestOrder,
+  { go, ...config }: TestConfig,
 ): Promise<number | null> {
-  const ended = await runProcess({ ...order, program: go, parameters, folder });
+  const ended = await runProcess({ ...config, program: go, parameters, folder });
   return ended?.code ?? null;
 }

@@ -2,7 +2,7 @@ import { readdir, stat } from "node:fs/promises";
 import { isAbsolute, join } from "node:path";
 import type { GoLab } from "../lab/lab.ts";
 import { mainFileOf, serverProgramsOf } from "../lab/server-programs.ts";
-import { runGo, type TestOrder } from "./run-tests.ts";
+import { runGo, type TestConfig } from "./run-tests.ts";
 
 /** The folders of all packages that Go builds, then the other files that decide what it builds. */
 const listed = `{{if not .Standard}}{{.Dir}}{{range .EmbedFiles}}
@@ -12,13 +12,13 @@ const listed = `{{if not .Standard}}{{.Dir}}{{range .EmbedFiles}}
 /** The files and folders from which Go builds the tests of a lab; undefined if Go cannot tell. */
 export async function sourcesOf(
   lab: GoLab,
-  order: TestOrder,
+  config: TestConfig,
 ): Promise<readonly string[] | undefined> {
   let output = "";
   const list = (folder: string, ...what: readonly string[]) =>
     runGo(["list", "-deps", "-f", listed, ...what], folder, {
-      ...order,
-      environment: { ...order.environment, ...lab.environment },
+      ...config,
+      environment: { ...config.environment, ...lab.environment },
       onOutput: (text) => void (output += text),
     });
   if ((await list(lab.folder, "-test", ".")) !== 0) return undefined;

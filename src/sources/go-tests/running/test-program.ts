@@ -9,8 +9,8 @@ import {
   buildServers,
   goTest,
   realTimeOverlay,
-  type TestOrder,
   type Ran,
+  type TestConfig,
 } from "./run-tests.ts";
 import { prepareServers } from "./server-processes.ts";
 
@@ -37,14 +37,14 @@ export async function buildTests(
   lab: GoLab,
   folder: string,
   options: RecordOptions,
-  order: TestOrder,
+  config: TestConfig,
 ): Promise<TestProgram | undefined> {
   const { path: overlay, missing } = await realTimeOverlay(lab, folder);
   const flags = buildFlags(options, overlay);
   let servers: string | undefined;
   if (lab.shape === "processes") {
     const prepared = await prepareServers(lab, folder);
-    if ((await buildServers(lab, prepared, flags, order)) !== 0) return undefined;
+    if ((await buildServers(lab, prepared, flags, config)) !== 0) return undefined;
     servers = prepared.folder;
   }
   const path = join(folder, `${basename(lab.folder)}.test`);
@@ -54,7 +54,7 @@ export async function buildTests(
   await chmod(captureScriptPath, 0o755);
   let output = "";
   const exitCode = await goTest(lab, options, [...flags, "-exec", quoted(captureScriptPath)], {
-    ...order,
+    ...config,
     onOutput: (text) => void (output += text),
   });
   const packageName = /^ok[ \t]+(\S+)/m.exec(output)?.[1];
@@ -85,7 +85,7 @@ export async function runProgram(
   program: TestProgram,
   lab: GoLab,
   folder: string,
-  { environment, onOutput, signal }: Omit<TestOrder, "go">,
+  { environment, onOutput, signal }: Omit<TestConfig, "go">,
 ): Promise<Ran> {
   const { path, parameters, searchPath, packageName, servers, missing } = program;
   const timeoutMillis = killTimeoutMillis(parameters);

@@ -10,7 +10,7 @@ import type { ProbedStatement } from "../lines/probed-statement.ts";
 import type { RecordOptions } from "../request/recording.ts";
 import { runProcess } from "../lab/run-process.ts";
 import { newerGoIn } from "./go-environment.ts";
-import { buildFlags, runGo, type TestOrder, type Ran } from "./run-tests.ts";
+import { buildFlags, runGo, type Ran, type TestConfig } from "./run-tests.ts";
 import type { VirtualNotice } from "../request/search.ts";
 import { identityMark, shortSeed, type RunnableSeed, type WholeSeed } from "../request/seed.ts";
 import { sharesLocks } from "../short/shared-locks.ts";
@@ -99,7 +99,7 @@ export async function buildVirtual(
     folder,
     `${basename(lab.folder)}.test${process.platform === "win32" ? ".exe" : ""}`,
   );
-  const compile = async (overlay: string | undefined, own: TestOrder["environment"]) => {
+  const compile = async (overlay: string | undefined, own: TestConfig["environment"]) => {
     let output = "";
     // `go vet` would examine Go's whole library again. A run in real time still has it.
     const flags = ["-c", "-vet=off", "-o", path, ...buildFlags(options, overlay)];
@@ -252,11 +252,11 @@ export async function runSeed(
   lab: GoLab,
   seed: RunnableSeed,
   folder: string,
-  order: Omit<TestOrder, "go">,
+  config: Omit<TestConfig, "go">,
 ): Promise<RanSeed> {
   const { parameters, environment: own, schedule } = await startOfSeed(program, seed, folder);
-  const environment = { ...order.environment, ...own };
-  const ran = await runProgram({ ...program, parameters }, lab, folder, { ...order, environment });
+  const environment = { ...config.environment, ...own };
+  const ran = await runProgram({ ...program, parameters }, lab, folder, { ...config, environment });
   return { ...ran, schedule: await readFile(schedule, "utf8") };
 }
 

@@ -12,7 +12,7 @@ export interface VirtualGoProgress {
   readonly fraction: number;
 }
 
-export interface ProofOrder {
+export interface PatchSelfTestConfig {
   readonly go: string;
   readonly isRace: boolean;
   readonly replaced: Readonly<Record<string, string>>;
@@ -33,13 +33,13 @@ const selfTestTimeoutMillis = 30_000;
  *
  * Go keeps the library that it compiles here, so the lab's own tests are built in seconds afterwards.
  */
-export async function flawOfPatch(order: ProofOrder): Promise<string | undefined> {
+export async function flawOfPatch(config: PatchSelfTestConfig): Promise<string | undefined> {
   const folder = await makeTemporaryFolder("proof");
   try {
     const program = join(folder, "proof.exe");
-    const error = await build(program, folder, order);
+    const error = await build(program, folder, config);
     if (error !== undefined) return `it cannot be built with a virtual clock (${error})`;
-    order.onProgress({ step: "proving", fraction: buildShare });
+    config.onProgress({ step: "proving", fraction: buildShare });
     const runs: string[] = [];
     for (const [seed, prints] of [
       ["1", ""],
@@ -48,10 +48,10 @@ export async function flawOfPatch(order: ProofOrder): Promise<string | undefined
     ] as const) {
       const schedule = join(folder, `schedule-${runs.length}`);
       const { isOk, output } = await outputOf(program, [], folder, {
-        signal: order.signal,
+        signal: config.signal,
         timeoutMillis: selfTestTimeoutMillis,
         environment: {
-          ...order.environment,
+          ...config.environment,
           RAFTLAB_SEED: seed,
           RAFTLAB_PROOF_PRINTS: prints,
           RAFTLAB_SCHEDULE: schedule,
@@ -72,8 +72,8 @@ export async function flawOfPatch(order: ProofOrder): Promise<string | undefined
 }
 
 /** Returns Go's error; undefined if the program is built. */
-async function build(program: string, folder: string, order: ProofOrder) {
-  const { go, isRace, replaced, signal, onProgress } = order;
+async function build(program: string, folder: string, config: PatchSelfTestConfig) {
+  const { go, isRace, replaced, signal, onProgress } = config;
   onProgress({ step: "building", fraction: 0 });
   const overlay = join(folder, "overlay.json");
   await writeFile(overlay, JSON.stringify({ Replace: replaced }));
@@ -81,7 +81,7 @@ async function build(program: string, folder: string, order: ProofOrder) {
   await writeFile(join(folder, "proof_test.go"), await goFile("proof/proof_test.go"));
   const environment = {
     ...compilerEnvironment,
-    ...order.environment,
+    ...config.environment,
     GO111MODULE: "on",
     GOWORK: "off",
   };

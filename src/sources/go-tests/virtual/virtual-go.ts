@@ -9,7 +9,7 @@ import { markedText, MissingAnchor, patchLibrary } from "./library-patch.ts";
 import { outputOf } from "./output-of.ts";
 import { flawOfPatch, type VirtualGoProgress } from "./proof.ts";
 
-export interface VirtualGoOrder {
+export interface VirtualGoConfig {
   /** The path of the program `go`. */
   readonly go: string;
   readonly lab: Pick<GoLab, "module">;
@@ -49,18 +49,18 @@ const [oldestMinor, newestMinor] = [19, 27];
  * The test program then reads `RAFTLAB_SEED`, and writes its schedule to the file `RAFTLAB_SCHEDULE`. It
  * ends by itself if the test cannot go on.
  */
-export async function virtualGoFor(order: VirtualGoOrder): Promise<VirtualGo> {
-  const made = await make(order).catch((error: unknown) => {
+export async function virtualGoFor(config: VirtualGoConfig): Promise<VirtualGo> {
+  const made = await make(config).catch((error: unknown) => {
     return unavailable("here", errorText(error));
   });
-  if (order.signal?.aborted !== true) return made;
+  if (config.signal?.aborted !== true) return made;
   return { kind: "unavailable", why: "The build of virtual time was stopped." };
 }
 
-async function make(order: VirtualGoOrder): Promise<VirtualGo> {
-  const { go, lab, isRace = false, signal, onProgress = () => {} } = order;
+async function make(config: VirtualGoConfig): Promise<VirtualGo> {
+  const { go, lab, isRace = false, signal, onProgress = () => {} } = config;
   // Without this, Go would download the version that a go.mod asks for.
-  const own = { ...order.environment, GOTOOLCHAIN: "local" };
+  const own = { ...config.environment, GOTOOLCHAIN: "local" };
   const { version, system, root, moduleCache } = await factsOf(go, own, signal);
   const withGo = `with Go ${version}${isRace ? " and -race" : ""}`;
   // A release candidate has a version such as 1.28rc1.

@@ -29,7 +29,7 @@ import { keepAside, keepAsideIfThere } from "../derived-file.ts";
 import { markOf } from "../file-guard.ts";
 import { beginningAfter, nothingBefore } from "../raftos/log-file-beginning.ts";
 import { snapshotBeside } from "../node-paths.ts";
-import { InOrder } from "./in-order.ts";
+import { SerialQueue } from "./serial-queue.ts";
 import { Looks } from "./looks.ts";
 import { paced } from "../../../platform/index.ts";
 import { readOpen } from "./read-wal.ts";
@@ -100,7 +100,7 @@ export class WalFile implements FollowedWal {
   /** Everything that is durable. */
   #saved: Persistent;
   #logFile: LogFileBeginning;
-  readonly #writes = new InOrder();
+  readonly #writes = new SerialQueue();
   #closed = false;
   #isToTear = false;
   readonly #looks = new Looks(() => this.#look());

@@ -27,7 +27,7 @@ import {
   inOrder,
   joinedLogs,
   logsOfSources,
-} from "./in-order.ts";
+} from "./merge-logs.ts";
 import { inContext } from "./in-context.ts";
 import { Leftovers, type RunStatements } from "./leftovers.ts";
 import { LogParts, type LogSection, type Test } from "./log-parts.ts";

@@ -1,4 +1,4 @@
-import { hasDate } from "./in-order.ts";
+import { hasDate } from "./merge-logs.ts";
 import type { LabLog } from "./document.ts";
 import type { RunStatements } from "./leftovers.ts";
 import { termOf, type NodeStatement } from "./node-statement.ts";

@@ -4,7 +4,7 @@ import { moment } from "../lines/times.ts";
 import { replicaSet } from "../programs/mongodb.ts";
 import { metaGroup } from "../programs/nats.ts";
 import type { LabLog } from "./document.ts";
-import { timeAfter } from "./in-order.ts";
+import { timeAfter } from "./merge-logs.ts";
 import { unnamedProcessesIn } from "./unnamed-processes.ts";
 
 // Most lines of Consul, Nomad, Vault, MongoDB and NATS do not name their node. If the logs of several nodes are

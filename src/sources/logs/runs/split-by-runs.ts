@@ -1,6 +1,6 @@
 import { grouped } from "../../../platform/index.ts";
 import { isUnique, Linked } from "./apart.ts";
-import { hasDate } from "./in-order.ts";
+import { hasDate } from "./merge-logs.ts";
 import { termOf, type NodeStatement } from "./node-statement.ts";
 import { nodeIdentityOf } from "./spellings.ts";
 

@@ -60,7 +60,7 @@ const request = v.variant("kind", [
   }),
   // The pointer or the keyboard focus is on this index of the log table; null when it has left.
   v.object({ kind: v.literal("point"), index: v.nullable(count) }),
-  // The response to a PageOrder: a PNG as a URL, or a part of the run. Null if there is none.
+  // The response to a PageExportRequest: a PNG as a URL, or a part of the run. Null if there is none.
   v.object({
     kind: v.literal("answered"),
     ticket: count,

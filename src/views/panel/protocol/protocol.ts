@@ -79,7 +79,7 @@ export interface NodeEntry {
  * What the host asks from the page when it exports a picture. The page responds with `answered` and
  * the same ticket.
  */
-export type PageOrder =
+export type PageExportRequest =
   /** Asks for a PNG of an SVG picture, `scale` times as large. */
   | {
       readonly kind: "paint";

@@ -3,7 +3,7 @@ import type { Translate } from "../../wording/index.ts";
 import { momentTime } from "../cluster/moment-time.ts";
 
 /** If there is no room for all marks, the kinds that come first in this list are kept. */
-export const markOrder = [
+export const markPriority = [
   "finding",
   "branch",
   "leader",
@@ -35,7 +35,7 @@ export function thinned(
     taken.fill(1, Math.max(0, position - apart + 1), position + apart);
   for (const time of bookmarks) take(Math.round(at(time) - left));
   const kept: PlacedMark[] = [];
-  for (const kind of markOrder) {
+  for (const kind of markPriority) {
     const droppedLeaders: number[] = [];
     for (const mark of marks) {
       if (mark.kind !== kind) continue;

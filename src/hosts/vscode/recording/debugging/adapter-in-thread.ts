@@ -12,7 +12,7 @@ export class AdapterInThread implements DebugAdapter {
   readonly #stopping = new AbortController();
   readonly #waiting: DebugProtocolMessage[] = [];
   #isListening = false;
-  #send: ((order: unknown) => void) | undefined;
+  #send: ((request: unknown) => void) | undefined;
 
   readonly onDidSendMessage = this.#sent.event;
   /** Resolves when the thread and its processes have ended. Rejects if the thread has failed. */

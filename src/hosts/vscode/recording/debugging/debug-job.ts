@@ -6,12 +6,12 @@ import {
   type DebugLaunch,
 } from "../../../../sources/go-tests/index.ts";
 
-/** `listening` is the first word: the job takes VS Code's messages as orders from then on. */
+/** `listening` is the first word: the job takes VS Code's messages as requests from then on. */
 export type DebugWord = DapMessage | "listening";
 
 export const debugJob: Job<DebugLaunch, DebugWord, void> = async (launch, link) => {
   const adapter = startDebugAdapter(launch, (message) => link.send(message));
-  link.onOrder((message: unknown) => adapter.take(message));
+  link.onRequest((message: unknown) => adapter.take(message));
   link.send("listening");
   await stopped(link.signal);
   await adapter.close();

@@ -26,7 +26,7 @@ import type { Parts } from "../../window/parts.ts";
 import { AdapterInThread } from "./adapter-in-thread.ts";
 import { followStop } from "./follow-stop.ts";
 
-export interface DebugOrder {
+export interface SeedDebugConfig {
   readonly launch: DebugLaunch;
   /** The recording of the same seed. The panel shows it while the debugger runs. */
   readonly run: Run;
@@ -34,8 +34,8 @@ export interface DebugOrder {
   readonly file: Uri;
 }
 
-/** An order that VS Code debugs. Its button Restart makes a new adapter for the same order. */
-interface Debugged extends DebugOrder {
+/** A config that VS Code debugs. Its button Restart makes a new adapter for the same config. */
+interface Debugged extends SeedDebugConfig {
   readonly id: string;
   readonly shown: PanelSession | undefined;
   /** Called at each stop, and when the adapter has ended. */
@@ -59,14 +59,14 @@ export class SeedDebugger {
   }
 
   /** Ends the session before, and waits for the first stop. Returns false if it was cancelled or has failed. */
-  async start(order: DebugOrder): Promise<boolean> {
+  async start(config: SeedDebugConfig): Promise<boolean> {
     await this.#stop();
     const { panel } = this.#parts;
-    const { launch, run, file } = order;
+    const { launch, run, file } = config;
     panel.explore(run);
     const id = crypto.randomUUID();
     const arrival = new Promise<void>((arrived) => {
-      this.#debugged = { ...order, id, shown: panel.session, arrived };
+      this.#debugged = { ...config, id, shown: panel.session, arrived };
     });
     await this.#showBesidePanel(file);
     const configuration = {

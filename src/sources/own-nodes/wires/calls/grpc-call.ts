@@ -19,7 +19,7 @@ import {
   type CallDirection,
   type CallRoute,
 } from "./route.ts";
-import { StreamOrder } from "./stream-order.ts";
+import { OrderedSendQueue } from "./stream-order.ts";
 
 const statuses = { ok: "0", cancelled: "1", late: "4", tooLarge: "8", unavailable: "14" } as const;
 const millisPerUnit: Readonly<Record<string, number>> = {
@@ -136,7 +136,7 @@ class GrpcCall {
     sink: { write(frame: Buffer): void; end(): void },
   ): void {
     const frames = new GrpcFrames();
-    const order = new StreamOrder();
+    const order = new OrderedSendQueue();
     const inTurn = (send: () => void) => order.add(() => (this.#isOver ? undefined : send()));
     let reading = Promise.resolve();
     source.on("data", (chunk: Buffer) => {

@@ -5,7 +5,7 @@ import { headersToSend, wholeBody } from "./http-exchange.ts";
 import { readHttpReply } from "./http-values.ts";
 import { announcesStream, mayBeStreamed, ReplyParts } from "./reply-parts.ts";
 import { passOn, warnOfFailure, warnOfSize, type CallRoute } from "./route.ts";
-import { StreamOrder } from "./stream-order.ts";
+import { OrderedSendQueue } from "./stream-order.ts";
 
 /** A call of HTTP whose request has arrived. */
 export interface DeliveredHttpCall {
@@ -38,7 +38,7 @@ export async function carryHttpReply(
 
 async function carryStream(call: DeliveredHttpCall, reply: IncomingMessage): Promise<void> {
   const { route, name, response } = call;
-  const [parts, order] = [new ReplyParts(reply), new StreamOrder()];
+  const [parts, order] = [new ReplyParts(reply), new OrderedSendQueue()];
   const { "content-length": _, ...headers } = headersToSend({
     headers: reply.headers,
     body: parts.rest,

@@ -1,5 +1,5 @@
 /** The parts of one stream leave in their order, even if the router delays them differently. */
-export class StreamOrder {
+export class OrderedSendQueue {
   readonly #waiting: { readonly send: () => void; isDue: boolean }[] = [];
 
   /** Gives a part its position. It is sent when the returned function was called for it and for all before it. */

@@ -14,7 +14,7 @@ const kept = join(import.meta.dirname, "../../../../released/225f3d1/1-kept-run"
 const link = {
   signal: new AbortController().signal,
   send() {},
-  onOrder() {},
+  onRequest() {},
   rest: () => undefined,
 };
 

@@ -21,27 +21,27 @@ function planFor(check: LabCheck, way: "own" | "race" | "real" = "own"): CheckPl
   );
 }
 
-function ordersOf(check: LabCheck, count: number, plan = planFor(check)) {
+function requestsOf(check: LabCheck, count: number, plan = planFor(check)) {
   return Array.from({ length: count }, () => plan.next(check) ?? []).flat();
 }
 
 test("each test runs once in the lab's order, and then most seeds go to the tests with faults", () => {
-  const orders = ordersOf(checkOf(tests, []), 103);
+  const requests = requestsOf(checkOf(tests, []), 103);
   assert.deepEqual(
-    orders.slice(0, 3).map(({ test: name, way }) => [name, way]),
+    requests.slice(0, 3).map(({ test: name, way }) => [name, way]),
     tests.map((name) => [name, "own"]),
   );
-  const share = (name: string) => orders.filter((each) => each.test === name).length;
+  const share = (name: string) => requests.filter((each) => each.test === name).length;
   assert(share(c) > 2.5 * share(a), `${share(c)} and ${share(a)}`);
-  assert.equal(new Set(orders.map(({ number }) => number)).size, orders.length);
-  assert(orders.some(({ way }) => way === "harsh"));
+  assert.equal(new Set(requests.map(({ number }) => number)).size, requests.length);
+  assert(requests.some(({ way }) => way === "harsh"));
 });
 
 test("after an edit, the seed that failed comes first, and then its test", () => {
   const old = checkOf(tests, [failing(c, cause, { seed: "7-k3f9-x" }), failing(b, cause)]);
-  const orders = ordersOf(checkOf(tests, [], failuresToReplay(old)), 3);
+  const requests = requestsOf(checkOf(tests, [], failuresToReplay(old)), 3);
   assert.deepEqual(
-    orders.map(({ test: name, number }) => [name, number]),
+    requests.map(({ test: name, number }) => [name, number]),
     [
       [c, 7],
       [b, 100],
@@ -54,24 +54,24 @@ test("a test that always fails gets no more seeds, but one that only breaks a ru
   const thrice = (name: string, isRefused: boolean) =>
     [1, 2, 3].map(() => failing(name, cause, { isRefused }));
   const check = checkOf(tests, [...thrice(a, true), ...thrice(b, false), ...thrice(c, true)]);
-  const orders = ordersOf(check, 9);
-  assert.deepEqual([...new Set(orders.map(({ test: name }) => name))], [b]);
-  assert.deepEqual([...new Set(orders[0]?.known)], ["vote-is-saved"]);
+  const requests = requestsOf(check, 9);
+  assert.deepEqual([...new Set(requests.map(({ test: name }) => name))], [b]);
+  assert.deepEqual([...new Set(requests[0]?.known)], ["vote-is-saved"]);
   const hopeless = checkOf(
     tests,
     tests.flatMap((name) => thrice(name, true)),
   );
-  assert.deepEqual(ordersOf(hopeless, 1), []);
+  assert.deepEqual(requestsOf(hopeless, 1), []);
 });
 
 test("the tests of an unwritten part, and of later parts, do not run", () => {
   const check = checkOf(tests, [], { unwritten: [{ part: "3B", function: "Start" }] });
-  assert.deepEqual([...new Set(ordersOf(check, 9).map(({ test: name }) => name))], [a]);
+  assert.deepEqual([...new Set(requestsOf(check, 9).map(({ test: name }) => name))], [a]);
 });
 
 test("real time runs each test once, and goes on where it was stopped", () => {
   const names = (check: LabCheck) =>
-    ordersOf(check, 9, planFor(check, "real")).map(({ test: name }) => name);
+    requestsOf(check, 9, planFor(check, "real")).map(({ test: name }) => name);
   assert.deepEqual(names(checkOf(tests, [])), tests);
   assert.deepEqual(names(checkOf(tests, passing(a, 1, "real"))), [b, c]);
 });
@@ -79,10 +79,10 @@ test("real time runs each test once, and goes on where it was stopped", () => {
 test("a test that stops virtual time runs once in real time, and gets no more seeds", () => {
   const check = checkOf(tests, []);
   const plan = planFor(check);
-  ordersOf(check, 3, plan);
+  requestsOf(check, 3, plan);
   plan.leaveVirtualTime(b);
   plan.leaveVirtualTime(b);
-  const own = ordersOf(check, 30, plan).filter(({ test: name }) => name === b);
+  const own = requestsOf(check, 30, plan).filter(({ test: name }) => name === b);
   assert.deepEqual(
     own.map(({ way }) => way),
     ["real"],
@@ -92,7 +92,7 @@ test("a test that stops virtual time runs once in real time, and gets no more se
 test("with -race, such a test keeps the race detector in real time", () => {
   const check = checkOf(tests, []);
   const plan = planFor(check, "race");
-  ordersOf(check, 3, plan);
+  requestsOf(check, 3, plan);
   plan.leaveVirtualTime(b);
   const { way, isRealTime } = plan.next(check) ?? assert.fail("no order");
   assert.deepEqual([way, isRealTime], ["race", true]);
@@ -102,9 +102,9 @@ test("a test that virtual time cannot run gets no seed, not even its first one",
   const check = checkOf(tests, []);
   const plan = planFor(check);
   plan.leaveVirtualTime(b);
-  const orders = ordersOf(check, 20, plan).filter((each) => each.test === b);
+  const requests = requestsOf(check, 20, plan).filter((each) => each.test === b);
   assert.deepEqual(
-    orders.map(({ way, isRealTime }) => [way, isRealTime]),
+    requests.map(({ way, isRealTime }) => [way, isRealTime]),
     [["real", true]],
   );
 });
@@ -119,7 +119,7 @@ test("after a save, only the tests that failed run, until their failure has a ve
     isReplayOnly: true,
   });
   assert.deepEqual(
-    ordersOf(check, 3, plan).map((each) => `${each.test} ${each.way} ${each.number}`),
+    requestsOf(check, 3, plan).map((each) => `${each.test} ${each.way} ${each.number}`),
     [7, 100, 101].map((number) => `${b} own ${number}`),
   );
   assert.equal(plan.next(checkOf(tests, passing(b, 5), past)), undefined);

@@ -9,7 +9,7 @@ import { checkOf, failing, passing } from "../../../rules/lab-check/checks.ts";
 const name = "TestB3B";
 const failed = { test: name, way: "own", seed: "7-k3f9-B3B" } as const;
 
-/** A check whose first worker has got its first order. */
+/** A check whose first worker has got its first request. */
 function running(check = checkOf([name], passing(name, 5))) {
   const shared = new SharedCheck("", check);
   const plan = new CheckPlan(check, [name], "own", {
@@ -19,19 +19,19 @@ function running(check = checkOf([name], passing(name, 5))) {
   });
   const dispatcher = new Dispatcher(shared, plan, { tests: [name], ways: ["own"] });
   const worker = dispatcher.connect();
-  const order = worker.nextOrder();
+  const request = worker.nextRequest();
   const end = (run: EndedRun) => {
     worker.report({ kind: "ended", run, test: name, millis: 1 });
-    return worker.nextOrder();
+    return worker.nextRequest();
   };
   const state = () => labResultOf(shared.check).parts[0]?.state;
-  return { shared, dispatcher, worker, order, end, state };
+  return { shared, dispatcher, worker, request, end, state };
 }
 
 test("when the time is over, only a worker with a failed seed goes on, and its failure counts", () => {
   const { dispatcher, worker, end, state } = running();
   const other = dispatcher.connect();
-  other.nextOrder();
+  other.nextRequest();
   worker.report({ kind: "failed", failed });
   dispatcher.endTime();
   assert.deepEqual([worker.signal.aborted, other.signal.aborted], [false, true]);
@@ -43,8 +43,8 @@ test("a failed seed keeps its part from passing at once, and the next check begi
   const first = running();
   first.worker.report({ kind: "failed", failed });
   assert.equal(first.state(), "notTried");
-  const { shared, order, end, state } = running(first.shared.check);
-  assert.equal(order?.number, 7);
+  const { shared, request, end, state } = running(first.shared.check);
+  assert.equal(request?.number, 7);
   end(failing(name, null));
   assert.deepEqual([state(), shared.check.unread], ["fails", []]);
 });
@@ -55,9 +55,9 @@ test("an excused failure gets one run in real time, even after the time is over"
   dispatcher.endTime();
   assert.equal(end(failing(name, null, { isDoubtful: true })), null);
   const deciding = dispatcher.connect("deciding");
-  const order = deciding.nextOrder();
-  assert.deepEqual([order?.way, order?.isRealTime, state()], ["real", true, "notTried"]);
-  assert.equal(dispatcher.connect("deciding").nextOrder(), null);
+  const request = deciding.nextRequest();
+  assert.deepEqual([request?.way, request?.isRealTime, state()], ["real", true, "notTried"]);
+  assert.equal(dispatcher.connect("deciding").nextRequest(), null);
   dispatcher.endTime();
   assert(!deciding.signal.aborted);
   assert.equal(end({ test: name, way: "real", isJudged: true, failure: null }), null);

@@ -8,7 +8,11 @@ import {
   positionOnMessageLine,
   timelineMessageOf,
 } from "../../../../../src/views/panel/timeline/message-paths.ts";
-import { markBeside, markOrder, thinned } from "../../../../../src/views/panel/timeline/marks.ts";
+import {
+  markBeside,
+  markPriority,
+  thinned,
+} from "../../../../../src/views/panel/timeline/marks.ts";
 import {
   firstZoom,
   lanePieces,
@@ -173,7 +177,7 @@ test("where marks are dense, a finding is kept before a crash, and a crash befor
 });
 
 test("marks that are kept stand apart, in order, and every kind has its place in it", () => {
-  const kinds: readonly MarkPictureKind[] = [...markOrder];
+  const kinds: readonly MarkPictureKind[] = [...markPriority];
   const marks = Array.from({ length: 3000 }, (_, at) =>
     mark(kinds[at % kinds.length] ?? "commit", at * 0.7),
   );
@@ -195,7 +199,7 @@ test("marks that are kept stand apart, in order, and every kind has its place in
     submit: true,
     commit: true,
   };
-  assert.deepEqual(markOrder.toSorted(), Object.keys(all).toSorted());
+  assert.deepEqual(markPriority.toSorted(), Object.keys(all).toSorted());
 });
 
 test("from mark to mark one goes past the moment one is at", () => {

@@ -3,7 +3,7 @@ package labrpc
 // Only a program for the debugger has the files of this folder. It stops itself at the statement that its request
 // names, and reports where it is. A condition in Delve would stop the program at every statement to test it.
 //
-// The adapter appends requests to one file, and we append reports to another. orders.ts has the same fields.
+// The adapter appends requests to one file, and we append reports to another. debuggee-protocol.ts has the same fields.
 // All of this runs in RaftLabAside, so it does not change the run.
 
 import (

@@ -1,7 +1,7 @@
 /** The requests to the debugged program, and its responses. `virtual/go/debugging/stops.go` explains the fields. */
 import * as v from "valibot";
 
-export interface StopOrder {
+export interface StopRequest {
   readonly statement?: number;
   readonly follow?: { readonly serial: number; readonly depth: number };
   readonly afterStep?: number;
@@ -13,8 +13,8 @@ export interface StopOrder {
   readonly stays?: true;
 }
 
-/** With such an order the program needs no Delve, and never stops. */
-export type ScoutOrder = { readonly end: number | null } & (
+/** With such a request the program needs no Delve, and never stops. */
+export type ScanRequest = { readonly end: number | null } & (
   | { readonly last: StatementPattern }
   | { readonly watch: { readonly life: number; readonly path: readonly string[] } }
 );

@@ -1,5 +1,5 @@
 /** Does one piece of work after another. Once one has failed, all later ones fail for the same reason. */
-export class InOrder {
+export class SerialQueue {
   /** The last piece of work; undefined if it is done. */
   #last: Promise<void> | undefined;
 

@@ -112,10 +112,10 @@ async function secondsToBuild(lab: GoLab): Promise<number> {
 async function secondsToBug(command: string, lab: GoLab): Promise<number> {
   await edit(lab);
   await rm(await keepingFolder("checks", env), { recursive: true });
-  const words = ["record", lab.folder, "--check"];
+  const args = ["record", lab.folder, "--check"];
   const begin = performance.now();
   // The command's guards end its programs and remove its folders.
-  const child = spawn(process.execPath, ["--require", asTerminal, command, ...words], {
+  const child = spawn(process.execPath, ["--require", asTerminal, command, ...args], {
     env,
     timeout: 1000 * timeoutSeconds,
     killSignal: "SIGKILL",

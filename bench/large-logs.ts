@@ -136,7 +136,7 @@ async function writeLog(bytes: number, quietLines: number): Promise<void> {
         text += `${head}finished scheduled compaction at ${line} (took ${line % 97}.3ms), ${"x".repeat(line % 60)}\n`;
       if (quietLines === 0 || line % quietLines === 0)
         text += election(++term)
-          .map((words) => `${head}${words}\n`)
+          .map((args) => `${head}${args}\n`)
           .join("");
     }
     written += (await file.write(text)).bytesWritten;

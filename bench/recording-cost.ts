@@ -95,11 +95,11 @@ async function runPlain(): Promise<void> {
 }
 
 /** The time of the command's own process, without the programs that it starts. */
-async function commandSeconds(words: readonly string[]): Promise<number> {
+async function commandSeconds(args: readonly string[]): Promise<number> {
   let output = "";
   const ended = await runProcess({
     program: process.execPath,
-    parameters: ["--require", preload, resolve(values.command), ...words],
+    parameters: ["--require", preload, resolve(values.command), ...args],
     folder: scratch,
     environment,
     onOutput: (text) => void (output += text),

@@ -158,7 +158,7 @@ class Reader {
       case '"':
         return stringText(this.#string());
       default:
-        return this.#numberOrWord();
+        return this.#numberOrKeyword();
     }
   }
 
@@ -187,7 +187,7 @@ class Reader {
     return value;
   }
 
-  #numberOrWord(): string {
+  #numberOrKeyword(): string {
     this.#literal.lastIndex = this.#at;
     const token = this.#literal.exec(this.#text)?.[0];
     invariant(token !== undefined, "a value is where JSON.parse found one");

@@ -25,7 +25,7 @@ export interface RecognisedVariable<Value> {
 
 /** Finds the paper's variables under their usual spellings. If two variables fit one, neither is taken. */
 export function recogniseVariables(variables: Variables): RecognisedVariables {
-  const words = [...variables].map(([name, text]) => ({ name, text, word: wordOf(name) }));
+  const words = [...variables].map(([name, text]) => ({ name, text, word: normaliseName(name) }));
   const find = <Value>(spelling: RegExp, read: (text: string) => Value | undefined) => {
     const found = words.flatMap(({ name, text, word }) => {
       const value = spelling.test(word) ? read(text) : undefined;
@@ -65,7 +65,7 @@ const spellings = {
 };
 
 /** The last part of a name, without capitals and underscores. */
-function wordOf(name: string): string {
+function normaliseName(name: string): string {
   return name
     .slice(name.lastIndexOf(".") + 1)
     .replaceAll("_", "")
@@ -75,13 +75,13 @@ function wordOf(name: string): string {
 /** Reads `Leader`, `"follower"`, `STATE_CANDIDATE` and the like. */
 function roleIn(text: string): Role["kind"] | undefined {
   const word = text.toLowerCase().replaceAll(/[^a-z]/g, "");
-  const role = roleWord.exec(word)?.[1];
+  const role = rolePattern.exec(word)?.[1];
   if (role === undefined) return undefined;
   if (role.startsWith("l")) return "leader";
   return role.startsWith("c") ? "candidate" : "follower";
 }
 
-const roleWord =
+const rolePattern =
   /^(?:raft|rf|server|node|peer)?(?:state|status|role|is|[ekrs])?(leader|candidater?|foll?ower|follow)(?:state|status|role)?$/;
 
 function numberIn(text: string): number | undefined {

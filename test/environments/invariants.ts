@@ -82,7 +82,7 @@ function inFiles({ files, view, truth, paths: labPaths }: StudentLab): readonly 
 function inList({ list, running, view, truth }: StudentLab): readonly string[] {
   if (list === undefined) return ["the list shows nothing"];
   const leader = running && leaderIn(running.watch.view);
-  const name = leader === undefined ? null : running?.words.nameOf(leader.id);
+  const name = leader === undefined ? null : running?.format.nameOf(leader.id);
   const isOnEveryNode = (command: string) =>
     [...(view?.nodes.values() ?? [])].every(({ log, lastApplied }) =>
       slice(log, 1, lastApplied).some((entry) => logLine(entry).includes(command)),

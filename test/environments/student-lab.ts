@@ -160,7 +160,7 @@ export class StudentLab {
   async #refreshList(): Promise<void> {
     const { truth, running } = this;
     if (this.#isBusy) return;
-    const cluster = running ? clusterNow(running.watch.view, running.words.nameOf) : "none";
+    const cluster = running ? clusterNow(running.watch.view, running.format.nameOf) : "none";
     try {
       await Promise.all([this.cluster?.settled(), this.#started?.storage.keep()]);
       const progress = await checkLabProgress(this.paths);

@@ -119,11 +119,11 @@ function format(files) {
 /**
  * @param {string} name
  * @param {string} script in node_modules
- * @param {readonly string[]} words
+ * @param {readonly string[]} args
  * @returns {Step}
  */
-function tool(name, script, words) {
-  return { name, parameters: [`node_modules/${script}`, ...words], isWaiting: false };
+function tool(name, script, args) {
+  return { name, parameters: [`node_modules/${script}`, ...args], isWaiting: false };
 }
 
 /** @param {(file: string) => boolean} isChosen */

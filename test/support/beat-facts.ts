@@ -1,5 +1,5 @@
 import { Run, type RunSource } from "../../src/run/index.ts";
-import { sceneNodeWords } from "../../src/views/panel/beats/scene-words.ts";
+import { formatSceneNode } from "../../src/views/panel/beats/scene-labels.ts";
 import { timerOf } from "../../src/views/panel/cluster/node-look.ts";
 import { sidesOf } from "../../src/views/panel/cluster/partition.ts";
 import type { Picture } from "../../src/views/panel/index.ts";
@@ -47,7 +47,7 @@ function factsOf(picture: Picture) {
     text: beat.text,
     parts: parts.join(" "),
     roles: each(({ life, role }) => (life === "running" ? role : "down")),
-    labels: each((node) => sceneNodeWords(node, scene, picture, inEnglish).label, ", "),
+    labels: each((node) => formatSceneNode(node, scene, picture, inEnglish).label, ", "),
     terms: each(({ currentTerm }) => currentTerm),
     values: each(({ id }) => values[id] || "-"),
     /** An entry that is not final stands in brackets. */

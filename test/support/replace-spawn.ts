@@ -8,15 +8,15 @@ import type { TestContext } from "node:test";
  */
 export function replaceSpawn(
   context: TestContext,
-  wordsOfNode: (program: string, words: readonly string[]) => readonly string[] | undefined,
+  nodeArgsFor: (program: string, args: readonly string[]) => readonly string[] | undefined,
 ): void {
   const { spawn } = childProcess;
   const { mock } = context.mock.method(
     childProcess,
     "spawn",
-    (program: string, words: readonly string[], options: SpawnOptions) => {
-      const replaced = wordsOfNode(program, words);
-      return spawn(replaced === undefined ? program : process.execPath, replaced ?? words, options);
+    (program: string, args: readonly string[], options: SpawnOptions) => {
+      const replaced = nodeArgsFor(program, args);
+      return spawn(replaced === undefined ? program : process.execPath, replaced ?? args, options);
     },
   );
   syncBuiltinESMExports();

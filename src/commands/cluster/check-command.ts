@@ -13,7 +13,7 @@ import { writeFinding } from "./write-finding.ts";
  */
 export async function checkCluster(
   _raw: unknown,
-  { cluster, files, watch, words }: RunningCluster,
+  { cluster, files, watch, format }: RunningCluster,
   host: Host,
 ): Promise<Checked | undefined> {
   const comparing = host.t("Comparing the files of {0}", nodesText(cluster.members.length, host.t));
@@ -27,15 +27,15 @@ export async function checkCluster(
   });
   if (differences === undefined) return undefined;
   const { findings, eventCount: events } = watch;
-  for (const finding of findings) writeFinding(host.output, finding, words);
+  for (const finding of findings) writeFinding(host.output, finding, format);
   const told = differences.map(({ node, file, difference }) => {
     const firstEntry = watch.logFileBeginsAfter(node) + 1;
-    const text = differenceText(difference, words);
+    const text = differenceText(difference, format);
     return { node, file, text, line: lineOf(difference), firstEntry };
   });
-  for (const each of told) host.output.warn(fileText(each, words));
+  for (const each of told) host.output.warn(fileText(each, format));
   if (told.length > 0) host.output.info(whatFollows(host));
-  const found = findings.map(({ code, text }) => ({ check: code, text: inNames(text, words) }));
+  const found = findings.map(({ code, text }) => ({ check: code, text: inNames(text, format) }));
   const { severity, text, offers } = checkSummary(
     {
       findings: found.map((finding) => finding.text),
@@ -43,7 +43,7 @@ export async function checkCluster(
       events,
       nodes: files === null ? 0 : cluster.members.length,
     },
-    words,
+    format,
   );
   if (severity === "information") host.output.info(text);
   host.notify(severity, text, offers);

@@ -1,6 +1,6 @@
 import type { LogIndex, NodeId } from "../../raft/index.ts";
 import type { Difference } from "../../sources/live/index.ts";
-import type { Words } from "../../views/wording/sentences/index.ts";
+import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { outputOffer, type CommandOffer } from "../host/host.ts";
 import { nodesText } from "./sizes.ts";
 
@@ -36,30 +36,30 @@ export interface Summary {
  */
 export function checkSummary(
   { findings, differences, events, nodes }: CheckResult,
-  words: Words,
+  format: FormatContext,
 ): Summary {
   const more = findings.length + differences.length - 1;
   const withMore = (text: string): string =>
-    more > 0 ? words.t("{0} (And {1} more.)", text, more) : text;
+    more > 0 ? format.t("{0} (And {1} more.)", text, more) : text;
   const [finding] = findings;
   if (finding !== undefined) {
-    const text = withMore(words.t("A rule of Raft is broken: {0}", finding));
-    return { severity: "error", text, offers: [outputOffer(words)] };
+    const text = withMore(format.t("A rule of Raft is broken: {0}", finding));
+    return { severity: "error", text, offers: [outputOffer(format)] };
   }
   const [difference] = differences;
-  const held = words.t("No rule was broken in {0} events.", events);
+  const held = format.t("No rule was broken in {0} events.", events);
   if (difference === undefined) {
-    const text = words.t(
+    const text = format.t(
       "No rule was broken in {0} events, and the files of {1} agree.",
       events,
-      nodesText(nodes, words.t),
+      nodesText(nodes, format.t),
     );
     return { severity: "information", text: nodes === 0 ? held : text, offers: [] };
   }
   return {
     severity: differences.some(isTruth) ? "error" : "warning",
-    text: `${withMore(fileText(difference, words))} ${held}`,
-    offers: [...openingOf(difference, words), outputOffer(words)],
+    text: `${withMore(fileText(difference, format))} ${held}`,
+    offers: [...openingOf(difference, format), outputOffer(format)],
   };
 }
 
@@ -69,8 +69,8 @@ function isTruth({ file }: FormattedDifference): boolean {
 }
 
 /** A sentence that names the node and the file. */
-export function fileText({ node, file, text }: FormattedDifference, words: Words): string {
-  return words.t("{0}: {1} {2}", words.nameOf(node), file, text);
+export function fileText({ node, file, text }: FormattedDifference, format: FormatContext): string {
+  return format.t("{0}: {1} {2}", format.nameOf(node), file, text);
 }
 
 /** Null if no single line shows the difference. */
@@ -81,11 +81,11 @@ export function lineOf(difference: Difference): number | null {
 /** A button that opens the log at the line. */
 function openingOf(
   { node, file, line, firstEntry }: FormattedDifference,
-  words: Words,
+  format: FormatContext,
 ): readonly CommandOffer[] {
   if (line === null || !file.endsWith(".log")) return [];
   const argument = { node, index: firstEntry + line - 1 };
   return [
-    { label: words.t("Open Line {0}", line), command: "raftLab.openReplicatedLog", argument },
+    { label: format.t("Open Line {0}", line), command: "raftLab.openReplicatedLog", argument },
   ];
 }

@@ -56,12 +56,12 @@ async function askSpeed(running: RunningCluster, host: Host): Promise<number | u
   return answer === undefined ? undefined : numberIn(answer.text);
 }
 
-function validate(text: string, { words }: RunningCluster): TextValidation {
+function validate(text: string, { format }: RunningCluster): TextValidation {
   const { slowest, fastest } = speedRange;
   const speed = numberIn(text);
   if (speed >= slowest && speed <= fastest) return { isAcceptable: true, message: undefined };
   if (text.trim() === "") return { isAcceptable: false, message: undefined };
-  const message = refusalText({ kind: "badSpeed", slowest, fastest }, words);
+  const message = refusalText({ kind: "badSpeed", slowest, fastest }, format);
   return { isAcceptable: false, message: { message, severity: "error" } };
 }
 

@@ -106,7 +106,7 @@ function onOurNodes(command: ClusterCommand): CommandHandler {
   return (raw, parts, isByHand) => {
     const { host, lab } = parts;
     const { running } = lab;
-    if (running?.isOwnProgram === true) return host.refuse(refusalText(notOffered, running.words));
+    if (running?.isOwnProgram === true) return host.refuse(refusalText(notOffered, running.format));
     return onCluster(command)(raw, parts, isByHand);
   };
 }
@@ -121,7 +121,7 @@ function asClient(kind: "submit" | "read", command: ClusterCommand): CommandHand
     const { about } = running.run.description;
     if (about?.kind === "ownNodes" && about.wire === "raftos")
       return host.refuse(host.t("raftos has no clients. Your script writes and reads the values."));
-    return host.refuse(refusalText({ kind: "noClient" }, running.words), {
+    return host.refuse(refusalText({ kind: "noClient" }, running.format), {
       label: host.t("Open raft-nodes.jsonc"),
       command: "raftLab.openNodesFile",
     });

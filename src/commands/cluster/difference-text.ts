@@ -1,9 +1,9 @@
 import { unreachable } from "../../raft/index.ts";
 import type { Difference } from "../../sources/live/index.ts";
-import { ownerText, type Words } from "../../views/wording/sentences/index.ts";
+import { ownerText, type FormatContext } from "../../views/wording/sentences/index.ts";
 
 /** Tells what is wrong with a node's file. The text stands after the file's name. */
-export function differenceText(difference: Difference, { t, nameOf }: Words): string {
+export function differenceText(difference: Difference, { t, nameOf }: FormatContext): string {
   switch (difference.kind) {
     case "unreadable":
       return t("cannot be read: {0}", difference.error);

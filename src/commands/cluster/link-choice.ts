@@ -39,13 +39,13 @@ export async function pickLink(
   host: Host,
 ): Promise<DirectedLink | null | undefined> {
   const { title, running, among, all } = choice;
-  const { cluster, words } = running;
+  const { cluster, format } = running;
   const ids = cluster.members.map(({ id }) => id);
   const pairs = ids.flatMap((from, at) => ids.slice(at + 1).map((to) => ({ from, to })));
   const items: readonly LinkItem[] = [
     ...(all === undefined ? [] : [{ label: all, link: null }]),
     ...pairs.filter(among).map((link) => ({
-      label: `${words.nameOf(link.from)} – ${words.nameOf(link.to)}`,
+      label: `${format.nameOf(link.from)} – ${format.nameOf(link.to)}`,
       description: statusText(link, running, host),
       link,
     })),
@@ -57,7 +57,7 @@ export async function pickLink(
 /** Tells whether a link is cut or disturbed. The text is empty if it is neither. */
 function statusText(
   { from, to }: DirectedLink,
-  { watch, words }: RunningCluster,
+  { watch, format }: RunningCluster,
   { t }: Host,
 ): string {
   const { view } = watch;
@@ -66,7 +66,7 @@ function statusText(
   const [only] = cut;
   if (cut.length === 2) return t("cut");
   if (only !== undefined) {
-    return t("cut from {0} to {1}", words.nameOf(only.from), words.nameOf(only.to));
+    return t("cut from {0} to {1}", format.nameOf(only.from), format.nameOf(only.to));
   }
   const isDisturbed = ways.some((way) => {
     const found = findLinkFault(view, way.from, way.to);
@@ -79,7 +79,7 @@ function statusText(
 export async function pickWay(
   {
     title,
-    running: { words },
+    running: { format },
     link,
   }: {
     readonly title: string;
@@ -92,7 +92,7 @@ export async function pickWay(
   const items = [
     { label: host.t("Both ways"), ways: both },
     ...both.map((way) => ({
-      label: host.t("Only from {0} to {1}", words.nameOf(way.from), words.nameOf(way.to)),
+      label: host.t("Only from {0} to {1}", format.nameOf(way.from), format.nameOf(way.to)),
       ways: [way],
     })),
   ];

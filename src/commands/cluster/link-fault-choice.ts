@@ -81,7 +81,7 @@ async function askLinkFault(
     value: "",
     validate: (text) => {
       const reason = { kind: "badDelay", longest: longestDelay } as const;
-      return validate(text, delayIn(text) !== undefined, refusalText(reason, running.words));
+      return validate(text, delayIn(text) !== undefined, refusalText(reason, running.format));
     },
     button: null,
   });

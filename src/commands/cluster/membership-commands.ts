@@ -42,13 +42,13 @@ export async function removeNode(
       ? await pickNode({ title, running, among: allNodes }, host)
       : nodeNamed(named, running);
   if (node === undefined) return undefined;
-  const { cluster, words, watch } = running;
+  const { cluster, format, watch } = running;
   if (cluster.members.every(({ id }) => id !== node)) {
-    return host.refuse(refusalText({ kind: "unknownNode", node }, words));
+    return host.refuse(refusalText({ kind: "unknownNode", node }, format));
   }
   if (!isConfirmedArgument(raw) && !(await isMeant(node, running, host))) return undefined;
 
-  const removing = host.t("Removing {0}", words.nameOf(node));
+  const removing = host.t("Removing {0}", format.nameOf(node));
   const refused = await performAction(running, { kind: "removeNode", node }, removing, host);
   if (refused !== undefined) return refused;
   // The node stops in the turn after the one that committed the removal.
@@ -76,7 +76,7 @@ function chooseVoterStatus(host: Host): Promise<"voter" | "learner" | undefined>
 
 function isMeant(
   node: NodeId,
-  { words, watch, files }: RunningCluster,
+  { format, watch, files }: RunningCluster,
   host: Host,
 ): Promise<boolean> {
   const leader = leaderIn(watch.view);
@@ -94,7 +94,7 @@ function isMeant(
     ...(survivesCrashWithout(node, watch.view, leader) ? [] : [fragile]),
   ];
   return host.confirmed({
-    question: host.t("Remove {0} from the cluster?", words.nameOf(node)),
+    question: host.t("Remove {0} from the cluster?", format.nameOf(node)),
     detail: detail.join(" "),
     yes: host.t("Remove"),
   });

@@ -71,14 +71,14 @@ interface MessageItem extends PickItem {
 }
 
 async function pickMessage(
-  { history, words, isOwnProgram }: RunningCluster,
+  { history, format, isOwnProgram }: RunningCluster,
   title: string,
   host: Host,
 ): Promise<MessageId | Refused | undefined> {
   const { inFlight } = history.moment(history.count);
   const items = [...inFlight].map(([id, { message, original }]): MessageItem => ({
-    label: `${words.nameOf(message.from)} → ${words.nameOf(message.to)}`,
-    description: `${original?.method ?? message.kind}, ${host.t("term {0}", message.term)}, ${messageLabel(message, words)}`,
+    label: `${format.nameOf(message.from)} → ${format.nameOf(message.to)}`,
+    description: `${original?.method ?? message.kind}, ${host.t("term {0}", message.term)}, ${messageLabel(message, format)}`,
     id,
   }));
   if (items.length === 0 && isOwnProgram) {

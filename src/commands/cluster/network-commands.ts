@@ -43,7 +43,7 @@ export async function partition(raw: unknown, running: RunningCluster, host: Hos
     );
   }
   if (side !== null && hasJustReturned(raw)) {
-    const names = nodes.map(running.words.nameOf).join(", ");
+    const names = nodes.map(running.format.nameOf).join(", ");
     if (!(await isStillWanted(title, host.t("Cut Off {0}", names), host))) return undefined;
   }
   const actions = cutsAround(nodes, running);
@@ -63,7 +63,7 @@ export async function isolateNode(raw: unknown, running: RunningCluster, host: H
   if (typeof node !== "string") return node;
   const actions = cutsAround([node], running);
   if (actions.length > 0) return change(actions, running, host);
-  const name = running.words.nameOf(node);
+  const name = running.format.nameOf(node);
   return host.refuse(
     running.cluster.members.length === 1
       ? host.t("{0} is the only node, so there is nothing to cut it off from.", name)
@@ -181,9 +181,9 @@ function namedLink<Given extends DirectedLink>(link: Given, running: RunningClus
 
 function linkText(
   { from, to, isOneWay }: DirectedLink & { readonly isOneWay: boolean },
-  { words }: RunningCluster,
+  { format }: RunningCluster,
 ): string {
-  return `${words.nameOf(from)} ${isOneWay ? "→" : "–"} ${words.nameOf(to)}`;
+  return `${format.nameOf(from)} ${isOneWay ? "→" : "–"} ${format.nameOf(to)}`;
 }
 
 /** Makes these changes, and returns which links are cut or disturbed afterwards. */

@@ -66,13 +66,13 @@ export async function pickNodes(
 }
 
 export function nodeItems(
-  { cluster, watch, words }: RunningCluster,
+  { cluster, watch, format }: RunningCluster,
   among: NodeChoice["among"],
 ): readonly NodeItem[] {
   return cluster.members.flatMap((member): readonly NodeItem[] => {
     const node = watch.view.nodes.get(member.id);
     if (node === undefined || !among(node)) return [];
-    const { word, facts, icon, colour } = nodeSummary(node, watch.view, words.t);
+    const { word, facts, icon, colour } = nodeSummary(node, watch.view, format.t);
     const description = [word, ...facts].join(" · ");
     return [{ label: member.name, description, icon: { name: icon, colour }, node: member.id }];
   });

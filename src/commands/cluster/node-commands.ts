@@ -19,7 +19,7 @@ export async function crashNode(
     label: (name) => host.t("Crash {0}", name),
   });
   if (typeof node !== "string") return node;
-  const title = host.t("Crashing {0}", running.words.nameOf(node));
+  const title = host.t("Crashing {0}", running.format.nameOf(node));
   return (await performAction(running, { kind: "crash", node }, title, host)) ?? { node };
 }
 
@@ -35,7 +35,7 @@ export async function restartNode(
     label: (name) => host.t("Restart {0}", name),
   });
   if (typeof node !== "string") return node;
-  const title = host.t("Restarting {0}", running.words.nameOf(node));
+  const title = host.t("Restarting {0}", running.format.nameOf(node));
   return (await performAction(running, { kind: "restart", node }, title, host)) ?? { node };
 }
 
@@ -52,7 +52,7 @@ export async function crashMidWrite(
     label: (name) => host.t("Crash {0} During Its Next Write", name),
   });
   if (typeof node !== "string") return node;
-  const name = running.words.nameOf(node);
+  const name = running.format.nameOf(node);
   const action = { kind: "crash", node, midWrite: true } as const;
   const refused = await performAction(running, action, host.t("Crashing {0}", name), host);
   if (refused !== undefined) return refused;
@@ -78,7 +78,7 @@ export async function timeOutNode(
     label: (name) => host.t("Time Out {0}", name),
   });
   if (typeof node !== "string") return node;
-  const title = host.t("Forcing an election timeout on {0}", running.words.nameOf(node));
+  const title = host.t("Forcing an election timeout on {0}", running.format.nameOf(node));
   return (await performAction(running, { kind: "timeOut", node }, title, host)) ?? { node };
 }
 
@@ -96,7 +96,7 @@ export async function transferLeadershipCommand(
     label: (name) => host.t("Make {0} the Leader", name),
   });
   if (typeof node !== "string") return node;
-  const title = host.t("Transferring leadership to {0}", running.words.nameOf(node));
+  const title = host.t("Transferring leadership to {0}", running.format.nameOf(node));
   return (await performAction(running, { kind: "transfer", to: node }, title, host)) ?? { node };
 }
 
@@ -113,13 +113,13 @@ export async function takeSnapshot(
     label: (name) => host.t("Take Snapshot of {0}", name),
   });
   if (typeof node !== "string") return node;
-  const title = host.t("Taking a snapshot of {0}", running.words.nameOf(node));
+  const title = host.t("Taking a snapshot of {0}", running.format.nameOf(node));
   const refused = await performAction(running, { kind: "compact", node }, title, host);
   if (refused !== undefined) return refused;
   const start = running.watch.view.nodes.get(node)?.logStart ?? 0;
   const said = host.t(
     "{0} took a snapshot. Its log now begins after entry {1}.",
-    running.words.nameOf(node),
+    running.format.nameOf(node),
     start,
   );
   host.showDoneStatus(said);
@@ -152,7 +152,7 @@ export async function chosenNode(
     // changed now, the cluster refuses it.
     const isClear = named === null ? others.length === 0 : nodes.some(({ id }) => id === node);
     if (node !== undefined && isClear) {
-      return (await isStillWanted(title, label(running.words.nameOf(node)), host))
+      return (await isStillWanted(title, label(running.format.nameOf(node)), host))
         ? node
         : undefined;
     }

@@ -46,22 +46,22 @@ export async function performAll(
 /** If an action has failed, tells the user why and returns the reason. */
 export function refusedBy(
   outcome: ActionOutcome,
-  { words, history }: RunningCluster,
+  { format, history }: RunningCluster,
   host: Host,
 ): Refused | undefined {
   switch (outcome.kind) {
     case "done":
       return undefined;
     case "refused":
-      return host.refuse(refusalText(outcome.reason, words));
+      return host.refuse(refusalText(outcome.reason, format));
     case "stopped":
-      return host.refuse(refusalText({ kind: "stopped" }, words));
+      return host.refuse(refusalText({ kind: "stopped" }, format));
     case "failed": {
       const { node, failure } = outcome;
       const text = host.t(
         "{0} could not start: {1}",
-        words.nameOf(node),
-        failureText(failure, words),
+        format.nameOf(node),
+        failureText(failure, format),
       );
       return host.refuse(text, outputOffer(host));
     }
@@ -72,16 +72,16 @@ export function refusedBy(
         ),
       );
     case "answered":
-      return host.refuse(clientResponseText(outcome.answer, words));
+      return host.refuse(clientResponseText(outcome.answer, format));
     case "notTransferred":
-      return host.refuse(transferText(outcome.why, words));
+      return host.refuse(transferText(outcome.why, format));
     case "membersNotChanged":
-      return host.refuse(membershipText(outcome.why, words));
+      return host.refuse(membershipText(outcome.why, format));
     case "unanswered":
       return host.refuse(
         history.isObserved
-          ? host.t("{0} has not replied.", words.nameOf(outcome.node))
-          : host.t("{0} stopped before it could reply.", words.nameOf(outcome.node)),
+          ? host.t("{0} has not replied.", format.nameOf(outcome.node))
+          : host.t("{0} stopped before it could reply.", format.nameOf(outcome.node)),
       );
     default:
       return unreachable(outcome);

@@ -1,7 +1,7 @@
 import { memberTextsOf, valueText } from "../../cluster/index.ts";
 import { lastIndex, slice, type NodeId } from "../../raft/index.ts";
 import { leaderIn } from "../../trace/index.ts";
-import type { Words } from "../../views/wording/sentences/index.ts";
+import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import type { Confirmed, Refused, ValueRead } from "../host/command-results.ts";
 import { readArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
@@ -37,7 +37,7 @@ export async function readValue(
   );
   if (outcome.kind === "answered" && outcome.answer.kind === "confirmed") {
     const confirmed = { node: outcome.node, value: outcome.answer.value ?? null };
-    host.notify("information", confirmedText(name ?? "", confirmed, running.words), []);
+    host.notify("information", confirmedText(name ?? "", confirmed, running.format), []);
     return confirmed;
   }
   if (outcome.kind !== "answered" || outcome.answer.kind !== "read") {
@@ -45,7 +45,7 @@ export async function readValue(
   }
   const { index, value } = outcome.answer;
   const read = { node: outcome.node, name, index, value };
-  host.notify("information", readText(read, running.words), []);
+  host.notify("information", readText(read, running.format), []);
   return read;
 }
 
@@ -64,7 +64,7 @@ async function askRead(
   const title =
     named === null
       ? host.t("Read Value")
-      : host.t("Read Value from {0}", running.words.nameOf(named));
+      : host.t("Read Value from {0}", running.format.nameOf(named));
   const choice = await host.pickOrType<NameItem>({
     title,
     // The entries of a student's own nodes have a form of their own, and a read names one key.
@@ -100,7 +100,7 @@ function namesIn({ watch }: RunningCluster): readonly NameItem[] {
   return [...new Set(names.toReversed())].map((name) => ({ label: name, name }));
 }
 
-function readText({ node, name, index, value }: ValueRead, { t, nameOf }: Words): string {
+function readText({ node, name, index, value }: ValueRead, { t, nameOf }: FormatContext): string {
   const from = nameOf(node);
   if (name !== null && value === null) {
     return t("{0} is not set (linearizable read at entry {1}, from {2})", name, index, from);
@@ -115,7 +115,7 @@ function readText({ node, name, index, value }: ValueRead, { t, nameOf }: Words)
 function confirmedText(
   name: string,
   { node, value }: Required<Confirmed>,
-  { t, nameOf }: Words,
+  { t, nameOf }: FormatContext,
 ): string {
   return value === null
     ? t("{0} says that {1} is not set.", nameOf(node), name)

@@ -168,10 +168,10 @@ async function askEntry(
   }
 }
 
-function titleOf(node: NodeId | null, { words }: RunningCluster, { t }: Host): string {
+function titleOf(node: NodeId | null, { format }: RunningCluster, { t }: Host): string {
   return node === null
     ? t("Submit Entry to the Leader")
-    : t("Submit Entry to {0}", words.nameOf(node));
+    : t("Submit Entry to {0}", format.nameOf(node));
 }
 
 /** Shows what would be stored, while the user types. */
@@ -240,7 +240,7 @@ function reportSubmitResult(
   running: RunningCluster,
   host: Host,
 ): Stored | Confirmed | Refused | undefined {
-  const { words } = running;
+  const { format } = running;
   const { typed } = given;
   switch (submitted.kind) {
     case "committed": {
@@ -248,13 +248,13 @@ function reportSubmitResult(
       return { node, index, term };
     }
     case "confirmed":
-      host.showDoneStatus(host.t("{0} confirmed the write.", words.nameOf(submitted.node)));
+      host.showDoneStatus(host.t("{0} confirmed the write.", format.nameOf(submitted.node)));
       return { node: submitted.node };
     case "unknown":
       return host.refuse(
         host.t(
           "{0} has not confirmed the write. Look at the logs before you submit it again.",
-          words.nameOf(submitted.node),
+          format.nameOf(submitted.node),
         ),
       );
     case "cancelled":
@@ -264,15 +264,15 @@ function reportSubmitResult(
       if (leaderId === null) {
         const toLeader = submitAgain(host.t("Submit to the Leader"), typed);
         return host.refuse(
-          host.t("{0} is not the leader, and does not know who is.", words.nameOf(node)),
+          host.t("{0} is not the leader, and does not know who is.", format.nameOf(node)),
           toLeader,
         );
       }
-      const label = host.t("Submit to {0}", words.nameOf(leaderId));
+      const label = host.t("Submit to {0}", format.nameOf(leaderId));
       const said = host.t(
         "{0} is not the leader; {1} is.",
-        words.nameOf(node),
-        words.nameOf(leaderId),
+        format.nameOf(node),
+        format.nameOf(leaderId),
       );
       return host.refuse(said, submitAgain(label, { ...typed, node: leaderId }));
     }
@@ -283,14 +283,14 @@ function reportSubmitResult(
       );
     case "busy":
       return host.refuse(
-        clientResponseText(submitted, words),
+        clientResponseText(submitted, format),
         submitAgain(host.t("Submit Again"), typed),
       );
     case "unanswered":
       return host.refuse(
         host.t(
           "{0} stopped before it could reply, and there is no new leader yet. The entry may or may not be committed later. Look at the logs before you submit it again.",
-          words.nameOf(submitted.node),
+          format.nameOf(submitted.node),
         ),
         { label: host.t("Open Replicated Log"), command: "raftLab.openReplicatedLog" },
       );
@@ -312,9 +312,9 @@ function reportSubmitResult(
         { label: host.t("Resume"), command: "raftLab.resumeCluster" },
       );
     case "noLeader":
-      return host.refuse(refusalText(submitted, words), ...restarting(running, host));
+      return host.refuse(refusalText(submitted, format), ...restarting(running, host));
     case "refused":
-      return host.refuse(refusalText(submitted.reason, words));
+      return host.refuse(refusalText(submitted.reason, format));
     default:
       return unreachable(submitted);
   }
@@ -324,16 +324,16 @@ function reportSubmitResult(
 function replacedText(
   node: NodeId,
   { command, since }: Given,
-  { history, words }: RunningCluster,
+  { history, format }: RunningCluster,
   { t }: Host,
 ): string {
   for (const replacement of history.replacedBetween(since, history.count)) {
     const own = replacement.commands.find(({ entry }) => entry.command === command);
     if (replacement.node === node && own !== undefined) {
-      return replacementText({ ...replacement, commands: [own] }, words);
+      return replacementText({ ...replacement, commands: [own] }, format);
     }
   }
-  return t("Another leader's entry has replaced this one on {0}.", words.nameOf(node));
+  return t("Another leader's entry has replaced this one on {0}.", format.nameOf(node));
 }
 
 /** Offers to restart a node, if one is down. */

@@ -1,5 +1,5 @@
 import { detailsOf, type Finding } from "../../rules/index.ts";
-import { eventText, inNames, type Words } from "../../views/wording/sentences/index.ts";
+import { eventText, inNames, type FormatContext } from "../../views/wording/sentences/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import { timeText } from "../../views/wording/index.ts";
 import type { HostOutput } from "../host/host.ts";
@@ -11,17 +11,17 @@ import type { HostOutput } from "../host/host.ts";
 export function writeFinding(
   output: Pick<HostOutput, "error">,
   finding: Finding,
-  words: Words,
+  format: FormatContext,
 ): void {
   const { code, section, text, because, at } = finding;
-  const proof = [...because, at].map((event) => `\n    ${proofText(event, words)}`).join("");
-  const told = inNames(text, words);
-  const head = words.t("Finding ({0}): {1} The events that prove it:", code, told);
-  const consequence = words.t("Why it matters ({0}): {1}", section, detailsOf(finding));
+  const proof = [...because, at].map((event) => `\n    ${proofText(event, format)}`).join("");
+  const told = inNames(text, format);
+  const head = format.t("Finding ({0}): {1} The events that prove it:", code, told);
+  const consequence = format.t("Why it matters ({0}): {1}", section, detailsOf(finding));
   output.error(`${head}${proof}\n    ${consequence}`);
 }
 
-function proofText(event: TraceEvent, words: Words): string {
+function proofText(event: TraceEvent, format: FormatContext): string {
   const time = timeText(event.time);
-  return words.t("event {0}, at {1}: {2}", event.seq, time, eventText(event, words));
+  return format.t("event {0}, at {1}: {2}", event.seq, time, eventText(event, format));
 }

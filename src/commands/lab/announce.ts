@@ -15,13 +15,13 @@ export function announce({ host, lab, panel }: CommandParts): { dispose(): void 
     if (what.kind === "failed" && what.action !== null) return;
     const level = eventLevelOf(what);
     if (level === "warning" || level === "error") {
-      announcer.tell(level, eventText(what, running.words));
+      announcer.tell(level, eventText(what, running.format));
     }
   });
   lab.onDidFind(({ running, what }) => {
     // A bug of a student gives many findings, and their notifications would cover the panel that lists them.
     if (running.history.isObserved && panel.isVisible && panel.run === running.run) return;
-    const told = inNames(what.text, running.words);
+    const told = inNames(what.text, running.format);
     if (what.certainty === "proved") {
       announcer.tell("error", host.t("A rule of Raft is broken: {0}", told));
     } else announcer.tell("warning", host.t("A rule of Raft may be broken: {0}", told));

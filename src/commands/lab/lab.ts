@@ -185,7 +185,7 @@ export class Lab {
     const running = await open(AbortSignal.any([signal, this.#closing.signal]));
     this.#latest = running;
     this.runs.add({
-      name: running.words.t("Your Cluster"),
+      name: running.format.t("Your Cluster"),
       run: running.run,
       running,
       origin: null,

@@ -12,7 +12,7 @@ import {
 } from "../../run/index.ts";
 import type { LiveCluster } from "../../sources/live/index.ts";
 import type { Recipe, RunPosition } from "../../sources/simulator/index.ts";
-import { namesOf, type Words } from "../../views/wording/sentences/index.ts";
+import { namesOf, type FormatContext } from "../../views/wording/sentences/index.ts";
 
 /** A cluster that runs in step with real time until it is closed. */
 export interface HostedCluster extends Cluster, Control {
@@ -47,7 +47,7 @@ export interface RunningCluster {
   /** Short for `run.watch` and `run.history`. */
   readonly watch: Watch;
   readonly history: History;
-  readonly words: Words;
+  readonly format: FormatContext;
   /** The sessions of clients. With them, an entry that is submitted twice is stored only once. */
   readonly sessions: ClientSessions;
   /** Asks the cluster to carry out an action, and waits for the outcome. Never rejects. */
@@ -61,7 +61,7 @@ export interface RunningCluster {
 export function runningCluster(
   source: RunSource & { readonly control: HostedCluster },
   files: ClusterFiles | null,
-  t: Words["t"],
+  t: FormatContext["t"],
   options: Pick<RunOptions, "continues"> = {},
 ): RunningCluster {
   const cluster = source.control;
@@ -82,7 +82,7 @@ export function runningCluster(
     isSimulated,
     watch,
     history,
-    words: { t, nameOf: namesOf(cluster.known, history), isOwnProgram: () => isOwnProgram },
+    format: { t, nameOf: namesOf(cluster.known, history), isOwnProgram: () => isOwnProgram },
     sessions: new ClientSessions(nameClient, () => cluster.logTime),
     perform: (action, signal) => run.perform(action, signal),
     start(listener) {

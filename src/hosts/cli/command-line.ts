@@ -23,10 +23,10 @@ export const subcommands = [
   pageSubcommand,
 ];
 
-/** Runs `raft-lab` with the words after its name. Returns the exit code. */
-export function runCommandLine(words: readonly string[], terminal: Terminal): Promise<number> {
-  const named = subcommands.find(({ name }) => name === words[0]);
-  return named?.start(words.slice(1), terminal) ?? unnamed.start(words, terminal);
+/** Runs `raft-lab` with the arguments after its name. Returns the exit code. */
+export function runCommandLine(args: readonly string[], terminal: Terminal): Promise<number> {
+  const named = subcommands.find(({ name }) => name === args[0]);
+  return named?.start(args.slice(1), terminal) ?? unnamed.start(args, terminal);
 }
 
 /** The first word names no subcommand. The options of `check` and `checks` may come before their names. */
@@ -34,10 +34,10 @@ const unnamed = subcommand({
   name: "",
   options: checkOptions,
   help: overview,
-  run({ words, positionals: [name] }, terminal) {
+  run({ args, positionals: [name] }, terminal) {
     if (name === undefined) throw new UsageError("name a command");
     const named = [checkSubcommand, checksSubcommand].find((each) => each.name === name);
     if (named === undefined) throw new UsageError(`unknown command ${name}`);
-    return named.start(words.toSpliced(words.indexOf(name), 1), terminal);
+    return named.start(args.toSpliced(args.indexOf(name), 1), terminal);
   },
 });

@@ -19,7 +19,7 @@ import { fail, UsageError } from "./failure.ts";
 import { refuseUnwritable } from "./out-file.ts";
 import { runAt } from "./page-run.ts";
 import { courseAt } from "./page-task.ts";
-import { subcommand, type ParsedWords } from "./subcommand.ts";
+import { subcommand, type ParsedArguments } from "./subcommand.ts";
 import type { Terminal } from "./terminal.ts";
 
 const help = `Usage: raft-lab page [RUN] --out FILE.html [--task FILE] [--force]
@@ -48,7 +48,7 @@ const options = {
 export const pageSubcommand = subcommand({ name: "page", options, help, run: page });
 
 async function page(
-  { values: { out, task, force: isForced }, positionals }: ParsedWords<typeof options>,
+  { values: { out, task, force: isForced }, positionals }: ParsedArguments<typeof options>,
   terminal: Terminal,
 ): Promise<number> {
   if (out === undefined) throw new UsageError("name the file to write: --out raft-lab.html");

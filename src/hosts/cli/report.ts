@@ -7,7 +7,7 @@ import { createTranslator } from "../../views/wording/index.ts";
 import { fail, unreadText, UsageError } from "./failure.ts";
 import { labFoldersBelow } from "./folders.ts";
 import { refuseUnwritable } from "./out-file.ts";
-import { onlyPath, subcommand, type ParsedWords } from "./subcommand.ts";
+import { onlyPath, subcommand, type ParsedArguments } from "./subcommand.ts";
 import { taskAt } from "./task-file.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -47,7 +47,7 @@ const options = {
 export const reportSubcommand = subcommand({ name: "report", options, help, run: report });
 
 async function report(
-  { values, positionals }: ParsedWords<typeof options>,
+  { values, positionals }: ParsedArguments<typeof options>,
   terminal: Terminal,
 ): Promise<number> {
   const source = onlyPath(

@@ -9,13 +9,13 @@ type Options = NonNullable<ParseArgsConfig["options"]>;
 export interface Subcommand {
   readonly name: string;
   /** Takes the words after the name, and returns the exit code. */
-  readonly start: (words: readonly string[], terminal: Terminal) => Promise<number>;
+  readonly start: (args: readonly string[], terminal: Terminal) => Promise<number>;
 }
 
-/** The words after the name of a subcommand, and what they say by its options. */
-export type ParsedWords<O extends Options> = ReturnType<
+/** The arguments after the name of a subcommand, and what they say by its options. */
+export type ParsedArguments<O extends Options> = ReturnType<
   typeof parseArgs<{ args: string[]; options: O; allowPositionals: true }>
-> & { readonly words: readonly string[] };
+> & { readonly args: readonly string[] };
 
 interface Definition<O extends Options> {
   readonly name: string;
@@ -23,14 +23,14 @@ interface Definition<O extends Options> {
   readonly options: O;
   readonly help: string;
   /** Returns the exit code, or throws a `UsageError`. */
-  readonly run: (parsed: ParsedWords<O>, terminal: Terminal) => Promise<number>;
+  readonly run: (parsed: ParsedArguments<O>, terminal: Terminal) => Promise<number>;
 }
 
 export function subcommand<const O extends Options>(definition: Definition<O>): Subcommand {
   const { name, options, help, run } = definition;
-  const start: Subcommand["start"] = async (words, terminal) => {
+  const start: Subcommand["start"] = async (args, terminal) => {
     try {
-      const parsed = parse<O>(words, { ...options, help: { type: "boolean", short: "h" } });
+      const parsed = parse<O>(args, { ...options, help: { type: "boolean", short: "h" } });
       if (Object.hasOwn(parsed.values, "help")) terminal.out(help);
       else if (Object.hasOwn(parsed.values, "version"))
         terminal.out(`${await terminal.version()}\n`);
@@ -48,9 +48,9 @@ export function subcommand<const O extends Options>(definition: Definition<O>): 
   return { name, start };
 }
 
-function parse<O extends Options>(words: readonly string[], options: O): ParsedWords<O> {
+function parse<O extends Options>(args: readonly string[], options: O): ParsedArguments<O> {
   try {
-    return { ...parseArgs({ args: [...words], options, allowPositionals: true }), words };
+    return { ...parseArgs({ args: [...args], options, allowPositionals: true }), args };
   } catch (error) {
     // For an unknown option, Node goes on to advise "--". That mends no typing mistake.
     const [sentence = ""] = (error instanceof Error ? error.message : "").split(". To specify a");
@@ -58,7 +58,7 @@ function parse<O extends Options>(words: readonly string[], options: O): ParsedW
   }
 }
 
-/** The one path among the words. `missing` and `several` are the sentences for the user otherwise. */
+/** The one path among the arguments. `missing` and `several` are the sentences for the user otherwise. */
 export function onlyPath(
   [path, other]: readonly string[],
   missing: string,

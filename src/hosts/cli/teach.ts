@@ -23,7 +23,7 @@ import {
 } from "../../sources/files/node/index.ts";
 import { fail, unreadText, UsageError, wrongExitCode } from "./failure.ts";
 import { refuseUnwritable } from "./out-file.ts";
-import { subcommand, type ParsedWords } from "./subcommand.ts";
+import { subcommand, type ParsedArguments } from "./subcommand.ts";
 import type { Terminal } from "./terminal.ts";
 
 const help = `Usage: raft-lab teach FILE_OR_FOLDER… [--yes] [--out FILE]
@@ -52,7 +52,7 @@ const options = {
 export const teachSubcommand = subcommand({ name: "teach", options, help, run: teach });
 
 async function teach(
-  { values: asked, positionals: paths }: ParsedWords<typeof options>,
+  { values: asked, positionals: paths }: ParsedArguments<typeof options>,
   terminal: Terminal,
 ): Promise<number> {
   if (paths.length === 0) throw new UsageError("name a FILE or FOLDER");

@@ -12,17 +12,20 @@ import { hasErrorCode } from "./errors.ts";
 
 /**
  * Work for a thread of its own.
- * A word is a message that it sends before its result, such as its progress or a pack of events.
- * Its task, its words and its result are plain data.
+ * It may send messages before its result, such as its progress or a pack of events.
+ * Its task, its messages and its result are plain data.
  */
-export type Job<Task, Word, Result> = (task: Task, link: ThreadChannel<Word>) => Promise<Result>;
+export type Job<Task, Message, Result> = (
+  task: Task,
+  link: ThreadChannel<Message>,
+) => Promise<Result>;
 
 /** A job's end of the channel to the thread that started it. */
-export interface ThreadChannel<Word> {
+export interface ThreadChannel<Message> {
   /** Aborts when the job must stop. */
   readonly signal: AbortSignal;
-  send(word: Word): void;
-  /** A fast job waits for this between words. Undefined if the listener has kept up. */
+  send(message: Message): void;
+  /** A fast job waits for this between messages. Undefined if the listener has kept up. */
   rest(): Promise<void> | undefined;
   /** Gets the requests for the job from now on. The job must send a message before it can expect any. */
   onRequest(listener: (request: never) => void): void;
@@ -36,21 +39,21 @@ export interface Thread {
   readonly heapMegabytes?: number;
 }
 
-export interface ThreadOptions<Word> {
+export interface ThreadOptions<Message> {
   readonly signal: AbortSignal;
-  /** Gets the words of the job, in order. Other work can run between two words. */
-  readonly onMessage?: (word: Word) => void;
+  /** Called for each worker message, in order. Other work can run between two messages. */
+  readonly onMessage?: (message: Message) => void;
   /** Gets the function that sends a request to the job while it works. A request is plain data. */
   readonly connect?: (send: (request: unknown) => void) => void;
   /** How long a stopped job may take to clean up. After that, or by default at once, its thread is ended. */
   readonly stopTimeoutMillis?: number;
 }
 
-type ThreadMessage<Word, Result> =
-  | { readonly kind: "word"; readonly word: Word }
+type ThreadMessage<Message, Result> =
+  | { readonly kind: "message"; readonly message: Message }
   | { readonly kind: "result"; readonly result: Result };
 
-/** The listener confirms each word with a message, so that the channel needs no shared memory. */
+/** The listener acknowledges each message, so that the channel needs no shared memory. */
 type ParentMessage<Request = unknown> = "ack" | "stop" | { readonly request: Request };
 
 /** The job has filled its heap, and its thread has ended. The message is for the user. */
@@ -84,10 +87,10 @@ function limitsFor(heapMegabytes = maxHeapMegabytes): ResourceLimits {
  *
  * @throws ThreadOutOfMemory
  */
-export async function runInThread<Word, Result>(
+export async function runInThread<Message, Result>(
   { module, job, heapMegabytes }: Thread,
   task: unknown,
-  { signal, onMessage, connect, stopTimeoutMillis = 0 }: ThreadOptions<Word>,
+  { signal, onMessage, connect, stopTimeoutMillis = 0 }: ThreadOptions<Message>,
 ): Promise<Result> {
   signal.throwIfAborted();
   const worker = new Worker(module, {
@@ -104,9 +107,9 @@ export async function runInThread<Word, Result>(
   try {
     for await (const [message] of on(worker, "message", { close: ["exit"] })) {
       if (stopTimeoutMillis === 0) signal.throwIfAborted();
-      const said: ThreadMessage<Word, Result> = message;
+      const said: ThreadMessage<Message, Result> = message;
       if (said.kind === "result") return said.result;
-      onMessage?.(said.word);
+      onMessage?.(said.message);
       worker.postMessage("ack" satisfies ParentMessage);
       await setImmediate();
     }
@@ -121,7 +124,7 @@ export async function runInThread<Word, Result>(
   }
 }
 
-/** Loads one job. Its task and its words are not checked here: both ends of the channel are our own code. */
+/** Loads one job. Its task and its messages are not checked here: both ends of the channel are our own code. */
 export type JobLoader = () => Promise<
   (task: never, link: ThreadChannel<unknown>) => Promise<unknown>
 >;
@@ -137,13 +140,13 @@ export async function serveJobs(jobs: Readonly<Record<string, JobLoader>>): Prom
   try {
     result = await (await load())(task, link);
   } finally {
-    // An error takes another way to the listener, and could arrive before the last words.
+    // An error takes another way to the listener, and could arrive before the last messages.
     await link.allHeard();
   }
   parentPort.postMessage({ kind: "result", result } satisfies ThreadMessage<never, unknown>);
 }
 
-/** The listener unpacks all messages that wait for it at once. So only this many words are under way. */
+/** The listener unpacks all messages that wait for it at once. So only this many are under way. */
 const maxUnacknowledged = 4;
 
 class PortLink implements ThreadChannel<unknown> {
@@ -166,8 +169,8 @@ class PortLink implements ThreadChannel<unknown> {
     });
   }
 
-  send(word: unknown): void {
-    this.#unsent.push(word);
+  send(message: unknown): void {
+    this.#unsent.push(message);
     this.#send();
   }
 
@@ -180,15 +183,15 @@ class PortLink implements ThreadChannel<unknown> {
     this.#obey = listener;
   }
 
-  /** Resolves when the listener has confirmed every word. */
+  /** Resolves when the listener has acknowledged every message. */
   async allHeard(): Promise<void> {
     while (this.#unheard > 0) await once(this.#port, "message");
   }
 
   #send(): void {
     for (; this.#unheard < maxUnacknowledged && this.#unsent.length > 0; this.#unheard++) {
-      const word = this.#unsent.shift();
-      this.#port.postMessage({ kind: "word", word } satisfies ThreadMessage<unknown, never>);
+      const message = this.#unsent.shift();
+      this.#port.postMessage({ kind: "message", message } satisfies ThreadMessage<unknown, never>);
     }
     if (this.#unsent.length === 0) for (const resolve of this.#resting.splice(0)) resolve();
   }

@@ -21,7 +21,13 @@ import {
 } from "../../trace/index.ts";
 import { writtenLine, type NodeOutputLine, type LineSign } from "./line.ts";
 import { OwnReplacements } from "./own-replacements.ts";
-import { outputFailureText, logStartText, outputNoticeText, replacedText, span } from "./words.ts";
+import {
+  outputFailureText,
+  logStartText,
+  outputNoticeText,
+  replacedText,
+  span,
+} from "./sentences.ts";
 
 /** The term and the role of a node before the first event of its output. */
 export interface OutputStart {

@@ -19,7 +19,7 @@ import {
 } from "../index.ts";
 
 /** A call of `RunInput` on its way out of the thread, or a message that the source has for its caller. */
-type SourceWord<Message> =
+type SourceMessage<Message> =
   | { readonly kind: "begin"; readonly beginning: Beginning }
   | { readonly kind: "events"; readonly pack: Pack }
   | { readonly kind: "note"; readonly finding: Finding<TraceEvent | number> }
@@ -48,21 +48,21 @@ export function inThread<Message, Result>(
     bringsFindings: true,
     feed(into, signal) {
       const unpacker = new Unpacker();
-      const onMessage = (word: SourceWord<Message>): void => {
-        switch (word.kind) {
+      const onMessage = (received: SourceMessage<Message>): void => {
+        switch (received.kind) {
           case "begin":
-            return into.begin(word.beginning);
+            return into.begin(received.beginning);
           case "events":
-            for (const event of unpacker.unpack(word.pack)) into.take(event);
+            for (const event of unpacker.unpack(received.pack)) into.take(event);
             return undefined;
           case "note":
-            return into.note(word.finding);
+            return into.note(received.finding);
           case "describe":
-            return into.describe(word.change);
+            return into.describe(received.change);
           case "message":
-            return onSourceMessage?.(word.message);
+            return onSourceMessage?.(received.message);
           default:
-            return unreachable(word);
+            return unreachable(received);
         }
       };
       return runInThread(thread, task, { ...options, signal, onMessage });
@@ -77,7 +77,7 @@ export function sourceJob<Task, Message, Result>(
     tell: (message: Message) => void,
     link: Pick<ThreadChannel<never>, "onRequest" | "signal">,
   ) => RunSource<Result> | Promise<RunSource<Result>>,
-): Job<Task, SourceWord<Message>, Result> {
+): Job<Task, SourceMessage<Message>, Result> {
   return async (task, link) => {
     const input = new SendingInput(link);
     const source = await make(task, (message) => input.tell(message), link);
@@ -97,11 +97,11 @@ const packMillis = 50;
 
 /** Sends events in packs. Everything else is sent after the events that came before it. */
 class SendingInput<Message> implements RunInput {
-  readonly #link: ThreadChannel<SourceWord<Message>>;
+  readonly #link: ThreadChannel<SourceMessage<Message>>;
   readonly #packer = new Packer();
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(link: ThreadChannel<SourceWord<Message>>) {
+  constructor(link: ThreadChannel<SourceMessage<Message>>) {
     this.#link = link;
   }
 
@@ -137,8 +137,8 @@ class SendingInput<Message> implements RunInput {
     if (this.#packer.weight > 0) this.#link.send({ kind: "events", pack: this.#packer.take() });
   }
 
-  #post(word: SourceWord<Message>): void {
+  #post(received: SourceMessage<Message>): void {
     this.sendEvents();
-    this.#link.send(word);
+    this.#link.send(received);
   }
 }

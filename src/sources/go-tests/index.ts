@@ -15,7 +15,7 @@
 //    `diagnosis/mistakes.ts` adds guesses from the source alone. They read statements in one form, whatever
 //    their layout (`lab/student-function.ts`).
 // 5. `diagnosis/diagnoses.ts` makes one diagnosis for each failed test, from the finding that
-//    `rules/observed/first-cause.ts` chooses. `views/wording/diagnosis-words.ts` words it for every host.
+//    `rules/observed/first-cause.ts` chooses. `views/wording/format-diagnosis.ts` words it for every host.
 //
 // In a lab on top of Raft, `records/request-ledger.ts` follows each call of a client to its entries. If the tester
 // fails the test, `rules/service` finds the calls that show why, and `diagnosis/service-diagnosis.ts` weighs them

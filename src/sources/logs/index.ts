@@ -62,8 +62,8 @@ export {
   type LineForm,
   type LineMeaning,
 } from "./programs/line-form.ts";
-export { readStatement, tellingWords, unreadProgram } from "./programs/read-line.ts";
-export { readWording } from "./programs/student-words.ts";
+export { prefilterKeywords, readStatement, unreadProgram } from "./programs/read-line.ts";
+export { readWording } from "./programs/student-line-meaning.ts";
 export { checkLabLogs } from "./rules/check-lab-logs.ts";
 export { clustersIn, clustersInSteps } from "./runs/clusters.ts";
 export {

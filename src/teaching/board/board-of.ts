@@ -2,12 +2,12 @@ import { slice } from "../../raft/index.ts";
 import type { Game, GameNode, GameRequest } from "../../sources/scenario/index.ts";
 import type { Board, BoardNode, BoardRequest } from "../../views/practice/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
-import { boardMessageOf } from "./message-words.ts";
+import { boardMessageOf } from "./board-message.ts";
 import {
-  commandWords,
-  entryWords,
+  formatReadResult,
+  formatShortCommand,
+  formatShortEntry,
   nodeName,
-  readWords,
 } from "../../views/wording/narrator/index.ts";
 
 export interface BoardOptions {
@@ -39,7 +39,7 @@ function boardNodeOf(node: GameNode, isTermsOnly: boolean, t: Translate): BoardN
     votedFor,
     votes: state?.role.kind === "candidate" ? [...state.role.votes] : [],
     log: slice(log, 1).map((entry, at) => {
-      return { term: entry.term, text: isTermsOnly ? "" : entryWords(entry, at + 1) };
+      return { term: entry.term, text: isTermsOnly ? "" : formatShortEntry(entry, at + 1) };
     }),
     commitIndex: state?.commitIndex ?? null,
     note: noteOf(node, t),
@@ -62,7 +62,7 @@ function clientRequestOf(request: GameRequest, t: Translate): BoardRequest {
   const told = formatResponse(request, t);
   if (operation.kind === "read")
     return { asked: t("Read {0} from {1}", operation.name, node), told };
-  const command = commandWords(operation.command);
+  const command = formatShortCommand(operation.command);
   const asked =
     operation.by === null
       ? t("Submit {0} to {1}", command, node)
@@ -76,7 +76,7 @@ function formatResponse({ operation, answer }: GameRequest, t: Translate): strin
     case "committed":
       return t("committed as entry {0}", answer.index);
     case "read":
-      return readWords(operation.kind === "read" ? operation.name : "", answer.value, t);
+      return formatReadResult(operation.kind === "read" ? operation.name : "", answer.value, t);
     case "superseded":
       return t("not committed");
     case "unanswered":

@@ -3,16 +3,16 @@ import type { Game, GameNode, GameRequest, GameTurn } from "../../sources/scenar
 import type { EventOf, TraceEvent } from "../../trace/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import {
-  commandWords,
-  nodeName,
-  readWords,
   aside,
+  formatReadResult,
+  formatShortCommand,
   neglect,
+  nodeName,
   remark,
-  turningPoint,
   stepRemarks,
-  type Remark,
+  turningPoint,
   type BoardStep,
+  type Remark,
 } from "../../views/wording/narrator/index.ts";
 
 const maxSentences = 3;
@@ -159,7 +159,11 @@ function clientRemarks(
     return answer.kind === "read"
       ? [
           turningPoint(
-            t("{0} tells the client that {1}.", node, readWords(operation.name, answer.value, t)),
+            t(
+              "{0} tells the client that {1}.",
+              node,
+              formatReadResult(operation.name, answer.value, t),
+            ),
             "§8",
           ),
         ]
@@ -167,7 +171,7 @@ function clientRemarks(
   }
   const [client, command] = [
     operation.by?.name ?? t("the client"),
-    commandWords(operation.command),
+    formatShortCommand(operation.command),
   ];
   if (answer.kind === "committed") {
     return [turningPoint(t("{0} tells {1} that {2} is committed.", node, client, command), "§5.3")];

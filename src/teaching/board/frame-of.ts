@@ -3,7 +3,7 @@ import type { Board, BoardFrame, Spot } from "../../views/practice/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { boardOf, type BoardOptions } from "./board-of.ts";
 import { effectsOf, remarksOf } from "./effects-of.ts";
-import { isRetryIn, messageMoveWords, nodeMoveWords } from "./offers-of.ts";
+import { formatMessageMove, formatNodeMove, isRetryIn } from "./offers-of.ts";
 import { stakesOf, stakeSpots } from "./stake-of.ts";
 
 /** The board, with the game's last move and what it has caused. After a win it marks the entry at stake. */
@@ -24,10 +24,10 @@ export function lastMoveText({ last, requests }: Game, t: Translate): string {
   if (last === null || last.move === null) return "";
   const { move, letter, inputs } = last;
   if ("to" in move)
-    return letter === undefined ? "" : messageMoveWords(move.kind, letter, t).description;
+    return letter === undefined ? "" : formatMessageMove(move.kind, letter, t).description;
   const isLeader = inputs[0]?.before.role.kind === "leader";
   const isRetry = isRetryIn(move, requests.slice(0, -1));
-  return nodeMoveWords(move, { isLeader, isRetry }, t).description;
+  return formatNodeMove(move, { isLeader, isRetry }, t).description;
 }
 
 /** Says why the player has fewer moves than before. */

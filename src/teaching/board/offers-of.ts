@@ -2,8 +2,8 @@ import { unreachable } from "../../raft/index.ts";
 import { lineOfMove, type Game, type GameMove, type Letter } from "../../sources/scenario/index.ts";
 import type { MoveOffer } from "../../views/practice/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
-import { letterKey, messageWords } from "./message-words.ts";
-import { commandWords, nodeName } from "../../views/wording/narrator/index.ts";
+import { formatMessagePhrase, letterKey } from "./board-message.ts";
+import { formatShortCommand, nodeName } from "../../views/wording/narrator/index.ts";
 
 /** The moves that are possible now, as buttons. */
 export function offersOf(game: Game, t: Translate): readonly MoveOffer[] {
@@ -14,7 +14,7 @@ export function offersOf(game: Game, t: Translate): readonly MoveOffer[] {
       const isLeader = nodes.find(({ id }) => id === move.node)?.state?.role.kind === "leader";
       const isRetry = isRetryIn(move, requests);
       const at = { kind: "node", node: move.node } as const;
-      return [{ line, kind: move.kind, at, ...nodeMoveWords(move, { isLeader, isRetry }, t) }];
+      return [{ line, kind: move.kind, at, ...formatNodeMove(move, { isLeader, isRetry }, t) }];
     }
     return letters
       .filter(({ message: { from, to }, number }) => {
@@ -22,7 +22,7 @@ export function offersOf(game: Game, t: Translate): readonly MoveOffer[] {
       })
       .map((letter) => {
         const at = { kind: "message", key: letterKey(letter) } as const;
-        return { line, at, ...messageMoveWords(move.kind, letter, t) };
+        return { line, at, ...formatMessageMove(move.kind, letter, t) };
       });
   });
 }
@@ -42,7 +42,7 @@ export function isRetryIn(move: GameMove, requests: Game["requests"]): boolean {
   });
 }
 
-export function nodeMoveWords(
+export function formatNodeMove(
   move: NodeMove,
   { isLeader, isRetry }: { readonly isLeader: boolean; readonly isRetry: boolean },
   t: Translate,
@@ -65,7 +65,7 @@ export function nodeMoveWords(
         description: t("Read {0} from {1}", move.name, node),
       };
     case "submit": {
-      const command = commandWords(move.command);
+      const command = formatShortCommand(move.command);
       const label = isRetry ? t("Retry {0}", command) : t("Submit {0}", command);
       if (move.by === null) return { label, description: t("Submit {0} to {1}", command, node) };
       const description = isRetry
@@ -78,12 +78,12 @@ export function nodeMoveWords(
   }
 }
 
-export function messageMoveWords(
+export function formatMessageMove(
   kind: "deliver" | "lose",
   { message, fate }: Letter,
   t: Translate,
 ): Pick<MoveOffer, "kind" | "label" | "description"> {
-  const [what, to] = [messageWords(message, t), nodeName(message.to)];
+  const [what, to] = [formatMessagePhrase(message, t), nodeName(message.to)];
   if (kind === "lose") {
     return { kind, label: t("Drop"), description: t("Drop {0} on its way to {1}", what, to) };
   }

@@ -3,11 +3,11 @@ import type { Feat, Game } from "../../sources/scenario/index.ts";
 import { inNames } from "../../views/wording/sentences/index.ts";
 import { joined, type CitedSentence, type Translate } from "../../views/wording/index.ts";
 import {
-  commandWords,
-  entryWords,
+  formatEntryWithIndex,
+  formatReadResult,
+  formatShortCommand,
+  formatShortEntry,
   nodeName,
-  placedWords,
-  readWords,
 } from "../../views/wording/narrator/index.ts";
 import { stakeOf, type EntryAtStake } from "./stake-of.ts";
 
@@ -25,7 +25,7 @@ function featSentence(feat: Feat, game: Game, t: Translate): CitedSentence {
       const lacks = t(
         "{0} has been elected without {1}, although that entry was committed.",
         nodeName(stake.node),
-        placedWords(stake, t),
+        formatEntryWithIndex(stake, t),
       );
       return { text: lacks, section };
     }
@@ -48,7 +48,7 @@ function featSentence(feat: Feat, game: Game, t: Translate): CitedSentence {
       const { entry, index, leader } = feat;
       const text = t(
         "A client was told that {0} is committed as entry {1}. But {2}, the leader of term {3}, does not have that entry.",
-        commandWords(entry.command),
+        formatShortCommand(entry.command),
         index,
         nodeName(leader.id),
         leader.currentTerm,
@@ -58,7 +58,7 @@ function featSentence(feat: Feat, game: Game, t: Translate): CitedSentence {
     case "confirmedOverwritten": {
       const text = t(
         "A client was told that {0} is committed as entry {1}. {2}",
-        entryWords(feat.entry, feat.index),
+        formatShortEntry(feat.entry, feat.index),
         feat.index,
         deletionText(feat, t),
       );
@@ -67,7 +67,7 @@ function featSentence(feat: Feat, game: Game, t: Translate): CitedSentence {
     case "majorityOverwritten": {
       const text = t(
         "A majority of the nodes had stored {0}. {1}",
-        placedWords(feat, t),
+        formatEntryWithIndex(feat, t),
         deletionText(feat, t),
       );
       return { text, section: "§5.4.2" };
@@ -77,8 +77,8 @@ function featSentence(feat: Feat, game: Game, t: Translate): CitedSentence {
       const text = t(
         "{0} answered that {1}, although a client had been told before the read that {2} is committed.",
         nodeName(node),
-        readWords(name, value, t),
-        commandWords(missed.entry.command),
+        formatReadResult(name, value, t),
+        formatShortCommand(missed.entry.command),
       );
       return { text, section: "§8" };
     }
@@ -87,7 +87,7 @@ function featSentence(feat: Feat, game: Game, t: Translate): CitedSentence {
       const text = t(
         "{0} has applied the one command {1} twice: as entry {2} and as entry {3}.",
         nodeName(node),
-        entryWords(entry, index),
+        formatShortEntry(entry, index),
         firstIndex,
         index,
       );
@@ -114,7 +114,7 @@ function featSentence(feat: Feat, game: Game, t: Translate): CitedSentence {
 }
 
 function appliedText(stake: EntryAtStake, { committed }: Game, t: Translate): string {
-  const [node, own] = [nodeName(stake.node), placedWords(stake, t)];
+  const [node, own] = [nodeName(stake.node), formatEntryWithIndex(stake, t)];
   const rival = committed.find(
     ({ index, entry }) => index === stake.index && !sameEntry(entry, stake.entry),
   );
@@ -123,7 +123,7 @@ function appliedText(stake: EntryAtStake, { committed }: Game, t: Translate): st
     "{0} has committed and applied {1}. But {2} is committed, too, at the same index.",
     node,
     own,
-    placedWords(rival, t),
+    formatEntryWithIndex(rival, t),
   );
 }
 
@@ -149,7 +149,11 @@ function expectationText(
     case "applied": {
       const { commands } = expectation;
       if (commands.length === 0) return t("No command is applied on {0}.", names);
-      return t("Applied on {0}, in this order: {1}.", names, commands.map(commandWords).join(", "));
+      return t(
+        "Applied on {0}, in this order: {1}.",
+        names,
+        commands.map(formatShortCommand).join(", "),
+      );
     }
     case "committed": {
       const { what, on } = expectation;
@@ -157,12 +161,12 @@ function expectationText(
       if (what.kind === "index") return t("Entry {0} is committed on {1}.", what.index, where);
       if (what.kind === "acknowledged")
         return t("Every confirmed command is applied on {0}.", where);
-      return t("Applied on {0}: {1}.", where, what.commands.map(commandWords).join(", "));
+      return t("Applied on {0}: {1}.", where, what.commands.map(formatShortCommand).join(", "));
     }
     case "uncommitted": {
       const { what } = expectation;
       if (what.kind === "index") return t("No node has ever committed entry {0}.", what.index);
-      return t("No node has ever committed {0}.", what.commands.map(commandWords).join(", "));
+      return t("No node has ever committed {0}.", what.commands.map(formatShortCommand).join(", "));
     }
     default:
       return unreachable(expectation);

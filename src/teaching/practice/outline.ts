@@ -134,7 +134,7 @@ const lettersInRow = 24;
 function itemRow(parent: string, item: CourseItem, status: CourseStatus, t: Translate): OutlineRow {
   const label = itemTitle(item, status, t);
   const isDone = status.isDone(item);
-  const { kind, state, about } = wordsFor(item, status, t);
+  const { kind, state, about } = formatItemStatus(item, status, t);
   const points = parent === taskKey ? pointsText(item, status, t) : null;
   const summary = [kind, state, ...(points === null ? [] : [points])].join(", ");
   // A narrow side bar cuts off the end of a row, so the score comes first.
@@ -154,7 +154,7 @@ function itemRow(parent: string, item: CourseItem, status: CourseStatus, t: Tran
   };
 }
 
-function wordsFor(item: CourseItem, status: CourseStatus, t: Translate) {
+function formatItemStatus(item: CourseItem, status: CourseStatus, t: Translate) {
   const isDone = status.isDone(item);
   switch (item.kind) {
     case "lesson": {

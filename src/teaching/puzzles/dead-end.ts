@@ -6,7 +6,7 @@ import {
   type WinCondition,
 } from "../../sources/scenario/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
-import { commandWords } from "../../views/wording/narrator/index.ts";
+import { formatShortCommand } from "../../views/wording/narrator/index.ts";
 
 // Each reason here is a proof that no moves can win. In doubt the goal counts as within reach, so silence
 // does not mean that the puzzle can still be won.
@@ -63,7 +63,7 @@ function goneText(command: string | undefined, t: Translate): string | undefined
   if (command === undefined) return undefined;
   return t(
     "The goal needs {0}, but it is in no log and in no message, and it cannot be submitted any more.",
-    commandWords(command),
+    formatShortCommand(command),
   );
 }
 

@@ -3,7 +3,7 @@ import type { Feat, Game } from "../../sources/scenario/index.ts";
 import type { Board } from "../../views/practice/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import { stakeOf } from "../board/index.ts";
-import { nodeName, placedWords } from "../../views/wording/narrator/index.ts";
+import { formatEntryWithIndex, nodeName } from "../../views/wording/narrator/index.ts";
 
 /** The player's game, which is won, and the game with the same moves and every rule, which is not. */
 interface TwoGames {
@@ -52,7 +52,7 @@ function sparedText(feat: Feat, { won, kept }: TwoGames, t: Translate): string |
   }
   const stake = stakeOf(feat, won);
   if (stake === undefined) return undefined;
-  const entry = placedWords(stake, t);
+  const entry = formatEntryWithIndex(stake, t);
   if (
     kept.committed.some((each) => each.index === stake.index && sameEntry(each.entry, stake.entry))
   ) {

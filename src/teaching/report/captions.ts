@@ -8,7 +8,7 @@ import {
   type NodeId,
   type Millis,
 } from "../../raft/index.ts";
-import type { Words } from "../../views/wording/sentences/index.ts";
+import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { leaderIn, linkName, type ClusterView, type NodeView } from "../../trace/index.ts";
 import { timeText } from "../../views/wording/index.ts";
 import { leaderFallText } from "./fall-texts.ts";
@@ -20,8 +20,8 @@ import type { Election, ReportDetails, Succession } from "./report-details.ts";
 // Captions for the pictures of a report. Their sentences are made from the events of the run.
 
 /** Says which node leads, which nodes follow it, which are down, and which cannot be reached. */
-export function clusterCaption({ view, time }: Moment, words: Words): string {
-  const { t } = words;
+export function clusterCaption({ view, time }: Moment, format: FormatContext): string {
+  const { t } = format;
   const nodes = [...view.nodes.values()];
   const up = nodes.filter(({ life }) => life.kind === "running");
   const leader = leaderIn(view);
@@ -31,7 +31,7 @@ export function clusterCaption({ view, time }: Moment, words: Words): string {
       : t(
           "At {0}, {1} is the leader of term {2}.",
           timeText(time, 10),
-          words.nameOf(leader.id),
+          format.nameOf(leader.id),
           leader.currentTerm,
         ),
   ];
@@ -42,7 +42,7 @@ export function clusterCaption({ view, time }: Moment, words: Words): string {
   ): void => {
     const names = namesText(
       found.map(({ id }) => id),
-      words,
+      format,
     );
     if (found.length > 0) sentences.push((found.length === 1 ? one : several)(names));
   };
@@ -86,14 +86,14 @@ export function clusterCaption({ view, time }: Moment, words: Words): string {
     (name) => t("{0} is down.", name),
     (names) => t("{0} are down.", names),
   );
-  return [...sentences, ...cutTexts(view, words)].join(" ");
+  return [...sentences, ...cutTexts(view, format)].join(" ");
 }
 
-function cutTexts(view: ClusterView, words: Words): readonly string[] {
-  const { t } = words;
+function cutTexts(view: ClusterView, format: FormatContext): readonly string[] {
+  const { t } = format;
   const [first = [], second = [], ...others] = partsOf(view);
   if (second.length > 0 && others.length === 0) {
-    return [t("{0} cannot reach {1}.", namesText(first, words), namesText(second, words))];
+    return [t("{0} cannot reach {1}.", namesText(first, format), namesText(second, format))];
   }
   if (second.length > 0) return [t("The network is split into {0} parts.", others.length + 2)];
   const ids = [...view.nodes.keys()];
@@ -105,26 +105,29 @@ function cutTexts(view: ClusterView, words: Words): readonly string[] {
 }
 
 /** Says which nodes stood for election in one term, which of them won, and with whose votes. */
-export function electionText({ term, candidates, votes, leader }: Election, words: Words): string {
-  const { t } = words;
+export function electionText(
+  { term, candidates, votes, leader }: Election,
+  format: FormatContext,
+): string {
+  const { t } = format;
   const candidateIds = candidates.map(({ node }) => node);
   if (leader === null) {
     return candidateIds.length === 1
       ? t(
           "{0} starts an election in term {1} but does not win.",
-          namesText(candidateIds, words),
+          namesText(candidateIds, format),
           term,
         )
       : t(
           "{0} are candidates in term {1}, but none of them wins.",
-          namesText(candidateIds, words),
+          namesText(candidateIds, format),
           term,
         );
   }
-  const name = words.nameOf(leader.node);
+  const name = format.nameOf(leader.node);
   const rivals = candidateIds.filter((each) => each !== leader.node);
-  const others = rivals.length === 0 ? [] : [rivalsText(rivals, term, words)];
-  const voters = namesText(votes.slice(1), words);
+  const others = rivals.length === 0 ? [] : [rivalsText(rivals, term, format)];
+  const voters = namesText(votes.slice(1), format);
   const won =
     votes.length === 0
       ? t("{0} becomes the leader of term {1}.", name, term)
@@ -146,9 +149,9 @@ export function electionText({ term, candidates, votes, leader }: Election, word
   return [won, ...others].join(" ");
 }
 
-function rivalsText(rivals: readonly NodeId[], term: number, words: Words): string {
-  const { t } = words;
-  const names = namesText(rivals, words);
+function rivalsText(rivals: readonly NodeId[], term: number, format: FormatContext): string {
+  const { t } = format;
+  const names = namesText(rivals, format);
   return rivals.length === 1
     ? t("{0} is also a candidate in term {1}, and loses.", names, term)
     : t("{0} are also candidates in term {1}, and lose.", names, term);
@@ -164,31 +167,31 @@ export function successionText(
   details: ReportDetails,
   told: Succession,
   from: Millis,
-  words: Words,
+  format: FormatContext,
 ): string {
   const { before, next, fall } = told;
-  const name = words.nameOf(before.leader.node);
+  const name = format.nameOf(before.leader.node);
   const all = details.elections.filter(({ term }) => term > before.term && term < next.term);
   const start = fall ?? all[0]?.candidates[0];
   const isCut = start !== undefined && start.time < from;
   const first = isCut
-    ? words.t("The picture begins at {0}.", timeText(from, 10))
+    ? format.t("The picture begins at {0}.", timeText(from, 10))
     : fall === null
-      ? words.t("{0} was the leader of term {1}.", name, before.term)
-      : leaderFallText(fall, before.term, timeText(fall.time, 10), words);
+      ? format.t("{0} was the leader of term {1}.", name, before.term)
+      : leaderFallText(fall, before.term, timeText(fall.time, 10), format);
   const between = all
     .map((election) => electionSince(from, election))
     .filter(({ candidates }) => candidates.length > 0);
   const lost = between.length > 2 ? [between.at(-1)].filter((each) => each !== undefined) : between;
   const skipped = between.length - lost.length;
-  const more = skipped === 0 ? [] : [words.t("No candidate wins the next {0} terms.", skipped)];
-  const texts = lost.map((election) => electionText(election, words));
-  return [first, ...more, ...texts, electionText(electionSince(from, next), words)].join(" ");
+  const more = skipped === 0 ? [] : [format.t("No candidate wins the next {0} terms.", skipped)];
+  const texts = lost.map((election) => electionText(election, format));
+  return [first, ...more, ...texts, electionText(electionSince(from, next), format)].join(" ");
 }
 
 /** Says how long the logs of the nodes are, and whether they agree. */
-export function logsCaption(moment: Moment, commit: KnownCommit, words: Words): string {
-  const { t } = words;
+export function logsCaption(moment: Moment, commit: KnownCommit, format: FormatContext): string {
+  const { t } = format;
   const nodes = [...moment.view.nodes.values()].filter(({ id }) => isMember(id, moment));
   const last = Math.max(0, ...nodes.map(({ log }) => lastIndex(log)));
   if (last === 0) return t("All logs are empty.");
@@ -205,18 +208,20 @@ export function logsCaption(moment: Moment, commit: KnownCommit, words: Words): 
   ];
   const shorter = namesText(
     behind.map(({ id }) => id),
-    words,
+    format,
   );
   if (behind.length === 1) texts.push(t("The log of {0} is shorter.", shorter));
   if (behind.length > 1) texts.push(t("The logs of {0} are shorter.", shorter));
   const differing = namesText(
     others.map(({ id }) => id),
-    words,
+    format,
   );
   if (others.length === 1) texts.push(t("The log of {0} has different entries.", differing));
   if (others.length > 1) texts.push(t("The logs of {0} have different entries.", differing));
   const committed =
-    isSame && commit.index >= last ? [t("All entries are committed.")] : commitTexts(commit, words);
+    isSame && commit.index >= last
+      ? [t("All entries are committed.")]
+      : commitTexts(commit, format);
   // The picture shows what the nodes know.
   const forgotten =
     commit.index > clusterCommit(moment)
@@ -238,7 +243,10 @@ function referenceLog(logs: readonly Log[]): Log {
   ).log;
 }
 
-function commitTexts({ index: commit, known }: KnownCommit, { t }: Words): readonly string[] {
+function commitTexts(
+  { index: commit, known }: KnownCommit,
+  { t }: FormatContext,
+): readonly string[] {
   if (commit === 0) return known === "wholly" ? [t("No entry is known to be committed.")] : [];
   if (known === "partly") return [t("Entries are committed at least up to index {0}.", commit)];
   return [t("Entries up to index {0} are committed.", commit)];

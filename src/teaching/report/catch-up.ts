@@ -1,7 +1,7 @@
 import { isSubmitted } from "../../cluster/index.ts";
 import { entryAt, lastIndex, termAt, type LogIndex, type Message } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import type { Words } from "../../views/wording/sentences/index.ts";
+import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { timeText, type Translate } from "../../views/wording/index.ts";
 import { logsCaption } from "./captions.ts";
 import type { Block, Section } from "./model.ts";
@@ -24,15 +24,15 @@ const maxSteps = 14;
  * entry, so a node that missed one comes first. Then comes the crashed leader, and then any other node.
  */
 export function catchUpSection(telling: Telling): Section {
-  const { details, words } = telling;
-  const { t, nameOf } = words;
+  const { details, format } = telling;
+  const { t, nameOf } = format;
   const found = details.history.isObserved ? undefined : returnToTell(telling);
   if (found === undefined) return stillDownSection(telling);
   const { restart, goal } = found;
   const { node, part } = restart;
   const name = nameOf(node);
   const own = part.history.moment(restart.seq).view.nodes.get(node);
-  const { rows, end } = stepsOf(found, details, words);
+  const { rows, end } = stepsOf(found, details, format);
   const facts = [
     name,
     whenText(restart, t),
@@ -55,7 +55,7 @@ export function catchUpSection(telling: Telling): Section {
       : t("{0} catches up in {1}.", name, timeText(end.time - restart.time, 10)),
   ];
   const seq = allStartedAt(restart, details);
-  const logs = logsCaption(part.history.moment(seq), commitAt({ part, seq }), words);
+  const logs = logsCaption(part.history.moment(seq), commitAt({ part, seq }), format);
   const caption = `${t("The logs when {0} restarts.", name)} ${logs}`;
   return {
     heading: t("How {0} catches up", name),
@@ -74,7 +74,7 @@ function allStartedAt({ part, seq }: Deed, { starts }: ReportDetails): number {
   return Math.max(seq, (part.from === 0 ? starts.find(isLast)?.seq : 0) ?? 0);
 }
 
-function stillDownSection({ details, words: { t, nameOf } }: Telling): Section {
+function stillDownSection({ details, format: { t, nameOf } }: Telling): Section {
   const fall = successionToTell(details)?.fall;
   const isDown = fall && !details.history.isObserved && restartAfter(fall, details) === undefined;
   // The restart may be in a gap.
@@ -94,14 +94,14 @@ interface Return {
 }
 
 /** A run may end before the node has caught up. Then it does so in a later run. */
-function returnToTell({ details, words }: Telling): Return | undefined {
+function returnToTell({ details, format }: Telling): Return | undefined {
   const fall = successionToTell(details)?.fall;
   const ofLeader = fall ? restartAfter(fall, details) : undefined;
   const returns = [...(ofLeader ? [ofLeader] : []), ...details.starts]
     .filter((start) => !isNewcomer(start))
     .map((restart) => ({ restart, goal: commitAt({ ...restart, seq: restart.seq - 1 }) }));
   const withSubmitted = returns.find(
-    (found) => lacksSubmitted(found, details) && stepsOf(found, details, words).end !== undefined,
+    (found) => lacksSubmitted(found, details) && stepsOf(found, details, format).end !== undefined,
   );
   if (withSubmitted !== undefined) return withSubmitted;
   let first: Return | undefined;
@@ -168,7 +168,7 @@ function hasCaughtUp(
 }
 
 /** What the node receives and does, up to the reply by which the leader learns that it has caught up. */
-function stepsOf(found: Return, details: ReportDetails, words: Words) {
+function stepsOf(found: Return, details: ReportDetails, format: FormatContext) {
   const { node, seq } = found.restart;
   // The rests between parts are not kept, so they do not count.
   let left = timeoutMillis;
@@ -187,10 +187,10 @@ function stepsOf(found: Return, details: ReportDetails, words: Words) {
     // Requests that were sent before the leader knew only repeat what the table has shown.
     const text =
       message === undefined
-        ? deedText(event, words)
+        ? deedText(event, format)
         : end
           ? undefined
-          : receivedText(message, words);
+          : receivedText(message, format);
     if (text !== undefined) rows.push([timeText(event.time, 10), text]);
     const isChange = event.kind === "appended" || event.kind === "restored";
     if (end === undefined && isChange && hasCaughtUp(found, { part, seq: event.seq + 1 }))
@@ -200,7 +200,7 @@ function stepsOf(found: Return, details: ReportDetails, words: Words) {
   return { rows, end };
 }
 
-function receivedText(message: Message, { t, nameOf }: Words): string | undefined {
+function receivedText(message: Message, { t, nameOf }: FormatContext): string | undefined {
   const from = nameOf(message.from);
   if (message.kind === "InstallSnapshot" && message.offset === 0) {
     return t("{0} sends its snapshot, which ends at index {1}.", from, message.lastIncludedIndex);
@@ -218,7 +218,7 @@ function receivedText(message: Message, { t, nameOf }: Words): string | undefine
   );
 }
 
-function deedText(event: TraceEvent, { t, nameOf }: Words): string | undefined {
+function deedText(event: TraceEvent, { t, nameOf }: FormatContext): string | undefined {
   const name = event.node === null ? "" : nameOf(event.node);
   switch (event.kind) {
     case "termChanged":

@@ -1,13 +1,13 @@
 import type { Term } from "../../raft/index.ts";
-import type { Words } from "../../views/wording/sentences/index.ts";
+import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import type { Fall } from "./report-details.ts";
 
 /** Says how a node goes down, as the start of a sentence. */
-export function fallText({ node, isScriptEnd }: Fall, { t, nameOf }: Words): string {
+export function fallText({ node, isScriptEnd }: Fall, { t, nameOf }: FormatContext): string {
   return isScriptEnd ? t("{0} finishes its script", nameOf(node)) : t("{0} crashes", nameOf(node));
 }
 
-export function fallHeading({ node, isScriptEnd }: Fall, { t, nameOf }: Words): string {
+export function fallHeading({ node, isScriptEnd }: Fall, { t, nameOf }: FormatContext): string {
   return isScriptEnd
     ? t("The end of {0}'s script", nameOf(node))
     : t("The crash of {0}", nameOf(node));
@@ -17,7 +17,7 @@ export function leaderFallText(
   { node, isScriptEnd }: Fall,
   term: Term,
   when: string,
-  { t, nameOf }: Words,
+  { t, nameOf }: FormatContext,
 ): string {
   return isScriptEnd
     ? t("{0}, the leader of term {1}, finishes its script at {2}.", nameOf(node), term, when)

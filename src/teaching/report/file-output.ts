@@ -1,6 +1,6 @@
 import { accountsOf, clustersIn } from "../../sources/logs/index.ts";
 import type { NodeOutputDocument, FolderView } from "../../sources/files/index.ts";
-import type { Words } from "../../views/wording/sentences/index.ts";
+import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { inColumns, type ReportOutputLine } from "./node-output.ts";
 import type { OutputColumns, Table } from "./model.ts";
 import { withoutPaths } from "./without-paths.ts";
@@ -9,27 +9,27 @@ import { withoutPaths } from "./without-paths.ts";
  * The node output in the files of a folder, with a column for each file. If its lines have times, it is divided
  * at the first crash of a leader. The scripts of the lab print no times.
  */
-export function outputIn(view: FolderView, words: Words): readonly OutputColumns[] {
-  const { t } = words;
-  const { nodes, lines, crash } = readOutput(view, words);
-  if (crash === undefined) return inColumns(nodes, lines, t("The output of each node"), words);
+export function outputIn(view: FolderView, format: FormatContext): readonly OutputColumns[] {
+  const { t } = format;
+  const { nodes, lines, crash } = readOutput(view, format);
+  if (crash === undefined) return inColumns(nodes, lines, t("The output of each node"), format);
   const before = lines.filter(({ date }) => date <= crash.date);
   const after = lines.filter(({ date }) => date > crash.date);
   return [
-    ...inColumns(nodes, before, t("Before {0} crashes", crash.node), words),
-    ...inColumns(nodes, after, t("After {0} crashes", crash.node), words),
+    ...inColumns(nodes, before, t("Before {0} crashes", crash.node), format),
+    ...inColumns(nodes, after, t("After {0} crashes", crash.node), format),
   ];
 }
 
 /** Whether the node output in a folder shows the crash of a leader. */
-export function showsCrash(view: FolderView, words: Words): boolean {
-  return readOutput(view, words).crash !== undefined;
+export function showsCrash(view: FolderView, format: FormatContext): boolean {
+  return readOutput(view, format).crash !== undefined;
 }
 
-function readOutput({ nodeOutputs }: FolderView, words: Words) {
+function readOutput({ nodeOutputs }: FolderView, format: FormatContext) {
   const hasOneEach = new Set(nodeOutputs.map(({ node }) => node)).size === nodeOutputs.length;
   const lines = nodeOutputs.flatMap((nodeOutput) => {
-    return linesOf(nodeOutput, hasOneEach ? nodeOutput.node : nodeOutput.file, words);
+    return linesOf(nodeOutput, hasOneEach ? nodeOutput.node : nodeOutput.file, format);
   });
   const nodes = [...new Set(lines.map(({ node }) => node))];
   const crashes = lines.some(({ date }) => date === "") ? [] : lines.filter(({ isFall }) => isFall);
@@ -55,7 +55,11 @@ interface DatedLine extends ReportOutputLine {
   readonly isFall: boolean;
 }
 
-function linesOf(nodeOutput: NodeOutputDocument, node: string, { t }: Words): readonly DatedLine[] {
+function linesOf(
+  nodeOutput: NodeOutputDocument,
+  node: string,
+  { t }: FormatContext,
+): readonly DatedLine[] {
   return nodeOutput.lines.lines.flatMap(({ term, role, said }, at) => {
     const line = lineOf(nodeOutput, at).trim();
     if (line === "") return [];
@@ -64,9 +68,9 @@ function linesOf(nodeOutput: NodeOutputDocument, node: string, { t }: Words): re
     if (role === null) {
       return [{ ...about, date: "", time: "", status: "", text: line }];
     }
-    const [date = "", , , ...words] = line.split(" | ");
+    const [date = "", , , ...format] = line.split(" | ");
     const status = t("term {0}, {1}", term ?? "?", role);
-    return [{ ...about, date, time: date.slice(11), status, text: words.join(" | ") }];
+    return [{ ...about, date, time: date.slice(11), status, text: format.join(" | ") }];
   });
 }
 
@@ -74,7 +78,7 @@ const importantKinds: ReadonlySet<NodeOutputDocument["lines"]["lines"][number]["
   new Set(["leads", "wrote", "stopped"] as const);
 
 /** A table of the leader of each term. It is made from node output that names the term in each line. */
-export function leadersTable({ nodeOutputs }: FolderView, { t }: Words): readonly Table[] {
+export function leadersTable({ nodeOutputs }: FolderView, { t }: FormatContext): readonly Table[] {
   const rows = nodeOutputs
     .flatMap(({ node, facts, text, lines }) => {
       return [...facts.ledAt].map(([term, line]) => {
@@ -103,7 +107,10 @@ export function leadersTable({ nodeOutputs }: FolderView, { t }: Words): readonl
 }
 
 /** Tables of the leaders in the logs of other programs: one table for each test, region or range. */
-export function leadersInLogs({ labLogs }: FolderView, { t }: Pick<Words, "t">): readonly Table[] {
+export function leadersInLogs(
+  { labLogs }: FolderView,
+  { t }: Pick<FormatContext, "t">,
+): readonly Table[] {
   return accountsOf(clustersIn(labLogs))
     .filter(({ history }) => history.leaderships.length > 0)
     .slice(-maxTables)

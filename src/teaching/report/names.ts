@@ -1,17 +1,17 @@
 import type { NodeId } from "../../raft/index.ts";
-import type { Words } from "../../views/wording/sentences/index.ts";
+import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { joined } from "../../views/wording/index.ts";
 
 /** A sentence with more names than this is hard to read. */
 const maxNames = 6;
 
 /** Lists nodes for a sentence: `node1, node2 and node3`. If there are many, it says only how many. */
-export function namesText(nodes: readonly NodeId[], { t, nameOf }: Words): string {
+export function namesText(nodes: readonly NodeId[], { t, nameOf }: FormatContext): string {
   return listedNames(nodes.map(nameOf).toSorted(inOrder), t);
 }
 
 /** Like `namesText`, for names instead of the ids of nodes. */
-export function listedNames(names: readonly string[], t: Words["t"]): string {
+export function listedNames(names: readonly string[], t: FormatContext["t"]): string {
   return names.length > maxNames ? t("{0} nodes", names.length) : joined(names, t);
 }
 

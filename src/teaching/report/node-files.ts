@@ -3,7 +3,7 @@ import { grouped } from "../../platform/index.ts";
 import { slice, type LogIndex } from "../../raft/index.ts";
 import type { FolderView } from "../../sources/files/index.ts";
 import { logLine, storageText } from "../../sources/live/index.ts";
-import type { Words } from "../../views/wording/sentences/index.ts";
+import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { moreLinesText } from "./node-output.ts";
 import type { FileComparison, FileRow } from "./model.ts";
 import { listedNames } from "./names.ts";
@@ -89,7 +89,7 @@ export function filesOfRun(
 /** Compares the files of all nodes: one comparison for each kind of file. */
 export function comparisonsOf(
   all: readonly StoredNodeFiles[],
-  words: Words,
+  format: FormatContext,
 ): readonly FileComparison[] {
   return endings.flatMap((ending) => {
     const found = all.flatMap(({ node, files, logStart }) => {
@@ -99,7 +99,7 @@ export function comparisonsOf(
       return [{ node, file, lines: linesOf(text), start: ending === ".log" ? logStart : 0 }];
     });
     const without = all.filter(({ files }) => files[ending] === undefined).map(({ node }) => node);
-    return found.length === 0 ? [] : [comparisonOf(ending, found, without, words)];
+    return found.length === 0 ? [] : [comparisonOf(ending, found, without, format)];
   });
 }
 
@@ -115,7 +115,7 @@ function comparisonOf(
   ending: Ending,
   all: readonly Stored[],
   without: readonly string[],
-  { t }: Words,
+  { t }: FormatContext,
 ): FileComparison {
   const sentences = [comparedText(all, ending, t)];
   for (const { node, start } of all.slice(0, maxFiles).filter((each) => each.start > 0)) {
@@ -157,7 +157,7 @@ function versionOf({ start, lines }: Stored): string {
   return [start, ...lines].join("\n");
 }
 
-function comparedText(all: readonly Stored[], ending: Ending, t: Words["t"]): string {
+function comparedText(all: readonly Stored[], ending: Ending, t: FormatContext["t"]): string {
   const versions = new Set(all.map(versionOf)).size;
   if (versions > 1) {
     return ending === ".storage"
@@ -188,7 +188,7 @@ function linesOf(text: string): readonly string[] {
 function rowsOf(
   { lines, start }: Stored,
   others: readonly Stored[],
-  t: Words["t"],
+  t: FormatContext["t"],
 ): readonly FileRow[] {
   const isDifferent = (line: string, at: number): boolean =>
     others.some(

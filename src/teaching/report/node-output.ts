@@ -1,5 +1,5 @@
 import type { NodeOutputLine, LineSign } from "../../run/node-output/index.ts";
-import type { Words } from "../../views/wording/sentences/index.ts";
+import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import type { ExcerptLine, OutputColumns } from "./model.ts";
 
 /** A line of a node's output, as the report shows it. */
@@ -36,7 +36,7 @@ export function isImportant({ sign }: Pick<NodeOutputLine, "sign">): boolean {
 export function outputExcerptOf(
   lines: readonly ReportOutputLine[],
   maxLines: number,
-  { t }: Pick<Words, "t">,
+  { t }: Pick<FormatContext, "t">,
 ): readonly ExcerptLine[] {
   const kept = chosen(unlike(lines), maxLines);
   const told: ExcerptLine[] = [];
@@ -57,7 +57,7 @@ export function outputExcerptOf(
   return told;
 }
 
-export function moreLinesText(count: number, t: Words["t"]): string {
+export function moreLinesText(count: number, t: FormatContext["t"]): string {
   return count === 1 ? t("1 more line") : t("{0} more lines", count);
 }
 
@@ -74,7 +74,7 @@ export function inColumns(
   nodes: readonly string[],
   lines: readonly ReportOutputLine[],
   caption: string,
-  words: Pick<Words, "t">,
+  format: Pick<FormatContext, "t">,
 ): readonly OutputColumns[] {
   if (lines.length === 0) return [];
   const all = nodes.map((node) => {
@@ -84,14 +84,14 @@ export function inColumns(
   const kept = new Set(all.toSorted((one, other) => other.weight - one.weight).slice(0, maxNodes));
   const columns = all
     .filter((each) => kept.has(each))
-    .map(({ node, own }) => ({ node, lines: outputExcerptOf(own, maxInColumn, words) }));
+    .map(({ node, own }) => ({ node, lines: outputExcerptOf(own, maxInColumn, format) }));
   const half = Math.ceil(columns.length / 2);
   const parts =
     columns.length > maxColumns ? [columns.slice(0, half), columns.slice(half)] : [columns];
   const shown =
     kept.size === all.length
       ? caption
-      : words.t("{0} ({1} of {2} nodes)", caption, kept.size, all.length);
+      : format.t("{0} ({1} of {2} nodes)", caption, kept.size, all.length);
   return parts.map((part) => ({ kind: "output", caption: shown, columns: part }));
 }
 

@@ -9,8 +9,8 @@ import { isUnbroken, type ReportDetails } from "./report-details.ts";
 
 /** Shows that too few nodes elect nobody (§5.2), and how the cluster got a leader again. */
 export function outageSection(telling: Telling): Section {
-  const { details, words } = telling;
-  const { t, nameOf } = words;
+  const { details, format } = telling;
+  const { t, nameOf } = format;
   const heading = t("No majority, no leader");
   const histories = details.test === undefined ? details.parts.map(({ history }) => history) : [];
   const outage = outageIn(histories);
@@ -23,7 +23,7 @@ export function outageSection(telling: Telling): Section {
   );
   const texts = [
     ...crashTexts(last, telling),
-    t("Of the {0} nodes, that leaves only {1}.", nodes.size, namesText(running, words)),
+    t("Of the {0} nodes, that leaves only {1}.", nodes.size, namesText(running, format)),
     t(
       "While the others are down, {0} asks for votes {1} times, and gets no majority. Its term is then {2}.",
       nameOf(node),
@@ -61,8 +61,8 @@ function withOwnVote(node: NodeId, { part, seq }: PartMoment): PartMoment {
 const eventsToSave = 32;
 
 /** The latest crash before a moment, unless it was in another run or a gap may hide a later one. */
-function crashTexts(moment: PartMoment, { details, words }: Telling): string[] {
-  const { t, nameOf } = words;
+function crashTexts(moment: PartMoment, { details, format }: Telling): string[] {
+  const { t, nameOf } = format;
   const fall = details.falls.findLast((each) => momentSortKey(each) < momentSortKey(moment));
   if (fall === undefined || !isUnbroken(fall.part, moment.part)) {
     return [t("Too many nodes have crashed.")];
@@ -71,12 +71,12 @@ function crashTexts(moment: PartMoment, { details, words }: Telling): string[] {
   return [
     fall.term === undefined
       ? t("{0} goes down at {1}.", name, when)
-      : leaderFallText(fall, fall.term, when, words),
+      : leaderFallText(fall, fall.term, when, format),
   ];
 }
 
-function timeOf({ part, seq }: PartMoment, { words }: Telling): string {
-  return whenText({ part, time: part.history.timeAt(seq) }, words.t);
+function timeOf({ part, seq }: PartMoment, { format }: Telling): string {
+  return whenText({ part, time: part.history.timeAt(seq) }, format.t);
 }
 
 function toPartMoment({ history, seq }: HistoryMoment, { parts }: ReportDetails): PartMoment {

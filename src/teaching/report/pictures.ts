@@ -8,7 +8,7 @@ import {
 import type { History } from "../../run/history/index.ts";
 import { invariant, unreachable, type Millis } from "../../raft/index.ts";
 import { PanelSession } from "../../views/presenter/index.ts";
-import type { Words } from "../../views/wording/sentences/index.ts";
+import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { stoppedSource } from "../../views/panel/index.ts";
 import type { About } from "../../trace/index.ts";
 import type { Figure } from "./model.ts";
@@ -72,21 +72,21 @@ export class Figures {
   }
 
   draw({ kind, seq, caption, span }: PictureToDraw): Figure {
-    const { draw, words } = this.#options;
+    const { draw, format } = this.#options;
     const opened = this.#opened(seq);
     const request = { kind, opened, width: widthOf(kind, opened), title: caption };
     const picture = draw(span === undefined ? request : { ...request, span });
-    const alternative = alternativeOf(kind, words);
+    const alternative = alternativeOf(kind, format);
     return { kind: "figure", number: ++this.#drawn.count, caption, alternative, picture };
   }
 
   /** What the panel shows at one moment of the run. */
   #opened(seq: number): PictureRequest["opened"] {
-    const { history, members, words, about } = this.#options;
+    const { history, members, format, about } = this.#options;
     const session = new PanelSession({
       history,
       members,
-      t: words.t,
+      t: format.t,
       source: () => ({ ...stoppedSource, ...(about && { about }) }),
     });
     session.request({ kind: "look", first: null, columns: logTableColumns });
@@ -103,7 +103,7 @@ export interface FiguresOptions {
   readonly history: History;
   /** The members of the cluster before the first event. */
   readonly members: readonly Member[];
-  readonly words: Words;
+  readonly format: FormatContext;
   readonly draw: Draw;
   /** Only for raftos scripts, whose nodes may be down without a crash. */
   readonly about?: About | null;
@@ -111,7 +111,7 @@ export interface FiguresOptions {
   readonly hasOnlyLogs?: boolean;
 }
 
-function alternativeOf(kind: PictureKind, { t }: Words): string {
+function alternativeOf(kind: PictureKind, { t }: FormatContext): string {
   switch (kind) {
     case "cluster":
       return t("The nodes of the cluster, with the messages between them");

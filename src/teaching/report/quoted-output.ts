@@ -2,7 +2,7 @@ import { visible } from "../../cluster/index.ts";
 import { harmlessRaftosError } from "../../rules/index.ts";
 import { addedLinePrefix, type TraceEvent } from "../../trace/index.ts";
 import { NodeOutputLines } from "../../views/presenter/index.ts";
-import type { Words } from "../../views/wording/sentences/index.ts";
+import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { bareTimeText, roleText } from "../../views/wording/index.ts";
 import { outputExcerptOf, inColumns, isImportant, type ReportOutputLine } from "./node-output.ts";
 import type { OutputExcerpt, ExcerptLine, OutputColumns } from "./model.ts";
@@ -39,13 +39,13 @@ export class QuotedOutput {
   /** True if raftos has printed its harmless error. Those lines are never quoted. */
   readonly hasHarmlessErrors: boolean;
   readonly #lines: readonly LineAtMoment[];
-  readonly #words: Words;
+  readonly #format: FormatContext;
   readonly #shown = new Set<string>();
 
   /** With `hasOwnLines`, only what the nodes have printed is quoted. Our lines look like those of the lab's scripts. */
-  constructor({ parts }: ReportDetails, words: Words, hasOwnLines = false) {
-    this.#words = words;
-    const all = parts.flatMap((part) => linesOf(part, words, hasOwnLines));
+  constructor({ parts }: ReportDetails, format: FormatContext, hasOwnLines = false) {
+    this.#format = format;
+    const all = parts.flatMap((part) => linesOf(part, format, hasOwnLines));
     this.#lines = hasOwnLines
       ? all.filter(({ line }) => !line.text.includes(harmlessRaftosError))
       : all;
@@ -87,7 +87,7 @@ export class QuotedOutput {
         (each) => each.run === run && each.order >= first && each.order < end && !each.isOfCrowd,
       )
       .map(({ line }) => line);
-    const blocks = inColumns(nodes, lines, caption, this.#words);
+    const blocks = inColumns(nodes, lines, caption, this.#format);
     for (const { columns } of blocks) for (const column of columns) this.#count(column.lines);
     return blocks;
   }
@@ -97,7 +97,7 @@ export class QuotedOutput {
     const wanted = new Set(events.map((seq) => momentSortKey({ part, seq })));
     const lines = this.#lines.filter(({ order }) => wanted.has(order)).map(({ line }) => line);
     if (lines.length === 0) return [];
-    const excerpt = outputExcerptOf(lines, maxLines, this.#words);
+    const excerpt = outputExcerptOf(lines, maxLines, this.#format);
     this.#count(excerpt);
     return [{ kind: "nodeOutput", caption, lines: excerpt }];
   }
@@ -110,7 +110,11 @@ export class QuotedOutput {
   }
 }
 
-function linesOf(part: ToldPart, words: Words, hasOwnLines: boolean): readonly LineAtMoment[] {
+function linesOf(
+  part: ToldPart,
+  format: FormatContext,
+  hasOwnLines: boolean,
+): readonly LineAtMoment[] {
   const { history, members, from, to, run } = part;
   const reader = new NodeOutputLines(history, members, { keep: Infinity, hasOwnLines });
   reader.read(() => false);
@@ -119,9 +123,9 @@ function linesOf(part: ToldPart, words: Words, hasOwnLines: boolean): readonly L
     const { seq, time, node, term, role, sign } = told;
     if (seq < from || seq >= to) return [];
     if (hasOwnLines && told.text.startsWith(addedLinePrefix)) return [];
-    const status = words.t("term {0}, {1}", term, roleText(role, words.t));
+    const status = format.t("term {0}, {1}", term, roleText(role, format.t));
     const text = sign === "down" || hasOwnLines ? withoutPaths(told.text) : told.text;
-    const said = { time: bareTimeText(time, 1), node: words.nameOf(node), status, text };
+    const said = { time: bareTimeText(time, 1), node: format.nameOf(node), status, text };
     const line = { ...said, isImportant: isImportant(told) };
     return [{ order: momentSortKey({ part, seq }), run, isOfCrowd: crowd.has(seq), line }];
   });

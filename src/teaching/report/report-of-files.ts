@@ -3,7 +3,7 @@ import { clusterCommit } from "../../run/history/index.ts";
 import { causesIn, isSerious, type FolderView, type LabFolder } from "../../sources/files/index.ts";
 import type { Problem } from "../../sources/text/index.ts";
 import { messageOf } from "../../sources/files/node/index.ts";
-import type { Words } from "../../views/wording/sentences/index.ts";
+import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { logsCaption } from "./captions.ts";
 import { leadersInLogs, leadersTable, outputIn } from "./file-output.ts";
 import { historyOf } from "./history-from-logs.ts";
@@ -18,12 +18,12 @@ import { entriesTable } from "./tables.ts";
 /** Makes a report from the node files in a folder, whether raftos or Raft Lab wrote them. */
 export function reportOfFiles(lab: LabFolder, options: ReportOptions): Report {
   const { title, name, t, draw, questions = [], leftOut = [] } = options;
-  const words: Words = { t, nameOf: (id) => id };
+  const format: FormatContext = { t, nameOf: (id) => id };
   const view = lab.view();
   const figures = new Figures({
     history: historyOf(lab.logs()),
     members: rowsOf(lab),
-    words,
+    format,
     draw,
     hasOnlyLogs: true,
   });
@@ -31,21 +31,21 @@ export function reportOfFiles(lab: LabFolder, options: ReportOptions): Report {
     questionsSection(questions, t),
     {
       heading: t("The nodes"),
-      blocks: [paragraph(limitsText(view, words)), ...nodesTable(view, words)],
+      blocks: [paragraph(limitsText(view, format)), ...nodesTable(view, format)],
     },
     {
       heading: t("Node output"),
       blocks: [
-        ...leadersTable(view, words),
-        ...leadersInLogs(view, words),
-        ...outputIn(view, words),
+        ...leadersTable(view, format),
+        ...leadersInLogs(view, format),
+        ...outputIn(view, format),
       ],
     },
-    { heading: t("The entries"), blocks: entriesBlocks(lab, figures, words) },
-    filesSection(filesIn(view), words),
-    contradictionsSection(lab, words),
+    { heading: t("The entries"), blocks: entriesBlocks(lab, figures, format) },
+    filesSection(filesIn(view), format),
+    contradictionsSection(lab, format),
     ...(options.practice === undefined ? [] : [options.practice]),
-    leftOutSection(leftOut, words),
+    leftOutSection(leftOut, format),
   ];
   return {
     title: title ?? t("Raft lab report"),
@@ -58,7 +58,7 @@ export function reportOfFiles(lab: LabFolder, options: ReportOptions): Report {
 }
 
 /** Tells the reader what node files do not record, and so what the report lacks. */
-function limitsText({ nodeOutputs, labLogs }: FolderView, { t }: Words): string {
+function limitsText({ nodeOutputs, labLogs }: FolderView, { t }: FormatContext): string {
   const haveTerms = labLogs.length > 0 || nodeOutputs.some(({ facts }) => facts.ledAt.size > 0);
   return haveTerms
     ? t(
@@ -69,7 +69,7 @@ function limitsText({ nodeOutputs, labLogs }: FolderView, { t }: Words): string 
       );
 }
 
-function nodesTable(view: FolderView, { t }: Words): readonly Table[] {
+function nodesTable(view: FolderView, { t }: FormatContext): readonly Table[] {
   const nodes = [...new Set([...view.storages, ...view.logs].map(({ node }) => node))].toSorted();
   if (nodes.length === 0) return [];
   const rows = nodes.map((node) => {
@@ -99,21 +99,21 @@ function rowsOf(lab: LabFolder): readonly Member[] {
   return logs.map(({ node }) => ({ id: node, name: shortName(node), address: "" }));
 }
 
-function entriesBlocks(lab: LabFolder, figures: Figures, words: Words): readonly Block[] {
+function entriesBlocks(lab: LabFolder, figures: Figures, format: FormatContext): readonly Block[] {
   if (lab.logs().length === 0) return [];
   const { history } = figures;
   const seq = history.count;
   const commit = { index: clusterCommit(history.moment(seq)), known: "partly" } as const;
-  const caption = logsCaption(history.moment(seq), commit, words);
+  const caption = logsCaption(history.moment(seq), commit, format);
   return [
     figures.draw({ kind: "logs", seq, caption }),
-    ...entriesTable({ history, to: seq, elections: [], parts: [] }, commit, words),
+    ...entriesTable({ history, to: seq, elections: [], parts: [] }, commit, format),
   ];
 }
 
 const maxProblems = 16;
 
-export function contradictionsSection(lab: LabFolder, { t }: Pick<Words, "t">): Section {
+export function contradictionsSection(lab: LabFolder, { t }: Pick<FormatContext, "t">): Section {
   return { heading: t("Contradictions between the files"), blocks: problemsBlocks(lab, t) };
 }
 
@@ -121,11 +121,11 @@ export function contradictionsSection(lab: LabFolder, { t }: Pick<Words, "t">): 
 export function ownContradictions(
   { about }: Pick<RunToReport, "about">,
   lab: LabFolder,
-  words: Pick<Words, "t">,
+  format: Pick<FormatContext, "t">,
 ): readonly Section[] {
   const { logs } = lab.view();
   const areCompared = logs.length > 1 && logs.every(({ shape }) => !shape.isPacked);
-  return about?.run?.kind === "ownNodes" && areCompared ? [contradictionsSection(lab, words)] : [];
+  return about?.run?.kind === "ownNodes" && areCompared ? [contradictionsSection(lab, format)] : [];
 }
 
 export function hasContradictions(lab: LabFolder): boolean {
@@ -136,7 +136,7 @@ function isContradiction(problem: Problem): boolean {
   return isSerious(problem) && problem.rule !== "blank-last-line";
 }
 
-function problemsBlocks(lab: LabFolder, t: Words["t"]): readonly Block[] {
+function problemsBlocks(lab: LabFolder, t: FormatContext["t"]): readonly Block[] {
   const all = causesIn(lab).filter(isContradiction);
   if (all.length === 0)
     return [paragraph(t("Raft Lab found no contradictions between the files."))];

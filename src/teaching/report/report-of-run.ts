@@ -3,7 +3,7 @@ import type { Member } from "../../cluster/index.ts";
 import type { NodeId } from "../../raft/index.ts";
 import type { History } from "../../run/history/index.ts";
 import type { FolderView } from "../../sources/files/index.ts";
-import { namesOf, type Words } from "../../views/wording/sentences/index.ts";
+import { namesOf, type FormatContext } from "../../views/wording/sentences/index.ts";
 import type { TraceAbout } from "../../trace/index.ts";
 import { timeText, unseenText } from "../../views/wording/index.ts";
 import { catchUpSection } from "./catch-up.ts";
@@ -69,7 +69,7 @@ export interface ReportOptions {
   readonly practice?: Section;
   /** Sentences about files that the report should carry, but cannot. */
   readonly leftOut?: readonly string[];
-  readonly t: Words["t"];
+  readonly t: FormatContext["t"];
   readonly draw: Draw;
 }
 
@@ -79,12 +79,12 @@ export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
   const { about } = run;
   const drawn = { count: 0 };
   const told = toldByTask(run, (each) => toldRun(each, options, drawn), t);
-  const words: Words = { t, nameOf: (id) => id };
+  const format: FormatContext = { t, nameOf: (id) => id };
   const sections = [
     questionsSection(questions, t),
     ...told.sections,
     ...(options.practice === undefined ? [] : [options.practice]),
-    leftOutSection([...told.leftOut, ...leftOut], words),
+    leftOutSection([...told.leftOut, ...leftOut], format),
   ] satisfies readonly Section[];
   return {
     title: title ?? t("Raft lab report"),
@@ -100,15 +100,15 @@ export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
 function toldRun(run: RunToReport, { t, draw }: ReportOptions, drawn: { count: number }): ToldRun {
   const { history, members: first, about, saved } = run;
   const details = collectReportDetails(partsToTell(run), saved?.lacksEnd ?? false);
-  const words = { t, nameOf: namesIn(details) };
+  const format = { t, nameOf: namesIn(details) };
   const members = history.membersAt(details.to, first);
   const isOfScripts = about?.run?.kind === "ownNodes" && about.run.wire === "raftos";
   const figures = new Figures(
-    { history, members: first, words, draw, about: isOfScripts ? about.run : null },
+    { history, members: first, format, draw, about: isOfScripts ? about.run : null },
     drawn,
   );
-  const nodeOutputs = new QuotedOutput(details, words, isOfScripts);
-  const telling: Telling = { details, members, nodeOutputs, figures, words };
+  const nodeOutputs = new QuotedOutput(details, format, isOfScripts);
+  const telling: Telling = { details, members, nodeOutputs, figures, format };
   const onDisk = run.files === null ? [] : filesIn(run.files);
   const files = onDisk.length > 0 || history.isObserved ? onDisk : filesOfRun(details, members);
   const sections = [
@@ -123,18 +123,18 @@ function toldRun(run: RunToReport, { t, draw }: ReportOptions, drawn: { count: n
       : []),
     historySection(telling),
     entriesSection(telling),
-    filesSection(files, words),
-    { heading: t("The rules of Raft"), blocks: findingsBlocks(details, run.verdicts, words) },
+    filesSection(files, format),
+    { heading: t("The rules of Raft"), blocks: findingsBlocks(details, run.verdicts, format) },
     ...(run.contradictions ?? []),
   ];
   return {
     sections,
-    summary: summaryOf(details, about?.run ?? null, run.missing ?? [], words),
+    summary: summaryOf(details, about?.run ?? null, run.missing ?? [], format),
     leftOut: leftOutTexts(run, telling),
   };
 }
 
-function namesIn({ parts }: ReportDetails): Words["nameOf"] {
+function namesIn({ parts }: ReportDetails): FormatContext["nameOf"] {
   const newcomer = (node: NodeId) =>
     parts.flatMap(({ history }) => history.newcomer(node) ?? [])[0];
   return namesOf(
@@ -154,7 +154,7 @@ function partsToTell({ history, members, about, saved }: RunToReport): readonly 
 const maxGaps = 6;
 
 /** Says where the history has gaps. */
-function gapTexts({ parts, last, gaps }: ReportDetails, t: Words["t"]): readonly string[] {
+function gapTexts({ parts, last, gaps }: ReportDetails, t: FormatContext["t"]): readonly string[] {
   const when = (part: ToldPart, seq: number) => {
     return whenText({ part, time: part.history.timeAt(seq) }, t);
   };
@@ -189,9 +189,9 @@ function gapTexts({ parts, last, gaps }: ReportDetails, t: Words["t"]): readonly
 /** Says what the run contains that the report does not show, and where to find it. */
 function leftOutTexts(
   { about, problem, missing = [], contradictions = [] }: RunToReport,
-  { details, nodeOutputs, words }: Telling,
+  { details, nodeOutputs, format }: Telling,
 ): readonly string[] {
-  const { t } = words;
+  const { t } = format;
   const { shown, all } = nodeOutputs.counts;
   const texts: string[] = [];
   if (problem !== null) texts.push(problem);
@@ -230,7 +230,7 @@ function leftOutTexts(
   return texts;
 }
 
-export function labelsIn(t: Words["t"]): Labels {
+export function labelsIn(t: FormatContext["t"]): Labels {
   return {
     language: t("en"),
     name: t("Name"),

@@ -2,7 +2,7 @@ import type { Member } from "../../cluster/index.ts";
 import type { History } from "../../run/history/index.ts";
 import type { FolderView } from "../../sources/files/index.ts";
 import { isOfLinks, isSameWork, linksText } from "../../views/presenter/index.ts";
-import { eventText, type Words } from "../../views/wording/sentences/index.ts";
+import { eventText, type FormatContext } from "../../views/wording/sentences/index.ts";
 import { stepTexts } from "../../views/wording/narrator/index.ts";
 import type { TraceAbout } from "../../trace/index.ts";
 import { timeText } from "../../views/wording/index.ts";
@@ -51,7 +51,7 @@ export interface Telling {
   readonly members: readonly Member[];
   readonly nodeOutputs: QuotedOutput;
   readonly figures: Figures;
-  readonly words: Words;
+  readonly format: FormatContext;
 }
 
 /**
@@ -61,13 +61,13 @@ export interface Telling {
 const maxSpanMillis = 18_000;
 
 export function clusterSection(
-  { details, members, words }: Telling,
+  { details, members, format }: Telling,
   run: TraceAbout["run"],
   isSaved: boolean,
 ): Section {
-  const { t } = words;
+  const { t } = format;
   const { timing } = details.history.moment(details.to);
-  const texts = [sourceText(run, details, words)];
+  const texts = [sourceText(run, details, format)];
   if (timing !== null) {
     const { electionTimeoutMillis: timeout, heartbeatMillis } = timing;
     texts.push(
@@ -88,12 +88,12 @@ export function clusterSection(
   }
   const blocks: readonly Block[] = [
     { kind: "paragraph", text: texts.filter((text) => text !== "").join(" ") },
-    membersTable(details, members, words),
+    membersTable(details, members, format),
   ];
   return { heading: t("The cluster"), blocks };
 }
 
-function sourceText(run: TraceAbout["run"], { test }: ReportDetails, { t }: Words): string {
+function sourceText(run: TraceAbout["run"], { test }: ReportDetails, { t }: FormatContext): string {
   if (run?.kind === "ownNodes" && run.wire === "raftos") {
     return t(
       "The nodes are the scripts of “{0}”, with the library raftos. Raft Lab inferred their roles, terms and logs from their messages. The lines of node output are the scripts' own; Raft Lab added the time, the term and the role.",
@@ -125,16 +125,16 @@ function sourceText(run: TraceAbout["run"], { test }: ReportDetails, { t }: Word
 
 /** Draws a moment of a part. */
 export function figureOf(
-  { figures, words }: Telling,
+  { figures, format }: Telling,
   part: ToldPart,
   picture: PictureToDraw,
 ): Figure {
-  const caption = inRunText(part, picture.caption, words.t);
+  const caption = inRunText(part, picture.caption, format.t);
   return figures.of(part).draw({ ...picture, caption });
 }
 
 export function clusterFigure(telling: Telling, { part, seq }: PartMoment): Figure {
-  const caption = clusterCaption(part.history.moment(seq), telling.words);
+  const caption = clusterCaption(part.history.moment(seq), telling.format);
   return figureOf(telling, part, { kind: "cluster", seq, caption });
 }
 
@@ -143,7 +143,7 @@ function electionFigures(
   telling: Telling,
   won: Won,
   start: Deed = won.candidates[0] ?? won.leader,
-  captionOf = ({ from }: PictureSpan) => electionText(electionSince(from, won), telling.words),
+  captionOf = ({ from }: PictureSpan) => electionText(electionSince(from, won), telling.format),
 ): readonly Figure[] {
   if (leadsAlready(won)) return [clusterFigure(telling, won.leader)];
   const { part } = won.leader;
@@ -157,8 +157,8 @@ function electionFigures(
 }
 
 export function firstElectionSection(telling: Telling): Section {
-  const { details, words } = telling;
-  const { t } = words;
+  const { details, format } = telling;
+  const { t } = format;
   const heading = t("The first election");
   const [first] = wonElections(details);
   if (first === undefined) {
@@ -184,8 +184,8 @@ export function firstElectionSection(telling: Telling): Section {
  * elected.
  */
 export function successionSection(telling: Telling): Section {
-  const { details, words } = telling;
-  const { t, nameOf } = words;
+  const { details, format } = telling;
+  const { t, nameOf } = format;
   const told = successionToTell(details);
   if (told === undefined) return withoutSuccession(telling);
   if (told.across !== "nothing") return interruptedSuccession(telling, told);
@@ -196,7 +196,9 @@ export function successionSection(telling: Telling): Section {
   const took = timeText(next.leader.time - start.time, 10);
   const terms = next.term - before.term;
   const heading =
-    fall === null ? t("The next leader") : t("{0} and the next election", fallHeading(fall, words));
+    fall === null
+      ? t("The next leader")
+      : t("{0} and the next election", fallHeading(fall, format));
   const first =
     fall === null
       ? t(
@@ -206,7 +208,7 @@ export function successionSection(telling: Telling): Section {
           name,
           before.term,
         )
-      : t("{0} at {1}.", fallText(fall, words), whenText(fall, t));
+      : t("{0} at {1}.", fallText(fall, format), whenText(fall, t));
   const second = t("{0} is elected {1} later, in term {2}.", heir, took, next.term);
   const lost =
     terms === 1
@@ -221,7 +223,7 @@ export function successionSection(telling: Telling): Section {
       paragraph([first, ...(fall === null ? [] : [second]), lost].join(" ").trim()),
       ...(reasons.length === 0 ? [] : [{ kind: "list", items: reasons } as const]),
       ...electionFigures(telling, next, start, ({ from }) =>
-        successionText(details, told, from, words),
+        successionText(details, told, from, format),
       ),
     ],
   };
@@ -232,12 +234,12 @@ function interruptedSuccession(
   telling: Telling,
   { before, next, fall, across }: Succession,
 ): Section {
-  const { t, nameOf } = telling.words;
+  const { t, nameOf } = telling.format;
   const [name, heir] = [nameOf(before.leader.node), nameOf(next.leader.node)];
   const texts = [
     fall === null
       ? t("{0} was the leader of term {1}.", name, before.term)
-      : leaderFallText(fall, before.term, whenText(fall, t), telling.words),
+      : leaderFallText(fall, before.term, whenText(fall, t), telling.format),
     across === "gap"
       ? t("A part of what happens next is missing.")
       : t("The cluster is stopped before another leader is elected, and is started again."),
@@ -245,7 +247,7 @@ function interruptedSuccession(
       ? t("Later, {0} is the leader of term {1}.", heir, next.term)
       : t("{0} is elected in term {1}, at {2}.", heir, next.term, whenText(next.leader, t)),
   ];
-  const ofFall = fall === null ? "" : fallHeading(fall, telling.words);
+  const ofFall = fall === null ? "" : fallHeading(fall, telling.format);
   const headings =
     across === "gap"
       ? [t("A later leader"), t("{0} and a later leader", ofFall)]
@@ -257,8 +259,8 @@ function interruptedSuccession(
 }
 
 function withoutSuccession(telling: Telling): Section {
-  const { details, words } = telling;
-  const { t, nameOf } = words;
+  const { details, format } = telling;
+  const { t, nameOf } = format;
   const fall = fallWithoutHeir(details);
   const last = wonElections(details).at(-1);
   if (fall === undefined) {
@@ -281,7 +283,7 @@ function withoutSuccession(telling: Telling): Section {
   ];
   const part = details.parts.findLast(({ run }) => run === fall.part.run) ?? fall.part;
   return {
-    heading: fallHeading(fall, words),
+    heading: fallHeading(fall, format),
     blocks: [paragraph(texts.join(" ")), clusterFigure(telling, { part, seq: part.to })],
   };
 }
@@ -291,10 +293,10 @@ function withoutSuccession(telling: Telling): Section {
  * disk may have it.
  */
 export function outputSection(
-  { details, members, nodeOutputs, words }: Telling,
+  { details, members, nodeOutputs, format }: Telling,
   files: FolderView | null,
 ): Section {
-  const { t, nameOf } = words;
+  const { t, nameOf } = format;
   const { to, parts } = details;
   const heading = t("Node output");
   const nodes = [
@@ -308,8 +310,8 @@ export function outputSection(
     const { part } = fall;
     const captioned = (text: string) => inRunText(part, text, t);
     const [before, after] = [
-      t("Before {0}", fallText(fall, words)),
-      t("After {0}", fallText(fall, words)),
+      t("Before {0}", fallText(fall, format)),
+      t("After {0}", fallText(fall, format)),
     ];
     const heir = told?.fall === fall ? told.next.leader.part : part;
     const blocks = [
@@ -319,12 +321,12 @@ export function outputSection(
     ];
     return { heading, blocks };
   }
-  if (files !== null && !details.history.isObserved && showsCrash(files, words)) {
+  if (files !== null && !details.history.isObserved && showsCrash(files, format)) {
     const text =
       parts.length === 1 && details.gaps === details.last.gaps
         ? t("This output comes from the node files, which go further back than the run.")
         : t("This output comes from the node files, which show more than the runs that were kept.");
-    return { heading, blocks: [paragraph(text), ...outputIn(files, words)] };
+    return { heading, blocks: [paragraph(text), ...outputIn(files, format)] };
   }
   const [first = details.last] = parts;
   return {
@@ -336,7 +338,7 @@ export function outputSection(
 const maxReasons = 6;
 
 /** Explains why nodes became candidates between two leaders, and why the new leader won. */
-function whyTexts({ details, words }: Telling, from: Deed, to: Deed): readonly string[] {
+function whyTexts({ details, format }: Telling, from: Deed, to: Deed): readonly string[] {
   const deeds = details.elections
     .flatMap(({ candidates, leader }) => [...candidates, ...(leader === null ? [] : [leader])])
     .filter(
@@ -347,9 +349,11 @@ function whyTexts({ details, words }: Telling, from: Deed, to: Deed): readonly s
   const shown =
     deeds.length <= maxReasons ? deeds : [...deeds.slice(0, 2), ...deeds.slice(2 - maxReasons)];
   return shown.flatMap(({ part, seq }) => {
-    const [why] = stepTexts(part.history.stepBehind(seq), words);
+    const [why] = stepTexts(part.history.stepBehind(seq), format);
     if (why === undefined) return [];
-    return [why.section === "" ? why.text : words.t("{0} (Raft paper {1})", why.text, why.section)];
+    return [
+      why.section === "" ? why.text : format.t("{0} (Raft paper {1})", why.text, why.section),
+    ];
   });
 }
 
@@ -357,12 +361,12 @@ const maxIncidents = 16;
 
 /** Lists the elections, the crashes and restarts of nodes, and the changes of the network. */
 export function historySection(telling: Telling): Section {
-  const { details, words } = telling;
-  const { t } = words;
+  const { details, format } = telling;
+  const { t } = format;
   const { parted } = details;
   const groups = inGroups(details.incidents);
   const shown = groups.slice(0, maxIncidents);
-  const rows = shown.map((group) => [timeText(group[0].event.time, 10), groupText(group, words)]);
+  const rows = shown.map((group) => [timeText(group[0].event.time, 10), groupText(group, format)]);
   const parts = shown.map(([{ part }]) => part);
   const columns = [{ title: t("Time"), looks: "number" }, { title: t("What happens") }] as const;
   const caption = details.falls.some(({ isScriptEnd }) => isScriptEnd)
@@ -372,10 +376,10 @@ export function historySection(telling: Telling): Section {
   return {
     heading: t("Elections and faults"),
     blocks: [
-      ...electionsTable(details, words),
+      ...electionsTable(details, format),
       ...(rows.length === 0
         ? []
-        : [withRuns({ kind: "table", caption, columns, rows }, parts, words)]),
+        : [withRuns({ kind: "table", caption, columns, rows }, parts, format)]),
       ...(left > 0 ? [paragraph(t("The table leaves out {0} later events.", left))] : []),
       ...(parted === null ? [] : [clusterFigure(telling, parted)]),
     ],
@@ -384,13 +388,13 @@ export function historySection(telling: Telling): Section {
 
 type Group = readonly [Incident, ...Incident[]];
 
-function groupText(group: Group, words: Words): string {
+function groupText(group: Group, format: FormatContext): string {
   const [{ event, isFreshStart }] = group;
   if (isFreshStart && event.kind === "crashed")
-    return words.t("The cluster starts again, and {0} stays down", words.nameOf(event.node));
-  if (isFreshStart) return words.t("The cluster starts again, with all its nodes and links");
+    return format.t("The cluster starts again, and {0} stays down", format.nameOf(event.node));
+  if (isFreshStart) return format.t("The cluster starts again, with all its nodes and links");
   const events = group.map((each) => each.event);
-  const text = isOfLinks(events) ? linksText(events, words) : eventText(event, words);
+  const text = isOfLinks(events) ? linksText(events, format) : eventText(event, format);
   return event.kind === "failed" ? withoutPaths(text) : text;
 }
 
@@ -411,25 +415,25 @@ function inGroups(incidents: readonly Incident[]): readonly Group[] {
 }
 
 export function entriesSection(telling: Telling): Section {
-  const { details, nodeOutputs, words } = telling;
-  const { t } = words;
+  const { details, nodeOutputs, format } = telling;
+  const { t } = format;
   const { history, to, last } = details;
   const commit = commitAt({ part: last, seq: to });
-  const caption = logsCaption(history.moment(to), commit, words);
+  const caption = logsCaption(history.moment(to), commit, format);
   const write = firstWrite(details);
   const about = write && inRunText(write.part, t("Node output about entry {0}", write.index), t);
   return {
     heading: t("The entries"),
     blocks: [
       figureOf(telling, last, { kind: "logs", seq: to, caption }),
-      ...entriesTable(details, commit, words),
+      ...entriesTable(details, commit, format),
       ...(write && about ? nodeOutputs.of(write.part, write.events, about) : []),
     ],
   };
 }
 
-export function filesSection(files: readonly StoredNodeFiles[], words: Words): Section {
-  const { t } = words;
+export function filesSection(files: readonly StoredNodeFiles[], format: FormatContext): Section {
+  const { t } = format;
   if (files.length === 0) return { heading: "", blocks: [] };
   return {
     heading: t("What each node has stored"),
@@ -439,12 +443,12 @@ export function filesSection(files: readonly StoredNodeFiles[], words: Words): S
           "The .log file holds the entries, .state_machine holds the values that they set, and .storage holds the term and the vote.",
         ),
       ),
-      ...comparisonsOf(files, words),
+      ...comparisonsOf(files, format),
     ],
   };
 }
 
-export function leftOutSection(texts: readonly string[], { t }: Words): Section {
+export function leftOutSection(texts: readonly string[], { t }: FormatContext): Section {
   const blocks = texts.length === 0 ? [] : [paragraph(texts.join(" "))];
   return { heading: t("What this report leaves out"), blocks };
 }

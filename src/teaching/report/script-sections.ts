@@ -8,9 +8,9 @@ import { paragraph, type Telling } from "./run-sections.ts";
 /** The text files of a student's scripts, by task. Those whose lines are in the run's node output are left out. */
 export function scriptSections(
   files: FolderView,
-  { nodeOutputs, words }: Telling,
+  { nodeOutputs, format }: Telling,
 ): readonly Section[] {
-  const { t } = words;
+  const { t } = format;
   const byTask = grouped(files.nodeOutputs, ({ file }) => taskOfNote(file) ?? Infinity);
   const tasks = [...byTask].toSorted(([one], [other]) => one - other);
   return tasks.flatMap(([task, ofTask]) => {
@@ -26,7 +26,7 @@ export function scriptSections(
         ...(isEarlier
           ? [paragraph(t("These files are from another run, which the figures do not show."))]
           : []),
-        ...outputIn({ ...files, nodeOutputs: ofTask }, words),
+        ...outputIn({ ...files, nodeOutputs: ofTask }, format),
       ],
     };
   });

@@ -1,6 +1,6 @@
 import { hasRaftosViolation, raftosExcuse } from "../../rules/index.ts";
 import type { About } from "../../trace/index.ts";
-import type { Words } from "../../views/wording/sentences/index.ts";
+import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { timeText } from "../../views/wording/index.ts";
 import { submittedCount } from "../../cluster/index.ts";
 import { termAt, type LogIndex } from "../../raft/index.ts";
@@ -20,21 +20,21 @@ export function summaryOf(
   details: ReportDetails,
   about: About | null,
   missing: readonly string[],
-  words: Words,
+  format: FormatContext,
 ): string {
   return [
-    ...leaderTexts(details, words),
-    ...entryTexts(details, words),
-    ...ruleTexts(details, hasRaftosViolation(about, details.history.findings), words),
-    ...(details.gaps > 0 ? [words.t("A part of the cluster's history is missing.")] : []),
+    ...leaderTexts(details, format),
+    ...entryTexts(details, format),
+    ...ruleTexts(details, hasRaftosViolation(about, details.history.findings), format),
+    ...(details.gaps > 0 ? [format.t("A part of the cluster's history is missing.")] : []),
     ...(missing.every((each) => each === raftosExcuse)
       ? []
-      : [words.t("Not everything could be checked.")]),
+      : [format.t("Not everything could be checked.")]),
   ].join(" ");
 }
 
-function leaderTexts(details: ReportDetails, words: Words): readonly string[] {
-  const { t, nameOf } = words;
+function leaderTexts(details: ReportDetails, format: FormatContext): readonly string[] {
+  const { t, nameOf } = format;
   const won = wonElections(details);
   const [first] = won;
   if (first === undefined) return details.gaps === 0 ? [t("No leader is elected.")] : [];
@@ -51,7 +51,7 @@ function leaderTexts(details: ReportDetails, words: Words): readonly string[] {
   const { before, next, fall } = told;
   const took = timeText(next.leader.time - fall.time, 10);
   const [old, heir] = [nameOf(before.leader.node), nameOf(next.leader.node)];
-  const goesDown = fallText(fall, words);
+  const goesDown = fallText(fall, format);
   if (told.across !== "nothing") {
     return [
       ...texts,
@@ -75,7 +75,7 @@ function submittedUpTo(index: LogIndex, { history, last, to }: ReportDetails): n
   return witness === undefined ? null : submittedCount(witness.log, index);
 }
 
-function entryTexts(details: ReportDetails, { t }: Words): readonly string[] {
+function entryTexts(details: ReportDetails, { t }: FormatContext): readonly string[] {
   const { last, to, gaps } = details;
   const { index, known } = commitAt({ part: last, seq: to });
   if (known === "notAtAll") return [];
@@ -92,7 +92,11 @@ function entryTexts(details: ReportDetails, { t }: Words): readonly string[] {
   ];
 }
 
-function ruleTexts(details: ReportDetails, isOfRaftos: boolean, { t }: Words): readonly string[] {
+function ruleTexts(
+  details: ReportDetails,
+  isOfRaftos: boolean,
+  { t }: FormatContext,
+): readonly string[] {
   const found = findingsOf(details).map(({ finding }) => finding);
   if (found.length === 0) return [t("Raft Lab found no broken rule.")];
   const proved = found.filter(({ certainty }) => certainty === "proved");

@@ -2,7 +2,7 @@ import type { RuleVerdict } from "../../rules/checks/index.ts";
 import type { Member } from "../../cluster/index.ts";
 import { lastIndex, type LogIndex, type Term } from "../../raft/index.ts";
 import { findingLines } from "../../views/presenter/index.ts";
-import { entryText, type Words } from "../../views/wording/sentences/index.ts";
+import { entryText, type FormatContext } from "../../views/wording/sentences/index.ts";
 import { roleText, timeText } from "../../views/wording/index.ts";
 import type { Block, Table } from "./model.ts";
 import { namesText } from "./names.ts";
@@ -17,14 +17,14 @@ const maxMembers = 25;
 export function membersTable(
   details: ReportDetails,
   members: readonly Member[],
-  words: Words,
+  format: FormatContext,
 ): Table {
-  const { t } = words;
+  const { t } = format;
   const { view } = details.history.moment(details.to);
   const rows = members.slice(0, maxMembers).map(({ id, name, address }) => {
     const node = view.nodes.get(id);
     const isUp = node?.life.kind === "running";
-    const what = node === undefined || !isUp ? t("down") : roleText(node.role, words.t);
+    const what = node === undefined || !isUp ? t("down") : roleText(node.role, format.t);
     if (node?.logged !== undefined) {
       const { hasRole, logEnd } = node.logged;
       const [term, last] = [node.currentTerm || "?", logEnd?.index ?? "?"];
@@ -55,9 +55,9 @@ export function membersTable(
 /** One row for each election, in order of time. */
 export function electionsTable(
   { elections, attempts }: ReportDetails,
-  words: Words,
+  format: FormatContext,
 ): readonly Block[] {
-  const { t } = words;
+  const { t } = format;
   const held = [
     ...elections.map((each) => ({ ...each, without: t("none") })),
     ...attempts.map(({ isLost, ...each }) => {
@@ -86,17 +86,17 @@ export function electionsTable(
         { title: t("Start"), looks: "number" },
         { title: t("Duration"), looks: "number" },
       ],
-      rows: told.map((election) => electionRow(election, election.without, words)),
+      rows: told.map((election) => electionRow(election, election.without, format)),
     },
     told.map(({ deed }) => deed.part),
-    words,
+    format,
   );
   if (told.length === held.length) return [table];
   const count = held.length - told.length;
   const text =
     told.length === won.length && count > 1
-      ? words.t("The table leaves out {0} elections without a known winner.", count)
-      : leftOutText(count, words);
+      ? format.t("The table leaves out {0} elections without a known winner.", count)
+      : leftOutText(count, format);
   return [table, { kind: "paragraph", text }];
 }
 
@@ -104,7 +104,7 @@ export function electionsTable(
 export function withRuns(
   table: Table,
   parts: readonly (ToldPart | undefined)[],
-  { t }: Words,
+  { t }: FormatContext,
 ): Table {
   const cells = parts.map((part) => (part === undefined ? "" : runCell(part)));
   if (cells.every((cell) => cell === "")) return table;
@@ -115,7 +115,7 @@ export function withRuns(
   };
 }
 
-function leftOutText(count: number, { t }: Words): string {
+function leftOutText(count: number, { t }: FormatContext): string {
   return count === 1
     ? t("The table leaves out one election.")
     : t("The table leaves out {0} elections.", count);
@@ -125,12 +125,12 @@ function leftOutText(count: number, { t }: Words): string {
 function electionRow(
   { term, candidates, votes, leader }: Omit<Election, "gaps">,
   without: string,
-  words: Words,
+  format: FormatContext,
 ): string[] {
   const [first] = candidates;
   const candidateNames = namesText(
     candidates.map(({ node }) => node),
-    words,
+    format,
   );
   // If the start of the election was not recorded, we do not know how long it took.
   const isWhole = first !== undefined && first !== leader;
@@ -139,16 +139,16 @@ function electionRow(
   const millis = isWhole ? leader.time - first.time : 0;
   const takes = isWhole ? timeText(millis, millis < 100 ? 1 : 10) : "";
   const count = votes.length === 0 ? "" : String(votes.length);
-  return [String(term), candidateNames, words.nameOf(leader.node), count, begins, takes];
+  return [String(term), candidateNames, format.nameOf(leader.node), count, begins, takes];
 }
 
 /** For each entry: the leader that wrote it, the time of its commit, and the number of nodes that hold it. */
 export function entriesTable(
   details: Pick<ReportDetails, "history" | "to" | "elections" | "parts">,
   { index: commit, known }: KnownCommit,
-  words: Words,
+  format: FormatContext,
 ): readonly Block[] {
-  const { t } = words;
+  const { t } = format;
   const { history, to } = details;
   const moment = history.moment(to);
   const nodes = [...moment.view.nodes.values()];
@@ -159,7 +159,7 @@ export function entriesTable(
   const { shown, hidden } = indicesToTell(first, last);
   const committed = (index: LogIndex, term: Term): string => {
     if (index > commit) return known === "wholly" ? t("no") : "";
-    return commitTime(index, term, details.parts, words) ?? t("yes");
+    return commitTime(index, term, details.parts, format) ?? t("yes");
   };
   const rows = shown.flatMap((index) => {
     const { entry, copies } = history.entryStatus(index, moment);
@@ -170,8 +170,8 @@ export function entriesTable(
       [
         String(index),
         String(entry.term),
-        entryText(entry, words),
-        by === undefined ? "" : words.nameOf(by),
+        entryText(entry, format),
+        by === undefined ? "" : format.nameOf(by),
         committed(index, entry.term),
         t("{0} of {1}", holders.length, copies.length),
       ],
@@ -195,8 +195,8 @@ export function entriesTable(
   });
   return [
     withoutEmptyColumns(table),
-    ...hiddenText(hidden, words),
-    ...(hasNoOp ? [{ kind: "paragraph", text: noOpText(words) } as const] : []),
+    ...hiddenText(hidden, format),
+    ...(hasNoOp ? [{ kind: "paragraph", text: noOpText(format) } as const] : []),
   ];
 }
 
@@ -205,7 +205,7 @@ function commitTime(
   index: LogIndex,
   term: Term,
   parts: readonly ToldPart[],
-  { t }: Words,
+  { t }: FormatContext,
 ): string | undefined {
   const part = parts.findLast(({ committedBefore }) => committedBefore < index);
   const found = part?.history.commitOf(index);
@@ -216,11 +216,14 @@ function commitTime(
 }
 
 /** Tells readers who have counted what they submitted why there are more entries. */
-function noOpText({ t }: Words): string {
+function noOpText({ t }: FormatContext): string {
   return t("A no-op is an empty entry that each new leader appends at the start of its term.");
 }
 
-function hiddenText(hidden: readonly [LogIndex, LogIndex] | null, { t }: Words): readonly Block[] {
+function hiddenText(
+  hidden: readonly [LogIndex, LogIndex] | null,
+  { t }: FormatContext,
+): readonly Block[] {
   if (hidden === null) return [];
   return [{ kind: "paragraph", text: t("The table leaves out entries {0} to {1}.", ...hidden) }];
 }
@@ -254,9 +257,9 @@ const maxFindings = 12;
 export function findingsBlocks(
   details: ReportDetails,
   verdicts: ReadonlyMap<string, RuleVerdict>,
-  words: Words,
+  format: FormatContext,
 ): readonly Block[] {
-  const { t } = words;
+  const { t } = format;
   const inTest = findingsOf(details);
   const checked = [...verdicts.values()];
   const holding = checked.filter(({ kind }) => kind === "holds").length;
@@ -291,7 +294,7 @@ export function findingsBlocks(
     rows: inTest
       .slice(0, maxFindings)
       .flatMap(({ part, finding }) =>
-        findingLines([finding], words).map((line) => [
+        findingLines([finding], format).map((line) => [
           whenText({ part, time: part.history.timeAt(line.seq) }, t),
           line.isHint === true ? t("Likely: {0}", line.text) : line.text,
           line.details,

@@ -60,13 +60,13 @@ function paperQuestions(
     },
     copies: {
       text: t("When {0} commits the entry, how many nodes know that it is committed?", first),
-      choices: inWords(counts.map((count) => t("{0} of {1}", count, size))),
+      choices: textChoices(counts.map((count) => t("{0} of {1}", count, size))),
       right: counts.indexOf(1),
       why: t("Only the leader gets the replies, so only the leader can count them."),
     },
     goesOn: {
       text: t("{0} crashed as the leader. What is it right after its restart?", first),
-      choices: inWords([
+      choices: textChoices([
         t("Leader in term {0}", cast.firstTerm),
         t("Follower in term 0"),
         t("Follower in term {0}", cast.firstTerm),
@@ -78,6 +78,6 @@ function paperQuestions(
   };
 }
 
-function inWords(texts: readonly string[]): PaperQuestion["choices"] {
+function textChoices(texts: readonly string[]): PaperQuestion["choices"] {
   return texts.map((text) => ({ text, node: null }));
 }

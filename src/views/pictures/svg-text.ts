@@ -45,9 +45,9 @@ export function svgText(
   const look = new ElementLook(root);
   const writer = new Writer(root, look);
   const start = `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" font-family="${sans}">`;
-  const words = `<title>${escaped(title)}</title><desc>${escaped(description)}</desc>`;
+  const metadata = `<title>${escaped(title)}</title><desc>${escaped(description)}</desc>`;
   const background = `<rect width="${width}" height="${height}" fill="#ffffff"/>`;
-  return `${start}${words}${background}${writer.children(root, look, { opacity: 1, clip: null })}</svg>\n`;
+  return `${start}${metadata}${background}${writer.children(root, look, { opacity: 1, clip: null })}</svg>\n`;
 }
 
 /** What an element takes from the groups around it. */

@@ -54,12 +54,12 @@ export function frameAnnouncement(film: Film, at: number, t: Translate): string 
   const { frames } = film;
   const frame = frames[at];
   const caption = frame === undefined ? [] : captionOf(frame);
-  const end = textsOf(wordsAtStop(film, at));
+  const end = textsOf(sentencesAtFilmStop(film, at));
   return [filmPositionText(at, frames.length, t), ...caption, ...end].join("\n");
 }
 
 /** What a film says at a frame where it stops; nothing at the other frames. */
-export function wordsAtStop(
+export function sentencesAtFilmStop(
   { frames, conclusion, stop }: Film,
   at: number,
 ): readonly CitedSentence[] {

@@ -20,7 +20,7 @@ import {
 } from "../wording/index.ts";
 import { isOfLinks, isSameWork, linksText } from "./panel/link-lines.ts";
 import { eventLineText, lookOf } from "./panel/event-line.ts";
-import { messageFields, inNames, namesOf, type Words } from "../wording/sentences/index.ts";
+import { inNames, messageFields, namesOf, type FormatContext } from "../wording/sentences/index.ts";
 
 /** How many characters an explanation may have. Users paste it into questions. */
 export const explanationLimit = 6000;
@@ -50,22 +50,22 @@ export interface ExplainedMoment {
  * Explains in Markdown what led to the first error of a run, or to its end. The text is written for
  * readers who have not seen the run.
  */
-export function explanationOf(explained: ExplainedMoment, t: Words["t"]): string {
+export function explanationOf(explained: ExplainedMoment, t: FormatContext["t"]): string {
   const { history, members, title, diagnoses = [] } = explained;
-  const words = { t, nameOf: namesOf(members, history) };
+  const format = { t, nameOf: namesOf(members, history) };
   const [diagnosis, ...others] = diagnoses;
   const matter = diagnosis === undefined ? matterOf(history) : diagnosedMatter(diagnosis, history);
   const verdict =
     diagnosis === undefined
-      ? verdictText(matter, title, words)
-      : [...diagnosedText(diagnosis, matter, words), ...othersText(others, words)];
+      ? verdictText(matter, title, format)
+      : [...diagnosedText(diagnosis, matter, format), ...othersText(others, format)];
   const head = [`# ${inLine(title)}`, ...verdict];
-  const leaders = leadersText(history, matter, words);
-  const messages = messagesText(history, matter, words);
+  const leaders = leadersText(history, matter, format);
+  const messages = messagesText(history, matter, format);
   const fixed = [...head, ...leaders, ...messages].join("\n\n");
   const heading = `## ${t("The last events before this moment")}`;
   const room = explanationLimit - fixed.length - heading.length - 8;
-  const events = eventsText(history, matter, words, room);
+  const events = eventsText(history, matter, format, room);
   const told = events === "" ? [] : [`${heading}\n\n${events}`];
   const text = [...head, ...leaders, ...told, ...messages].join("\n\n");
   return `${shortened(text, explanationLimit - 1)}\n`;
@@ -111,7 +111,7 @@ function diagnosedMatter({ test: name, cause, seq }: Diagnosis, history: History
 function diagnosedText(
   diagnosis: Diagnosis,
   { test, verdict }: Matter,
-  { t }: Words,
+  { t }: FormatContext,
 ): readonly string[] {
   const { test: name, cause, earlier, complaint, lastEvents } = diagnosis;
   const time = verdict && timeText(verdict.time - (test?.from ?? 0), 100);
@@ -151,7 +151,7 @@ function diagnosedText(
   return [how, ...told(whose, cause, paper), ...ending, ...second, ...evidence];
 }
 
-function othersText(others: readonly Diagnosis[], { t }: Words): readonly string[] {
+function othersText(others: readonly Diagnosis[], { t }: FormatContext): readonly string[] {
   if (others.length === 0) return [];
   const texts = others.slice(0, maxOthers).map((each) => diagnosisText(each, t));
   const count =
@@ -176,9 +176,9 @@ function verdictOf(test: Chapter | undefined, history: History): Matter["verdict
 function verdictText(
   { finding, verdict, test }: Matter,
   title: string,
-  words: Words,
+  format: FormatContext,
 ): readonly string[] {
-  const { t } = words;
+  const { t } = format;
   const paragraphs: string[] = [];
   if (verdict !== undefined) {
     const name = inLine(test?.name ?? title);
@@ -191,9 +191,9 @@ function verdictText(
   }
   if (finding !== undefined) {
     const { section } = finding;
-    const text = inNames(finding.text, words);
+    const text = inNames(finding.text, format);
     const paper = section === "" ? "" : ` (${t("Raft paper {0}", section)})`;
-    const details = inNames(detailsOf(finding), words);
+    const details = inNames(detailsOf(finding), format);
     const label = finding.certainty === "likely" ? t("A hint:") : t("What is wrong:");
     paragraphs.push(`**${label}** ${inLine(text)}${paper}`);
     if (details !== "") paragraphs.push(inLine(details));
@@ -205,7 +205,7 @@ function verdictText(
 function leadersText(
   history: History,
   { seq, test }: Matter,
-  { t, nameOf }: Words,
+  { t, nameOf }: FormatContext,
 ): readonly string[] {
   const leaders = history.timeline.marks.items.flatMap(({ event }) => {
     const isLater = event.seq >= seq || event.seq < (test?.seq ?? 0);
@@ -218,7 +218,12 @@ function leadersText(
 }
 
 /** Lists the newest events that matter, oldest first, as many as fit into `room` characters. */
-function eventsText(history: History, { seq, test }: Matter, words: Words, room: number): string {
+function eventsText(
+  history: History,
+  { seq, test }: Matter,
+  format: FormatContext,
+  room: number,
+): string {
   const messageOf = (id: MessageId) => history.journey(id)?.message;
   const first = Math.max(history.start.seq, test?.seq ?? 0, seq - maxScanned);
   const lines: string[] = [];
@@ -226,8 +231,8 @@ function eventsText(history: History, { seq, test }: Matter, words: Words, room:
   for (const group of inGroups(newestFirst(history, first, seq))) {
     const [newest] = group;
     const text = isOfLinks(group)
-      ? linksText(group, words)
-      : eventLineText(newest, messageOf, words);
+      ? linksText(group, format)
+      : eventLineText(newest, messageOf, format);
     const line = `- ${timeText(newest.time)}: ${inLine(text)}`;
     left -= line.length + 1;
     if (left < 0 || lines.length === maxEvents) break;
@@ -271,7 +276,11 @@ function isLostAtOnce(event: TraceEvent, history: History): boolean {
 }
 
 /** Lists the messages that prove the finding, with the field names of the student's program. */
-function messagesText(history: History, { finding }: Matter, words: Words): readonly string[] {
+function messagesText(
+  history: History,
+  { finding }: Matter,
+  format: FormatContext,
+): readonly string[] {
   if (finding === undefined) return [];
   const ids = [...finding.because, finding.at].flatMap((event) =>
     event.kind === "sent" || event.kind === "received" ? [event.id] : [],
@@ -280,15 +289,15 @@ function messagesText(history: History, { finding }: Matter, words: Words): read
     const journey = history.journey(id);
     if (journey === undefined) return [];
     const { message, original, sent } = journey;
-    const fields = (original?.fields ?? messageFields(message, words)).map(
+    const fields = (original?.fields ?? messageFields(message, format)).map(
       ([name, value]) => `${name} ${shortened(value, 60)}`,
     );
-    const [from, to] = [words.nameOf(message.from), words.nameOf(message.to)];
+    const [from, to] = [format.nameOf(message.from), format.nameOf(message.to)];
     const what = `${original?.method ?? message.kind}, ${from} → ${to}, ${timeText(sent)}`;
     return [`- ${inLine(`${what}: ${fields.join(", ")}`)}`];
   });
   if (lines.length === 0) return [];
-  return [`## ${words.t("The messages that show this")}\n\n${lines.join("\n")}`];
+  return [`## ${format.t("The messages that show this")}\n\n${lines.join("\n")}`];
 }
 
 /** Escapes a text of the student or the tester, so that Markdown shows it as it is, in one line. */

@@ -1,7 +1,7 @@
 import { unreachable } from "../../raft/index.ts";
 import type { Cause, Diagnosis, SourceLocation, Violation } from "../../rules/index.ts";
 import { aligned } from "./aligned.ts";
-import { formatSourceLocation } from "./diagnosis-words.ts";
+import { formatSourceLocation } from "./format-diagnosis.ts";
 import type { Translate } from "./translate.ts";
 import { formatLogs, type FormattedLogs } from "./format-logs.ts";
 

@@ -42,7 +42,7 @@ export {
   serviceHeading,
   serviceTexts,
   symptomTexts,
-} from "./diagnosis-words.ts";
+} from "./format-diagnosis.ts";
 export {
   formatLabResult,
   testResultText,

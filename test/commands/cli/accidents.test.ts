@@ -22,12 +22,12 @@ function brokenRun(...flags: readonly string[]): readonly string[] {
 /** `meddle` gets the process as soon as it has started. */
 async function raftLab(
   cwd: string,
-  words: readonly string[],
+  args: readonly string[],
   meddle: (child: ChildProcessWithoutNullStreams) => void = () => {},
   TMPDIR = cwd,
 ) {
   const env = { ...process.env, TMPDIR, TEMP: TMPDIR };
-  const child = spawn(process.execPath, [main, ...words], { cwd, env, timeout: 120_000 });
+  const child = spawn(process.execPath, [main, ...args], { cwd, env, timeout: 120_000 });
   let [out, err] = ["", ""];
   child.stdout.setEncoding("utf8").on("data", (text: string) => (out += text));
   child.stderr.setEncoding("utf8").on("data", (text: string) => (err += text));
@@ -60,9 +60,9 @@ test("run saves its run and has its exit code although nobody reads its output",
 const onLinux = { skip: process.platform !== "linux" && "only Linux has /dev/full" };
 
 test("output that does not fit on the disk is an error", onLinux, async () => {
-  const words = ["-c", '"$0" "$1" mark --example > /dev/full', process.execPath, main];
+  const args = ["-c", '"$0" "$1" mark --example > /dev/full', process.execPath, main];
   const stderr = "raft-lab: the output cannot be written: the disk is full\n";
-  await assert.rejects(promisify(execFile)("/bin/sh", words), { code: 2, stderr });
+  await assert.rejects(promisify(execFile)("/bin/sh", args), { code: 2, stderr });
 });
 
 test("a file that cannot be written is refused before the work begins", async (t) => {
@@ -73,7 +73,7 @@ test("a file that cannot be written is refused before the work begins", async (t
     "a.html": (out: string) => ["report", join(folder, "anna"), "--force", "--out", out],
     "a.json": (out: string) => ["teach", join(folder, "anna"), "--yes", "--out", out],
   };
-  for (const [name, wordsFor] of Object.entries(commands)) {
+  for (const [name, argsFor] of Object.entries(commands)) {
     await mkdir(join(folder, name));
     for (const [parent, why] of [
       [join(folder, "none"), `the folder ${join(folder, "none")} does not exist`],
@@ -83,7 +83,7 @@ test("a file that cannot be written is refused before the work begins", async (t
       let text = "";
       const add = (more: string) => void (text += more);
       const terminal = { out: add, err: add, version: () => Promise.resolve("") };
-      const code = await runCommandLine(wordsFor(join(parent, name)), terminal);
+      const code = await runCommandLine(argsFor(join(parent, name)), terminal);
       const sentence = `raft-lab: ${join(parent, name)} cannot be written: ${why}`;
       assert.deepEqual([code, text.split("\n")[0]], [2, sentence]);
     }
@@ -100,16 +100,16 @@ test("a folder without the right to write is refused", withModes, async (t) => {
     if (process.getuid() === 0) process.setuid(65534);
     return refuseUnwritable("a.csv").catch(({ message }) => console.log(message));
   })`;
-  const words = ["-e", code, import.meta.resolve("../../../src/hosts/cli/out-file.ts")];
-  const { stdout } = await promisify(execFile)(process.execPath, words, { cwd: folder });
+  const args = ["-e", code, import.meta.resolve("../../../src/hosts/cli/out-file.ts")];
+  const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: folder });
   assert.equal(stdout, "a.csv cannot be written: you have no permission to write there\n");
 });
 
 test("a run whose folder is removed meanwhile is reported, and saved elsewhere", async (t) => {
   const folder = await folderWith(t, {});
   await mkdir(join(folder, "runs"));
-  const words = [...brokenRun("--out", "runs/a.rafttrace"), "removing", join(folder, "runs")];
-  const { code, out, err } = await raftLab(folder, words);
+  const args = [...brokenRun("--out", "runs/a.rafttrace"), "removing", join(folder, "runs")];
+  const { code, out, err } = await raftLab(folder, args);
   assert.equal(code, 2);
   assert.match(out, /^Your nodes broke a rule of Raft: [1-9]\d* errors?/m);
   const [, other = ""] =

@@ -19,12 +19,12 @@ async function write(folder: string, name: string): Promise<void> {
     assert(opened.kind === "run" && (await saveOut(opened.run, path, quiet)));
     return;
   }
-  const words =
+  const args =
     name === "marks.csv"
       ? ["mark", "--single", trace]
       : [name === "page.html" ? "page" : "report", trace, "--force"];
   assert.equal(
-    await runCommandLine([...words, "--out", path], { ...quiet, programFolder: folder }),
+    await runCommandLine([...args, "--out", path], { ...quiet, programFolder: folder }),
     0,
   );
 }

@@ -8,9 +8,9 @@ import { a, b, etcd, wins as winsOf } from "../../unit/sources/logs/operations.t
 
 const dialects = join(import.meta.dirname, "../../fixtures/dialects");
 
-async function leaders(...words: readonly string[]) {
+async function leaders(...args: readonly string[]) {
   let [out, err] = ["", ""];
-  const code = await runCommandLine(["leaders", ...words], {
+  const code = await runCommandLine(["leaders", ...args], {
     out: (text) => (out += text),
     err: (text) => (err += text),
     version: () => Promise.reject(new Error("not asked for")),
@@ -159,7 +159,7 @@ test("what cannot be told is said, with an exit code of its own", async (context
 test("a time of day is shown without a date, and the clock of a lab begins at 0", async (context) => {
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-"));
   context.after(() => rm(folder, { recursive: true }));
-  const lines = ["starts election", "becomes leader"].map((words) => `[09:30:00] S1 ${words} T1\n`);
+  const lines = ["starts election", "becomes leader"].map((args) => `[09:30:00] S1 ${args} T1\n`);
   await writeFile(join(folder, "run.log"), lines.join(""));
   const form = { line: "becomes leader T{term}", says: "leads" };
   await writeFile(join(folder, "raft-lines.json"), JSON.stringify({ lines: [form] }));

@@ -56,12 +56,12 @@ longTest(
     ).join("");
     const names = Array.from({ length: 20 }, (_, at) => `n${at}.log`);
     const cwd = await folderWith(t, Object.fromEntries(names.map((name) => [name, wins])));
-    for (const words of [
+    for (const args of [
       ["leaders", ...names],
       ["check", ...names],
       ["check", "--recursive", "."],
     ]) {
-      const command = ["--max-old-space-size=96", main, ...words];
+      const command = ["--max-old-space-size=96", main, ...args];
       const { status, stdout, stderr } = spawnSync(process.execPath, command, {
         cwd,
         encoding: "utf8",

@@ -25,12 +25,12 @@ test("every case has a row in the index", async () => {
 for (const [name = "", line = "", wanted = "", unwanted = "", exitCode] of rows) {
   test(`${name}: raft-lab ${line}`, async () => {
     const folder = join(cases, name, sep);
-    const words = line
+    const args = line
       .split(" ")
       .map((word, at) => (at === 0 || word.startsWith("-") ? word : folder + word));
     let printed = "";
     const print = (text: string) => (printed += text.replaceAll(folder, "").replaceAll(sep, "/"));
-    const code = await runCommandLine(words, {
+    const code = await runCommandLine(args, {
       out: print,
       err: print,
       version: () => Promise.resolve("0"),

@@ -26,9 +26,9 @@ import {
 } from "../../marking/practice-class.ts";
 import { encodings } from "../../support/encodings.ts";
 
-async function run(...words: readonly string[]) {
+async function run(...args: readonly string[]) {
   let [out, err] = ["", ""];
-  const code = await runCommandLine(words, {
+  const code = await runCommandLine(args, {
     out: (text) => (out += text),
     err: (text) => (err += text),
     version: () => Promise.reject(new Error("not asked for")),

@@ -22,9 +22,9 @@ const raftos = join(import.meta.dirname, "../../fixtures/raftos-sets");
 const good = "b2_crash_task3_py39";
 const noCrash = "a2_healthy_writes_py37";
 
-async function run(...words: readonly string[]) {
+async function run(...args: readonly string[]) {
   let [out, err] = ["", ""];
-  const code = await runCommandLine(["mark", ...words], {
+  const code = await runCommandLine(["mark", ...args], {
     out: (text) => (out += text),
     err: (text) => (err += text),
     version: () => Promise.reject(new Error("not asked for")),
@@ -69,10 +69,10 @@ test("a single file is marked, with the task beside it, unless it may be a whole
     "one.zip": zipWith({ "lab/lab-report.html": report, ...prefixed("lab/raft-lab/", fullMarks) }),
     "class.zip": zipWith({ "all/anna.html": report, "all/ben.zip": zipWith(fullMarks) }),
   });
-  for (const words of [["lab-report.html"], ["one.zip"], ["class.zip", "--single"]]) {
-    const { code, out } = await run(join(folder, words[0] ?? ""), ...words.slice(1));
-    assert.equal(code, 0, words.join());
-    assert.match(out, words.length === 1 ? /^7 of 7 points/m : /^10 of 10 points/m);
+  for (const args of [["lab-report.html"], ["one.zip"], ["class.zip", "--single"]]) {
+    const { code, out } = await run(join(folder, args[0] ?? ""), ...args.slice(1));
+    assert.equal(code, 0, args.join());
+    assert.match(out, args.length === 1 ? /^7 of 7 points/m : /^10 of 10 points/m);
   }
   const { code, err } = await run(join(folder, "class.zip"));
   assert.equal(code, 2);
@@ -159,9 +159,9 @@ test("a wrong command says what is missing", async (t) => {
       /m\.csv cannot be written: the folder .*none does not exist/,
     ],
   ];
-  for (const [words, reason] of cases) {
-    const { code, err } = await run(...words);
-    assert.equal(code, 2, words.join(" "));
+  for (const [args, reason] of cases) {
+    const { code, err } = await run(...args);
+    assert.equal(code, 2, args.join(" "));
     assert.match(err, reason);
   }
   assert.equal((await run("--help")).code, 0);
@@ -237,8 +237,8 @@ test("a guess about two leaders is marked neither as right nor as wrong", async 
 
 test("a task that is a folder gets a sentence", async (t) => {
   const folder = await folderWith(t, { "lab.jsonc/a.txt": "", ...prefixed("anna/", fullMarks) });
-  for (const words of [[], ["--task", join(folder, "lab.jsonc")]]) {
-    const { code, err } = await run(folder, ...words);
+  for (const args of [[], ["--task", join(folder, "lab.jsonc")]]) {
+    const { code, err } = await run(folder, ...args);
     assert.equal(code, 2);
     assert.match(err, /^raft-lab: .*lab\.jsonc .*a folder/);
   }
@@ -288,8 +288,8 @@ longTest("a submission that fills the memory costs no other its marks", async (t
   });
   const main = join(import.meta.dirname, "../../../src/hosts/cli/main.ts");
   const out = await new Promise<string>((resolve) => {
-    const words = ["--max-old-space-size=96", main, "mark", folder];
-    execFile(process.execPath, words, (_, stdout, stderr) => resolve(stdout + stderr));
+    const args = ["--max-old-space-size=96", main, "mark", folder];
+    execFile(process.execPath, args, (_, stdout, stderr) => resolve(stdout + stderr));
   });
   assert.match(out, /^anna +0\/10\n +Raft Lab ran out of memory.*\n(?:.*\n)?ben .* 10\/10$/m);
 });

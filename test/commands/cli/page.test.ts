@@ -20,9 +20,9 @@ await writeFile(at("raft-lab.html"), plain);
 after(() => rm(folder, { recursive: true, force: true }));
 
 /** `first` is what the command has printed while the page did not exist yet. */
-async function page(name: string, ...words: readonly string[]) {
+async function page(name: string, ...args: readonly string[]) {
   let [first, out, err] = ["", "", ""];
-  const code = await runCommandLine(["page", ...words, "--out", at(name)], {
+  const code = await runCommandLine(["page", ...args, "--out", at(name)], {
     out: (text) => (existsSync(at(name)) ? (out += text) : (first += text)),
     err: (text) => (err += text),
     version: () => Promise.reject(new Error("not asked for")),
@@ -95,8 +95,8 @@ test("logs are played, as a folder or as files, and the page names no folder abo
     });
     await writeFile(file, text.join(""));
   }
-  for (const words of [[logs], files]) {
-    const { code, first, out } = await page("logs.html", ...words, "--force");
+  for (const args of [[logs], files]) {
+    const { code, first, out } = await page("logs.html", ...args, "--force");
     assert.equal(code, 0);
     assert.match(first + out, /^The page contains names and quotes from the logs\./);
     const { about, findings, story } = await runIn(at("logs.html"));
@@ -134,8 +134,8 @@ test("a wrong command gets a sentence, and writes nothing", async () => {
     ["no.html", [at("notes.txt"), failure], 2, /a page can contain only one run/],
     ["no.html", [at("notes.txt")], 3, /no saved run, and no log/],
   ];
-  for (const [name, words, exitCode, sentence] of cases) {
-    const { code, err } = await page(name, ...words);
+  for (const [name, args, exitCode, sentence] of cases) {
+    const { code, err } = await page(name, ...args);
     assert.match(err, sentence);
     assert.deepEqual([code, existsSync(at(name))], [exitCode, false]);
   }

@@ -50,9 +50,9 @@ interface Ended {
   readonly err: string;
 }
 
-async function run(...words: readonly string[]): Promise<Ended> {
+async function run(...args: readonly string[]): Promise<Ended> {
   let [out, err] = ["", ""];
-  const code = await runCommandLine(words, {
+  const code = await runCommandLine(args, {
     out: (text) => (out += text),
     err: (text) => (err += text),
     version: () => Promise.reject(new Error("only the process knows")),
@@ -60,10 +60,10 @@ async function run(...words: readonly string[]): Promise<Ended> {
   return { code, out, err };
 }
 
-function spawned(...words: readonly string[]): Promise<Ended> {
+function spawned(...args: readonly string[]): Promise<Ended> {
   return new Promise((resolve) => {
     const options = { timeout: 60_000, maxBuffer: 1e8 };
-    execFile(process.execPath, [program, ...words], options, (error, out, err) => {
+    execFile(process.execPath, [program, ...args], options, (error, out, err) => {
       resolve({ code: error === null ? 0 : Number(error.code), out, err });
     });
   });
@@ -295,8 +295,8 @@ test("of two copies of a file one is read, and the other is named", async (t) =>
 });
 
 test("the same folder gives the same result", async () => {
-  const words = ["check", join(fixtures, "d1_kill9_v0.2.6"), "-r", "--format", "json"];
-  assert.deepEqual(await run(...words), await spawned(...words));
+  const args = ["check", join(fixtures, "d1_kill9_v0.2.6"), "-r", "--format", "json"];
+  assert.deepEqual(await run(...args), await spawned(...args));
 });
 
 test("what a file says cannot move the cursor of a terminal", async (t) => {
@@ -318,7 +318,7 @@ test("what a file says cannot move the cursor of a terminal", async (t) => {
 
 test("a wrong command is told, and ends with 2", async (t) => {
   const folder = await folderWith(t, { "a.txt": "" });
-  for (const [words, told] of [
+  for (const [args, told] of [
     [[], /name a command/],
     [["chekc", folder], /unknown command chekc/],
     [["check"], /name a FOLDER/],
@@ -334,8 +334,8 @@ test("a wrong command is told, and ends with 2", async (t) => {
     [["check", join(folder, "a.txt"), join(folder, "b.txt")], /b\.txt does not exist/],
     [["check", join(folder, "a.txt"), "--recursive"], /--recursive needs a FOLDER/],
   ] as const) {
-    const { code, out, err } = await run(...words);
-    assert.equal(code, 2, words.join(" "));
+    const { code, out, err } = await run(...args);
+    assert.equal(code, 2, args.join(" "));
     assert.match(err, told);
     assert.equal(out, "");
   }

@@ -24,8 +24,8 @@ test("the README has an example for each of its three readers, and no other that
 
 for (const [, line = "", shown = ""] of examples) {
   test(`raft-lab ${line} prints what the README shows`, () => {
-    const words = ["src/hosts/cli/main.ts", ...line.split(" ")];
-    const { stdout } = spawnSync(process.execPath, words, { cwd: root, encoding: "utf8" });
+    const args = ["src/hosts/cli/main.ts", ...line.split(" ")];
+    const { stdout } = spawnSync(process.execPath, args, { cwd: root, encoding: "utf8" });
     assert.match(unwrapped(stdout.replaceAll(sep, "/")), patternOf(shown));
   });
 }

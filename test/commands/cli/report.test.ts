@@ -14,9 +14,9 @@ let folder = "";
 before(async () => void (folder = await mkdtemp(join(tmpdir(), "raft lab-"))));
 after(() => rm(folder, { recursive: true, force: true }));
 
-async function report(...words: readonly string[]) {
+async function report(...args: readonly string[]) {
   let [out, err] = ["", ""];
-  const code = await runCommandLine(["report", ...words], {
+  const code = await runCommandLine(["report", ...args], {
     out: (text) => (out += text),
     err: (text) => (err += text),
     version: () => Promise.reject(new Error("not asked for")),
@@ -109,9 +109,9 @@ test("each mistake is told with what to do, and writes nothing", async () => {
     [[savedRun, "--out", out, "--task", empty], 2, /empty is a folder, not a task file/],
     [[savedRun, "--out", out, "--task", savedRun], 2, /version-2\.rafttrace:2: /],
   ];
-  for (const [words, code, says] of cases) {
-    const told = await report(...words);
-    assert.deepEqual([told.code, told.out], [code, ""], words.join(" "));
+  for (const [args, code, says] of cases) {
+    const told = await report(...args);
+    assert.deepEqual([told.code, told.out], [code, ""], args.join(" "));
     assert.match(told.err, says);
   }
   assert(!(await readdir(folder)).some((name) => name.startsWith("none.html")));

@@ -7,7 +7,7 @@ import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { a, b, etcd, wins } from "../../unit/sources/logs/operations.ts";
 
 /** The lines that a command prints about one log. */
-async function printed(lines: readonly string[], ...words: readonly string[]) {
+async function printed(lines: readonly string[], ...args: readonly string[]) {
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-"));
   try {
     await writeFile(join(folder, "a.log"), `${lines.join("\n")}\n`);
@@ -17,7 +17,7 @@ async function printed(lines: readonly string[], ...words: readonly string[]) {
       err: () => {},
       version: () => Promise.reject(new Error("not asked for")),
     };
-    assert.equal(await runCommandLine([...words, folder], terminal), 0, text);
+    assert.equal(await runCommandLine([...args, folder], terminal), 0, text);
     return text.replaceAll(join(folder, "a.log"), "a.log").trimEnd().split("\n");
   } finally {
     await rm(folder, { recursive: true });

@@ -18,11 +18,11 @@ async function emptyFolder(t: TestContext): Promise<string> {
   return folder;
 }
 
-async function raftLab(folder: string, words: readonly string[]) {
+async function raftLab(folder: string, args: readonly string[]) {
   let [out, err] = ["", ""];
   const before = process.cwd();
   process.chdir(folder);
-  const code = await runCommandLine(words, {
+  const code = await runCommandLine(args, {
     out: (text) => (out += text),
     err: (text) => (err += text),
     version: () => Promise.reject(new Error("not asked for")),
@@ -31,8 +31,8 @@ async function raftLab(folder: string, words: readonly string[]) {
 }
 
 /** Runs the command as a process, which gets Ctrl+C as soon as it has printed `stopAt`. */
-async function interrupted(cwd: string, words: readonly string[], stopAt: string) {
-  const child = spawn(process.execPath, [main, ...words], { cwd, timeout: 120_000 });
+async function interrupted(cwd: string, args: readonly string[], stopAt: string) {
+  const child = spawn(process.execPath, [main, ...args], { cwd, timeout: 120_000 });
   let out = "";
   child.stdout.setEncoding("utf8").on("data", (text: string) => {
     out += text;

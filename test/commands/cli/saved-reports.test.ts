@@ -19,9 +19,9 @@ const html = await read("released/01388a2/2-class/class/student-a/lab-report.htm
 const mhtml = await read("fixtures/saved-reports/report.mhtml");
 const text = await read("fixtures/saved-reports/report.txt");
 
-async function run(...words: readonly string[]) {
+async function run(...args: readonly string[]) {
   let said = "";
-  const code = await runCommandLine(words, {
+  const code = await runCommandLine(args, {
     out: (more) => (said += more),
     err: (more) => (said += more),
     version: () => Promise.reject(new Error("not asked for")),

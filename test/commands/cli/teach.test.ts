@@ -23,11 +23,11 @@ async function folderWithLog(t: TestContext): Promise<{ folder: string; file: st
 }
 
 /** With `answers`, somebody sits at the terminal, and stops after the last of them. */
-async function raftLab(words: readonly string[], answers?: string[]) {
+async function raftLab(args: readonly string[], answers?: string[]) {
   let text = "";
   const add = (more: string) => void (text += more);
   const ask = answers && { ask: () => Promise.resolve(answers.shift() ?? null) };
-  const code = await runCommandLine(words, {
+  const code = await runCommandLine(args, {
     out: add,
     err: add,
     version: () => Promise.resolve(""),
@@ -100,8 +100,7 @@ test("teach exits with 2 for a wrong command, and with 3 if it finds no leader",
     [join(folder, "none")],
     [folder, "-y", "--out", join(folder, "a", "b")],
   ];
-  for (const words of wrong)
-    assert.equal((await raftLab(["teach", ...words])).code, 2, words.join());
+  for (const args of wrong) assert.equal((await raftLab(["teach", ...args])).code, 2, args.join());
   await writeFile(join(folder, "logs", "run.log"), "hello\nworld\n");
   const { code, text } = await raftLab(["teach", folder, "--yes"]);
   assert.deepEqual([code, await readdir(folder)], [3, ["logs"]]);

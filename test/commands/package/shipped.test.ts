@@ -181,13 +181,13 @@ suite("the package that npm packs, installed where no other package is", () => {
     const options = ["--strict", "--module", "nodenext", "--target", "es2022", "--lib", "es2022"];
     await run(process.execPath, [tsc, ...options, ...Object.keys(programs)], { cwd: user });
 
-    const words = ["one", "two", "three"];
+    const args = ["one", "two", "three"];
     for (const program of ["./node.js", "./driver.js"]) {
       const lists = await printedBy(`
         import { run } from "${program}";
-        console.log(JSON.stringify(run(${JSON.stringify(words)})));
+        console.log(JSON.stringify(run(${JSON.stringify(args)})));
       `);
-      assert.deepEqual(lists, [words, words, words], program);
+      assert.deepEqual(lists, [args, args, args], program);
     }
   });
 

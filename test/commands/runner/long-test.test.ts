@@ -18,8 +18,8 @@ test("a long test runs or is counted as skipped, and never vanishes", async (t) 
   t.after(() => rm(cwd, { recursive: true, force: true }));
   await writeFile(join(cwd, "one.test.mjs"), file);
   const endings = (variables: NodeJS.ProcessEnv, ...flags: readonly string[]) => {
-    const words = ["--test", "--test-isolation=none", "--test-reporter=tap", ...flags];
-    const { stdout } = spawnSync(process.execPath, words, {
+    const args = ["--test", "--test-isolation=none", "--test-reporter=tap", ...flags];
+    const { stdout } = spawnSync(process.execPath, args, {
       cwd,
       env: variables,
       encoding: "utf8",

@@ -8,10 +8,10 @@ import { namedPrograms } from "../../../tools/named-programs.mjs";
 const root = join(import.meta.dirname, "../../..");
 
 /** Runs one of our scripts on a machine that has no program but Node. */
-function withOnlyNode(...words: readonly string[]) {
+function withOnlyNode(...args: readonly string[]) {
   const others = Object.entries(process.env).filter(([name]) => name.toUpperCase() !== "PATH");
   const env = { ...Object.fromEntries(others), PATH: import.meta.dirname };
-  const { status, stdout, stderr } = spawnSync(process.execPath, words, {
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, {
     cwd: root,
     env,
     encoding: "utf8",
@@ -26,18 +26,18 @@ test("a missing program fails its stage, and the summary says how to install it"
 });
 
 test("stages that are left out on request are counted in the last line", () => {
-  const words = ["recorder", "debugger", "windows", "--without", "go,wine"];
-  const { status, lastLine } = withOnlyNode("test/run.mjs", ...words);
+  const args = ["recorder", "debugger", "windows", "--without", "go,wine"];
+  const { status, lastLine } = withOnlyNode("test/run.mjs", ...args);
   assert.deepEqual([status, lastLine], [0, "0 passed, 0 failed, 3 skipped"]);
 });
 
 test("an unknown program, benchmark or trial is refused with the names that there are", () => {
-  for (const [names, ...words] of [
+  for (const [names, ...args] of [
     [/chromium, go, /, "test/run.mjs", "--without", "golang"],
     [/^ {2}virtual /m, "tools/run-named.mjs", "bench", "virtuel"],
     [/^ {2}logs:seeds /m, "tools/run-named.mjs", "trial", "constructor"],
   ] as const) {
-    const { status, printed } = withOnlyNode(...words);
+    const { status, printed } = withOnlyNode(...args);
     assert.match(printed, names);
     assert.equal(status, 2);
   }

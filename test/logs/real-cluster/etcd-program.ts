@@ -7,7 +7,7 @@ export function etcdProgram(executable: string, timeoutMillis = 1000): RealProgr
     executable,
     portsPerNode: 2,
     timeoutMillis,
-    wordsOf: (node, all) => [
+    argumentsOf: (node, all) => [
       `--name=${node.name}`,
       "--data-dir=data",
       `--listen-client-urls=${clientUrl(node)}`,

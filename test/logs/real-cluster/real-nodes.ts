@@ -56,7 +56,7 @@ export class RealNodes {
   async start(node: RealNodeConfig): Promise<void> {
     const log = openSync(join(this.#folder, `${node.name}.log`), "a");
     this.record(`did: start ${node.name}`);
-    const child = spawn(this.#program.executable, this.#program.wordsOf(node, this.configs), {
+    const child = spawn(this.#program.executable, this.#program.argumentsOf(node, this.configs), {
       cwd: node.folder,
       env: { ...this.#program.environment },
       stdio: ["ignore", log, log],

@@ -8,7 +8,7 @@ export interface RealProgram {
   /** The only variables of a node's environment. They are for switching off what would leave the machine. */
   readonly environment?: Readonly<Record<string, string>>;
   /** The words after the executable. They must bind the node to 127.0.0.1. */
-  wordsOf(node: RealNodeConfig, all: readonly RealNodeConfig[]): readonly string[];
+  argumentsOf(node: RealNodeConfig, all: readonly RealNodeConfig[]): readonly string[];
   /** What an operator does after each start of a node, such as unsealing it. */
   afterStart?(node: RealNodeConfig, all: readonly RealNodeConfig[]): Promise<void>;
   /** Resolves when all nodes vote. The first fault comes after that. */

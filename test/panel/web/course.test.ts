@@ -10,11 +10,11 @@ import { repetition } from "../../support/drawn.ts";
 import { pressUntil } from "./reader.ts";
 import { addressOf, origins, siteFolder, visitor, type Tab } from "./site.ts";
 
-async function raftLab(...words: readonly string[]): Promise<string> {
+async function raftLab(...args: readonly string[]): Promise<string> {
   let printed = "";
   const print = (text: string) => void (printed += text);
   const version = () => Promise.reject(new Error("not asked for"));
-  await runCommandLine(words, { out: print, err: print, version, programFolder: siteFolder });
+  await runCommandLine(args, { out: print, err: print, version, programFolder: siteFolder });
   return printed;
 }
 

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { runInThread } from "../../../src/platform/node/index.ts";
 
-/** Runs a job of jobs.ts. `onMessage` gets each word, and can stop the job. */
+/** Runs a job of jobs.ts. `onMessage` gets each message, and can stop the job. */
 function run(
   job: string,
   task: unknown,
@@ -15,8 +15,8 @@ function run(
   const result = runInThread({ module: join(import.meta.dirname, "jobs.ts"), job }, task, {
     signal: stopping.signal,
     stopTimeoutMillis,
-    onMessage: (word) => {
-      heard.push(word);
+    onMessage: (message) => {
+      heard.push(message);
       onMessage(() => stopping.abort());
     },
   });
@@ -25,7 +25,7 @@ function run(
 
 const numbers = (length: number) => Array.from({ length }, (_, number) => number);
 
-test("the words of a job come in order and before its result, and it never runs far ahead", async () => {
+test("the messages of a job come in order and before its result, and it never runs far ahead", async () => {
   const said = new Int32Array(new SharedArrayBuffer(4));
   let maxAhead = 0;
   const { heard, result } = run("count", [300, said], () => {

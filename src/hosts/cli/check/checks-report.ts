@@ -1,7 +1,7 @@
 import type { TraceCheckResult } from "../../../sources/files/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 
-const words = { holds: "holds", broken: "broken", notJudged: "cannot be checked" } as const;
+const verdictLabels = { holds: "holds", broken: "broken", notJudged: "cannot be checked" } as const;
 
 /**
  * Prints a line for each check: first the broken ones, then those that hold, then those that cannot be
@@ -12,11 +12,11 @@ export function checksReport(results: readonly TraceCheckResult[]): string {
   const of = (kind: TraceCheckResult["verdict"]["kind"]) =>
     results.filter(({ verdict }) => verdict.kind === kind);
   const lines = [...of("broken"), ...of("holds"), ...of("notJudged")].map((each) => {
-    const word = words[each.verdict.kind].padEnd(words.notJudged.length);
-    return `${word}  ${each.id.padEnd(width)}  ${oneLine(reasonOf(each))}`;
+    const label = verdictLabels[each.verdict.kind].padEnd(verdictLabels.notJudged.length);
+    return `${label}  ${each.id.padEnd(width)}  ${oneLine(reasonOf(each))}`;
   });
   const counts = (["holds", "broken", "notJudged"] as const).map(
-    (kind) => `${words[kind]}: ${of(kind).length}`,
+    (kind) => `${verdictLabels[kind]}: ${of(kind).length}`,
   );
   return [...lines, `${counts.join(", ")}.`, ""].join("\n");
 }

@@ -20,7 +20,7 @@ import {
   type FormattedLabResult,
 } from "../../../views/wording/index.ts";
 import { inEnglish } from "../../../views/wording/sentences/index.ts";
-import { shellWord } from "./virtual-report.ts";
+import { quoteForShell } from "./virtual-report.ts";
 
 /** What the report says about one call of the command, besides the lab's result. */
 export interface CheckCall {
@@ -50,7 +50,7 @@ export function labResultText(check: LabCheck, folder: string, call: CheckCall =
   const formatted = formatLabResult(result, inEnglish);
   const { sentence, parts, short, bugs, warnings, summary, limits, last } = formatted;
   const command = (...words: readonly string[]) =>
-    `raft-lab record ${[folder, ...words].map(shellWord).join(" ")}`;
+    `raft-lab record ${[folder, ...words].map(quoteForShell).join(" ")}`;
   const seed = bugs.find((each) => each.seed !== null)?.seed;
   const flags = nextFlags(result);
   const advice = seed

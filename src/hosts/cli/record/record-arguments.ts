@@ -5,7 +5,7 @@ import {
   type Seed,
 } from "../../../sources/go-tests/index.ts";
 import { UsageError } from "../failure.ts";
-import { isJsonFormat, onlyPath, runFileIn, type ParsedWords } from "../subcommand.ts";
+import { isJsonFormat, onlyPath, runFileIn, type ParsedArguments } from "../subcommand.ts";
 
 export interface RecordAsked {
   readonly folder: string;
@@ -44,9 +44,9 @@ export const recordOptions = {
   format: { type: "string" },
 } as const;
 
-type RecordWords = ParsedWords<typeof recordOptions>;
+type ParsedRecordArguments = ParsedArguments<typeof recordOptions>;
 
-export function readCheckArguments(parsed: RecordWords): CheckAsked {
+export function readCheckArguments(parsed: ParsedRecordArguments): CheckAsked {
   const { values } = parsed;
   const others = ["until-failure", "seed", "group", "out"] as const;
   const other = others.find((name) => values[name] !== undefined);
@@ -87,11 +87,11 @@ function testPatternIn(text: string): TestPattern {
   return { matches: (test) => parts.some((part) => `^${test}$`.includes(part)) };
 }
 
-function folderIn({ positionals }: RecordWords): string {
+function folderIn({ positionals }: ParsedRecordArguments): string {
   return onlyPath(positionals, "name the FOLDER that contains the tests", "name one FOLDER only");
 }
 
-export function readRecordArguments(parsed: RecordWords): RecordAsked {
+export function readRecordArguments(parsed: ParsedRecordArguments): RecordAsked {
   const { values } = parsed;
   const folder = folderIn(parsed);
   if (values.minutes !== undefined) throw new UsageError("--minutes needs --check");

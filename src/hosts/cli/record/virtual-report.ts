@@ -51,7 +51,7 @@ function nextSteps(
 ): readonly string[] {
   const command = (...words: readonly string[]): string => {
     const all = [folder, ...words, ...(group === undefined ? [] : ["--group", group])];
-    return `  raft-lab record ${all.map(shellWord).join(" ")}`;
+    return `  raft-lab record ${all.map(quoteForShell).join(" ")}`;
   };
   const race = (seed?.isRace ?? isRace) ? ["--race"] : [];
   if (seed === null) {
@@ -65,7 +65,7 @@ function nextSteps(
 }
 
 /** A word as it is typed into a shell. The shells of Windows know only double quotes. */
-export function shellWord(word: string): string {
+export function quoteForShell(word: string): string {
   if (/^[\p{L}\p{N}_./:-]+$/u.test(word)) return word;
   return process.platform === "win32" ? `"${word}"` : `'${word.replaceAll("'", `'\\''`)}'`;
 }

@@ -1,6 +1,6 @@
 import { maxOwnNodes, wireNames, type SetupFlags } from "../../../sources/own-nodes/index.ts";
 import { UsageError } from "../failure.ts";
-import { isJsonFormat, runFileIn, type ParsedWords } from "../subcommand.ts";
+import { isJsonFormat, runFileIn, type ParsedArguments } from "../subcommand.ts";
 
 export interface OwnNodesAsked {
   readonly flags: SetupFlags;
@@ -29,9 +29,9 @@ export const runOptions = {
   format: { type: "string" },
 } as const;
 
-export function readRunArguments(parsed: ParsedWords<typeof runOptions>): OwnNodesAsked {
-  const { words, values, positionals } = parsed;
-  const command = words.includes("--") ? words.slice(words.indexOf("--") + 1) : undefined;
+export function readRunArguments(parsed: ParsedArguments<typeof runOptions>): OwnNodesAsked {
+  const { args, values, positionals } = parsed;
+  const command = args.includes("--") ? args.slice(args.indexOf("--") + 1) : undefined;
   if (positionals.length > (command?.length ?? 0)) {
     throw new UsageError(
       "run takes no folder, and a COMMAND goes after --, as in: raft-lab run -- python3 node.py",

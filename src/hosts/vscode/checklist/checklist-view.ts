@@ -288,7 +288,7 @@ export class ChecklistView implements Disposable {
     const { started, running } = lab;
     if (started.kind !== "running") return situation(started.kind === "idle" ? "none" : "busy");
     if (running !== started.running) return situation("hidden");
-    return situation(clusterNow(running.watch.view, running.words.nameOf));
+    return situation(clusterNow(running.watch.view, running.format.nameOf));
   }
 
   async #projects(): Promise<Pick<WindowSituation, "projects" | "scripts" | "hasFinishedFiles">> {

@@ -410,7 +410,7 @@ interface FailedFile {
  */
 function tellOfFile({ node, file, error }: FailedFile, { lab, channel }: Parts): void {
   // While the cluster is being opened, the names of its nodes are not known here yet.
-  const name = lab.latestStarted?.words.nameOf(node) ?? node.replace("n", "node");
+  const name = lab.latestStarted?.format.nameOf(node) ?? node.replace("n", "node");
   const text = l10n.t("{0} can no longer write {1}: {2}", name, file, errorText(error));
   channel.error(text);
   notify("warning", text, [offerOutput()]);

@@ -25,7 +25,11 @@ export async function runFaultSeries(
   if (nodes.hasSeries) return refuse(l10n.t("The test with faults is already running."));
   returnToLive(panel);
   const result = await withProgress(l10n.t("Testing with faults"), (signal, tell) =>
-    nodes.runSeries(drawSeed(), (step) => tell(seriesStepText(step, running.words.nameOf)), signal),
+    nodes.runSeries(
+      drawSeed(),
+      (step) => tell(seriesStepText(step, running.format.nameOf)),
+      signal,
+    ),
   );
   if (result.ending === "cancelled") {
     if (running.run.isGoingOn)

@@ -8,7 +8,7 @@ import { checklistViewId, startFile } from "../ui/manifest.ts";
 export async function showWhereToBegin(): Promise<void> {
   const folder = workspace.workspaceFolders?.[0]?.uri;
   if (folder === undefined) return;
-  const isFirst = await takeWord(Uri.joinPath(folder, startFile));
+  const isFirst = await consumeStartFile(Uri.joinPath(folder, startFile));
   if (isFirst === undefined) return;
   const isEmpty = window.tabGroups.all.every(({ tabs }) => tabs.length === 0);
   if (!isFirst && !isEmpty) return;
@@ -20,11 +20,11 @@ export async function showWhereToBegin(): Promise<void> {
  * Reads from a file of `npm start` whether the lab is new, and deletes the file, so that this happens once.
  * Undefined if there is no such file.
  */
-async function takeWord(file: Uri): Promise<boolean | undefined> {
+async function consumeStartFile(file: Uri): Promise<boolean | undefined> {
   try {
-    const word = new TextDecoder().decode(await workspace.fs.readFile(file));
+    const marker = new TextDecoder().decode(await workspace.fs.readFile(file));
     await workspace.fs.delete(file);
-    return word === "first";
+    return marker === "first";
   } catch {
     return undefined;
   }

@@ -1,5 +1,5 @@
 import { l10n } from "vscode";
-import type { Words } from "../../../views/wording/sentences/index.ts";
+import type { FormatContext } from "../../../views/wording/sentences/index.ts";
 
 /** Translates a text into the language of VS Code. It is passed to code that must not depend on VS Code. */
-export const t: Words["t"] = (text, ...values) => l10n.t(text, ...values);
+export const t: FormatContext["t"] = (text, ...values) => l10n.t(text, ...values);

@@ -6,7 +6,7 @@ import type { ClusterView, NodeView } from "../../../trace/index.ts";
 import {
   configurationText,
   failureText,
-  type Words,
+  type FormatContext,
 } from "../../../views/wording/sentences/index.ts";
 import { escapeMarkdown } from "../../../views/wording/index.ts";
 import { t } from "../ui/translate.ts";
@@ -29,14 +29,14 @@ export interface NodeRow {
   readonly accessibleLabel: string;
 }
 
-export function nodeRow(member: Member, view: ClusterView, words: Words): NodeRow {
+export function nodeRow(member: Member, view: ClusterView, format: FormatContext): NodeRow {
   const node = view.nodes.get(member.id);
   const state = node?.life.kind ?? "crashed";
   const { word, icon, colour, facts } = nodeSummary(node, view, t);
   return {
     label: member.name,
     description: [word, ...facts].join(" · "),
-    tooltip: tooltipOf(member, node, word, words),
+    tooltip: tooltipOf(member, node, word, format),
     icon,
     colour,
     state,
@@ -80,10 +80,10 @@ function tooltipOf(
   { name, address }: Member,
   node: NodeView | undefined,
   word: string,
-  words: Words,
+  format: FormatContext,
 ): string {
   // The name of a student's own node comes from a file.
-  const nameOf = (id: string) => escapeMarkdown(words.nameOf(id), "rendered");
+  const nameOf = (id: string) => escapeMarkdown(format.nameOf(id), "rendered");
   const lines = [`**${escapeMarkdown(name, "rendered")}** · ${word}`, ""];
   const line = (title: string, value: string | number) => lines.push(`- ${title}: ${value}`);
   if (address !== "") line(l10n.t("Address"), address);
@@ -97,12 +97,12 @@ function tooltipOf(
   line("commitIndex", node.commitIndex);
   const { voters } = node.configuration;
   if (voters.length > 0) {
-    line(l10n.t("Configuration"), configurationText(node.configuration, { ...words, nameOf }));
+    line(l10n.t("Configuration"), configurationText(node.configuration, { ...format, nameOf }));
   }
   line("lastApplied", node.lastApplied);
   // The text of a failure comes from a file or the system. It must not be read as Markdown.
   if (node.life.kind === "failed") {
-    lines.push("", escapeMarkdown(failureText(node.life.failure, words), "rendered"));
+    lines.push("", escapeMarkdown(failureText(node.life.failure, format), "rendered"));
   }
   return lines.join("\n");
 }

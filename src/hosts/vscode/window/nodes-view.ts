@@ -139,6 +139,6 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
   #rowOf(member: Member): NodeRow {
     const listed = this.#listed;
     if (listed === undefined || this.#lab.running === undefined) return stoppedRow(member);
-    return nodeRow(member, listed.watch.view, listed.words);
+    return nodeRow(member, listed.watch.view, listed.format);
   }
 }

@@ -15,19 +15,19 @@ export function writeOutput(channel: Output, lab: Lab): void {
     const level = eventLevelOf(what);
     // There may be thousands of events a second, and most are not shown. No texts are made for those.
     if (logLevels[level] < channel.logLevel || channel.logLevel === LogLevel.Off) return;
-    write(channel, level, eventText(what, running.words));
+    write(channel, level, eventText(what, running.format));
     if (what.kind === "nodeRemoved") write(channel, level, filesText(what.member, running));
   });
-  lab.onDidFind(({ running, what }) => writeFinding(channel, what, running.words));
+  lab.onDidFind(({ running, what }) => writeFinding(channel, what, running.format));
 }
 
 /** The part of the output that is used here. */
 type Output = Pick<LogOutputChannel, "logLevel" | "trace" | "debug" | "info" | "warn" | "error">;
 
 /** Names the files that a removed node has left in the folder. Nothing else tells the user about them. */
-function filesText(node: NodeId, { files, words }: RunningCluster): string {
+function filesText(node: NodeId, { files, format }: RunningCluster): string {
   const names = files?.fileNamesOf(node) ?? [];
-  return l10n.t("{0}'s files stay in the folder: {1}", words.nameOf(node), names.join(", "));
+  return l10n.t("{0}'s files stay in the folder: {1}", format.nameOf(node), names.join(", "));
 }
 
 function write(channel: Output, level: EventLevel, text: string): void {

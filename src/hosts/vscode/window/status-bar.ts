@@ -48,8 +48,8 @@ export class StatusBar implements Disposable {
       case "stopping":
         return passingStatus(state.kind);
       case "running": {
-        const { watch, words } = state.running;
-        return statusOf({ view: watch.view, leader: leaderIn(watch.view), words });
+        const { watch, format } = state.running;
+        return statusOf({ view: watch.view, leader: leaderIn(watch.view), format });
       }
       default:
         return unreachable(state);

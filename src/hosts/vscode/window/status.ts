@@ -2,7 +2,7 @@ import { l10n } from "vscode";
 import { isStaleLeaderIn } from "../../../commands/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { ClusterView, NodeView } from "../../../trace/index.ts";
-import type { Words } from "../../../views/wording/sentences/index.ts";
+import type { FormatContext } from "../../../views/wording/sentences/index.ts";
 import { plainText } from "../ui/plain-text.ts";
 
 /** What the status bar says of the cluster. */
@@ -17,18 +17,18 @@ export interface Status {
 export interface StatusSource {
   readonly view: ClusterView;
   readonly leader: NodeView | undefined;
-  readonly words: Words;
+  readonly format: FormatContext;
 }
 
-export function statusOf({ view, leader: newest, words }: StatusSource): Status {
+export function statusOf({ view, leader: newest, format }: StatusSource): Status {
   const running = [...view.nodes.values()].filter(({ life }) => life.kind === "running");
   const stale = running.filter((node) => isStaleLeaderIn(view, node));
-  const staleNames = stale.map(({ id }) => words.nameOf(id));
+  const staleNames = stale.map(({ id }) => format.nameOf(id));
   const leader = stale.some((node) => node === newest) ? undefined : newest;
   const parts =
     leader === undefined
       ? [l10n.t("no leader"), ...termOf(running)]
-      : [words.nameOf(leader.id), l10n.t("term {0}", leader.currentTerm)];
+      : [format.nameOf(leader.id), l10n.t("term {0}", leader.currentTerm)];
   parts.push(...staleNames.map((name) => l10n.t("{0} is stale", name)));
   const icon = view.paused
     ? "debug-pause"
@@ -38,7 +38,7 @@ export function statusOf({ view, leader: newest, words }: StatusSource): Status 
   const told = [
     leader === undefined
       ? l10n.t("Raft: no leader")
-      : l10n.t("Raft: {0} is the leader in term {1}", words.nameOf(leader.id), leader.currentTerm),
+      : l10n.t("Raft: {0} is the leader in term {1}", format.nameOf(leader.id), leader.currentTerm),
     ...staleNames.map((name) => l10n.t("{0} is a stale leader: it can commit nothing", name)),
     l10n.t("{0} of {1} nodes are running", running.length, view.nodes.size),
     ...(view.paused ? [l10n.t("the cluster is paused")] : []),

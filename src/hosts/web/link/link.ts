@@ -1,14 +1,14 @@
 import * as v from "valibot";
 import { isRule, maxSeed, sizes, timingNames } from "../../../commands/index.ts";
 import {
-  amountWord,
-  countWord,
-  nameWord,
+  amountFieldSchema,
+  countFieldSchema,
+  nameFieldSchema,
+  selectionFieldSchema,
   selectionText,
-  selectionWords,
   splitAt,
+  timedActionFieldSchema,
   timedActionText,
-  timedActionWords,
 } from "./parts-of-link.ts";
 
 const version = 1;
@@ -33,30 +33,30 @@ const flag = v.pipe(
 );
 const exerciseId = v.pipe(v.string(), v.nonEmpty(), v.maxLength(200));
 const pastMoment = v.pipe(
-  splitAt(":", v.strictTuple([countWord, v.optional(amountWord, "0")])),
+  splitAt(":", v.strictTuple([countFieldSchema, v.optional(amountFieldSchema, "0")])),
   v.transform(([seq, time]) => ({ seq, time })),
 );
 
 const fields = v.partial(
   v.object({
-    lesson: nameWord,
+    lesson: nameFieldSchema,
     /** A stop of the lesson in the paper's words, from 1. Only the lesson knows its last stop, so it also refuses a text that is no number. */
-    tour: v.fallback(countWord, 0),
+    tour: v.fallback(countFieldSchema, 0),
     /** A beat of the lesson, or else of the guided tour, from 1. */
-    beat: v.fallback(countWord, 0),
+    beat: v.fallback(countFieldSchema, 0),
     puzzle: exerciseId,
     questions: exerciseId,
     /** The fingerprint of the moment. */
-    check: nameWord,
+    check: nameFieldSchema,
     /** The simulation begins after so many events of the lesson, the tour or the page's own run. */
-    branch: countWord,
-    seed: v.pipe(countWord, v.maxValue(maxSeed)),
-    nodes: v.pipe(countWord, v.values(sizes)),
+    branch: countFieldSchema,
+    seed: v.pipe(countFieldSchema, v.maxValue(maxSeed)),
+    nodes: v.pipe(countFieldSchema, v.values(sizes)),
     timing: v.pipe(v.string(), v.values(timingNames)),
     lossy: flag,
     without: splitAt(",", v.array(v.pipe(v.string(), v.check(isRule)))),
-    do: splitAt(",", v.array(timedActionWords)),
-    select: selectionWords,
+    do: splitAt(",", v.array(timedActionFieldSchema)),
+    select: selectionFieldSchema,
     slide: flag,
     play: flag,
     /** Without a moment, the run is played from its start, or from its last action. */

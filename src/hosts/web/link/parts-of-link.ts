@@ -7,9 +7,15 @@ import type { Selection } from "../../../views/panel/index.ts";
 // The text of an action and of a selection: words with colons between them. This is a released format, so
 // the names of the kinds must stay.
 
-export const amountWord = v.pipe(v.string(), v.decimal(), v.toNumber(), v.finite(), v.minValue(0));
-export const countWord = v.pipe(v.string(), v.digits(), v.toNumber(), v.safeInteger());
-export const nameWord = v.pipe(v.string(), v.maxLength(100), v.slug());
+export const amountFieldSchema = v.pipe(
+  v.string(),
+  v.decimal(),
+  v.toNumber(),
+  v.finite(),
+  v.minValue(0),
+);
+export const countFieldSchema = v.pipe(v.string(), v.digits(), v.toNumber(), v.safeInteger());
+export const nameFieldSchema = v.pipe(v.string(), v.maxLength(100), v.slug());
 
 /** Splits a text at a sign, and decodes the pieces. */
 export function splitAt<Output>(sign: string, pieces: v.GenericSchema<unknown, Output>) {
@@ -25,7 +31,7 @@ function form<const Words extends v.TupleItems, const Output>(
 }
 
 const is = <const Kinds extends readonly string[]>(...kinds: Kinds) => v.picklist(kinds);
-const [node, count, amount] = [nameWord, countWord, amountWord];
+const [node, count, amount] = [nameFieldSchema, countFieldSchema, amountFieldSchema];
 /** An empty word stands for the leader, or for all nodes. */
 const anyNode = v.union([
   node,
@@ -64,14 +70,14 @@ const action: v.GenericSchema<unknown, Action> = v.union([
   form([is("read"), anyNode], ([kind, id]) => ({ kind, node: id, name: null })),
   form([is("read"), anyNode, text], ([kind, id, name]) => ({ kind, node: id, name })),
   form([is("submit"), anyNode, text], ([kind, id, command]) => ({ kind, node: id, command })),
-  form([is("submit"), anyNode, text, nameWord, count, count], (words) => {
+  form([is("submit"), anyNode, text, nameFieldSchema, count, count], (words) => {
     const [kind, id, command, client, sequence, opened] = words;
     return { kind, node: id, command, session: { client, sequence, opened } };
   }),
 ]);
 
 /** `5230:crash:n3` is at 5,230 ms, before all that is due then. `5230s2:…` is after two such steps. */
-export const timedActionWords: v.GenericSchema<unknown, TimedAction> = v.pipe(
+export const timedActionFieldSchema: v.GenericSchema<unknown, TimedAction> = v.pipe(
   splitAt(":", v.array(v.string())),
   v.transform(([position, ...words]): unknown => [position, words]),
   form(
@@ -129,14 +135,14 @@ function wordsOf(done: Action): readonly (string | number | null)[] {
   }
 }
 
-export const selectionWords: v.GenericSchema<unknown, Selection> = splitAt(
+export const selectionFieldSchema: v.GenericSchema<unknown, Selection> = splitAt(
   ":",
   v.union([
     form([is("node"), node], ([kind, id]) => ({ kind, node: id })),
     form([is("entry"), count], ([kind, index]) => ({ kind, index })),
     form([is("message"), count], ([kind, id]) => ({ kind, id })),
     form([is("link"), node, node], ([kind, from, to]) => ({ kind, from, to })),
-    form([is("finding"), count, nameWord], ([kind, seq, check]) => ({ kind, seq, check })),
+    form([is("finding"), count, nameFieldSchema], ([kind, seq, check]) => ({ kind, seq, check })),
     form([is("rules")], ([kind]) => ({ kind })),
   ]),
 );
@@ -145,7 +151,7 @@ export const selectionWords: v.GenericSchema<unknown, Selection> = splitAt(
 export function selectionText(selection: Selection): string | undefined {
   // A selection comes from a schema, which puts its fields in this order.
   const whole = Object.values(selection).join(":");
-  return v.safeParse(selectionWords, whole).success ? whole : undefined;
+  return v.safeParse(selectionFieldSchema, whole).success ? whole : undefined;
 }
 
 function toBase64(plain: string): string {

@@ -46,7 +46,7 @@ export const notBlank = /[^ \t\r\n]/;
 /** After a value was read, the stacks keep at most this many slots for the next value. */
 const maxRetainedSlots = 1_000;
 
-const words: readonly (readonly [word: string, isStrict: boolean])[] = [
+const literals: readonly (readonly [word: string, isStrict: boolean])[] = [
   ["true", true],
   ["false", true],
   ["null", true],
@@ -137,7 +137,7 @@ export class JsonScanner {
         this.#push(kindOfHash.array);
         return this.#skip() === closeBracket ? this.#close() : "inside";
       default:
-        return this.#numberOrWord(unit) ? "whole" : "bad";
+        return this.#scanNumberOrLiteral(unit) ? "whole" : "bad";
     }
   }
 
@@ -277,7 +277,7 @@ export class JsonScanner {
     return false;
   }
 
-  #numberOrWord(unit: number): boolean {
+  #scanNumberOrLiteral(unit: number): boolean {
     const start = this.#at;
     const isMinus = unit === 0x2d;
     const first = isMinus ? this.#text.charCodeAt(start + 1) : unit;
@@ -285,7 +285,7 @@ export class JsonScanner {
       this.#at = this.#to;
       return false;
     }
-    if (first < 0x30 || first > 0x39) return this.#word(isMinus);
+    if (first < 0x30 || first > 0x39) return this.#scanLiteral(isMinus);
     const { end, canonical } = readNumber(this.#text, start, this.#to);
     this.#at = end;
     if (canonical === undefined) return false;
@@ -293,9 +293,9 @@ export class JsonScanner {
     return true;
   }
 
-  #word(isMinus: boolean): boolean {
+  #scanLiteral(isMinus: boolean): boolean {
     const start = this.#at + (isMinus ? 1 : 0);
-    for (const [word, isStrict] of words) {
+    for (const [word, isStrict] of literals) {
       if (isMinus && word !== "Infinity") continue;
       if (this.#text.startsWith(word, start) && start + word.length <= this.#to) {
         this.#isStrict &&= isStrict;

@@ -8,10 +8,10 @@ import {
   countLine,
   Holes,
   noLineCounts,
+  prefilterKeywords,
   readStatement,
   spanAround,
   StatementCollector,
-  tellingWords,
   unreadProgram,
   type LineForm,
   type LineSpan,
@@ -432,16 +432,16 @@ function decodedLine(text: string, from: number, newline: number): string {
   return Buffer.from(text.slice(from, to), "latin1").toString("utf8");
 }
 
-const tellingWordSearch = new WordSearch(tellingWords);
+const keywordSearch = new WordSearch(prefilterKeywords);
 
 /**
  * Returns a function that finds the first possible statement after a position, or -1 if there is none. Call
  * it with growing positions: then each part of the text is searched only once.
  */
 function createMarkFinder(text: string, marks: readonly string[]): (from: number) => number {
-  if (marks.length === 0) return (from) => tellingWordSearch.find(text, from);
+  if (marks.length === 0) return (from) => keywordSearch.find(text, from);
   const searches = [
-    (from: number) => tellingWordSearch.find(text, from),
+    (from: number) => keywordSearch.find(text, from),
     ...marks.map((mark) => (from: number) => text.indexOf(mark, from)),
   ];
   const next = searches.map(() => -1);

@@ -94,7 +94,7 @@ async function obeyerOf(checkEnvironment: CheckEnvironment, link: WorkerLink) {
     const outcome = recorded.exitCode === 0 ? "passed" : "failed";
     if (ran.exitCode !== null && outcome === "failed") {
       // If a panic or a timeout has ended the program, Go has not named the test, and it has no other diagnosis.
-      recorded.diagnoses.push(withoutCause(test, output.lastWords));
+      recorded.diagnoses.push(withoutCause(test, output.exitOutput));
     }
     const run = endedRunIn({ name: test, millis: 0, ...last, outcome }, recorded, way, null);
     return run && (await isSameCode()) ? { kind: "ended", run } : { kind: "void" };

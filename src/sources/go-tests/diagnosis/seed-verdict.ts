@@ -54,6 +54,6 @@ export function reportedCoverage(coverage: Coverage, faults: Seed["faults"]): Co
 
 /** Whether a test has failed only because harsh faults have kept it from making progress. */
 export function hasGivenUp(test: string, faults: Seed["faults"], output: TesterOutput): boolean {
-  const words = [output.verdictOf(test) ?? "", output.lastWords];
+  const words = [output.verdictOf(test) ?? "", output.exitOutput];
   return faults === "harsh" && !words.some((each) => isUnsafeVerdict(each));
 }

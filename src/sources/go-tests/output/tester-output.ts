@@ -87,7 +87,7 @@ export class TesterOutput {
    * The last line that the program printed before it ended in the middle of a test, or the line of its
    * panic, or why virtual time has ended it.
    */
-  get lastWords(): string {
+  get exitOutput(): string {
     const lines = this.#lastLines;
     const last = standstillIn(lines)?.words ?? panicIn(lines) ?? lines.at(-1) ?? "";
     // If a client's goroutine fails the test, only that goroutine ends, and the test waits for it for ever.

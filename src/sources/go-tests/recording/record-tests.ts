@@ -168,8 +168,8 @@ export async function recordTests(options: RecordOptions, builds?: Built): Promi
     const hasHung = ownCode === null && signal.reason === hangVerdict;
     if (hasHung) onOutput(`The test ended with ${hangVerdict}.\n`);
     const exitCode = hasHung ? 1 : ownCode;
-    const lastWords = hasHung ? hangVerdict : output.lastWords;
-    reader.end(exitCode === null || exitCode === 0 ? null : lastWords);
+    const exitOutput = hasHung ? hangVerdict : output.exitOutput;
+    reader.end(exitCode === null || exitCode === 0 ? null : exitOutput);
     const { cutTest, coverage } = reader;
     const withRequests = (diagnosis: Diagnosis) => {
       const ledger = reader instanceof ServiceReader ? reader.ledgerOf(diagnosis.test) : undefined;
@@ -185,7 +185,12 @@ export async function recordTests(options: RecordOptions, builds?: Built): Promi
       tests: tests.list(output.failed),
       ...(missing.includes(plainRunText) && { isPlain: true as const }),
       messages: reader.messages,
-      missing: [...newerGoIn(output.lastWords), ...settings.missing, ...missing, ...reader.missing],
+      missing: [
+        ...newerGoIn(output.exitOutput),
+        ...settings.missing,
+        ...missing,
+        ...reader.missing,
+      ],
       coverage,
       findings,
       diagnoses: diagnoses
@@ -201,7 +206,7 @@ export async function recordTests(options: RecordOptions, builds?: Built): Promi
     const [trace] =
       seed.script === undefined || exitCode === null ? [] : await readRoundTraces(folder);
     const violation =
-      trace && faults.endlessLoop === null ? findViolation(trace, lastWords) : undefined;
+      trace && faults.endlessLoop === null ? findViolation(trace, exitOutput) : undefined;
     const verdict = verdictOnSeed(seed, recorded, output, diagnoses, violation);
     if (trace === undefined) return verdict;
     const lastLogs = reader.isWhole ? logs.logs : undefined;

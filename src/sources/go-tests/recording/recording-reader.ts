@@ -193,18 +193,18 @@ export class RecordingReader {
   }
 
   /**
-   * Called when the tests are over. If `go test` has failed, `words` is the last thing that the program
-   * printed, and a test that has not ended counts as failed. Otherwise `words` is null.
+   * Called when the tests are over. If `go test` has failed, `exitOutput` is the last thing that the program
+   * printed, and a test that has not ended counts as failed. Otherwise `exitOutput` is null.
    */
-  end(words: string | null): void {
+  end(exitOutput: string | null): void {
     this.#waiting.push(...this.#interpreter.settle());
     this.#tell(Number.POSITIVE_INFINITY, true);
     const [test, why] = [this.#test, this.#whyCut];
     if (test !== null && why !== undefined) this.#cutTest = { test, why };
-    if (words === null || this.#test === null) return this.#rules.end();
+    if (exitOutput === null || this.#test === null) return this.#rules.end();
     const [time, name] = [this.#writer.lastTime, this.#test];
-    // If the rest was not read, the test may have passed, and `words` be about a later one.
-    const text = this.isWhole ? words : this.#options.verdictOf(name);
+    // If the rest was not read, the test may have passed, and `exitOutput` be about a later one.
+    const text = this.isWhole ? exitOutput : this.#options.verdictOf(name);
     if (text === undefined) return this.#rules.end();
     const faults = this.#faults.end(name, { isLast: true, wasCutShort: true });
     // The beginning of a test cannot explain a complaint about its end.

@@ -143,9 +143,9 @@ export class ServiceReader extends RecordingReader {
     for (const reader of this.#readers.values()) reader.flush();
   }
 
-  override end(words: string | null): void {
-    this.#endOthers(words);
-    super.end(words);
+  override end(exitOutput: string | null): void {
+    this.#endOthers(exitOutput);
+    super.end(exitOutput);
   }
 
   #readerOf(group: string, began: RawRecord): RecordingReader {
@@ -164,9 +164,9 @@ export class ServiceReader extends RecordingReader {
     return reader;
   }
 
-  #endOthers(words: string | null): void {
+  #endOthers(exitOutput: string | null): void {
     for (const reader of this.#readers.values()) {
-      reader.end(words);
+      reader.end(exitOutput);
       this.#otherMessages += reader.messages;
       this.#otherCoverage = joinCoverage([this.#otherCoverage, reader.coverage]);
     }

@@ -202,11 +202,11 @@ async function checkSeedRun(
     );
   }
   if (signal.aborted) return undefined;
-  reader.end(exitCode === 0 ? null : output.lastWords);
+  reader.end(exitCode === 0 ? null : output.exitOutput);
   const endlessLoop = seen.isBroken ? null : faults.endlessLoop;
   const isRefused = isRefusedByTester({ seed, exitCode, output });
   const hasFailed = seen.isBroken || (isRefused && endlessLoop === null);
-  const complaint = output.verdictOf(seed.test) ?? output.lastWords;
+  const complaint = output.verdictOf(seed.test) ?? output.exitOutput;
   const { messages, missing, coverage, isWhole } = reader;
   return {
     seed,

@@ -42,7 +42,7 @@ const maxClauses = 3;
 const maxSentences = 2;
 const maxNamedCommands = 5;
 
-/** Words the lines of a round as few steps. No act moves past a fault, an election or an installed snapshot. */
+/** Formats the lines of a round as few steps. No act moves past a fault, an election or an installed snapshot. */
 export function joinedSteps(lines: readonly Line[]): readonly string[] {
   const told = lines.filter(({ text, act }) => text !== "" || act !== undefined);
   const single = runsOf(told, (run, line) => isWork(run[0]) && isWork(line)).flatMap(summaryOf);

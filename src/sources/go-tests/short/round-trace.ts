@@ -43,13 +43,16 @@ export async function readRoundTraces(folder: string): Promise<readonly RoundTra
   return text.split(/^(?=round\t)/m).map(traceOf);
 }
 
-/** Undefined if the round shows no violation. `lastWords` are those of a program that has ended by itself. */
-export function findViolation(trace: RoundTrace, lastWords: string): Violation | undefined {
+/** Undefined if the round shows no violation. `exitOutput` are those of a program that has ended by itself. */
+export function findViolation(trace: RoundTrace, exitOutput: string): Violation | undefined {
   const steps = sentencesOf(trace);
   if (trace.end === "open")
     return {
       kind: "panic",
-      steps: [...steps, lastWords === "" ? "The program ends." : `The program ends: ${lastWords}`],
+      steps: [
+        ...steps,
+        exitOutput === "" ? "The program ends." : `The program ends: ${exitOutput}`,
+      ],
     };
   const kind = violationKinds.find((each) => each === trace.end);
   return kind && { kind, steps };

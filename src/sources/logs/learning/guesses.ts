@@ -12,7 +12,7 @@ import {
   sightingsIn,
   type LineOfNode,
 } from "./behaviour.ts";
-import { suggestionIn, type Suggestion } from "./form-words.ts";
+import { suggestionIn, type Suggestion } from "./keyword-hints.ts";
 import type { LineGroup, LogSample } from "./log-sample.ts";
 import { findValuePositions, type ValuePositions } from "./value-positions.ts";
 

@@ -1,5 +1,5 @@
 import { addToGroup, getOrInsert } from "../../../platform/index.ts";
-import { valueLabelOf, suggestionIn, tellsOfBecoming } from "./form-words.ts";
+import { valueLabelOf, suggestionIn, tellsOfBecoming } from "./keyword-hints.ts";
 import type { LineGroup, LogSample, SampledLine } from "./log-sample.ts";
 
 /** Which values of a group's lines are a node or a term, by their positions; null if none is. */

@@ -60,5 +60,5 @@ export function isOfNode({ said: { kind } }: Statement): boolean {
   return kind !== "testBegins" && kind !== "testEnds" && kind !== "complains";
 }
 
-/** Fewer words than `tellingWords`, because every program applies, commits and removes something. */
+/** Fewer words than `prefilterKeywords`, because every program applies, commits and removes something. */
 const raftWords = /leader|candidate|follower|vot(?:e|ing)|(?<!s)elect|选举|投票/i;

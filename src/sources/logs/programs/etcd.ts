@@ -13,7 +13,7 @@ interface Frame extends Pick<Statement, "time" | "offset" | "source" | "group"> 
   readonly text: string;
 }
 
-export const etcdWords =
+export const etcdKeywords =
   /ote|eader|ecame|newRaft|quorum|with higher term|MsgTimeoutNow|me to TiKV|starting cockroach|signal|ul shutdown/;
 
 /** The lines in which the process of TiKV or CockroachDB starts, and those in which it stops. */

@@ -9,7 +9,7 @@ import {
 } from "../lines/statement.ts";
 import { clockAt, timeAtStart } from "../lines/times.ts";
 
-export const hashicorpWords =
+export const hashicorpKeywords =
   /eader|ote|andid|ollow|lect|quorum|newer term|removed|nitial conf|added peer|ipelining|eartbeat|s sealed|seal teardown c|signal|hutting| stopped/;
 
 /** A line of a program that uses the library. */

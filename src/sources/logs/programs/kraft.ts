@@ -8,7 +8,7 @@ import {
 } from "../lines/statement.ts";
 import { timeAtStart } from "../lines/times.ts";
 
-export const kraftWords =
+export const kraftKeywords =
   /RaftManager|eader|ecoming|4jController|signal|atal|ul shutdown|ajority|ote|ted transition/;
 
 /** The part of a line from the node's id on. Versions before 3.5 write `nodeId`, or the id alone. */

@@ -1,7 +1,7 @@
 import type { Millis, Term } from "../../../raft/index.ts";
 import { withoutColours } from "../lines/unwrapped.ts";
 import { frameOf, nodesIn } from "./student.ts";
-import { termIn } from "./student-words.ts";
+import { termIn } from "./student-line-meaning.ts";
 
 /** A line about a message that a node sends or receives: `S1 -> S0 AppendEntries T1`. */
 export interface MessageLine {

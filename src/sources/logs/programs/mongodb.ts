@@ -3,7 +3,7 @@ import { refused } from "./refusals.ts";
 import { unframed, type StatementContent, type Statement } from "../lines/statement.ts";
 import { timeAtStart } from "../lines/times.ts";
 
-export const mongoWords =
+export const mongoKeywords =
   /lect|ote|ajority|PRIMARY|new term|tate transition|is in new state|is now in state|tarting|signal|hutting|in the config|elf in config|config in use|to SECONDARY/;
 
 /** What a line of MongoDB begins with: `{"t":{"$date":"…"},"s":"I",  "c":"ELECTION", "id":21450,`. */

@@ -2,7 +2,7 @@ import { prefixOf, sourceIn } from "../lines/prefix.ts";
 import { everyGroup, unframed, type Statement } from "../lines/statement.ts";
 import { timeAtStart } from "../lines/times.ts";
 
-export const natsWords =
+export const natsKeywords =
   /ote|eader|ollow|quorum|ootstrapping|ecovering st|Stepping|append entry|Starting nats|INF\]   Name|g Shutdown|m Shutdown|\] Shutdown|\] Deleted|ver Exiting|Trapped "/;
 
 /** What every line of NATS begins with: `[70] 2025/03/02 10:15:04.101000 [DBG] `. */

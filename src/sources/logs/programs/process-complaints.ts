@@ -91,7 +91,7 @@ const forms: readonly ComplaintForm[] = [
   { symptom: "slowLoop", pattern: /\bReadloop processing time: (?<took>[\d.hms]{2,30})/ },
 ];
 
-export const complaintWords =
+export const healthWarningKeywords =
   /me inactive|to contact|heartbeat to|connection abort|Router connection c|pending peers i|e raft ready: |raft ready handling|disk slowness|outgoing Raft|RaftManager|slow controller|Readloop p|dequeue eval|cursor for oplog|Heartbeat failed a|LeaseTimeout|election-timeout|election = |INF\]   Version/;
 
 const closedByPeer =

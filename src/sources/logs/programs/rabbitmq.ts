@@ -9,7 +9,7 @@ import {
 } from "../lines/statement.ts";
 import { timeAtStart } from "../lines/times.ts";
 
-export const rabbitWords =
+export const rabbitKeywords =
   /eader|ote|ollow|lect|starting system|sked to stop|hutting|terminating with|-> terminating_|recovered -> /;
 
 /** What a line of RabbitMQ begins with: `2025-03-02 10:15:04.110427+00:00 [info] <0.189.0> `. */

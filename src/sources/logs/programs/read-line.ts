@@ -1,16 +1,16 @@
-import { complaintWords, readComplaintLine } from "./process-complaints.ts";
-import { etcdWords, isEtcdLine, readEtcdLine } from "./etcd.ts";
-import { hashicorpWords, isHashicorpLine, readHashicorpLine } from "./hashicorp.ts";
-import { isKafkaLine, kraftWords, readKraftLine } from "./kraft.ts";
+import { healthWarningKeywords, readComplaintLine } from "./process-complaints.ts";
+import { etcdKeywords, isEtcdLine, readEtcdLine } from "./etcd.ts";
+import { hashicorpKeywords, isHashicorpLine, readHashicorpLine } from "./hashicorp.ts";
+import { isKafkaLine, kraftKeywords, readKraftLine } from "./kraft.ts";
 import { readByForm, type LineForm } from "./line-form.ts";
 import { spanAround } from "../lines/line-span.ts";
-import { isMongoLine, mongoWords, readMongoLine } from "./mongodb.ts";
-import { isOfNats, natsWords, readNatsLine } from "./nats.ts";
-import { isRabbitLine, rabbitWords, readRabbitLine } from "./rabbitmq.ts";
+import { isMongoLine, mongoKeywords, readMongoLine } from "./mongodb.ts";
+import { isOfNats, natsKeywords, readNatsLine } from "./nats.ts";
+import { isRabbitLine, rabbitKeywords, readRabbitLine } from "./rabbitmq.ts";
 import { unframed, type Statement } from "../lines/statement.ts";
-import { readStudentLine, studentWords } from "./student.ts";
-import { readSystemdLine, systemdWords } from "./systemd.ts";
-import { readTesterLine, testerWords } from "./tester.ts";
+import { readStudentLine, studentKeywords } from "./student.ts";
+import { readSystemdLine, systemdKeywords } from "./systemd.ts";
+import { readTesterLine, testerKeywords } from "./tester.ts";
 import { etcdServerKeywords, readEtcdServerLine } from "./etcd-server.ts";
 import { unwrapped } from "../lines/unwrapped.ts";
 
@@ -31,12 +31,15 @@ export function readStatement(
   if (taught !== undefined) return taught;
   // Most lines of MongoDB contain a telling word, such as "remote". So they are not tried in all other ways.
   if (isMongoLine(line))
-    return readMongoLine(line) ?? (complaintWords.test(line) ? readComplaintLine(line) : null);
+    return (
+      readMongoLine(line) ?? (healthWarningKeywords.test(line) ? readComplaintLine(line) : null)
+    );
   for (const { words, read } of dialects) {
     const ofProgram = words.test(line) ? read(line) : null;
     if (ofProgram !== null) return ofProgram;
   }
-  if (fieldsOfPrograms.test(line) || !tellingWords.some((words) => words.test(line))) return null;
+  if (fieldsOfPrograms.test(line) || !prefilterKeywords.some((words) => words.test(line)))
+    return null;
   const ofNode = loggedByNode.test(line) ? readStudentLine(line) : null;
   if (ofNode !== null) return ofNode;
   const said = readTesterLine(line);
@@ -60,25 +63,25 @@ const fieldsOfPrograms =
 
 /** A reader is given only the lines that contain one of its words. */
 const dialects = [
-  { words: etcdWords, read: readEtcdLine },
-  { words: hashicorpWords, read: readHashicorpLine },
-  { words: kraftWords, read: readKraftLine },
-  { words: natsWords, read: readNatsLine },
-  { words: rabbitWords, read: readRabbitLine },
-  { words: systemdWords, read: readSystemdLine },
+  { words: etcdKeywords, read: readEtcdLine },
+  { words: hashicorpKeywords, read: readHashicorpLine },
+  { words: kraftKeywords, read: readKraftLine },
+  { words: natsKeywords, read: readNatsLine },
+  { words: rabbitKeywords, read: readRabbitLine },
+  { words: systemdKeywords, read: readSystemdLine },
   { words: etcdServerKeywords, read: readEtcdServerLine },
-  { words: complaintWords, read: readComplaintLine },
+  { words: healthWarningKeywords, read: readComplaintLine },
 ];
 
 /**
  * Most lines of a long log contain none of these parts of words, and are skipped. Each dialect declares its own
- * beside its patterns, and telling-words.test.ts fails if a pattern has none of them. Each list holds only plain
+ * beside its patterns, and prefilter-keywords.test.ts fails if a pattern has none of them. Each list holds only plain
  * words of three bytes or more, because `WordSearch` makes a table of them.
  */
-export const tellingWords: readonly RegExp[] = [
-  ...studentWords,
-  testerWords,
-  mongoWords,
+export const prefilterKeywords: readonly RegExp[] = [
+  ...studentKeywords,
+  testerKeywords,
+  mongoKeywords,
   ...dialects.map(({ words }) => words),
   // In an entry of `journalctl -o json`, the message may be an array of bytes, in which no word can be found.
   /ESSAGE":\[|ESSAGE" : \[/,

@@ -1,11 +1,11 @@
 import type { Millis, Term } from "../../../raft/index.ts";
 import { printedLine } from "../lines/printed-line.ts";
 import { unframed, type Statement } from "../lines/statement.ts";
-import { readWording } from "./student-words.ts";
+import { readWording } from "./student-line-meaning.ts";
 import { tokensOf } from "../wording/tokens.ts";
 
 /** Roles, elections, entries and the life of a node; then in Chinese: elect, vote, become, heartbeat, leader, follow. */
-export const studentWords = [
+export const studentKeywords = [
   /eader|EADER|earder|eading| leads|andid|ANDID|ondida|anidat|ollow|OLLOW|\(L,|\(F,|\(L\)|\(F\)|\[L\]|\[F\]/,
   /PRIMARY|MASTER|o master|o Master|o primary|w master|w primary|ecame|ecome|ecoming|step|Step|STEP|tate transition/,
   /ote|OTE|lect|LECT| won|Won |WON| wins|ajority|AJORITY|quorum|newer term|new term|eartbeat|EARTBEAT/,

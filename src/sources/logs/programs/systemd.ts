@@ -1,7 +1,7 @@
 import { prefixOf } from "../lines/prefix.ts";
 import { everyGroup, unframed, type Statement } from "../lines/statement.ts";
 
-export const systemdWords = /ain process exited/;
+export const systemdKeywords = /ain process exited/;
 
 /**
  * Reads the line in which systemd says that a known program has ended. A process that is killed cannot say so

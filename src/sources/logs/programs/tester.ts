@@ -1,6 +1,6 @@
 import type { Complaint, StatementContent } from "../lines/statement.ts";
 
-export const testerWords =
+export const testerKeywords =
   /Test \(|Test: |=== RUN|--- |Passed|FAIL|\.go:|eader|greement|pply|signal|xc000013a|anic: |atal|DATA RACE|illed/;
 
 /** Reads a line that `go test` or the tester of MIT 6.5840 prints between the lines of the nodes. */

@@ -4,14 +4,14 @@ import type { StatementContent, Statement } from "../lines/statement.ts";
 
 /** A statement about Raft, with its line and the node that printed it. */
 export interface NodeStatement<
-  Words extends StatementContent = StatementContent,
+  Content extends StatementContent = StatementContent,
 > extends LabLogLine {
   readonly node: string;
   readonly time: Statement["time"];
   readonly offset: Statement["offset"];
   readonly ownTerm: Term | null;
   readonly isGuess: Statement["isGuess"];
-  readonly said: Words;
+  readonly said: Content;
 }
 
 export type NodeStatementOf<Kind extends StatementContent["kind"]> = NodeStatement<

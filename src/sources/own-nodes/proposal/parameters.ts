@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import { wordsOfCommand } from "../setup/index.ts";
+import { splitCommandLine } from "../setup/index.ts";
 import {
   declaredFlagsIn,
   declaredPositionsIn,
@@ -99,7 +99,7 @@ function examplesIn(
         continue;
       }
       const words =
-        wordsOfCommand(joined) ??
+        splitCommandLine(joined) ??
         joined
           .replaceAll(/["']/g, " ")
           .trim()
@@ -121,7 +121,7 @@ function examplesIn(
  * line is an example with real ports, or if the code compares something with it, as with a subcommand.
  */
 function wordsOfUsage(usage: string, code: string): readonly string[] {
-  const words = wordsOfCommand(usage) ?? [];
+  const words = splitCommandLine(usage) ?? [];
   if (/\d{4}/.test(usage)) return words;
   const isCompared = (word: string) =>
     ["== ", "!= ", "case "].some(

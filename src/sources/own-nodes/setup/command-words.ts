@@ -4,7 +4,7 @@ import { endOfBraces } from "./placeholders.ts";
  * Cuts a command at its spaces. Quotes and braces keep a word together. A backslash is a letter like any
  * other, because paths on Windows have it. Undefined if a quote or a brace is not closed.
  */
-export function wordsOfCommand(command: string): readonly string[] | undefined {
+export function splitCommandLine(command: string): readonly string[] | undefined {
   const words: string[] = [];
   let word: string | undefined;
   for (let at = 0; at < command.length;) {
@@ -27,10 +27,12 @@ export function wordsOfCommand(command: string): readonly string[] | undefined {
   return word === undefined ? words : [...words, word];
 }
 
-/** A command as one line for a person. `wordsOfCommand` reads it back, unless a word has both quotes. */
+/** A command as one line for a person. `splitCommandLine` reads it back, unless a word has both quotes. */
 export function commandLineOf(words: readonly string[]): string {
   const quoted = (word: string) => (word.includes("'") ? `"${word}"` : `'${word}'`);
-  return words.map((word) => (wordsOfCommand(word)?.[0] === word ? word : quoted(word))).join(" ");
+  return words
+    .map((word) => (splitCommandLine(word)?.[0] === word ? word : quoted(word)))
+    .join(" ");
 }
 
 /** Why these words would need a shell, as a sentence. */

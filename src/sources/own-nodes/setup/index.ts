@@ -1,4 +1,4 @@
-export { commandLineOf, wordsOfCommand } from "./command-words.ts";
+export { commandLineOf, splitCommandLine } from "./command-words.ts";
 export { prepareLaunches, type Launches } from "./launches.ts";
 export { portForNode } from "./node-port.ts";
 export { holdsPackages } from "./package-folders.ts";

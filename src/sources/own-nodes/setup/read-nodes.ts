@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { wholeNumber, type Setting } from "../../settings/index.ts";
-import { shellMistakeIn, wordsOfCommand } from "./command-words.ts";
+import { shellMistakeIn, splitCommandLine } from "./command-words.ts";
 import { fillText, placeholderMistakeIn, placeholdersIn } from "./placeholders.ts";
 import { filledTextIn, filledTextsIn, plainTextIn } from "./read-texts.ts";
 import { defaultOwnNodeCount, maxOwnNodes, type NodeAddress, type NodeSetup } from "./setup.ts";
@@ -90,7 +90,7 @@ function commandIn(command: Setting): readonly string[] | undefined {
   }
   const words =
     command.items?.map((word) => plainTextIn(word, "Each word of the command") ?? "") ??
-    wordsOfCommand(plainTextIn(command) ?? "");
+    splitCommandLine(plainTextIn(command) ?? "");
   if (words === undefined)
     return command.refuse("A quote or a brace in the command is not closed.");
   const mistake =

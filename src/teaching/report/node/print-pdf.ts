@@ -90,7 +90,7 @@ async function printIn(
 ): Promise<Buffer | string> {
   const [page, pdf] = [join(folder, "report.html"), join(folder, "report.pdf")];
   await writeFile(page, safePage(html));
-  const words = [
+  const args = [
     ...quietFlags,
     // Chromium refuses to start as root with its sandbox, and containers often run as root.
     ...(process.getuid?.() === 0 ? ["--no-sandbox"] : []),
@@ -101,7 +101,7 @@ async function printIn(
   const limit = AbortSignal.timeout(limitMillis);
   await runBrowser(
     browser,
-    words,
+    args,
     folder,
     signal === undefined ? limit : AbortSignal.any([limit, signal]),
   );
@@ -138,7 +138,7 @@ const maxTemporaryPathChars = 60;
 /** Resolves when the browser has ended. Rejects if it cannot be started. */
 function runBrowser(
   browser: string,
-  words: readonly string[],
+  args: readonly string[],
   folder: string,
   signal: AbortSignal,
 ): Promise<void> {
@@ -151,7 +151,7 @@ function runBrowser(
   return new Promise((resolve, reject) => {
     // The command may be a script that starts the browser. In a group of their own, both can be ended.
     const detached = process.platform !== "win32";
-    const child = spawn(browser, words, {
+    const child = spawn(browser, args, {
       env,
       detached,
       windowsHide: true,

@@ -4,7 +4,7 @@ import { createTranslator, joined, type Translate } from "../../wording/index.ts
 import { isShown, type Filter, type MarksState } from "../filter.ts";
 import type { MarkedCell, MarkedRow, Marks, MarksUpdate } from "../protocol.ts";
 import { answersView, type AnswersTools } from "./answers-view.ts";
-import { headOf, isPartlyMet, requirementOf, verdictOf } from "./words.ts";
+import { headOf, isPartlyMet, requirementOf, verdictOf } from "./labels.ts";
 
 export interface MarksTools extends MarksState, Omit<AnswersTools, "question"> {
   readonly choose: (filter: Filter) => void;

@@ -44,14 +44,14 @@ function headOf(
 ): TemplateResult {
   const { id, name, what, term } = node;
   const role = node.isScriptEnd === true ? t("script ended") : roleOf(what, t);
-  const words = html`<i class="codicon codicon-${iconOfNode(node)}" aria-hidden="true"></i>
+  const label = html`<i class="codicon codicon-${iconOfNode(node)}" aria-hidden="true"></i>
     <b>${name}</b> <span class="what">${role}</span> <span class="term-chip">t${term}</span>`;
   const look = `node is-${what} ${termClass(term)}`;
-  if (!hasFile) return html`<div class=${look} role="columnheader"><span>${words}</span></div>`;
+  if (!hasFile) return html`<div class=${look} role="columnheader"><span>${label}</span></div>`;
   const title = t("Open the output of {0}", name);
   return html`<div class=${look} role="columnheader">
     <button title=${title} data-node=${id} @click=${() => open(id)}>
-      ${words} <i class="codicon codicon-go-to-file" aria-hidden="true"></i>
+      ${label} <i class="codicon codicon-go-to-file" aria-hidden="true"></i>
     </button>
   </div>`;
 }

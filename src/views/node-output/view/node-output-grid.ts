@@ -226,11 +226,11 @@ export class NodeOutputGrid {
     if (model === null) return;
     const t = createTranslator(model.strings);
     const isPast = model.metadata.moment !== null;
-    const words = isPast ? t("Back to live") : t("Newest lines");
+    const label = isPast ? t("Back to live") : t("Newest lines");
     this.#newest.hidden = this.#follows;
     render(
       html`<button class="button" @click=${() => this.#toNewest()}>
-        <i class="codicon codicon-arrow-down" aria-hidden="true"></i>${words}
+        <i class="codicon codicon-arrow-down" aria-hidden="true"></i>${label}
       </button>`,
       this.#newest,
     );

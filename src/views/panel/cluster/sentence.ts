@@ -1,5 +1,5 @@
 import { isJoint, type Term } from "../../../raft/index.ts";
-import { entriesNote } from "./entry-words.ts";
+import { entriesNote } from "./entries-note.ts";
 import { momentTime } from "./moment-time.ts";
 import { ballotTallies, isLagging, isStaleLeader, isTermKnown, nameIn } from "./node-look.ts";
 import { sidesOf, spareNodes } from "./partition.ts";
@@ -15,7 +15,7 @@ import {
   disturbedText,
   strandedText,
   withDeadLinksCut,
-} from "./network-words.ts";
+} from "./network-notes.ts";
 import { joined, namesOrCount, withFullStop, type Translate } from "../../wording/index.ts";
 import {
   configurationOf,

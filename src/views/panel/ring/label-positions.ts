@@ -8,7 +8,7 @@ import {
 } from "./ring-layout.ts";
 
 /** How much room the text beside a node needs. */
-export interface WordSize {
+export interface NodeLabelSize {
   readonly id: NodeId;
   /** The width of both lines together, if there are two; `titleWidth` is that of the first line alone. */
   readonly width?: number;
@@ -38,8 +38,8 @@ const margin = 4;
  * Places the texts beside the nodes so that they cover neither nodes nor each other. If there is no
  * room for a text, only its first line is shown, or the shorter form of that, or nothing.
  */
-export function placeWords(
-  sizes: readonly WordSize[],
+export function placeNodeLabels(
+  sizes: readonly NodeLabelSize[],
   { positions, fields, radius, centre }: RingLayout,
   taken: readonly Box[],
   space: { readonly width: number; readonly height: number },
@@ -66,7 +66,11 @@ export function placeWords(
   return found;
 }
 
-function shortCandidates(size: WordSize, node: Point, centre: Point): readonly NodeLabelPosition[] {
+function shortCandidates(
+  size: NodeLabelSize,
+  node: Point,
+  centre: Point,
+): readonly NodeLabelPosition[] {
   if (size.shortWidth === undefined) return [];
   const positions = candidates({ ...size, titleWidth: size.shortWidth }, node, centre, 1);
   return positions.map((position) => ({ ...position, isShort: true }));
@@ -77,7 +81,7 @@ function shortCandidates(size: WordSize, node: Point, centre: Point): readonly N
  * ring. Outside is above the upper nodes and below the lower ones.
  */
 function candidates(
-  { width, titleWidth, away, isOutsideOnly = false }: WordSize,
+  { width, titleWidth, away, isOutsideOnly = false }: NodeLabelSize,
   node: Point,
   centre: Point,
   lines: 1 | 2,

@@ -139,9 +139,9 @@ function reachIn(box: Box, count: number, radius: number, kind: RingLayout["kind
   const edge = radius + (kind === "full" ? 12 : 8);
   const [x, y] = [box.width / 2 - edge, box.height / 2 - edge - 5];
   // Two lines of text stand above the upper nodes and below the lower ones, if the box is high enough.
-  const words = kind === "full" && y > 55 ? Math.min(38, y - 35) : 0;
+  const labelRoom = kind === "full" && y > 55 ? Math.min(38, y - 35) : 0;
   const enough = count === 1 ? 0 : 50 * count;
-  return { x: Math.max(0, Math.min(x, enough)), y: Math.max(0, Math.min(y - words, enough)) };
+  return { x: Math.max(0, Math.min(x, enough)), y: Math.max(0, Math.min(y - labelRoom, enough)) };
 }
 
 function fits({ positions, fields, radius, kind }: RingLayout): boolean {

@@ -32,11 +32,11 @@ export class ClosedView implements View {
 
   #content(why: ClosedBecause, model: PanelModel, t: Translate): TemplateResult {
     const { refusal } = model;
-    const words = why === "untrusted" ? this.#untrusted(model, t) : this.#trusted(why, model, t);
+    const content = why === "untrusted" ? this.#untrusted(model, t) : this.#trusted(why, model, t);
     return template`
       <div class="closed-picture">${emptyRing()}</div>
       <div class="closed-words">
-        ${words}
+        ${content}
         ${refusal === null ? null : template`<p class="refusal" role="alert">${refusal}</p>`}
       </div>`;
   }

@@ -12,8 +12,8 @@ export function offerTextMenu(within: HTMLElement): void {
     "contextmenu",
     ({ target }) => {
       const selected = document.getSelection();
-      const hasWords = selected !== null && !selected.isCollapsed;
-      offer(target instanceof HTMLInputElement || hasWords);
+      const hasSelectedText = selected !== null && !selected.isCollapsed;
+      offer(target instanceof HTMLInputElement || hasSelectedText);
     },
     { capture: true },
   );

@@ -44,9 +44,9 @@ export function laneNotes(scene: LanesScene, t: Translate): SVGElement {
     for (const [at, { x, above, texts }] of notes.entries()) {
       const room = (notes[at + 1]?.x ?? shape.right + 10) - x - 4;
       const text = texts.find((each) => textWidth(each, `${size}px`) <= room) ?? "";
-      const words = svg("text", { class: "lane-term", x, y: y - above }, text);
-      words.style.fontSize = `${size}px`;
-      element.append(words);
+      const label = svg("text", { class: "lane-term", x, y: y - above }, text);
+      label.style.fontSize = `${size}px`;
+      element.append(label);
     }
     for (const { what, hasStart, term, from, to } of pieces) {
       const width = scene.scale.at(to) - scene.scale.at(from);

@@ -32,8 +32,8 @@ export function legendRows(
     let x = (width - widthOf(row)) / 2;
     for (const item of row) {
       const { signWidth, signHeight, text } = item;
-      const words = svg("text", { x: signWidth + 4, y: signHeight / 2 + 4 }, text);
-      const mark = svg("g", {}, ...item.sign, words);
+      const label = svg("text", { x: signWidth + 4, y: signHeight / 2 + 4 }, text);
+      const mark = svg("g", {}, ...item.sign, label);
       mark.style.transform = `translate(${x}px, ${top + at * rowHeight}px)`;
       element.append(mark);
       x += widthOf([item]) + gap;

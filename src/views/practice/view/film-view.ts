@@ -1,5 +1,5 @@
 import { html, nothing, type TemplateResult } from "lit";
-import { filmPositionText, wordsAtStop } from "../announcement.ts";
+import { filmPositionText, sentencesAtFilmStop } from "../announcement.ts";
 import type { Film } from "../board.ts";
 import { nextStopIn, numbersInFilm, playingFrom } from "../page-state.ts";
 import type { PracticeScreen } from "../protocol.ts";
@@ -86,8 +86,8 @@ function stopView(
   desk: Desk,
 ): TemplateResult | typeof nothing {
   const { t, state, change } = desk;
-  const words = wordsAtStop(film, state.frame);
-  if (words.length === 0) return nothing;
+  const sentences = sentencesAtFilmStop(film, state.frame);
+  if (sentences.length === 0) return nothing;
   const playOn = { name: "playOn", label: t("Play On"), icon: "play", isPrimary: true };
   const onward = isOver
     ? onwardButtons(screen, desk)
@@ -97,7 +97,7 @@ function stopView(
       <h2 id="conclusion">${isOver ? t("What this shows") : t("Here the rule takes effect")}</h2>
       <div class="buttons">${onward}</div>
     </div>
-    <div class="ending-words" tabindex="0">${paragraphsView(words, t)}</div>
+    <div class="ending-words" tabindex="0">${paragraphsView(sentences, t)}</div>
   </section>`;
 }
 

@@ -2,7 +2,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import { characterWidth, commandSize } from "../../panel/view/index.ts";
 import type { Translate } from "../../wording/index.ts";
 import type { Board, BoardFrame, BoardNode, Spot } from "../board.ts";
-import { formatRoleAndTerm, roleWord, votersWords, voteWords } from "../node-words.ts";
+import { formatBoardRole, formatRoleAndTerm, formatVoters, formatVotes } from "../node-labels.ts";
 import { hasSpot, spotKey } from "../spots.ts";
 import { entrySignView, nodeSignView } from "./signs.ts";
 
@@ -133,15 +133,15 @@ function columnsOf({ board, width, height }: LogTable, indexes: readonly number[
 
 function ownerView(node: BoardNode, { board, tellsState }: LogTable, t: Translate): TemplateResult {
   const hasSign = node.role !== null || !node.isUp;
-  const role = roleWord(node, t);
-  const voters = votersWords(node, board, t);
+  const role = formatBoardRole(node, t);
+  const voters = formatVoters(node, board, t);
   return html`${hasSign ? nodeSignView(node) : nothing}
     <span class="owner-words">
       <span
         ><b>${node.name}</b>
         ${tellsState ? html`<span class="standing">${role}<span class="in-term">${formatRoleAndTerm(node, t).slice(role.length)}</span></span>` : nothing}</span
       >
-      ${tellsState ? html`<span class="vote" title=${voters}>${voteWords(node, board, t)} <span class="visually-hidden">${voters}</span></span>` : nothing}
+      ${tellsState ? html`<span class="vote" title=${voters}>${formatVotes(node, board, t)} <span class="visually-hidden">${voters}</span></span>` : nothing}
     </span>`;
 }
 
@@ -153,11 +153,11 @@ function entryView(node: BoardNode, index: number, width: number, t: Translate):
     >`;
   const size = { width, height: designed, hasCommand: width > 44 };
   const isCommitted = isCommittedOn(node, index);
-  const words = [t("term {0}", entry.term), entry.text, isCommitted ? t("committed") : ""]
+  const texts = [t("term {0}", entry.term), entry.text, isCommitted ? t("committed") : ""]
     .filter((part) => part !== "")
     .join(", ");
-  return html`<span class="entry" role="img" aria-label=${words}
-    >${entrySignView(entry, isCommitted, size, words)}</span
+  return html`<span class="entry" role="img" aria-label=${texts}
+    >${entrySignView(entry, isCommitted, size, texts)}</span
   >`;
 }
 

@@ -2,7 +2,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import type { Translate } from "../../wording/index.ts";
 import type { Board, BoardMessage, Spot } from "../board.ts";
-import { nameOnBoard } from "../node-words.ts";
+import { nameOnBoard } from "../node-labels.ts";
 import { spotKey } from "../spots.ts";
 import { iconView, moveButtons } from "./controls.ts";
 import type { Desk } from "./desk.ts";

@@ -208,7 +208,7 @@ function optionView(
   if (part.outcome !== null) {
     return html`<span class=${classes}
       >${badgeView(state)}${content}<span class="visually-hidden"
-        >${stateWords(state, part, desk.t)}</span
+        >${formatOptionState(state, part, desk.t)}</span
       ></span
     >`;
   }
@@ -234,7 +234,7 @@ function badgeView(state: OptionState): TemplateResult {
   return html`<span class="badge">${icon === null ? nothing : iconView(icon)}</span>`;
 }
 
-function stateWords(state: OptionState, { picks }: ShownPart, t: Translate): string {
+function formatOptionState(state: OptionState, { picks }: ShownPart, t: Translate): string {
   switch (state) {
     case "right":
       return t("(right)");

@@ -3,7 +3,7 @@ import { repeat } from "lit/directives/repeat.js";
 import { figureRadius, nodeFigure } from "../../panel/drawing/view/index.ts";
 import { nodeClasses } from "../../panel/view/index.ts";
 import type { BoardMessage, BoardNode, Spot } from "../board.ts";
-import { formatRoleAndTerm, roleWord, votersWords, voteWords } from "../node-words.ts";
+import { formatBoardRole, formatRoleAndTerm, formatVoters, formatVotes } from "../node-labels.ts";
 import type { Xy } from "../plane.ts";
 import { ringPlan, type Beside, type RingPlan } from "../ring-plan.ts";
 import { hasSpot, spotKey } from "../spots.ts";
@@ -78,10 +78,10 @@ function besideView(
   const { frame } = play;
   const spot: Spot = { kind: "node", node: node.id };
   const { side, style } = positionBeside(node, plan, desk.ring.width);
-  const voters = votersWords(node, frame.board, t);
-  const state = html`<p class="standing" aria-hidden="true">${roleWord(node, t)}</p>
+  const voters = formatVoters(node, frame.board, t);
+  const state = html`<p class="standing" aria-hidden="true">${formatBoardRole(node, t)}</p>
     <p class="vote" title=${voters}>
-      ${voteWords(node, frame.board, t) || (play.isFilm ? "" : t("has not voted"))}
+      ${formatVotes(node, frame.board, t) || (play.isFilm ? "" : t("has not voted"))}
       <span class="visually-hidden">${voters}</span>
     </p>`;
   return html`<li

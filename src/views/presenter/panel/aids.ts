@@ -8,7 +8,11 @@ import {
 } from "../../../run/history/index.ts";
 import type { OutlookPicture, ReadingAids, Selection } from "../../panel/index.ts";
 import type { Bookmarks } from "./bookmarks.ts";
-import { outlookTexts, replacementText, type Words } from "../../wording/sentences/index.ts";
+import {
+  outlookTexts,
+  replacementText,
+  type FormatContext,
+} from "../../wording/sentences/index.ts";
 import type { Playhead } from "./playhead.ts";
 
 /** While time goes on, a rule stays lit for this long after it was followed, in real time. */
@@ -21,7 +25,7 @@ export interface AidsOptions {
   readonly history: History;
   readonly bookmarks: Bookmarks;
   readonly playhead: Playhead;
-  readonly words: Words;
+  readonly format: FormatContext;
 }
 
 /** The reading aids of one panel: bookmarks, rules, outlook and replaced commands. */
@@ -49,12 +53,12 @@ export class Aids {
 
   /** Several nodes may lose the same commands. The status has room for the latest loss only. */
   #replaced({ seq }: Moment): string {
-    const { history, playhead, words } = this.#options;
+    const { history, playhead, format } = this.#options;
     const since = history.seqAt(playhead.time - replacedShownMillis);
     const recent = history.replacedBetween(since, seq);
     return recent
       .filter((replacement) => replacement.seq === recent.at(-1)?.seq)
-      .map((replacement) => replacementText(replacement, words))
+      .map((replacement) => replacementText(replacement, format))
       .join(" ");
   }
 
@@ -83,7 +87,7 @@ export class Aids {
     if (before?.moment === moment && before.selection === selection) return this.#outlook;
     this.#outlookOf = { moment, selection };
     const { about, coming } = this.#comingTo(moment, selection);
-    return (this.#outlook = { about, lines: outlookTexts(coming, this.#options.words) });
+    return (this.#outlook = { about, lines: outlookTexts(coming, this.#options.format) });
   }
 
   #comingTo(

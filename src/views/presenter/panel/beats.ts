@@ -1,7 +1,7 @@
 import type { History } from "../../../run/history/index.ts";
 import type { Beat } from "../../../run/index.ts";
 import type { BeatPicture, ReaderGuess } from "../../panel/index.ts";
-import { inNames, type Words } from "../../wording/sentences/index.ts";
+import { inNames, type FormatContext } from "../../wording/sentences/index.ts";
 import type { Playhead } from "./playhead.ts";
 import { Scenes } from "./scenes.ts";
 
@@ -12,7 +12,7 @@ export interface BeatsOptions {
   readonly all: readonly Beat[];
   readonly history: History;
   readonly playhead: Playhead;
-  readonly words: Words;
+  readonly format: FormatContext;
 }
 
 /**
@@ -23,7 +23,7 @@ export class Beats {
   readonly #all: readonly Beat[];
   readonly #history: History;
   readonly #playhead: Playhead;
-  readonly #words: Words;
+  readonly #format: FormatContext;
   /** The index of the reader's newest choice, by the index of its question. */
   readonly #guesses = new Map<number, number>();
   /** The reader has gone past the questions before this beat, so their future may be shown. */
@@ -32,11 +32,11 @@ export class Beats {
   #last = -1;
   #scenes: Scenes | undefined;
 
-  constructor({ all, history, playhead, words }: BeatsOptions) {
+  constructor({ all, history, playhead, format }: BeatsOptions) {
     this.#all = all;
     this.#history = history;
     this.#playhead = playhead;
-    this.#words = words;
+    this.#format = format;
   }
 
   /** The index of the last beat that the run has reached; -1 before the first. */
@@ -129,12 +129,12 @@ export class Beats {
       at,
       count: this.#all.length,
       isThere,
-      text: inNames(text, this.#words),
+      text: inNames(text, this.#format),
       paragraphs: isThere ? (commentary?.paragraphs ?? []) : [],
       section: commentary?.section ?? "",
       focus: commentary?.focus ?? null,
       choices: (isThere ? (question?.choices ?? []) : []).map(({ text: choice, node }) => {
-        return { text: inNames(choice, this.#words), node };
+        return { text: inNames(choice, this.#format), node };
       }),
       guess: this.#openGuess(),
       chapters: chaptersOf(this.#all),
@@ -144,7 +144,7 @@ export class Beats {
   }
 
   #scene(beat: number): BeatPicture["scene"] {
-    this.#scenes ??= new Scenes(this.#all, this.#history, this.#words);
+    this.#scenes ??= new Scenes(this.#all, this.#history, this.#format);
     const { seq, time } = this.#playhead;
     return this.#scenes.at(Math.min(beat, this.#all.length - 1), { seq, time }, this.isThere);
   }
@@ -164,10 +164,10 @@ export class Beats {
     const { text = "", question } = this.#all[at] ?? {};
     const textOf = (choice: number | undefined) => {
       const found = question?.choices[choice ?? -1];
-      return found === undefined ? null : inNames(found.text, this.#words);
+      return found === undefined ? null : inNames(found.text, this.#format);
     };
     return {
-      question: inNames(text, this.#words),
+      question: inNames(text, this.#format),
       chosen: textOf(this.#guesses.get(at)),
       answer: textOf(question?.right),
     };

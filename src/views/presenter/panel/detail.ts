@@ -10,7 +10,12 @@ import {
   type LogIndex,
   type NodeId,
 } from "../../../raft/index.ts";
-import { entryText, messageFields, whyTexts, type Words } from "../../wording/sentences/index.ts";
+import {
+  entryText,
+  messageFields,
+  whyTexts,
+  type FormatContext,
+} from "../../wording/sentences/index.ts";
 import { stepTexts } from "../../wording/narrator/index.ts";
 import { flightPicture } from "./flight-feed.ts";
 import { programDetail, type ProgramOptions } from "./program-detail.ts";
@@ -42,8 +47,8 @@ export function detailOf(
     case "message": {
       const journey = options.history.journey(selection.id);
       if (journey === undefined || journey.sentSeq > moment.seq) return null;
-      const fields = messageFields(journey.message, options.words);
-      const flight = flightPicture(journey, moment.seq, options.words);
+      const fields = messageFields(journey.message, options.format);
+      const flight = flightPicture(journey, moment.seq, options.format);
       const why = receiptTexts(journey, moment, options);
       const { original } = journey;
       return { kind: "message", flight, fields, ...(original && { original }), why };
@@ -62,18 +67,18 @@ export function detailOf(
 function receiptTexts(
   { end }: Journey,
   { seq }: Moment,
-  { history, words }: DetailOptions,
+  { history, format }: DetailOptions,
 ): readonly CitedSentence[] {
   if (end?.how !== "received" || end.seq > seq) return [];
-  return stepTexts(history.stepBehind(end.seq), words);
+  return stepTexts(history.stepBehind(end.seq), format);
 }
 
 function nodeDetail(node: NodeId, moment: Moment, options: DetailOptions): Detail | null {
-  const { history, words } = options;
+  const { history, format } = options;
   const seen = moment.view.nodes.get(node);
   if (seen === undefined) return null;
   const first = Math.max(1, lastIndex(seen.log) - shownEntries + 1);
-  const entries = slice(seen.log, first).map((entry, at) => entryLine(first + at, entry, words));
+  const entries = slice(seen.log, first).map((entry, at) => entryLine(first + at, entry, format));
   const values = history.stateMachine(node, moment, { limit: shownValues });
   const state = [...values].map(
     ([name, value]) => [shortened(name, textLength), valueText(value, textLength)] as const,
@@ -85,7 +90,7 @@ function nodeDetail(node: NodeId, moment: Moment, options: DetailOptions): Detai
 function entryDetail(
   index: LogIndex,
   moment: Moment,
-  { history, members, words }: DetailOptions,
+  { history, members, format }: DetailOptions,
 ): Detail | null {
   const status = history.entryStatus(index, moment);
   if (status.entry === null) return null;
@@ -99,16 +104,16 @@ function entryDetail(
     }
     return {
       node,
-      entry: entryLine(index, entry, words),
+      entry: entryLine(index, entry, format),
       isUp,
       isSaved: seen.savedIndex >= index,
       isCommitted: isCommitted && entry.term === status.entry?.term,
       isApplied: isUp && seen.lastApplied >= index,
     };
   });
-  return { kind: "entry", index, copies, why: whyTexts(status, words) };
+  return { kind: "entry", index, copies, why: whyTexts(status, format) };
 }
 
-function entryLine(index: LogIndex, entry: Entry, words: Words): EntryLine {
-  return { index, term: entry.term, text: shortened(entryText(entry, words), textLength) };
+function entryLine(index: LogIndex, entry: Entry, format: FormatContext): EntryLine {
+  return { index, term: entry.term, text: shortened(entryText(entry, format), textLength) };
 }

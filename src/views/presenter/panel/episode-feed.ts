@@ -1,6 +1,6 @@
 import { maxEpisodeEvents, type Episodes, type History } from "../../../run/history/index.ts";
 import type { EntryTally, EpisodeRow, Picture, Source } from "../../panel/index.ts";
-import type { Words } from "../../wording/sentences/index.ts";
+import type { FormatContext } from "../../wording/sentences/index.ts";
 import { entryTally, lostCount } from "./entry-tally.ts";
 import { episodeRows, type FormattedEpisode } from "./episode-rows.ts";
 import { foldsDetails } from "./event-details.ts";
@@ -12,7 +12,7 @@ type EpisodeParts = Pick<Picture, "episodes" | "entryTally">;
 
 interface EpisodeFeedOptions {
   readonly history: History;
-  readonly words: Words;
+  readonly format: FormatContext;
   readonly playhead: Playhead;
   readonly events: EventList;
   readonly source: () => Source;
@@ -126,14 +126,14 @@ export class EpisodeFeed {
 
   /** An entry that comes after the shown moment must not look committed. */
   #withoutOutcome(row: FormattedEpisode): FormattedEpisode {
-    const { t } = this.#options.words;
+    const { t } = this.#options.format;
     if (row.entry === undefined) return row;
     return { ...row, entry: { ...row.entry, isCommitted: false }, text: t("is submitted") };
   }
 
   #formatted({ list, view }: Episodes, seq: number): readonly FormattedEpisode[] {
-    const { history, words } = this.#options;
-    const context = { history, words, view, replacements: history.replacedBetween(0, seq) };
+    const { history, format } = this.#options;
+    const context = { history, format, view, replacements: history.replacedBetween(0, seq) };
     const oldest = history.start.seq;
     return list
       .flatMap((episode) => episodeRows(episode, context))

@@ -26,7 +26,7 @@ import {
 } from "../../../trace/index.ts";
 import type { EpisodeRow } from "../../panel/index.ts";
 import { namesOrCount, type Translate } from "../../wording/index.ts";
-import { entryText, type Words } from "../../wording/sentences/index.ts";
+import { entryText, type FormatContext } from "../../wording/sentences/index.ts";
 import { eventLineText } from "./event-line.ts";
 import { isOfLinks } from "./link-lines.ts";
 
@@ -35,7 +35,7 @@ export type FormattedEpisode = Omit<EpisodeRow, "lines"> & EventGroup;
 /** The moment for which episodes are put into words. */
 export interface EpisodeContext {
   readonly history: History;
-  readonly words: Words;
+  readonly format: FormatContext;
   readonly view: ClusterView;
   readonly replacements: readonly Replacement[];
 }
@@ -47,20 +47,20 @@ export function episodeRows(
   episode: Episode,
   context: EpisodeContext,
 ): readonly FormattedEpisode[] {
-  const { words, history } = context;
+  const { format, history } = context;
   switch (episode.kind) {
     case "entries": {
       const { entry, committed } = episode;
-      const text = shortened(entryText(entry, words), maxChipLength);
+      const text = shortened(entryText(entry, format), maxChipLength);
       const chip = { text, term: entry.term, isCommitted: committed > 0 };
       return [{ ...row(episode, entriesText(episode, context), "§5.3"), entry: chip }];
     }
     case "won":
-      return [row(episode, wonText(episode, words), "§5.2")];
+      return [row(episode, wonText(episode, format), "§5.2")];
     case "elections":
       return seriesRows(episode, context);
     case "restart":
-      return [row(episode, restartText(episode, words), "§5.5")];
+      return [row(episode, restartText(episode, format), "§5.5")];
     case "simple": {
       const [first, ...others] = episode.moments.flatMap((seq) => history.eventBefore(seq) ?? []);
       return first === undefined ? [] : [row(episode, simpleText(first, others, context), "")];
@@ -74,17 +74,17 @@ function row({ seq, time, moments }: EventGroup, text: string, section: string):
   return { seq, time, moments, text, section };
 }
 
-function named(nodes: readonly NodeId[], { nameOf, t }: Words): string {
+function named(nodes: readonly NodeId[], { nameOf, t }: FormatContext): string {
   return namesOrCount(nodes.map(nameOf), t);
 }
 
 /** The words after the chip of the first entry. */
 function entriesText(episode: EntriesEpisode, context: EpisodeContext): string {
-  const { view, words } = context;
-  const { t } = words;
+  const { view, format } = context;
+  const { t } = format;
   const { first, last, entry, committed } = episode;
   const pending = pendingIn(episode, view);
-  if (last > first) return burstText(episode, pending, words);
+  if (last > first) return burstText(episode, pending, format);
   if (pending !== undefined) return pendingText(pending, episode, context);
   if (committed === 0) return goneText(episode, context);
   const nodes = [...view.nodes.values()];
@@ -99,10 +99,10 @@ function entriesText(episode: EntriesEpisode, context: EpisodeContext): string {
 function pendingText(
   { holders, isStuck }: PendingEntries,
   { entry }: EntriesEpisode,
-  { view, words }: EpisodeContext,
+  { view, format }: EpisodeContext,
 ): string {
-  const { t } = words;
-  const where = named(holders, words);
+  const { t } = format;
+  const where = named(holders, format);
   if (isStuck) return t("is stuck on {0}", where);
   const leader = leaderIn(view);
   // Copies commit only an entry of the leader's own term (§5.4.2).
@@ -117,7 +117,7 @@ function pendingText(
 
 function goneText(
   { first, entry: { term } }: EntriesEpisode,
-  { replacements, words: { t } }: EpisodeContext,
+  { replacements, format: { t } }: EpisodeContext,
 ): string {
   const replacement = replacements.findLast(({ commands }) =>
     commands.some(({ index, entry }) => index === first && entry.term === term),
@@ -130,21 +130,21 @@ function goneText(
 function burstText(
   episode: EntriesEpisode,
   pending: PendingEntries | undefined,
-  words: Words,
+  format: FormatContext,
 ): string {
-  const { t } = words;
+  const { t } = format;
   const { first, last, committed } = episode;
   if (uncommittedIn(episode) === 0) return t("and {0} more are committed", last - first);
   const gone = uncommittedIn(episode) - (pending?.count ?? 0);
   const counts = committed === 0 ? [] : [t("{0} committed", committed)];
   if (pending?.isStuck === true)
-    counts.push(t("{0} stuck on {1}", pending.count, named(pending.holders, words)));
+    counts.push(t("{0} stuck on {1}", pending.count, named(pending.holders, format)));
   if (pending?.isStuck === false) counts.push(t("{0} waiting", pending.count));
   if (gone > 0) counts.push(t("{0} deleted", gone));
   return t("and {0} more: {1}", last - first, counts.join(", "));
 }
 
-function wonText({ winner, term, votes }: WonElection, { t, nameOf }: Words): string {
+function wonText({ winner, term, votes }: WonElection, { t, nameOf }: FormatContext): string {
   const count = [...votes.values()].filter((candidate) => candidate === winner).length;
   // Without the winner's own vote, the run began in the middle of the election.
   return count > 1 && votes.has(winner)
@@ -154,9 +154,9 @@ function wonText({ winner, term, votes }: WonElection, { t, nameOf }: Words): st
 
 function seriesRows(
   series: ElectionSeries,
-  { view, words }: EpisodeContext,
+  { view, format }: EpisodeContext,
 ): readonly FormattedEpisode[] {
-  const { t } = words;
+  const { t } = format;
   const open = series.newest.filter((election) => candidatesLeft(election, view).length > 0);
   const failed = series.newest.filter((election) => !open.includes(election));
   const start = series.earlier > 0 ? series : failed[0];
@@ -164,7 +164,7 @@ function seriesRows(
   const apart = open.filter(
     (election) => start === undefined || electionObstacle(election, view) === null,
   );
-  const rows = apart.map((election) => row(election, openText(election, view, words), "§5.2"));
+  const rows = apart.map((election) => row(election, openText(election, view, format), "§5.2"));
   if (start === undefined) return rows;
   const moments = series.newest
     .filter((election) => !apart.includes(election))
@@ -178,17 +178,17 @@ function seriesRows(
   const count = series.earlier + failed.length;
   const text =
     count === 1 && failed[0] !== undefined
-      ? failedText(failed[0], words)
+      ? failedText(failed[0], format)
       : t("{0} elections fail", count);
   return [row({ ...start, moments }, withObstacle(text, shared, t), "§5.2"), ...rows];
 }
 
 /** Names the candidates, because another node may still win their term. */
-function failedText({ candidates, term }: TermElection, words: Words): string {
-  const who = named(candidates, words);
+function failedText({ candidates, term }: TermElection, format: FormatContext): string {
+  const who = named(candidates, format);
   return candidates.length === 1
-    ? words.t("{0} fails to win term {1}", who, term)
-    : words.t("{0} fail to win term {1}", who, term);
+    ? format.t("{0} fails to win term {1}", who, term)
+    : format.t("{0} fail to win term {1}", who, term);
 }
 
 function candidatesLeft(
@@ -201,10 +201,10 @@ function candidatesLeft(
   });
 }
 
-function openText(election: TermElection, view: ClusterView, words: Words): string {
-  const { t } = words;
+function openText(election: TermElection, view: ClusterView, format: FormatContext): string {
+  const { t } = format;
   const candidates = candidatesLeft(election, view);
-  const who = named(candidates, words);
+  const who = named(candidates, format);
   const text =
     candidates.length === 1
       ? t("{0} asks for votes in term {1}", who, election.term)
@@ -227,7 +227,10 @@ function withObstacle(text: string, obstacle: ElectionObstacle | null, t: Transl
   }
 }
 
-function restartText({ node, log, target, isOver }: RestartEpisode, { t, nameOf }: Words): string {
+function restartText(
+  { node, log, target, isOver }: RestartEpisode,
+  { t, nameOf }: FormatContext,
+): string {
   const name = nameOf(node);
   if (log === "caughtUp") return t("{0} restarts, and catches up to index {1}", name, target.index);
   return log === "behind" && !isOver
@@ -238,9 +241,9 @@ function restartText({ node, log, target, isOver }: RestartEpisode, { t, nameOf 
 function simpleText(
   event: TraceEvent,
   others: readonly TraceEvent[],
-  { history, words }: EpisodeContext,
+  { history, format }: EpisodeContext,
 ): string {
-  const { t, nameOf } = words;
+  const { t, nameOf } = format;
   if (event.kind === "started") {
     return others.length === 0
       ? t("{0} starts", nameOf(event.node))
@@ -255,19 +258,19 @@ function simpleText(
   if (event.kind === "roleChanged") return t("{0} steps down as leader", nameOf(event.node));
   if (event.kind === "partitioned" && event.groups.length === 2) {
     const [few = [], many = []] = event.groups.toSorted((one, other) => one.length - other.length);
-    return t("A partition cuts {0} off from {1}", named(few, words), named(many, words));
+    return t("A partition cuts {0} off from {1}", named(few, format), named(many, format));
   }
   const links = bothWayLinks([event, ...others]);
   const isCut = event.kind === "linkCut";
   if (links.length > 1)
     return isCut ? t("{0} links are cut", links.length) : t("{0} links are healed", links.length);
   if (links[0] !== undefined) {
-    const ends = named(links[0], words);
+    const ends = named(links[0], format);
     return isCut
       ? t("The link between {0} is cut", ends)
       : t("The link between {0} is healed", ends);
   }
-  const text = eventLineText(event, (id) => history.journey(id)?.message, words);
+  const text = eventLineText(event, (id) => history.journey(id)?.message, format);
   return others.length === 0 ? text : t("{0} (and {1} more)", text, others.length);
 }
 

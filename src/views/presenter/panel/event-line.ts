@@ -10,12 +10,12 @@ import {
 import type { EventIcon } from "../../panel/index.ts";
 import {
   commandText,
+  dropText,
   entryText,
   eventText,
   isGranted,
-  dropText,
   messageLabel,
-  type Words,
+  type FormatContext,
 } from "../../wording/sentences/index.ts";
 
 /** A line quotes at most this many characters of a print or of a value. */
@@ -25,105 +25,112 @@ const quotedLength = 120;
  * An event as a line of the list of events. It is shorter than elsewhere, because the list has many
  * lines.
  */
-export function eventLineText(event: TraceEvent, messageOf: MessageOf, words: Words): string {
+export function eventLineText(
+  event: TraceEvent,
+  messageOf: MessageOf,
+  format: FormatContext,
+): string {
   switch (event.kind) {
     case "sent":
-      return messageLine(event.message, words);
+      return messageLine(event.message, format);
     case "dropped": {
       const message = messageOf(event.id);
-      if (message === undefined) return eventText(event, words);
-      return words.t(
+      if (message === undefined) return eventText(event, format);
+      return format.t(
         "{2} from {0} to {1} ({3}) is lost: {4}",
-        ...messageParts(message, words),
-        dropText(causeOfLoss(event), words),
+        ...messageParts(message, format),
+        dropText(causeOfLoss(event), format),
       );
     }
     case "received": {
       const message = messageOf(event.id);
-      if (message === undefined) return eventText(event, words);
-      return words.t("{1} receives {2} from {0}: {3}", ...messageParts(message, words));
+      if (message === undefined) return eventText(event, format);
+      return format.t("{1} receives {2} from {0}: {3}", ...messageParts(message, format));
     }
     case "requested": {
       const [request] = event.requests;
-      if (event.requests.length !== 1 || request === undefined) return eventText(event, words);
-      return words.t(
+      if (event.requests.length !== 1 || request === undefined) return eventText(event, format);
+      return format.t(
         "{0} receives the command {1}",
-        words.nameOf(event.node),
+        format.nameOf(event.node),
         commandText(request.command),
       );
     }
     case "appended": {
       const [entry] = event.entries;
-      if (entry === undefined) return eventText(event, words);
+      if (entry === undefined) return eventText(event, format);
       const { node, first } = event;
       const last = first + event.entries.length - 1;
       if (last > first)
-        return words.t("{0} appends entries {1} to {2}", words.nameOf(node), first, last);
+        return format.t("{0} appends entries {1} to {2}", format.nameOf(node), first, last);
       if (entry.kind === "noOp") {
-        return words.t(
+        return format.t(
           "{0} appends an empty entry (no-op) at index {1}",
-          words.nameOf(node),
+          format.nameOf(node),
           first,
         );
       }
       if (isStartEntry(entry, first)) {
-        return words.t(
+        return format.t(
           "{0} appends entry {1}, from term {2}",
-          words.nameOf(node),
+          format.nameOf(node),
           first,
           entry.term,
         );
       }
-      return words.t(
+      return format.t(
         "{0} appends {1} at index {2}",
-        words.nameOf(node),
-        entryText(entry, words),
+        format.nameOf(node),
+        entryText(entry, format),
         first,
       );
     }
     case "applied": {
       const [entry] = event.entries;
-      if (entry === undefined) return eventText(event, words);
+      if (entry === undefined) return eventText(event, format);
       const last = event.first + event.entries.length - 1;
       if (last > event.first) {
-        return words.t(
+        return format.t(
           "{0} applies entries {1} to {2}",
-          words.nameOf(event.node),
+          format.nameOf(event.node),
           event.first,
           last,
         );
       }
       if (isStartEntry(entry, event.first)) {
-        return words.t("{0} applies entry {1}", words.nameOf(event.node), event.first);
+        return format.t("{0} applies entry {1}", format.nameOf(event.node), event.first);
       }
-      return words.t(
+      return format.t(
         "{0} applies entry {1}: {2}",
-        words.nameOf(event.node),
+        format.nameOf(event.node),
         event.first,
-        entryText(entry, words),
+        entryText(entry, format),
       );
     }
     case "printed":
-      return eventText({ ...event, text: shortened(event.text, quotedLength) }, words);
+      return eventText({ ...event, text: shortened(event.text, quotedLength) }, format);
     case "variablesChanged": {
       const [[name, value] = ["", null], ...others] = event.changes;
-      if (value === null || others.length > 0) return eventText(event, words);
-      const node = words.nameOf(event.node);
-      return words.t("{0} sets {1} to {2}", node, name, shortened(value, quotedLength));
+      if (value === null || others.length > 0) return eventText(event, format);
+      const node = format.nameOf(event.node);
+      return format.t("{0} sets {1} to {2}", node, name, shortened(value, quotedLength));
     }
     default:
-      return eventText(event, words);
+      return eventText(event, format);
   }
 }
 
-function messageLine(message: Message, words: Words): string {
-  return words.t("{0} → {1} {2}: {3}", ...messageParts(message, words));
+function messageLine(message: Message, format: FormatContext): string {
+  return format.t("{0} → {1} {2}: {3}", ...messageParts(message, format));
 }
 
 /** The sender, the receiver, the kind and the content of a message. */
-function messageParts(message: Message, words: Words): readonly [string, string, string, string] {
+function messageParts(
+  message: Message,
+  format: FormatContext,
+): readonly [string, string, string, string] {
   const { from, to, kind } = message;
-  return [words.nameOf(from), words.nameOf(to), kind, messageLabel(message, words)];
+  return [format.nameOf(from), format.nameOf(to), kind, messageLabel(message, format)];
 }
 
 export interface EventLook {

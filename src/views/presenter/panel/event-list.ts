@@ -2,7 +2,7 @@ import type { Finding } from "../../../rules/index.ts";
 import type { History } from "../../../run/history/index.ts";
 import { isPlayedLog, maxEventLines, type EventLine, type Source } from "../../panel/index.ts";
 import type { MessageId, TraceEvent } from "../../../trace/index.ts";
-import { inNames, replacementText, type Words } from "../../wording/sentences/index.ts";
+import { inNames, replacementText, type FormatContext } from "../../wording/sentences/index.ts";
 import { isOfLinks, isSameWork, linksText } from "./link-lines.ts";
 import { iconOfRoutine, eventLineText, lookOf } from "./event-line.ts";
 import { foldsDetails, isDetail } from "./event-details.ts";
@@ -20,7 +20,7 @@ const pieceSize = 512;
 /** The events around the moment that one panel shows, as lines. */
 export class EventList {
   readonly #history: History;
-  readonly #words: Words;
+  readonly #format: FormatContext;
   readonly #source: () => Source;
   readonly #messageOf = (id: MessageId) => this.#history.journey(id)?.message;
   /** The findings of the checks, by the `seq` of the event that showed them. */
@@ -31,9 +31,9 @@ export class EventList {
   /** The moments of the lines that the panel has. */
   #moments: readonly number[] = [];
 
-  constructor(history: History, words: Words, source: () => Source) {
+  constructor(history: History, format: FormatContext, source: () => Source) {
     this.#history = history;
-    this.#words = words;
+    this.#format = format;
     this.#source = source;
   }
 
@@ -81,7 +81,7 @@ export class EventList {
     this.#readFindings();
     const [line] = this.#line(event);
     if (line !== undefined) return line;
-    const text = eventLineText(event, this.#messageOf, this.#words);
+    const text = eventLineText(event, this.#messageOf, this.#format);
     return { seq, time: event.time, icon: iconOfRoutine(event), text, section: "" };
   }
 
@@ -151,7 +151,7 @@ export class EventList {
 
   #textOf(event: TraceEvent): string {
     if (event.kind === "roleChanged" && this.#isHopeless(event)) {
-      const { t, nameOf } = this.#words;
+      const { t, nameOf } = this.#format;
       return t(
         "{0} becomes candidate in term {1}, but no majority is up",
         nameOf(event.node),
@@ -160,8 +160,8 @@ export class EventList {
     }
     const links = this.#history.isObserved && isOfLinks([event]) ? this.#linksUpTo(event) : [];
     return links.length > 1 && isOfLinks(links)
-      ? linksText(links, this.#words)
-      : eventLineText(event, this.#messageOf, this.#words);
+      ? linksText(links, this.#format)
+      : eventLineText(event, this.#messageOf, this.#format);
   }
 
   /** A played log may not show that a node has started again. */
@@ -177,14 +177,14 @@ export class EventList {
     const at = { seq: event.seq + 1, time: event.time };
     const finding = this.#found.get(event.seq);
     if (finding !== undefined) {
-      const text = inNames(finding.text, this.#words);
+      const text = inNames(finding.text, this.#format);
       return [{ ...at, icon: "finding", text, section: finding.section }];
     }
     const look = lookOf(event, this.#messageOf);
     if (look === null || this.#goesOn(event)) return [];
     const replaced = this.#history
       .replacedBetween(event.seq, at.seq)
-      .map((replacement) => replacementText(replacement, this.#words));
+      .map((replacement) => replacementText(replacement, this.#format));
     // The line of a deletion would only repeat this, without naming the commands.
     const own = replaced.length > 0 && event.kind === "truncated" ? [] : [this.#textOf(event)];
     const line = { ...at, ...look, text: [...replaced, ...own].join(" ") };

@@ -1,18 +1,21 @@
 import type { FindingLine } from "../../panel/index.ts";
 import { detailsOf, type Finding } from "../../../rules/index.ts";
-import { eventText, inNames, type Words } from "../../wording/sentences/index.ts";
+import { eventText, inNames, type FormatContext } from "../../wording/sentences/index.ts";
 
 /** What the checks have found, as the panel shows it. */
-export function findingLines(findings: readonly Finding[], words: Words): readonly FindingLine[] {
+export function findingLines(
+  findings: readonly Finding[],
+  format: FormatContext,
+): readonly FindingLine[] {
   return findings.map((finding) => {
     const { code, section, text, at, because, method, places: [location] = [] } = finding;
     return {
       check: code,
-      text: inNames(text, words),
-      details: inNames(detailsOf(finding), words),
+      text: inNames(text, format),
+      details: inNames(detailsOf(finding), format),
       section,
       seq: at.seq + 1,
-      because: because.map((event) => ({ seq: event.seq + 1, text: eventText(event, words) })),
+      because: because.map((event) => ({ seq: event.seq + 1, text: eventText(event, format) })),
       ...(finding.certainty === "likely" && { isHint: true }),
       ...(method !== undefined && { method }),
       ...(location && { location }),

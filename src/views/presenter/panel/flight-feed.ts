@@ -3,7 +3,7 @@ import type { History, Journey, Moment } from "../../../run/history/index.ts";
 import { messagesAround, type FlightPicture, type PictureChange } from "../../panel/index.ts";
 import type { Message, Millis } from "../../../raft/index.ts";
 import { lostShownMillis, type MessageId } from "../../../trace/index.ts";
-import { entryText, messageLabel, type Words } from "../../wording/sentences/index.ts";
+import { entryText, messageLabel, type FormatContext } from "../../wording/sentences/index.ts";
 
 /**
  * Of the messages that were sent since the last update, at most this many are told, the newest
@@ -16,14 +16,14 @@ const maxEntryLength = 10;
 /** The messages that one panel shows: first all that are on their way, then what has changed. */
 export class FlightFeed {
   readonly #history: History;
-  readonly #words: Words;
+  readonly #format: FormatContext;
   /** The messages that the panel shows as on their way, or as lost a short while ago. */
   #told = new Map<MessageId, "flying" | "lost">();
   #toldTo = 0;
 
-  constructor(history: History, words: Words) {
+  constructor(history: History, format: FormatContext) {
     this.#history = history;
-    this.#words = words;
+    this.#format = format;
   }
 
   /** How long a lost message is shown. The page uses the same time: see `lostShownIn`. */
@@ -59,7 +59,7 @@ export class FlightFeed {
       this.#told.delete(id);
       const journey = this.#history.journey(id);
       if (was === "flying" && journey !== undefined && !isOnTime(journey)) {
-        flights.push(flightPicture(journey, moment.seq, this.#words));
+        flights.push(flightPicture(journey, moment.seq, this.#format));
       }
       landed.push(id);
     }
@@ -81,13 +81,13 @@ export class FlightFeed {
     const around = { from: time - before, time, to: time + after, limit };
     return this.#history
       .messages(around)
-      .map((journey) => flightPicture(journey, seq, this.#words));
+      .map((journey) => flightPicture(journey, seq, this.#format));
   }
 
   #tell(id: MessageId, { seq }: Moment, flights: FlightPicture[]): void {
     const journey = this.#history.journey(id);
     if (journey === undefined) return;
-    const picture = flightPicture(journey, seq, this.#words);
+    const picture = flightPicture(journey, seq, this.#format);
     flights.push(picture);
     if (picture.end === null) this.#told.set(id, "flying");
     else if (picture.end.how !== "received") this.#told.set(id, "lost");
@@ -99,7 +99,7 @@ function isOnTime({ arrival, end }: Journey): boolean {
 }
 
 /** A message as it was known at the moment `seq`. What happened to it later is left out. */
-export function flightPicture(journey: Journey, seq: number, words: Words): FlightPicture {
+export function flightPicture(journey: Journey, seq: number, format: FormatContext): FlightPicture {
   const { id, message, sent, end } = journey;
   // In a recording, the arrival of a message is known only after it has arrived.
   const arrival = journey.arrival ?? (end?.how === "received" ? end.time : null);
@@ -112,20 +112,20 @@ export function flightPicture(journey: Journey, seq: number, words: Words): Flig
     term,
     success: successOf(message),
     entries: message.kind === "AppendEntries" ? message.entries.length : 0,
-    ...entryIn(message, words),
-    label: messageLabel(message, words),
+    ...entryIn(message, format),
+    label: messageLabel(message, format),
     sent,
     arrival,
     end: end === null || end.seq > seq ? null : { time: end.time, how: end.how },
   };
 }
 
-function entryIn(message: Message, words: Words): Pick<FlightPicture, "entry"> {
+function entryIn(message: Message, format: FormatContext): Pick<FlightPicture, "entry"> {
   if (message.kind !== "AppendEntries") return {};
   const { entries, prevLogIndex, leaderCommit } = message;
   const entry = entries.findLast(({ kind }) => kind === "command") ?? entries.at(-1);
   if (entry === undefined) return {};
-  const text = entry.kind === "noOp" ? words.t("no-op") : entryText(entry, words);
+  const text = entry.kind === "noOp" ? format.t("no-op") : entryText(entry, format);
   const isCommitted = prevLogIndex + 1 + entries.lastIndexOf(entry) <= leaderCommit;
   return { entry: { text: shortened(text, maxEntryLength), term: entry.term, isCommitted } };
 }

@@ -1,6 +1,6 @@
 import type { NodeId } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
-import { eventText, type Words } from "../../wording/sentences/index.ts";
+import { eventText, type FormatContext } from "../../wording/sentences/index.ts";
 
 /** Whether all of these events cut or heal links. */
 export function isOfLinks(group: readonly TraceEvent[]): group is readonly LinkEvent[] {
@@ -21,9 +21,9 @@ export function isSameWork(one: TraceEvent, other: TraceEvent): boolean {
  * Names the nodes whose links were cut or healed, and no more nodes than necessary: if one node is cut
  * off from all others, only that node.
  */
-export function linksText(links: readonly LinkEvent[], words: Words): string {
+export function linksText(links: readonly LinkEvent[], format: FormatContext): string {
   const [first] = links;
-  if (links.length === 1 && first !== undefined) return eventText(first, words);
+  if (links.length === 1 && first !== undefined) return eventText(first, format);
   const nodes: NodeId[] = [];
   let others = links;
   while (others.length > 0) {
@@ -35,8 +35,8 @@ export function linksText(links: readonly LinkEvent[], words: Words): string {
     nodes.push(most);
     others = others.filter(({ from, to }) => from !== most && to !== most);
   }
-  const names = nodes.toSorted().map(words.nameOf).join(", ");
+  const names = nodes.toSorted().map(format.nameOf).join(", ");
   return first?.kind === "linkCut"
-    ? words.t("The links to and from {0} are cut", names)
-    : words.t("The links to and from {0} are healed", names);
+    ? format.t("The links to and from {0} are cut", names)
+    : format.t("The links to and from {0} are healed", names);
 }

@@ -3,7 +3,7 @@ import { entriesThatCount, entryHeldBy, type Moment } from "../../../run/history
 import { noOpCommand, type LogTablePicture, type OtherCommand } from "../../panel/index.ts";
 import { lastIndex, type Entry, type LogIndex } from "../../../raft/index.ts";
 import { isObserved } from "../../../trace/index.ts";
-import { entryText, type Words } from "../../wording/sentences/index.ts";
+import { entryText, type FormatContext } from "../../wording/sentences/index.ts";
 import { recentValues } from "./recent-values.ts";
 
 /** The part of the logs that a panel can show. */
@@ -19,7 +19,7 @@ export function logTablePicture(
   moment: Moment,
   members: readonly Member[],
   { first: wanted, columns }: LogTableWindow,
-  words: Words,
+  format: FormatContext,
 ): LogTablePicture {
   const nodes = members.map(({ id }) => [id, moment.view.nodes.get(id)] as const);
   const last = Math.max(
@@ -29,7 +29,7 @@ export function logTablePicture(
   const first = Math.max(1, wanted === null ? last - columns + 1 : Math.min(wanted, last));
   const to = Math.min(last, first + columns - 1);
   const textOf = (entry: Entry) =>
-    entry.kind === "noOp" ? noOpCommand : shortened(entryText(entry, words), commandLength);
+    entry.kind === "noOp" ? noOpCommand : shortened(entryText(entry, format), commandLength);
   const commandOf = (entry: Entry | undefined, index: LogIndex) =>
     entry === undefined || isStartEntry(entry, index) ? "" : textOf(entry);
   /**

@@ -8,7 +8,7 @@ import {
 } from "../../panel/index.ts";
 import { lastIndex, lastTerm, type NodeId, type RaftState } from "../../../raft/index.ts";
 import { recogniseVariables, unborn, hasScriptEnded, type NodeView } from "../../../trace/index.ts";
-import { failureText, type Words } from "../../wording/sentences/index.ts";
+import { failureText, type FormatContext } from "../../wording/sentences/index.ts";
 
 /** True if the node may look different at the two moments. */
 export function isDifferent(id: NodeId, before: Moment, after: Moment): boolean {
@@ -19,7 +19,12 @@ export function isDifferent(id: NodeId, before: Moment, after: Moment): boolean 
   );
 }
 
-export function nodePicture(id: NodeId, moment: Moment, words: Words, source: Source): NodePicture {
+export function nodePicture(
+  id: NodeId,
+  moment: Moment,
+  format: FormatContext,
+  source: Source,
+): NodePicture {
   const seen = moment.view.nodes.get(id) ?? unborn(id);
   const state = moment.states.get(id);
   const ballots = ballotsOf(moment, id);
@@ -28,7 +33,7 @@ export function nodePicture(id: NodeId, moment: Moment, words: Words, source: So
     id,
     life: life.kind,
     ...(hasScriptEnded(seen) && { isScriptEnd: true }),
-    failure: life.kind === "failed" ? failureText(life.failure, words) : null,
+    failure: life.kind === "failed" ? failureText(life.failure, format) : null,
     role,
     leaderId,
     currentTerm,

@@ -35,12 +35,12 @@ import { Beats } from "./beats.ts";
 import { Bookmarks } from "./bookmarks.ts";
 import type { Beat, Bookmark } from "../../../run/index.ts";
 import {
+  commandText,
+  entryText,
   inEnglish,
   inNames,
   namesOf,
-  commandText,
-  entryText,
-  type Words,
+  type FormatContext,
 } from "../../wording/sentences/index.ts";
 import { stepTexts } from "../../wording/narrator/index.ts";
 import { detailOf } from "./detail.ts";
@@ -66,7 +66,7 @@ export interface SessionOptions {
   /** The current time of a running cluster. No new event will have an earlier time. */
   readonly now?: () => Millis;
   /** Translates texts. If it is left out, they are in English. */
-  readonly t?: Words["t"];
+  readonly t?: FormatContext["t"];
   /** Translations of the panel's own texts. */
   readonly strings?: Strings;
   /** Changes what the run's own beats show. The tour, for example, counts the beats of all its runs. */
@@ -112,7 +112,7 @@ export class PanelSession {
   /** The id of this run. No other run has the same id, even in another window. */
   readonly #run = crypto.getRandomValues(new Uint32Array(4)).join("-");
   readonly #options: SessionOptions;
-  readonly #words: Words;
+  readonly #format: FormatContext;
   readonly #playhead: Playhead;
   readonly #flights: FlightFeed;
   readonly #timeline: TimelineFeed;
@@ -142,28 +142,28 @@ export class PanelSession {
     const { history, members, t = inEnglish } = options;
     this.#options = options;
     const isOwnProgram = () => isOfOwnNodes(options.source());
-    this.#words = { t, nameOf: namesOf(members, history), isOwnProgram };
+    this.#format = { t, nameOf: namesOf(members, history), isOwnProgram };
     this.#playhead = new Playhead(options);
-    this.#flights = new FlightFeed(history, this.#words);
-    this.#timeline = new TimelineFeed(history, this.#words);
-    this.#events = new EventList(history, this.#words, options.source);
+    this.#flights = new FlightFeed(history, this.#format);
+    this.#timeline = new TimelineFeed(history, this.#format);
+    this.#events = new EventList(history, this.#format, options.source);
     this.#episodes = new EpisodeFeed({
       history,
-      words: this.#words,
+      format: this.#format,
       playhead: this.#playhead,
       events: this.#events,
       source: options.source,
     });
-    this.#prints = new PrintFeed(history, this.#words);
-    this.#runs = new RunList(history, this.#words);
+    this.#prints = new PrintFeed(history, this.#format);
+    this.#runs = new RunList(history, this.#format);
     const { beats: all = [] } = options;
-    this.beats = new Beats({ all, history, playhead: this.#playhead, words: this.#words });
+    this.beats = new Beats({ all, history, playhead: this.#playhead, format: this.#format });
     this.bookmarks = new Bookmarks(options.bookmarks);
     this.#aids = new Aids({
       history,
       bookmarks: this.bookmarks,
       playhead: this.#playhead,
-      words: this.#words,
+      format: this.#format,
     });
   }
 
@@ -231,14 +231,14 @@ export class PanelSession {
   textOf(node: NodeId): string | undefined {
     const moment = this.#options.history.moment(this.seq);
     if (this.#members(moment).every(({ id }) => id !== node)) return undefined;
-    return nodeText(this.#node(node, moment), this.#words);
+    return nodeText(this.#node(node, moment), this.#format);
   }
 
   /** The whole command at an index, at the moment shown. If logs differ, it is from the entry that counts. */
   commandAt(index: LogIndex): string | undefined {
     const moment = this.#options.history.moment(this.seq);
     const entry = entriesThatCount(moment)(index);
-    if (entry?.kind !== "command") return entry && entryText(entry, this.#words);
+    if (entry?.kind !== "command") return entry && entryText(entry, this.#format);
     return commandText(entry.command, Infinity);
   }
 
@@ -246,7 +246,7 @@ export class PanelSession {
   request(raw: unknown): PanelUpdate | RunCommand | ShowRun | undefined {
     const request = decodePanelRequest(raw);
     if (request === undefined) {
-      const { t } = this.#words;
+      const { t } = this.#format;
       return { kind: "refused", text: t("This panel is out of date. Reopen it.") };
     }
     switch (request.kind) {
@@ -449,7 +449,7 @@ export class PanelSession {
   }
 
   #node(id: NodeId, moment: Moment): NodePicture {
-    return nodePicture(id, moment, this.#words, this.#options.source());
+    return nodePicture(id, moment, this.#format, this.#options.source());
   }
 
   #momentPicture(moment: Moment): MomentPicture {
@@ -467,7 +467,7 @@ export class PanelSession {
       messages: this.#flights.around(time, isPast ? history.count : moment.seq),
       events,
       ...this.#episodes.whole(),
-      findings: findingLines(history.findings, this.#words),
+      findings: findingLines(history.findings, this.#format),
     };
   }
 
@@ -489,7 +489,7 @@ export class PanelSession {
       ...(nodes.length === 0 ? {} : { nodes }),
       ...(timeline === undefined ? {} : { timeline }),
       ...(events.length === 0 ? {} : { events }),
-      ...(hasFindings ? { findings: findingLines(history.findings, this.#words) } : {}),
+      ...(hasFindings ? { findings: findingLines(history.findings, this.#format) } : {}),
     };
   }
 
@@ -506,7 +506,7 @@ export class PanelSession {
       clock: this.#playhead.clock(moment),
       cutLinks: cutLinksAmong(members, moment.view),
       disturbances: moment.view.disturbances,
-      logTable: logTablePicture(moment, members, this.#window, this.#words),
+      logTable: logTablePicture(moment, members, this.#window, this.#format),
       event: this.#event(),
       reason: this.#reason(),
       prints: hasPrints ? this.#prints.picture(moment.seq, this.#events.listed) : null,
@@ -541,9 +541,9 @@ export class PanelSession {
     const details = history.findings
       .filter(({ at }) => at.seq + 1 === seq)
       .flatMap(({ details: text = "" }) =>
-        text === "" ? [] : [{ text: inNames(text, this.#words), section: "" }],
+        text === "" ? [] : [{ text: inNames(text, this.#format), section: "" }],
       );
-    const why = [...details, ...stepTexts(history.stepBehind(seq), this.#words)];
+    const why = [...details, ...stepTexts(history.stepBehind(seq), this.#format)];
     return why.length === 0 ? null : { seq, why };
   }
 
@@ -554,11 +554,13 @@ export class PanelSession {
     const detail = detailOf(shown, moment, {
       history,
       members,
-      words: this.#words,
+      format: this.#format,
       variable: this.#variable,
     });
     if (detail?.kind !== "entry" || !this.isAsking) return detail;
-    const text = this.#words.t("Answer or skip the question first. The reason would give it away.");
+    const text = this.#format.t(
+      "Answer or skip the question first. The reason would give it away.",
+    );
     return { ...detail, why: [{ text, section: "" }] };
   }
 }

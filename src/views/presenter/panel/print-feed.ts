@@ -13,7 +13,7 @@ import {
   type PrintMarks,
   type PrintsPicture,
 } from "../../panel/index.ts";
-import type { Words } from "../../wording/sentences/index.ts";
+import type { FormatContext } from "../../wording/sentences/index.ts";
 
 /** How many prints before and after the moment have a line of their own. */
 const alone = { before: 60, after: 40 };
@@ -35,16 +35,16 @@ export interface ListedEvents {
 /** The prints that one panel shows. However many there are, it gets only those that it has room for. */
 export class PrintFeed {
   readonly #history: History;
-  readonly #words: Words;
+  readonly #format: FormatContext;
   #choice = everyPrint;
   /** The prints that match the choice, among the events up to the moment `searched`. */
   #matches: { readonly prints: Print[]; searched: number } = { prints: [], searched: 0 };
   #lanes: { readonly from: Millis; readonly to: Millis } | null = null;
   #marks: { readonly key: string; readonly marks: PrintMarks } | null = null;
 
-  constructor(history: History, words: Words) {
+  constructor(history: History, format: FormatContext) {
     this.#history = history;
-    this.#words = words;
+    this.#format = format;
   }
 
   choose(choice: PrintChoice): void {
@@ -65,7 +65,7 @@ export class PrintFeed {
     const lines = choice.isAlone
       ? prints
           .slice(Math.max(0, now - alone.before), now + alone.after)
-          .map((print) => printLine(print, this.#words))
+          .map((print) => printLine(print, this.#format))
       : this.#between(events, prints, now);
     return { count: this.#history.prints.all.length, choice, lines };
   }
@@ -113,7 +113,7 @@ export class PrintFeed {
       const newest = prints[to - 1];
       const isNear = from >= nearFrom && to <= nearTo;
       if (newest === undefined || isNear || to - from <= maxUnfolded) {
-        return prints.slice(from, to).map((print) => printLine(print, this.#words));
+        return prints.slice(from, to).map((print) => printLine(print, this.#format));
       }
       return [{ kind: "folded", seq: newest.seq + 1, time: newest.time, count: to - from }];
     });
@@ -127,7 +127,7 @@ export class PrintFeed {
     if (wanted === "") return all;
     const matches = this.#matches;
     const named = [...prints.byNode.keys()].find((id) =>
-      [id, this.#words.nameOf(id).toLowerCase()].includes(wanted),
+      [id, this.#format.nameOf(id).toLowerCase()].includes(wanted),
     );
     const isMatch = ({ node: by, text, file, line }: Print) =>
       named === undefined ? `${text} ${file}:${line}`.toLowerCase().includes(wanted) : by === named;
@@ -140,7 +140,7 @@ export class PrintFeed {
   }
 }
 
-export function printLine(print: Print, { nameOf }: Words): PrintLine {
+export function printLine(print: Print, { nameOf }: FormatContext): PrintLine {
   const { seq, time, node, text, file, line, isLeftOver = false } = print;
   const by = node === null ? null : nameOf(node);
   const shown = shortened(text, lineLength);

@@ -3,7 +3,7 @@ import { assignedBy, printedBy, type History } from "../../../run/history/index.
 import type { NodeView, VariableWrite } from "../../../trace/index.ts";
 import type { ProgramDetail, VariablePast } from "../../panel/index.ts";
 import { printLine } from "./print-feed.ts";
-import type { Words } from "../../wording/sentences/index.ts";
+import type { FormatContext } from "../../wording/sentences/index.ts";
 
 const shownPrints = 3;
 /** The changes of a variable come in fixed pages, so that a line stays under the pointer that clicks it. */
@@ -13,7 +13,7 @@ const valueLength = 200;
 
 export interface ProgramOptions {
   readonly history: History;
-  readonly words: Words;
+  readonly format: FormatContext;
   /** The name of the variable that the user has chosen. */
   readonly variable?: string | null;
 }
@@ -22,14 +22,14 @@ export interface ProgramOptions {
 export function programDetail(
   { id, variables = new Map<string, string>(), indexShift = 0 }: NodeView,
   seq: number,
-  { history, words, variable = null }: ProgramOptions,
+  { history, format, variable = null }: ProgramOptions,
 ): ProgramDetail | undefined {
   const test = testAround(seq, history);
   const own = history.prints.byNode.get(id) ?? [];
   const printed = printedBy(own, seq);
   const prints = own
     .slice(Math.max(printedBy(own, test.from), printed - shownPrints), printed)
-    .map((print) => printLine(print, words))
+    .map((print) => printLine(print, format))
     .toReversed();
   if (variables.size === 0 && prints.length === 0) return undefined;
   const values = [...variables].map(([name, value]) => {

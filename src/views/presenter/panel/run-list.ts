@@ -1,7 +1,7 @@
 import type { History } from "../../../run/history/index.ts";
 import type { RunPicture } from "../../panel/index.ts";
 import { DifferenceSearch } from "./difference.ts";
-import { eventText, type Words } from "../../wording/sentences/index.ts";
+import { eventText, type FormatContext } from "../../wording/sentences/index.ts";
 
 /**
  * A run that can be shown: the run of a cluster, or a branch that continues from a moment of
@@ -20,12 +20,12 @@ export interface OpenRun {
 /** Tells the panel which runs there are, and where each of them first differs from the shown one. */
 export class RunList {
   readonly #shown: History;
-  readonly #words: Words;
+  readonly #format: FormatContext;
   readonly #searches = new WeakMap<History, DifferenceSearch>();
 
-  constructor(shown: History, words: Words) {
+  constructor(shown: History, format: FormatContext) {
     this.#shown = shown;
-    this.#words = words;
+    this.#format = format;
   }
 
   /** Empty if there is no other run. */
@@ -59,8 +59,8 @@ export class RunList {
     return {
       seq: here.seq + 1,
       time: here.time,
-      here: eventText(here, this.#words),
-      there: eventText(there, this.#words),
+      here: eventText(here, this.#format),
+      there: eventText(there, this.#format),
     };
   }
 }

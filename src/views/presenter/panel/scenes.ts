@@ -21,7 +21,7 @@ import {
 } from "../../../trace/index.ts";
 import type { SceneClient, SceneMessage, ScenePicture } from "../../panel/index.ts";
 import type { Translate } from "../../wording/index.ts";
-import { commandText, type Words } from "../../wording/sentences/index.ts";
+import { commandText, type FormatContext } from "../../wording/sentences/index.ts";
 
 /** A simulated client reaches a node at once. The picture lets its messages take as long as those of the nodes. */
 const clientWayMillis = 10;
@@ -50,7 +50,7 @@ export class Scenes {
   /** The names that commands set. If there is only one, the picture leaves it out. */
   readonly #names = new Set<string>();
 
-  constructor(beats: readonly Beat[], history: History, { t }: Words) {
+  constructor(beats: readonly Beat[], history: History, { t }: FormatContext) {
     this.#beats = beats;
     this.#history = history;
     this.#t = t;

@@ -1,7 +1,7 @@
 import type { History, LeaderSpan, Mark, Stretch, Timeline } from "../../../run/history/index.ts";
 import type { MarkPicture, TimelineChange, TimelinePicture } from "../../panel/index.ts";
 import type { Millis, NodeId } from "../../../raft/index.ts";
-import { eventText, inNames, type Words } from "../../wording/sentences/index.ts";
+import { eventText, inNames, type FormatContext } from "../../wording/sentences/index.ts";
 
 /** If there are more marks of one kind, or more stretches of one node, some are left out. */
 const maxMarks = 300;
@@ -10,7 +10,7 @@ const maxRoleSpans = 400;
 /** The timeline for one panel: first all of it, then what is new at its end. */
 export class TimelineFeed {
   readonly #history: History;
-  readonly #words: Words;
+  readonly #format: FormatContext;
   readonly #pictures = new WeakMap<Mark, MarkPicture>();
   readonly #lanes = new Map<NodeId, number>();
   #leaders = 0;
@@ -19,9 +19,9 @@ export class TimelineFeed {
   #start: Millis = 0;
   #end: Millis = 0;
 
-  constructor(history: History, words: Words) {
+  constructor(history: History, format: FormatContext) {
     this.#history = history;
-    this.#words = words;
+    this.#format = format;
   }
 
   whole(): TimelinePicture {
@@ -69,7 +69,7 @@ export class TimelineFeed {
 
   /** No span is left out, because its time would seem to belong to the leader before it. */
   #named(spans: readonly LeaderSpan[]): readonly LeaderSpan[] {
-    const { nameOf } = this.#words;
+    const { nameOf } = this.#format;
     return spans.map((span) =>
       span.leader === null ? span : { ...span, leader: nameOf(span.leader) },
     );
@@ -107,7 +107,7 @@ export class TimelineFeed {
       const { kind, time, seq, event, finding } = mark;
       if (kind === "test") return [];
       const text =
-        finding === null ? eventText(event, this.#words) : inNames(finding.text, this.#words);
+        finding === null ? eventText(event, this.#format) : inNames(finding.text, this.#format);
       this.#pictures.set(mark, (picture = { kind, time, seq, text }));
     }
     return picture;

@@ -14,7 +14,7 @@ import {
   earlierLabel,
   formatSourceLocation,
   hasFact,
-} from "../diagnosis-words.ts";
+} from "../format-diagnosis.ts";
 import {
   formatCounterexample,
   isMarkedIn,

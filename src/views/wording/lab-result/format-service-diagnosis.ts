@@ -1,7 +1,7 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { ServiceDiagnosis } from "../../../rules/index.ts";
 import { serviceOfBug, type BugExample } from "../../../rules/lab-check/index.ts";
-import { serviceHeading, symptomTexts } from "../diagnosis-words.ts";
+import { serviceHeading, symptomTexts } from "../format-diagnosis.ts";
 import type { Translate } from "../translate.ts";
 
 /** What the replay of a bug's run says in a lab on top of Raft. */

@@ -2,13 +2,13 @@
 // the report, and `short` for the board of a puzzle or a question.
 export { stepTexts } from "./long/explain-step.ts";
 export {
-  commandWords,
-  entryWords,
+  formatEntryIndexRange,
+  formatEntryWithIndex,
+  formatRangeWithTerms,
+  formatReadResult,
+  formatShortCommand,
+  formatShortEntry,
   nodeName,
-  placedWords,
-  rangeWords,
-  readWords,
-  termedRangeWords,
 } from "./short/phrases.ts";
 export {
   aside,

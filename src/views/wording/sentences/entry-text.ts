@@ -1,6 +1,6 @@
 import { typedCommand } from "../../../cluster/index.ts";
 import type { Configuration, Entry, NodeId } from "../../../raft/index.ts";
-import type { Words } from "./words.ts";
+import type { FormatContext } from "./format-context.ts";
 
 /**
  * The texts of the entries that were shown last. The map is weak, so it keeps no long command in memory. It is
@@ -14,10 +14,10 @@ const entryTextLength = 200;
  * The content of an entry, as a user types it: `x=1`. The entry with which a leader begins its term
  * has two names: the editor's and the paper's.
  */
-export function entryText(entry: Entry, words: Words): string {
-  if (entry.kind === "noOp") return words.t("empty (no-op)");
+export function entryText(entry: Entry, format: FormatContext): string {
+  if (entry.kind === "noOp") return format.t("empty (no-op)");
   if (entry.kind === "configuration") {
-    return words.t("members {0}", configurationText(entry.configuration, words));
+    return format.t("members {0}", configurationText(entry.configuration, format));
   }
   let text = shown.texts.get(entry);
   if (text === undefined) {
@@ -37,14 +37,14 @@ export function commandText(command: string, maxChars = entryTextLength): string
 /** `n1 n2 n3`, or `n1 n2 n3 → n1 n2` during a change of the members. Learners follow after a plus. */
 export function configurationText(
   { voters, outgoing, learners }: Configuration,
-  words: Words,
+  format: FormatContext,
 ): string {
-  const names = (nodes: readonly NodeId[]): string => nodes.map(words.nameOf).join(" ");
+  const names = (nodes: readonly NodeId[]): string => nodes.map(format.nameOf).join(" ");
   const old = outgoing.length === 0 ? "" : `${names(outgoing)} → `;
   const added = learners.length === 0 ? "" : ` + ${names(learners)}`;
   return `${old}${names(voters)}${added}`;
 }
 
-export function entriesText(count: number, words: Words): string {
-  return count === 1 ? words.t("1 entry") : words.t("{0} entries", count);
+export function entriesText(count: number, format: FormatContext): string {
+  return count === 1 ? format.t("1 entry") : format.t("{0} entries", count);
 }

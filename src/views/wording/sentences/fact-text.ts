@@ -1,14 +1,17 @@
 import { unreachable, type Role, type Term } from "../../../raft/index.ts";
 import type { EventOf, LoggedFact } from "../../../trace/index.ts";
-import type { Words } from "./words.ts";
+import type { FormatContext } from "./format-context.ts";
 
 /** What a line of a played log says about a node, and who says it. */
-export function mentionText({ node, fact, by }: EventOf<"mentioned">, words: Words): string {
-  const text = factText(fact, words.nameOf(node), words);
-  return by === undefined ? text : words.t("{0}, according to {1}", text, words.nameOf(by));
+export function mentionText(
+  { node, fact, by }: EventOf<"mentioned">,
+  format: FormatContext,
+): string {
+  const text = factText(fact, format.nameOf(node), format);
+  return by === undefined ? text : format.t("{0}, according to {1}", text, format.nameOf(by));
 }
 
-function factText(fact: LoggedFact, node: string, { t, nameOf }: Words): string {
+function factText(fact: LoggedFact, node: string, { t, nameOf }: FormatContext): string {
   const inTerm = (text: string, term: Term | null) =>
     term === null ? text : t("{0} in term {1}", text, term);
   switch (fact.kind) {
@@ -46,7 +49,7 @@ function factText(fact: LoggedFact, node: string, { t, nameOf }: Words): string 
   }
 }
 
-function hasRoleText(node: string, role: Role["kind"], t: Words["t"]): string {
+function hasRoleText(node: string, role: Role["kind"], t: FormatContext["t"]): string {
   if (role === "leader") return t("{0} is the leader", node);
   return role === "candidate" ? t("{0} is a candidate", node) : t("{0} is a follower", node);
 }

@@ -1,53 +1,53 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { Failure } from "../../../trace/index.ts";
-import type { Words } from "./words.ts";
+import type { FormatContext } from "./format-context.ts";
 
 /**
  * Why a node stopped by itself or could not start. The text is the end of a sentence that names the
  * node.
  */
-export function failureText(failure: Failure, words: Words): string {
+export function failureText(failure: Failure, format: FormatContext): string {
   switch (failure.kind) {
     case "invariant":
-      return words.t("an internal check failed: {0}. This is a bug.", failure.claim);
+      return format.t("an internal check failed: {0}. This is a bug.", failure.claim);
     case "disk":
       // A node writes a missing file anew, so what is missing is the folder.
       if (failure.error.startsWith("ENOENT")) {
-        return words.t(
+        return format.t(
           "{0} could not be written, because its folder was moved or deleted. Put the folder back and restart the node, or stop the cluster and start it again.",
           failure.file,
         );
       }
-      return words.t("{0} could not be written: {1}", failure.file, failure.error);
+      return format.t("{0} could not be written: {1}", failure.file, failure.error);
     case "damagedWal":
-      return words.t(
+      return format.t(
         "{0} is damaged in the middle, at line {1}, so acknowledged entries may be lost.",
         failure.file,
         failure.line,
       );
     case "unsupportedWal":
-      return words.t(
+      return format.t(
         "{0} was written by another version of Raft Lab (line {1}). Update the extension.",
         failure.file,
         failure.line,
       );
     case "foreignWal":
-      return words.t("{0} belongs to {1}.", failure.file, ownerText(failure.owner));
+      return format.t("{0} belongs to {1}.", failure.file, ownerText(failure.owner));
     case "missingWal":
-      return words.t(
+      return format.t(
         "{0} is missing. Without it, the node does not know how it voted and could vote twice.",
         failure.file,
       );
     case "socket":
-      return words.t("it cannot listen on {0}: {1}", failure.address, failure.error);
+      return format.t("it cannot listen on {0}: {1}", failure.address, failure.error);
     case "missingSnapshot":
-      return words.t(
+      return format.t(
         "{0} is missing, or is an older version. Only this file held the entries up to {1}.",
         failure.file,
         failure.index,
       );
     case "damagedSnapshot":
-      return words.t(
+      return format.t(
         "{0} is damaged at line {1}. Only this file held the entries up to {2}.",
         failure.file,
         failure.line,

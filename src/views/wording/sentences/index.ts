@@ -7,4 +7,4 @@ export { outlookTexts } from "./outlook-texts.ts";
 export { refusalText } from "./refusal-text.ts";
 export { replacementText } from "./replacement-text.ts";
 export { whyTexts } from "./why.ts";
-export { inEnglish, inNames, namesOf, type Words } from "./words.ts";
+export { inEnglish, inNames, namesOf, type FormatContext } from "./format-context.ts";

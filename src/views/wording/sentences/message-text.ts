@@ -1,49 +1,51 @@
 import { unreachable, type Message } from "../../../raft/index.ts";
 import type { LossCause } from "../../../trace/index.ts";
 import { entriesText } from "./entry-text.ts";
-import type { Words } from "./words.ts";
+import type { FormatContext } from "./format-context.ts";
 
-export function messageText(message: Message, id: number, words: Words): string {
-  const [from, to] = [words.nameOf(message.from), words.nameOf(message.to)];
-  return words.t(
+export function messageText(message: Message, id: number, format: FormatContext): string {
+  const [from, to] = [format.nameOf(message.from), format.nameOf(message.to)];
+  return format.t(
     "{0} → {1}, message {2} in term {3}: {4}",
     from,
     to,
     id,
     message.term,
-    gist(message, words),
+    gist(message, format),
   );
 }
 
 /** The content of a message, without its term. */
-function gist(message: Message, words: Words): string {
+function gist(message: Message, format: FormatContext): string {
   switch (message.kind) {
     case "RequestVote":
-      return words.t(
+      return format.t(
         "asks for a vote; its log ends at index {0}, term {1}",
         message.lastLogIndex,
         message.lastLogTerm,
       );
     case "RequestVoteReply":
-      return message.voteGranted ? words.t("grants its vote") : words.t("denies its vote");
+      return message.voteGranted ? format.t("grants its vote") : format.t("denies its vote");
     case "PreVote":
-      return words.t(
+      return format.t(
         "asks whether it would get a vote; its log ends at index {0}, term {1}",
         message.lastLogIndex,
         message.lastLogTerm,
       );
     case "PreVoteReply":
-      return message.voteGranted ? words.t("would vote for it") : words.t("would not vote for it");
+      return message.voteGranted
+        ? format.t("would vote for it")
+        : format.t("would not vote for it");
     case "TimeoutNow":
-      return words.t("transfers leadership");
+      return format.t("transfers leadership");
     case "InstallSnapshot":
       return message.done
-        ? words.t("the last chunk of a snapshot up to entry {0}", message.lastIncludedIndex)
-        : words.t("a chunk of a snapshot up to entry {0}", message.lastIncludedIndex);
+        ? format.t("the last chunk of a snapshot up to entry {0}", message.lastIncludedIndex)
+        : format.t("a chunk of a snapshot up to entry {0}", message.lastIncludedIndex);
     case "InstallSnapshotReply":
       return message.outcome.kind === "installed"
-        ? words.t("has the snapshot up to entry {0}", message.lastIncludedIndex)
-        : words.t(
+        ? format.t("has the snapshot up to entry {0}", message.lastIncludedIndex)
+        : format.t(
             "needs the snapshot up to entry {0} from character {1} on",
             message.lastIncludedIndex,
             message.outcome.offset,
@@ -51,69 +53,69 @@ function gist(message: Message, words: Words): string {
     case "AppendEntries": {
       const { entries, prevLogIndex, leaderCommit } = message;
       return entries.length === 0
-        ? words.t("a heartbeat; the commit index is {0}", leaderCommit)
-        : words.t(
+        ? format.t("a heartbeat; the commit index is {0}", leaderCommit)
+        : format.t(
             "{0} to append after entry {1}",
-            entriesText(entries.length, words),
+            entriesText(entries.length, format),
             prevLogIndex,
           );
     }
     case "AppendEntriesReply": {
       const { outcome } = message;
       return outcome.success
-        ? words.t("the logs match up to index {0}", outcome.matchIndex)
-        : words.t("rejects the request at index {0}", outcome.prevLogIndex);
+        ? format.t("the logs match up to index {0}", outcome.matchIndex)
+        : format.t("rejects the request at index {0}", outcome.prevLogIndex);
     }
     case "ReadIndex":
-      return words.t("asks which entries it must apply before it reads");
+      return format.t("asks which entries it must apply before it reads");
     case "ReadIndexReply":
       return message.index === null
-        ? words.t("is not the leader, so it cannot confirm the read")
-        : words.t("allows the read once entry {0} is applied", message.index);
+        ? format.t("is not the leader, so it cannot confirm the read")
+        : format.t("allows the read once entry {0} is applied", message.index);
     default:
       return unreachable(message);
   }
 }
 
 /** The content of a message, in the few words that fit beside it. */
-export function messageLabel(message: Message, words: Words): string {
+export function messageLabel(message: Message, format: FormatContext): string {
   switch (message.kind) {
     case "RequestVote":
-      return words.t("last {0}/t{1}", message.lastLogIndex, message.lastLogTerm);
+      return format.t("last {0}/t{1}", message.lastLogIndex, message.lastLogTerm);
     case "RequestVoteReply":
-      return message.voteGranted ? words.t("vote granted") : words.t("vote refused");
+      return message.voteGranted ? format.t("vote granted") : format.t("vote refused");
     case "PreVote":
-      return words.t("last {0}/t{1}", message.lastLogIndex, message.lastLogTerm);
+      return format.t("last {0}/t{1}", message.lastLogIndex, message.lastLogTerm);
     case "PreVoteReply":
-      return message.voteGranted ? words.t("would vote") : words.t("would not vote");
+      return message.voteGranted ? format.t("would vote") : format.t("would not vote");
     case "TimeoutNow":
-      return words.t("time out now");
+      return format.t("time out now");
     case "InstallSnapshot":
-      return words.t("snapshot up to {0}", message.lastIncludedIndex);
+      return format.t("snapshot up to {0}", message.lastIncludedIndex);
     case "InstallSnapshotReply":
       return message.outcome.kind === "installed"
-        ? words.t("match {0}", message.lastIncludedIndex)
-        : words.t("needs offset {0}", message.outcome.offset);
+        ? format.t("match {0}", message.lastIncludedIndex)
+        : format.t("needs offset {0}", message.outcome.offset);
     case "AppendEntries": {
       const { prevLogIndex, entries } = message;
       const first = prevLogIndex + 1;
-      if (entries.length === 0) return words.t("heartbeat");
+      if (entries.length === 0) return format.t("heartbeat");
       return entries.length === 1
-        ? words.t("entry {0}", first)
-        : words.t("entries {0} to {1}", first, prevLogIndex + entries.length);
+        ? format.t("entry {0}", first)
+        : format.t("entries {0} to {1}", first, prevLogIndex + entries.length);
     }
     case "AppendEntriesReply": {
       const { outcome } = message;
       return outcome.success
-        ? words.t("match {0}", outcome.matchIndex)
-        : words.t("rejected at {0}", outcome.prevLogIndex);
+        ? format.t("match {0}", outcome.matchIndex)
+        : format.t("rejected at {0}", outcome.prevLogIndex);
     }
     case "ReadIndex":
-      return words.t("read?");
+      return format.t("read?");
     case "ReadIndexReply":
       return message.index === null
-        ? words.t("read refused")
-        : words.t("read at {0}", message.index);
+        ? format.t("read refused")
+        : format.t("read at {0}", message.index);
     default:
       return unreachable(message);
   }
@@ -122,23 +124,23 @@ export function messageLabel(message: Message, words: Words): string {
 /** The fields of a message as Figure 2 names them. */
 export function messageFields(
   message: Message,
-  words: Words,
+  format: FormatContext,
 ): readonly (readonly [string, string])[] {
   const { term } = message;
   switch (message.kind) {
     case "RequestVote": {
       const { from, lastLogIndex, lastLogTerm } = message;
-      return fields({ term, candidateId: words.nameOf(from), lastLogIndex, lastLogTerm });
+      return fields({ term, candidateId: format.nameOf(from), lastLogIndex, lastLogTerm });
     }
     case "PreVote": {
       const { from, lastLogIndex, lastLogTerm } = message;
-      return fields({ term, candidateId: words.nameOf(from), lastLogIndex, lastLogTerm });
+      return fields({ term, candidateId: format.nameOf(from), lastLogIndex, lastLogTerm });
     }
     case "TimeoutNow":
-      return fields({ term, leaderId: words.nameOf(message.from) });
+      return fields({ term, leaderId: format.nameOf(message.from) });
     case "InstallSnapshot": {
       const { from, lastIncludedIndex, lastIncludedTerm, offset, data, done: isLast } = message;
-      const leaderId = words.nameOf(from);
+      const leaderId = format.nameOf(from);
       const more = { offset, "data[]": data.length, done: isLast };
       return fields({ term, leaderId, lastIncludedIndex, lastIncludedTerm, ...more });
     }
@@ -152,7 +154,7 @@ export function messageFields(
       return fields({ term, voteGranted: message.voteGranted });
     case "AppendEntries": {
       const { from, prevLogIndex, prevLogTerm, entries, leaderCommit } = message;
-      const leaderId = words.nameOf(from);
+      const leaderId = format.nameOf(from);
       const count = entries.length;
       return fields({
         term,
@@ -187,18 +189,18 @@ function fields(
 }
 
 /** Why a message did not arrive. The text is the end of a sentence about the message. */
-export function dropText(reason: LossCause, words: Words): string {
+export function dropText(reason: LossCause, format: FormatContext): string {
   switch (reason) {
     case "lost":
-      return words.t("the network dropped it");
+      return format.t("the network dropped it");
     case "cut":
-      return words.t("the link is cut");
+      return format.t("the link is cut");
     case "down":
-      return words.t("the receiver is down");
+      return format.t("the receiver is down");
     case "disconnected":
-      return words.t("the connection broke");
+      return format.t("the connection broke");
     case "byHand":
-      return words.t("dropped by hand");
+      return format.t("dropped by hand");
     default:
       return unreachable(reason);
   }

@@ -1,20 +1,20 @@
 import type { Coming, Missing } from "../../../run/history/index.ts";
 import { unreachable, type NodeId } from "../../../raft/index.ts";
 import { joined, type Outlook } from "../index.ts";
-import type { Words } from "./words.ts";
+import type { FormatContext } from "./format-context.ts";
 
 /** What must happen next, as sentences. `at` is the time, if it is already known. */
-export function outlookTexts(coming: readonly Coming[], words: Words): readonly Outlook[] {
-  return coming.flatMap((each) => textsOf(each, words));
+export function outlookTexts(coming: readonly Coming[], format: FormatContext): readonly Outlook[] {
+  return coming.flatMap((each) => textsOf(each, format));
 }
 
-function textsOf(coming: Coming, words: Words): readonly Outlook[] {
-  const { t, nameOf } = words;
+function textsOf(coming: Coming, format: FormatContext): readonly Outlook[] {
+  const { t, nameOf } = format;
   switch (coming.kind) {
     case "down":
       return [line("§5.5", t("{0} stays down until it is restarted.", nameOf(coming.node)))];
     case "arrives":
-      return [arrivalText(coming, words)];
+      return [arrivalText(coming, format)];
     case "renewed": {
       const { node, arrival } = coming;
       const text = t(
@@ -38,7 +38,7 @@ function textsOf(coming: Coming, words: Words): readonly Outlook[] {
     case "learns":
       return [line("§6", t("{0} never becomes a candidate: it has no vote.", nameOf(coming.node)))];
     case "needsVotes":
-      return [line("§5.2", votesText(coming.node, coming.missing, words))];
+      return [line("§5.2", votesText(coming.node, coming.missing, format))];
     case "cannotWin": {
       const text = t(
         "{0} can no longer win term {1}: too few nodes can still vote for it.",
@@ -48,7 +48,7 @@ function textsOf(coming: Coming, words: Words): readonly Outlook[] {
       return [line("§5.2", text)];
     }
     case "needsCopies":
-      return copiesTexts(coming, words);
+      return copiesTexts(coming, format);
     case "needsOwnEntry": {
       const { leader, first, term } = coming;
       const text = t(
@@ -60,7 +60,7 @@ function textsOf(coming: Coming, words: Words): readonly Outlook[] {
       return [line("§5.4.2", text)];
     }
     case "cutOff":
-      return cutOffTexts(coming, words);
+      return cutOffTexts(coming, format);
     case "outdated": {
       const text = t(
         "{0} stays leader until it learns that another node is in term {1}.",
@@ -72,11 +72,11 @@ function textsOf(coming: Coming, words: Words): readonly Outlook[] {
     case "idle":
       return [line("§5.3", t("Nothing, until a client sends a request or a node or link fails."))];
     case "needsNodes":
-      return [line("§5.1", namesOrCount(coming.count, words))];
+      return [line("§5.1", namesOrCount(coming.count, format))];
     case "apart":
       return [line("§5.1", t("Nothing: no node can reach a majority until links are healed."))];
     case "final":
-      return finalTexts(coming.index, coming.unaware, words);
+      return finalTexts(coming.index, coming.unaware, format);
     case "replaced": {
       const text = t(
         "It will be replaced once {0} replicates its own entry {1}.",
@@ -92,7 +92,7 @@ function textsOf(coming: Coming, words: Words): readonly Outlook[] {
 
 function arrivalText(
   { node, was, arrival }: Extract<Coming, { readonly kind: "arrives" }>,
-  { t, nameOf }: Words,
+  { t, nameOf }: FormatContext,
 ): Outlook {
   const [name, from] = [nameOf(node), nameOf(arrival.from)];
   const { at, role, term, commitIndex } = arrival;
@@ -117,9 +117,9 @@ function arrivalText(
   return line("§5.3", text, at);
 }
 
-function votesText(node: NodeId, { count, of }: Missing, words: Words): string {
-  const { t, nameOf } = words;
-  const [name, names] = [nameOf(node), listed(of, words)];
+function votesText(node: NodeId, { count, of }: Missing, format: FormatContext): string {
+  const { t, nameOf } = format;
+  const [name, names] = [nameOf(node), listed(of, format)];
   if (count === null) {
     return t("{0} wins once majorities of both the old and the new members vote for it.", name);
   }
@@ -131,18 +131,23 @@ function votesText(node: NodeId, { count, of }: Missing, words: Words): string {
 
 function copiesTexts(
   { leader, first, index, missing }: Extract<Coming, { readonly kind: "needsCopies" }>,
-  words: Words,
+  format: FormatContext,
 ): readonly Outlook[] {
-  const copies = line("§5.3", copiesText(index, words.nameOf(leader), missing, words));
+  const copies = line("§5.3", copiesText(index, format.nameOf(leader), missing, format));
   if (first === index) return [copies];
-  const text = words.t("This also commits the earlier entries, starting at entry {0}.", first);
+  const text = format.t("This also commits the earlier entries, starting at entry {0}.", first);
   return [copies, line("§5.4.2", text)];
 }
 
 /** A copy counts only after the leader has heard of it. */
-function copiesText(index: number, leader: string, { count, of }: Missing, words: Words): string {
-  const { t } = words;
-  const names = listed(of, words);
+function copiesText(
+  index: number,
+  leader: string,
+  { count, of }: Missing,
+  format: FormatContext,
+): string {
+  const { t } = format;
+  const names = listed(of, format);
   if (count === null) {
     return t(
       "Entry {0} is committed as soon as {1} learns that majorities of both the old and the new members have stored it.",
@@ -176,7 +181,7 @@ function copiesText(index: number, leader: string, { count, of }: Missing, words
 
 function cutOffTexts(
   { leader, by, stepsDown }: Extract<Coming, { readonly kind: "cutOff" }>,
-  { t, nameOf }: Words,
+  { t, nameOf }: FormatContext,
 ): readonly Outlook[] {
   const name = nameOf(leader);
   const text =
@@ -193,7 +198,7 @@ function cutOffTexts(
 
 function namesOrCount(
   count: Extract<Coming, { readonly kind: "needsNodes" }>["count"],
-  { t }: Words,
+  { t }: FormatContext,
 ): string {
   if (count === null) {
     return t("Nothing, until majorities of both the old and the new members are up.");
@@ -210,18 +215,22 @@ function namesOrCount(
       );
 }
 
-function finalTexts(index: number, unaware: readonly NodeId[], words: Words): readonly Outlook[] {
-  const { t } = words;
+function finalTexts(
+  index: number,
+  unaware: readonly NodeId[],
+  format: FormatContext,
+): readonly Outlook[] {
+  const { t } = format;
   const stays = line("§5.4.1", t("Nothing: entry {0} is committed, so it is permanent.", index));
   if (unaware.length === 0) return [stays];
-  const names = listed(unaware, words);
+  const names = listed(unaware, format);
   return [
     stays,
     line("§5.3", t("{0} will learn of the commit from the leader's next message.", names)),
   ];
 }
 
-function listed(nodes: readonly NodeId[], { nameOf, t }: Words): string {
+function listed(nodes: readonly NodeId[], { nameOf, t }: FormatContext): string {
   return joined(nodes.map(nameOf), t);
 }
 

@@ -9,11 +9,11 @@ import { differenceText } from "../../../../src/commands/cluster/difference-text
 import type { Difference } from "../../../../src/sources/live/index.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 
-const words = { t: inEnglish, nameOf: (id: string) => id.replace("n", "node") };
+const format = { t: inEnglish, nameOf: (id: string) => id.replace("n", "node") };
 
 /** A difference in a file of the second node. */
 function told(ending: string, difference: Difference, firstEntry = 1): FormattedDifference {
-  const text = differenceText(difference, words);
+  const text = differenceText(difference, format);
   const file = `127.0.0.1_8001.${ending}`;
   return { node: "n2", file, text, line: lineOf(difference), firstEntry };
 }
@@ -21,7 +21,7 @@ function told(ending: string, difference: Difference, firstEntry = 1): Formatted
 function summary(findings: readonly string[], ...differences: readonly FormattedDifference[]) {
   const { severity, text, offers } = checkSummary(
     { findings, differences, events: 451, nodes: 3 },
-    words,
+    format,
   );
   return { severity, text, labels: offers.map(({ label }) => label), offers };
 }

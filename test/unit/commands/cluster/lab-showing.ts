@@ -62,7 +62,7 @@ export function labShowing(shows: Shows, isVisible = true) {
       () => "client",
       () => 0,
     ),
-    words: { t: inEnglish, nameOf: (id: string) => id.replace("n", "node") },
+    format: { t: inEnglish, nameOf: (id: string) => id.replace("n", "node") },
     perform: ({ kind }: Action) => {
       const answer = answers[kind];
       return does(kind, answer ? { kind: "answered", node: "n2", answer } : { kind: "done" })();

@@ -23,7 +23,7 @@ test("an entry that was submitted to a cut-off leader is said to be replaced aft
     watch,
     history,
     cluster: { members, known: members },
-    words: { t: inEnglish, nameOf: namesOf(members) },
+    format: { t: inEnglish, nameOf: namesOf(members) },
     sessions: new ClientSessions(
       () => "client",
       () => 0,
@@ -46,7 +46,7 @@ test("an entry that was submitted to a cut-off leader is said to be replaced aft
   cluster.run(60_000, () => cluster.leader !== old);
   cluster.act({ kind: "healAll" });
   cluster.run(6000);
-  const said = `x=1 was never committed, and was replaced on ${running.words.nameOf(old)}.`;
+  const said = `x=1 was never committed, and was replaced on ${running.format.nameOf(old)}.`;
   assert.deepEqual(await answer, { refused: said });
   assert.deepEqual(host.shown, [
     { kind: "message", text: said, choices: ["Submit to the Leader"] },

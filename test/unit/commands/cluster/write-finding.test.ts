@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { writeFinding } from "../../../../src/commands/cluster/write-finding.ts";
 import { findingOf } from "../../../support/findings.ts";
-import { events, words } from "../../views/presenter/stormy-cluster.ts";
+import { events, format } from "../../views/presenter/stormy-cluster.ts";
 
 test("a finding is written with the events that prove it, one line each, and what it leads to", () => {
   const lines: string[] = [];
@@ -10,7 +10,7 @@ test("a finding is written with the events that prove it, one line each, and wha
   const [first, second] = events.filter(({ kind }) => kind === "roleChanged");
   assert(first && second);
   const text = "n1 and n2 both lead term 1.";
-  writeFinding(channel, findingOf("election-safety", text, second, [first]), words);
+  writeFinding(channel, findingOf("election-safety", text, second, [first]), format);
   const [head, ...proof] = lines.join("\n").split("\n");
   assert.match(proof.pop() ?? "", /Why it matters \(§5\.2\): Two leaders would /);
   assert.match(head ?? "", /election-safety.*node1 and node2 both lead term 1/);

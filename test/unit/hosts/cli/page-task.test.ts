@@ -11,9 +11,9 @@ import { ownMoves, ownPuzzle, practiceTask } from "../../../marking/practice-cla
 
 const plain = { "raft-lab.html": "<body></body>" };
 
-async function run(folder: string, ...words: readonly string[]) {
+async function run(folder: string, ...args: readonly string[]) {
   let [out, err] = ["", ""];
-  const code = await runCommandLine([...words, "--task", join(folder, "lab.jsonc")], {
+  const code = await runCommandLine([...args, "--task", join(folder, "lab.jsonc")], {
     out: (text) => (out += text),
     err: (text) => (err += text),
     version: () => Promise.reject(new Error("not asked for")),

@@ -4,7 +4,7 @@ import type { TraceEvent } from "../../../../src/trace/index.ts";
 import { inEnglish, namesOf } from "../../../../src/views/wording/sentences/index.ts";
 
 const cluster = new Simulator({ seed: 7, size: 3, timing: paperTiming, weather: stormy() });
-export const words = { t: inEnglish, nameOf: namesOf(cluster.members) };
+export const format = { t: inEnglish, nameOf: namesOf(cluster.members) };
 /** The events of three nodes on a bad network, with faults and refused actions. */
 export const events: TraceEvent[] = [];
 cluster.subscribe((event) => events.push(event));

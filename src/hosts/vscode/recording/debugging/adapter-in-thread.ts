@@ -1,7 +1,7 @@
 import { EventEmitter, type DebugAdapter, type DebugProtocolMessage } from "vscode";
 import { runInThread, type Thread } from "../../../../platform/node/index.ts";
 import type { DapMessage, DebugLaunch } from "../../../../sources/go-tests/index.ts";
-import type { DebugWord } from "./debug-job.ts";
+import type { DebugJobMessage } from "./debug-job.ts";
 
 /** How long the adapter may take to end its processes. After that, its thread is terminated. */
 const stopTimeoutMillis = 5000;
@@ -34,11 +34,11 @@ export class AdapterInThread implements DebugAdapter {
   async #run(thread: Thread, launch: DebugLaunch): Promise<void> {
     const { signal } = this.#stopping;
     try {
-      await runInThread<DebugWord, void>(thread, launch, {
+      await runInThread<DebugJobMessage, void>(thread, launch, {
         signal,
         stopTimeoutMillis,
         connect: (send) => void (this.#send = send),
-        onMessage: (word) => this.#onMessage(word),
+        onMessage: (jobMessage) => this.#onMessage(jobMessage),
       });
     } catch (error) {
       if (!signal.aborted) throw error;
@@ -47,8 +47,8 @@ export class AdapterInThread implements DebugAdapter {
     }
   }
 
-  #onMessage(word: DebugWord): void {
-    if (word !== "listening") return this.#sent.fire(word);
+  #onMessage(jobMessage: DebugJobMessage): void {
+    if (jobMessage !== "listening") return this.#sent.fire(jobMessage);
     this.#isListening = true;
     for (const message of this.#waiting.splice(0)) this.handleMessage(message);
   }

@@ -6,10 +6,10 @@ import {
   type DebugLaunch,
 } from "../../../../sources/go-tests/index.ts";
 
-/** `listening` is the first word: the job takes VS Code's messages as requests from then on. */
-export type DebugWord = DapMessage | "listening";
+/** `listening` is the first message: the job takes VS Code's messages as requests from then on. */
+export type DebugJobMessage = DapMessage | "listening";
 
-export const debugJob: Job<DebugLaunch, DebugWord, void> = async (launch, link) => {
+export const debugJob: Job<DebugLaunch, DebugJobMessage, void> = async (launch, link) => {
   const adapter = startDebugAdapter(launch, (message) => link.send(message));
   link.onRequest((message: unknown) => adapter.take(message));
   link.send("listening");

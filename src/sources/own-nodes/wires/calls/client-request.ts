@@ -27,10 +27,10 @@ export const notListening: ClientResult = { kind: "notSent" };
 export async function askByHttp(
   endpoint: { readonly host: string; readonly port: number },
   call: Exclude<ClientCall, { kind: "grpc" }>,
-  words: KeyAndValue,
+  keyAndValue: KeyAndValue,
   signal: AbortSignal,
 ): Promise<ClientResult> {
-  const result = await exchange(endpoint.host, endpoint.port, contentOf(call, words), signal);
+  const result = await exchange(endpoint.host, endpoint.port, contentOf(call, keyAndValue), signal);
   if (result.kind === "refused") return notListening;
   if (result.kind !== "answered") return { kind: "unanswered" };
   const text = await textOfBody(result);
@@ -45,11 +45,14 @@ export async function askByHttp(
   };
 }
 
-function contentOf(call: Exclude<ClientCall, { kind: "grpc" }>, words: KeyAndValue): HttpRequest {
+function contentOf(
+  call: Exclude<ClientCall, { kind: "grpc" }>,
+  keyAndValue: KeyAndValue,
+): HttpRequest {
   if (call.kind === "xmlRpc") {
     const text = xmlRpcCall(
       call.method,
-      call.request.map((each) => filled(each, words)),
+      call.request.map((each) => filled(each, keyAndValue)),
     );
     return {
       method: "POST",
@@ -64,11 +67,14 @@ function contentOf(call: Exclude<ClientCall, { kind: "grpc" }>, words: KeyAndVal
   const [type, body] =
     typeof request === "string"
       ? isForm
-        ? ["application/x-www-form-urlencoded", filledText(request, words, encodeURIComponent)]
-        : ["text/plain; charset=utf-8", filledText(request, words)]
-      : ["application/json", JSON.stringify(filled(request, words)) ?? ""];
+        ? [
+            "application/x-www-form-urlencoded",
+            filledText(request, keyAndValue, encodeURIComponent),
+          ]
+        : ["text/plain; charset=utf-8", filledText(request, keyAndValue)]
+      : ["application/json", JSON.stringify(filled(request, keyAndValue)) ?? ""];
   const headers = request === undefined ? {} : { "content-type": type };
-  const path = filledText(call.path, words, encodeURIComponent);
+  const path = filledText(call.path, keyAndValue, encodeURIComponent);
   return { method: verb, path, headers, body: Buffer.from(body) };
 }
 
@@ -82,10 +88,10 @@ function statusOf(status: number): WireResponse["status"] {
 export async function askByGrpc(
   session: ClientHttp2Session,
   { method, request }: Extract<ClientCall, { kind: "grpc" }>,
-  words: KeyAndValue,
+  keyAndValue: KeyAndValue,
   signal: AbortSignal,
 ): Promise<ClientResult> {
-  const values = filled(request, words);
+  const values = filled(request, keyAndValue);
   const bytes = isJsonObject(values) ? method.request.encode(values) : undefined;
   if (bytes === undefined || !fitsNumbers(method, values)) {
     return { kind: "notSent" };
@@ -138,14 +144,14 @@ function fitsNumbers({ request }: GrpcMethod, values: unknown): boolean {
   );
 }
 
-function filled(template: unknown, words: KeyAndValue): unknown {
-  if (typeof template === "string") return filledText(template, words);
-  if (Array.isArray(template)) return template.map((item) => filled(item, words));
+function filled(template: unknown, keyAndValue: KeyAndValue): unknown {
+  if (typeof template === "string") return filledText(template, keyAndValue);
+  if (Array.isArray(template)) return template.map((item) => filled(item, keyAndValue));
   if (!isJsonObject(template)) return template;
   return Object.fromEntries(
     Object.entries(template).map(([name, field]) => [
-      filledText(name, words),
-      filled(field, words),
+      filledText(name, keyAndValue),
+      filled(field, keyAndValue),
     ]),
   );
 }
@@ -155,6 +161,8 @@ function filledText(
   { key, value, serial = "" }: KeyAndValue,
   encode = (word: string) => word,
 ): string {
-  const words: Readonly<Record<string, string>> = { key, value, serial };
-  return text.replaceAll(/\{(key|value|serial)\}/g, (_, name: string) => encode(words[name] ?? ""));
+  const keyAndValue: Readonly<Record<string, string>> = { key, value, serial };
+  return text.replaceAll(/\{(key|value|serial)\}/g, (_, name: string) =>
+    encode(keyAndValue[name] ?? ""),
+  );
 }

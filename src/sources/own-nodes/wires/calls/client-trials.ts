@@ -34,7 +34,7 @@ export interface TrialWorld extends LearningView {
   ask(
     node: number,
     call: ClientCall,
-    words: KeyAndValue,
+    keyAndValue: KeyAndValue,
     signal: AbortSignal,
   ): Promise<ClientResult>;
 }
@@ -81,7 +81,7 @@ export interface LearnedRead {
 
 interface TrialWrite {
   readonly call: ClientCall;
-  readonly words: KeyAndValue;
+  readonly keyAndValue: KeyAndValue;
   readonly response: WireResponse | undefined;
   readonly spread: ValueSpread;
   readonly isAfterMajority: boolean;
@@ -116,7 +116,7 @@ export class ClientTrials {
     const stored: TrialWrite[] = [];
     for await (const write of this.#takenWrites(writes)) {
       const timeout = write.spread.appends.size > 0 ? trialLimits.stepMillis : 0;
-      const read = await this.#readOf(write.words, reads, timeout);
+      const read = await this.#readOf(write.keyAndValue, reads, timeout);
       if (read !== undefined) return this.#examine(write, read);
       if (write.spread.appends.size > 0) stored.push(write);
       if (stored.length >= (reads.length === 0 ? 1 : trialLimits.storedForms)) break;
@@ -170,19 +170,20 @@ export class ClientTrials {
   }
 
   /** The first call that returns the value, which the node may apply only some time after its reply. */
-  async #readOf(words: KeyAndValue, reads: readonly ClientCall[], timeout: number) {
+  async #readOf(keyAndValue: KeyAndValue, reads: readonly ClientCall[], timeout: number) {
     const end = this.#millis + timeout;
     for (let pause = 50, calls = reads; calls.length > 0; pause *= 3) {
       const leader = await this.#leader();
       if (leader === undefined) break;
       for (const call of calls) {
-        const response = await this.#ask(leader, call, { key: words.key, value: "" });
+        const response = await this.#ask(leader, call, { key: keyAndValue.key, value: "" });
         if (response === undefined) continue;
         this.#readReplies.set(call, response);
-        const value = isGood(response, call) ? findValueLocation(response, words) : undefined;
+        const value = isGood(response, call) ? findValueLocation(response, keyAndValue) : undefined;
         if (value === undefined) continue;
         const read = { ...call, value };
-        if (possibleValuesIn(response, read, words.key).includes(words.value)) return read;
+        if (possibleValuesIn(response, read, keyAndValue.key).includes(keyAndValue.value))
+          return read;
       }
       if (this.#millis >= end) break;
       calls = calls.filter((call) => this.#readReplies.has(call));
@@ -227,22 +228,22 @@ export class ClientTrials {
   /** The first write and its repetitions. One early reply settles the question, so it ends them. */
   async #repeated(first: TrialWrite, leader: number): Promise<readonly TrialWrite[]> {
     const writes = [first];
-    do writes.push(await this.#write(first.call, first.words.key, leader));
+    do writes.push(await this.#write(first.call, first.keyAndValue.key, leader));
     while (writes.length < trialLimits.receipts && writes.every((each) => each.isAfterMajority));
     return writes;
   }
 
   /** A read must follow a newer write. A call that shows the log, for example, goes on showing the first. */
   async #checked(call: ClientCall, newer: TrialWrite): Promise<LearnedRead | undefined> {
-    const again = await this.#readOf(newer.words, [call], trialLimits.stepMillis);
+    const again = await this.#readOf(newer.keyAndValue, [call], trialLimits.stepMillis);
     const leader = await this.#leader();
     if (again?.value !== call.value || leader === undefined) return undefined;
-    const words = { key: newKey(), value: "" };
-    const response = await this.#ask(leader, call, words);
+    const keyAndValue = { key: newKey(), value: "" };
+    const response = await this.#ask(leader, call, keyAndValue);
     // A call that ignores its key returns the value here, too.
-    if (response !== undefined && findValueLocation(response, newer.words) !== undefined)
+    if (response !== undefined && findValueLocation(response, newer.keyAndValue) !== undefined)
       return undefined;
-    return { call, absent: response && formOf(response, words, this.#world.ids) };
+    return { call, absent: response && formOf(response, keyAndValue, this.#world.ids) };
   }
 
   #receiptOf(writes: readonly TrialWrite[], aside: TrialWrite | undefined): Receipt | undefined {
@@ -258,30 +259,30 @@ export class ClientTrials {
     return { forms, isAfterMajority: isAlwaysLate && welcome.length > 2 && !isPending };
   }
 
-  #formOf({ response, words }: TrialWrite): string | undefined {
-    return response && formOf(response, words, this.#world.ids);
+  #formOf({ response, keyAndValue }: TrialWrite): string | undefined {
+    return response && formOf(response, keyAndValue, this.#world.ids);
   }
 
   async #write(call: ClientCall, key: string, leader: number, node = leader): Promise<TrialWrite> {
-    const words = { key, value: String(randomInt(100_000_000, 900_000_000)) };
-    const spread = this.#world.watch.watch(words.value, leader);
-    const response = await this.#ask(node, call, words);
+    const keyAndValue = { key, value: String(randomInt(100_000_000, 900_000_000)) };
+    const spread = this.#world.watch.watch(keyAndValue.value, leader);
+    const response = await this.#ask(node, call, keyAndValue);
     if (response !== undefined) this.#replies.push({ call, response });
     const isAfterMajority = 2 * spread.holders.size > this.#world.ids.length;
-    return { call, words, response, spread, isAfterMajority };
+    return { call, keyAndValue, response, spread, isAfterMajority };
   }
 
   async #ask(
     node: number,
     call: ClientCall,
-    words: KeyAndValue,
+    keyAndValue: KeyAndValue,
   ): Promise<WireResponse | undefined> {
     if (this.#isOver) return undefined;
     this.#calls++;
     const timeout = new AbortController();
     const timer = setTimeout(() => timeout.abort(), trialLimits.stepMillis);
     const signal = AbortSignal.any([this.#signal, timeout.signal]);
-    const result = await this.#world.ask(node, call, words, signal);
+    const result = await this.#world.ask(node, call, keyAndValue, signal);
     clearTimeout(timer);
     this.#wasDisturbed ||= timeout.signal.aborted || this.#world.leader() !== this.#firstLeader;
     return result.kind === "answered" ? result.response : undefined;

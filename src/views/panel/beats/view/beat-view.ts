@@ -6,8 +6,8 @@ import { keepForButton, used } from "../../drawing/view/rove.ts";
 import type { Send } from "../../drawing/view/view.ts";
 import type { PanelModel } from "../../model.ts";
 import type { BeatPicture, PanelCommand, Picture } from "../../protocol/protocol.ts";
-import { sceneLines } from "../scene-words.ts";
-import { beatWords, guessText } from "./beat-words.ts";
+import { sceneLines } from "../scene-labels.ts";
+import { guessText, renderBeatCaption } from "./beat-caption.ts";
 import { endPage } from "./end-page.ts";
 import { SceneView } from "./scene-view.ts";
 
@@ -58,7 +58,7 @@ export class BeatView {
     setHidden(this.head, beat === null || !hasHead(beat));
     if (picture === null || beat === null) return;
     if (end === null) this.#scene.draw(model, time);
-    this.#drawWords(beat, picture, createTranslator(strings));
+    this.#drawCaption(beat, picture, createTranslator(strings));
     // A choice or a part of the picture has gone with its beat. The keys must still reach the page.
     if (hadFocus && document.activeElement === document.body)
       this.foot.focus({ preventScroll: true });
@@ -68,7 +68,7 @@ export class BeatView {
     this.#scene.drawMessages(model, time);
   }
 
-  #drawWords(beat: BeatPicture, picture: Picture, t: Translate): void {
+  #drawCaption(beat: BeatPicture, picture: Picture, t: Translate): void {
     const key = JSON.stringify({ ...beat, scene: beat.scene !== null });
     if (key === this.#drawn) return;
     this.#drawn = key;
@@ -81,7 +81,7 @@ export class BeatView {
     render(this.#chapters(beat, title, t), this.head);
     render(beat.end && endPage(beat.text, beat.end, picture.source, t, send), this.#end);
     render(
-      [beatWords(beat, t, send), beat.of === "door" ? nothing : this.#buttons(beat, t)],
+      [renderBeatCaption(beat, t, send), beat.of === "door" ? nothing : this.#buttons(beat, t)],
       this.#shown,
     );
     if (beat.isThere) this.#speak(beat, picture, t);

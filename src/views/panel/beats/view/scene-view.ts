@@ -25,7 +25,7 @@ import {
   type SceneLayout,
   type ScenePosition,
 } from "../scene-layout.ts";
-import { clientWord, sceneNodeWords } from "../scene-words.ts";
+import { formatClientState, formatSceneNode } from "../scene-labels.ts";
 import { sceneMessagesView, type MessageScene } from "./scene-messages.ts";
 
 interface Drawing extends MessageScene {
@@ -179,7 +179,7 @@ function clientView(client: SceneClient, { positions, scene, t, send }: Drawing)
   const position = positions.get(client.id);
   if (position === undefined || client.node === null) return nothing;
   const isInvited = scene.invited?.kind === "client" && scene.invited.id === client.id;
-  const word = isInvited ? "" : clientWord(client, t);
+  const word = isInvited ? "" : formatClientState(client, t);
   const spoken = word === "" ? client.name : `${client.name}: ${word}`;
   return svg`<g class="scene-client is-${client.state}" transform=${`translate(${position.x} ${position.y})`}>
     ${clickable(
@@ -205,7 +205,7 @@ function nodeView(node: NodePicture, drawing: Drawing, time: number) {
     isStale: false,
     term: colourOf(node.currentTerm),
   };
-  const { inside, term, label, spoken } = sceneNodeWords(node, scene, picture, t);
+  const { inside, term, label, spoken } = formatSceneNode(node, scene, picture, t);
   const timer =
     scene.parts.includes("timers") && role !== "leader" ? timerOf(node, picture, time) : null;
   const ring = sceneSizes.radius + (role === "candidate" ? 14 : 10);

@@ -48,8 +48,8 @@ function momentButton(line: ListLine, t: Translate): HTMLElement {
   }
   const { by, isLeftOver, text } = line;
   const who = isLeftOver ? `${by} ${leftOverText(t)}` : by;
-  const words = who === null ? [text] : [html("span", "print-by", `${who}: `), text];
-  const button = buttonOf(line, "print", codicon("quote"), ...words);
+  const content = who === null ? [text] : [html("span", "print-by", `${who}: `), text];
+  const button = buttonOf(line, "print", codicon("quote"), ...content);
   button.title = text;
   return button;
 }
@@ -67,9 +67,9 @@ function buttonOf(
   { seq }: ListLine,
   look: string,
   sign: HTMLElement,
-  ...words: readonly (Node | string)[]
+  ...content: readonly (Node | string)[]
 ): HTMLElement {
-  const button = html("div", `event is-${look}`, sign, html("span", "event-text", ...words));
+  const button = html("div", `event is-${look}`, sign, html("span", "event-text", ...content));
   button.setAttribute("role", "button");
   button.tabIndex = -1;
   button.dataset["seq"] = String(seq);

@@ -29,14 +29,14 @@ export function runHead(
   const { about: of, without, isObserved, missing = [], logSummary } = source;
   const { name } = file;
   const about = savedText(of, file, t);
-  const words = html`
+  const content = html`
     ${about === "" ? null : html`<p class="muted">${about}${seedPart(of, t)}</p>`}
     ${againButton(source, t, context)} ${rulesLeftOut(without, t)}
     ${isObserved && logSummary === undefined ? unrecorded(t, of) : null}
     ${logSummary && renderLogResult(logSummary.answer, source, t, context)}
     ${missingPart(missing, t)} ${problemLine(file)}
   `;
-  return headOf({ label: t("Saved Run"), name, words, close: t("Close the Run") }, context);
+  return headOf({ label: t("Saved Run"), name, content, close: t("Close the Run") }, context);
 }
 
 /** Who led in a played log, in the words of `raft-lab leaders`. */
@@ -98,25 +98,25 @@ export function recordingHead(
   const name = about?.kind === "recording" ? about.test : "";
   const told = html`${complaint === undefined ? null : html`<p>${complaint}</p>`}
   ${unrecorded(t, about)}`;
-  const words = html`<p class="muted">${outcomeText(outcome, t)}${seedPart(about, t)}</p>
+  const content = html`<p class="muted">${outcomeText(outcome, t)}${seedPart(about, t)}</p>
     ${outcome === null ? null : againButton(source, t, context)} ${told} ${remarks.map(remarkLine)}`;
   const close = t("Close the Test");
   const title = testTitle(name, group, t);
-  return headOf({ label: t("Recording"), name: title, words, close }, context);
+  return headOf({ label: t("Recording"), name: title, content, close }, context);
 }
 
 interface Head {
   readonly label: string;
   readonly name: string;
-  readonly words: TemplateResult;
+  readonly content: TemplateResult;
   readonly close: string;
 }
 
-function headOf({ label, name, words, close }: Head, { send }: ViewContext): TemplateResult {
+function headOf({ label, name, content, close }: Head, { send }: ViewContext): TemplateResult {
   return html`<section class="scenario" aria-label=${label}>
     <div class="scenario-words">
       <h2>${name}</h2>
-      ${words}
+      ${content}
     </div>
     ${closeButton(close, () => send({ kind: "run", command: "closeRun" }))}
   </section>`;

@@ -1,5 +1,5 @@
 import { html, nothing, type TemplateResult } from "lit";
-import { ruleGroups, type RuleWords } from "../figure-words.ts";
+import { ruleGroups, type FormattedRule } from "../figure-2-rules.ts";
 import { hint, type InspectorScene } from "./parts.ts";
 import { outlookBox } from "./outlook.ts";
 
@@ -31,14 +31,14 @@ export function rulesPart(scene: InspectorScene): TemplateResult {
     )}`;
 }
 
-function plainRow({ text, section }: RuleWords): TemplateResult {
+function plainRow({ text, section }: FormattedRule): TemplateResult {
   return html`<li class="rule">
     <span class="rule-sign" aria-hidden="true"></span>
     <span>${text} <span class="rule-section">${section}</span></span>
   </li>`;
 }
 
-function ruleRow({ rule, text, section }: RuleWords, scene: InspectorScene): TemplateResult {
+function ruleRow({ rule, text, section }: FormattedRule, scene: InspectorScene): TemplateResult {
   const { picture, t, send } = scene;
   const { followed, counts } = picture.rules;
   const isFollowed = followed.includes(rule);

@@ -1,5 +1,5 @@
 import type { LogTableColumn } from "../model.ts";
-import { withCommand } from "../words.ts";
+import { withCommand } from "../labels.ts";
 import type { Translate } from "../../../wording/index.ts";
 import { move, setText, set, svg } from "../../drawing/view/svg.ts";
 import type { GridScene } from "./scene.ts";

@@ -1,7 +1,7 @@
 import { layOutColumns } from "../columns.ts";
 import { logTableModel } from "../model.ts";
 import { gridHeight, logTableShape, type LogTableRoom } from "../shape.ts";
-import { cellLabel } from "../words.ts";
+import { cellLabel } from "../labels.ts";
 import type { PanelModel } from "../../model.ts";
 import { blameOf } from "../../cluster/failure.ts";
 import { isHanging, nameIn } from "../../cluster/node-look.ts";

@@ -1,4 +1,4 @@
-import { cellWord, valuesTexts } from "../words.ts";
+import { formatCellKind, valuesTexts } from "../labels.ts";
 import { isEmpty, type LogTableCell, type LogTableModel, type LogTableRow } from "../model.ts";
 import { isTermKnown, shownRoleText } from "../../cluster/node-look.ts";
 import { isPlayedLog, type Picture } from "../../protocol/protocol.ts";
@@ -83,7 +83,7 @@ function stateText({ values }: LogTableRow, t: Translate): string {
 
 function cellText(cell: LogTableCell, row: LogTableRow, t: Translate): string {
   const { kind, term, command } = cell;
-  if (isEmpty(cell)) return cellWord(kind, row, t);
-  if (command === "") return t("term {0}, {1}", term, cellWord(kind, row, t));
-  return t("{0}, term {1}, {2}", command, term, cellWord(kind, row, t));
+  if (isEmpty(cell)) return formatCellKind(kind, row, t);
+  if (command === "") return t("term {0}, {1}", term, formatCellKind(kind, row, t));
+  return t("{0}, term {1}, {2}", command, term, formatCellKind(kind, row, t));
 }

@@ -1,6 +1,6 @@
 import { cellPrefix } from "../columns.ts";
 import type { LogTableModel, LogTableRow } from "../model.ts";
-import { rowNotes, valuesTexts } from "../words.ts";
+import { rowNotes, valuesTexts } from "../labels.ts";
 import type { Translate } from "../../../wording/index.ts";
 import { move, Pool, setText, set, svg, termColour } from "../../drawing/view/svg.ts";
 import { cutToFit, firstThatFits, textWidth } from "../../drawing/view/text-size.ts";

@@ -22,7 +22,7 @@ export class CaptionLayer {
     space: { readonly width: number; readonly height: number },
     covered: () => readonly Box[],
   ): void {
-    const worth = [...messages].filter(([flight]) => isWorthWords(flight, isStill));
+    const worth = [...messages].filter(([flight]) => needsCaption(flight, isStill));
     if (worth.length === 0 || (!isStill && worth.length > maxInMotion)) return this.clear();
     const taken = [...covered(), ...messages.values()];
     const placed = worth.flatMap(([flight, { left, top, width, height }]) => {
@@ -57,7 +57,7 @@ class Caption {
  * Lost messages and heartbeats get no text. While time runs, routine replies get none either,
  * because they only repeat.
  */
-function isWorthWords({ kind, entries, success, end }: FlightPicture, isStill: boolean): boolean {
+function needsCaption({ kind, entries, success, end }: FlightPicture, isStill: boolean): boolean {
   if (end !== null && end.how !== "received") return false;
   if (kind === "AppendEntries" && entries === 0) return false;
   return isStill || kind !== "AppendEntriesReply" || success === false;

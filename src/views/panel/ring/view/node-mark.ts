@@ -17,7 +17,7 @@ import { blameOf, type Blame } from "../../cluster/failure.ts";
 import { BlameMark } from "../../drawing/view/blame-mark.ts";
 import type { NodePicture, Picture } from "../../protocol/protocol.ts";
 import type { Point, RingLayout } from "../ring-layout.ts";
-import type { NodeLabelPosition, WordSize } from "../label-positions.ts";
+import type { NodeLabelPosition, NodeLabelSize } from "../label-positions.ts";
 import { shortNames } from "../../cluster/short-names.ts";
 import type { Translate } from "../../../wording/index.ts";
 import {
@@ -72,7 +72,7 @@ const minLargeRadius = 21;
 const minNameSize = 8.5;
 
 /** Screen readers read the label of the node instead of these texts. */
-const words = { "text-anchor": "middle", "aria-hidden": "true" };
+const textAttributes = { "text-anchor": "middle", "aria-hidden": "true" };
 
 /** One node on the ring. */
 export class NodeMark {
@@ -88,10 +88,10 @@ export class NodeMark {
   readonly #outline = svg("path", { class: "node-outline" });
   readonly #inner = svg("path", { class: "node-inner" });
   readonly #mark = svg("path", { class: "node-mark" });
-  readonly #name = svg("text", { class: "node-name", ...words });
-  readonly #term = svg("text", { class: "node-term", ...words });
-  readonly #title = svg("text", { class: "node-title", ...words });
-  readonly #sub = svg("text", { class: "node-sub", ...words });
+  readonly #name = svg("text", { class: "node-name", ...textAttributes });
+  readonly #term = svg("text", { class: "node-term", ...textAttributes });
+  readonly #title = svg("text", { class: "node-title", ...textAttributes });
+  readonly #sub = svg("text", { class: "node-sub", ...textAttributes });
   readonly #blame = new BlameMark(this.element, 8);
   #isShort = false;
   readonly #ballots: Pool<string, BallotMark>;
@@ -300,7 +300,7 @@ function sizeIn(room: number, names: readonly string[], wanted: number): number 
 }
 
 /** Measures the text beside a node. */
-export function wordSizeOf(node: NodePicture, scene: NodeScene): WordSize {
+export function measureNodeLabel(node: NodePicture, scene: NodeScene): NodeLabelSize {
   const { picture, layout, showsDetails, t } = scene;
   const isRunning = node.life === "running";
   const role = shownRoleText(node, picture, t);

@@ -10,7 +10,7 @@ import {
   type Picture,
 } from "../../protocol/protocol.ts";
 import { laneOf, overlapsAny, ringLayout, type Box, type RingLayout } from "../ring-layout.ts";
-import { placeWords, type NodeLabelPosition } from "../label-positions.ts";
+import { placeNodeLabels, type NodeLabelPosition } from "../label-positions.ts";
 import { cutOn, sideLayout } from "../side-layout.ts";
 import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { CaptionLayer } from "./caption-layer.ts";
@@ -20,7 +20,7 @@ import { html } from "../../drawing/view/html.ts";
 import { Lasso } from "./lasso.ts";
 import { LinkLayer } from "./link-layer.ts";
 import { isMotionReduced } from "../../drawing/view/motion.ts";
-import { NodeMark, wordSizeOf, type NodeScene } from "./node-mark.ts";
+import { measureNodeLabel, NodeMark, type NodeScene } from "./node-mark.ts";
 import { rove } from "../../drawing/view/rove.ts";
 import { Pool, set, svg } from "../../drawing/view/svg.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
@@ -49,7 +49,7 @@ export class RingView implements View {
   #size = { width: 0, height: 0 };
   #drawn: Drawn | null = null;
   #ways = new Map<string, Way>();
-  #words: ReadonlyMap<NodeId, NodeLabelPosition> = new Map();
+  #labels: ReadonlyMap<NodeId, NodeLabelPosition> = new Map();
   #placed = "";
   #group: PanelModel["group"] = [];
   /** The node that had the focus last. The Tab key leads to it. */
@@ -136,24 +136,24 @@ export class RingView implements View {
       const isSelected = selection?.kind === "node" && selection.node === node.id;
       mark.draw(node, at, { ...scene, isSelected, isFocusable: node.id === focused });
     });
-    if (layout.kind === "full") this.#placeWords(picture.nodes, scene);
+    if (layout.kind === "full") this.#placeLabels(picture.nodes, scene);
   }
 
-  #placeWords(nodes: readonly NodePicture[], scene: NodeScene): void {
+  #placeLabels(nodes: readonly NodePicture[], scene: NodeScene): void {
     const { layout } = scene;
     const { taken } = this.#links;
-    const sizes = nodes.map((node) => wordSizeOf(node, scene));
+    const sizes = nodes.map((node) => measureNodeLabel(node, scene));
     const placed = JSON.stringify([sizes, taken, this.#size]);
     if (placed === this.#placed) return;
     this.#placed = placed;
     // If only some followers or crashed nodes had a text, they would seem to differ from the others.
     for (const minWeight of [0, 1, 2]) {
       const wanted = sizes.filter(({ weight }) => weight >= minWeight);
-      this.#words = placeWords(wanted, layout, taken, this.#size);
-      if (this.#words.size === wanted.length) break;
+      this.#labels = placeNodeLabels(wanted, layout, taken, this.#size);
+      if (this.#labels.size === wanted.length) break;
     }
     for (const { id } of nodes) {
-      this.#nodes.get(id)?.write(this.#words.get(id), layout.positions.get(id) ?? layout.centre);
+      this.#nodes.get(id)?.write(this.#labels.get(id), layout.positions.get(id) ?? layout.centre);
     }
   }
 
@@ -176,7 +176,7 @@ export class RingView implements View {
       .filter(({ from, to }) => layout.positions.has(from) && layout.positions.has(to))
       .filter((flight) => messagePosition(flight, time, fadeMillis) !== null);
     const withChip = isSmall ? new Set() : firstWithEntry(flights, time);
-    const texts = [...[...this.#words.values()].map(({ box }) => box), ...this.#links.taken];
+    const texts = [...[...this.#labels.values()].map(({ box }) => box), ...this.#links.taken];
     const hasTail = showsDetails || !picture.clock.runs;
     const look = { isSmall, isStepped, hasTail, showsDetails, t, picture, fadeMillis };
     this.#flights.draw(

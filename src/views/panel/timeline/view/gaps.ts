@@ -14,7 +14,7 @@ interface Box {
   readonly width: number;
   readonly height: number;
   /** Empty for the frame around the lanes, which still show what is known there. */
-  readonly words: readonly string[];
+  readonly labels: readonly string[];
   readonly text: string;
 }
 
@@ -29,8 +29,8 @@ export class TimelineGaps {
       const x = Math.min(Math.max(shape.left, at(from)), shape.right - minWidth);
       return [{ x, width: Math.max(minWidth, Math.min(shape.right, at(to)) - x), text }];
     };
-    const band = { y: shape.band, height: shape.bandHeight, words: [t("unknown"), "?"] };
-    const frame = { y: shape.lanes - 2, height: shape.lanesEnd - shape.lanes + 2, words: [] };
+    const band = { y: shape.band, height: shape.bandHeight, labels: [t("unknown"), "?"] };
+    const frame = { y: shape.lanes - 2, height: shape.lanesEnd - shape.lanes + 2, labels: [] };
     const boxes = (picture.source.logSummary?.gaps ?? []).flatMap((gap): readonly Box[] => [
       ...placed(gap, scale).map((position) => ({ ...position, ...band })),
       ...(lanes === null
@@ -41,8 +41,12 @@ export class TimelineGaps {
     const ends = (picture.source.logSummary?.ends ?? []).flatMap(({ node, from, to }) => {
       if (from >= to) return [];
       const text = t("{0} may still lead", nameOf(node));
-      const words = [text, `${nameOf(node)}?`, "?"];
-      return placed({ from, to, text }, scale).map((position) => ({ ...position, ...band, words }));
+      const labels = [text, `${nameOf(node)}?`, "?"];
+      return placed({ from, to, text }, scale).map((position) => ({
+        ...position,
+        ...band,
+        labels,
+      }));
     });
     this.#boxes.draw([...ends, ...boxes].entries(), (mark, box) => mark.draw(box));
   }
@@ -51,14 +55,14 @@ export class TimelineGaps {
 class GapMark {
   readonly #title = svg("title");
   readonly #box = svg("rect", { rx: 4 });
-  readonly #word = svg("text", { "text-anchor": "middle" });
-  readonly element = svg("g", {}, this.#title, this.#box, this.#word);
+  readonly #label = svg("text", { "text-anchor": "middle" });
+  readonly element = svg("g", {}, this.#title, this.#box, this.#label);
 
-  draw({ words, text, ...position }: Box): void {
+  draw({ labels, text, ...position }: Box): void {
     const { x, y, width, height } = position;
-    set(this.#box, { ...position, class: `timeline-gap${words.length === 0 ? " is-frame" : ""}` });
+    set(this.#box, { ...position, class: `timeline-gap${labels.length === 0 ? " is-frame" : ""}` });
     setText(this.#title, text);
-    setText(this.#word, firstThatFits(words, width - 4, "11px") ?? "");
-    set(this.#word, { x: x + width / 2, y: y + height / 2 + 3.8 });
+    setText(this.#label, firstThatFits(labels, width - 4, "11px") ?? "");
+    set(this.#label, { x: x + width / 2, y: y + height / 2 + 3.8 });
   }
 }

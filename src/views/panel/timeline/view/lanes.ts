@@ -26,7 +26,7 @@ export class TimelineLanes {
   readonly #ticks: Pool<number, Tick>;
   readonly #rules: Pool<string, Rule>;
   readonly #crossings: Pool<number, Crossing>;
-  readonly #words: Pool<string, TermWord>;
+  readonly #labels: Pool<string, TermLabel>;
   readonly #later = new MessageLayer("is-later");
   readonly #sent = new MessageLayer("is-sent");
   readonly #veil = svg("rect", { class: "timeline-veil" });
@@ -36,14 +36,14 @@ export class TimelineLanes {
   #flying: readonly TimelineMessage[] = [];
 
   constructor() {
-    const [ticks, lanes, words, rules, crossings] = [
+    const [ticks, lanes, labels, rules, crossings] = [
       svg("g"),
       svg("g"),
       svg("g"),
       svg("g"),
       svg("g"),
     ];
-    this.#words = new Pool(words, () => new TermWord());
+    this.#labels = new Pool(labels, () => new TermLabel());
     this.#ticks = new Pool(ticks, () => new Tick());
     this.#lanes = new Pool(lanes, () => new Lane());
     this.#rules = new Pool(rules, () => new Rule());
@@ -51,7 +51,7 @@ export class TimelineLanes {
     const inside = svg("g", { "clip-path": "url(#timeline-clip)" });
     inside.append(this.#later.element, this.#veil, this.#sent.element);
     const above = svg("g", { "clip-path": "url(#timeline-clip)" });
-    above.append(words);
+    above.append(labels);
     this.element.append(ticks, lanes, inside, above, rules, this.#playhead, crossings);
     this.element.append(this.#plate, this.#now);
   }
@@ -77,7 +77,7 @@ export class TimelineLanes {
       lane.draw(node, position, isNamed ? nameOf(node.id) : "", isLeader, scene);
     });
     this.#drawMessages(scene);
-    this.#words.draw(termWords(scene), (word, data) => word.draw(data));
+    this.#labels.draw(termLabels(scene), (label, data) => label.draw(data));
     const rules = picture.timeline.marks.filter(({ kind, time }) => {
       return hasRule(kind) && time > window.from && time < window.to;
     });
@@ -147,14 +147,14 @@ function piecesOf(id: string, { picture, window }: LanesScene): readonly LanePie
   return lanePieces(picture.timeline.lanes[id] ?? [], { from: window.from, to });
 }
 
-function termWords(scene: LanesScene): readonly (readonly [string, Word])[] {
+function termLabels(scene: LanesScene): readonly (readonly [string, Label])[] {
   const { picture, shape, scale } = scene;
   if (shape.isDense || shape.isPaper === true) return [];
   return picture.nodes.flatMap(({ id, logged }, position) => {
     const wide = piecesOf(id, scene).filter(
       ({ from, to }) => scale.at(Math.min(to, picture.timeline.end)) - scale.at(from) > 16,
     );
-    return wide.flatMap(({ what, term, isNewTerm, from }, at): readonly [string, Word][] => {
+    return wide.flatMap(({ what, term, isNewTerm, from }, at): readonly [string, Label][] => {
       // In a played log, the piece with which a term begins is nearly always too short for its number.
       const isFirst = logged === undefined ? isNewTerm : wide[at - 1]?.term !== term;
       if (!isFirst || term === 0 || what === "down") return [];
@@ -323,16 +323,16 @@ class Tick {
  * The number of a term, at the place where the term begins in a lane. It stands above the messages
  * that cross there.
  */
-class TermWord {
+class TermLabel {
   readonly element = svg("text", { class: "lane-term mono" });
 
-  draw({ term, x, y }: Word): void {
+  draw({ term, x, y }: Label): void {
     setText(this.element, `t${term}`);
     move(this.element, x + 3, y - 6.5);
   }
 }
 
-interface Word {
+interface Label {
   readonly term: number;
   readonly x: number;
   readonly y: number;

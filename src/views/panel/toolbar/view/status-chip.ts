@@ -16,24 +16,24 @@ export function actionChip(
   { look, icon, state, action, title = action, command }: ActionChip,
   send: Send,
 ): TemplateResult {
-  const words = html`<span class="chip-state"><span>${state}</span> · </span><b>${action}</b>`;
+  const label = html`<span class="chip-state"><span>${state}</span> · </span><b>${action}</b>`;
   return html`<button
     class="chip ${look}"
     data-command=${command}
     title=${title}
     @click=${() => send({ kind: "run", command })}
   >
-    ${chipContent(icon, words)}
+    ${chipContent(icon, label)}
   </button>`;
 }
 
 /** A narrow header hides the words of a chip, and keeps its icon. */
 export function chipContent(
   icon: string,
-  words: string | TemplateResult,
+  label: string | TemplateResult,
 ): readonly TemplateResult[] {
   return [
     html`<i class="codicon codicon-${icon}" aria-hidden="true"></i>`,
-    html`<span class="chip-words">${words}</span>`,
+    html`<span class="chip-words">${label}</span>`,
   ];
 }

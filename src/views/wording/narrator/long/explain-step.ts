@@ -24,7 +24,7 @@ import { explainPreVote, explainRequestVote } from "./votes.ts";
 import type { Explanation } from "./explanation.ts";
 import type { NodeStep } from "../../../../trace/index.ts";
 import type { CitedSentence } from "../../index.ts";
-import { inNames, type Words } from "../../sentences/index.ts";
+import { inNames, type FormatContext } from "../../sentences/index.ts";
 
 /**
  * Explains what a node did with an input: which rules decided it, and why, in the order in which they
@@ -49,9 +49,12 @@ export function explainStep(step: NodeStep): readonly Explanation[] {
 }
 
 /** The explanations of a step, with the names of the nodes in place of their ids. */
-export function stepTexts(step: NodeStep | undefined, words: Words): readonly CitedSentence[] {
+export function stepTexts(
+  step: NodeStep | undefined,
+  format: FormatContext,
+): readonly CitedSentence[] {
   if (step === undefined) return [];
-  return explainStep(step).map(({ text, section }) => ({ text: inNames(text, words), section }));
+  return explainStep(step).map(({ text, section }) => ({ text: inNames(text, format), section }));
 }
 
 function explainInput(step: NodeStep): readonly Explanation[] {

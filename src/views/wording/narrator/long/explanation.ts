@@ -13,7 +13,7 @@ import {
 } from "../../../../raft/index.ts";
 import type { NodeStep } from "../../../../trace/index.ts";
 import { sectionOfRule } from "../section-of-rule.ts";
-import { rangeWords } from "../short/phrases.ts";
+import { formatEntryIndexRange } from "../short/phrases.ts";
 import { inEnglish } from "../../sentences/index.ts";
 
 // The types and the phrases that all files of this folder use.
@@ -56,7 +56,7 @@ export function endText(index: LogIndex, term: Term): string {
 }
 
 export function indexesText(first: LogIndex, last: LogIndex): string {
-  return rangeWords(first, last, inEnglish);
+  return formatEntryIndexRange(first, last, inEnglish);
 }
 
 export function millisText(millis: Millis): string {

@@ -16,12 +16,12 @@ import {
   type MessageOfKind,
 } from "../../../../trace/index.ts";
 import {
-  distinctRangeWords,
-  entryWords,
+  formatEntryIndexRange,
+  formatEntryWithIndex,
+  formatRangeWithTerms,
+  formatShortEntry,
+  formatUnambiguousRange,
   nodeName,
-  placedWords,
-  rangeWords,
-  termedRangeWords,
 } from "./phrases.ts";
 import { aside, neglect, remark, turningPoint, type Remark, type BoardStep } from "./remark.ts";
 
@@ -123,7 +123,9 @@ function changeRemarks(
   const [node, leader] = [nodeName(before.id), nodeName(request.from)];
   const appended = (first: LogIndex): readonly Remark[] => {
     if (first > lastIndexIn(request)) return [];
-    return [remark(t("{0} appends {1}.", node, sentWords(step, request, first, t)), "§5.3")];
+    return [
+      remark(t("{0} appends {1}.", node, formatSentEntries(step, request, first, t)), "§5.3"),
+    ];
   };
   if (ownTerm === undefined) return [...mistakenRemarks(step, request, t), ...appended(index)];
   if (termAt(after.log, index) === ownTerm) {
@@ -137,7 +139,7 @@ function changeRemarks(
     );
     return [neglect(text, "conflicts-are-replaced", t), ...appended(lastIndex(before.log) + 1)];
   }
-  const deleted = termedRangeWords(index, slice(before.log, index), t);
+  const deleted = formatRangeWithTerms(index, slice(before.log, index), t);
   const text = t(
     "{0} deletes {1}, because {2}'s entry {3} is from term {4}.",
     node,
@@ -162,13 +164,13 @@ function heldRemarks(step: BoardStep, request: AppendRequest, t: Translate): rea
     const text = t(
       "{0} deletes {1}, although nothing conflicts.",
       node,
-      rangeWords(last + 1, end, t),
+      formatEntryIndexRange(last + 1, end, t),
     );
     return [neglect(text, "only-conflicts-truncate", t)];
   }
   const mistaken = mistakenRemarks(step, request, t);
   if (mistaken.length > 0) return mistaken;
-  const held = sentWords(step, request, request.prevLogIndex + 1, t);
+  const held = formatSentEntries(step, request, request.prevLogIndex + 1, t);
   if (last === end) return [aside(t("{0} already has {1}.", node, held), "§5.3")];
   const text = t(
     "{0} already has {1}. Nothing conflicts, so it keeps the rest of its log.",
@@ -183,14 +185,14 @@ function lastIndexIn({ prevLogIndex, entries }: AppendRequest): LogIndex {
 }
 
 /** Names the entries of the request from `first` on. */
-function sentWords(
+function formatSentEntries(
   { before, after, logs }: BoardStep,
   request: AppendRequest,
   first: LogIndex,
   t: Translate,
 ): string {
   const written = { log: after.log, others: [before.log, ...logs] };
-  return distinctRangeWords(written, first, lastIndexIn(request), t);
+  return formatUnambiguousRange(written, first, lastIndexIn(request), t);
 }
 
 /** Only two leaders of one term can make different entries with the same index and term. */
@@ -207,9 +209,9 @@ function mistakenRemarks(
       const text = t(
         "{0} keeps {1} as entry {2}, and does not store {3}. Index and term are the same, so it treats them as one entry.",
         nodeName(id),
-        entryWords(own, index),
+        formatShortEntry(own, index),
         index,
-        entryWords(entry, index),
+        formatShortEntry(entry, index),
       );
       return [turningPoint(text, "§5.3")];
     })
@@ -227,7 +229,7 @@ function inheritedCommitRemarks(
   const text = t(
     "A commit index never goes back, so {0} now treats {1} as committed.",
     nodeName(after.id),
-    placedWords({ index, entry }, t),
+    formatEntryWithIndex({ index, entry }, t),
   );
   return [turningPoint(text, "")];
 }

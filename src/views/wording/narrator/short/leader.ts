@@ -18,7 +18,12 @@ import {
   type CountedCopies,
   type MessageOfKind,
 } from "../../../../trace/index.ts";
-import { distinctRangeWords, nodeName, placedWords, rangeWords } from "./phrases.ts";
+import {
+  formatEntryIndexRange,
+  formatEntryWithIndex,
+  formatUnambiguousRange,
+  nodeName,
+} from "./phrases.ts";
 import { aside, neglect, remark, turningPoint, type Remark, type BoardStep } from "./remark.ts";
 
 // Says how a leader spreads its entries and commits them (§5.3, §5.4.2), and how it treats reads (§8).
@@ -35,7 +40,7 @@ export function appendReplyRemarks(
     return [aside(t("Nothing changes: {0} is not the leader.", node), "§5.3")];
   }
   const [sent] = entriesSent(step);
-  const range = sent && ownRangeWords(step, sent.first, sent.last, t);
+  const range = sent && formatOwnRange(step, sent.first, sent.last, t);
   if (!outcome.success) {
     return range === undefined
       ? [aside(t("{0} treats the rejection as outdated, and sends nothing new.", node), "§5.3")]
@@ -51,7 +56,7 @@ export function appendReplyRemarks(
 /** Why the leader commits nothing, although it has learnt of another copy of this entry. */
 function countRemark(step: BoardStep, index: LogIndex, t: Translate): Remark {
   const { after: leader } = step;
-  const [node, entry] = [nodeName(leader.id), ownRangeWords(step, index, index, t)];
+  const [node, entry] = [nodeName(leader.id), formatOwnRange(step, index, index, t)];
   const copies = copiesCounted(step, index);
   const { count, all } = countsOf(copies);
   if (index <= leader.commitIndex) {
@@ -83,8 +88,8 @@ function countRemark(step: BoardStep, index: LogIndex, t: Translate): Remark {
   return turningPoint(text, "§5.4.2");
 }
 
-function ownRangeWords({ after, logs }: BoardStep, first: LogIndex, last: LogIndex, t: Translate) {
-  return distinctRangeWords({ log: after.log, others: logs }, first, last, t);
+function formatOwnRange({ after, logs }: BoardStep, first: LogIndex, last: LogIndex, t: Translate) {
+  return formatUnambiguousRange({ log: after.log, others: logs }, first, last, t);
 }
 
 export function leaderCommitRemarks(step: BoardStep, t: Translate): readonly Remark[] {
@@ -94,7 +99,7 @@ export function leaderCommitRemarks(step: BoardStep, t: Translate): readonly Rem
   const { index, term } = copies;
   const { after, logs } = step;
   const { id, log, currentTerm } = after;
-  const [node, range] = [nodeName(id), ownRangeWords(step, first, index, t)];
+  const [node, range] = [nodeName(id), formatOwnRange(step, first, index, t)];
   const { count, all } = countsOf(copies);
   if (!copies.isMajority) {
     const text = t(
@@ -124,14 +129,14 @@ export function leaderCommitRemarks(step: BoardStep, t: Translate): readonly Rem
     const text = t(
       "{0} commits {1}. It has counted {2} of {3} nodes, but the entry is on only {4}.",
       node,
-      placedWords({ index, entry }, t),
+      formatEntryWithIndex({ index, entry }, t),
       count,
       all,
       holders,
     );
     return [turningPoint(text, "§5.3")];
   }
-  const newest = ownRangeWords(step, index, index, t);
+  const newest = formatOwnRange(step, index, index, t);
   const text = t("{0} commits {1}: it is on {2} of {3} nodes.", node, newest, count, all);
   if (index === first) return [turningPoint(text, "§5.3")];
   const withEarlier = t("{0} That commits all entries before it, too.", text);
@@ -177,7 +182,7 @@ export function proposalRemarks(
   const node = nodeName(after.id);
   if (after.role.kind !== "leader")
     return [remark(t("{0} refuses: it is not the leader.", node), "§8")];
-  const range = rangeWords(lastIndex(before.log) + 1, lastIndex(after.log), t);
+  const range = formatEntryIndexRange(lastIndex(before.log) + 1, lastIndex(after.log), t);
   const appended = commands.some((command) => isInLog(command, before))
     ? neglect(
         t("{0} appends the retry as {1}, although its log has the command already.", node, range),

@@ -30,14 +30,14 @@ export function voteRequestRemarks(
 ): readonly Remark[] {
   const [node, candidate] = [nodeName(before.id), nodeName(request.from)];
   const reason = voteReasonOf(before, request);
-  const wordsOf = (objection: VoteObjection) => objectionWords(objection, before, request, t);
+  const describe = (objection: VoteObjection) => formatObjection(objection, before, request, t);
   if (reason.kind === "refused") {
     const [first] = reason.objections;
-    return [remark(t("{0} refuses: {1}.", node, wordsOf(first)), sectionOfRule(first.kind))];
+    return [remark(t("{0} refuses: {1}.", node, describe(first)), sectionOfRule(first.kind))];
   }
   if (reason.despite.length > 0) {
     return reason.despite.map((each) => {
-      const text = t("{0} votes for {1}, although {2}.", node, candidate, wordsOf(each));
+      const text = t("{0} votes for {1}, although {2}.", node, candidate, describe(each));
       return neglect(text, each.kind, t);
     });
   }
@@ -47,7 +47,7 @@ export function voteRequestRemarks(
   return [remark(text, "§5.2")];
 }
 
-function objectionWords(
+function formatObjection(
   objection: VoteObjection,
   voter: RaftState,
   request: VoteRequest,
@@ -67,14 +67,14 @@ function objectionWords(
       return t("it has already voted for {0} in term {1}", rival, currentTerm);
     }
     case "up-to-date-log":
-      return aheadWords(voter, request, t);
+      return formatVoterAhead(voter, request, t);
     default:
       return unreachable(objection);
   }
 }
 
 /** Why the voter's log is more up to date than the candidate's. */
-function aheadWords(voter: RaftState, request: VoteRequest, t: Translate): string {
+function formatVoterAhead(voter: RaftState, request: VoteRequest, t: Translate): string {
   const [candidate, own] = [nodeName(request.from), lastTerm(voter.log)];
   if (votersLogFor(voter, request) === "longer") {
     return t("both logs end in term {0}, and its own is longer than {1}'s", own, candidate);

@@ -160,7 +160,7 @@ test("--run chooses tests by parts of their names, and refuses other patterns", 
       allowPositionals: true,
     });
     return ["TestAgree3B", "TestFailAgree3B", "TestPersist3C"].filter((name) =>
-      readCheckArguments({ ...words, words: [] }).run?.matches(name),
+      readCheckArguments({ ...words, args: [] }).run?.matches(name),
     );
   };
   assert.deepEqual(chosenBy("^TestAgree3B$|3C"), ["TestAgree3B", "TestPersist3C"]);

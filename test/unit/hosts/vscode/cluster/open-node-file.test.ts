@@ -35,7 +35,7 @@ async function lineFor(index: number, happenings: readonly NodeHappening[]): Pro
     filesOf: () => ({ log: "a.log", nodeOutput: "node1.log" }),
   };
   // This stand-in for a running cluster has only what the command uses.
-  const running = { cluster, files, watch, words: { nameOf: () => "node1" } };
+  const running = { cluster, files, watch, format: { nameOf: () => "node1" } };
   await Reflect.apply(openNodeFile, undefined, [
     { node: "n1", index },
     running,

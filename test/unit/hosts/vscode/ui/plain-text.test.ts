@@ -91,7 +91,7 @@ test("the status bar shows a name as text", () => {
   const { text } = statusOf({
     view,
     leader: leaderIn(view),
-    words: { t: inEnglish, nameOf: () => "$(zap)" },
+    format: { t: inEnglish, nameOf: () => "$(zap)" },
   });
   assertPlain(text, "$(zap)");
 });

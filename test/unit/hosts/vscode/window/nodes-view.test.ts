@@ -19,11 +19,11 @@ function busyWindow(context: TestContext) {
   Object.assign(vscode.window, { createTreeView: () => view });
   const [changed, happened] = [new vscode.EventEmitter<void>(), new vscode.EventEmitter<void>()];
   const watch = { view: viewOf() };
-  const words = { t: inEnglish, nameOf: namesOf(members) };
+  const format = { t: inEnglish, nameOf: namesOf(members) };
   // The stand-in has only what the tree uses.
   const lab = {
     state: { kind: "running" },
-    running: { cluster: { members }, watch, words, history: { findings: [] } } as
+    running: { cluster: { members }, watch, format, history: { findings: [] } } as
       | object
       | undefined,
     onDidChange: changed.event,

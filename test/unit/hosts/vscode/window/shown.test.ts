@@ -14,12 +14,12 @@ const { changedNodes, clusterText, nodeRow } =
 const { statusOf } = await import("../../../../../src/hosts/vscode/window/status.ts");
 const { inEnglish, namesOf } = await import("../../../../../src/views/wording/sentences/index.ts");
 
-const words = { t: inEnglish, nameOf: namesOf(members) };
+const format = { t: inEnglish, nameOf: namesOf(members) };
 
 function rowOf(id: NodeId, view: ClusterView) {
   const member = members.find((each) => each.id === id);
   assert(member);
-  return nodeRow(member, view, words);
+  return nodeRow(member, view, format);
 }
 
 function rowsOf(view: ClusterView) {
@@ -27,7 +27,7 @@ function rowsOf(view: ClusterView) {
 }
 
 function statusIn(view: ClusterView) {
-  return statusOf({ view, leader: leaderIn(view), words });
+  return statusOf({ view, leader: leaderIn(view), format });
 }
 
 const failed = {

@@ -34,9 +34,9 @@ test("a line with Fatal belongs only to the test that fails next", () => {
 test("if a program ends in the middle of a test, its last line or its panic is the reason", () => {
   const end = "exit status 1\nFAIL\tstandin/raft\t0.4s\n";
   const error = "2026/12/19 22:00:00 apply error: server 1 apply out of order 3";
-  assert.equal(outputOf("Test ...\n", `${error}\n`, end).lastWords, error);
+  assert.equal(outputOf("Test ...\n", `${error}\n`, end).exitOutput, error);
   const panic = "panic: runtime error: index out of range [3] with length 3";
-  assert.equal(outputOf(`${panic}\n\ngoroutine 7 [running]:\n`, end).lastWords, panic);
+  assert.equal(outputOf(`${panic}\n\ngoroutine 7 [running]:\n`, end).exitOutput, panic);
 });
 
 test("a failed test and its reason are known after any amount of later output", () => {
@@ -79,14 +79,14 @@ test("the last words of a test that virtual time has ended are the reason, and n
   const output = new TesterOutput();
   output.add("\nRaft Lab: deadlock: the test has waited for 35 s.\n\ngoroutine 6 [semacquire]:\n");
   output.add("lab/raft.(*Raft).Start(0xc000)\n\t/lab/raft/raft.go:292 +0x1d\n\nexit status 2\n");
-  assert.equal(output.lastWords, "deadlock: the test has waited for 35 s");
+  assert.equal(output.exitOutput, "deadlock: the test has waited for 35 s");
 });
 
 test("a test that hangs after a client has failed it ends with that client's complaint", () => {
   const fatal = "Fatal: Unreliable: Wrong number of puts\n";
   const hang = "\nRaft Lab: deadlock: the test has waited for 120 s.\n";
-  assert.equal(outputOf(fatal, hang).lastWords, "Unreliable: Wrong number of puts");
-  assert.match(outputOf(fatal, "--- FAIL: TestA (1.00s)\n", hang).lastWords, /^deadlock/);
+  assert.equal(outputOf(fatal, hang).exitOutput, "Unreliable: Wrong number of puts");
+  assert.match(outputOf(fatal, "--- FAIL: TestA (1.00s)\n", hang).exitOutput, /^deadlock/);
 });
 
 test("a print without a line end hides neither a failure nor its reason", () => {
@@ -103,8 +103,8 @@ test("a print without a line end hides neither a failure nor its reason", () => 
 
 test("a print without a line end does not hide a panic, and a print about a panic is none", () => {
   const stack = "\n\ngoroutine 7 [running]:\nmain.main()\nexit status 2\n";
-  assert.equal(outputOf(`node 1 votespanic: no log${stack}`).lastWords, "panic: no log");
-  assert.equal(outputOf("no panic: all is well\napply error\n").lastWords, "apply error");
+  assert.equal(outputOf(`node 1 votespanic: no log${stack}`).exitOutput, "panic: no log");
+  assert.equal(outputOf("no panic: all is well\napply error\n").exitOutput, "apply error");
 });
 
 test("with -v, the reason is what the test has logged before Go says that it failed", () => {

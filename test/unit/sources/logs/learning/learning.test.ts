@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { suggestionIn } from "../../../../../src/sources/logs/learning/form-words.ts";
+import { suggestionIn } from "../../../../../src/sources/logs/learning/keyword-hints.ts";
 import { lineShapeOf } from "../../../../../src/sources/logs/learning/line-shape.ts";
 import { LogSample } from "../../../../../src/sources/logs/learning/log-sample.ts";
 import { readByForm } from "../../../../../src/sources/logs/programs/line-form.ts";

@@ -27,8 +27,8 @@ async function browserThat(name: string, rest: string): Promise<string> {
 }
 
 function runBrowsersWithNode(context: TestContext): void {
-  replaceSpawn(context, (program, words) =>
-    dirname(program) === folder && existsSync(program) ? [program, ...words] : undefined,
+  replaceSpawn(context, (program, args) =>
+    dirname(program) === folder && existsSync(program) ? [program, ...args] : undefined,
   );
 }
 
@@ -88,8 +88,8 @@ test("cancelling ends the browser, and removes its profile", async (context) => 
   const cancelling = new AbortController();
   const printing = printPdf(releasedReport, out, { browser, t, signal: cancelling.signal });
   const profile = await until("the browser to start", async () => {
-    const words = await readFile(`${browser}.words`, "utf8").catch(() => "");
-    return /^--user-data-dir=(.+)\n/m.exec(words)?.[1];
+    const args = await readFile(`${browser}.words`, "utf8").catch(() => "");
+    return /^--user-data-dir=(.+)\n/m.exec(args)?.[1];
   });
   assert(existsSync(dirname(profile)));
   cancelling.abort();

@@ -8,7 +8,7 @@ import {
 } from "../../../../../src/views/panel/log-table/model.ts";
 import type { NodePicture } from "../../../../../src/views/panel/protocol/protocol.ts";
 import { commitBrackets, termBrackets } from "../../../../../src/views/panel/log-table/brackets.ts";
-import { rowNotes, valuesTexts } from "../../../../../src/views/panel/log-table/words.ts";
+import { rowNotes, valuesTexts } from "../../../../../src/views/panel/log-table/labels.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { node as pictured, picture } from "../pictures.ts";
 

@@ -4,7 +4,7 @@ import {
   firstAfter,
   positionAfterKey,
 } from "../../../../../src/views/panel/log-table/scrolling.ts";
-import { cellLabel } from "../../../../../src/views/panel/log-table/words.ts";
+import { cellLabel } from "../../../../../src/views/panel/log-table/labels.ts";
 import { logTableModel } from "../../../../../src/views/panel/log-table/model.ts";
 import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { holding, picture } from "../pictures.ts";

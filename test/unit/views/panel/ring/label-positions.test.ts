@@ -5,20 +5,23 @@ import {
   ringLayout,
   type RingLayout,
 } from "../../../../../src/views/panel/ring/ring-layout.ts";
-import { placeWords, type WordSize } from "../../../../../src/views/panel/ring/label-positions.ts";
+import {
+  placeNodeLabels,
+  type NodeLabelSize,
+} from "../../../../../src/views/panel/ring/label-positions.ts";
 
 function scene(
   count: number,
   width: number,
   height: number,
-): { readonly layout: RingLayout; readonly words: readonly WordSize[] } {
+): { readonly layout: RingLayout; readonly labels: readonly NodeLabelSize[] } {
   const ids = Array.from({ length: count }, (_, at) => `n${at + 1}`);
   const layout = ringLayout(ids, width, height);
   assert(layout !== null);
-  const words = ids.map((id) => {
+  const labels = ids.map((id) => {
     return { id, width: 120, titleWidth: 60, weight: 0, away: layout.radius + 12 };
   });
-  return { layout, words };
+  return { layout, labels };
 }
 
 const sizes = [
@@ -31,8 +34,8 @@ const sizes = [
 test("words cover neither nodes nor each other, and stay inside, whatever the size", () => {
   for (const [width, height] of sizes) {
     for (let count = 1; count <= 9; count++) {
-      const { layout, words } = scene(count, width, height);
-      const boxes = [...placeWords(words, layout, [], { width, height }).values()];
+      const { layout, labels } = scene(count, width, height);
+      const boxes = [...placeNodeLabels(labels, layout, [], { width, height }).values()];
       for (const [at, { box }] of boxes.entries()) {
         const about = `${count} nodes in ${width} × ${height}`;
         assert(box.left >= 0 && box.left + box.width <= width, about);
@@ -55,8 +58,8 @@ test("words cover neither nodes nor each other, and stay inside, whatever the si
 
 test("all nodes of a small cluster have both lines", () => {
   for (const count of [1, 3, 5]) {
-    const { layout, words } = scene(count, 430, 500);
-    const positions = placeWords(words, layout, [], { width: 430, height: 500 });
+    const { layout, labels } = scene(count, 430, 500);
+    const positions = placeNodeLabels(labels, layout, [], { width: 430, height: 500 });
     assert.equal(positions.size, count);
     assert([...positions.values()].every(({ lines }) => lines === 2));
   }
@@ -64,30 +67,30 @@ test("all nodes of a small cluster have both lines", () => {
 
 test("where there is little room, who matters more keeps its words", () => {
   const space = { width: 280, height: 120 };
-  const { layout: ring, words } = scene(2, space.width, space.height);
-  const positions = new Map(words.map(({ id }, at) => [id, { x: 95 + 90 * at, y: 80 }]));
+  const { layout: ring, labels } = scene(2, space.width, space.height);
+  const positions = new Map(labels.map(({ id }, at) => [id, { x: 95 + 90 * at, y: 80 }]));
   const layout = { ...ring, positions };
-  const all = placeWords(words, layout, [], space);
-  const without = words.find(({ id }) => all.get(id)?.lines !== 2);
+  const all = placeNodeLabels(labels, layout, [], space);
+  const without = labels.find(({ id }) => all.get(id)?.lines !== 2);
   assert(without !== undefined, "there was room for all");
-  const weighed = words.map((word) => ({ ...word, weight: word === without ? 1 : 0 }));
-  assert.equal(placeWords(weighed, layout, [], space).get(without.id)?.lines, 2);
+  const weighed = labels.map((label) => ({ ...label, weight: label === without ? 1 : 0 }));
+  assert.equal(placeNodeLabels(weighed, layout, [], space).get(without.id)?.lines, 2);
 });
 
 test("words keep clear of what is there already", () => {
-  const { layout, words } = scene(5, 430, 500);
+  const { layout, labels } = scene(5, 430, 500);
   const space = { width: 430, height: 500 };
-  const before = placeWords(words, layout, [], space).get("n1");
+  const before = placeNodeLabels(labels, layout, [], space).get("n1");
   assert(before !== undefined);
-  const after = placeWords(words, layout, [before.box], space).get("n1");
+  const after = placeNodeLabels(labels, layout, [before.box], space).get("n1");
   assert(after === undefined || !overlaps(after.box, before.box));
 });
 
 test("a text that fits nowhere is shown in its shorter form, and only then", () => {
-  const { layout, words } = scene(4, 290, 335);
-  const placed = (more: Partial<WordSize>) => {
-    const word = { ...(words[0] ?? assert.fail()), ...more };
-    return placeWords([word], layout, [], { width: 290, height: 335 }).get(word.id);
+  const { layout, labels } = scene(4, 290, 335);
+  const placed = (more: Partial<NodeLabelSize>) => {
+    const label = { ...(labels[0] ?? assert.fail()), ...more };
+    return placeNodeLabels([label], layout, [], { width: 290, height: 335 }).get(label.id);
   };
   assert.equal(placed({ width: 300, titleWidth: 300 }), undefined);
   assert.equal(placed({ width: 300, titleWidth: 300, shortWidth: 60 })?.isShort, true);

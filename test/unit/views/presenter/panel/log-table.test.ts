@@ -35,8 +35,8 @@ function momentOf(logs: readonly Log[]): Moment {
 
 function rowsOf(logs: readonly Log[], first = 1) {
   const members = logs.map((_, at) => ({ id: `n${at + 1}`, name: "", address: "" }));
-  const words = { t: inEnglish, nameOf: (id: string) => id };
-  const picture = logTablePicture(momentOf(logs), members, { first, columns: 9 }, words);
+  const format = { t: inEnglish, nameOf: (id: string) => id };
+  const picture = logTablePicture(momentOf(logs), members, { first, columns: 9 }, format);
   return { rows: Object.values(picture.rows), commands: picture.commands };
 }
 

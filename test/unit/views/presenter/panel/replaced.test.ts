@@ -53,8 +53,8 @@ function outputOf(history: History, node: NodeId): readonly string[] {
 }
 
 function allIn(history: History): readonly string[] {
-  const words = { t: inEnglish, nameOf: (id: NodeId) => id };
-  return history.replacedBetween(0, history.count).map((each) => replacementText(each, words));
+  const format = { t: inEnglish, nameOf: (id: NodeId) => id };
+  return history.replacedBetween(0, history.count).map((each) => replacementText(each, format));
 }
 
 function played(text: string): History {

@@ -2,12 +2,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { shortened } from "../../../../../src/cluster/index.ts";
 import { entryText } from "../../../../../src/views/wording/sentences/entry-text.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/words.ts";
+import { inEnglish } from "../../../../../src/views/wording/sentences/format-context.ts";
 
-const words = { t: inEnglish, nameOf: (id: string) => id };
+const format = { t: inEnglish, nameOf: (id: string) => id };
 
 test("an entry says what was typed", () => {
-  const said = (command: string) => entryText({ kind: "command", term: 1, command }, words);
+  const said = (command: string) => entryText({ kind: "command", term: 1, command }, format);
   assert.equal(said('{"x": 1}'), "x=1");
   assert.equal(said('{"x": 1, "y": "two"}'), 'x=1, y="two"');
   assert.equal(said(String.raw`{"\u4f60": "\u4e16\u754c \ud83d\ude80"}`), '你="世界 🚀"');
@@ -15,7 +15,7 @@ test("an entry says what was typed", () => {
   assert.equal(said("{}"), "{}");
   assert.equal(said("no JSON"), "no JSON");
   assert.equal(said('{"a\\u202eb\\n": 1}'), "a�b�=1");
-  assert.equal(entryText({ kind: "noOp", term: 1 }, words), "empty (no-op)");
+  assert.equal(entryText({ kind: "noOp", term: 1 }, format), "empty (no-op)");
   const long = said(`{"x": "${"y".repeat(60_000)}"}`);
   assert.equal(long.length, 200);
   assert(long.endsWith("…"));

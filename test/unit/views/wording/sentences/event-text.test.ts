@@ -1,21 +1,21 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { eventText, eventLevelOf } from "../../../../../src/views/wording/sentences/event-text.ts";
-import { events, words } from "../../presenter/stormy-cluster.ts";
+import { events, format } from "../../presenter/stormy-cluster.ts";
 
 test("every event of a stormy cluster is a sentence that names its node", () => {
   const kinds = new Set(events.map(({ kind }) => kind));
   assert(kinds.size >= 20, `only ${[...kinds].join(", ")}`);
   for (const event of events) {
-    const text = eventText(event, words);
-    if (event.node !== null) assert(text.includes(words.nameOf(event.node)), text);
+    const text = eventText(event, format);
+    if (event.node !== null) assert(text.includes(format.nameOf(event.node)), text);
     assert.doesNotMatch(text, /undefined|null|\[object|\{\d|\bn[123]\b/);
   }
 });
 
 test("a cluster whose logs are played is not called a test", () => {
   const begins = { seq: 0, time: 0, node: null, kind: "testBegan", name: "region 8" } as const;
-  assert.equal(eventText(begins, words), "Beginning of region 8");
+  assert.equal(eventText(begins, format), "Beginning of region 8");
 });
 
 test("what a reader of the output sees at the default level is what changes a cluster", () => {

@@ -2,14 +2,14 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Message } from "../../../../../src/raft/index.ts";
 import { messageFields } from "../../../../../src/views/wording/sentences/message-text.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/words.ts";
+import { inEnglish } from "../../../../../src/views/wording/sentences/format-context.ts";
 
-const words = { t: inEnglish, nameOf: (id: string) => id };
+const format = { t: inEnglish, nameOf: (id: string) => id };
 
 test("the fields of a message are those of Figure 2", () => {
   const envelope = { from: "n1", to: "n2", term: 3 };
   const fieldsOf = (message: Message) =>
-    messageFields(message, words).map((field) => field.join(" "));
+    messageFields(message, format).map((field) => field.join(" "));
   assert.deepEqual(
     fieldsOf({ kind: "RequestVote", ...envelope, lastLogIndex: 4, lastLogTerm: 2 }),
     ["term 3", "candidateId n1", "lastLogIndex 4", "lastLogTerm 2"],

@@ -2,11 +2,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Coming } from "../../../../../src/run/history/index.ts";
 import { outlookTexts } from "../../../../../src/views/wording/sentences/outlook-texts.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/words.ts";
+import { inEnglish } from "../../../../../src/views/wording/sentences/format-context.ts";
 
 // Tests the sentences about what must happen next.
 
-const words = { t: inEnglish, nameOf: (id: string) => id };
+const format = { t: inEnglish, nameOf: (id: string) => id };
 const was = { term: 4, role: "follower", commitIndex: 6 } as const;
 const hears = { from: "n1", message: "AppendEntries", at: 340, ...was } as const;
 
@@ -141,7 +141,7 @@ const cases: readonly (readonly [Coming, ...string[]])[] = [
 
 for (const [coming, ...expected] of cases) {
   test(expected.join(" "), () => {
-    const lines = outlookTexts([coming], words);
+    const lines = outlookTexts([coming], format);
     const told = lines.map(({ at, text }) => (at === null ? text : `${at}: ${text}`));
     assert.deepEqual(told, expected);
     for (const { section } of lines) assert.match(section, /^(?:dissertation )?§/);

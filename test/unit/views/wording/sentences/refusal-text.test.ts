@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Refusal } from "../../../../../src/trace/index.ts";
 import { refusalText } from "../../../../../src/views/wording/sentences/refusal-text.ts";
-import { words } from "../../presenter/stormy-cluster.ts";
+import { format } from "../../presenter/stormy-cluster.ts";
 
 test("a refusal says what to do about it where something can be done", () => {
   const refusals: readonly (readonly [Refusal, RegExp])[] = [
@@ -14,5 +14,5 @@ test("a refusal says what to do about it where something can be done", () => {
     [{ kind: "badSpeed", slowest: 0.01, fastest: 100 }, /between 0\.01 and 100/],
     [{ kind: "linkIsCut", from: "n1", to: "n2" }, /from node1 to node2 is already cut/],
   ];
-  for (const [reason, text] of refusals) assert.match(refusalText(reason, words), text);
+  for (const [reason, text] of refusals) assert.match(refusalText(reason, format), text);
 });

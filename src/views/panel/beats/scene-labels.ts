@@ -7,7 +7,7 @@ import type { NodePicture, Picture, SceneClient, ScenePicture } from "../protoco
 type Cluster = Pick<Picture, "members" | "nodes" | "cutLinks">;
 
 /** The texts of a node in the simple picture. They use no word before the picture draws its part. */
-export interface SceneNodeWords {
+export interface FormattedSceneNode {
   readonly inside: string;
   readonly term: string;
   readonly label: string;
@@ -15,19 +15,19 @@ export interface SceneNodeWords {
   readonly spoken: string;
 }
 
-export function sceneNodeWords(
+export function formatSceneNode(
   node: NodePicture,
   scene: ScenePicture,
   cluster: Cluster,
   t: Translate,
-): SceneNodeWords {
+): FormattedSceneNode {
   const { parts, values, logs } = scene;
   const [hasRoles, isUp] = [parts.includes("roles"), node.life === "running"];
   const name = hasRoles ? nameIn(cluster)(node.id) : t("server");
   // A candidate counts its own vote only when it has saved it. The picture shows no disks.
   const { counted } = ballotTallies(node, cluster)[0];
   const votes = counted <= 1 ? t("1 vote") : t("{0} votes", counted);
-  const role = isUp ? (hasRoles ? roleWord(node, t) : "") : t("crashed");
+  const role = isUp ? (hasRoles ? formatRole(node, t) : "") : t("crashed");
   const tally = isUp && hasRoles && node.role === "candidate" ? votes : "";
   const term = isUp && parts.includes("terms") ? t("term {0}", node.currentTerm) : "";
   const value = values[node.id];
@@ -47,13 +47,13 @@ export function sceneNodeWords(
 }
 
 /** A node is called a follower only once it has a leader to follow. */
-function roleWord({ role, leaderId }: NodePicture, t: Translate): string {
+function formatRole({ role, leaderId }: NodePicture, t: Translate): string {
   if (role === "follower") return leaderId === null ? "" : t("follower");
   return role === "leader" ? t("leader") : t("candidate");
 }
 
 /** What the screen of a client shows. */
-export function clientWord({ state }: SceneClient, t: Translate): string {
+export function formatClientState({ state }: SceneClient, t: Translate): string {
   switch (state) {
     case "idle":
       return "";
@@ -73,9 +73,9 @@ export function sceneLines(scene: ScenePicture, cluster: Cluster, t: Translate):
   const nameOf = nameIn(cluster);
   const [side] = sidesOf(cluster);
   return [
-    ...cluster.nodes.map((node) => sceneNodeWords(node, scene, cluster, t).spoken),
+    ...cluster.nodes.map((node) => formatSceneNode(node, scene, cluster, t).spoken),
     ...scene.clients.flatMap((client) =>
-      client.state === "idle" ? [] : `${client.name}: ${clientWord(client, t)}`,
+      client.state === "idle" ? [] : `${client.name}: ${formatClientState(client, t)}`,
     ),
     ...(side === undefined
       ? []

@@ -8,15 +8,15 @@ import type { BeatPicture } from "../../protocol/protocol.ts";
 const longText = 112;
 
 /** The large sentence, with the choices of a question or the verdict on a guess. */
-export function beatWords(
+export function renderBeatCaption(
   beat: BeatPicture,
   t: Translate,
   send: Send,
 ): TemplateResult | typeof nothing {
   const { text, isThere, paragraphs, section, choices, guess, end } = beat;
   if (end !== null) return nothing;
-  const words = text === "" ? t("Watch closely.") : text;
-  const pieces = words
+  const caption = text === "" ? t("Watch closely.") : text;
+  const pieces = caption
     .split("**")
     .map((piece, index) => (index % 2 === 1 ? html`<b>${piece}</b>` : piece));
   const isRight = guess?.answer != null && guess.chosen === guess.answer;
@@ -25,7 +25,7 @@ export function beatWords(
     class="beat-words ${isThere ? "" : "is-passing"}"
     tabindex=${paragraphs.length > 0 ? 0 : nothing}
   >
-    <p class="beat-text ${words.length > longText ? "is-long" : ""}">${pieces}</p>
+    <p class="beat-text ${caption.length > longText ? "is-long" : ""}">${pieces}</p>
     <div class="beat-choices">
       ${choices.map(({ text: choice }, index) => html`<button class="button" @click=${predict(index)}>${choice}</button>`)}
       ${

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { visibleNamesIn } from "../../../../support/visible-names.ts";
-import { tellingWords } from "../../../../../src/sources/logs/index.ts";
+import { prefilterKeywords } from "../../../../../src/sources/logs/index.ts";
 
 const folder = new URL("../../../../../src/sources/logs/programs/", import.meta.url);
 
@@ -36,8 +36,8 @@ const details: Readonly<Record<string, readonly string[]>> = {
 for (const file of visibleNamesIn(folder).filter((name) => !withoutSentences.test(name))) {
   test(`each sentence that ${file} looks for contains one of its words, so that no such line is skipped`, async () => {
     const exported: Record<string, unknown> = await import(new URL(file, folder).href);
-    const words = tellingWords.find((list) => Object.values(exported).includes(list));
-    assert.ok(words !== undefined, `${file} exports no words that tellingWords lists`);
+    const words = prefilterKeywords.find((list) => Object.values(exported).includes(list));
+    assert.ok(words !== undefined, `${file} exports no words that prefilterKeywords lists`);
     const code = readFileSync(new URL(file, folder), "utf8");
     const missed = sentencesWithoutWord(code, words);
     assert.doesNotMatch(

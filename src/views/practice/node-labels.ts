@@ -7,7 +7,7 @@ export function nameOnBoard({ nodes }: Board, id: NodeId): string {
 }
 
 /** Empty if the board does not tell the role. */
-export function roleWord({ isUp, role }: BoardNode, t: Translate): string {
+export function formatBoardRole({ isUp, role }: BoardNode, t: Translate): string {
   if (!isUp) return t("crashed");
   return role === null ? "" : roleText(role, t);
 }
@@ -15,11 +15,15 @@ export function roleWord({ isUp, role }: BoardNode, t: Translate): string {
 /** The role and the term, as far as the board tells them. */
 export function formatRoleAndTerm(node: BoardNode, t: Translate): string {
   const term = node.currentTerm === null ? "" : t("term {0}", node.currentTerm);
-  return [roleWord(node, t), term].filter((part) => part !== "").join(", ");
+  return [formatBoardRole(node, t), term].filter((part) => part !== "").join(", ");
 }
 
 /** The votes that a candidate has, or the vote that another node has given. */
-export function voteWords({ id, votes, votedFor }: BoardNode, board: Board, t: Translate): string {
+export function formatVotes(
+  { id, votes, votedFor }: BoardNode,
+  board: Board,
+  t: Translate,
+): string {
   if (votes.length === 1) return t("1 vote so far");
   if (votes.length > 1) return t("{0} votes so far", votes.length);
   if (votedFor === null) return "";
@@ -27,7 +31,7 @@ export function voteWords({ id, votes, votedFor }: BoardNode, board: Board, t: T
 }
 
 /** Whose votes a candidate has; empty for other nodes. */
-export function votersWords({ votes }: BoardNode, board: Board, t: Translate): string {
+export function formatVoters({ votes }: BoardNode, board: Board, t: Translate): string {
   const names = votes.map((id) => nameOnBoard(board, id));
   return names.length === 0 ? "" : t("votes from {0}", joined(names, t));
 }

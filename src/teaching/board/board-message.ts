@@ -4,10 +4,10 @@ import type { BoardMessage } from "../../views/practice/index.ts";
 import { messageFields, messageLabel } from "../../views/wording/sentences/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import {
+  formatEntryIndexRange,
+  formatEntryWithIndex,
+  formatRangeWithTerms,
   nodeName,
-  placedWords,
-  rangeWords,
-  termedRangeWords,
 } from "../../views/wording/narrator/index.ts";
 import { voteReasonOf } from "../../trace/index.ts";
 
@@ -53,8 +53,8 @@ function saysOf(letter: Letter, showsCommands: boolean, t: Translate): string {
       if (entry === undefined) return t("I still lead term {0}", term);
       const what =
         showsCommands && entries.length === 1
-          ? placedWords({ index, entry }, t)
-          : termedRangeWords(index, entries, t);
+          ? formatEntryWithIndex({ index, entry }, t)
+          : formatRangeWithTerms(index, entries, t);
       return t("Append {0}", what);
     }
     case "AppendEntriesReply": {
@@ -104,7 +104,7 @@ function isReplyToOlderTerm({ message, inReplyTo }: Letter): boolean {
 }
 
 /** The message as the object of a sentence: `node1's vote request of term 2`. */
-export function messageWords(message: Message, t: Translate): string {
+export function formatMessagePhrase(message: Message, t: Translate): string {
   const [from, term] = [nodeName(message.from), message.term];
   switch (message.kind) {
     case "RequestVote":
@@ -117,8 +117,8 @@ export function messageWords(message: Message, t: Translate): string {
       const { prevLogIndex, entries } = message;
       if (entries.length === 0) return t("{0}'s heartbeat of term {1}", from, term);
       const range = entries.every((entry) => entry.term === term)
-        ? rangeWords(prevLogIndex + 1, prevLogIndex + entries.length, t)
-        : termedRangeWords(prevLogIndex + 1, entries, t);
+        ? formatEntryIndexRange(prevLogIndex + 1, prevLogIndex + entries.length, t)
+        : formatRangeWithTerms(prevLogIndex + 1, entries, t);
       return t("{0}'s message of term {1} with {2}", from, term, range);
     }
     case "AppendEntriesReply": {

@@ -6,7 +6,7 @@ import { createTranslator, type Translate } from "../index.ts";
 export type NameOf = (id: NodeId) => string;
 
 /** How to write texts about a run: the language, and the names of its nodes. */
-export interface Words {
+export interface FormatContext {
   readonly t: Translate;
   readonly nameOf: NameOf;
   /** True for a student's own nodes, of which only the messages are known. */
@@ -26,7 +26,7 @@ export function namesOf(
  * Checks use the ids of nodes, but users know their names. Text in quotes stays as it is, because a
  * user wrote it.
  */
-export function inNames(text: string, { nameOf }: Words): string {
+export function inNames(text: string, { nameOf }: FormatContext): string {
   return text.replace(/"(?:[^"\\]|\\.)*"?|\bn\d{1,4}\b/g, (found) =>
     found.startsWith('"') ? found : nameOf(found),
   );

@@ -230,8 +230,8 @@ export function evidenceTexts(
 
 /** The tester's complaint; undefined if there is none. Its further lines are about goroutines, or repeat the first. */
 export function endingText({ complaint }: Diagnosis, t: Translate): string | undefined {
-  const [words = ""] = complaint.split("\n", 1);
-  return words === "" ? undefined : t("The test ended with: {0}", words.trim());
+  const [firstLine = ""] = complaint.split("\n", 1);
+  return firstLine === "" ? undefined : t("The test ended with: {0}", firstLine.trim());
 }
 
 /** The tester's complaint, unless it is the headline. */

@@ -15,10 +15,15 @@ export function cellLabel(
   const cell = row.cells[at];
   const index = model.first + at;
   if (cell === undefined || isEmpty(cell)) {
-    return t("index {0}, on {1}: {2}", index, name, cellWord(cell?.kind ?? "missing", row, t));
+    return t(
+      "index {0}, on {1}: {2}",
+      index,
+      name,
+      formatCellKind(cell?.kind ?? "missing", row, t),
+    );
   }
-  const words = [
-    cellWord(cell.kind, row, t),
+  const texts = [
+    formatCellKind(cell.kind, row, t),
     ...(cell.isApplied ? [t("applied")] : []),
     ...(cell.isSaved ? [] : [t("not durable")]),
     ...(cell.isBroken ? [t("a broken rule")] : []),
@@ -28,7 +33,7 @@ export function cellLabel(
     withCommand(index, cell.command),
     cell.term,
     name,
-    words.join(", "),
+    texts.join(", "),
   );
 }
 
@@ -71,7 +76,7 @@ export function withCommand(number: number, command: string): string {
   return command === "" ? String(number) : `${number}, ${command}`;
 }
 
-export function cellWord(kind: CellKind, { node }: LogTableRow, t: Translate): string {
+export function formatCellKind(kind: CellKind, { node }: LogTableRow, t: Translate): string {
   const isLogged = node.logged !== undefined;
   switch (kind) {
     case "committed":

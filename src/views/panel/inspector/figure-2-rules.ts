@@ -1,7 +1,7 @@
 import type { Translate } from "../../wording/index.ts";
 import type { FigureRule } from "../../../trace/index.ts";
 
-export interface RuleWords {
+export interface FormattedRule {
   readonly rule: FigureRule;
   readonly text: string;
   readonly section: string;
@@ -10,7 +10,7 @@ export interface RuleWords {
 /** A part of Figure 2 with its rules. */
 export interface RuleGroup {
   readonly title: string;
-  readonly rules: readonly RuleWords[];
+  readonly rules: readonly FormattedRule[];
 }
 
 /** The rules of Figure 2 in our own words, grouped and ordered as in the figure. */
@@ -124,6 +124,6 @@ export function ruleGroups(t: Translate): readonly RuleGroup[] {
   ];
 }
 
-function of(rule: FigureRule, section: string, text: string): RuleWords {
+function of(rule: FigureRule, section: string, text: string): FormattedRule {
   return { rule, section, text };
 }

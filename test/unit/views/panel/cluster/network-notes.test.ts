@@ -143,15 +143,15 @@ test("a link says how it is, each way where the two differ", () => {
 });
 
 test("a few words say what there is to heal", () => {
-  const words = (more: Partial<Picture>) => faultsText(picture(nodes(), more), t);
-  assert.equal(words({}), "");
-  assert.equal(words({ cutLinks: apart(["n1", "n2"], ["n3", "n4", "n5"]) }), "Partitioned");
-  assert.equal(words({ cutLinks: cuts("n1-n2") }), "1 link cut");
-  assert.equal(words({ cutLinks: cuts("n1-n2", "n1>n3") }), "2 links cut");
+  const faultsOf = (more: Partial<Picture>) => faultsText(picture(nodes(), more), t);
+  assert.equal(faultsOf({}), "");
+  assert.equal(faultsOf({ cutLinks: apart(["n1", "n2"], ["n3", "n4", "n5"]) }), "Partitioned");
+  assert.equal(faultsOf({ cutLinks: cuts("n1-n2") }), "1 link cut");
+  assert.equal(faultsOf({ cutLinks: cuts("n1-n2", "n1>n3") }), "2 links cut");
   const linkFault = { from: null, to: null, delay: { min: 5, max: 5 }, loss: 0.5 };
-  assert.equal(words({ disturbances: [linkFault] }), "slow and lossy links");
+  assert.equal(faultsOf({ disturbances: [linkFault] }), "slow and lossy links");
   assert.equal(
-    words({ cutLinks: cuts("n1-n2"), disturbances: [{ ...linkFault, loss: 0 }] }),
+    faultsOf({ cutLinks: cuts("n1-n2"), disturbances: [{ ...linkFault, loss: 0 }] }),
     "1 link cut, slow links",
   );
 });

@@ -32,7 +32,7 @@ export function isolationOf(
     .filter(({ from, to }) => !cutLinks.has(linkName(from, to)));
   if (missing.length === 0) return [];
   const cut = new Set([...cutLinks, ...missing.map(({ from, to }) => linkName(from, to))]);
-  const groups = clearParts(members, cut);
+  const groups = partitionGroups(members, cut);
   return groups === undefined
     ? missing.map((link) => ({ kind: "cutLink", ...link }))
     : [{ kind: "partition", groups }];
@@ -42,7 +42,7 @@ export function isolationOf(
  * Divides the members into parts, if every link between two parts is cut and every link inside a part is
  * whole. Undefined if the cut links do not fit such parts.
  */
-function clearParts(
+function partitionGroups(
   members: readonly NodeId[],
   cut: ReadonlySet<string>,
 ): readonly (readonly NodeId[])[] | undefined {

@@ -17,6 +17,6 @@ export function sharedCommands(guide: TourGuide) {
     ...simulationCommands,
     ...tourCommands(guide),
     "raftLab.closeScenario": (_raw, { panel }) => closeScenario(panel),
-    "raftLab.closeRun": (_raw, parts) => closeRun(parts),
+    "raftLab.closeRun": (_raw, context) => closeRun(context),
   } satisfies CommandTable;
 }

@@ -60,7 +60,7 @@ export type {
   TextValidation,
 } from "./host/questions.ts";
 export { announce } from "./lab/announce.ts";
-export type { CommandHandler, CommandParts } from "./lab/command.ts";
+export type { CommandContext, CommandHandler } from "./lab/command.ts";
 export { Emitter } from "./lab/emitter.ts";
 export { contextsNow } from "./lab/contexts.ts";
 export { keepOpen, runOfFile } from "./lab/keep-open.ts";

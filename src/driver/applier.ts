@@ -32,7 +32,7 @@ export interface SnapshotPolicy {
 export type Apply = Extract<Effect, { kind: "apply" | "restore" }>;
 
 /** What the applier gets from its driver. */
-export interface ApplierParts {
+export interface ApplierContext {
   readonly world: World;
   readonly application: Application;
   readonly proposals: Proposals;
@@ -63,7 +63,7 @@ const maxBatchCharacters = 500_000;
  * so that no crash of the node can remove it. Then the clients that wait for the entry get their responses.
  */
 export class Applier {
-  readonly #lent: ApplierParts;
+  readonly #lent: ApplierContext;
   readonly #reads = new Reads();
   /** Committed entries and snapshots that are not applied yet, in order. */
   readonly #committed: Apply[] = [];
@@ -81,7 +81,7 @@ export class Applier {
   /** The snapshots that must be made, including the one that is being made. */
   readonly #snapshots: { readonly keep: number; readonly action: ActionId | null }[] = [];
 
-  constructor(lent: ApplierParts) {
+  constructor(lent: ApplierContext) {
     this.#lent = lent;
   }
 

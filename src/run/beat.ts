@@ -18,7 +18,7 @@ export interface Beat {
   /** The text asks the reader to cause what happens next. */
   readonly isInvitation?: true;
   /** If present, a simple picture with only these parts takes the place of the panel. */
-  readonly drawn?: readonly DrawnPart[];
+  readonly drawn?: readonly SceneLayer[];
   /** The groups of nodes that this picture points out. */
   readonly marks?: readonly { readonly nodes: readonly NodeId[]; readonly label: string }[];
   readonly commentary?: Commentary;
@@ -30,8 +30,8 @@ export interface BeatChoice {
   readonly node: NodeId | null;
 }
 
-export const drawnParts = ["roles", "timers", "heartbeats", "clients", "logs", "terms"] as const;
-export type DrawnPart = (typeof drawnParts)[number];
+export const sceneLayers = ["roles", "timers", "heartbeats", "clients", "logs", "terms"] as const;
+export type SceneLayer = (typeof sceneLayers)[number];
 
 /** The longer texts of a beat that explains the panel and the paper. */
 export interface Commentary {

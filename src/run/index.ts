@@ -1,5 +1,5 @@
 export { Outcomes, type ActionOutcome } from "./outcomes.ts";
-export { drawnParts, type Beat, type Commentary, type DrawnPart } from "./beat.ts";
+export { sceneLayers, type Beat, type Commentary, type SceneLayer } from "./beat.ts";
 export { Run, type RunListener, type RunOptions } from "./run.ts";
 export { search } from "./search.ts";
 export {

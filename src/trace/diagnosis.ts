@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { oldCauseParts } from "./old-cause-parts.ts";
+import { parseLegacyCause } from "./parse-legacy-cause.ts";
 import { countSchema } from "./schema-values.ts";
 
 // These objects are not strict, so that a later version can add fields to a saved diagnosis.
@@ -65,7 +65,7 @@ const earlierSchema = v.object({
 });
 
 function asToday<Saved extends v.InferOutput<typeof causeSchema>>(cause: Saved): Saved {
-  return { ...cause, parts: cause.parts ?? oldCauseParts(cause.text, cause.fact) };
+  return { ...cause, parts: cause.parts ?? parseLegacyCause(cause.text, cause.fact) };
 }
 
 const stepSchema = v.object({ text: v.string(), seq: v.optional(countSchema) });

@@ -73,7 +73,7 @@ export class Workbench {
   readonly #isNewUser: boolean;
   #page: Page;
 
-  private constructor(parts: {
+  private constructor(context: {
     page: Page;
     home: string;
     workspace: string;
@@ -82,13 +82,13 @@ export class Workbench {
     server: RunningServer;
     browser: Browser;
   }) {
-    this.#page = parts.page;
-    this.#home = parts.home;
-    this.workspace = parts.workspace;
-    this.#isNewUser = parts.isNewUser;
-    this.#version = parts.version;
-    this.#server = parts.server;
-    this.#browser = parts.browser;
+    this.#page = context.page;
+    this.#home = context.home;
+    this.workspace = context.workspace;
+    this.#isNewUser = context.isNewUser;
+    this.#version = context.version;
+    this.#server = context.server;
+    this.#browser = context.browser;
   }
 
   static async open(options: WorkbenchOptions): Promise<Workbench> {

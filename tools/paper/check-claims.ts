@@ -1,6 +1,6 @@
 import type { Millis } from "../../src/raft/index.ts";
 import { allLines, lineOf, told, type Figure16, type MeasuredLine } from "./figure-16.ts";
-import { longest, mean, median, partOver, shortest } from "./measure.ts";
+import { fractionOver, longest, mean, median, shortest } from "./measure.ts";
 import { percentText, timeText } from "./text.ts";
 
 /** A statement of the paper about its figure. */
@@ -29,7 +29,7 @@ const claims: readonly Claim[] = [
     name: "splitForLong",
     about: "150–150 ms: trials that take more than 10 s",
     paper: "consistently",
-    measure: (figure) => partOver(lineOf(figure, 150, 150), 10_000),
+    measure: (figure) => fractionOver(lineOf(figure, 150, 150), 10_000),
     text: percentText,
     min: 0.4,
     max: 1,

@@ -57,6 +57,6 @@ export function mean({ trials, times }: Measured): Millis {
 }
 
 /** The part of the trials that took longer than `millis`. */
-export function partOver({ trials, times }: Measured, millis: Millis): number {
+export function fractionOver({ trials, times }: Measured, millis: Millis): number {
   return 1 - times.filter((time) => time <= millis).length / trials;
 }

@@ -1,7 +1,7 @@
 import type { Millis } from "../../src/raft/index.ts";
 import { allLines, lineOf, told, type Figure16 } from "./figure-16.ts";
 import type { ClaimVerdict } from "./check-claims.ts";
-import { longest, median, partOver, type Measured, type Series } from "./measure.ts";
+import { fractionOver, longest, median, type Measured, type Series } from "./measure.ts";
 import { percentText, thousands, timeText } from "./text.ts";
 import { maxTrialMillis } from "./trial.ts";
 import type { Variation } from "./variations.ts";
@@ -63,7 +63,7 @@ ${aboutLongest(report)}
 function aboutJitter({ figure, jitter }: Report): string {
   const without = lineOf(figure, 150, 150);
   const never = 1 - without.times.length / without.trials;
-  return `**Without randomness, the paper's servers always found a leader in the end.** Here ${percentText(never)} of the trials have no leader after ${maxTrialMillis / 1000} s, and ${percentText(1 - partOver(without, 10_000))} take less than 10 s. Simulated clocks are exact, unlike real ones, so the servers time out with the same gaps in every election. With timeouts of 150 to 150.02 ms the median is ${timeText(median(jitter))}, where the paper has ${timeText(without.paper.median)}.`;
+  return `**Without randomness, the paper's servers always found a leader in the end.** Here ${percentText(never)} of the trials have no leader after ${maxTrialMillis / 1000} s, and ${percentText(1 - fractionOver(without, 10_000))} take less than 10 s. Simulated clocks are exact, unlike real ones, so the servers time out with the same gaps in every election. With timeouts of 150 to 150.02 ms the median is ${timeText(median(jitter))}, where the paper has ${timeText(without.paper.median)}.`;
 }
 
 function aboutLongest({ longestOf200, series }: Report): string {

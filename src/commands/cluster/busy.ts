@@ -1,7 +1,7 @@
 import type { Refused } from "../host/command-results.ts";
-import type { CommandParts } from "../lab/command.ts";
+import type { CommandContext } from "../lab/command.ts";
 
-export function refuseBusy({ host, lab }: Pick<CommandParts, "host" | "lab">): Refused {
+export function refuseBusy({ host, lab }: Pick<CommandContext, "host" | "lab">): Refused {
   if (lab.started.kind !== "running") {
     return host.refuse(host.t("A cluster is still starting or stopping. Try again in a moment."));
   }

@@ -1,7 +1,7 @@
 import { refusalText } from "../../views/wording/sentences/index.ts";
 import { isSelectedArgument, justReturned } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
-import type { CommandHandler, CommandParts, CommandTable } from "../lab/command.ts";
+import type { CommandContext, CommandHandler, CommandTable } from "../lab/command.ts";
 import type { Panel } from "../lab/panel.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
 import { selectedNode } from "../lab/selected.ts";
@@ -66,15 +66,15 @@ export function whileRunning(
   command: (
     raw: unknown,
     running: RunningCluster,
-    parts: CommandParts,
+    context: CommandContext,
     isByHand: boolean,
   ) => unknown,
 ): CommandHandler {
-  return (raw, parts, isByHand) => {
-    const { host, lab } = parts;
+  return (raw, context, isByHand) => {
+    const { host, lab } = context;
     const { running } = lab;
-    if (running !== undefined) return command(raw, running, parts, isByHand);
-    if (lab.state.kind !== "idle") return refuseBusy(parts);
+    if (running !== undefined) return command(raw, running, context, isByHand);
+    if (lab.state.kind !== "idle") return refuseBusy(context);
     return host.refuse(
       host.t("No cluster is running. Start one first."),
       host.has("raftLab.startCluster")
@@ -90,11 +90,11 @@ export function whileRunning(
  * refused.
  */
 function onCluster(command: ClusterCommand): CommandHandler {
-  return whileRunning((raw, running, parts, isByHand) => {
-    const { host, panel } = parts;
+  return whileRunning((raw, running, context, isByHand) => {
+    const { host, panel } = context;
     const shown = isByHand ? shownBy(panel) : "live";
     if (isOtherRun(shown)) return refuseOverOtherRun(shown, host);
-    const meant = meantBy(raw, parts);
+    const meant = meantBy(raw, context);
     if (shown === "past") returnToLive(panel);
     const given = shown === "past" ? justReturned(meant) : meant;
     return command(given, running, host, panel);
@@ -103,11 +103,11 @@ function onCluster(command: ClusterCommand): CommandHandler {
 
 /** Makes a command that a student's own nodes cannot obey. It is refused before it asks anything. */
 function onOurNodes(command: ClusterCommand): CommandHandler {
-  return (raw, parts, isByHand) => {
-    const { host, lab } = parts;
+  return (raw, context, isByHand) => {
+    const { host, lab } = context;
     const { running } = lab;
     if (running?.isOwnProgram === true) return host.refuse(refusalText(notOffered, running.format));
-    return onCluster(command)(raw, parts, isByHand);
+    return onCluster(command)(raw, context, isByHand);
   };
 }
 
@@ -132,7 +132,7 @@ function asClient(kind: "submit" | "read", command: ClusterCommand): CommandHand
  * If a key of the panel called the command, the argument is the node that is selected in the panel, if
  * there is one.
  */
-export function meantBy(raw: unknown, { panel }: CommandParts): unknown {
+export function meantBy(raw: unknown, { panel }: CommandContext): unknown {
   return isSelectedArgument(raw) ? (selectedNode(panel.session) ?? undefined) : raw;
 }
 
@@ -143,7 +143,7 @@ export function meantBy(raw: unknown, { panel }: CommandParts): unknown {
 function stopCluster(
   _raw: unknown,
   _running: RunningCluster,
-  { lab, panel }: CommandParts,
+  { lab, panel }: CommandContext,
   isByHand: boolean,
 ): Promise<void> {
   if (isByHand && shownBy(panel) !== "live") returnToLive(panel);
@@ -154,10 +154,10 @@ function stopCluster(
  * Sets the speed of the run that the user looks at. That may be a scenario or a saved run, while the
  * cluster goes on behind it.
  */
-function setSpeedOfShown(raw: unknown, parts: CommandParts, isByHand: boolean): unknown {
-  const { panel, lab } = parts;
+function setSpeedOfShown(raw: unknown, context: CommandContext, isByHand: boolean): unknown {
+  const { panel, lab } = context;
   const isOfRecording = isPlayed(panel) && (panel.hasFocus || lab.running === undefined);
   const isOfOwnPast = lab.latest?.isOwnProgram === true && shownBy(panel) === "past";
-  if (isOfRecording || isOfOwnPast) return setPlaybackSpeed(raw, parts);
-  return onOurNodes(setSpeed)(raw, parts, isByHand);
+  if (isOfRecording || isOfOwnPast) return setPlaybackSpeed(raw, context);
+  return onOurNodes(setSpeed)(raw, context, isByHand);
 }

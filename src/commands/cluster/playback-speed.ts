@@ -1,7 +1,7 @@
 import { speedRange } from "../../cluster/index.ts";
 import type { Refused, SpeedSet } from "../host/command-results.ts";
 import { speedArgument } from "../host/arguments.ts";
-import type { CommandParts } from "../lab/command.ts";
+import type { CommandContext } from "../lab/command.ts";
 import type { Panel } from "../lab/panel.ts";
 import { pickSpeed } from "./speed-choice.ts";
 
@@ -15,7 +15,7 @@ export function isPlayed({ otherRun, guide }: Panel): boolean {
 /** Sets the speed at which the panel plays a scenario or a saved run. */
 export async function setPlaybackSpeed(
   raw: unknown,
-  { host, panel }: CommandParts,
+  { host, panel }: CommandContext,
 ): Promise<SpeedSet | Refused | undefined> {
   const { session } = panel;
   if (session === undefined) return undefined;

@@ -1,10 +1,10 @@
 import { eventText, inNames, eventLevelOf } from "../../views/wording/sentences/index.ts";
 import { outputOffer } from "../host/host.ts";
 import { Announcer } from "./announcer.ts";
-import type { CommandParts } from "./command.ts";
+import type { CommandContext } from "./command.ts";
 
 /** Notifies the user of problems that the nodes report, and of what the checks find. */
-export function announce({ host, lab, panel }: CommandParts): { dispose(): void } {
+export function announce({ host, lab, panel }: CommandContext): { dispose(): void } {
   const announcer = new Announcer((severity, text, more) => {
     const whole = more === 0 ? text : host.t("{0} (And {1} more.)", text, more);
     host.notify(severity, whole, [outputOffer(host)]);

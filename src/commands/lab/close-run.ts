@@ -1,10 +1,10 @@
 import type { Run } from "../../run/index.ts";
-import type { CommandParts } from "./command.ts";
+import type { CommandContext } from "./command.ts";
 import type { OpenRuns, ShownRun } from "./open-runs.ts";
 import { kindOfOtherRun } from "./other-run.ts";
 import type { Panel } from "./panel.ts";
 
-type LabAndPanel = Pick<CommandParts, "lab" | "panel">;
+type LabAndPanel = Pick<CommandContext, "lab" | "panel">;
 
 /**
  * Closes the stopped simulation that the panel shows, or else the simulated cluster in front. If it was a

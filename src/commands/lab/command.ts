@@ -3,7 +3,7 @@ import type { Lab } from "./lab.ts";
 import type { Panel } from "./panel.ts";
 
 /** What every command works with. */
-export interface CommandParts {
+export interface CommandContext {
   readonly host: Host;
   readonly lab: Lab;
   readonly panel: Panel;
@@ -13,9 +13,9 @@ export interface CommandParts {
  * Carries out a command. `raw` is its argument, which can be anything; command-results.ts has the results.
  * `isByHand` is true if a user called the command and may be looking at the panel: see `isAskedByHand`.
  */
-export type CommandHandler<Parts = CommandParts> = (
+export type CommandHandler<Context = CommandContext> = (
   raw: unknown,
-  parts: Parts,
+  context: Context,
   isByHand: boolean,
 ) => unknown;
 

@@ -8,7 +8,7 @@ import type {
 import { readLevel, type Level } from "../../teaching/puzzles/index.ts";
 import type { Played, Refused } from "../host/command-results.ts";
 import type { Host } from "../host/host.ts";
-import type { CommandParts } from "../lab/command.ts";
+import type { CommandContext } from "../lab/command.ts";
 import { showScenario, toPlayScenarioResult } from "./show-scenario.ts";
 
 /** The text of a scenario, and what its host does with it. */
@@ -37,7 +37,7 @@ const keep = 100_000;
  */
 export async function playScenarioFile(
   file: ScenarioFile,
-  { host, panel }: CommandParts,
+  { host, panel }: CommandContext,
 ): Promise<Played | Refused | undefined> {
   const { name, text } = file;
   const opened = await host.withProgressIfLong(host.t("Running {0}", name), async (signal) => {

@@ -8,5 +8,5 @@ export const simulationCommands = {
   "raftLab.startSimulation": startSimulation,
   "raftLab.leaveOutRule": leaveOutRule,
   "raftLab.goOnFromHere": goOnFromHere,
-  "raftLab.closeSimulation": (_raw, parts) => closeSimulation(parts),
+  "raftLab.closeSimulation": (_raw, context) => closeSimulation(context),
 } satisfies CommandTable;

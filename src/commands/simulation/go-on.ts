@@ -14,7 +14,7 @@ import {
 import type { Branched, Refused } from "../host/command-results.ts";
 import { goOnArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
-import type { CommandParts } from "../lab/command.ts";
+import type { CommandContext } from "../lab/command.ts";
 import type { OpenRuns, ShownRun } from "../lab/open-runs.ts";
 import { runName } from "../lab/run-name.ts";
 import { hostSimulation } from "./host-simulation.ts";
@@ -29,7 +29,7 @@ const maxBranches = 20;
  */
 export async function goOnFromHere(
   raw: unknown,
-  { host, lab, panel }: CommandParts,
+  { host, lab, panel }: CommandContext,
 ): Promise<Branched | Refused | undefined> {
   const { run, session } = panel;
   if (run === undefined || session === undefined) {
@@ -154,7 +154,7 @@ function isPausedAt(history: History, seq: number): boolean {
  * Adds the original run to the open runs, so that the user can return to it. It may be a scenario or a
  * saved run.
  */
-export function addOrigin(run: Run, { host: { t }, lab, panel }: CommandParts): ShownRun {
+export function addOrigin(run: Run, { host: { t }, lab, panel }: CommandContext): ShownRun {
   const shown = { run, running: null, origin: null };
   return panel.guideOf(run) === undefined
     ? lab.runs.add({ ...shown, name: runName(run) ?? t("Original Run") })

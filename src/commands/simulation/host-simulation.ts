@@ -1,7 +1,7 @@
 import type { Action } from "../../cluster/index.ts";
 import { stopped, type RunOptions } from "../../run/index.ts";
 import { simulationSource, type Recipe } from "../../sources/simulator/index.ts";
-import type { CommandParts } from "../lab/command.ts";
+import type { CommandContext } from "../lab/command.ts";
 import { runningCluster, type RunningCluster } from "../lab/running-cluster.ts";
 
 export interface SimulationToHost extends Pick<RunOptions, "continues"> {
@@ -20,7 +20,7 @@ export interface SimulationToHost extends Pick<RunOptions, "continues"> {
  */
 export async function hostSimulation(
   { recipe, first, advice, signal = new AbortController().signal, ...options }: SimulationToHost,
-  { host, lab }: Pick<CommandParts, "host" | "lab">,
+  { host, lab }: Pick<CommandContext, "host" | "lab">,
 ): Promise<RunningCluster> {
   signal.throwIfAborted();
   const source = simulationSource(recipe, first, advice, options.continues?.seq ?? 0);

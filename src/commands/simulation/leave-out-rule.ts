@@ -3,7 +3,7 @@ import type { Played, Refused, Simulated } from "../host/command-results.ts";
 import { ruleArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 import type { PickItem } from "../host/questions.ts";
-import type { CommandParts } from "../lab/command.ts";
+import type { CommandContext } from "../lab/command.ts";
 import { experiments } from "./experiments.ts";
 import { isRule } from "./simulation-choices.ts";
 import { startSimulation } from "./start-simulation.ts";
@@ -14,14 +14,14 @@ import { startSimulation } from "./start-simulation.ts";
  */
 export async function leaveOutRule(
   raw: unknown,
-  parts: CommandParts,
+  context: CommandContext,
 ): Promise<Simulated | Played | Refused | undefined> {
-  const { host } = parts;
+  const { host } = context;
   const rule = ruleArgument(raw) ?? (await askRule(host));
   if (rule === undefined) return undefined;
   if (!isRule(rule)) return host.refuse(host.t("There is no rule {0}.", rule));
   if (experiments(host)[rule].moves !== undefined) {
-    return startSimulation({ size: 5, without: [rule] }, parts);
+    return startSimulation({ size: 5, without: [rule] }, context);
   }
   return await host.playScenario(`without-${rule}`);
 }

@@ -7,7 +7,7 @@ import {
   type SimulatorOptions,
 } from "../../sources/simulator/index.ts";
 import type { SimulationArgument } from "../host/arguments.ts";
-import type { CommandParts } from "../lab/command.ts";
+import type { CommandContext } from "../lab/command.ts";
 import type { ShownRun } from "../lab/open-runs.ts";
 import { addOrigin, nextBranchName, recipeAt } from "./go-on.ts";
 import { hostSimulation } from "./host-simulation.ts";
@@ -41,7 +41,7 @@ const eventsAtOnce = 2000;
  */
 export async function repeatSimulation(
   repetition: Repetition,
-  { host, lab, panel }: CommandParts,
+  { host, lab, panel }: CommandContext,
 ): Promise<"badStart" | "tooLarge" | undefined> {
   const { start, pauses, replaces, signal, progress } = repetition;
   const options = await optionsFor(start, host);
@@ -87,7 +87,7 @@ export async function repeatSimulation(
 
 async function optionsFor(
   start: Repetition["start"],
-  host: CommandParts["host"],
+  host: CommandContext["host"],
 ): Promise<SimulatorOptions | undefined> {
   if (start.kind === "new") {
     const choice = await chosenSimulation(start, host);

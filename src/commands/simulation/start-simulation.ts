@@ -3,7 +3,7 @@ import { newRecipe, type SimulatorOptions } from "../../sources/simulator/index.
 import type { Refused, Simulated } from "../host/command-results.ts";
 import { simulationArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
-import type { CommandParts } from "../lab/command.ts";
+import type { CommandContext } from "../lab/command.ts";
 import { experiments } from "./experiments.ts";
 import { hostSimulation } from "./host-simulation.ts";
 import { chosenSimulation } from "./simulation-choices.ts";
@@ -11,16 +11,16 @@ import { chosenSimulation } from "./simulation-choices.ts";
 /** Starts a simulated cluster, on which the user can act. It stands in front of the lab's other clusters. */
 export async function startSimulation(
   raw: unknown,
-  parts: CommandParts,
+  context: CommandContext,
 ): Promise<Simulated | Refused | undefined> {
-  const { host, lab, panel } = parts;
+  const { host, lab, panel } = context;
   const choice = await chosenSimulation(simulationArgument(raw), host);
   if (choice === undefined) return undefined;
   if (typeof choice === "string") return host.refuse(choice);
   const { options, speed } = choice;
   const first: readonly Action[] = speed === 1 ? [] : [{ kind: "setSpeed", speed }];
   const advice = experimentAdvice(options, host);
-  const running = await hostSimulation({ recipe: newRecipe(options), first, ...advice }, parts);
+  const running = await hostSimulation({ recipe: newRecipe(options), first, ...advice }, context);
   const { seed } = options;
   const name = host.t("Simulation {0}", seed);
   lab.runs.add({ name, run: running.run, running, origin: null });

@@ -3,7 +3,7 @@ import type { PanelSession } from "../../views/presenter/index.ts";
 import type { Refused } from "../host/command-results.ts";
 import { bookmarkArgument } from "../host/arguments.ts";
 import type { CommandOffer, Host } from "../host/host.ts";
-import type { CommandParts } from "../lab/command.ts";
+import type { CommandContext } from "../lab/command.ts";
 import type { Panel } from "../lab/panel.ts";
 
 /** The greatest length of a note in characters. A note must be readable beside the timeline. */
@@ -15,7 +15,7 @@ const maxNoteLength = 2000;
  */
 export async function addBookmark(
   raw: unknown,
-  { host, panel }: CommandParts,
+  { host, panel }: CommandContext,
 ): Promise<Bookmark | Refused | undefined> {
   const { session } = panel;
   if (session === undefined) return refuseWithoutRun(host);
@@ -38,7 +38,7 @@ export async function addBookmark(
  */
 export async function removeBookmark(
   raw: unknown,
-  { host, panel }: CommandParts,
+  { host, panel }: CommandContext,
 ): Promise<Bookmark | Refused | undefined> {
   const { session } = panel;
   if (session === undefined) return refuseWithoutRun(host);
@@ -56,18 +56,18 @@ export async function removeBookmark(
   return removed;
 }
 
-export function nextBookmark(_raw: unknown, parts: CommandParts): Bookmark | Refused {
-  return goBeside(1, parts);
+export function nextBookmark(_raw: unknown, context: CommandContext): Bookmark | Refused {
+  return goBeside(1, context);
 }
 
-export function previousBookmark(_raw: unknown, parts: CommandParts): Bookmark | Refused {
-  return goBeside(-1, parts);
+export function previousBookmark(_raw: unknown, context: CommandContext): Bookmark | Refused {
+  return goBeside(-1, context);
 }
 
 /** Goes to the given bookmark, or to one that the user chooses. */
 export async function goToBookmark(
   raw: unknown,
-  { host, panel }: CommandParts,
+  { host, panel }: CommandContext,
 ): Promise<Bookmark | Refused | undefined> {
   const { session } = panel;
   if (session === undefined) return refuseWithoutRun(host);
@@ -81,7 +81,7 @@ export async function goToBookmark(
   return bookmark && go(bookmark, session, panel, host);
 }
 
-function goBeside(direction: 1 | -1, { host, panel }: CommandParts): Bookmark | Refused {
+function goBeside(direction: 1 | -1, { host, panel }: CommandContext): Bookmark | Refused {
   const { session } = panel;
   if (session === undefined) return refuseWithoutRun(host);
   const bookmark = session.bookmarks.beside(session.seq, direction);

@@ -1,5 +1,5 @@
 import { entryArgument, nodeArgument } from "../host/arguments.ts";
-import type { CommandParts, CommandTable } from "../lab/command.ts";
+import type { CommandContext, CommandTable } from "../lab/command.ts";
 import { selectedEntry, selectedNode } from "../lab/selected.ts";
 import {
   addBookmark,
@@ -41,7 +41,7 @@ export const timelineCommands = {
 } satisfies CommandTable;
 
 /** Copies the state of a node as text, with the names of Figure 2. */
-async function copyNodeState(raw: unknown, { host, panel }: CommandParts): Promise<unknown> {
+async function copyNodeState(raw: unknown, { host, panel }: CommandContext): Promise<unknown> {
   const { session } = panel;
   const node = nodeArgument(raw) ?? selectedNode(session);
   const text = node === null ? undefined : session?.textOf(node);
@@ -51,7 +51,7 @@ async function copyNodeState(raw: unknown, { host, panel }: CommandParts): Promi
 }
 
 /** Copies the command of an entry. */
-async function copyEntry(raw: unknown, { host, panel }: CommandParts): Promise<unknown> {
+async function copyEntry(raw: unknown, { host, panel }: CommandContext): Promise<unknown> {
   const { session } = panel;
   const index = entryArgument(raw) ?? selectedEntry(session);
   const text = index === null ? undefined : session?.commandAt(index);

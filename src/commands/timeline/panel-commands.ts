@@ -1,7 +1,7 @@
 import type { PanelSession } from "../../views/presenter/index.ts";
-import type { CommandHandler, CommandParts } from "../lab/command.ts";
+import type { CommandContext, CommandHandler } from "../lab/command.ts";
 
-export function showPanel(_raw: unknown, { panel }: CommandParts): void {
+export function showPanel(_raw: unknown, { panel }: CommandContext): void {
   panel.show();
 }
 
@@ -11,7 +11,7 @@ export function showPanel(_raw: unknown, { panel }: CommandParts): void {
  */
 export async function playOrPause(
   _raw: unknown,
-  { host, panel, lab }: CommandParts,
+  { host, panel, lab }: CommandContext,
 ): Promise<void> {
   const { session } = panel;
   const hasLeftRun = session?.isPlaying === false && panel.guide?.leaveRun() === true;

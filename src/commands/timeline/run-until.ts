@@ -5,7 +5,7 @@ import { search } from "../../run/index.ts";
 import type { Reached, Refused } from "../host/command-results.ts";
 import { conditionArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
-import type { CommandParts } from "../lab/command.ts";
+import type { CommandContext } from "../lab/command.ts";
 import type { Lab } from "../lab/lab.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
 import { selectedNode } from "../lab/selected.ts";
@@ -26,7 +26,7 @@ let over: Promise<unknown> = Promise.resolve();
  */
 export async function runUntil(
   raw: unknown,
-  { host, panel, lab }: CommandParts,
+  { host, panel, lab }: CommandContext,
 ): Promise<Reached | Refused | undefined> {
   const { session, run } = panel;
   if (session === undefined || run === undefined) {

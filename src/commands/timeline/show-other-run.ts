@@ -1,13 +1,13 @@
 import { timeText } from "../../views/wording/index.ts";
 import type { Refused, RunShown } from "../host/command-results.ts";
 import type { Host } from "../host/host.ts";
-import type { CommandParts } from "../lab/command.ts";
+import type { CommandContext } from "../lab/command.ts";
 import type { ShownRun } from "../lab/open-runs.ts";
 
 /** Shows the given run, or one that the user chooses. */
 export async function showOtherRun(
   raw: unknown,
-  { host, lab, panel }: CommandParts,
+  { host, lab, panel }: CommandContext,
 ): Promise<RunShown | Refused | undefined> {
   const { all } = lab.runs;
   if (typeof raw === "string") {

@@ -13,7 +13,7 @@ import {
   writePage,
   type PageContent,
 } from "../../sources/saved/index.ts";
-import { privatePartsText } from "../../views/wording/index.ts";
+import { exportPrivacyNotice } from "../../views/wording/index.ts";
 import { inEnglish } from "../../views/wording/sentences/index.ts";
 import { fail, UsageError } from "./failure.ts";
 import { refuseUnwritable } from "./out-file.ts";
@@ -85,7 +85,7 @@ async function page(
 function announced(run: Run, { out }: Terminal): PageContent["run"] {
   const { history, description } = run;
   const events = history.events(history.start.seq, history.count);
-  const text = privatePartsText({ ...description, events }, inEnglish);
+  const text = exportPrivacyNotice({ ...description, events }, inEnglish);
   if (text !== undefined) out(`${oneLine(text)}\n`);
   const written = wholeRun(history, aboutOf(run), description.bookmarks);
   return { name: description.file?.name ?? "", text: watchedText(written) };

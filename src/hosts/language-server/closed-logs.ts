@@ -1,7 +1,7 @@
 import { basename, join } from "node:path";
 import { setTimeout as startTimer } from "node:timers";
 import { setTimeout } from "node:timers/promises";
-import { isNamedAsLog, logPartOf } from "../../sources/text/index.ts";
+import { isNamedAsLog, parseRotatedLogName } from "../../sources/text/index.ts";
 import { mayBeOfEarlierRun, ofEarlierRuns, type LabLog } from "../../sources/logs/index.ts";
 import type { LabFolder } from "../../sources/files/index.ts";
 import { readClosedLog, type Room } from "./closed-log.ts";
@@ -248,7 +248,7 @@ export class ClosedLogs {
     // If not all can be read, the logs with similar names matter most, and then the newest parts of logs.
     const rank = (name: string) => {
       if (shapeOf(name) === like) return 0;
-      return isNamedAsLog(name) ? (logPartOf(name).mark === "" ? 1 : 2) : 3;
+      return isNamedAsLog(name) ? (parseRotatedLogName(name).mark === "" ? 1 : 2) : 3;
     };
     const inOrder = names.toSorted((one, other) => rank(one) - rank(other));
     for (const file of [...inOrder, ...this.#looks.keys()]) this.#changed.add(file);

@@ -23,7 +23,7 @@ import { breakFile } from "./tour/break-file.ts";
 import { openWalkthrough } from "./tour/walkthrough-contexts.ts";
 import type { CommandId } from "./ui/manifest.ts";
 import type { WindowCommand } from "./window/command.ts";
-import type { Parts } from "./window/parts.ts";
+import type { WindowContext } from "./window/window-context.ts";
 
 /** The type checker names a command of `commandIds` that no feature has. */
 export type AllCommands = Readonly<Record<CommandId, WindowCommand>>;
@@ -42,16 +42,16 @@ export function allCommands(state: FeatureState): AllCommands {
   const shared = sharedCommands(state.guide);
   return {
     ...shared,
-    "raftLab.stopCluster": async (raw, parts, isByHand) => {
-      const result = await shared["raftLab.stopCluster"](raw, parts, isByHand);
+    "raftLab.stopCluster": async (raw, context, isByHand) => {
+      const result = await shared["raftLab.stopCluster"](raw, context, isByHand);
       // The end of the run goes into the cluster's folder, too. A caller may copy or delete it next.
-      await parts.lastRun.settled();
+      await context.lastRun.settled();
       return result;
     },
     ...liveClusterCommands,
     ...savedCommands,
-    "raftLab.playScenario": (raw, parts) =>
-      playScenario(raw, parts, {
+    "raftLab.playScenario": (raw, context) =>
+      playScenario(raw, context, {
         failedLines: state.failedLines,
         openPuzzle: (...file) => state.practice.guide.openFile(...file),
       }),
@@ -61,14 +61,16 @@ export function allCommands(state: FeatureState): AllCommands {
     ...logCommands(state),
     ...ownNodesCommands,
     ...ofRecordings,
-    "raftLab.goToCode": (raw, parts) => {
-      const kind = parts.panel.run?.description.about?.kind;
-      if (kind === "logs") return goToLineOfLog(raw, parts);
-      return kind === "ownNodes" ? goToOwnCode(raw, parts) : ofRecordings["raftLab.goToCode"](raw);
+    "raftLab.goToCode": (raw, context) => {
+      const kind = context.panel.run?.description.about?.kind;
+      if (kind === "logs") return goToLineOfLog(raw, context);
+      return kind === "ownNodes"
+        ? goToOwnCode(raw, context)
+        : ofRecordings["raftLab.goToCode"](raw);
     },
     "raftLab.followAccounts": showNodeOutput,
-    "raftLab.writeReport": (raw, parts) =>
-      writeReportCommand(raw, { ...parts, editors: state.reports }),
+    "raftLab.writeReport": (raw, context) =>
+      writeReportCommand(raw, { ...context, editors: state.reports }),
     "raftLab.practise": (raw) => state.practice.guide.practise(raw),
     "raftLab.markClass": markClassCommand,
     "raftLab.showOutput": (_raw, { channel }) => channel.show(true),
@@ -79,9 +81,9 @@ export function allCommands(state: FeatureState): AllCommands {
 export async function runCommand(
   command: WindowCommand,
   given: readonly unknown[],
-  parts: Parts,
+  context: WindowContext,
 ): Promise<unknown> {
   // The palette, which passes no argument, and the menus of the panel take the focus from the page.
-  if (given.length === 0 || isPanelMenuArgument(given[0])) await parts.panel.focusReturned();
-  return await command(given[0], parts, isAskedByHand(given));
+  if (given.length === 0 || isPanelMenuArgument(given[0])) await context.panel.focusReturned();
+  return await command(given[0], context, isAskedByHand(given));
 }

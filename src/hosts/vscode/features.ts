@@ -20,13 +20,15 @@ import { followEditedFiles } from "./window/edited-files.ts";
 import { LastRun } from "./window/last-run.ts";
 import { writeOutput } from "./window/output.ts";
 import { ClusterPanel } from "./window/panel.ts";
-import type { Parts } from "./window/parts.ts";
+import type { WindowContext } from "./window/window-context.ts";
 import { rememberTour } from "./window/tour-taken.ts";
 import type { WorkspaceContexts } from "./window/workspace-contexts.ts";
 
 /** The objects that `activate` creates. */
 export interface Activated
-  extends Omit<Parts, "host" | "lastRun" | "panel">, Pick<FeatureState, "detection" | "language"> {
+  extends
+    Omit<WindowContext, "host" | "lastRun" | "panel">,
+    Pick<FeatureState, "detection" | "language"> {
   readonly contexts: Contexts;
   readonly inWorkspace: WorkspaceContexts;
   readonly course: CourseTree;
@@ -40,7 +42,7 @@ export class Features {
   readonly checklist: ChecklistView;
   readonly reports: ReportEditors;
   readonly practice: Practice;
-  readonly #parts: Parts;
+  readonly #context: WindowContext;
   readonly #commands: AllCommands;
   #recordings: Recordings | undefined;
 
@@ -59,12 +61,12 @@ export class Features {
     const failedLines = new FailedLines();
     this.panel = panel;
     this.nodeOutput = new NodeOutputView(extension, lab, panel, channel);
-    this.#parts = { ...window, host, panel, lastRun: new LastRun(window) };
-    this.reports = new ReportEditors(this.#parts);
-    this.checklist = new ChecklistView(this.#parts, inWorkspace, walkthrough, (file, write) =>
+    this.#context = { ...window, host, panel, lastRun: new LastRun(window) };
+    this.reports = new ReportEditors(this.#context);
+    this.checklist = new ChecklistView(this.#context, inWorkspace, walkthrough, (file, write) =>
       this.reports.replace(file, write),
     );
-    this.practice = new Practice(this.#parts, course);
+    this.practice = new Practice(this.#context, course);
     this.#commands = allCommands({
       language,
       detection,
@@ -85,18 +87,18 @@ export class Features {
     extension.subscriptions.push(
       panel,
       scrolling,
-      new EntryPointing(this.#parts, scrolling),
+      new EntryPointing(this.#context, scrolling),
       this.nodeOutput,
       this.checklist,
       this.practice,
       failedLines,
-      announce(this.#parts),
-      followEditedFiles(this.#parts),
+      announce(this.#context),
+      followEditedFiles(this.#context),
     );
   }
 
   run(id: CommandId, given: readonly unknown[]): Promise<unknown> {
-    return runCommand(this.#commands[id], given, this.#parts);
+    return runCommand(this.#commands[id], given, this.#context);
   }
 
   findStudentLabs(): Promise<void> {
@@ -117,14 +119,14 @@ export class Features {
       this.reports.close(),
       this.practice.settled(),
     ]);
-    await this.#parts.lastRun.close();
+    await this.#context.lastRun.close();
   }
 
   /** Made on first use, because they add the Test Explorer to the window. */
   #openRecordings(): Recordings {
     if (this.#recordings === undefined) {
-      this.#recordings = new Recordings(this.#parts);
-      this.#parts.extension.subscriptions.push(this.#recordings);
+      this.#recordings = new Recordings(this.#context);
+      this.#context.extension.subscriptions.push(this.#recordings);
     }
     return this.#recordings;
   }

@@ -13,42 +13,42 @@ import { WebScenarios } from "./scenarios/scenarios.ts";
 import { tourButton } from "./scenarios/tour-button.ts";
 import { acceptDroppedFiles } from "./ui/dropped-files.ts";
 import { WebHost } from "./ui/host.ts";
-import { partText } from "./ui/parts-of-file.ts";
+import { embeddedAssetText } from "./ui/embedded-assets.ts";
 import { addStyles } from "./ui/styles.ts";
 import { showReady } from "./ui/unready.ts";
 import { offerLicences } from "./window/licences.ts";
 import { PanelInFrame } from "./window/panel.ts";
-import type { WebParts } from "./window/parts.ts";
+import type { WebContext } from "./window/web-context.ts";
 import { Shell } from "./window/shell.ts";
 import { neverEmpty, offerSimulation } from "./window/simulation.ts";
 
-addStyles(document, partText("shell.css"));
+addStyles(document, embeddedAssetText("shell.css"));
 acceptDroppedFiles(document);
 const shell = new Shell();
 const host = new WebHost();
 const lab = new Lab();
 const panel = new PanelInFrame(shell, lab, host);
-const parts: WebParts = { host, lab, panel, shell };
-announce(parts);
-offerSimulation(parts);
-const course = new WebCourse(parts);
+const context: WebContext = { host, lab, panel, shell };
+announce(context);
+offerSimulation(context);
+const course = new WebCourse(context);
 const guide = new TourGuide(panel, () => void course.guide.playedToEnd("tour"));
-host.offer(neverEmpty(sharedCommands(guide)), parts);
-const scenarios = new WebScenarios(parts, course.guide);
-for (const item of [tourButton(parts, guide), scenarios.section, course.section]) shell.add(item);
-const door = new FrontDoor(parts);
-addSavedRuns(parts);
-offerMenusAndKeys(parts);
-host.offer({ "raftLab.exportPicture": downloadPicture }, parts);
+host.offer(neverEmpty(sharedCommands(guide)), context);
+const scenarios = new WebScenarios(context, course.guide);
+for (const item of [tourButton(context, guide), scenarios.section, course.section]) shell.add(item);
+const door = new FrontDoor(context);
+addSavedRuns(context);
+offerMenusAndKeys(context);
+host.offer({ "raftLab.exportPicture": downloadPicture }, context);
 showReady();
 
-followLinks(parts, {
+followLinks(context, {
   guide,
   lessonOf: (run) => scenarios.nameOf(run),
   exercise: () => course.guide.session.savedState?.exercise,
   onDidPractise: course.onDidChange,
   showTask: () => course.showTask(),
   showDoor: () => door.open(),
-  showOwnRun: () => showOwnRun(parts),
+  showOwnRun: () => showOwnRun(context),
 });
-offerLicences(parts);
+offerLicences(context);

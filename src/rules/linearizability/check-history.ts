@@ -2,7 +2,7 @@ import { grouped } from "../../platform/index.ts";
 import type { Operation } from "./operation.ts";
 import { Allowance } from "./allowance.ts";
 import { isLinearizable } from "./one-key.ts";
-import { smallestPart, violationText } from "./violation.ts";
+import { shrinkViolation, violationText } from "./violation.ts";
 
 /** The result of checking a history. */
 export type HistoryVerdict =
@@ -50,7 +50,7 @@ export function checkHistory(history: readonly Operation[], budget: SearchBudget
     const found = checkKey(operations, budget);
     if (found === undefined) verdict = { kind: "unknown", key };
     if (found !== false) continue;
-    const part = smallestPart(operations, allowanceOf(budget));
+    const part = shrinkViolation(operations, allowanceOf(budget));
     return { kind: "violation", key, operations: part, text: violationText(key, part) };
   }
   return verdict;

@@ -10,7 +10,7 @@ import { isLinearizable, type WriteSpan } from "./one-key.ts";
  * calls. If any one of these few is left out, the others are linearizable, unless the allowance ran
  * out early.
  */
-export function smallestPart(
+export function shrinkViolation(
   operations: readonly Operation[],
   allowance: Allowance,
 ): readonly Operation[] {

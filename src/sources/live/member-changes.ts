@@ -15,7 +15,7 @@ import type { LiveNodeEnvironment } from "./node-environment.ts";
 import { WalFile } from "./wal/wal-file.ts";
 
 /** The parts of a live cluster that we need to change its members. */
-export interface MemberChangeParts {
+export interface MemberChangeContext {
   readonly around: LiveNodeEnvironment;
   readonly roster: Roster;
   readonly nodes: Map<NodeId, LiveNode>;
@@ -30,7 +30,7 @@ export interface MemberChangeParts {
  * node itself, and the configuration, which only the leader can change (§6).
  */
 export class MemberChanges {
-  readonly #lent: MemberChangeParts;
+  readonly #lent: MemberChangeContext;
   readonly #around: LiveNodeEnvironment;
   /**
    * The nodes that a user wants to remove, each with the action that asked for it. The action is null if it
@@ -40,7 +40,7 @@ export class MemberChanges {
   /** Unfinished work for nodes that are being added or removed. */
   readonly #pending = new Set<Promise<void>>();
 
-  constructor(lent: MemberChangeParts) {
+  constructor(lent: MemberChangeContext) {
     this.#lent = lent;
     this.#around = lent.around;
     this.#departing = new Map(lent.roster.departing.map((id) => [id, null]));

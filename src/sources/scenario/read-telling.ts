@@ -1,4 +1,4 @@
-import { drawnParts } from "../../run/index.ts";
+import { sceneLayers } from "../../run/index.ts";
 import type { Line } from "./line.ts";
 import type { KnownNodeNames } from "./read-nodes.ts";
 import { readQuoted, readSome } from "./read-values.ts";
@@ -19,7 +19,7 @@ export const tellingReaders = {
     const title = readQuoted(line, "a title", maxLengths.chapter);
     return title === undefined ? undefined : { kind: "chapter", title };
   },
-  draw: (line) => ({ kind: "draw", parts: readSome(line, drawnParts) }),
+  draw: (line) => ({ kind: "draw", parts: readSome(line, sceneLayers) }),
   // A set such as `any followers` would draw from the seed, and so change the run.
   mark(line, names) {
     const nodes = readSome(line, [...names].filter(isNodeId), () => line.peek() === undefined);

@@ -7,7 +7,7 @@ import type {
   Term,
   Timing,
 } from "../../raft/index.ts";
-import type { DrawnPart } from "../../run/index.ts";
+import type { SceneLayer } from "../../run/index.ts";
 import type { DriverSettings, TimeRange } from "../simulator/index.ts";
 
 /**
@@ -179,7 +179,7 @@ export type TellingStep =
   /** A chapter begins at the next stop. */
   | { readonly kind: "chapter"; readonly title: string }
   /** From here on, the simple picture with these parts takes the place of the panel. */
-  | { readonly kind: "draw"; readonly parts: readonly DrawnPart[] }
+  | { readonly kind: "draw"; readonly parts: readonly SceneLayer[] }
   /** At the next stop, that picture points these nodes out as a group. */
   | { readonly kind: "mark"; readonly nodes: readonly NodeId[]; readonly label: string };
 

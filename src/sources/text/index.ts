@@ -17,9 +17,9 @@ export {
   beginsAsLog,
   isArchive,
   isNamedAsLog,
-  logPartOf,
   maxBytesWithoutLogName,
   mayBeLog,
+  parseRotatedLogName,
 } from "./log-names.ts";
 export {
   copiesAmong,

@@ -8,7 +8,7 @@ import { bytesLookedAt, reportFormOf } from "./report-form.ts";
 /** True if a file with this name may hold what a program has printed. */
 export function mayBeLog(name: string): boolean {
   if (isHidden(name) || projectFiles.test(name)) return false;
-  const { whole } = logPartOf(name);
+  const { whole } = parseRotatedLogName(name);
   return (
     !otherEndings.has(whole.slice(whole.lastIndexOf(".") + 1).toLowerCase()) || !whole.includes(".")
   );
@@ -22,7 +22,8 @@ export function isArchive(name: string): boolean {
 /** True if the name says that the file is a log. If such a file is not read, the user is told. */
 export function isNamedAsLog(name: string): boolean {
   return (
-    mayBeLog(name) && /(?:\.(?:log|txt|out|err)|^(?:syslog|messages))$/i.test(logPartOf(name).whole)
+    mayBeLog(name) &&
+    /(?:\.(?:log|txt|out|err)|^(?:syslog|messages))$/i.test(parseRotatedLogName(name).whole)
   );
 }
 
@@ -44,14 +45,14 @@ export function beginsAsLog(name: string, start: Uint8Array): boolean {
 export const maxBytesWithoutLogName = 5 * 1024 * 1024;
 
 /** A file as a part of a log that its program, or `logrotate`, begins anew from time to time. */
-export interface LogPart {
+export interface RotatedLogName {
   /** The name of the part that is being written: `server.log` for `server.log.2025-02-10-08`. */
   readonly whole: string;
   /** The number or the date of an older part; else empty. */
   readonly mark: string;
 }
 
-export function logPartOf(file: string): LogPart {
+export function parseRotatedLogName(file: string): RotatedLogName {
   const name = file.replace(/\.(?:gz|bz2|xz|zst)$/i, "");
   const after =
     /(\.(?:log|txt|out|err|json)|(?:^|[\\/])(?:syslog|messages))[._-](\d[\dTZ.:_-]{0,30}|old)$/i.exec(

@@ -4,7 +4,7 @@ import type { Film, BoardFrame } from "../../views/practice/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { isSamePick } from "./outcome.ts";
-import { mistakesBeside, nodeNamesOf, nodeOption, noneOption, orNone } from "./parts.ts";
+import { mistakesBeside, nodeNamesOf, nodeOption, noneOption, orNone } from "./answer-options.ts";
 import type { AskedPart, Question } from "./question.ts";
 import { isAsUpToDate, oneOf, reachableStates, shuffled, type DrawnNode } from "./reachable.ts";
 import { QuestionGame } from "./question-game.ts";

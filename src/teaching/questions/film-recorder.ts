@@ -3,7 +3,7 @@ import type { Film, BoardFrame, Spot } from "../../views/practice/index.ts";
 import type { CitedSentence } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { withMatchIndexes } from "./board-of-logs.ts";
-import { nodeNamesOf } from "./parts.ts";
+import { nodeNamesOf } from "./answer-options.ts";
 import { agreedLength, isAsUpToDate, votersFor, type DrawnLog } from "./reachable.ts";
 import { QuestionGame } from "./question-game.ts";
 import { reachedIn, type DrawnLeadership } from "./leaderships.ts";

@@ -3,7 +3,7 @@ import { RandomGenerator } from "../../sources/simulator/index.ts";
 import type { Film } from "../../views/practice/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { boardOfLogs } from "./board-of-logs.ts";
-import { mistakesBeside, nodeNamesOf, nodeOption, noneOption, orNone } from "./parts.ts";
+import { mistakesBeside, nodeNamesOf, nodeOption, noneOption, orNone } from "./answer-options.ts";
 import type { AskedPart, Question } from "./question.ts";
 import { canWin, isAsUpToDate, oneOf, type DrawnLog } from "./reachable.ts";
 import { drawLeaderships } from "./leaderships.ts";

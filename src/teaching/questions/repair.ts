@@ -10,7 +10,13 @@ import {
   maxQuestionLogLength,
   type RequestNodes,
 } from "./request-nodes.ts";
-import { indexesAfter, indexOptions, mistakesBeside, noneOption, orNone } from "./parts.ts";
+import {
+  indexesAfter,
+  indexOptions,
+  mistakesBeside,
+  noneOption,
+  orNone,
+} from "./answer-options.ts";
 import type { AskedPart, Question } from "./question.ts";
 import { agreedLength, oneOf, type DrawnNode } from "./reachable.ts";
 import { QuestionGame } from "./question-game.ts";

@@ -5,7 +5,7 @@ import type { Film, Spot } from "../../views/practice/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { receiverConditions, type WaitingRequest, type EntriesRequest } from "./conditions.ts";
-import { indexOptions, mistakesBeside } from "./parts.ts";
+import { indexOptions, mistakesBeside } from "./answer-options.ts";
 import type { AskedPart, Question } from "./question.ts";
 import { agreedLength, shuffled } from "./reachable.ts";
 import { drawScript, type RequestScript } from "./request-scripts.ts";

@@ -4,7 +4,7 @@ import type { Film, Option } from "../../views/practice/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { boardOfLogs, withMatchIndexes } from "./board-of-logs.ts";
-import { mistakesBeside, noneOption, orNone } from "./parts.ts";
+import { mistakesBeside, noneOption, orNone } from "./answer-options.ts";
 import type { AskedPart, Question } from "./question.ts";
 import { agreedLength, oneOf, type DrawnLog } from "./reachable.ts";
 import { drawLeaderships, reachedIn, type DrawnLeadership } from "./leaderships.ts";

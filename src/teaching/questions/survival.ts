@@ -2,7 +2,7 @@ import { majorityOf, type Term } from "../../raft/index.ts";
 import type { Spot } from "../../views/practice/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
-import { nodeNamesOf } from "./parts.ts";
+import { nodeNamesOf } from "./answer-options.ts";
 import { agreedLength, canWin, isAsUpToDate, votersFor, type DrawnLog } from "./reachable.ts";
 
 // Whether an entry survives all future leaders. There is a proof for yes and a proof for no. A few clusters

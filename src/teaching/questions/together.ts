@@ -4,7 +4,7 @@ import { joined, type CitedSentence, type Translate } from "../../views/wording/
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { boardOfLogs } from "./board-of-logs.ts";
 import { flawsOf, logRules, nodePairsOf, whyImpossible, type Flaw, type LogRule } from "./flaws.ts";
-import { mistakesBeside, nodeOption } from "./parts.ts";
+import { mistakesBeside, nodeOption } from "./answer-options.ts";
 import type { AskedPart, Question } from "./question.ts";
 import { agreedLength, oneOf, shuffled, type DrawnLog } from "./reachable.ts";
 import { refusalFilm } from "./refusal-film.ts";

@@ -1,7 +1,7 @@
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { logComparisons, type LogComparison } from "../../trace/index.ts";
-import { nodeNamesOf } from "./parts.ts";
+import { nodeNamesOf } from "./answer-options.ts";
 import { compareDrawnLogs, type DrawnLog } from "./reachable.ts";
 
 /** What these nodes do if they are free to vote. Voters with the same reason share a sentence. */

@@ -14,7 +14,7 @@ import { timeText } from "../../views/wording/index.ts";
 import { leaderFallText } from "./fall-texts.ts";
 import { namesText } from "./names.ts";
 import { type KnownCommit } from "./parts.ts";
-import { partsOf } from "./reach.ts";
+import { connectedComponents } from "./reach.ts";
 import type { Election, ReportDetails, Succession } from "./report-details.ts";
 
 // Captions for the pictures of a report. Their sentences are made from the events of the run.
@@ -91,7 +91,7 @@ export function clusterCaption({ view, time }: Moment, format: FormatContext): s
 
 function cutTexts(view: ClusterView, format: FormatContext): readonly string[] {
   const { t } = format;
-  const [first = [], second = [], ...others] = partsOf(view);
+  const [first = [], second = [], ...others] = connectedComponents(view);
   if (second.length > 0 && others.length === 0) {
     return [t("{0} cannot reach {1}.", namesText(first, format), namesText(second, format))];
   }

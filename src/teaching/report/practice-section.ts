@@ -25,7 +25,7 @@ import type { Block, Section, Table } from "./model.ts";
 import { paragraph } from "./run-sections.ts";
 
 /** A student's practice, ready for a report. */
-export interface PracticePart {
+export interface PracticeSection {
   readonly section: Section;
   /** The name in the file with the answers; empty if it has none. */
   readonly name: string;
@@ -35,11 +35,11 @@ export interface PracticePart {
  * Shows the moves and the answers in words, with what they reach. Without a task, it shows all that the
  * student has done.
  */
-export function practicePart(
+export function practiceSection(
   read: ReadAnswers,
   task: PracticeTask | undefined,
   t: Translate,
-): PracticePart {
+): PracticeSection {
   const heading = t("Puzzles and practice questions");
   if (read.kind === "unreadable") {
     return { section: { heading, blocks: [paragraph(read.problem)] }, name: "" };

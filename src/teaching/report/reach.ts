@@ -5,9 +5,12 @@ import { linkName, type ClusterView } from "../../trace/index.ts";
  * Divides the nodes into the parts of the network. The nodes of one part reach each other, directly or
  * through other nodes.
  */
-export function partsOf({ nodes, cutLinks }: ClusterView): readonly (readonly NodeId[])[] {
+export function connectedComponents({
+  nodes,
+  cutLinks,
+}: ClusterView): readonly (readonly NodeId[])[] {
   const left = new Set(nodes.keys());
-  const parts: NodeId[][] = [];
+  const components: NodeId[][] = [];
   for (const first of nodes.keys()) {
     if (!left.delete(first)) continue;
     const part = [first];
@@ -18,7 +21,7 @@ export function partsOf({ nodes, cutLinks }: ClusterView): readonly (readonly No
         part.push(to);
       }
     }
-    parts.push(part);
+    components.push(part);
   }
-  return parts;
+  return components;
 }

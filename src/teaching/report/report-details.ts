@@ -23,7 +23,7 @@ import {
   type RunPart,
   type ToldPart,
 } from "./parts.ts";
-import { partsOf } from "./reach.ts";
+import { connectedComponents } from "./reach.ts";
 
 /** Something that happened at a node; `seq` is the first moment that shows it. */
 export interface Deed extends PartMoment {
@@ -334,7 +334,7 @@ class Reader {
   /** Remembers the last moment of the first partition, because that moment shows the most. */
   #look(seq: number): void {
     if (this.#isWhole) return;
-    const isParted = partsOf(this.#part.history.moment(seq).view).length > 1;
+    const isParted = connectedComponents(this.#part.history.moment(seq).view).length > 1;
     if (isParted) this.#parted = { part: this.#part, seq };
     else if (this.#parted !== null) this.#isWhole = true;
   }

@@ -62,6 +62,6 @@ export {
 export type { FormattedLogs } from "./format-logs.ts";
 export type { FormattedBug } from "./lab-result/format-bugs.ts";
 export { ownNodesSummary, rowStatusText } from "./own-nodes-summary.ts";
-export { privatePartsText } from "./private-parts.ts";
+export { exportPrivacyNotice } from "./privacy-notice.ts";
 export { recordingSummary } from "./recording-summary.ts";
 export { hasGaps, verdictBrief, verdictLines, type VerdictSummary } from "./summary.ts";

@@ -12,12 +12,12 @@ import { leaderIn } from "../../../src/trace/index.ts";
 import { panelCommands } from "../../../src/views/panel/protocol/commands.ts";
 import { ofTheHost } from "../../support/host-commands.ts";
 import { until } from "../../support/until.ts";
-import { scriptedParts } from "./scripted-host.ts";
+import { scriptedContext } from "./scripted-host.ts";
 
 const soon = () => AbortSignal.timeout(20_000);
 
 test("every host has the panel's commands, but for those that need files, processes or other views", (context) => {
-  const shared = sharedCommands(new TourGuide(scriptedParts(context).panel, () => {}));
+  const shared = sharedCommands(new TourGuide(scriptedContext(context).panel, () => {}));
   assert.deepEqual(
     panelCommands.filter((name) => !(`raftLab.${name}` in shared)).toSorted(),
     ofTheHost,
@@ -26,8 +26,8 @@ test("every host has the panel's commands, but for those that need files, proces
 
 /** A simulated cluster of three that has a leader, on a panel whose page has loaded. */
 async function simulated(context: TestContext) {
-  const parts = scriptedParts(context);
-  const { lab, panel, run } = parts;
+  const commandContext = scriptedContext(context);
+  const { lab, panel, run } = commandContext;
   await run("raftLab.startSimulation", { size: 3, seed: 7, speed: 100 });
   await panel.onMessage({ kind: "ready" });
   const running = lab.running ?? assert.fail();
@@ -37,7 +37,7 @@ async function simulated(context: TestContext) {
   const press = (command: string, target: object = {}) =>
     panel.onMessage({ kind: "run", command, ...target });
   const lifeOf = (node: string) => lab.view?.nodes.get(node)?.life.kind;
-  return { ...parts, running, leader, press, lifeOf };
+  return { ...commandContext, running, leader, press, lifeOf };
 }
 
 test("the page's buttons crash the leader, submit an entry to the next one, and split the network", async (context) => {
@@ -113,7 +113,7 @@ test("the tour takes the cluster's place, protects it, and gives the panel back"
 });
 
 test("a lesson that the host has read is chosen, played to its end and closed", async (context) => {
-  const { host, panel, run: call } = scriptedParts(context);
+  const { host, panel, run: call } = scriptedContext(context);
   const name = "heartbeats";
   const text = await readFile(join(import.meta.dirname, `../../../scenarios/${name}.raft`), "utf8");
   const lesson = { name, title: "", shows: "", ...scenarioHeadings(text) };
@@ -144,14 +144,14 @@ test("a lesson that the host has read is chosen, played to its end and closed", 
 });
 
 test("the list of lessons starts the lesson in the paper's words, which has no file", async (context) => {
-  const { host, beat } = scriptedParts(context);
+  const { host, beat } = scriptedContext(context);
   host.press(1);
   assert.equal(await pickScenario([], [], host), undefined);
   assert.deepEqual([beat().of, beat().at], ["paper", 0]);
 });
 
 test("without a run, the page can start the tour, and cannot call a command that it does not offer", async (context) => {
-  const { host, panel, beat } = scriptedParts(context);
+  const { host, panel, beat } = scriptedContext(context);
   await panel.onMessage({ kind: "run", command: "crashNode" });
   assert.deepEqual(host.shown, []);
   await panel.onMessage({ kind: "run", command: "startTour" });
@@ -159,7 +159,7 @@ test("without a run, the page can start the tour, and cannot call a command that
 });
 
 test("the page learns which commands its host lacks, and is offered a simulation in place of a cluster", async (context) => {
-  const { host, lab, panel, run, beat } = scriptedParts(context);
+  const { host, lab, panel, run, beat } = scriptedContext(context);
   host.lacking.add("raftLab.startCluster");
   await panel.onMessage({ kind: "ready" });
   const closed = await until("the page", () =>

@@ -154,7 +154,7 @@ export class ScriptedPanel extends Panel {
 }
 
 /** All that a host makes, until the test ends. `run` calls a command as a host does. */
-export function scriptedParts(context: TestContext) {
+export function scriptedContext(context: TestContext) {
   const run = async (id: string, ...given: readonly unknown[]): Promise<unknown> => {
     const command = commands.get(id) ?? assert.fail(`there is no command ${id}`);
     return await command(given[0], { host, lab, panel }, isAskedByHand(given));

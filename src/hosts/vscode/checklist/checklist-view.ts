@@ -35,7 +35,7 @@ import { folderOfFinishedFiles } from "../window/finished-files.ts";
 import { savedRunUris } from "../window/keep-run.ts";
 import { labReportOf } from "../window/lab-report.ts";
 import { hasLastRun, isLastRunOfOwnProgram } from "../window/last-run.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import { hasTakenTour } from "../window/tour-taken.ts";
 import { workspaceHasOneOf, type WorkspaceContexts } from "../window/workspace-contexts.ts";
 import { AnswerSaver, type ChangeReport } from "./answer-saver.ts";
@@ -83,7 +83,7 @@ interface Walkthrough {
  * only while one of the two is visible.
  */
 export class ChecklistView implements Disposable {
-  readonly #parts: Parts;
+  readonly #context: WindowContext;
   readonly #inWorkspace: WorkspaceContexts;
   readonly #walkthrough: Walkthrough;
   readonly #answers: AnswerSaver;
@@ -98,20 +98,20 @@ export class ChecklistView implements Disposable {
   #isDisposed = false;
 
   constructor(
-    parts: Parts,
+    context: WindowContext,
     inWorkspace: WorkspaceContexts,
     walkthrough: Walkthrough,
     changeReport: ChangeReport,
   ) {
-    this.#parts = parts;
+    this.#context = context;
     this.#inWorkspace = inWorkspace;
     this.#walkthrough = walkthrough;
     this.#answers = new AnswerSaver(
-      () => labReportOf(parts.extension),
+      () => labReportOf(context.extension),
       (file, write) => changeReport(file, write).then(() => this.refresh()),
     );
-    this.#seenLogs = new SeenLogs(parts.extension.workspaceState, () => this.#showAgain());
-    this.#submitting = parts.lab.onDidHappen(({ running, what }) => {
+    this.#seenLogs = new SeenLogs(context.extension.workspaceState, () => this.#showAgain());
+    this.#submitting = context.lab.onDidHappen(({ running, what }) => {
       if (running.isSimulated) return;
       if (what.seq === 0) this.#hasSubmitted = false;
       if (what.kind === "requested") this.#hasSubmitted = true;
@@ -125,7 +125,7 @@ export class ChecklistView implements Disposable {
     view.onDidDispose(() => {
       if (this.#view === view) this.#view = undefined;
     });
-    const { extension, channel } = this.#parts;
+    const { extension, channel } = this.#context;
     onPageRequest(view.webview, channel, decodeChecklistRequest, (request) => this.#do(request));
     showPage(view.webview, extension.extensionUri, {
       name: "checklist",
@@ -151,7 +151,7 @@ export class ChecklistView implements Disposable {
   }
 
   #listen(): Disposable {
-    const { lab, extension } = this.#parts;
+    const { lab, extension } = this.#context;
     const refresh = (): void => this.refresh();
     const refreshNow = (): void => this.refresh(true);
     // The task, the report and the folder of the nodes usually lie side by side.
@@ -202,7 +202,7 @@ export class ChecklistView implements Disposable {
     if (shown === undefined || move === undefined) return;
     try {
       await this.#answers.save();
-      if (move.kind === "startTask") await this.#parts.lab.stopStarted();
+      if (move.kind === "startTask") await this.#context.lab.stopStarted();
       await makeMove(move, shown.paths);
     } finally {
       this.refresh(true);
@@ -210,7 +210,7 @@ export class ChecklistView implements Disposable {
   }
 
   async #refresh(signal: AbortSignal): Promise<void> {
-    const { lab, lastRun, extension, channel } = this.#parts;
+    const { lab, lastRun, extension, channel } = this.#context;
     // Logs that the student opens during this check must not be forgotten: they may be newer than its result.
     const seenEarlier = this.#seenLogs.paths;
     // The situation is read first. So no button asks for a move whose result the files already show.
@@ -277,7 +277,7 @@ export class ChecklistView implements Disposable {
   }
 
   #situation(): WindowSituation {
-    const { lab, extension } = this.#parts;
+    const { lab, extension } = this.#context;
     const situation = (cluster: WindowSituation["cluster"]) => ({
       isTourTaken: hasTakenTour(extension),
       isOwnProgram: isLastRunOfOwnProgram(extension),
@@ -292,7 +292,7 @@ export class ChecklistView implements Disposable {
   }
 
   async #projects(): Promise<Pick<WindowSituation, "projects" | "scripts" | "hasFinishedFiles">> {
-    const { extension } = this.#parts;
+    const { extension } = this.#context;
     const scripts = await labScripts(extension);
     const hasOwnNodes =
       scripts !== undefined ||

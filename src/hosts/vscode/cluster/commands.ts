@@ -10,7 +10,7 @@ import {
 import { allLogsArgument, linkedFileArgument } from "../ui/arguments.ts";
 import { refuse } from "../ui/notifications.ts";
 import type { WindowCommand, CommandHandlers } from "../window/command.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import { openLogs } from "./open-logs.ts";
 import { openLinkedFile, openNodeFile, openStoredFile } from "./open-node-file.ts";
 import { startCluster } from "./start-command.ts";
@@ -27,10 +27,10 @@ export const liveClusterCommands = {
  * the present. They also exist after the cluster was stopped, and the next day. A simulation has no files.
  */
 function onFiles(which: "nodeOutput" | "log"): WindowCommand {
-  const open = (raw: unknown, cluster: RunningCluster, parts: Parts) => {
-    const shown = isPanelArgument(raw) ? shownBy(parts.panel) : "live";
-    if (isOtherRun(shown)) return refuseOverOtherRun(shown, parts.host);
-    if (!cluster.isOwnProgram) return openNodeFile(raw, cluster, which, parts);
+  const open = (raw: unknown, cluster: RunningCluster, context: WindowContext) => {
+    const shown = isPanelArgument(raw) ? shownBy(context.panel) : "live";
+    if (isOtherRun(shown)) return refuseOverOtherRun(shown, context.host);
+    if (!cluster.isOwnProgram) return openNodeFile(raw, cluster, which, context);
     return which === "nodeOutput"
       ? commands.executeCommand("raftLab.followAccounts")
       : refuse(
@@ -39,19 +39,19 @@ function onFiles(which: "nodeOutput" | "log"): WindowCommand {
           ),
         );
   };
-  return async (raw, parts, isByHand) => {
+  return async (raw, context, isByHand) => {
     const linked = which === "nodeOutput" ? linkedFileArgument(raw) : null;
-    if (linked !== null) return await openLinkedFile(linked, parts);
+    if (linked !== null) return await openLinkedFile(linked, context);
     const all = which === "log" ? allLogsArgument(raw) : null;
-    if (all !== null) return await openLogs({ ...all, index: null, from: "program" }, parts);
-    const { latest, state } = parts.lab;
-    if (latest !== undefined) return await open(raw, latest, parts);
+    if (all !== null) return await openLogs({ ...all, index: null, from: "program" }, context);
+    const { latest, state } = context.lab;
+    if (latest !== undefined) return await open(raw, latest, context);
     // Without a cluster, the panel can only show another run, whose nodes have no files.
     if (state.kind === "idle" && !isPanelArgument(raw)) {
-      const opened = await openStoredFile(raw, which, parts);
+      const opened = await openStoredFile(raw, which, context);
       if (opened !== "noCluster") return opened;
     }
-    const whileThere = whileRunning((_raw, running) => open(raw, running, parts));
-    return await whileThere(raw, parts, isByHand);
+    const whileThere = whileRunning((_raw, running) => open(raw, running, context));
+    return await whileThere(raw, context, isByHand);
   };
 }

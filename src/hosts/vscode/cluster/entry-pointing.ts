@@ -10,7 +10,7 @@ import {
 import { entryAt, type LogIndex } from "../../../raft/index.ts";
 import type { ClusterView, NodeView } from "../../../trace/index.ts";
 import type { NodeEntry } from "../../../views/panel/index.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import { logOwner } from "../window/log-owner.ts";
 import type { LogScrolling } from "./log-scrolling.ts";
 
@@ -19,7 +19,7 @@ import type { LogScrolling } from "./log-scrolling.ts";
  * a file highlights its cell.
  */
 export class EntryPointing implements Disposable {
-  readonly #parts: Pick<Parts, "lab" | "panel">;
+  readonly #context: Pick<WindowContext, "lab" | "panel">;
   readonly #disposables: readonly Disposable[];
   readonly #highlight = window.createTextEditorDecorationType({
     isWholeLine: true,
@@ -32,21 +32,24 @@ export class EntryPointing implements Disposable {
   #lines: ReadonlyMap<TextEditor, number> = new Map();
   #cursor: NodeEntry | null = null;
 
-  constructor(parts: Pick<Parts, "lab" | "panel">, scrolling: Pick<LogScrolling, "peek">) {
-    this.#parts = parts;
+  constructor(
+    context: Pick<WindowContext, "lab" | "panel">,
+    scrolling: Pick<LogScrolling, "peek">,
+  ) {
+    this.#context = context;
     const refresh = (): void => {
       this.#showLines();
       this.#showCursor();
     };
     this.#disposables = [
       this.#highlight,
-      parts.panel.onDidPoint((index) => {
+      context.panel.onDidPoint((index) => {
         if (index === this.#index) return;
         this.#index = index;
         this.#showLines();
         scrolling.peek(this.#lines);
       }),
-      parts.panel.onDidChange(refresh),
+      context.panel.onDidChange(refresh),
       window.onDidChangeVisibleTextEditors(refresh),
       window.onDidChangeActiveTextEditor(refresh),
       window.onDidChangeTextEditorSelection(refresh),
@@ -75,12 +78,12 @@ export class EntryPointing implements Disposable {
     const entry = editor === undefined ? null : this.#entryAtCursor(editor);
     if (entry?.node === this.#cursor?.node && entry?.index === this.#cursor?.index) return;
     this.#cursor = entry;
-    this.#parts.panel.showCursor(entry);
+    this.#context.panel.showCursor(entry);
   }
 
   /** In the past, the grid may show an entry on other nodes that this node got later. */
   #lineOf(index: LogIndex, document: TextDocument): number | undefined {
-    const owner = logOwner(document, this.#parts.lab.latestStarted);
+    const owner = logOwner(document, this.#context.lab.latestStarted);
     if (owner === undefined) return undefined;
     const line = index - owner.firstIndex;
     const nodes = [...(this.#shownView()?.nodes.values() ?? [])];
@@ -88,7 +91,7 @@ export class EntryPointing implements Disposable {
   }
 
   #entryAtCursor({ document, selection }: TextEditor): NodeEntry | null {
-    const owner = logOwner(document, this.#parts.lab.latestStarted);
+    const owner = logOwner(document, this.#context.lab.latestStarted);
     const node = owner && this.#shownView()?.nodes.get(owner.node);
     if (owner === undefined || node === undefined) return null;
     const { line } = selection.active;
@@ -98,7 +101,7 @@ export class EntryPointing implements Disposable {
 
   /** Undefined if the panel shows another run than the one that has written the files. */
   #shownView(): ClusterView | undefined {
-    const { lab, panel } = this.#parts;
+    const { lab, panel } = this.#context;
     const { run, session } = panel;
     if (!panel.isVisible || run === undefined || run !== lab.latestStarted?.run) return undefined;
     return session?.isPast === true ? run.history.moment(session.seq).view : run.watch.view;

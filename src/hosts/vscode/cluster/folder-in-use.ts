@@ -3,7 +3,7 @@ import { unreachable } from "../../../raft/index.ts";
 import type { FolderInUse } from "../../../sources/live/index.ts";
 import { choose, notify, refuse, type Refused } from "../ui/notifications.ts";
 import type { ClusterFolder } from "../ui/settings.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 
 /**
  * Tells the user that another process runs the cluster. If that process can be asked to stop, a button calls
@@ -25,7 +25,7 @@ export function refuseUsed(
 /** Stops the cluster because another window has asked for it. Resolves when its run is saved. */
 export async function stopForOtherWindow(
   { shown }: ClusterFolder,
-  { lab, lastRun, channel }: Parts,
+  { lab, lastRun, channel }: WindowContext,
 ): Promise<void> {
   // The cluster may still be starting. The other window then asks again.
   if (lab.started.kind !== "running") return;

@@ -14,7 +14,7 @@ import type { Opened } from "../ui/api.ts";
 import { pickSome } from "../ui/ask.ts";
 import { refuse, showDoneStatus, type Refused } from "../ui/notifications.ts";
 import { readSettings } from "../ui/settings.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import { differingLogs } from "./node/differing-logs.ts";
 import { defaultStackSize, fileStack } from "./file-stack.ts";
 
@@ -36,12 +36,12 @@ interface LogItem extends PickItem {
 /** Opens the replicated logs of a folder beside the panel. Returns undefined if the user wants none opened. */
 export async function openLogs(
   { folder: given, index, from }: LogsRequest,
-  parts: Parts,
+  context: WindowContext,
 ): Promise<Opened | Refused | undefined> {
-  const { lab, panel } = parts;
+  const { lab, panel } = context;
   // This is read first, so that a double click does not close what it has opened.
   const visible = fileStack.logPaths;
-  const folder = given ?? labFolder(parts);
+  const folder = given ?? labFolder(context);
   if (folder === undefined) return refuse(l10n.t("No cluster is running. Start one first."));
   await lab.latestStarted?.files?.settled();
   const logs = await logsIn(folder, lab.latestStarted);
@@ -80,7 +80,7 @@ export async function openLogs(
   return { file: first.path };
 }
 
-function labFolder({ lab, extension }: Parts): string | undefined {
+function labFolder({ lab, extension }: WindowContext): string | undefined {
   const started = lab.latestStarted?.files?.folder;
   if (started !== undefined) return started;
   const settings = readSettings(extension);

@@ -14,7 +14,7 @@ import { kindOf } from "../../../sources/text/index.ts";
 import type { Opened } from "../ui/api.ts";
 import { pickOne } from "../ui/ask.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import { readSettings } from "../ui/settings.ts";
 import { fileStack } from "./file-stack.ts";
 import { openLogs } from "./open-logs.ts";
@@ -27,13 +27,13 @@ export async function openNodeFile(
   raw: unknown,
   running: RunningCluster,
   which: "nodeOutput" | "log",
-  parts: Parts,
+  context: WindowContext,
 ): Promise<Opened | Refused | undefined> {
   const { cluster, files } = running;
   if (files === null) return refuse(l10n.t("A simulated cluster has no files."));
-  const meant = meantBy(raw, parts);
-  if (which === "log" && nodeArgument(meant) === null) return await openLogsOfLab(raw, parts);
-  const node = await chosenNode(meant, running, parts.host, {
+  const meant = meantBy(raw, context);
+  if (which === "log" && nodeArgument(meant) === null) return await openLogsOfLab(raw, context);
+  const node = await chosenNode(meant, running, context.host, {
     title: l10n.t("Open Node Output as a File"),
     among: allNodes,
     none: l10n.t("The cluster has no nodes."),
@@ -48,13 +48,16 @@ export async function openNodeFile(
   const file = files.filesOf(node)[which];
   const index = which === "log" ? entryArgument(raw) : null;
   const line = index === null ? null : index - running.watch.logFileBeginsAfter(node);
-  await show(Uri.file(file), which, line, parts);
+  await show(Uri.file(file), which, line, context);
   return { file };
 }
 
-function openLogsOfLab(raw: unknown, parts: Parts): Promise<Opened | Refused | undefined> {
+function openLogsOfLab(
+  raw: unknown,
+  context: WindowContext,
+): Promise<Opened | Refused | undefined> {
   const from = isPanelArgument(raw) ? "panel" : "palette";
-  return openLogs({ folder: null, index: entryArgument(raw), from }, parts);
+  return openLogs({ folder: null, index: entryArgument(raw), from }, context);
 }
 
 /**
@@ -64,14 +67,14 @@ function openLogsOfLab(raw: unknown, parts: Parts): Promise<Opened | Refused | u
 export async function openStoredFile(
   raw: unknown,
   which: "nodeOutput" | "log",
-  parts: Parts,
+  context: WindowContext,
 ): Promise<Opened | Refused | "noCluster" | undefined> {
-  const settings = readSettings(parts.extension);
+  const settings = readSettings(context.extension);
   if (settings.kind === "bad") return "noCluster";
   const nodes = await storedNodes(settings.folder.path);
   if (nodes.length === 0) return "noCluster";
   const called = nodeArgument(raw);
-  if (which === "log" && called === null) return await openLogsOfLab(raw, parts);
+  if (which === "log" && called === null) return await openLogsOfLab(raw, context);
   const items = nodes.map(({ member, files }) => {
     return { label: member.name, description: member.address, member, files };
   });
@@ -90,17 +93,20 @@ export async function openStoredFile(
   const { files } = chosen;
   const index = which === "log" ? entryArgument(raw) : null;
   const line = index === null ? null : index - (await logFileBeginsAfter(files));
-  await show(Uri.file(files[which]), which, line, parts);
+  await show(Uri.file(files[which]), which, line, context);
   return { file: files[which] };
 }
 
 /** Opens the `.storage`, the `.state_machine` or the output to which a replicated log links. */
-export async function openLinkedFile(given: string, parts: Parts): Promise<Opened | Refused> {
+export async function openLinkedFile(
+  given: string,
+  context: WindowContext,
+): Promise<Opened | Refused> {
   const uri = Uri.parse(given);
   const kind = kindOf(uri.path.slice(uri.path.lastIndexOf("/") + 1));
   const isFile = uri.scheme === "file" || uri.scheme === "vscode-vfs";
   if (!isFile || kind === null) return refuse(l10n.t("{0} is not the file of a node.", given));
-  await show(uri, kind, kind === "nodeOutput" ? null : 1, parts);
+  await show(uri, kind, kind === "nodeOutput" ? null : 1, context);
   return { file: uri.fsPath };
 }
 
@@ -109,7 +115,7 @@ async function show(
   uri: Uri,
   kind: ReturnType<typeof kindOf>,
   line: number | null,
-  { panel }: Parts,
+  { panel }: WindowContext,
 ): Promise<void> {
   if (kind === "nodeOutput") await asNodeOutput(uri);
   await fileStack.showFile({ uri, line }, panel);

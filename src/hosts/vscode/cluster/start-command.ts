@@ -38,7 +38,7 @@ import {
   type Offer,
   type Refused,
 } from "../ui/notifications.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import { withProgress, withProgressIfLong } from "../ui/progress.ts";
 import { t } from "../ui/translate.ts";
 import { readSettings, type ClusterFolder } from "../ui/settings.ts";
@@ -51,12 +51,12 @@ const rememberedSize = "raftLab.size";
 /** Starts a cluster in the lab's folder. Asks for its size and for nothing else. */
 export async function startCluster(
   raw: unknown,
-  parts: Parts,
+  context: WindowContext,
 ): Promise<Started | Refused | undefined> {
   const argument = startArgument(raw);
   if (!workspace.isTrusted) return refuseInRestrictedMode(argument);
-  if (parts.lab.started.kind !== "idle") return showStarted(argument, parts);
-  const settings = readSettings(parts.extension);
+  if (context.lab.started.kind !== "idle") return showStarted(argument, context);
+  const settings = readSettings(context.extension);
   if (settings.kind === "bad") {
     return refuse(settings.text, offerSetting(settings.setting));
   }
@@ -71,27 +71,27 @@ export async function startCluster(
       elsewhere = await clustersWithin(settings.workspace);
     }
   } catch (error) {
-    return refuseAccess(defaults, error, parts.channel);
+    return refuseAccess(defaults, error, context.channel);
   }
   if (contents.kind === "unusable" && !argument.startAnew) {
-    return refuseFiles(defaults, contents.problems, argument, parts.channel);
+    return refuseFiles(defaults, contents.problems, argument, context.channel);
   }
 
-  const choice = await chosenSize(argument, contents, elsewhere, defaults, parts);
+  const choice = await chosenSize(argument, contents, elsewhere, defaults, context);
   if (choice === undefined) return undefined;
   if (!sizes.includes(choice.size)) return refuse(l10n.t("A cluster has 1 to 9 nodes."));
-  await parts.extension.globalState.update(rememberedSize, choice.size);
+  await context.extension.globalState.update(rememberedSize, choice.size);
   const tuning = { preset, extensions, quickElections, snapshotAfter };
-  return await startAndShow({ ...choice, tuning, wasAsked: argument.size === null }, parts);
+  return await startAndShow({ ...choice, tuning, wasAsked: argument.size === null }, context);
 }
 
 /** A user who starts the cluster a second time is looking for it. Who asks for another one must stop it first. */
-function showStarted({ size, startAnew }: StartArgument, parts: Parts): Refused {
-  const { started, runs } = parts.lab;
+function showStarted({ size, startAnew }: StartArgument, context: WindowContext): Refused {
+  const { started, runs } = context.lab;
   const isOurs = started.kind === "running" && !started.running.isOwnProgram;
   const run = isOurs ? runs.of(started.running.run) : undefined;
-  if (run === undefined || size !== null || startAnew) return refuseBusy(parts);
-  parts.panel.showRun(run);
+  if (run === undefined || size !== null || startAnew) return refuseBusy(context);
+  context.panel.showRun(run);
   const text = l10n.t("Your cluster is already running.");
   showDoneStatus(text);
   return { refused: text };
@@ -104,28 +104,33 @@ interface Plan extends Choice {
   readonly wasAsked: boolean;
 }
 
-async function startAndShow(plan: Plan, parts: Parts): Promise<Started | Refused | undefined> {
+async function startAndShow(
+  plan: Plan,
+  context: WindowContext,
+): Promise<Started | Refused | undefined> {
   const { size, startAnew, folder, tuning, wasAsked, stopsHolder = false, keepsCrashes } = plan;
-  const left = parts.panel.isOpen ? [] : leftTabs();
-  const isFirst = parts.lab.run === undefined;
-  const started = await start(parts, folder, {
+  const left = context.panel.isOpen ? [] : leftTabs();
+  const isFirst = context.lab.run === undefined;
+  const started = await start(context, folder, {
     size,
     startAnew,
     ...tuning,
     stopsHolder,
     keepsCrashes: keepsCrashes === true,
     askedToStop: () =>
-      stopForOtherWindow(folder, parts).catch((error) => void refuseFailed(error, parts.channel)),
+      stopForOtherWindow(folder, context).catch(
+        (error) => void refuseFailed(error, context.channel),
+      ),
     folder: folder.path,
     // On a slow computer, the first election could be over before the panel is drawn. A program does not look.
-    ...(wasAsked && { beforeStart: (signal) => parts.panel.showForCluster(signal) }),
-    fileFailed: (node, file, error) => tellOfFile({ node, file, error }, parts),
-    folderLost: (error) => void stopWithout(folder, error, parts),
-    waitsFor: (file) => tellOfWaiting(file, parts.channel),
-    wroteAgain: (file, keptAs) => tellOfWal(file, keptAs, parts.channel),
+    ...(wasAsked && { beforeStart: (signal) => context.panel.showForCluster(signal) }),
+    fileFailed: (node, file, error) => tellOfFile({ node, file, error }, context),
+    folderLost: (error) => void stopWithout(folder, error, context),
+    waitsFor: (file) => tellOfWaiting(file, context.channel),
+    wroteAgain: (file, keptAs) => tellOfWal(file, keptAs, context.channel),
   });
   if (started instanceof FolderInUse) {
-    return refuseUsed(folder, started, wasAsked ? () => void startHere(plan, parts) : null);
+    return refuseUsed(folder, started, wasAsked ? () => void startHere(plan, context) : null);
   }
   if (started === undefined || "refused" in started) return started;
   for (const { name } of keepsCrashes ? await crashedIn(folder.path) : []) {
@@ -133,27 +138,27 @@ async function startAndShow(plan: Plan, parts: Parts): Promise<Started | Refused
     const restart: Offer = { label, command: "raftLab.restartNode", argument: name };
     notify("information", l10n.t("{0} is still down, as you left it.", name), [restart]);
   }
-  if (parts.panel.isOpen) await closeUnseen(left);
+  if (context.panel.isOpen) await closeUnseen(left);
   // The first time, the user learns where the tree of the nodes is. Later it would only take room again
   // that the user has given to something else.
-  if (wasAsked && isFirst) await parts.nodes.show();
+  if (wasAsked && isFirst) await context.nodes.show();
   return { members: started.cluster.members, folder: folder.path };
 }
 
 /** Stop It and Start Here. No command runs this, so it reports its own failures. */
-async function startHere(plan: Plan, parts: Parts): Promise<void> {
+async function startHere(plan: Plan, context: WindowContext): Promise<void> {
   try {
     // The other window may have added or removed a node since the user chose to continue.
     const contents = await inspectFolder(plan.folder.path);
     const size = contents.kind === "cluster" && !plan.startAnew ? contents.size : plan.size;
-    await startAndShow({ ...plan, size, stopsHolder: true }, parts);
+    await startAndShow({ ...plan, size, stopsHolder: true }, context);
   } catch (error) {
-    refuseFailed(error, parts.channel);
+    refuseFailed(error, context.channel);
   }
 }
 
 async function start(
-  { host, lab, channel }: Parts,
+  { host, lab, channel }: WindowContext,
   folder: ClusterFolder,
   options: Omit<OpenOptions, "listener" | "signal">,
 ): Promise<RunningCluster | FolderInUse | Refused | undefined> {
@@ -211,7 +216,7 @@ async function chosenSize(
   contents: FolderContents,
   elsewhere: readonly FoundCluster[],
   folder: ClusterFolder,
-  { extension }: Parts,
+  { extension }: WindowContext,
 ): Promise<Choice | undefined> {
   if (size !== null) return { size, startAnew: startAnew || startsAnew(contents, size), folder };
   const title = l10n.t("Start Raft Cluster");
@@ -350,7 +355,7 @@ function refuseHeld(error: FileIsHeld, channel: LogOutputChannel): Refused {
 async function stopWithout(
   folder: ClusterFolder,
   error: FolderLost,
-  { lab, channel }: Parts,
+  { lab, channel }: WindowContext,
 ): Promise<void> {
   const text = lostText(folder, error);
   channel.error(text);
@@ -408,7 +413,7 @@ interface FailedFile {
  * Tells the user that a file can no longer be written. The node runs on, because it does not need this
  * file.
  */
-function tellOfFile({ node, file, error }: FailedFile, { lab, channel }: Parts): void {
+function tellOfFile({ node, file, error }: FailedFile, { lab, channel }: WindowContext): void {
   // While the cluster is being opened, the names of its nodes are not known here yet.
   const name = lab.latestStarted?.format.nameOf(node) ?? node.replace("n", "node");
   const text = l10n.t("{0} can no longer write {1}: {2}", name, file, errorText(error));

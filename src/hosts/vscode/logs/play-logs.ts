@@ -23,7 +23,7 @@ import {
 import type { LogsPlayed } from "../ui/api.ts";
 import { uriArgument } from "../ui/arguments.ts";
 import { notify, refuse, type Refused } from "../ui/notifications.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
 import { uriInFront } from "../ui/uri-in-front.ts";
 import { fileNameOf, uriOf } from "../ui/uri-of.ts";
@@ -35,7 +35,7 @@ import { formsFor } from "./taught-forms.ts";
 /** Plays logs on the panel: the given file, the logs in the given folder, or the file in front. */
 export async function playLogs(
   raw: unknown,
-  { panel }: Pick<Parts, "panel">,
+  { panel }: Pick<WindowContext, "panel">,
 ): Promise<LogsPlayed | Refused | undefined> {
   const given = uriArgument(raw);
   const uri = given === null ? await logInFrontOrChosen() : uriOf(given);

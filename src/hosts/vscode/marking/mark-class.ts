@@ -3,7 +3,7 @@ import type { ClassMarked } from "../ui/api.ts";
 import { fileArgument } from "../ui/arguments.ts";
 import { markInThread } from "./mark-in-thread.ts";
 import { choose, refuse, type Refused } from "../ui/notifications.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
 import { uriOf } from "../ui/uri-of.ts";
 import { MarksPanel, type ClassMarks } from "./marks-panel.ts";
@@ -13,15 +13,15 @@ import { threadFor } from "../ui/thread.ts";
 /** Marks the submissions in the given folder, or in one that the user chooses, and shows the marks. */
 export async function markClassCommand(
   raw: unknown,
-  parts: Parts,
+  context: WindowContext,
 ): Promise<ClassMarked | Refused | undefined> {
   const given = fileArgument(raw);
   const folder = given === null ? await chosenFolder() : uriOf(given);
   if (folder === undefined) return undefined;
   if (folder.scheme !== "file") return refuse(l10n.t("Only a folder on disk can be marked."));
-  const marks = await marksOf(folder, parts);
+  const marks = await marksOf(folder, context);
   if (marks === undefined || "refused" in marks) return marks;
-  MarksPanel.show(marks, parts, () => marksOf(folder, parts));
+  MarksPanel.show(marks, context, () => marksOf(folder, context));
   const { submissions } = marks.marked;
   return {
     submissions: submissions.map(({ name, folder: own, points, most, problem }) => {
@@ -33,7 +33,7 @@ export async function markClassCommand(
 
 async function marksOf(
   folder: Uri,
-  { extension }: Parts,
+  { extension }: WindowContext,
 ): Promise<ClassMarks | Refused | undefined> {
   const name = workspace.asRelativePath(folder);
   const isFolder = await workspace.fs.stat(folder).then(

@@ -24,7 +24,7 @@ import {
 import { unreachable } from "../../../raft/index.ts";
 import { runExtension } from "../ui/manifest.ts";
 import type { Refused } from "../ui/notifications.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import { onPageRequest, pageStrings, panelIcon, postToPage, showPage } from "../ui/show-page.ts";
 import { fileNameOf } from "../ui/uri-of.ts";
 import { exportAnswers, exportMarks } from "./export-results.ts";
@@ -48,21 +48,21 @@ export class MarksPanel {
   readonly #again: MarkAgain;
   #marks: ClassMarks;
 
-  static show(marks: ClassMarks, parts: Parts, again: MarkAgain): void {
+  static show(marks: ClassMarks, context: WindowContext, again: MarkAgain): void {
     if (this.#files === undefined) {
       this.#files = new SubmissionFiles();
-      parts.extension.subscriptions.push(this.#files);
+      context.extension.subscriptions.push(this.#files);
     }
     const key = marks.folder.toString();
     const known = this.#open.get(key);
-    if (known === undefined) this.#open.set(key, new MarksPanel(marks, parts, again));
+    if (known === undefined) this.#open.set(key, new MarksPanel(marks, context, again));
     else known.#renew(marks);
   }
 
-  private constructor(marks: ClassMarks, parts: Parts, again: MarkAgain) {
+  private constructor(marks: ClassMarks, context: WindowContext, again: MarkAgain) {
     this.#marks = marks;
     this.#again = again;
-    const { extensionUri } = parts.extension;
+    const { extensionUri } = context.extension;
     const title = l10n.t("Marks: {0}", fileNameOf(marks.folder));
     this.#panel = window.createWebviewPanel("raftLab.marks", title, ViewColumn.Active, {
       enableFindWidget: true,
@@ -70,7 +70,7 @@ export class MarksPanel {
     this.#panel.iconPath = panelIcon(extensionUri);
     this.#panel.onDidDispose(() => MarksPanel.#open.delete(marks.folder.toString()));
     const { webview } = this.#panel;
-    onPageRequest(webview, parts.channel, decodeMarksRequest, (request) => this.#do(request));
+    onPageRequest(webview, context.channel, decodeMarksRequest, (request) => this.#do(request));
     showPage(webview, extensionUri, { name: "marks", title });
   }
 

@@ -2,13 +2,13 @@ import { l10n, Range, Uri, ViewColumn, window, workspace } from "vscode";
 import { fieldsOf } from "../../../commands/index.ts";
 import type { HandlerShown } from "../ui/api.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import { lastSetupFile } from "../window/last-setup.ts";
 
 /** Opens `{ file, line }` in the project whose nodes ran last. A saved run may name any path. */
 export async function goToOwnCode(
   raw: unknown,
-  { extension, panel }: Parts,
+  { extension, panel }: WindowContext,
 ): Promise<HandlerShown | Refused> {
   const { file, line } = fieldsOf(raw);
   if (typeof file !== "string" || typeof line !== "number") {

@@ -6,13 +6,13 @@ import type { SeriesRun } from "../ui/api.ts";
 import { notify, refuse, showDoneStatus, type Refused } from "../ui/notifications.ts";
 import { withProgress } from "../ui/progress.ts";
 import { t } from "../ui/translate.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import { drawSeed, NodesInThread } from "./nodes-in-thread.ts";
 
 /** Runs the standard series of faults on the student's own nodes. Then it stops them, and says what it found. */
 export async function runFaultSeries(
   _raw: unknown,
-  { lab, panel }: Pick<Parts, "lab" | "panel">,
+  { lab, panel }: Pick<WindowContext, "lab" | "panel">,
 ): Promise<SeriesRun | Refused | undefined> {
   const { running } = lab;
   const nodes = running?.cluster;

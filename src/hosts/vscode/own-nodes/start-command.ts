@@ -29,7 +29,7 @@ import { t } from "../ui/translate.ts";
 import { copyLastRunTo } from "../window/keep-run.ts";
 import { lastRunFolder, rememberRunFolder } from "../window/last-run.ts";
 import { lastSetupFile, lastSetupTask, rememberSetup } from "../window/last-setup.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import { consentTo } from "./consent.ts";
 import { drawSeed, NodesInThread, NodesNotStarted } from "./nodes-in-thread.ts";
 import { canTryPythonUnasked, settlePython } from "./python-choice.ts";
@@ -38,17 +38,17 @@ import { chosenSetupFile } from "./setup-choice.ts";
 type StartResult = Promise<OwnNodesStarted | Refused | undefined>;
 
 /** Starts the nodes that a `raft-nodes.jsonc` describes. If there is no such file, it helps to write one. */
-export async function startOwnNodes(raw: unknown, parts: Parts): StartResult {
+export async function startOwnNodes(raw: unknown, context: WindowContext): StartResult {
   if (!workspace.isTrusted) {
     return refuseUntrusted(
       l10n.t("Your nodes run code from this workspace. Trust the workspace to start them."),
       () => commands.executeCommand("raftLab.startOwnNodes", raw),
     );
   }
-  if (parts.lab.started.kind !== "idle") return refuseBusy(parts);
+  if (context.lab.started.kind !== "idle") return refuseBusy(context);
   const given = fileArgument(raw);
   const isAgain = fieldsOf(raw)["isAgain"] === true;
-  const file = given === null ? await chosenSetupFile(isAgain, parts.extension) : uriOf(given);
+  const file = given === null ? await chosenSetupFile(isAgain, context.extension) : uriOf(given);
   if (file === undefined || "refused" in file) return file;
   // Trust is given to a workspace, and not to a file that somebody has opened beside it.
   const isInside = file.scheme === "file" && workspace.getWorkspaceFolder(file) !== undefined;
@@ -58,25 +58,25 @@ export async function startOwnNodes(raw: unknown, parts: Parts): StartResult {
   // The student wants to run the code that they see.
   await workspace.saveAll(false);
   const { task } = fieldsOf(raw);
-  if (typeof task === "number") return await startFrom(file, task, parts);
+  if (typeof task === "number") return await startFrom(file, task, context);
   const reading = await loadSetup(Uri.joinPath(file, "..").fsPath);
   const tasks = reading?.kind === "read" ? (reading.setup.tasks?.all ?? []) : [];
-  const last = tasks.find((each) => each === lastSetupTask(parts.extension));
-  if (isAgain || tasks.length < 2) return await startFrom(file, last, parts);
+  const last = tasks.find((each) => each === lastSetupTask(context.extension));
+  if (isAgain || tasks.length < 2) return await startFrom(file, last, context);
   const chosen = await pickOne({
     title: l10n.t("Start My Own Nodes"),
     placeholder: l10n.t("Which task? One report covers all the tasks that you have run."),
     items: tasks.map((number) => ({ label: l10n.t("Task {0}", number), number })),
     active: undefined,
   });
-  return chosen && (await startFrom(file, chosen.number, parts));
+  return chosen && (await startFrom(file, chosen.number, context));
 }
 
 /** Reads the file, and starts its nodes if the student agrees. */
 async function startFrom(
   file: Uri,
   task: number | undefined,
-  parts: Parts,
+  context: WindowContext,
   isPythonChosen = false,
 ): StartResult {
   const reading = await loadSetup(Uri.joinPath(file, "..").fsPath, { task });
@@ -89,7 +89,7 @@ async function startFrom(
     return refuse(mistakes.slice(0, 3).map(setupMistakeText).join(" "));
   }
   const { setup } = reading;
-  const { globalState: memento, workspaceState } = parts.extension;
+  const { globalState: memento, workspaceState } = context.extension;
   const agrees = async () => {
     const consent = await consentTo(setup, file, workspaceState);
     if (consent === "edit") await showFile(file);
@@ -101,18 +101,18 @@ async function startFrom(
   const python = isPythonChosen
     ? "kept"
     : await settlePython(setup, file, { memento, hasConsent: asksFirst });
-  if (python === "changed") return await startFrom(file, task, parts, true);
+  if (python === "changed") return await startFrom(file, task, context, true);
   if (python === undefined) return undefined;
-  return asksFirst || (await agrees()) ? await start(setup, file, parts) : undefined;
+  return asksFirst || (await agrees()) ? await start(setup, file, context) : undefined;
 }
 
 /** Starts the very setup that the user has seen. The file is not read again. */
-async function start(setup: Setup, file: Uri, parts: Parts): StartResult {
-  const { lab, panel, extension, channel } = parts;
+async function start(setup: Setup, file: Uri, context: WindowContext): StartResult {
+  const { lab, panel, extension, channel } = context;
   await rememberSetup(file, setup.tasks?.chosen, extension);
-  if (setup.wire === "raftos") await keepTaskBefore(parts);
+  if (setup.wire === "raftos") await keepTaskBefore(context);
   // Another cluster may have been started while the user was asked.
-  if (lab.started.kind !== "idle") return refuseBusy(parts);
+  if (lab.started.kind !== "idle") return refuseBusy(context);
   const task = { setup, name: runNameOf(setup), seed: drawSeed() };
   const edit: Offer = {
     label: l10n.t("Open {0}", setupName),
@@ -149,17 +149,17 @@ async function start(setup: Setup, file: Uri, parts: Parts): StartResult {
 }
 
 /** The report needs the run of the task before. If its window was closed, that run is only in our storage. */
-async function keepTaskBefore(parts: Parts): Promise<void> {
-  const folder = lastRunFolder(parts.extension);
-  if (folder === undefined || parts.lab.started.kind !== "idle") return;
-  await parts.lastRun.settled();
-  await copyLastRunTo(folder, parts);
+async function keepTaskBefore(context: WindowContext): Promise<void> {
+  const folder = lastRunFolder(context.extension);
+  if (folder === undefined || context.lab.started.kind !== "idle") return;
+  await context.lastRun.settled();
+  await copyLastRunTo(folder, context);
 }
 
 /** Opens the file from which the student's nodes were last started. */
 export async function openNodesFile(
   _raw: unknown,
-  { extension, panel }: Parts,
+  { extension, panel }: WindowContext,
 ): Promise<Refused | undefined> {
   const file = lastSetupFile(extension);
   if (file === undefined) return refuse(l10n.t("Your own nodes have not been started here yet."));

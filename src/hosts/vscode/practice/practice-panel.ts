@@ -7,17 +7,17 @@ import {
 } from "../../../views/practice/index.ts";
 import { practiceView } from "../ui/manifest.ts";
 import { onPageRequest, pageStrings, panelIcon, postToPage, showPage } from "../ui/show-page.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 
 /** The webview with the page of puzzles and questions. */
 export class PracticePanel implements Disposable {
-  readonly #parts: Parts;
+  readonly #context: WindowContext;
   readonly #onMessage: (action: PracticeAction, turn: number) => void;
   #panel: WebviewPanel | undefined;
   #screen: PracticeScreen | null = null;
 
-  constructor(parts: Parts, onMessage: (action: PracticeAction, turn: number) => void) {
-    this.#parts = parts;
+  constructor(context: WindowContext, onMessage: (action: PracticeAction, turn: number) => void) {
+    this.#context = context;
     this.#onMessage = onMessage;
   }
 
@@ -34,7 +34,7 @@ export class PracticePanel implements Disposable {
   adopt(panel: WebviewPanel): void {
     this.#panel?.dispose();
     this.#panel = panel;
-    const { extension, channel } = this.#parts;
+    const { extension, channel } = this.#context;
     panel.iconPath = panelIcon(extension.extensionUri);
     panel.title = titleOfPage();
     panel.onDidDispose(() => {

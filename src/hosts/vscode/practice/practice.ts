@@ -20,7 +20,7 @@ import type { PracticeScreen } from "../../../views/practice/index.ts";
 import { refuseFailed } from "../ui/notifications.ts";
 import { t } from "../ui/translate.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import { hasTakenTour } from "../window/tour-taken.ts";
 import { fileNameOf } from "../ui/uri-of.ts";
 import { createFolderAnswerStorage, createGlobalAnswerStorage } from "./answer-storages.ts";
@@ -31,7 +31,7 @@ import { noFolderTask, taskInFolder, type TaskMistake } from "./task-in-folder.t
 
 /** Puzzles, questions and lessons in one window: the command, the page, the tree, and the files behind them. */
 export class Practice implements Disposable {
-  readonly #parts: Parts;
+  readonly #context: WindowContext;
   readonly #tree: CourseTree;
   readonly #page: PracticePanel;
   readonly #disposables: Disposable[];
@@ -43,11 +43,11 @@ export class Practice implements Disposable {
 
   readonly guide: PracticeGuide;
 
-  constructor(parts: Parts, tree: CourseTree) {
-    const { extension, panel, host } = parts;
-    this.#parts = parts;
+  constructor(context: WindowContext, tree: CourseTree) {
+    const { extension, panel, host } = context;
+    this.#context = context;
     this.#tree = tree;
-    this.#page = new PracticePanel(parts, (action, turn) =>
+    this.#page = new PracticePanel(context, (action, turn) =>
       this.#guarded(this.guide.perform(action, turn)),
     );
     this.guide = new PracticeGuide(host, {
@@ -79,7 +79,7 @@ export class Practice implements Disposable {
     this.#page.adopt(panel);
     // The user may have begun something else before VS Code showed the old tab.
     if (this.#page.hasScreen) return;
-    const state = lastState(this.#parts.extension);
+    const state = lastState(this.#context.extension);
     const isOpen =
       state !== undefined && (await this.guide.session.open(state.exercise, state.moves));
     if (!isOpen) panel.dispose();
@@ -101,7 +101,7 @@ export class Practice implements Disposable {
   }
 
   #guarded(work: Promise<unknown>): void {
-    work.catch((error: unknown) => refuseFailed(error, this.#parts.channel));
+    work.catch((error: unknown) => refuseFailed(error, this.#context.channel));
   }
 
   async #showMistake(): Promise<void> {
@@ -112,7 +112,7 @@ export class Practice implements Disposable {
 
   async #lessonEnded(file: Uri): Promise<void> {
     const name = fileNameOf(file);
-    const brought = Uri.joinPath(this.#parts.extension.extensionUri, "scenarios", name);
+    const brought = Uri.joinPath(this.#context.extension.extensionUri, "scenarios", name);
     if (file.fsPath === brought.fsPath)
       await this.guide.playedToEnd(name.slice(0, -".raft".length));
   }
@@ -126,7 +126,7 @@ export class Practice implements Disposable {
     return {
       task,
       mistake: mistake?.text ?? null,
-      hasTakenTour: hasTakenTour(this.#parts.extension),
+      hasTakenTour: hasTakenTour(this.#context.extension),
       storage: keepsAnswers ? (folder?.storage ?? null) : null,
     };
   }
@@ -138,7 +138,7 @@ export class Practice implements Disposable {
     this.#folder?.watching.dispose();
     this.#folder = uri && {
       uri,
-      storage: createFolderAnswerStorage(uri, this.#parts.extension),
+      storage: createFolderAnswerStorage(uri, this.#context.extension),
       watching: watch(uri, () => this.refresh()),
     };
     return this.#folder;
@@ -148,7 +148,7 @@ export class Practice implements Disposable {
     this.#tree.show(outline);
     if (screen === null) return;
     this.#page.show(screen);
-    rememberState(this.#parts.extension, this.guide.session.savedState);
+    rememberState(this.#context.extension, this.guide.session.savedState);
   }
 }
 

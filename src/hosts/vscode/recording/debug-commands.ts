@@ -15,7 +15,7 @@ import type { FailingSeeds } from "./failing-seeds.ts";
 import { goFilesOf, type StudentLab } from "./labs.ts";
 import type { Problems } from "./problems.ts";
 import { readyToDebug, type DebuggingTools } from "./readiness.ts";
-import type { RecordingParts, SeedOrigin, TestRuns, TestsEnded } from "./test-runs.ts";
+import type { RecordingContext, SeedOrigin, TestRuns, TestsEnded } from "./test-runs.ts";
 import type { LabTest } from "./test-tree.ts";
 import { offerAgain, offerSearch } from "./virtual-result.ts";
 import type { TestMode } from "./way-choice.ts";
@@ -25,7 +25,7 @@ const firstSeed: Seed = { number: 1, faults: "own", isRace: false, identity: nul
 
 /** Starts the debugger for a moment of a run or for a seed, or says why it cannot. */
 export class DebugCommands {
-  readonly #parts: RecordingParts;
+  readonly #context: RecordingContext;
   readonly #runs: TestRuns;
   readonly #problems: Problems;
   readonly #seeds: FailingSeeds;
@@ -33,15 +33,15 @@ export class DebugCommands {
   /** A second click, while the first is still at work, must not start a second debugger. */
   #isStarting = false;
 
-  constructor(parts: RecordingParts, runs: TestRuns, problems: Problems, seeds: FailingSeeds) {
-    this.#parts = parts;
+  constructor(context: RecordingContext, runs: TestRuns, problems: Problems, seeds: FailingSeeds) {
+    this.#context = context;
     this.#runs = runs;
     this.#problems = problems;
     this.#seeds = seeds;
   }
 
   async atMoment(raw: unknown): Promise<DebuggerStarted | Refused | undefined> {
-    const meant = momentMeant(raw, this.#parts.panel, this.#problems);
+    const meant = momentMeant(raw, this.#context.panel, this.#problems);
     if ("refused" in meant) return meant;
     const { run, location } = meant;
     const origin = this.#runs.originOf(run);
@@ -99,7 +99,7 @@ export class DebugCommands {
     if (this.#isStarting) return undefined;
     this.#isStarting = true;
     try {
-      this.#debugger ??= new SeedDebugger(this.#parts);
+      this.#debugger ??= new SeedDebugger(this.#context);
       const launch = { ...tools, folder: lab.folder, seed, group: again.group, location, digest };
       const hasStopped = await this.#debugger.start({ launch, run, file: await raftFileOf(lab) });
       return hasStopped ? { seed: again.seed } : undefined;

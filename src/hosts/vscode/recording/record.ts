@@ -14,7 +14,7 @@ import { verdictLines } from "../../../views/wording/index.ts";
 import { t } from "../ui/translate.ts";
 import type { TestRecorded } from "../ui/api.ts";
 import { threadFor } from "../ui/thread.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import { Throttle } from "../ui/throttle.ts";
 import { runPattern } from "./go-tests.ts";
 import type { Problems } from "./problems.ts";
@@ -30,7 +30,7 @@ export interface RecordingConfig extends TestMode {
   readonly go: string;
 }
 
-export interface RecorderWindow extends Pick<Parts, "extension" | "panel"> {
+export interface RecorderWindow extends Pick<WindowContext, "extension" | "panel"> {
   readonly problems: Problems;
   readonly testRun: TestRun;
   readonly signal: AbortSignal;

@@ -33,7 +33,7 @@ import { Problems } from "./problems.ts";
 import { seedNamed } from "./search-choice.ts";
 import { showFinding } from "./show-finding.ts";
 import { chosenLab, chosenTests, folderNamed, testsNamed } from "./test-choice.ts";
-import { TestRuns, type RecordingParts, type TestsEnded } from "./test-runs.ts";
+import { TestRuns, type RecordingContext, type TestsEnded } from "./test-runs.ts";
 import { TestTree, type LabTest } from "./test-tree.ts";
 import { offerSearch } from "./virtual-result.ts";
 import {
@@ -56,7 +56,7 @@ const restMillis = 1000;
 /** Finds, runs and records the tests of a student's own Raft. */
 export class Recordings implements Disposable {
   readonly problems = new Problems();
-  readonly #parts: RecordingParts;
+  readonly #context: RecordingContext;
   readonly #tree = new TestTree();
   readonly #seeds: FailingSeeds;
   readonly #lenses: CodeLenses;
@@ -71,14 +71,14 @@ export class Recordings implements Disposable {
   readonly #disposables: readonly Disposable[];
   #labs: readonly StudentLab[] = [];
 
-  constructor(parts: RecordingParts) {
-    this.#parts = parts;
-    this.#seeds = new FailingSeeds(parts.extension.workspaceState);
-    this.#checked = new CheckedLabs(parts.extension);
-    this.#checks = new CheckCommands(parts, this.#checked, this.#tree, this.problems);
+  constructor(context: RecordingContext) {
+    this.#context = context;
+    this.#seeds = new FailingSeeds(context.extension.workspaceState);
+    this.#checked = new CheckedLabs(context.extension);
+    this.#checks = new CheckCommands(context, this.#checked, this.#tree, this.problems);
     this.#lenses = new CodeLenses(this.#seeds, this.#checked);
-    this.#runs = new TestRuns(parts, this.problems, this.#seeds, this.#checked);
-    this.#debugging = new DebugCommands(parts, this.#runs, this.problems, this.#seeds);
+    this.#runs = new TestRuns(context, this.problems, this.#seeds, this.#checked);
+    this.#debugging = new DebugCommands(context, this.#runs, this.problems, this.#seeds);
     const { controller } = this.#tree;
     controller.refreshHandler = () => this.refresh();
     // VS Code uses the default profile unless the user chooses another one. The rarer ways are under "More…".
@@ -189,17 +189,17 @@ export class Recordings implements Disposable {
   /** `raftLab.goToCode`. */
   async goToCode(raw: unknown): Promise<HandlerShown | Refused> {
     if (this.#labs.length === 0) await this.refresh();
-    return await goToCode(raw, this.#parts.panel, this.#labs);
+    return await goToCode(raw, this.#context.panel, this.#labs);
   }
 
   /** `raftLab.showFinding`, called with the number of a problem. */
   showFinding(raw: unknown): FindingShown | Refused {
-    return showFinding(this.problems.byId(raw), this.#parts.panel);
+    return showFinding(this.problems.byId(raw), this.#context.panel);
   }
 
   /** `raftLab.explainRun`. */
   explainRun(): Promise<RunExplained | Refused> {
-    return explainRun(this.#parts.panel);
+    return explainRun(this.#context.panel);
   }
 
   /** Stops the tests that are running, and the debugger. */

@@ -5,7 +5,7 @@ import { digestOfLab, type TestsResult, type WholeSeed } from "../../../sources/
 import { errorText } from "../../../platform/node/index.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import { withProgress } from "../ui/progress.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import type { CheckedLabs } from "./check/checked-labs.ts";
 import { complaintAbout, endedRunsOf } from "./check/test-verdicts.ts";
 import { labSeed, type FailingSeeds, type LabSeed } from "./failing-seeds.ts";
@@ -27,7 +27,7 @@ import {
 import type { TestMode } from "./way-choice.ts";
 
 /** The parts of the extension that recordings use. */
-export type RecordingParts = Pick<Parts, "channel" | "extension" | "lab" | "panel">;
+export type RecordingContext = Pick<WindowContext, "channel" | "extension" | "lab" | "panel">;
 
 /** The result of tests; undefined if they were stopped. */
 export type TestsEnded = TestsResult | Refused | undefined;
@@ -46,7 +46,7 @@ const maxRecentRuns = 3;
 
 /** Runs the tests that the user has chosen, shows their progress, and tells their result. */
 export class TestRuns {
-  readonly #parts: RecordingParts;
+  readonly #context: RecordingContext;
   readonly #problems: Problems;
   readonly #failing: FailingSeeds;
   readonly #checked: CheckedLabs;
@@ -56,20 +56,20 @@ export class TestRuns {
   #recentRuns: readonly Run[] = [];
 
   constructor(
-    parts: RecordingParts,
+    context: RecordingContext,
     problems: Problems,
     failing: FailingSeeds,
     checked: CheckedLabs,
   ) {
     this.#checked = checked;
-    this.#parts = parts;
+    this.#context = context;
     this.#problems = problems;
     this.#failing = failing;
   }
 
   /** The seed of the run on the panel, if it has one. A saved run does not know its lab. */
   get shownSeed(): Pick<LabSeed, "seed"> | undefined {
-    const { run } = this.#parts.panel;
+    const { run } = this.#context.panel;
     const about = run?.description.about;
     const seed = about?.kind === "recording" ? about.seed : undefined;
     return (run && this.originOf(run)?.again) ?? (seed === undefined ? undefined : { seed });
@@ -148,7 +148,7 @@ export class TestRuns {
       this.#recentRuns = [run, ...this.#recentRuns].slice(0, maxRecentRuns);
       const { seed } = progress;
       const name = seed && l10n.t("Seed {0}", seedName(seed));
-      keepOpen(name ?? nameOfTests(config.tests), run, this.#parts.lab.runs);
+      keepOpen(name ?? nameOfTests(config.tests), run, this.#context.lab.runs);
       const again = seedToRepeat(config, progress);
       if (seed && again) this.#origins.set(run, { lab, seed, again, digest });
     };
@@ -157,7 +157,7 @@ export class TestRuns {
       return (test) => Promise.resolve(known && complaintAbout(test, known));
     };
     const recorder = {
-      ...this.#parts,
+      ...this.#context,
       problems: this.#problems,
       testRun,
       signal,
@@ -180,8 +180,8 @@ export class TestRuns {
     const name = nameOfTests(tests);
     const again = seedToRepeat(config, progress);
     const run = { name, same: { ...argumentsFor(tests), isRace, group }, again };
-    const isShown = this.#parts.panel.otherRun === this.#recentRuns[0];
-    const isInSight = isShown && this.#parts.panel.isVisible;
+    const isShown = this.#context.panel.otherRun === this.#recentRuns[0];
+    const isInSight = isShown && this.#context.panel.isVisible;
     if (recorded === undefined) {
       if (search === undefined) return;
       tellStoppedSearch(run, progress);

@@ -9,7 +9,7 @@ import { folderOfFinishedFiles } from "../window/finished-files.ts";
 import { savedRunUris } from "../window/keep-run.ts";
 import { labReportOf } from "../window/lab-report.ts";
 import { isLastRunOfOwnProgram, lastRunFolder } from "../window/last-run.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import type { ReportSubject } from "./report-source.ts";
 
 /**
@@ -17,12 +17,12 @@ import type { ReportSubject } from "./report-source.ts";
  * else its files or those of raftos, else a simulation, else the user's practice alone.
  * Undefined if there is none of these.
  */
-export async function labSubject(parts: Parts): Promise<ReportSubject | undefined> {
-  const { extension, lab, lastRun } = parts;
+export async function labSubject(context: WindowContext): Promise<ReportSubject | undefined> {
+  const { extension, lab, lastRun } = context;
   const { latestStarted } = lab;
   const files = latestStarted?.files;
   await Promise.all([lastRun.saveClusterHistory(), files?.settled()]);
-  const folder = files ? Uri.file(files.folder) : await labFolder(parts);
+  const folder = files ? Uri.file(files.folder) : await labFolder(context);
   const historyFiles = folder ? await listClusterHistoryFiles(folder.fsPath).catch(() => []) : [];
   if (folder !== undefined && historyFiles.length > 0)
     return { kind: "file", uri: folder, isClusterHistory: true };
@@ -50,7 +50,7 @@ export function ownAnswers(): Uri | undefined {
 }
 
 /** The lab's folder, if it has files of nodes. */
-async function labFolder({ extension }: Parts): Promise<Uri | undefined> {
+async function labFolder({ extension }: WindowContext): Promise<Uri | undefined> {
   const settings = readSettings(extension);
   const defaultFolder = settings.kind === "bad" ? undefined : settings.folder.path;
   const path = isLastRunOfOwnProgram(extension) ? lastRunFolder(extension) : defaultFolder;

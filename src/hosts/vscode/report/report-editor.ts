@@ -31,7 +31,7 @@ import { notify } from "../ui/notifications.ts";
 import { t } from "../ui/translate.ts";
 import { onPageRequest, pageStrings, postToPage, showPage } from "../ui/show-page.ts";
 import { labReportOf } from "../window/lab-report.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import { fileNameOf } from "../ui/uri-of.ts";
 import { offerFile, printElsewhere, savePdf, type Download } from "./export-report.ts";
 import type { PrintCopies } from "./node/print-copies.ts";
@@ -43,7 +43,7 @@ const saveMillis = 250;
 export class ReportEditor {
   readonly uri: Uri;
   readonly #tab: WebviewPanel;
-  readonly #parts: Parts;
+  readonly #context: WindowContext;
   readonly #printCopies: PrintCopies;
   /** Undefined if the report is not on disk, such as an old version from git. It can then only be read. */
   readonly #file: ReportFile | undefined;
@@ -54,17 +54,19 @@ export class ReportEditor {
   #turns = { typed: 0, saved: 0 };
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(uri: Uri, tab: WebviewPanel, parts: Parts, printCopies: PrintCopies) {
+  constructor(uri: Uri, tab: WebviewPanel, context: WindowContext, printCopies: PrintCopies) {
     this.uri = uri;
     this.#tab = tab;
-    this.#parts = parts;
+    this.#context = context;
     this.#printCopies = printCopies;
     if (uri.scheme === "file") {
       this.#file = new ReportFile(uri.fsPath, t, (html) => this.#draw(html));
       this.#watcher = watch(uri, () => void this.#save());
     }
-    onPageRequest(tab.webview, parts.channel, decodeReportRequest, (request) => this.#do(request));
-    showPage(tab.webview, parts.extension.extensionUri, {
+    onPageRequest(tab.webview, context.channel, decodeReportRequest, (request) =>
+      this.#do(request),
+    );
+    showPage(tab.webview, context.extension.extensionUri, {
       name: "report",
       title: fileNameOf(uri),
       hasEmbeddedPictures: true,
@@ -171,7 +173,7 @@ export class ReportEditor {
     if (this.#file === undefined) return [];
     const isRemote = env.remoteName !== undefined;
     // Any other report is about another run, perhaps another person's, which an update would replace.
-    const isOfLab = this.uri.fsPath === labReportOf(this.#parts.extension).fsPath;
+    const isOfLab = this.uri.fsPath === labReportOf(this.#context.extension).fsPath;
     return [
       ...(isOfLab ? (["anew"] as const) : []),
       this.#hasBrowser ? "pdf" : isRemote ? "downloadPage" : "openPage",
@@ -192,7 +194,7 @@ export class ReportEditor {
     const report = {
       uri,
       download,
-      extension: this.#parts.extension,
+      extension: this.#context.extension,
       printCopies: this.#printCopies,
     };
     switch (action) {

@@ -1,23 +1,23 @@
 import { commands, ViewColumn, window, type Uri, type WebviewPanel } from "vscode";
 import { reportEditor } from "../ui/manifest.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import { PrintCopies } from "./node/print-copies.ts";
 import { ReportEditor } from "./report-editor.ts";
 
 /** The reports that are open in their editor. */
 export class ReportEditors {
-  readonly #parts: Parts;
+  readonly #context: WindowContext;
   readonly #open = new Set<ReportEditor>();
   readonly #printCopies = new PrintCopies();
   #turn: Promise<unknown> = Promise.resolve();
 
-  constructor(parts: Parts) {
-    this.#parts = parts;
+  constructor(context: WindowContext) {
+    this.#context = context;
   }
 
   /** Fills a tab that VS Code has opened for a report. */
   adopt(file: Uri, tab: WebviewPanel): void {
-    const editor = new ReportEditor(file, tab, this.#parts, this.#printCopies);
+    const editor = new ReportEditor(file, tab, this.#context, this.#printCopies);
     this.#open.add(editor);
     tab.onDidDispose(() => void editor.close().then(() => this.#open.delete(editor)));
   }

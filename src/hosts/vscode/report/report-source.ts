@@ -9,7 +9,7 @@ import { folderOfFinishedFiles } from "../window/finished-files.ts";
 import { savedRunUris } from "../window/keep-run.ts";
 import { hasLastRun, lastRunFolder } from "../window/last-run.ts";
 import { runExtension, type CommandId } from "../ui/manifest.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import { fileNameOf } from "../ui/uri-of.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 
@@ -29,7 +29,7 @@ export interface ReportFiles {
  */
 export async function sourceOf(
   subject: ReportSubject,
-  { extension, lab }: Parts,
+  { extension, lab }: WindowContext,
   signal: AbortSignal,
 ): Promise<ReportFiles> {
   if (subject.kind === "file") {
@@ -76,7 +76,7 @@ export type ReportSubject =
 
 /** Asks what the report is to be about. `ofLab` is the subject of the lab's own report. */
 export async function chooseSubject(
-  { extension, lab, lastRun, panel }: Parts,
+  { extension, lab, lastRun, panel }: WindowContext,
   hasPractised: boolean,
   ofLab?: ReportSubject,
 ): Promise<ReportSubject | undefined> {
@@ -180,7 +180,7 @@ async function finishedFilesItems() {
   ];
 }
 
-function nameOfShown({ run }: Parts["panel"]): string {
+function nameOfShown({ run }: WindowContext["panel"]): string {
   const name = run && runName(run);
   if (name !== undefined) return name;
   return run?.history.start.seq === 0

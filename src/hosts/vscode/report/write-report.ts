@@ -11,7 +11,7 @@ import { threadFor } from "../ui/thread.ts";
 import { fileNameOf, uriOf } from "../ui/uri-of.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import { labReportOf } from "../window/lab-report.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import { tellOfCopy } from "./export-report.ts";
 import { isThere, labSubject, ownAnswers } from "./lab-subject.ts";
 import type { ReportEditors } from "./report-editors.ts";
@@ -28,7 +28,7 @@ interface Wanted extends Pick<
   readonly out: Uri;
 }
 
-interface Writing extends Parts {
+interface Writing extends WindowContext {
   readonly editors: ReportEditors;
 }
 
@@ -38,19 +38,19 @@ type Result = ReportWritten | Refused | undefined;
  * Writes a lab report. A program names the file and gets a result. `{ lab: true }` writes the lab's own report
  * and opens it, and so does a user who looks at the lab's cluster. Anybody else chooses the subject and the file.
  */
-export async function writeReportCommand(raw: unknown, parts: Writing): Promise<Result> {
+export async function writeReportCommand(raw: unknown, context: Writing): Promise<Result> {
   const given = reportArgument(raw);
   if (given === null) {
     const { lab } = fieldsOf(raw);
-    if (lab === true) return await writeOfLab(await labSubject(parts), parts);
-    const { run } = parts.panel;
-    const subject = lab !== false && run !== undefined ? await labSubject(parts) : undefined;
-    const ofLab = subject?.kind === "run" ? subject.run : parts.lab.latestStarted?.run;
+    if (lab === true) return await writeOfLab(await labSubject(context), context);
+    const { run } = context.panel;
+    const subject = lab !== false && run !== undefined ? await labSubject(context) : undefined;
+    const ofLab = subject?.kind === "run" ? subject.run : context.lab.latestStarted?.run;
     const isShown = subject !== undefined && ofLab === run;
-    return await (isShown ? writeOfLab(subject, parts) : writeByHand(parts));
+    return await (isShown ? writeOfLab(subject, context) : writeByHand(context));
   }
   const { out, from, title, name, replaces } = given;
-  const { run } = parts.panel;
+  const { run } = context.panel;
   const subject: ReportSubject | undefined =
     from === null ? run && { kind: "run", run } : { kind: "file", uri: uriOf(from) };
   if (subject === undefined) {
@@ -58,29 +58,29 @@ export async function writeReportCommand(raw: unknown, parts: Writing): Promise<
   }
   const about = { ...(title !== null && { title }), ...(name !== null && { name }) };
   const wanted = { subject, out: uriOf(out), replaces, ...about };
-  return refusalOf(wanted) ?? toResult(await write(wanted, parts), wanted);
+  return refusalOf(wanted) ?? toResult(await write(wanted, context), wanted);
 }
 
-async function writeOfLab(subject: ReportSubject | undefined, parts: Writing): Promise<Result> {
-  const out = labReportOf(parts.extension);
+async function writeOfLab(subject: ReportSubject | undefined, context: Writing): Promise<Result> {
+  const out = labReportOf(context.extension);
   if (subject === undefined) {
     // The student may have brought the report from another computer.
-    if (await isThere(out)) await parts.editors.show(out);
+    if (await isThere(out)) await context.editors.show(out);
     const start = { label: l10n.t("Start Raft Cluster"), command: "raftLab.startCluster" } as const;
     return refuse(l10n.t("No cluster has run here yet, so there is nothing new to report."), start);
   }
   await workspace.fs.createDirectory(Uri.joinPath(out, ".."));
   const wanted = { subject, out, replaces: true, isOfLab: true, ...ownWork() };
-  const result = await writeAfterAsking(wanted, parts);
+  const result = await writeAfterAsking(wanted, context);
   // If the report is open already, it may look just as before.
   if (result?.kind === "written") showDoneStatus(l10n.t("The lab report is up to date."));
-  return await shown(toResult(result, wanted), out, parts);
+  return await shown(toResult(result, wanted), out, context);
 }
 
-async function writeByHand(parts: Writing): Promise<Result> {
+async function writeByHand(context: Writing): Promise<Result> {
   const answers = ownAnswers();
   const hasPractised = answers !== undefined && (await isThere(answers));
-  const subject = await chooseSubject(parts, hasPractised, await labSubject(parts));
+  const subject = await chooseSubject(context, hasPractised, await labSubject(context));
   const out = subject && (await chosenFile());
   if (subject === undefined || out === undefined) return undefined;
   // The dialog has asked before it replaces the file. It has not asked about a folder of pictures beside
@@ -88,16 +88,19 @@ async function writeByHand(parts: Writing): Promise<Result> {
   const replaces = await isThere(out);
   // Any other subject may be somebody else's work.
   const isOwn =
-    subject.kind === "run" ? subject.run === parts.lab.run : subject.isClusterHistory === true;
+    subject.kind === "run" ? subject.run === context.lab.run : subject.isClusterHistory === true;
   const wanted = { subject, out, replaces, ...(isOwn && ownWork()) };
   const refusal = refusalOf(wanted);
   if (refusal !== undefined) return refusal;
-  return await shown(toResult(await writeAfterAsking(wanted, parts), wanted), out, parts);
+  return await shown(toResult(await writeAfterAsking(wanted, context), wanted), out, context);
 }
 
 /** Writes a user's report, but asks before it replaces pictures or a better report. Undefined if they decline. */
-async function writeAfterAsking(wanted: Wanted, parts: Writing): Promise<ReportResult | undefined> {
-  const result = await write({ ...wanted, keepsBetter: true }, parts);
+async function writeAfterAsking(
+  wanted: Wanted,
+  context: Writing,
+): Promise<ReportResult | undefined> {
+  const result = await write({ ...wanted, keepsBetter: true }, context);
   if (result?.kind !== "exists") return result;
   const isConfirmed = await (result.loss === undefined
     ? confirmed({
@@ -105,8 +108,8 @@ async function writeAfterAsking(wanted: Wanted, parts: Writing): Promise<ReportR
         detail: l10n.t("The pictures in it will be replaced."),
         yes: l10n.t("Replace"),
       })
-    : confirmLoss(result.loss, wanted.out, parts));
-  return isConfirmed ? await write({ ...wanted, replaces: true }, parts) : undefined;
+    : confirmLoss(result.loss, wanted.out, context));
+  return isConfirmed ? await write({ ...wanted, replaces: true }, context) : undefined;
 }
 
 async function confirmLoss(loss: ReportLoss, out: Uri, { editors }: Writing): Promise<boolean> {
@@ -157,15 +160,15 @@ function refusalOf({ subject, out }: Wanted): Refused | undefined {
   return refuse(l10n.t("The name of the report must end with .html, .pdf or .md."));
 }
 
-function write(wanted: Wanted, parts: Writing): Promise<ReportResult | undefined> {
+function write(wanted: Wanted, context: Writing): Promise<ReportResult | undefined> {
   const { subject, out, ...rest } = wanted;
-  const { extension, editors } = parts;
+  const { extension, editors } = context;
   const thread = threadFor("report", extension);
   const taskFolder = workspaceOnDisk()?.fsPath;
   return withProgressIfLong(l10n.t("Writing the lab report"), async (signal, tell) => {
     const progress = (share: number): void => tell(`${Math.round(100 * share)} %`);
     try {
-      const { path, folder, release } = await sourceOf(subject, parts, signal);
+      const { path, folder, release } = await sourceOf(subject, context, signal);
       const request = {
         ...rest,
         ...(taskFolder !== undefined && { taskFolder }),

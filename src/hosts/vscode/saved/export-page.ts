@@ -9,25 +9,25 @@ import {
   wholeRun,
   writePage,
 } from "../../../sources/saved/index.ts";
-import { privatePartsText } from "../../../views/wording/index.ts";
+import { exportPrivacyNotice } from "../../../views/wording/index.ts";
 import type { RunSaved } from "../ui/api.ts";
 import { fileArgument } from "../ui/arguments.ts";
 import { notify, refuse, type Refused } from "../ui/notifications.ts";
 import { fileNameOf, uriOf } from "../ui/uri-of.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 
 /** Writes the run on the panel into a web page: the given file, or one that the user chooses. */
 export async function exportPage(
   raw: unknown,
-  { extension, host, panel: { run, session } }: Parts,
+  { extension, host, panel: { run, session } }: WindowContext,
 ): Promise<RunSaved | Refused | undefined> {
   if (run === undefined) return refuseNothingToSave(host);
   // The run may go on. The page gets only the events that the question is about.
   const { history, description } = run;
   const written = wholeRun(history, aboutOf(run), session?.bookmarks.items);
   const events = history.events(history.start.seq, history.count);
-  const detail = privatePartsText({ ...description, events }, host.t);
+  const detail = exportPrivacyNotice({ ...description, events }, host.t);
   const [question, yes] = [l10n.t("Export this run as a web page?"), l10n.t("Export")];
   if (detail !== undefined && !(await host.confirmed({ question, detail, yes }))) return undefined;
 

@@ -10,14 +10,14 @@ import { earlierWorkItems, type RunItem } from "../window/earlier-work-items.ts"
 import { savedRunUris } from "../window/keep-run.ts";
 import { runExtension } from "../ui/manifest.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import { fileNameOf, uriOf } from "../ui/uri-of.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 
 /** Shows a saved run: that of the given file, report or exported page, or of one that the user chooses. */
 export async function openRunCommand(
   raw: unknown,
-  parts: Parts,
+  context: WindowContext,
 ): Promise<RunOpened | Refused | undefined> {
   const given = fileArgument(raw);
   const uri = given === null ? await chosenFile() : uriOf(given);
@@ -25,15 +25,15 @@ export async function openRunCommand(
   if (uri.scheme !== "file") return refuse(l10n.t("Only a file on disk can be opened as a run."));
   const name = fileNameOf(uri);
   const missing = l10n.t("{0} does not exist.", workspace.asRelativePath(uri));
-  return await show(uri, { name, missing, id: uri.toString() }, parts);
+  return await show(uri, { name, missing, id: uri.toString() }, context);
 }
 
 /** Shows the run of the cluster that ran last, also if the window was closed since then. */
 export async function openLastRun(
   _raw: unknown,
-  parts: Parts,
+  context: WindowContext,
 ): Promise<RunOpened | Refused | undefined> {
-  const { extension, lab, lastRun } = parts;
+  const { extension, lab, lastRun } = context;
   const earlier = await earlierWorkItems({ extension, lastRun });
   const { last, previous } = savedRunUris(extension);
   // If a cluster runs, the panel can show its run anyway, so the run before it is meant.
@@ -43,7 +43,7 @@ export async function openLastRun(
   const chosen = earlier.length === 0 ? newest : await chosenPart(newest, earlier);
   if (chosen === undefined) return undefined;
   // The id is not the path: when another cluster starts, the file gets another name.
-  return await show(chosen.uri, { name: chosen.label, missing, id: "last" }, parts);
+  return await show(chosen.uri, { name: chosen.label, missing, id: "last" }, context);
 }
 
 async function chosenPart(
@@ -70,12 +70,12 @@ interface RunDescription {
 async function show(
   uri: Uri,
   told: RunDescription,
-  parts: Parts,
+  context: WindowContext,
 ): Promise<RunOpened | Refused | undefined> {
-  const { lab, panel } = parts;
+  const { lab, panel } = context;
   const file = await stateOf(uri, told);
   const known = runOfFile(file, lab.runs);
-  const run = known ?? (await open(uri, told, file, parts));
+  const run = known ?? (await open(uri, told, file, context));
   if (run === undefined || "refused" in run) return run;
   // If the panel still shows the run somewhere, the user returns to the moment at which they left it.
   if (known !== undefined && panel.isOpen) panel.explore(run);
@@ -102,7 +102,7 @@ async function open(
   uri: Uri,
   { name, missing }: RunDescription,
   file: string | undefined,
-  { host, lab: { runs } }: Parts,
+  { host, lab: { runs } }: WindowContext,
 ): Promise<Run | Refused | undefined> {
   const opened = await whileOpening(host, name, (options) => {
     return read(uri.fsPath, { name, ...options });

@@ -5,7 +5,7 @@ import { aboutOf, saveRun as write } from "../../../sources/saved/index.ts";
 import type { RunSaved } from "../ui/api.ts";
 import { fileArgument } from "../ui/arguments.ts";
 import { notify, refuse, type Refused } from "../ui/notifications.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import { runExtension } from "../ui/manifest.ts";
 import { uriOf } from "../ui/uri-of.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
@@ -16,7 +16,7 @@ import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
  */
 export async function saveRunCommand(
   raw: unknown,
-  { host, panel }: Parts,
+  { host, panel }: WindowContext,
 ): Promise<RunSaved | Refused | undefined> {
   const { run, session } = panel;
   if (run === undefined) return refuseNothingToSave(host);

@@ -1,7 +1,7 @@
 import { FileType, l10n, Uri, window, workspace } from "vscode";
 import { textOfUserFile } from "../../../cluster/index.ts";
 import { pickScenario, scenarioHeadings, type OfferedScenario } from "../../../commands/index.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import { fileNameOf } from "../ui/uri-of.ts";
 
 interface Listed extends OfferedScenario {
@@ -20,7 +20,7 @@ const maxFound = 200;
 export async function chooseScenario({
   extension: { extensionUri },
   host,
-}: Parts): Promise<Uri | undefined> {
+}: WindowContext): Promise<Uri | undefined> {
   const own = await listed(await foundInWorkspace());
   const brought = await listed(await broughtWith(Uri.joinPath(extensionUri, "scenarios")));
   const chosen = await pickScenario(own, brought, host);

@@ -8,7 +8,7 @@ import { scenarioLanguage } from "../ui/manifest.ts";
 import type { FailedLines } from "./failed-lines.ts";
 import { openScenario } from "./open-scenario.ts";
 import type { Refused } from "../ui/notifications.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import { threadFor } from "../ui/thread.ts";
 import { uriOf } from "../ui/uri-of.ts";
 
@@ -20,11 +20,11 @@ export interface ScenarioState {
 /** Plays the scenario of a file on the panel, or opens its puzzle. */
 export async function playScenario(
   raw: unknown,
-  parts: Parts,
+  context: WindowContext,
   { failedLines, openPuzzle }: ScenarioState,
 ): Promise<Played | Refused | undefined> {
-  const { extension, panel } = parts;
-  const document = await documentOf(raw, parts);
+  const { extension, panel } = context;
+  const document = await documentOf(raw, context);
   if (document === undefined) return undefined;
   const name = workspace.asRelativePath(document.uri);
   const text = document.getText();
@@ -45,18 +45,18 @@ export async function playScenario(
         if (document.getText() === text) failedLines.show(document, failures);
       },
     },
-    parts,
+    context,
   );
 }
 
 /** The given file; else the scenario in an open editor; else one that the user chooses. */
-async function documentOf(raw: unknown, parts: Parts): Promise<TextDocument | undefined> {
+async function documentOf(raw: unknown, context: WindowContext): Promise<TextDocument | undefined> {
   const given = uriArgument(raw);
   if (given !== null) return workspace.openTextDocument(uriOf(given));
   const editors = [window.activeTextEditor, ...window.visibleTextEditors];
   const editor = editors.find((each) => each?.document.languageId === scenarioLanguage);
   if (editor !== undefined) return editor.document;
-  const chosen = await chooseScenario(parts);
+  const chosen = await chooseScenario(context);
   if (chosen === undefined) return undefined;
   // The user then sees the text beside the panel.
   const document = await workspace.openTextDocument(chosen);

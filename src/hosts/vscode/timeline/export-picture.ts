@@ -17,14 +17,14 @@ import { fileArgument } from "../ui/arguments.ts";
 import { askPage } from "./ask-page.ts";
 import { choose, refuse, type Refused } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import { uriOf } from "../ui/uri-of.ts";
 import { threadFor } from "../ui/thread.ts";
 
 /** Draws the moment that the panel shows, and saves the picture as an SVG or a PNG. */
 export async function exportPicture(
   raw: unknown,
-  { host, panel, extension }: Parts,
+  { host, panel, extension }: WindowContext,
 ): Promise<PictureExported | Refused | undefined> {
   const { session } = panel;
   if (session === undefined) {

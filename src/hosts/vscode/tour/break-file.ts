@@ -3,7 +3,7 @@ import type { Opened } from "../ui/api.ts";
 import { startArgument } from "../ui/arguments.ts";
 import { exerciseOf, isLog, sampleLogs, type Exercise, type NamedText } from "./exercise.ts";
 import { notify, refuse, type Refused } from "../ui/notifications.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 import { readSettings } from "../ui/settings.ts";
 import { refuseUntrusted } from "../ui/trust.ts";
 import { workspaceOrStorage } from "../ui/workspace-on-disk.ts";
@@ -16,15 +16,15 @@ const folderName = "raft-lab-exercise";
  * beside it. If the lab's logs have no entry in common, sample logs are copied instead. The lab's own files
  * stay as they are.
  */
-export async function breakFile(raw: unknown, parts: Parts): Promise<Opened | Refused> {
+export async function breakFile(raw: unknown, context: WindowContext): Promise<Opened | Refused> {
   if (!workspace.isTrusted) {
     return refuseUntrusted(
       l10n.t("This copies files into the workspace. Trust this workspace first."),
     );
   }
-  const exercise = exerciseOf(await logsOfLab(parts)) ?? exerciseOf(sampleLogs);
+  const exercise = exerciseOf(await logsOfLab(context)) ?? exerciseOf(sampleLogs);
   if (exercise === undefined) return refuse(l10n.t("There is no log to break."));
-  const folder = Uri.joinPath(workspaceOrStorage(parts.extension), folderName);
+  const folder = Uri.joinPath(workspaceOrStorage(context.extension), folderName);
   const file = Uri.joinPath(folder, exercise.open);
   // Keep the user's changes, unless the user asks for a new copy.
   const isAnew = startArgument(raw).startAnew || !(await exists(file));
@@ -74,7 +74,7 @@ async function copyTo(folder: Uri, { files }: Exercise): Promise<void> {
   }
 }
 
-async function logsOfLab({ lab, extension }: Parts): Promise<readonly NamedText[]> {
+async function logsOfLab({ lab, extension }: WindowContext): Promise<readonly NamedText[]> {
   // After this, the files hold everything that was submitted.
   await lab.latest?.files?.settled();
   const settings = readSettings(extension);

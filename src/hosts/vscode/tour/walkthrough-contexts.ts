@@ -8,7 +8,7 @@ import {
   type Tab,
 } from "vscode";
 import { diagnosticSource, stepKeys, walkthroughId } from "../ui/manifest.ts";
-import type { Parts } from "../window/parts.ts";
+import type { WindowContext } from "../window/window-context.ts";
 
 /** VS Code reads the walkthrough within this time after its page has opened, in milliseconds. */
 const timeToRead = 1000;
@@ -74,7 +74,7 @@ function mayBeWalkthrough({ input, isActive }: Tab): boolean {
 }
 
 /** Opens the walkthrough. */
-export async function openWalkthrough(_raw: unknown, { extension }: Parts): Promise<void> {
+export async function openWalkthrough(_raw: unknown, { extension }: WindowContext): Promise<void> {
   await commands.executeCommand("workbench.action.openWalkthrough", nameIn(extension), false);
 }
 

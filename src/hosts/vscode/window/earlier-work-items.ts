@@ -2,7 +2,7 @@ import { env, l10n, Uri } from "vscode";
 import type { PickItem } from "../../../commands/index.ts";
 import { earlierCopies } from "../../../sources/saved/index.ts";
 import { savedRunUris } from "./keep-run.ts";
-import type { Parts } from "./parts.ts";
+import type { WindowContext } from "./window-context.ts";
 
 export interface RunItem extends PickItem {
   readonly uri: Uri;
@@ -12,7 +12,7 @@ export interface RunItem extends PickItem {
 export async function earlierWorkItems({
   extension,
   lastRun,
-}: Pick<Parts, "extension" | "lastRun">): Promise<readonly RunItem[]> {
+}: Pick<WindowContext, "extension" | "lastRun">): Promise<readonly RunItem[]> {
   await lastRun.keepForgotten();
   // A broken folder must not prevent a report on another run. The storage warns when it cannot use the folder.
   const copies = await earlierCopies(savedRunUris(extension).folder.fsPath).catch(() => []);

@@ -1,8 +1,8 @@
 import { Disposable, Uri, workspace } from "vscode";
-import type { Parts } from "./parts.ts";
+import type { WindowContext } from "./window-context.ts";
 
 /** Tells the panel which of the nodes' files the user has changed in an editor. The run does not show that. */
-export function followEditedFiles({ lab, panel, channel }: Parts): Disposable {
+export function followEditedFiles({ lab, panel, channel }: WindowContext): Disposable {
   let comparing = new AbortController();
   let hasEdits = false;
   const compare = async (): Promise<void> => {

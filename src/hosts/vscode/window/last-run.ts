@@ -13,18 +13,18 @@ export class LastRun implements Disposable {
   #clusterHistory: ClusterHistoryStorage | undefined;
   #closing = Promise.resolve();
 
-  constructor({ lab, ...parts }: Keeping & { readonly lab: Lab }) {
-    lab.onDidChange(() => this.#follow(lab, parts));
+  constructor({ lab, ...context }: Keeping & { readonly lab: Lab }) {
+    lab.onDidChange(() => this.#follow(lab, context));
   }
 
-  #follow({ started }: Lab, parts: Keeping): void {
+  #follow({ started }: Lab, context: Keeping): void {
     if (started.kind === "idle") this.dispose();
     if (started.kind !== "running" || this.#saved !== undefined) return;
     const { running } = started;
-    this.#saved = keepRun(running, parts, this.#closing, () => lastRunFolder(parts.extension));
-    this.#clusterHistory = autosaveClusterHistory(running, parts);
-    void mementoOf(parts.extension).update(rememberedRun, true);
-    void mementoOf(parts.extension).update(rememberedKind, running.isOwnProgram);
+    this.#saved = keepRun(running, context, this.#closing, () => lastRunFolder(context.extension));
+    this.#clusterHistory = autosaveClusterHistory(running, context);
+    void mementoOf(context.extension).update(rememberedRun, true);
+    void mementoOf(context.extension).update(rememberedKind, running.isOwnProgram);
   }
 
   dispose(): void {

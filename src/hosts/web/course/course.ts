@@ -15,7 +15,7 @@ import {
 import { ownData } from "../ui/own-data.ts";
 import { PageFrame } from "../ui/page-frame.ts";
 import type { BarItem } from "../window/bar.ts";
-import type { WebParts } from "../window/parts.ts";
+import type { WebContext } from "../window/web-context.ts";
 import { AnswersFile } from "./answers-file.ts";
 import { BrowserAnswers } from "./browser-answers.ts";
 import { keepMoves, loadPuzzleMoves } from "./saved-moves.ts";
@@ -23,7 +23,7 @@ import { OutlineList } from "./outline-list.ts";
 
 /** The puzzles and questions in the web page: their frame, the outline beside it, and the teacher's task. */
 export class WebCourse {
-  readonly #parts: WebParts;
+  readonly #context: WebContext;
   readonly #answers = new BrowserAnswers();
   readonly #changed = new Emitter<void>();
   readonly #outline: OutlineList;
@@ -38,9 +38,9 @@ export class WebCourse {
   readonly onDidChange = this.#changed.event;
   readonly section: BarItem;
 
-  constructor(parts: WebParts) {
-    const { host, shell } = parts;
-    this.#parts = parts;
+  constructor(context: WebContext) {
+    const { host, shell } = context;
+    this.#context = context;
     this.guide = new PracticeGuide(host, {
       ownStorage: this.#answers.storage,
       look: async () => ({
@@ -59,7 +59,7 @@ export class WebCourse {
       choose: (argument) => host.execute("raftLab.practise", argument),
       download: () => file.download(),
     });
-    host.offer({ "raftLab.practise": (raw) => this.guide.practise(raw) }, parts);
+    host.offer({ "raftLab.practise": (raw) => this.guide.practise(raw) }, context);
     this.section = {
       area: "sections",
       label: host.t("Practice"),
@@ -80,8 +80,8 @@ export class WebCourse {
   async showTask(): Promise<boolean> {
     if (typeof (await this.#packedTask()) !== "object") return false;
     // The outline must be there while a question asks for the name, and if the student gives none.
-    this.#parts.shell.toFront("practice");
-    await this.#parts.host.execute("raftLab.practise");
+    this.#context.shell.toFront("practice");
+    await this.#context.host.execute("raftLab.practise");
     return true;
   }
 
@@ -100,7 +100,7 @@ export class WebCourse {
 
   /** The page's task, or why it cannot be read; undefined if the page has none. */
   async #packedTask(): Promise<PackedTask | string | undefined> {
-    const { t } = this.#parts.host;
+    const { t } = this.#context.host;
     const damaged = t(
       "The task in this page cannot be read. Get the page again from your teacher.",
     );
@@ -126,7 +126,7 @@ export class WebCourse {
   }
 
   #reveal(): void {
-    const { host, shell } = this.#parts;
+    const { host, shell } = this.#context;
     shell.toFront("practice");
     if (this.#frame === undefined) {
       const onMessage = (request: unknown) => this.#onMessage(request);
@@ -146,12 +146,12 @@ export class WebCourse {
 
   /** A hidden frame has no size to draw in. */
   #post(): void {
-    if (this.#screen === null || this.#parts.shell.front !== "practice") return;
+    if (this.#screen === null || this.#context.shell.front !== "practice") return;
     this.#frame?.post({ screen: this.#screen, strings: {} } satisfies PracticeUpdate);
   }
 
   #warnOfStorage(): void {
-    const { host, shell } = this.#parts;
+    const { host, shell } = this.#context;
     if (this.#answers.canStore || this.#screen === null) {
       this.#warning?.dispose();
       this.#warning = undefined;

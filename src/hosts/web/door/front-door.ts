@@ -1,6 +1,6 @@
 import { html, render } from "lit";
 import type { ShownRun } from "../../../commands/index.ts";
-import type { WebParts } from "../window/parts.ts";
+import type { WebContext } from "../window/web-context.ts";
 import { startOpening, startSeeded } from "../window/simulation.ts";
 import { doorPicture } from "./door-picture.ts";
 
@@ -9,19 +9,19 @@ const doorCluster = { size: 3, seed: 7, events: 11 };
 
 /** What a new visitor sees first: a running cluster in the simple picture, and three ways on. */
 export class FrontDoor {
-  readonly #parts: WebParts;
+  readonly #context: WebContext;
   #shown: ShownRun | undefined;
 
-  constructor(parts: WebParts) {
-    const { host, panel, shell } = parts;
-    this.#parts = parts;
+  constructor(context: WebContext) {
+    const { host, panel, shell } = context;
+    this.#context = context;
     const way = (label: string, press: () => unknown, look = "") =>
       html`<button class="button ${look}" @click=${() => press()}>${label}</button>`;
     render(html`<h1>${host.t("How servers agree, even when some fail")}</h1>`, shell.door.head);
     render(
       [
         way(host.t("Take the tour · 7 min"), () => host.execute("raftLab.startTour"), "primary"),
-        way(host.t("Play with a cluster"), () => startOpening(parts)),
+        way(host.t("Play with a cluster"), () => startOpening(context)),
         way(host.t("Solve a puzzle"), () => host.execute("raftLab.practise")),
       ],
       shell.door.ways,
@@ -37,8 +37,8 @@ export class FrontDoor {
   }
 
   async open(): Promise<void> {
-    const { host, lab, panel, shell } = this.#parts;
-    await startSeeded(doorCluster, this.#parts);
+    const { host, lab, panel, shell } = this.#context;
+    await startSeeded(doorCluster, this.#context);
     const shown = lab.runs.of(panel.run);
     if (shown === undefined) return;
     this.#shown = shown;
@@ -49,7 +49,7 @@ export class FrontDoor {
 
   /** The cluster ends with the door. Otherwise it would stay in the list of runs. */
   #closeIfLeft(): void {
-    const { lab, panel, shell } = this.#parts;
+    const { lab, panel, shell } = this.#context;
     const shown = this.#shown;
     if (shown === undefined || (panel.run === shown.run && shell.front === "panel")) return;
     this.#shown = undefined;

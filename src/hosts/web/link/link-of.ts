@@ -1,6 +1,6 @@
 import {
   argumentFor,
-  type CommandParts,
+  type CommandContext,
   type ShownRun,
   type TourGuide,
 } from "../../../commands/index.ts";
@@ -10,7 +10,7 @@ import { fingerprint } from "./fingerprint.ts";
 import { linkLimits, linkText, readLink, type Link } from "./link.ts";
 
 /** What a link needs of the other features. */
-export interface LinkParts extends CommandParts {
+export interface LinkContext extends CommandContext {
   readonly guide: TourGuide;
   /** The name of the lesson that has this run, if the page brings that lesson. */
   readonly lessonOf: (run: Run) => string | undefined;
@@ -22,19 +22,19 @@ export interface LinkParts extends CommandParts {
 export type NoLink = "notInPage" | "tooLarge";
 
 /** The link to the moment that a session shows of its run. */
-export function linkOf(run: Run, session: PanelSession, parts: LinkParts): Link | NoLink {
+export function linkOf(run: Run, session: PanelSession, context: LinkContext): Link | NoLink {
   const { seq, selection } = session;
   const { history } = run;
-  const start = watchedStartOf(run, parts);
+  const start = watchedStartOf(run, context);
   // The number of a beat says all about the tour's picture.
   if (start?.beat !== undefined) return start;
   const isAtBeat = start?.lesson !== undefined && session.beats.isThere;
   const beat = isAtBeat ? session.beats.at + 1 : undefined;
-  if (seq === history.count) return linkAt({ run, at: "end", selection, beat }, parts);
+  if (seq === history.count) return linkAt({ run, at: "end", selection, beat }, context);
   // A tenth of a millisecond moves no message visibly.
   const time = Math.floor(session.time * 10) / 10;
   const at = { seq, time: time > history.timeAt(seq) ? time : 0 };
-  return linkAt({ run, at, selection, beat }, parts);
+  return linkAt({ run, at, selection, beat }, context);
 }
 
 interface Wanted {
@@ -49,12 +49,12 @@ interface Wanted {
 
 export function linkAt(
   { run, at, selection, beat, before }: Wanted,
-  parts: LinkParts,
+  context: LinkContext,
 ): Link | NoLink {
-  const start = startLinkOf(run, parts);
+  const start = startLinkOf(run, context);
   if (start === undefined) return "notInPage";
   const { history } = run;
-  const cluster = parts.lab.runs.of(run)?.running?.cluster;
+  const cluster = context.lab.runs.of(run)?.running?.cluster;
   const all = cluster?.recipe?.actions ?? [];
   const end = all[before ?? all.length] ?? cluster?.readPosition?.();
   const last = history.moment(end?.events ?? history.count);
@@ -72,12 +72,12 @@ export function linkAt(
 const pauseAction = { kind: "pause" } as const;
 
 /** The link to the start of a run. Undefined if the page cannot make the run again, as for a dropped file. */
-export function startLinkOf(run: Run, parts: LinkParts): Link | undefined {
-  const shown = parts.lab.runs.of(run);
+export function startLinkOf(run: Run, context: LinkContext): Link | undefined {
+  const shown = context.lab.runs.of(run);
   const options = shown?.running?.cluster.recipe?.options;
-  if (shown === undefined || options === undefined) return watchedStartOf(run, parts);
+  if (shown === undefined || options === undefined) return watchedStartOf(run, context);
   // The cluster of the landing page is no location of its own.
-  if (parts.panel.guideOf(run) !== undefined) return undefined;
+  if (context.panel.guideOf(run) !== undefined) return undefined;
   const { seed, past } = options;
   if (past === undefined) {
     const { size, timing, isUnreliable: lossy, without } = argumentFor(options);
@@ -89,14 +89,14 @@ export function startLinkOf(run: Run, parts: LinkParts): Link | undefined {
       without: [...without],
     };
   }
-  const start = watchedStartOf(rootOf(shown).run, parts, past.seq);
+  const start = watchedStartOf(rootOf(shown).run, context, past.seq);
   return start && { ...start, branch: past.seq, seed };
 }
 
 /** With `branch`, the link stays the same when the user goes on in the tour. */
 function watchedStartOf(
   run: Run,
-  { guide, lessonOf, isPacked }: LinkParts,
+  { guide, lessonOf, isPacked }: LinkContext,
   branch?: number,
 ): Link | undefined {
   const [tour, lesson] = [guide.tourOf(run), lessonOf(run)];

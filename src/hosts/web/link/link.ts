@@ -9,7 +9,7 @@ import {
   splitAt,
   timedActionFieldSchema,
   timedActionText,
-} from "./parts-of-link.ts";
+} from "./link-fields.ts";
 
 const version = 1;
 

@@ -1,13 +1,13 @@
 import type { Run } from "../../../run/index.ts";
-import type { WebParts } from "../window/parts.ts";
+import type { WebContext } from "../window/web-context.ts";
 import { startOpening } from "../window/simulation.ts";
 import { lastLocation, rememberLocation } from "./last-location.ts";
-import { PageAddress, type AddressParts, type BrowserHistory } from "./page-address.ts";
+import { PageAddress, type AddressContext, type BrowserHistory } from "./page-address.ts";
 import { linkText } from "./link.ts";
 
 /** What links need of the other features. */
 export interface LinkedFeatures extends Pick<
-  AddressParts,
+  AddressContext,
   "guide" | "lessonOf" | "showTask" | "showDoor"
 > {
   /** The exercise of the practice page, unless it comes from a file. */
@@ -20,12 +20,12 @@ export interface LinkedFeatures extends Pick<
 }
 
 /** Shows what the address holds, keeps the address current, and offers to copy it. */
-export function followLinks(parts: WebParts, features: LinkedFeatures): void {
-  const { host, panel, shell } = parts;
+export function followLinks(context: WebContext, features: LinkedFeatures): void {
+  const { host, panel, shell } = context;
   let packed: Run | undefined;
   const address = new PageAddress(
     {
-      ...parts,
+      ...context,
       ...features,
       isPacked: (run) => run === packed,
       showPacked: async () => {
@@ -38,7 +38,7 @@ export function followLinks(parts: WebParts, features: LinkedFeatures): void {
         const exercise = features.exercise();
         return exercise === undefined ? "notInPage" : { [exercise.kind]: exercise.id };
       },
-      startSimulation: () => startOpening(parts),
+      startSimulation: () => startOpening(context),
       lastLocation: lastLocation(),
       isSlide: () => shell.isSlide,
       showAsSlide: (isSlide) => shell.showAsSlide(isSlide),
@@ -53,13 +53,13 @@ export function followLinks(parts: WebParts, features: LinkedFeatures): void {
     area: "actions",
     label: host.t("Copy Link"),
     icon: "link",
-    press: () => copyLink(address, { slide: false }, parts),
+    press: () => copyLink(address, { slide: false }, context),
   });
   shell.add({
     area: "menu",
     label: host.t("Copy Link for a Slide"),
     icon: "link",
-    press: () => copyLink(address, { slide: true }, parts),
+    press: () => copyLink(address, { slide: true }, context),
     isOffered: () => shell.front === "panel",
   });
   void address.open();
@@ -68,7 +68,7 @@ export function followLinks(parts: WebParts, features: LinkedFeatures): void {
 async function copyLink(
   { link }: PageAddress,
   flags: { readonly slide: boolean },
-  { host }: WebParts,
+  { host }: WebContext,
 ) {
   if (typeof link === "string") {
     host.refuse(

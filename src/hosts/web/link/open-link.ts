@@ -10,7 +10,7 @@ import { rules } from "../../../raft/index.ts";
 import type { Run } from "../../../run/index.ts";
 import type { Translate } from "../../../views/wording/index.ts";
 import { fingerprint } from "./fingerprint.ts";
-import { rootOf, startLinkOf, type LinkParts } from "./link-of.ts";
+import { rootOf, startLinkOf, type LinkContext } from "./link-of.ts";
 import { defaultLinkNodeCount, linkLimits, linkText, type Link, type LinkProblem } from "./link.ts";
 
 export interface LinkOpening {
@@ -22,16 +22,16 @@ export interface LinkOpening {
 /** Shows the location and the moment of a link. If it cannot, it says why and returns false. */
 export async function openLink(
   link: Link,
-  parts: LinkParts,
+  context: LinkContext,
   opening: LinkOpening,
 ): Promise<boolean> {
-  const { host, panel } = parts;
+  const { host, panel } = context;
   const exercise = link.puzzle ?? link.questions;
   if (exercise !== undefined) return !isRefused(await host.execute("raftLab.practise", exercise));
   const { seed } = link;
   const how = await (seed === undefined
-    ? showWatched(link, parts)
-    : showSimulation({ ...link, seed }, parts, opening));
+    ? showWatched(link, context)
+    : showSimulation({ ...link, seed }, context, opening));
   const { run, session } = panel;
   if (how === "failed" || opening.signal.aborted || !run || !session) return false;
   const { at, check, select } = link;
@@ -101,8 +101,8 @@ function allowedValues(t: Translate): Readonly<Record<keyof Link, string>> {
 /** `kept` means that the run was still open. It may have gone on since. */
 type Shown = "made" | "kept" | "failed";
 
-async function showWatched({ lesson, tour, beat }: Link, parts: LinkParts): Promise<Shown> {
-  const { host, panel, guide } = parts;
+async function showWatched({ lesson, tour, beat }: Link, context: LinkContext): Promise<Shown> {
+  const { host, panel, guide } = context;
   const refuse = (key: keyof Link, count: number) =>
     host.refuse(wrongValueText(key, rangeText(1, count, host.t), host.t));
   if (lesson !== undefined) {
@@ -123,26 +123,26 @@ async function showWatched({ lesson, tour, beat }: Link, parts: LinkParts): Prom
     panel.show();
     return "made";
   }
-  if (await parts.showPacked()) return "made";
+  if (await context.showPacked()) return "made";
   host.refuse(host.t("This link is for a page that contains a run, and this page contains none."));
   return "failed";
 }
 
 async function showSimulation(
   link: Link & { readonly seed: number },
-  parts: LinkParts,
+  context: LinkContext,
   { signal, runName }: LinkOpening,
 ): Promise<Shown> {
-  const { host, lab, panel } = parts;
+  const { host, lab, panel } = context;
   const name = runName ?? host.t("Simulation {0}", link.seed);
   const replaces = lab.runs.all.find(
-    (each) => each.name === name && beginsAs(each.run, link, parts),
+    (each) => each.name === name && beginsAs(each.run, link, context),
   );
   if (runName !== undefined && replaces !== undefined && hasActionsOf(replaces, link)) {
     panel.showRun(replaces);
     return "kept";
   }
-  const start = await startFor(link, replaces, parts);
+  const start = await startFor(link, replaces, context);
   if (start === undefined) return "failed";
   const { do: actions = [], at } = link;
   const script = { actions, events: typeof at === "object" ? at.seq : 0 };
@@ -151,7 +151,7 @@ async function showSimulation(
     const either = AbortSignal.any([signal, own]);
     const progress = (share: number) => tell(`${Math.floor(100 * share)}%`);
     try {
-      return await repeatSimulation({ ...common, signal: either, progress }, parts);
+      return await repeatSimulation({ ...common, signal: either, progress }, context);
     } catch (error) {
       if (either.aborted) return "cancelled";
       throw error;
@@ -167,7 +167,7 @@ async function showSimulation(
 async function startFor(
   link: Link & { readonly seed: number },
   replaces: ShownRun | undefined,
-  parts: LinkParts,
+  context: LinkContext,
 ): Promise<Repetition["start"] | undefined> {
   const {
     seed,
@@ -181,17 +181,17 @@ async function startFor(
     return { kind: "new", seed, size, speed: null, timing, isUnreliable, without };
   }
   if (replaces !== undefined) return { kind: "branch", of: rootOf(replaces).run, seq, seed };
-  if ((await showWatched(link, parts)) === "failed") return undefined;
-  const { run, session } = parts.panel;
+  if ((await showWatched(link, context)) === "failed") return undefined;
+  const { run, session } = context.panel;
   // The user finds the original run at the place where the branch begins.
   if (session?.seq !== seq) session?.seek(seq);
   return run && { kind: "branch", of: run, seq, seed };
 }
 
-function beginsAs(run: Run, link: Link, parts: LinkParts): boolean {
+function beginsAs(run: Run, link: Link, context: LinkContext): boolean {
   const { lesson, tour, beat, branch, seed, nodes, timing, lossy, without } = link;
   const wanted = { lesson, tour, beat, branch, seed, nodes, timing, lossy, without };
-  return linkText(startLinkOf(run, parts) ?? {}) === linkText(wanted);
+  return linkText(startLinkOf(run, context) ?? {}) === linkText(wanted);
 }
 
 /** The link of a running cluster ends with a pause that the cluster itself never had. */

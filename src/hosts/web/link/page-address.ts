@@ -2,11 +2,11 @@ import type { Action } from "../../../cluster/index.ts";
 import type { Run } from "../../../run/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { PanelSession } from "../../../views/presenter/index.ts";
-import { linkAt, linkOf, startLinkOf, type LinkParts, type NoLink } from "./link-of.ts";
+import { linkAt, linkOf, startLinkOf, type LinkContext, type NoLink } from "./link-of.ts";
 import { linkText, namesNoRun, readLink, type Link } from "./link.ts";
 import { openLink, linkProblemText } from "./open-link.ts";
 
-export interface AddressParts extends LinkParts {
+export interface AddressContext extends LinkContext {
   /** The link of the exercise, while the practice is in front. */
   readonly exercise: () => Link | NoLink | undefined;
   /** Shows the teacher's task. Returns false if the page has none. */
@@ -45,7 +45,7 @@ const clockKinds: ReadonlySet<Action["kind"]> = new Set(["pause", "resume", "set
 
 /** Keeps the address and the page alike. A new location or an action adds an entry; any other change replaces it. */
 export class PageAddress {
-  readonly #parts: AddressParts;
+  readonly #context: AddressContext;
   readonly #entries: BrowserHistory;
   /** Undefined while an address is being opened. */
   #seen: Seen | undefined;
@@ -55,11 +55,11 @@ export class PageAddress {
   #willCompare = false;
   #restsUntil = 0;
 
-  constructor(parts: AddressParts, entries: BrowserHistory) {
-    this.#parts = parts;
+  constructor(context: AddressContext, entries: BrowserHistory) {
+    this.#context = context;
     this.#entries = entries;
-    parts.panel.onDidChange(() => this.follow());
-    parts.lab.onDidHappen(({ what }) => isOfAction(what) && this.follow());
+    context.panel.onDidChange(() => this.follow());
+    context.lab.onDidHappen(({ what }) => isOfAction(what) && this.follow());
   }
 
   /** The link to what the page shows now. */
@@ -85,11 +85,11 @@ export class PageAddress {
   }
 
   get #isEmpty(): boolean {
-    return this.#parts.panel.run === undefined && this.#parts.exercise() === undefined;
+    return this.#context.panel.run === undefined && this.#context.exercise() === undefined;
   }
 
   async #open(signal: AbortSignal): Promise<void> {
-    const { host } = this.#parts;
+    const { host } = this.#context;
     const isOpened = await this.#show(signal).catch((error: unknown) => {
       host.output.warn(String(error));
       host.refuse(linkProblemText("damaged", host.t));
@@ -105,7 +105,7 @@ export class PageAddress {
   }
 
   async #show(signal: AbortSignal): Promise<boolean> {
-    const { host, lab, panel, showAsSlide } = this.#parts;
+    const { host, lab, panel, showAsSlide } = this.#context;
     const { text, runName } = this.#entries.current();
     const link = text === "" ? {} : readLink(text);
     showAsSlide(typeof link !== "string" && link.slide === true);
@@ -113,7 +113,7 @@ export class PageAddress {
       host.refuse(linkProblemText(link, host.t));
       return false;
     }
-    if (!namesNoRun(link)) return await openLink(link, this.#parts, { signal, runName });
+    if (!namesNoRun(link)) return await openLink(link, this.#context, { signal, runName });
     const open = lab.runs.all.find(({ name }) => name === runName);
     if (open === undefined) await this.#showFirst(signal);
     else panel.showRun(open);
@@ -121,14 +121,15 @@ export class PageAddress {
   }
 
   async #showFirst(signal: AbortSignal): Promise<void> {
-    const { showPacked, showTask, showDoor, isSlide, lastLocation, startSimulation } = this.#parts;
+    const { showPacked, showTask, showDoor, isSlide, lastLocation, startSimulation } =
+      this.#context;
     // If the page has both, the run stays open behind the task.
     const hasRun = await showPacked();
     const hasTask = !isSlide() && (await showTask());
     if (hasRun || hasTask) return;
     if (isSlide()) await startSimulation();
     else if (lastLocation === undefined) await showDoor();
-    else if (namesNoRun(lastLocation) || !(await openLink(lastLocation, this.#parts, { signal })))
+    else if (namesNoRun(lastLocation) || !(await openLink(lastLocation, this.#context, { signal })))
       await startSimulation();
   }
 
@@ -149,13 +150,13 @@ export class PageAddress {
   }
 
   #arrive(before: Seen, now: Seen): void {
-    const { lab } = this.#parts;
+    const { lab } = this.#context;
     // The simulation has gone on since its entry was written.
     if (lab.runs.of(before.shown?.run)?.running != null)
       this.#write("replace", this.#linkOf(before), before);
     const { shown, actions } = now;
     const isStarting = shown?.session.runs === true && actions.length === 0;
-    const start = isStarting ? startLinkOf(shown.run, this.#parts) : undefined;
+    const start = isStarting ? startLinkOf(shown.run, this.#context) : undefined;
     this.#write("push", start ?? this.#linkOf(now), now);
   }
 
@@ -167,7 +168,7 @@ export class PageAddress {
       const { run, session } = now.shown;
       const earlier = linkAt(
         { run, at: "end", selection: session.selection, before: index },
-        this.#parts,
+        this.#context,
       );
       // An entry that has a link must not lose it to a run that has grown too large.
       if (typeof earlier !== "string") this.#write("replace", earlier, before);
@@ -183,8 +184,8 @@ export class PageAddress {
   }
 
   #see(): Seen {
-    const { lab, panel, exercise: exerciseNow } = this.#parts;
-    const [{ run, session }, exercise, isSlide] = [panel, exerciseNow(), this.#parts.isSlide()];
+    const { lab, panel, exercise: exerciseNow } = this.#context;
+    const [{ run, session }, exercise, isSlide] = [panel, exerciseNow(), this.#context.isSlide()];
     if (exercise !== undefined || run === undefined || session === undefined) {
       return {
         shown: undefined,
@@ -206,12 +207,12 @@ export class PageAddress {
   }
 
   #linkOf({ shown }: Seen): Link | NoLink {
-    if (shown !== undefined) return linkOf(shown.run, shown.session, this.#parts);
-    return this.#parts.exercise() ?? "notInPage";
+    if (shown !== undefined) return linkOf(shown.run, shown.session, this.#context);
+    return this.#context.exercise() ?? "notInPage";
   }
 
   #nameOf({ shown }: Seen): string | undefined {
-    return this.#parts.lab.runs.of(shown?.run)?.name;
+    return this.#context.lab.runs.of(shown?.run)?.name;
   }
 
   /** What no link can hold gets an address without one. */

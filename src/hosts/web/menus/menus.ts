@@ -1,7 +1,7 @@
 import { html } from "lit";
 import { contextsNow } from "../../../commands/index.ts";
 import { showDialog } from "../ui/dialog.ts";
-import type { WebParts } from "../window/parts.ts";
+import type { WebContext } from "../window/web-context.ts";
 import { chooseInMenu } from "./context-menu.ts";
 import { boundTo, keyList, menuGroups, type Contributed } from "./contributed.ts";
 import { elementOf, onMenuRequest, type MenuRequest } from "./menu-requests.ts";
@@ -11,8 +11,8 @@ import type { ContextValues } from "./when-clause.ts";
 declare const contributedToPanel: Contributed;
 
 /** Gives the panel the context menus and the keys that it has in VS Code. */
-export function offerMenusAndKeys(parts: WebParts): void {
-  const { host, panel, shell } = parts;
+export function offerMenusAndKeys(context: WebContext): void {
+  const { host, panel, shell } = context;
   shell.add({
     area: "menu",
     label: host.t("Leave Out a Rule of Raft…"),
@@ -20,23 +20,23 @@ export function offerMenusAndKeys(parts: WebParts): void {
     press: () => host.execute("raftLab.leaveOutRule"),
   });
   const label = host.t("Menus and Keys");
-  const press = () => showDialog(label, () => keyTable(parts));
+  const press = () => showDialog(label, () => keyTable(context));
   shell.add({ area: "menu", label, icon: "record-keys", press });
-  listenForKeys(document, parts);
+  listenForKeys(document, context);
   void panel.frame.loaded.then((page) => {
-    listenForKeys(page, parts);
-    return onMenuRequest(page, (request) => openMenu(request, page, parts));
+    listenForKeys(page, context);
+    return onMenuRequest(page, (request) => openMenu(request, page, context));
   });
 }
 
 /** Only the commands that this page has. */
-function offered({ host }: WebParts): Contributed {
+function offered({ host }: WebContext): Contributed {
   const { items, keys } = contributedToPanel;
   const isHere = ({ command }: { readonly command: string }) => host.has(command);
   return { items: items.filter(isHere), keys: keys.filter(isHere) };
 }
 
-function contextsOfPage({ lab, panel }: WebParts): ContextValues {
+function contextsOfPage({ lab, panel }: WebContext): ContextValues {
   // A simulation nearly always waits behind a lesson or a saved run. Its commands would only be refused.
   const behind = ["running", "hasRunning", "hasCrashed", "hasFaults"];
   return {
@@ -47,19 +47,19 @@ function contextsOfPage({ lab, panel }: WebParts): ContextValues {
   };
 }
 
-function openMenu(request: MenuRequest, page: Document, parts: WebParts): boolean {
+function openMenu(request: MenuRequest, page: Document, context: WebContext): boolean {
   const { about } = request;
   // Android reports a long press as a right click too.
   if (page.querySelector("dialog[open]") !== null) return true;
-  const groups = menuGroups(offered(parts), { ...about, ...contextsOfPage(parts) });
+  const groups = menuGroups(offered(context), { ...about, ...contextsOfPage(context) });
   if (groups.length === 0) return false;
   void chooseInMenu(page, request, groups).then(
-    (command) => command && parts.host.execute(command, about),
+    (command) => command && context.host.execute(command, about),
   );
   return true;
 }
 
-function listenForKeys(page: Document, parts: WebParts): void {
+function listenForKeys(page: Document, context: WebContext): void {
   page.addEventListener("keydown", (event) => {
     const isCovered = [document, page].some((each) =>
       each.querySelector("dialog[open], :popover-open"),
@@ -68,18 +68,18 @@ function listenForKeys(page: Document, parts: WebParts): void {
     // The space bar presses a button.
     const taker = event.key === " " ? `${field}, button, summary` : field;
     if (event.defaultPrevented || isCovered || elementOf(event, page)?.closest(taker)) return;
-    if (event.key === "Escape") parts.shell.showAsSlide(false);
-    const bound = boundTo(event, offered(parts), contextsOfPage(parts));
+    if (event.key === "Escape") context.shell.showAsSlide(false);
+    const bound = boundTo(event, offered(context), contextsOfPage(context));
     if (bound === undefined) return;
     event.preventDefault();
     const { command, args } = bound;
-    void parts.host.execute(command, ...(args === undefined ? [] : [args]));
+    void context.host.execute(command, ...(args === undefined ? [] : [args]));
   });
 }
 
-function keyTable(parts: WebParts) {
-  const { t } = parts.host;
-  const rows = keyList(offered(parts)).map(({ title, keys }) => {
+function keyTable(context: WebContext) {
+  const { t } = context.host;
+  const rows = keyList(offered(context)).map(({ title, keys }) => {
     return html`<div>
       <dt>${title}</dt>
       <dd>${keys.map((key) => html`<kbd>${key}</kbd>`)}</dd>

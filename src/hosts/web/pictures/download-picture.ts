@@ -10,11 +10,11 @@ import {
 import { invariant } from "../../../raft/index.ts";
 import type { DrawnPicture, PictureRequest } from "../../../views/pictures/index.ts";
 import { download } from "../ui/files.ts";
-import { partText } from "../ui/parts-of-file.ts";
-import type { WebParts } from "../window/parts.ts";
+import { embeddedAssetText } from "../ui/embedded-assets.ts";
+import type { WebContext } from "../window/web-context.ts";
 
 /** Draws the moment that the panel shows, and hands the user the picture as an SVG or a PNG. */
-export async function downloadPicture(raw: unknown, { host, panel }: WebParts): Promise<void> {
+export async function downloadPicture(raw: unknown, { host, panel }: WebContext): Promise<void> {
   const { session } = panel;
   if (session === undefined) return;
   const kind = pictureKindOf(fieldsOf(raw)["picture"]) ?? (await askPictureKind(host));
@@ -36,7 +36,9 @@ export async function downloadPicture(raw: unknown, { host, panel }: WebParts): 
 }
 
 async function drawnInThread(request: PictureRequest): Promise<DrawnPicture> {
-  const script = URL.createObjectURL(new Blob([partText("panel.js")], { type: "text/javascript" }));
+  const script = URL.createObjectURL(
+    new Blob([embeddedAssetText("panel.js")], { type: "text/javascript" }),
+  );
   const worker = new Worker(script);
   try {
     return await new Promise((resolve, reject) => {

@@ -21,56 +21,56 @@ import { onDroppedFile } from "../ui/dropped-files.ts";
 import { chooseFile, download } from "../ui/files.ts";
 import { showNotice } from "../ui/notices.ts";
 import { ownData } from "../ui/own-data.ts";
-import type { WebParts } from "../window/parts.ts";
+import type { WebContext } from "../window/web-context.ts";
 
 /** Lets the user open a run from a file, and save the run on the panel as a download. */
-export function addSavedRuns(parts: WebParts): void {
-  const { host, shell } = parts;
+export function addSavedRuns(context: WebContext): void {
+  const { host, shell } = context;
   host.offer(
-    { "raftLab.openRun": () => openChosen(parts), "raftLab.saveRun": () => downloadRun(parts) },
-    parts,
+    { "raftLab.openRun": () => openChosen(context), "raftLab.saveRun": () => downloadRun(context) },
+    context,
   );
   const press = () => host.execute("raftLab.openRun");
   shell.add({ area: "menu", label: host.t("Open Run…"), icon: "folder-opened", press });
   onDroppedFile(async (file) => {
     if (!(await mayHoldRun(runFileOf(file)))) return false;
-    await openFile(file, parts);
+    await openFile(file, context);
     return true;
   });
 }
 
 /** Shows the run that was put into this page. Returns false if there is none, or if it was not opened. */
-export async function showOwnRun(parts: WebParts): Promise<boolean> {
+export async function showOwnRun(context: WebContext): Promise<boolean> {
   try {
     const { run } = await ownData();
     if (run === undefined) return false;
-    return await show(run.name, (options) => openPackedRun(run, options), parts);
+    return await show(run.name, (options) => openPackedRun(run, options), context);
   } catch (error) {
     if (!(error instanceof CannotUnpack)) throw error;
-    parts.host.refuse(error.message);
+    context.host.refuse(error.message);
     return false;
   }
 }
 
-async function openChosen(parts: WebParts): Promise<void> {
+async function openChosen(context: WebContext): Promise<void> {
   const file = await chooseFile([".rafttrace", ".html"]);
-  if (file !== undefined) await openFile(file, parts);
+  if (file !== undefined) await openFile(file, context);
 }
 
-async function openFile(file: File, parts: WebParts): Promise<void> {
+async function openFile(file: File, context: WebContext): Promise<void> {
   const runs = await runsOfReport(runFileOf(file));
-  if (runs.length > 1) await chooseRun(file.name, runs, parts);
-  else await show(file.name, (options) => openRunFile(runFileOf(file), options), parts);
+  if (runs.length > 1) await chooseRun(file.name, runs, context);
+  else await show(file.name, (options) => openRunFile(runFileOf(file), options), context);
 }
 
 /** Opens one run of a report, and leaves a notice that leads to the others. */
 async function chooseRun(
   report: string,
   runs: readonly ReportedRun[],
-  parts: WebParts,
+  context: WebContext,
 ): Promise<void> {
-  const { host } = parts;
-  const items = runs.map((run) => ({ run, label: labelOf(run, runs, parts) }));
+  const { host } = context;
+  const items = runs.map((run) => ({ run, label: labelOf(run, runs, context) }));
   const text = host.t("{0} has {1} saved runs.", report, runs.length);
   const chosen = await host.pickOne({
     title: host.t("Open Run"),
@@ -82,15 +82,15 @@ async function chooseRun(
   });
   if (chosen === undefined) return;
   const name = host.t("{0} of {1}", chosen.label, report);
-  await show(name, (options) => openPackedRun({ ...chosen.run, name }, options), parts);
-  const press = () => void chooseRun(report, runs, parts);
+  await show(name, (options) => openPackedRun({ ...chosen.run, name }, options), context);
+  const press = () => void chooseRun(report, runs, context);
   showNotice("information", text, [{ label: host.t("Open Another One…"), press }]);
 }
 
 function labelOf(
   { name, partId }: ReportedRun,
   runs: readonly ReportedRun[],
-  { host }: WebParts,
+  { host }: WebContext,
 ): string {
   if (partId === undefined) return name;
   const isWhole = runs.every((each) => each.partId?.run !== partId.run || each.partId.part === 1);
@@ -102,7 +102,7 @@ function labelOf(
 async function show(
   name: string,
   open: Parameters<typeof whileOpening>[2],
-  { host, lab, panel }: WebParts,
+  { host, lab, panel }: WebContext,
 ): Promise<boolean> {
   const opened = await whileOpening(host, name, open);
   if (opened === undefined || "refused" in opened) return false;
@@ -121,7 +121,7 @@ function runFileOf(file: File): RunFile {
   return { name: file.name, size: file.size, read };
 }
 
-async function downloadRun({ host, panel: { run, session } }: WebParts): Promise<unknown> {
+async function downloadRun({ host, panel: { run, session } }: WebContext): Promise<unknown> {
   if (run === undefined) return refuseNothingToSave(host);
   const name = `${proposedFileName(run)}.rafttrace`;
   return await whileSaving(host, name, async (options) => {

@@ -12,9 +12,9 @@ import { Run } from "../../../run/index.ts";
 import { scenarioSource } from "../../../sources/scenario/index.ts";
 import { onDroppedFile } from "../ui/dropped-files.ts";
 import { chooseFile } from "../ui/files.ts";
-import { partText } from "../ui/parts-of-file.ts";
+import { embeddedAssetText } from "../ui/embedded-assets.ts";
 import type { BarItem } from "../window/bar.ts";
-import type { WebParts } from "../window/parts.ts";
+import type { WebContext } from "../window/web-context.ts";
 
 type Result = Promise<Played | Refused | undefined>;
 
@@ -23,7 +23,7 @@ const maxBytes = 4 * 1024 * 1024;
 
 /** Plays the scenarios that come with Raft Lab, and `.raft` files. */
 export class WebScenarios {
-  readonly #parts: WebParts;
+  readonly #context: WebContext;
   readonly #practice: PracticeGuide;
   /** The names of the scenarios that come with Raft Lab, by their runs. */
   readonly #names = new WeakMap<Run, string>();
@@ -31,19 +31,19 @@ export class WebScenarios {
 
   readonly section: BarItem;
 
-  constructor(parts: WebParts, practice: PracticeGuide) {
-    const { host, shell } = parts;
-    this.#parts = parts;
+  constructor(context: WebContext, practice: PracticeGuide) {
+    const { host, shell } = context;
+    this.#context = context;
     this.#practice = practice;
     const play = (raw: unknown) =>
       typeof raw === "string" ? this.#playBrought(raw) : this.#choose();
-    host.offer({ "raftLab.playScenario": play }, parts);
+    host.offer({ "raftLab.playScenario": play }, context);
     this.section = {
       area: "sections",
       label: host.t("Lessons"),
       icon: "play-circle",
       press: () => host.execute("raftLab.playScenario"),
-      isCurrent: () => shell.front === "panel" && this.nameOf(parts.panel.otherRun) !== undefined,
+      isCurrent: () => shell.front === "panel" && this.nameOf(context.panel.otherRun) !== undefined,
     };
     onDroppedFile(async (file) => {
       if (!file.name.toLowerCase().endsWith(".raft")) return false;
@@ -61,21 +61,21 @@ export class WebScenarios {
     const brought = Array.from(broughtTexts(), ([name, text]) => {
       return { name, title: name, shows: "", ...scenarioHeadings(text) };
     });
-    const chosen = await pickScenario([], brought, this.#parts.host);
+    const chosen = await pickScenario([], brought, this.#context.host);
     if (chosen !== null) return chosen && (await this.#playBrought(chosen.name));
     const file = await chooseFile([".raft"]);
     return file && (await this.#playFile(file));
   }
 
   async #playBrought(name: string): Result {
-    const { host } = this.#parts;
+    const { host } = this.#context;
     const text = broughtTexts().get(name);
     if (text === undefined) return host.refuse(host.t("There is no lesson “{0}”.", name));
     return await this.#play(`${name}.raft`, text, name);
   }
 
   async #playFile(file: File): Result {
-    const { host } = this.#parts;
+    const { host } = this.#context;
     if (file.size > maxBytes)
       return host.refuse(host.t("{0} is too large for a scenario.", file.name));
     return await this.#play(file.name, textOfUserFile(new Uint8Array(await file.arrayBuffer())));
@@ -100,7 +100,7 @@ export class WebScenarios {
             if (brought !== undefined) void this.#practice.playedToEnd(brought);
           },
         },
-        this.#parts,
+        this.#context,
       );
     } catch (error) {
       if (replaced.aborted) return undefined;
@@ -110,6 +110,6 @@ export class WebScenarios {
 }
 
 function broughtTexts(): ReadonlyMap<string, string> {
-  const texts: unknown = JSON.parse(partText("scenarios.json"));
+  const texts: unknown = JSON.parse(embeddedAssetText("scenarios.json"));
   return new Map(Object.entries(v.parse(v.record(v.string(), v.string()), texts)));
 }

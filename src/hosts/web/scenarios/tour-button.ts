@@ -1,9 +1,9 @@
 import type { TourGuide } from "../../../commands/index.ts";
 import type { BarItem } from "../window/bar.ts";
-import type { WebParts } from "../window/parts.ts";
+import type { WebContext } from "../window/web-context.ts";
 
 /** The button of the guided tour. A tour that has begun goes on where it is. */
-export function tourButton({ host, panel, shell }: WebParts, guide: TourGuide): BarItem {
+export function tourButton({ host, panel, shell }: WebContext, guide: TourGuide): BarItem {
   return {
     area: "sections",
     label: host.t("Tour"),

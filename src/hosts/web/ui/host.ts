@@ -33,9 +33,12 @@ export class WebHost implements Host {
   readonly output = console;
 
   /** Adds commands that `execute` can carry out. */
-  offer<Parts>(commands: Readonly<Record<string, CommandHandler<Parts>>>, parts: Parts): void {
+  offer<Context>(
+    commands: Readonly<Record<string, CommandHandler<Context>>>,
+    context: Context,
+  ): void {
     for (const [id, command] of Object.entries(commands)) {
-      this.#commands.set(id, (given) => command(given[0], parts, isAskedByHand(given)));
+      this.#commands.set(id, (given) => command(given[0], context, isAskedByHand(given)));
     }
   }
 

@@ -1,5 +1,5 @@
 import { acceptDroppedFiles } from "./dropped-files.ts";
-import { partText } from "./parts-of-file.ts";
+import { embeddedAssetText } from "./embedded-assets.ts";
 import { addStyles } from "./styles.ts";
 import { showUnready } from "./unready.ts";
 
@@ -27,11 +27,11 @@ export class PageFrame {
         // A sandbox without `allow-same-origin` keeps each frame apart from the page around it.
         if (page === null) return showUnready();
         page.title = title;
-        addStyles(page, partText(`${name}.css`));
+        addStyles(page, embeddedAssetText(`${name}.css`));
         acceptDroppedFiles(page);
         let hasRun = false;
         connect(page, onMessage, () => (hasRun = true));
-        const textContent = partText(`${name}.js`);
+        const textContent = embeddedAssetText(`${name}.js`);
         page.body.append(Object.assign(page.createElement("script"), { textContent }));
         if (hasRun) resolve(page);
         else showUnready();

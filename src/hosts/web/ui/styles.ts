@@ -1,4 +1,4 @@
-import { partText } from "./parts-of-file.ts";
+import { embeddedAssetText } from "./embedded-assets.ts";
 import { showUnready } from "./unready.ts";
 
 /** The classes that VS Code gives to the body of a webview, and when. */
@@ -9,7 +9,7 @@ const looks = {
 
 /** Gives a document the theme, the icons and its own styles. The file's policy allows each by its hash. */
 export function addStyles(page: Document, own: string): void {
-  for (const textContent of [partText("shared.css"), own]) {
+  for (const textContent of [embeddedAssetText("shared.css"), own]) {
     const style = Object.assign(page.createElement("style"), { textContent });
     page.head.append(style);
     if (style.sheet === null) showUnready();

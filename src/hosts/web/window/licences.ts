@@ -1,10 +1,10 @@
 import { html } from "lit";
 import { showDialog } from "../ui/dialog.ts";
-import { partText } from "../ui/parts-of-file.ts";
-import type { WebParts } from "./parts.ts";
+import { embeddedAssetText } from "../ui/embedded-assets.ts";
+import type { WebContext } from "./web-context.ts";
 
-export function offerLicences({ host, shell }: WebParts): void {
+export function offerLicences({ host, shell }: WebContext): void {
   const label = host.t("Licences");
-  const text = () => html`<pre tabindex="0" autofocus>${partText("notices.txt")}</pre>`;
+  const text = () => html`<pre tabindex="0" autofocus>${embeddedAssetText("notices.txt")}</pre>`;
   shell.add({ area: "menu", label, icon: "info", press: () => showDialog(label, text) });
 }

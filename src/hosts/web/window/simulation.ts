@@ -1,5 +1,5 @@
 import { repeatSimulation, type CommandHandler } from "../../../commands/index.ts";
-import type { WebParts } from "./parts.ts";
+import type { WebContext } from "./web-context.ts";
 
 /**
  * With this seed, three candidates split the votes of term 1, and node1 wins term 2. So the visitor has found
@@ -8,14 +8,14 @@ import type { WebParts } from "./parts.ts";
 const opening = { size: 5, seed: 383, events: 12 };
 
 /** Starts the simulation that the page shows unless the visitor chooses another. */
-export function startOpening(parts: WebParts): Promise<void> {
-  return startSeeded(opening, parts);
+export function startOpening(context: WebContext): Promise<void> {
+  return startSeeded(opening, context);
 }
 
 /** Starts a simulation that has had its first `events` already. */
 export async function startSeeded(
   { size, seed, events }: typeof opening,
-  parts: WebParts,
+  context: WebContext,
 ): Promise<void> {
   const defaults = { speed: null, timing: null, isUnreliable: false, without: [] };
   await repeatSimulation(
@@ -28,13 +28,13 @@ export async function startSeeded(
       signal: new AbortController().signal,
       progress: () => {},
     },
-    parts,
+    context,
   );
 }
 
 /** Adds the ways to a simulation to the bar. */
-export function offerSimulation(parts: WebParts): void {
-  const { host, lab, panel, shell } = parts;
+export function offerSimulation(context: WebContext): void {
+  const { host, lab, panel, shell } = context;
   shell.add({
     area: "sections",
     label: host.t("Simulation"),
@@ -43,7 +43,7 @@ export function offerSimulation(parts: WebParts): void {
     press: () => {
       const shown =
         lab.runs.of(lab.run) ?? lab.runs.all.findLast(({ running }) => running !== null);
-      return shown === undefined ? startOpening(parts) : panel.showRun(shown);
+      return shown === undefined ? startOpening(context) : panel.showRun(shown);
     },
   });
   shell.add({
@@ -58,16 +58,16 @@ const closing = ["closeSimulation", "closeScenario", "closeRun", "endTour"];
 
 /** The same commands, but one that closes the last run starts a new simulation. So the page is never empty. */
 export function neverEmpty(
-  commands: Readonly<Record<string, CommandHandler<WebParts>>>,
-): Readonly<Record<string, CommandHandler<WebParts>>> {
+  commands: Readonly<Record<string, CommandHandler<WebContext>>>,
+): Readonly<Record<string, CommandHandler<WebContext>>> {
   const changed = closing.map((name) => {
     const id = `raftLab.${name}`;
-    const close: CommandHandler<WebParts> = async (raw, parts, isByHand) => {
-      await commands[id]?.(raw, parts, isByHand);
-      if (parts.panel.run !== undefined) return;
-      const other = parts.lab.runs.all.at(-1);
-      if (other === undefined) await startOpening(parts);
-      else parts.panel.showRun(other);
+    const close: CommandHandler<WebContext> = async (raw, context, isByHand) => {
+      await commands[id]?.(raw, context, isByHand);
+      if (context.panel.run !== undefined) return;
+      const other = context.lab.runs.all.at(-1);
+      if (other === undefined) await startOpening(context);
+      else context.panel.showRun(other);
     };
     return [id, close] as const;
   });

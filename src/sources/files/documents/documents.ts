@@ -20,7 +20,7 @@ import {
   type ObjectFile,
   type StorageDocumentContent,
 } from "./object-file.ts";
-import { withJoinedParts } from "./joined-parts.ts";
+import { splitConcatenatedLog } from "./concatenated-logs.ts";
 
 /** A file of a folder after it was read. A document never changes: an edit makes a new one. */
 export type Document =
@@ -145,7 +145,7 @@ export function* readDocument(
         (...location) => (isReport ? null : readStatement(...location, forms)),
         linesInSpan,
       );
-      return withJoinedParts({
+      return splitConcatenatedLog({
         kind,
         file,
         ...statementsIn(lines),

@@ -18,7 +18,7 @@ import {
   type PlacedStatement,
 } from "../../logs/index.ts";
 import { bytesLookedAt, reportFormOf } from "../../text/index.ts";
-import { withJoinedParts } from "../documents/joined-parts.ts";
+import { splitConcatenatedLog } from "../documents/concatenated-logs.ts";
 import { placedInExport, wholeExport } from "./exported-logs.ts";
 import { exportFormOf, type RowsForm } from "./exports/export-form.ts";
 import { ExportQuery } from "./exports/export-query.ts";
@@ -126,7 +126,7 @@ export async function readPieces(
   }
   if (form !== null) return close().then(() => unreadLog(name, forms, form));
   const read = await readText(all, name, forms, limits);
-  return read && { ...read, document: withJoinedParts(read.document) };
+  return read && { ...read, document: splitConcatenatedLog(read.document) };
 }
 
 /** A log without lines, and the reason for that. */

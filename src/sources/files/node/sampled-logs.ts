@@ -3,7 +3,7 @@ import { join, relative } from "node:path";
 import { listFolder } from "../../../platform/node/index.ts";
 import { textOfBytes } from "../../../cluster/index.ts";
 import { LogSample, type LineForm, spanAround } from "../../logs/index.ts";
-import { mayBePrinted, logPartOf, isPassedOver, reportFormOf } from "../../text/index.ts";
+import { isPassedOver, mayBePrinted, parseRotatedLogName, reportFormOf } from "../../text/index.ts";
 import { mayHoldLogs } from "./exports/export-form.ts";
 import { startOf } from "./find-files.ts";
 import { isOfLab, isOtherLog } from "./lab-files.ts";
@@ -17,7 +17,7 @@ export const maxLogsToLearnFrom = 60;
 const maxFiles = 300;
 
 function areEnough(paths: readonly string[]): boolean {
-  const wholes = new Set(paths.map((path) => logPartOf(path).whole));
+  const wholes = new Set(paths.map((path) => parseRotatedLogName(path).whole));
   return wholes.size >= maxLogsToLearnFrom || paths.length >= maxFiles;
 }
 

@@ -30,7 +30,7 @@ import {
 } from "./merge-logs.ts";
 import { inContext } from "./in-context.ts";
 import { Leftovers, type RunStatements } from "./leftovers.ts";
-import { LogParts, type LogSection, type Test } from "./log-parts.ts";
+import { LogSectionSplitter, type LogSection, type Test } from "./log-section-splitter.ts";
 import { aliasesIn, namesByFile, namesOfFiles, withMemberNames } from "./member-names.ts";
 import { replicaSet } from "../programs/mongodb.ts";
 import { metaGroup } from "../programs/nats.ts";
@@ -47,7 +47,7 @@ import { splitByRuns } from "./split-by-runs.ts";
 import { quarterHour } from "./time-zones.ts";
 import { firstDated, Years } from "./years.ts";
 
-export type { Test } from "./log-parts.ts";
+export type { Test } from "./log-section-splitter.ts";
 
 /** The statements of one cluster's nodes, in order, and the test that used the cluster. */
 export interface LoggedCluster {
@@ -112,7 +112,7 @@ export function* clustersInSteps(
   const undecided = new Map<LabLog, LabLog>();
   for (const { files, mayFollow } of logsOfNodes(logs)) {
     if (files[0] !== undefined && mayFollow !== undefined) undecided.set(files[0], mayFollow);
-    const parts = new LogParts(files, new Years(dated), areMixed);
+    const parts = new LogSectionSplitter(files, new Years(dated), areMixed);
     yield* parts.read();
     for (const log of files) {
       if (parts.writers.isOfStudent) ofStudents.add(log);

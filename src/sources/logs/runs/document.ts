@@ -1,5 +1,11 @@
 import { countWhile } from "../../../platform/index.ts";
-import { logPartOf, nodeOf, boundsOf, type Lines, type TextRange } from "../../text/index.ts";
+import {
+  boundsOf,
+  nodeOf,
+  parseRotatedLogName,
+  type Lines,
+  type TextRange,
+} from "../../text/index.ts";
 import { Holes, type LogHole } from "../lines/holes.ts";
 import { StatementCollector } from "../lines/statement-collector.ts";
 import { lineCountsIn, noLineCounts, type CountedLines } from "../lines/line-counts.ts";
@@ -140,7 +146,8 @@ const notOfRaft: ReadonlySet<string> = new Set([
 
 /** True if a file that was found in a folder is a log about Raft. */
 export function isLogOfRaft({ file, statements, healthWarnings, unread, counts }: LabLog): boolean {
-  if (unread !== null || (healthWarnings.length > 0 && logPartOf(file).mark !== "")) return true;
+  if (unread !== null || (healthWarnings.length > 0 && parseRotatedLogName(file).mark !== ""))
+    return true;
   if (statements.every(({ statement }) => statement.group === everyGroup)) return false;
   if (statements.length >= fewestStatements) return true;
   // The log of a node may have just one line that we understand, and it may name the second leader.

@@ -1,5 +1,5 @@
 import { grouped } from "../../../platform/index.ts";
-import { logPartOf } from "../../text/index.ts";
+import { parseRotatedLogName } from "../../text/index.ts";
 import type { LabLog } from "./document.ts";
 import { withoutLinesOfNobody } from "./mixed-lines.ts";
 import { wholeLogs, type WholeLog } from "./whole-logs.ts";
@@ -9,7 +9,7 @@ import { wholeLogs, type WholeLog } from "./whole-logs.ts";
  * Most lines do not name their node, so the log of each node must be read by itself.
  */
 export function logsOfNodes(logs: readonly LabLog[]): readonly WholeLog[] {
-  const nameOf = (log?: LabLog) => logPartOf(log?.file ?? "").whole;
+  const nameOf = (log?: LabLog) => parseRotatedLogName(log?.file ?? "").whole;
   const isQuiet = (log: LabLog) => log.statements.length === 0 && log.healthWarnings.length > 0;
   const quiet = grouped(logs.filter(isQuiet), nameOf);
   const wholes = wholeLogs(logs.filter((log) => !isQuiet(log)));

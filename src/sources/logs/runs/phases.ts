@@ -1,5 +1,5 @@
 import type { Millis } from "../../../raft/index.ts";
-import type { LogSection, Test } from "./log-parts.ts";
+import type { LogSection, Test } from "./log-section-splitter.ts";
 import type { NodeStatement } from "./node-statement.ts";
 import { lastStateOf, termsAcross, type LastState } from "./terms-across.ts";
 

@@ -1,5 +1,5 @@
 import type { Millis } from "../../../raft/index.ts";
-import { logPartOf } from "../../text/index.ts";
+import { parseRotatedLogName } from "../../text/index.ts";
 import { moment } from "../lines/times.ts";
 import type { LabLog } from "./document.ts";
 import {
@@ -81,7 +81,7 @@ export function ofEarlierRuns(logs: readonly LabLog[]): ReadonlySet<LabLog> {
 
 export function mayBeOfEarlierRun(log: LabLog): boolean {
   // A date in front of the ending is often the time at which a run began.
-  return logPartOf(log.file).mark !== "" && !/\.log$/i.test(log.file) && isOfStudent(log);
+  return parseRotatedLogName(log.file).mark !== "" && !/\.log$/i.test(log.file) && isOfStudent(log);
 }
 
 /** True if a student's program printed most of the lines that are understood. */
@@ -104,7 +104,7 @@ function edgesOf(log: LabLog) {
   const entry = all.find(({ said }) => said.kind === "commits" || said.kind === "applies")?.said;
   return {
     log,
-    ...logPartOf(log.file),
+    ...parseRotatedLogName(log.file),
     isOfStudent: isOfStudent(log),
     began: all.find(({ time }) => time !== null)?.time ?? null,
     ended: all.findLast(({ time }) => time !== null)?.time ?? null,

@@ -19,7 +19,7 @@ import type { Report } from "../model.ts";
 import { fieldsIn, isAnswer, type ReportField } from "../page/fields.ts";
 import { titleIn } from "../page/safe-page.ts";
 import { isAsWritten, sealed } from "../page/seal.ts";
-import { practicePart } from "../practice-section.ts";
+import { practiceSection } from "../practice-section.ts";
 import { reportLoss, type ReportLoss, type ReportScorer } from "../report-loss.ts";
 import { ownContradictions } from "../report-of-files.ts";
 import { reportOfPractice } from "../report-of-practice.ts";
@@ -181,7 +181,7 @@ async function make(
     answers: answers?.text ?? undefined,
   };
   const embedded = isHtml ? await carry(originals, t) : { elements: [], leftOut: [] };
-  const practice = answers && practicePart(answers.read, request.practice, t);
+  const practice = answers && practiceSection(answers.read, request.practice, t);
   const drawing = await loadDrawing();
   signal?.throwIfAborted();
   const title = request.title ?? (page === null ? undefined : titleIn(page));

@@ -1,12 +1,15 @@
 /** A part of a sentence. If it has a location, it quotes that line of a log: `n1.log:127`. */
-export interface QuotedPart {
+export interface SentenceSegment {
   readonly text: string;
   readonly location?: { readonly file: string; readonly line: number };
 }
 
 /** Splits a sentence at the lines of these files that it quotes. */
-export function quotedParts(sentence: string, files: readonly string[]): readonly QuotedPart[] {
-  const parts: QuotedPart[] = [];
+export function splitAtLogReferences(
+  sentence: string,
+  files: readonly string[],
+): readonly SentenceSegment[] {
+  const parts: SentenceSegment[] = [];
   // The name of one file may be the end of another one's.
   const longestFirst = files.toSorted((one, other) => other.length - one.length);
   let done = 0;

@@ -13,7 +13,7 @@ export interface MessagePosition {
 }
 
 /** The part of its way at which a single link is drawn as cut. */
-export const cutPart = 0.56;
+export const linkCutFraction = 0.56;
 
 /** If the arrival of a message is unknown, we assume that it travels for this long, in milliseconds. */
 const guessedWay = 500;
@@ -37,7 +37,7 @@ export function messagePosition(
   const arrives = end?.how === "received" ? end.time : arrival;
   const way = Math.max(1, (arrives ?? sent + guessedWay) - sent);
   // The link may have healed since it stopped the message, or may heal before the message arrives.
-  const max = end?.how === "received" ? 1 : (cutAt ?? (end?.how === "cut" ? cutPart : 1));
+  const max = end?.how === "received" ? 1 : (cutAt ?? (end?.how === "cut" ? linkCutFraction : 1));
   const isToDownNode = lost?.how === "down";
   const lostAt = isToDownNode ? Math.max(lost.time, arrival ?? 0) : lost?.time;
   if (lostAt !== undefined && time >= lostAt) {
@@ -54,7 +54,7 @@ export function messagePosition(
  * Where a message stands if it hops and does not glide: at one sixth, one half, then five sixths of
  * its way.
  */
-export function steppedPart(part: number): number {
+export function steppedProgress(part: number): number {
   return (Math.min(2, Math.floor(part * 3)) * 2 + 1) / 6;
 }
 

@@ -1,5 +1,5 @@
 import type { NodeId } from "../../../raft/index.ts";
-import { cutPart } from "./message-position.ts";
+import { linkCutFraction } from "./message-position.ts";
 import type { Ends } from "../cluster/link-look.ts";
 import {
   maxNodesInRing,
@@ -161,7 +161,7 @@ function fits({ positions, fields, radius, kind }: RingLayout): boolean {
  */
 export function cutOn({ from, to }: LinkLane, ends: Ends, { fields }: RingLayout): number {
   const field = fields.get(ends.from);
-  if (field === undefined || field === fields.get(ends.to)) return cutPart;
+  if (field === undefined || field === fields.get(ends.to)) return linkCutFraction;
   const { left, top, width, height } = field.box;
   const beyond = fieldGap / 2;
   const partAt = (start: number, end: number, min: number, length: number) => {

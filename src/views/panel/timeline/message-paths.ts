@@ -80,7 +80,7 @@ function lookOf({ kind, entries }: FlightPicture): MessageLook {
 }
 
 /** The line of a message, as a part of an SVG path. */
-export function linePart({ start, end }: TimelineMessage): string {
+export function messageLinePath({ start, end }: TimelineMessage): string {
   return `M${round(start.x)} ${round(start.y)}L${round(end.x)} ${round(end.y)}`;
 }
 
@@ -88,7 +88,7 @@ export function linePart({ start, end }: TimelineMessage): string {
  * The sign at the end of a message's line, as a part of an SVG path: a bar for a lost message, an
  * arrowhead for `request`, else a circle.
  */
-export function signPart({ start, end, look, isLost }: TimelineMessage): string {
+export function messageTipPath({ start, end, look, isLost }: TimelineMessage): string {
   const [x, y] = [end.x, end.y];
   if (isLost) return `M${round(x - 4)} ${round(y)}h8`;
   if (look === "request") {

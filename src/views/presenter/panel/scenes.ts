@@ -10,7 +10,7 @@ import {
   type NodeId,
 } from "../../../raft/index.ts";
 import type { History, Journey, Moment } from "../../../run/history/index.ts";
-import type { Beat, DrawnPart } from "../../../run/index.ts";
+import type { Beat, SceneLayer } from "../../../run/index.ts";
 import {
   cutLinksAmong,
   leaderIn,
@@ -187,7 +187,7 @@ export class Scenes {
 
   #textOf(
     { id, message, end }: Journey,
-    parts: readonly DrawnPart[],
+    parts: readonly SceneLayer[],
     { seq, view }: Moment,
   ): string | undefined {
     if (message.kind === "AppendEntries" && parts.includes("clients")) {
@@ -271,7 +271,7 @@ export function sceneMessages(
 /** The text of a vote or of a request for one. It is empty for a heartbeat, and undefined for what is not drawn. */
 export function roleMessageText(
   message: Message,
-  parts: readonly DrawnPart[],
+  parts: readonly SceneLayer[],
   t: Translate,
 ): string | undefined {
   if (message.kind === "AppendEntries") return parts.includes("heartbeats") ? "" : undefined;

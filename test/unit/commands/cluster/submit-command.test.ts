@@ -9,7 +9,7 @@ import { until } from "../../../support/until.ts";
 import { Watch } from "../../../../src/run/index.ts";
 import { inEnglish, namesOf } from "../../../../src/views/wording/sentences/index.ts";
 import { SampleCluster } from "../../../support/sample-pictures.ts";
-import { ScriptedHost, scriptedParts } from "../scripted-host.ts";
+import { scriptedContext, ScriptedHost } from "../scripted-host.ts";
 
 test("an entry that was submitted to a cut-off leader is said to be replaced after the heal", async () => {
   const host = new ScriptedHost();
@@ -55,7 +55,7 @@ test("an entry that was submitted to a cut-off leader is said to be replaced aft
 
 /** A simulation with a leader. `stored` returns the commands in the leader's log. */
 async function withLeader(context: TestContext) {
-  const { host, lab, run } = scriptedParts(context);
+  const { host, lab, run } = scriptedContext(context);
   await run("raftLab.startSimulation", { size: 3, seed: 7, speed: 100 });
   const { watch } = lab.running ?? assert.fail("no simulation");
   const leader = await until("a leader", () => leaderIn(watch.view));

@@ -95,9 +95,9 @@ test("closing takes less than half a second", async (context) => {
 });
 
 test("a simulated cluster stands in front of the lab's own, which runs on", async (context) => {
-  const { lab, parts, start } = await newLab(context);
+  const { lab, parts: commandContext, start } = await newLab(context);
   const own = await start();
-  await startSimulation({ size: 3, seed: 7, speed: 100 }, parts);
+  await startSimulation({ size: 3, seed: 7, speed: 100 }, commandContext);
   const front = lab.running;
   assert(front !== undefined && front !== own);
   assert.equal(await front.watch.until((view) => leaderIn(view) !== undefined, soon()), true);
@@ -111,9 +111,9 @@ test("a simulated cluster stands in front of the lab's own, which runs on", asyn
 });
 
 test("the cluster that the user started can be stopped behind a simulated one", async (context) => {
-  const { lab, parts, start } = await newLab(context);
+  const { lab, parts: commandContext, start } = await newLab(context);
   await start();
-  await startSimulation({ size: 1, seed: 7 }, parts);
+  await startSimulation({ size: 1, seed: 7 }, commandContext);
   const front = lab.running;
   await lab.stopStarted();
   assert.equal(lab.started.kind, "idle");
@@ -132,8 +132,8 @@ test("a cluster that could not be stopped in order does not keep VS Code from en
 });
 
 test("a simulated cluster that has ended can still be looked at, until it is closed", async (context) => {
-  const { lab, parts } = await newLab(context);
-  await startSimulation({ size: 1, seed: 7 }, parts);
+  const { lab, parts: commandContext } = await newLab(context);
+  await startSimulation({ size: 1, seed: 7 }, commandContext);
   const run = lab.run;
   await lab.stop();
   assert.equal(lab.running, undefined);

@@ -6,7 +6,7 @@ import type { TestContext } from "node:test";
 import { runningCluster } from "../../../../src/commands/lab/running-cluster.ts";
 import { openLiveSource, type LiveCluster } from "../../../../src/sources/live/index.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
-import { scriptedParts } from "../scripted-host.ts";
+import { scriptedContext } from "../scripted-host.ts";
 
 const never = new AbortController().signal;
 /** Made when it is needed, because all test files are loaded before the first test begins. */
@@ -15,8 +15,8 @@ export const soon = () => AbortSignal.timeout(20_000);
 /** A lab, and a function that starts a fast cluster of three in a new folder. */
 export async function newLab(context: TestContext) {
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-unit-"));
-  const parts = scriptedParts(context);
-  const { lab } = parts;
+  const commandContext = scriptedContext(context);
+  const { lab } = commandContext;
   context.after(() => rm(folder, { recursive: true, force: true }));
   const opened: LiveCluster[] = [];
   const start = (signal: AbortSignal = never) =>
@@ -35,5 +35,5 @@ export async function newLab(context: TestContext) {
         return runningCluster(source, source.control, inEnglish);
       },
     });
-  return { lab, parts, start, opened };
+  return { lab, parts: commandContext, start, opened };
 }

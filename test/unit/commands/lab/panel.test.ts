@@ -5,10 +5,10 @@ import type { RunInput } from "../../../../src/run/index.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { diagnosis } from "../../../support/diagnoses.ts";
 import { observedRun } from "../../../support/observed-run.ts";
-import { scriptedParts } from "../scripted-host.ts";
+import { scriptedContext } from "../scripted-host.ts";
 
 test("nodes that stop with a diagnosis are shown at its moment", async (context) => {
-  const { lab, panel } = scriptedParts(context);
+  const { lab, panel } = scriptedContext(context);
   // The stand-in has only what a run without actions uses.
   const source = {
     description: { about: { kind: "ownNodes", name: "mine", wire: "udp" }, recorded: [] },

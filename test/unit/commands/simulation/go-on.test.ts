@@ -20,7 +20,7 @@ import { observedRun } from "../../../support/observed-run.ts";
 import { until } from "../../../support/until.ts";
 import { finishedRun } from "../../../support/finished-run.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
-import { scriptedParts } from "../scripted-host.ts";
+import { scriptedContext } from "../scripted-host.ts";
 
 // From any moment of a run the user can let it go on in another way, and can come back.
 
@@ -28,8 +28,8 @@ import { scriptedParts } from "../scripted-host.ts";
 const soon = () => AbortSignal.timeout(20_000);
 
 function newLab(context: TestContext) {
-  const parts = scriptedParts(context);
-  return { ...parts, parts };
+  const commandContext = scriptedContext(context);
+  return { ...commandContext, parts: commandContext };
 }
 
 function inFront({ lab }: Pick<ReturnType<typeof newLab>, "lab">): RunningCluster {
@@ -54,14 +54,14 @@ function difference(panel: ReturnType<typeof newLab>["panel"], name: string) {
 }
 
 test("a branch of a simulation goes on as the simulation did, until the user acts in it", async (context) => {
-  const { lab, panel, parts } = newLab(context);
-  await startSimulation({ size: 3, seed: 7, speed: 100 }, parts);
+  const { lab, panel, parts: commandContext } = newLab(context);
+  await startSimulation({ size: 3, seed: 7, speed: 100 }, commandContext);
   const origin = inFront({ lab });
   await happened(origin, 500);
   await origin.perform({ kind: "pause" }, soon());
   const { count } = origin.history;
 
-  const branched = await goOnFromHere({ event: 40 }, parts);
+  const branched = await goOnFromHere({ event: 40 }, commandContext);
   assert.deepEqual(branched, { name: "Branch 1", event: 40, members: origin.cluster.members });
   const branch = inFront({ lab });
   assert(branch !== origin);
@@ -72,8 +72,8 @@ test("a branch of a simulation goes on as the simulation did, until the user act
   await happened(branch, count + 10);
   assert.equal(difference(panel, "Simulation 7"), null);
 
-  await showOtherRun("Simulation 7", parts);
-  await goOnFromHere({ event: 40 }, parts);
+  await showOtherRun("Simulation 7", commandContext);
+  await goOnFromHere({ event: 40 }, commandContext);
   const other = inFront({ lab });
   assert.deepEqual(await other.perform({ kind: "crash", node: "n2" }, soon()), { kind: "done" });
   assert.match(difference(panel, "Simulation 7")?.here ?? "", /^node2 .*crash/);
@@ -81,9 +81,9 @@ test("a branch of a simulation goes on as the simulation did, until the user act
   assert.equal(origin.watch.view.nodes.get("n2")?.life.kind, "running");
   assert.deepEqual(branch.watch.findings, []);
 
-  await showOtherRun("Branch 1", parts);
+  await showOtherRun("Branch 1", commandContext);
   assert.equal(inFront({ lab }), branch);
-  closeSimulation(parts);
+  closeSimulation(commandContext);
   assert.equal(inFront({ lab }), origin, "who closes a branch is back where it came from");
   assert.deepEqual(
     lab.runs.all.map(({ name }) => name),
@@ -92,7 +92,7 @@ test("a branch of a simulation goes on as the simulation did, until the user act
 });
 
 test("a branch of a live cluster has its logs, terms and members, and leaves it alone", async (context) => {
-  const { lab, panel, parts } = newLab(context);
+  const { lab, panel, parts: commandContext } = newLab(context);
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-unit-"));
   context.after(() => rm(folder, { recursive: true, force: true }));
   const own = await lab.start({
@@ -112,7 +112,7 @@ test("a branch of a live cluster has its logs, terms and members, and leaves it 
   const { term } = stored.answer;
   const event = own.history.count;
 
-  await goOnFromHere({ event, seed: 3 }, parts);
+  await goOnFromHere({ event, seed: 3 }, commandContext);
   const branch = inFront({ lab });
   assert(branch !== own && branch.files === null);
   await branch.perform({ kind: "resume" }, soon());
@@ -132,22 +132,22 @@ test("a branch of a live cluster has its logs, terms and members, and leaves it 
 });
 
 test("a branch that is cancelled while its run is read does not begin", async (context) => {
-  const { lab, parts } = newLab(context);
-  await startSimulation({ size: 1, seed: 7 }, parts);
+  const { lab, parts: commandContext } = newLab(context);
+  await startSimulation({ size: 1, seed: 7 }, commandContext);
   const { recipe } = inFront({ lab }).cluster;
   assert(recipe !== undefined);
   const signal = AbortSignal.abort();
-  await assert.rejects(hostSimulation({ recipe, first: [], signal }, parts), {
+  await assert.rejects(hostSimulation({ recipe, first: [], signal }, commandContext), {
     name: "AbortError",
   });
 });
 
 test("a run goes on from its own events only, and where there is none that is said", async (context) => {
-  const { lab, parts } = newLab(context);
-  await goOnFromHere(undefined, parts);
-  await startSimulation({ size: 1, seed: 1 }, parts);
-  await goOnFromHere({ event: 1e9 }, parts);
-  const refused = parts.host.shown.map(({ text }) => text);
+  const { lab, parts: commandContext } = newLab(context);
+  await goOnFromHere(undefined, commandContext);
+  await startSimulation({ size: 1, seed: 1 }, commandContext);
+  await goOnFromHere({ event: 1e9 }, commandContext);
+  const refused = commandContext.host.shown.map(({ text }) => text);
   assert.equal(refused.length, 2);
   assert.match(refused[0] ?? "", /no run to branch from/);
   assert.match(refused[1] ?? "", /an event from 0 to \d+/);
@@ -155,16 +155,16 @@ test("a run goes on from its own events only, and where there is none that is sa
 });
 
 test("two branches differ from each other where the second of their acts came", async (context) => {
-  const { lab, panel, parts } = newLab(context);
-  await startSimulation({ size: 3, seed: 9, speed: 100 }, parts);
+  const { lab, panel, parts: commandContext } = newLab(context);
+  await startSimulation({ size: 3, seed: 9, speed: 100 }, commandContext);
   const origin = inFront({ lab });
   await hasLeader(origin);
   await origin.perform({ kind: "pause" }, soon());
   const event = Math.floor(origin.history.count / 2);
   const acts = [];
   for (const node of ["n1", "n2"]) {
-    await showOtherRun("Simulation 9", parts);
-    await goOnFromHere({ event }, parts);
+    await showOtherRun("Simulation 9", commandContext);
+    await goOnFromHere({ event }, commandContext);
     const branch = inFront({ lab });
     acts.push(branch.history.count);
     assert.deepEqual(await branch.perform({ kind: "crash", node }, soon()), { kind: "done" });
@@ -180,10 +180,10 @@ test("two branches differ from each other where the second of their acts came", 
 });
 
 test("a recording cannot go on, because we cannot run its nodes", async (context) => {
-  const { lab, panel, parts } = newLab(context);
+  const { lab, panel, parts: commandContext } = newLab(context);
   const about = { kind: "recording", test: "TestBackup3B" } as const;
   panel.explore(await finishedRun({ about, recorded: observedKinds }, observedRun()));
-  const answer = await goOnFromHere({ event: 30 }, parts);
+  const answer = await goOnFromHere({ event: 30 }, commandContext);
   assert(answer !== undefined && "refused" in answer);
   assert.match(answer.refused, /^You cannot branch from a recording/);
   assert.equal(lab.running, undefined);
@@ -193,29 +193,29 @@ const closers = { "Close Simulation": closeSimulation, "Close Run": closeRun };
 
 for (const [name, close] of Object.entries(closers)) {
   test(`${name} closes the stopped simulation that is shown, and no other`, async (context) => {
-    const { lab, panel, parts } = newLab(context);
+    const { lab, panel, parts: commandContext } = newLab(context);
     for (const seed of [7, 8]) {
       await lab.stop();
-      await startSimulation({ size: 1, seed }, parts);
+      await startSimulation({ size: 1, seed }, commandContext);
     }
     const running = inFront({ lab });
-    await showOtherRun("Simulation 7", parts);
-    close(parts);
+    await showOtherRun("Simulation 7", commandContext);
+    close(commandContext);
     assert.deepEqual([lab.running, panel.run, lab.runs.all.length], [running, running.run, 1]);
 
     await lab.stop();
-    await showOtherRun("Simulation 8", parts);
-    close(parts);
+    await showOtherRun("Simulation 8", commandContext);
+    close(commandContext);
     assert.deepEqual([panel.run, lab.runs.all], [undefined, []]);
   });
 }
 
 test("a branch of a lesson can branch again at a moment before its own beginning", async (context) => {
-  const { lab, panel, parts } = newLab(context);
-  await parts.run("raftLab.startTour", { inPapersWords: true });
+  const { lab, panel, parts: commandContext } = newLab(context);
+  await commandContext.run("raftLab.startTour", { inPapersWords: true });
   const tour = panel.run ?? assert.fail("no tour");
-  await goOnFromHere({ event: 90, seed: 1 }, parts);
-  await goOnFromHere({ event: 30, seed: 1 }, parts);
+  await goOnFromHere({ event: 90, seed: 1 }, commandContext);
+  await goOnFromHere({ event: 30, seed: 1 }, commandContext);
   const branch = inFront({ lab });
   assert.equal(branch.cluster.recipe?.options.past?.seq, 30);
   assert.deepEqual(branch.history.events(0, 30), tour.history.events(0, 30));

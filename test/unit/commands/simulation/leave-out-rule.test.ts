@@ -9,7 +9,7 @@ import { Watch } from "../../../../src/run/index.ts";
 import { Simulator, weatherOf } from "../../../../src/sources/simulator/index.ts";
 import { leaderIn } from "../../../../src/trace/index.ts";
 import { PanelSession, sessionOptionsOf } from "../../../../src/views/presenter/index.ts";
-import { ScriptedHost, scriptedParts } from "../scripted-host.ts";
+import { scriptedContext, ScriptedHost } from "../scripted-host.ts";
 
 // A student who does what the panel says must see the violation that it promises.
 
@@ -217,9 +217,9 @@ for (const { id, says } of rules) {
 }
 
 test("the command starts a simulation without the rule, and the panel says what to try", async (context) => {
-  const parts = scriptedParts(context);
-  const { lab } = parts;
-  await leaveOutRule({ rule: "up-to-date-log" }, parts);
+  const commandContext = scriptedContext(context);
+  const { lab } = commandContext;
+  await leaveOutRule({ rule: "up-to-date-log" }, commandContext);
   assert(lab.run !== undefined);
   const { source } = new PanelSession(sessionOptionsOf(lab.run)).opened().picture;
   assert.deepEqual(
@@ -230,6 +230,6 @@ test("the command starts a simulation without the rule, and the panel says what 
 });
 
 test("if single messages must arrive in an exact order, the host plays the rule's scenario", async (context) => {
-  const answer = await leaveOutRule({ rule: "own-term-commits" }, scriptedParts(context));
+  const answer = await leaveOutRule({ rule: "own-term-commits" }, scriptedContext(context));
   assert.deepEqual(answer, { refused: "This host cannot play without-own-term-commits." });
 });

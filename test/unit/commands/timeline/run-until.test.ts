@@ -2,20 +2,20 @@ import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { startSimulation } from "../../../../src/commands/simulation/start-simulation.ts";
 import { runUntil } from "../../../../src/commands/timeline/run-until.ts";
-import { scriptedParts } from "../scripted-host.ts";
+import { scriptedContext } from "../scripted-host.ts";
 
 // Tests Run Until. In the past it moves to the next moment at which something happens. Live, it
 // lets the cluster run until it happens.
 
 /** A simulated cluster that runs fast, and a panel that shows it. */
 async function simulated(context: TestContext) {
-  const parts = scriptedParts(context);
-  const { host, lab, panel } = parts;
-  await startSimulation({ size: 3, seed: 7, speed: 100 }, parts);
+  const commandContext = scriptedContext(context);
+  const { host, lab, panel } = commandContext;
+  await startSimulation({ size: 3, seed: 7, speed: 100 }, commandContext);
   const { running } = lab;
   const { session } = panel;
   assert(session !== undefined && running !== undefined);
-  const until = (raw?: unknown): Promise<unknown> => runUntil(raw, parts);
+  const until = (raw?: unknown): Promise<unknown> => runUntil(raw, commandContext);
   const reached = async (raw: unknown): Promise<number> => {
     const answer = await until(raw);
     assert(

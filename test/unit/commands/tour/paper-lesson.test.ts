@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { tourRun } from "../../../support/tour-run.ts";
-import { scriptedParts } from "../scripted-host.ts";
+import { scriptedContext } from "../scripted-host.ts";
 
 const { stops } = await tourRun();
 
 /** The lesson in the paper's words at its first stop. */
 async function started(context: TestContext) {
-  const parts = scriptedParts(context);
-  const { panel, guide, run, beat } = parts;
+  const commandContext = scriptedContext(context);
+  const { panel, guide, run, beat } = commandContext;
   await run("raftLab.startTour", { inPapersWords: true });
   const [session, tour] = [panel.session ?? assert.fail(), guide.tour ?? assert.fail()];
   /** Plays until the session stops by itself. Returns how long that took, in real milliseconds. */
@@ -27,7 +27,14 @@ async function started(context: TestContext) {
     const told = choices.length === 0 ? [`${large}.`, ...paragraphs] : paragraphs;
     assert.equal((guess ? told.slice(0, -1) : told).join(" "), [`${title}.`, ...text].join(" "));
   };
-  return { ...parts, session, tour, arrive, assertAt, space: () => run("raftLab.playOrPause") };
+  return {
+    ...commandContext,
+    session,
+    tour,
+    arrive,
+    assertAt,
+    space: () => run("raftLab.playOrPause"),
+  };
 }
 
 test("the lesson begins at its first stop, which stands still in the past", async (context) => {

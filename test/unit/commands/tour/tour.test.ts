@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
-import { scriptedParts } from "../scripted-host.ts";
+import { scriptedContext } from "../scripted-host.ts";
 
 // No test here depends on the tour's sentences, its seeds or the number of its beats.
 
@@ -8,8 +8,8 @@ const [next, back, space] = ["raftLab.tourNext", "raftLab.tourBack", "raftLab.pl
 
 /** The tour at its first beat. `press` calls a command, lets the run arrive, and returns the beat there. */
 async function started(context: TestContext) {
-  const parts = scriptedParts(context);
-  const { panel, run, beat } = parts;
+  const commandContext = scriptedContext(context);
+  const { panel, run, beat } = commandContext;
   await run("raftLab.startTour");
   const session = () => panel.session ?? assert.fail();
   const arrive = () => {
@@ -20,7 +20,7 @@ async function started(context: TestContext) {
   const press = (command: string) => run(command).then(arrive);
   const visit = (at: number) => panel.onMessage({ kind: "visit", beat: at });
   const all = Array.from({ length: beat().count }, (_, at) => at);
-  return { ...parts, session, arrive, press, visit, all, last: all.length - 1 };
+  return { ...commandContext, session, arrive, press, visit, all, last: all.length - 1 };
 }
 
 for (const [name, command] of [

@@ -36,7 +36,7 @@ function extension(shows: Shows) {
   });
   Object.assign(vscode.Uri, { joinPath: () => ({ fsPath: "no such file" }) });
   Object.assign(vscode.workspace, { getConfiguration: () => ({ get: nothing }) });
-  const parts = {
+  const windowContext = {
     host: Reflect.apply(vscodeHost, undefined, []),
     lab,
     panel,
@@ -68,7 +68,7 @@ function extension(shows: Shows) {
   };
   const all: AllCommands = Reflect.apply(allCommands, undefined, [state]);
   const run = (id: CommandId, ...given: readonly unknown[]): Promise<unknown> =>
-    Reflect.apply(runCommand, undefined, [all[id], given, parts]);
+    Reflect.apply(runCommand, undefined, [all[id], given, windowContext]);
   return { run, lab, done, calls, isLive };
 }
 

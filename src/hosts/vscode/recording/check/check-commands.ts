@@ -17,7 +17,7 @@ import type { LabChecked } from "../../ui/api.ts";
 import type { CommandId } from "../../ui/manifest.ts";
 import { refuse, showStatusWhile, type Refused } from "../../ui/notifications.ts";
 import { Throttle } from "../../ui/throttle.ts";
-import type { Parts } from "../../window/parts.ts";
+import type { WindowContext } from "../../window/window-context.ts";
 import type { StudentLab } from "../labs.ts";
 import { locationOf, movedLocationOf } from "../editor-location.ts";
 import type { Problems } from "../problems.ts";
@@ -59,7 +59,7 @@ export class CheckCommands implements Disposable {
   #labs: readonly StudentLab[] = [];
 
   constructor(
-    parts: Pick<Parts, "channel" | "extension">,
+    context: Pick<WindowContext, "channel" | "extension">,
     checked: CheckedLabs,
     tree: TestTree,
     problems: Problems,
@@ -67,7 +67,7 @@ export class CheckCommands implements Disposable {
     this.#checked = checked;
     this.#tree = tree;
     this.#problems = problems;
-    this.#panel = new LabResultPanel(parts, checked, (request, shown) =>
+    this.#panel = new LabResultPanel(context, checked, (request, shown) =>
       this.#obey(request, shown),
     );
     const files = workspace.createFileSystemWatcher("**/*.go");
@@ -83,7 +83,7 @@ export class CheckCommands implements Disposable {
       workspace.onDidSaveTextDocument(({ languageId }) => {
         if (languageId !== "go") return;
         read();
-        this.#panel.replay().catch((error: unknown) => parts.channel.error(String(error)));
+        this.#panel.replay().catch((error: unknown) => context.channel.error(String(error)));
       }),
       window.onDidEndTerminalShellExecution(read),
       checked.onDidChange((lab) => void this.#spread(lab)),

@@ -7,7 +7,7 @@ import {
 } from "../../../../views/lab-result/index.ts";
 import { labResultViewType } from "../../ui/manifest.ts";
 import { onPageRequest, panelIcon, postToPage, showPage } from "../../ui/show-page.ts";
-import type { Parts } from "../../window/parts.ts";
+import type { WindowContext } from "../../window/window-context.ts";
 import type { CheckedLab } from "./checked-lab.ts";
 import type { CheckedLabs } from "./checked-labs.ts";
 
@@ -18,7 +18,7 @@ type Obey = (
 
 /** The editor with the result of Check My Lab. A window has one, which shows the lab that was checked last. */
 export class LabResultPanel implements Disposable {
-  readonly #parts: Pick<Parts, "channel" | "extension">;
+  readonly #context: Pick<WindowContext, "channel" | "extension">;
   readonly #labs: CheckedLabs;
   readonly #obey: Obey;
   readonly #listening: Disposable;
@@ -26,8 +26,12 @@ export class LabResultPanel implements Disposable {
   #folder = "";
   #closed = new AbortController();
 
-  constructor(parts: Pick<Parts, "channel" | "extension">, labs: CheckedLabs, obey: Obey) {
-    this.#parts = parts;
+  constructor(
+    context: Pick<WindowContext, "channel" | "extension">,
+    labs: CheckedLabs,
+    obey: Obey,
+  ) {
+    this.#context = context;
     this.#labs = labs;
     this.#obey = obey;
     this.#listening = labs.onDidChange(({ lab }) => {
@@ -53,7 +57,7 @@ export class LabResultPanel implements Disposable {
   /** Takes a new tab, or one that VS Code has restored. */
   adopt(panel: WebviewPanel, folder: string): void {
     if (this.#panel !== undefined) return void panel.dispose();
-    const { extension, channel } = this.#parts;
+    const { extension, channel } = this.#context;
     [this.#panel, this.#folder] = [panel, folder];
     panel.iconPath = panelIcon(extension.extensionUri);
     this.#closed = new AbortController();

@@ -22,7 +22,7 @@ import type { PanelSession } from "../../../../views/presenter/index.ts";
 import { debuggerType } from "../../ui/manifest.ts";
 import { notify } from "../../ui/notifications.ts";
 import { threadFor } from "../../ui/thread.ts";
-import type { Parts } from "../../window/parts.ts";
+import type { WindowContext } from "../../window/window-context.ts";
 import { AdapterInThread } from "./adapter-in-thread.ts";
 import { followStop } from "./follow-stop.ts";
 
@@ -44,14 +44,14 @@ interface Debugged extends SeedDebugConfig {
 
 /** Runs one seed at a time in VS Code's debugger, and lets the panel follow it. */
 export class SeedDebugger {
-  readonly #parts: Pick<Parts, "extension" | "panel">;
+  readonly #context: Pick<WindowContext, "extension" | "panel">;
   readonly #factory: Disposable;
   readonly #adapters = new Map<AdapterInThread, DebugSession>();
   #debugged: Debugged | undefined;
   #stops = 0;
 
-  constructor(parts: Pick<Parts, "extension" | "panel">) {
-    this.#parts = parts;
+  constructor(context: Pick<WindowContext, "extension" | "panel">) {
+    this.#context = context;
     this.#factory = debug.registerDebugAdapterDescriptorFactory(debuggerType, {
       createDebugAdapterDescriptor: (session) =>
         new DebugAdapterInlineImplementation(this.#adapterFor(session)),
@@ -61,7 +61,7 @@ export class SeedDebugger {
   /** Ends the session before, and waits for the first stop. Returns false if it was cancelled or has failed. */
   async start(config: SeedDebugConfig): Promise<boolean> {
     await this.#stop();
-    const { panel } = this.#parts;
+    const { panel } = this.#context;
     const { launch, run, file } = config;
     panel.explore(run);
     const id = crypto.randomUUID();
@@ -103,7 +103,7 @@ export class SeedDebugger {
 
   /** VS Code shows a stop in the active group of editors. If that were the panel's, the code would cover it. */
   async #showBesidePanel(file: Uri): Promise<void> {
-    const { page } = this.#parts.panel;
+    const { page } = this.#context.panel;
     const { all, activeTabGroup } = window.tabGroups;
     const ofPanel = page?.viewColumn ?? activeTabGroup.viewColumn;
     const other = all.find(({ viewColumn }) => viewColumn !== ofPanel)?.viewColumn;
@@ -118,7 +118,7 @@ export class SeedDebugger {
     if (debugged === undefined || session.configuration["order"] !== debugged.id) {
       throw new Error(l10n.t("Start this debugger with Debug This Moment, or Debug above a test."));
     }
-    const { extension, panel } = this.#parts;
+    const { extension, panel } = this.#context;
     const { launch, run, shown, arrived } = debugged;
     const adapter = new AdapterInThread(threadFor("debugging", extension), launch);
     this.#adapters.set(adapter, session);

@@ -3,7 +3,7 @@ import type { MessageId } from "../../../../trace/index.ts";
 import { messageBytesLimit } from "../../wire.ts";
 import { headersToSend, wholeBody } from "./http-exchange.ts";
 import { readHttpReply } from "./http-values.ts";
-import { announcesStream, mayBeStreamed, ReplyParts } from "./reply-parts.ts";
+import { announcesStream, mayBeStreamed, ReplyStreamSplitter } from "./reply-parts.ts";
 import { passOn, warnOfFailure, warnOfSize, type CallRoute } from "./route.ts";
 import { OrderedSendQueue } from "./stream-order.ts";
 
@@ -38,7 +38,7 @@ export async function carryHttpReply(
 
 async function carryStream(call: DeliveredHttpCall, reply: IncomingMessage): Promise<void> {
   const { route, name, response } = call;
-  const [parts, order] = [new ReplyParts(reply), new OrderedSendQueue()];
+  const [parts, order] = [new ReplyStreamSplitter(reply), new OrderedSendQueue()];
   const { "content-length": _, ...headers } = headersToSend({
     headers: reply.headers,
     body: parts.rest,

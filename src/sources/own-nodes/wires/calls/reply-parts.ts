@@ -21,7 +21,7 @@ export function announcesStream({ headers }: ReplyHead): boolean {
 }
 
 /** Cuts a reply of unknown length into its messages: values of JSON, server-sent events, or pieces of text. */
-export class ReplyParts {
+export class ReplyStreamSplitter {
   readonly #hasEvents: boolean;
   #rest: Buffer = Buffer.alloc(0);
 

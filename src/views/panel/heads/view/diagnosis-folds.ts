@@ -22,9 +22,9 @@ import {
   relatedLines,
   renderSourceLocation,
   type DiagnosisScene,
-} from "./diagnosis-parts.ts";
-import { guessList, nodesFileLink, summaryPart, warningLines } from "./own-nodes-head.ts";
-import { savedText, seedPart, unrecordedText } from "./run-head.ts";
+} from "./diagnosis-links.ts";
+import { guessList, nodesFileLink, renderOwnNodesSummary, warningLines } from "./own-nodes-head.ts";
+import { renderSeed, savedText, unrecordedText } from "./run-head.ts";
 
 /** A part of a diagnosis that is out of sight until the user opens it. */
 export interface DiagnosisFold {
@@ -151,7 +151,7 @@ const warnings: FoldOf = (_, { picture, t }) => {
 
 const notChecked: FoldOf = (_, { picture: { source }, t }) => {
   if (source.summary !== undefined) {
-    const content = summaryPart(source.summary, t);
+    const content = renderOwnNodesSummary(source.summary, t);
     return { name: "missing", title: t("What works"), content };
   }
   const all = [...(source.missing ?? []), ...(isOfOwnNodes(source) ? [unseenText(t)] : [])];
@@ -166,7 +166,7 @@ const aboutRun: FoldOf = (_, scene) => {
   const isLiveOwn = about?.kind === "ownNodes" && file === undefined;
   const what = isLiveOwn
     ? html`${t("Your own nodes")} · ${about.wire} · ${nodesFileLink(picture.source, scene)}`
-    : html`${file === undefined ? t("Recorded test") : savedText(about, file, t)}${seedPart(about, t)}`;
+    : html`${file === undefined ? t("Recorded test") : savedText(about, file, t)}${renderSeed(about, t)}`;
   const unrecorded = unrecordedText(about, t);
   const content = html`${paragraphs(remarks)}
     <p class="muted">${what}</p>

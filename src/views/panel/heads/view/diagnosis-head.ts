@@ -11,7 +11,7 @@ import type { PanelAction } from "../../cluster/panel-action.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
 import { canBeDebugged, hostHas, isOfOwnNodes, type Source } from "../../protocol/protocol.ts";
 import { diagnosisFolds, type DiagnosisFold } from "./diagnosis-folds.ts";
-import { momentLink, renderSourceLocation, type DiagnosisScene } from "./diagnosis-parts.ts";
+import { momentLink, renderSourceLocation, type DiagnosisScene } from "./diagnosis-links.ts";
 import { againButton, problemLine, testTitle } from "./run-head.ts";
 
 /** The fold that the user has opened, if any, and how to open another. Undefined before the first choice. */

@@ -19,10 +19,10 @@ export function ownNodesHead(
   const { guesses = [], missing = [], summary, warnings = [] } = source;
   const tested =
     summary === undefined
-      ? missingPart([...missing, unseenText(t)], t)
+      ? renderUncheckedNotes([...missing, unseenText(t)], t)
       : html`<details class="head-fold missing" open>
           <summary>${t("What works")}</summary>
-          ${summaryPart(summary, t)}
+          ${renderOwnNodesSummary(summary, t)}
         </details>`;
   return html`<section class="scenario" aria-label=${t("Your Own Nodes")}>
     <div class="scenario-words">
@@ -36,7 +36,7 @@ export function ownNodesHead(
 
 const statusIcons = { yes: "pass", no: "error", notTested: "circle-large" };
 
-export function summaryPart(
+export function renderOwnNodesSummary(
   { rows, result, notes, details }: OwnNodesSummary,
   t: Translate,
 ): TemplateResult {
@@ -102,7 +102,7 @@ export function guessList(guesses: readonly GuessPicture[], t: Translate): Templ
 }
 
 /** What could not be read or checked. Without it, "no findings" would sound like "no faults". */
-export function missingPart(
+export function renderUncheckedNotes(
   missing: readonly string[],
   t: Translate,
 ): TemplateResult | typeof nothing {

@@ -11,8 +11,8 @@ import {
 } from "../../protocol/protocol.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
 import { keepForButton } from "../../drawing/view/rove.ts";
-import { quotedParts, type QuotedPart } from "../quoted-lines.ts";
-import { missingPart } from "./own-nodes-head.ts";
+import { splitAtLogReferences, type SentenceSegment } from "../quoted-lines.ts";
+import { renderUncheckedNotes } from "./own-nodes-head.ts";
 import { rulesLeftOut } from "./scenario-head.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 
@@ -30,11 +30,11 @@ export function runHead(
   const { name } = file;
   const about = savedText(of, file, t);
   const content = html`
-    ${about === "" ? null : html`<p class="muted">${about}${seedPart(of, t)}</p>`}
+    ${about === "" ? null : html`<p class="muted">${about}${renderSeed(of, t)}</p>`}
     ${againButton(source, t, context)} ${rulesLeftOut(without, t)}
     ${isObserved && logSummary === undefined ? unrecorded(t, of) : null}
     ${logSummary && renderLogResult(logSummary.answer, source, t, context)}
-    ${missingPart(missing, t)} ${problemLine(file)}
+    ${renderUncheckedNotes(missing, t)} ${problemLine(file)}
   `;
   return headOf({ label: t("Saved Run"), name, content, close: t("Close the Run") }, context);
 }
@@ -47,7 +47,7 @@ function renderLogResult(
   { send }: ViewContext,
 ): TemplateResult {
   // A button would not break with its line, and would leave the bracket behind it alone on the next one.
-  const shown = ({ text, location }: QuotedPart) => {
+  const shown = ({ text, location }: SentenceSegment) => {
     if (location === undefined) return text;
     const open = () => send({ kind: "run", command: "goToCode", ...location });
     return html`<a
@@ -65,7 +65,7 @@ function renderLogResult(
   return html`<div class="log-answer" role="group" tabindex="0" aria-label=${t("Summary")}>
     ${answer.map((line) => {
       const end = line.indexOf(":") + 1;
-      const parts = quotedParts(line.slice(end), logFiles).map(shown);
+      const parts = splitAtLogReferences(line.slice(end), logFiles).map(shown);
       return html`<p><b>${line.slice(0, end)}</b>${parts}</p>`;
     })}
   </div>`;
@@ -98,7 +98,7 @@ export function recordingHead(
   const name = about?.kind === "recording" ? about.test : "";
   const told = html`${complaint === undefined ? null : html`<p>${complaint}</p>`}
   ${unrecorded(t, about)}`;
-  const content = html`<p class="muted">${outcomeText(outcome, t)}${seedPart(about, t)}</p>
+  const content = html`<p class="muted">${outcomeText(outcome, t)}${renderSeed(about, t)}</p>
     ${outcome === null ? null : againButton(source, t, context)} ${told} ${remarks.map(remarkLine)}`;
   const close = t("Close the Test");
   const title = testTitle(name, group, t);
@@ -123,7 +123,7 @@ function headOf({ label, name, content, close }: Head, { send }: ViewContext): T
 }
 
 /** Says that a test ran in virtual time. One click selects the whole seed, so that it is easy to copy. */
-export function seedPart(of: About | null, t: Translate): TemplateResult | null {
+export function renderSeed(of: About | null, t: Translate): TemplateResult | null {
   const seed = virtualSeedOf(of);
   if (seed === undefined) return null;
   const why = t("The times are those of a virtual clock. The same seed reproduces the run.");

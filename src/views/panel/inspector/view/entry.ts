@@ -3,12 +3,15 @@ import type { LogIndex } from "../../../../raft/index.ts";
 import { isSavingKnown } from "../../cluster/node-look.ts";
 import { isOfOwnNodes, isPlayedLog, type Detail, type EntryCopy } from "../../protocol/protocol.ts";
 import { outlookBox } from "./outlook.ts";
-import { hint, nodeLink, termChip, whyList, type InspectorScene } from "./parts.ts";
+import { hint, nodeLink, termChip, whyList, type InspectorScene } from "./widgets.ts";
 
 type EntryDetail = Extract<Detail, { readonly kind: "entry" }>;
 
 /** The entry at one index in all logs: whether it is committed, why, and which nodes hold it. */
-export function entryPart(detail: EntryDetail | null, scene: InspectorScene): TemplateResult {
+export function renderEntryDetails(
+  detail: EntryDetail | null,
+  scene: InspectorScene,
+): TemplateResult {
   const { t } = scene;
   if (detail === null)
     return hint(
@@ -75,7 +78,10 @@ function statusOf(
 }
 
 /** An entry before the known part of every log. */
-export function replacedPart(index: LogIndex, { picture, t }: InspectorScene): TemplateResult {
+export function renderCompactedEntry(
+  index: LogIndex,
+  { picture, t }: InspectorScene,
+): TemplateResult {
   const text = isOfOwnNodes(picture.source)
     ? t("No message has shown it. It may be in a snapshot, or from an earlier run.")
     : t("It is committed. A snapshot has replaced it, so its command is no longer known.");

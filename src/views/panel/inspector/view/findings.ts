@@ -2,10 +2,10 @@ import { html, nothing, type TemplateResult } from "lit";
 import { formatSourceLocation } from "../../../wording/index.ts";
 import { isOfOwnNodes, type FindingLine } from "../../protocol/protocol.ts";
 import { sectionMark } from "../../drawing/view/section-mark.ts";
-import { actionButtons, hint, toCode, type InspectorScene } from "./parts.ts";
+import { actionButtons, hint, toCode, type InspectorScene } from "./widgets.ts";
 
 /** The findings of the checks, with buttons that lead to the moments that prove them. */
-export function findingsPart(chosen: number | null, scene: InspectorScene): TemplateResult {
+export function renderFindings(chosen: number | null, scene: InspectorScene): TemplateResult {
   const { picture, t } = scene;
   if (picture.findings.length === 0 && picture.source.isObserved) {
     return html`<h2>${t("No findings")}</h2>

@@ -8,13 +8,13 @@ import { isDebuggingLayout, type Picture } from "../../protocol/protocol.ts";
 import { nameIn } from "../../cluster/node-look.ts";
 import { createTranslator } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
-import { linkPart } from "./link.ts";
-import { nodePart } from "./node.ts";
-import { entryPart, replacedPart } from "./entry.ts";
-import { findingsPart } from "./findings.ts";
-import { messagePart } from "./message.ts";
-import type { InspectorScene } from "./parts.ts";
-import { rulesPart } from "./rules.ts";
+import { renderLinkDetails } from "./link.ts";
+import { renderNodeDetails } from "./node.ts";
+import { renderCompactedEntry, renderEntryDetails } from "./entry.ts";
+import { renderFindings } from "./findings.ts";
+import { renderMessageDetails } from "./message.ts";
+import type { InspectorScene } from "./widgets.ts";
+import { renderFigure2Rules } from "./rules.ts";
 import { keepForButton, used } from "../../drawing/view/rove.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
 
@@ -145,20 +145,20 @@ export class InspectorView implements View {
         const node = inspectedNode(picture, selection);
         if (node === undefined) return template``;
         const known = detail?.kind === "node" && detail.node === node.id ? detail : null;
-        return nodePart(node, known, selection?.kind === "node", scene);
+        return renderNodeDetails(node, known, selection?.kind === "node", scene);
       }
       case "entry":
         if (selection?.kind === "entry" && isReplaced(picture.logTable, selection.index)) {
-          return replacedPart(selection.index, scene);
+          return renderCompactedEntry(selection.index, scene);
         }
-        return entryPart(detail?.kind === "entry" ? detail : null, scene);
+        return renderEntryDetails(detail?.kind === "entry" ? detail : null, scene);
       case "message":
-        if (selection?.kind === "link") return linkPart(selection, scene);
-        return messagePart(detail?.kind === "message" ? detail : null, scene);
+        if (selection?.kind === "link") return renderLinkDetails(selection, scene);
+        return renderMessageDetails(detail?.kind === "message" ? detail : null, scene);
       case "findings":
-        return findingsPart(selection?.kind === "finding" ? selection.seq : null, scene);
+        return renderFindings(selection?.kind === "finding" ? selection.seq : null, scene);
       case "rules":
-        return rulesPart(scene);
+        return renderFigure2Rules(scene);
       default:
         return unreachable(this.#tab);
     }

@@ -1,10 +1,10 @@
 import { html, type TemplateResult } from "lit";
 import { linkFaults } from "../../cluster/fault-actions.ts";
 import { wayOf, wayText, type Ends } from "../../cluster/link-look.ts";
-import { actionButtons, factList, hint, nodeLink, type InspectorScene } from "./parts.ts";
+import { actionButtons, factList, hint, nodeLink, type InspectorScene } from "./widgets.ts";
 
 /** A link between two nodes, and what happens to messages in each direction. */
-export function linkPart(ends: Ends, scene: InspectorScene): TemplateResult {
+export function renderLinkDetails(ends: Ends, scene: InspectorScene): TemplateResult {
   const { picture, nameOf, t } = scene;
   const back = { from: ends.to, to: ends.from };
   const [from, to] = [nameOf(ends.from), nameOf(ends.to)];

@@ -13,12 +13,15 @@ import {
   toCode,
   whyList,
   type InspectorScene,
-} from "./parts.ts";
+} from "./widgets.ts";
 
 type MessageDetail = Extract<Detail, { readonly kind: "message" }>;
 
 /** A message with its fields as Figure 2 names them. */
-export function messagePart(detail: MessageDetail | null, scene: InspectorScene): TemplateResult {
+export function renderMessageDetails(
+  detail: MessageDetail | null,
+  scene: InspectorScene,
+): TemplateResult {
   const { t, time, picture } = scene;
   if (detail === null) return hint(t("Select a message on the ring to see its fields."));
   const { flight, fields, original, why } = detail;

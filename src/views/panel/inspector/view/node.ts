@@ -21,8 +21,8 @@ import {
   termChip,
   type Fact,
   type InspectorScene,
-} from "./parts.ts";
-import { programPart } from "./program.ts";
+} from "./widgets.ts";
+import { renderProgramDetails } from "./program.ts";
 
 /** How many of the last entries are shown. With more, the rest of the state would be out of sight. */
 const shownEntries = 6;
@@ -30,7 +30,7 @@ const shownEntries = 6;
 type NodeDetail = Extract<Detail, { readonly kind: "node" }>;
 
 /** The whole state of a node, laid out as in Figure 2. */
-export function nodePart(
+export function renderNodeDetails(
   node: NodePicture,
   detail: NodeDetail | null,
   isChosen: boolean,
@@ -48,7 +48,7 @@ export function nodePart(
     ${isChosen || detail?.program !== undefined ? nothing : html`<p class="hint muted">${t("Select a node, a link, an entry or a message to see its details.")}</p>`}
     ${node.failure === null ? nothing : html`<p class="failure">${node.failure}</p>`}
     ${actionButtons(nodeActions(node, picture, t), { node: node.id }, scene, menuButton(node, scene))}
-    ${detail?.program === undefined ? nothing : programPart(node, detail.program, scene)}
+    ${detail?.program === undefined ? nothing : renderProgramDetails(node, detail.program, scene)}
     ${outlookBox(isChosen ? "node" : "cluster", scene)}
     <h3>${isUp ? t("Persistent state") : t("Persistent state, on disk")}</h3>
     ${factList([

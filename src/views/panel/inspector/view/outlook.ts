@@ -3,7 +3,7 @@ import { roundedMillis } from "../../cluster/node-look.ts";
 import { hasDiagnosis, type OutlookPicture } from "../../protocol/protocol.ts";
 import type { Outlook } from "../../../wording/index.ts";
 import { sectionMark } from "../../drawing/view/section-mark.ts";
-import type { InspectorScene } from "./parts.ts";
+import type { InspectorScene } from "./widgets.ts";
 
 /**
  * What must happen before something changes. Empty while the host's response is still about another

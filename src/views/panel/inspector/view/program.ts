@@ -14,11 +14,11 @@ import {
   type VariableLine,
   type VariablePast,
 } from "../../protocol/protocol.ts";
-import type { InspectorScene } from "./parts.ts";
+import type { InspectorScene } from "./widgets.ts";
 import { keepForButton, used } from "../../drawing/view/rove.ts";
 
 /** The student's own variables of a node, and what the node has printed last. */
-export function programPart(
+export function renderProgramDetails(
   node: NodePicture,
   program: ProgramDetail,
   scene: InspectorScene,

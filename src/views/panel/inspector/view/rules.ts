@@ -1,10 +1,10 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { ruleGroups, type FormattedRule } from "../figure-2-rules.ts";
-import { hint, type InspectorScene } from "./parts.ts";
+import { hint, type InspectorScene } from "./widgets.ts";
 import { outlookBox } from "./outlook.ts";
 
 /** The rules of Figure 2. The rules that were followed at this moment stand out. */
-export function rulesPart(scene: InspectorScene): TemplateResult {
+export function renderFigure2Rules(scene: InspectorScene): TemplateResult {
   const { t } = scene;
   const isKnown = !scene.picture.source.isObserved;
   return html`<h2>${t("The rules of Figure 2")}</h2>

@@ -1,5 +1,5 @@
 import { unreachable, type Millis } from "../../../../raft/index.ts";
-import { isLostFlight, messagePosition, steppedPart } from "../message-position.ts";
+import { isLostFlight, messagePosition, steppedProgress } from "../message-position.ts";
 import { nameIn } from "../../cluster/node-look.ts";
 import type { FlightPicture, Picture } from "../../protocol/protocol.ts";
 import { pointOn, type Box, type LinkLane } from "../ring-layout.ts";
@@ -58,7 +58,7 @@ export class FlightMark {
     const stop = isStopped ? Math.max(0, (cutAt ?? 1) - this.#reachPart) : 1;
     // A chip begins and ends clear of the nodes, so that its text can be read all the way.
     const inset = this.#chip === null ? 0 : Math.min(0.4, 0.7 * this.#reachPart);
-    const part = isStepped ? steppedPart(position.part) : position.part;
+    const part = isStepped ? steppedProgress(position.part) : position.part;
     const { x, y } = pointOn(lane, Math.min(stop, inset + part * (1 - 2 * inset)));
     move(this.#mover, x, y);
     if (this.#bar !== null) show(this.#bar, position.isLost);

@@ -1,6 +1,6 @@
 import type { NodeId } from "../../../../raft/index.ts";
 import type { Translate } from "../../../wording/index.ts";
-import { cutPart } from "../message-position.ts";
+import { linkCutFraction } from "../message-position.ts";
 import { linkLabel, linkState, type Ends } from "../../cluster/link-look.ts";
 import type { Picture } from "../../protocol/protocol.ts";
 import { pointOn, type Box, type LinkLane, type Point } from "../ring-layout.ts";
@@ -62,7 +62,7 @@ export class CutMark {
   /** Returns the position of its text. */
   draw(lane: LinkLane, name: string): Box {
     const { from, to, along } = lane;
-    const [stop, go] = [pointOn(lane, cutPart), pointOn(lane, cutPart + 0.08)];
+    const [stop, go] = [pointOn(lane, linkCutFraction), pointOn(lane, linkCutFraction + 0.08)];
     set(this.#line, { d: `M${from.x} ${from.y}L${stop.x} ${stop.y}` });
     set(this.#rest, { d: `M${go.x} ${go.y}L${to.x} ${to.y}` });
     const bar = { x: stop.x + along.x * 3, y: stop.y + along.y * 3 };

@@ -1,5 +1,10 @@
 import { grouped } from "../../../../platform/index.ts";
-import { linePart, signPart, timelineMessageOf, type TimelineMessage } from "../message-paths.ts";
+import {
+  messageLinePath,
+  messageTipPath,
+  timelineMessageOf,
+  type TimelineMessage,
+} from "../message-paths.ts";
 import { Pool, set, svg, termColour } from "../../drawing/view/svg.ts";
 import type { LanesScene } from "./scene.ts";
 import { laneY } from "./shape.ts";
@@ -41,10 +46,10 @@ export class MessageLayer {
 
 /** The messages of one look and colour. */
 class Bundle {
-  readonly #lines = new Strips("message-line", linePart);
-  readonly #signs = new Strips("message-sign", signPart);
-  readonly #lostLines = new Strips("message-line is-lost", linePart);
-  readonly #lost = new Strips("message-lost", signPart);
+  readonly #lines = new Strips("message-line", messageLinePath);
+  readonly #signs = new Strips("message-sign", messageTipPath);
+  readonly #lostLines = new Strips("message-line is-lost", messageLinePath);
+  readonly #lost = new Strips("message-lost", messageTipPath);
   readonly element = svg(
     "g",
     {},

@@ -32,13 +32,16 @@ async function windowWith(nodes: number, context: TestContext, width = 1000) {
     await rm(folder, { recursive: true });
   });
   const latest = { files: { folder, settled() {} }, watch: { isEnded: true } };
-  const parts = { lab: { latest, latestStarted: latest }, panel: window.panel };
+  const windowContext = { lab: { latest, latestStarted: latest }, panel: window.panel };
   const openLogs = (raw: unknown) =>
-    Reflect.apply(liveClusterCommands["raftLab.openReplicatedLog"], undefined, [raw, parts]);
+    Reflect.apply(liveClusterCommands["raftLab.openReplicatedLog"], undefined, [
+      raw,
+      windowContext,
+    ]);
   const follow = (name: string) =>
     Reflect.apply(liveClusterCommands["raftLab.openNodeAccount"], undefined, [
       { file: `file:${join(folder, name)}` },
-      parts,
+      windowContext,
     ]);
   return { ...window, calls, logOf, openLogs, follow };
 }

@@ -8,12 +8,16 @@ standInForVscode();
 const vscode = await import("vscode");
 const { liveClusterCommands } = await import("../../../../../src/hosts/vscode/cluster/commands.ts");
 
-/** The stand-ins in `parts` have only what these commands use. */
-function run(id: keyof typeof liveClusterCommands, raw: unknown, parts: object): Promise<unknown> {
+/** The stand-ins in `windowContext` have only what these commands use. */
+function run(
+  id: keyof typeof liveClusterCommands,
+  raw: unknown,
+  windowContext: object,
+): Promise<unknown> {
   return Promise.resolve(
     Reflect.apply(liveClusterCommands[id], undefined, [
       raw,
-      { ...parts, host: new ScriptedHost() },
+      { ...windowContext, host: new ScriptedHost() },
       false,
     ]),
   );
@@ -32,14 +36,18 @@ test("the files of a cluster that was stopped are opened by the same commands", 
     },
   };
   const lab = { state: { kind: "idle" }, running: undefined, latest };
-  const parts = { lab, panel: { isVisible: false } };
-  assert.deepEqual(await run("raftLab.openNodeAccount", "node2", parts), { file: "output of n2" });
-  assert.deepEqual(await run("raftLab.openReplicatedLog", "node2", parts), { file: "log of n2" });
+  const windowContext = { lab, panel: { isVisible: false } };
+  assert.deepEqual(await run("raftLab.openNodeAccount", "node2", windowContext), {
+    file: "output of n2",
+  });
+  assert.deepEqual(await run("raftLab.openReplicatedLog", "node2", windowContext), {
+    file: "log of n2",
+  });
 });
 
 test("if the panel shows another run, its buttons open no file of a cluster that ran earlier", async () => {
   const lab = { state: { kind: "idle" }, running: undefined, latest: undefined };
-  const parts = { lab, panel: { isVisible: true } };
-  const answer = await run("raftLab.openNodeAccount", { selected: true }, parts);
+  const windowContext = { lab, panel: { isVisible: true } };
+  const answer = await run("raftLab.openNodeAccount", { selected: true }, windowContext);
   assert.deepEqual(answer, { refused: "No cluster is running. Start one first." });
 });

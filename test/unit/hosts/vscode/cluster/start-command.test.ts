@@ -14,7 +14,7 @@ import { prepareLab } from "../../../../../tools/lab-folder.mjs";
 import { until } from "../../../../support/until.ts";
 import { vscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
-import { scriptedParts } from "../../../commands/scripted-host.ts";
+import { scriptedContext } from "../../../commands/scripted-host.ts";
 
 standInForVscode();
 const vscode = await import("vscode");
@@ -29,12 +29,12 @@ const isWindows = process.platform === "win32";
 async function emptyWindow(context: TestContext, saved: Promise<unknown> = Promise.resolve()) {
   const root = await mkdtemp(join(tmpdir(), "raft-lab-unit-"));
   const calls = vscodeCalls(vscode);
-  const shared = scriptedParts(context);
+  const shared = scriptedContext(context);
   const { host, lab } = shared;
   context.after(() => rm(root, { recursive: true }));
   Object.assign(vscode.Uri, {
-    joinPath: (base: { readonly fsPath: string }, ...parts: readonly string[]) => {
-      return { fsPath: join(base.fsPath, ...parts) };
+    joinPath: (base: { readonly fsPath: string }, ...windowContext: readonly string[]) => {
+      return { fsPath: join(base.fsPath, ...windowContext) };
     },
   });
   Object.assign(vscode.workspace, {
@@ -48,7 +48,7 @@ async function emptyWindow(context: TestContext, saved: Promise<unknown> = Promi
   const folderInUse = () => lab.running?.files?.folder;
   const nothing = (): void => {};
   // The stand-ins have only what the commands use.
-  const parts = {
+  const windowContext = {
     host,
     lab,
     panel: { isOpen: true, show: nothing, showForCluster: () => Promise.resolve() },
@@ -59,14 +59,14 @@ async function emptyWindow(context: TestContext, saved: Promise<unknown> = Promi
   };
   Object.assign(vscode.window.tabGroups, { close: nothing });
   const start = (argument?: unknown): Promise<unknown> =>
-    Reflect.apply(startCluster, undefined, [argument, parts]);
+    Reflect.apply(startCluster, undefined, [argument, windowContext]);
   /** Takes the lab's folder as another window does. That one sees it at another path. */
   const otherWindow = async (options: LockOptions): Promise<Unlock> => {
     const link = join(await mkdtemp(join(root, "other-")), "link");
     await symlink(join(root, "raft-lab"), link, "junction");
     return await lockFolder(link, options);
   };
-  return { root, calls, shared, panel: parts.panel, lab, start, folderInUse, otherWindow };
+  return { root, calls, shared, panel: windowContext.panel, lab, start, folderInUse, otherWindow };
 }
 
 test(

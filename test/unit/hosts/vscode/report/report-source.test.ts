@@ -24,8 +24,8 @@ test("who wants a report before anything has run is offered to start a cluster",
   calls.press(0);
   // The stand-ins have only what the question needs.
   const extension = { globalState: { get: () => undefined }, globalStorageUri: {} };
-  const parts = { extension, lastRun, panel: { run: undefined } };
-  assert.equal(await Reflect.apply(chooseSubject, undefined, [parts]), undefined);
+  const windowContext = { extension, lastRun, panel: { run: undefined } };
+  assert.equal(await Reflect.apply(chooseSubject, undefined, [windowContext]), undefined);
   assert.deepEqual(
     calls.shown.map(({ choices }) => choices),
     [["Start Raft Cluster", "A saved run…", "A folder with node files…"]],
@@ -39,8 +39,8 @@ test("a student who has only practised is offered the report of that", async () 
   Object.assign(vscode.commands, { executeCommand: (...call: unknown[]) => void given.push(call) });
   calls.press(0);
   const extension = { globalState: { get: () => undefined }, globalStorageUri: {} };
-  const parts = { extension, lastRun, panel: { run: undefined } };
-  await Reflect.apply(chooseSubject, undefined, [parts, true]);
+  const windowContext = { extension, lastRun, panel: { run: undefined } };
+  await Reflect.apply(chooseSubject, undefined, [windowContext, true]);
   assert.equal(calls.shown[0]?.choices[0], "Your puzzles and questions");
   assert.deepEqual(given, [["raftLab.writeReport", { lab: true }]]);
 });
@@ -51,12 +51,12 @@ test("who has started the cluster again can still report on the run before", asy
   Object.assign(vscode.Uri, { joinPath });
   Object.assign(vscode.workspace.fs, { stat: () => Promise.resolve({}) });
   calls.press(1);
-  const parts = {
+  const windowContext = {
     extension: { globalStorageUri: {} },
     lastRun,
     panel: panelFrom(0),
   };
-  const subject = await Reflect.apply(chooseSubject, undefined, [parts]);
+  const subject = await Reflect.apply(chooseSubject, undefined, [windowContext]);
   assert.equal(calls.shown[0]?.choices[1], "The run before");
   assert.deepEqual(subject, { kind: "file", uri: { fsPath: "previous.rafttrace" } });
 });
@@ -71,12 +71,12 @@ test("a report can be about work that the panel has forgotten", async (context) 
     file: (fsPath: string) => ({ fsPath }),
   });
   calls.press(1);
-  const parts = {
+  const windowContext = {
     extension: { globalStorageUri: {} },
     lastRun: { keepForgotten: () => writeFile(copy, "") },
     panel: panelFrom(512),
   };
-  const subject = await Reflect.apply(chooseSubject, undefined, [parts]);
+  const subject = await Reflect.apply(chooseSubject, undefined, [windowContext]);
   assert.match(calls.shown[0]?.choices[1] ?? "", /^Work until .*11.45/);
   assert(calls.texts.includes("Only the most recent part: the panel no longer has the beginning"));
   assert.deepEqual(subject, { kind: "file", uri: { fsPath: copy } });

@@ -39,7 +39,7 @@ longTest(
     });
     const opened: string[] = [];
     const settled = () => Promise.resolve();
-    const parts = {
+    const windowContext = {
       extension: {
         globalState: { get: () => undefined },
         storageUri: file(workspace),
@@ -57,7 +57,7 @@ longTest(
     const pressReportAnd = (button: number | null) => {
       calls.press(button);
       // The stand-ins have only what the command needs.
-      return Reflect.apply(writeReportCommand, undefined, [{ lab: true }, parts]);
+      return Reflect.apply(writeReportCommand, undefined, [{ lab: true }, windowContext]);
     };
 
     for (const button of [null, 0]) {

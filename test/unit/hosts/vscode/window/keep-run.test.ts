@@ -24,7 +24,7 @@ async function storage(context: TestContext) {
       fsPath: join(fsPath, ...path),
     }),
   });
-  const parts = {
+  const windowContext = {
     extension: { storageUri: { fsPath: folder } },
     channel: { warn: (text: string) => void told.push(text) },
   };
@@ -32,7 +32,7 @@ async function storage(context: TestContext) {
   const cluster = { members: [], subscribe: () => () => {} };
   const ofRun = { description: { about: { kind: "live" } } };
   const keep = (history: History): ReturnType<typeof keepRun> =>
-    Reflect.apply(keepRun, undefined, [{ cluster, history, run: ofRun }, parts]);
+    Reflect.apply(keepRun, undefined, [{ cluster, history, run: ofRun }, windowContext]);
   return { folder, told, keep };
 }
 

@@ -8,7 +8,7 @@ import { PageAddress } from "../../../../../src/hosts/web/link/page-address.ts";
 import { linkText, type Link } from "../../../../../src/hosts/web/link/link.ts";
 import { Run } from "../../../../../src/run/index.ts";
 import { scenarioSource } from "../../../../../src/sources/scenario/index.ts";
-import { scriptedParts } from "../../../commands/scripted-host.ts";
+import { scriptedContext } from "../../../commands/scripted-host.ts";
 
 function lessonFile(name: string): string {
   return join(import.meta.dirname, `../../../../../scenarios/${name}.raft`);
@@ -35,8 +35,8 @@ export async function scriptedPage(
   first: string,
   { packed, hasTask = false, lastLocation }: Visit = {},
 ) {
-  const parts = scriptedParts(context);
-  const { host, panel } = parts;
+  const commandContext = scriptedContext(context);
+  const { host, panel } = commandContext;
   const lessons = new WeakMap<Run, string>();
   const state = { at: 0, writes: 0, isSlide: false, doorsShown: 0, tasksShown: 0 };
   const entries = [{ text: first, runName: undefined as string | undefined }];
@@ -49,7 +49,7 @@ export async function scriptedPage(
   };
   const address = new PageAddress(
     {
-      ...parts,
+      ...commandContext,
       lessonOf: (run) => lessons.get(run),
       isPacked: (run) => run === packed,
       showPacked: () => {
@@ -61,9 +61,9 @@ export async function scriptedPage(
       lastLocation,
       showDoor: () => {
         state.doorsShown++;
-        return parts.run("raftLab.startSimulation", { size: 3 });
+        return commandContext.run("raftLab.startSimulation", { size: 3 });
       },
-      startSimulation: () => parts.run("raftLab.startSimulation", { size: 5 }),
+      startSimulation: () => commandContext.run("raftLab.startSimulation", { size: 5 }),
       isSlide: () => state.isSlide,
       showAsSlide: (isSlide) => (state.isSlide = isSlide),
     },
@@ -80,13 +80,13 @@ export async function scriptedPage(
   context.after(() => panel.session?.goLive());
   await address.open();
   return {
-    ...parts,
+    ...commandContext,
     address,
     entries,
     state,
     said: () => host.shown.map(({ text }) => text),
     session: () => panel.session ?? assert.fail("no session"),
-    running: () => parts.lab.running ?? assert.fail("no cluster"),
+    running: () => commandContext.lab.running ?? assert.fail("no cluster"),
     copy() {
       const { link } = address;
       return typeof link === "string" ? assert.fail(link) : linkText(link);

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  cutPart,
   flightCaption,
+  linkCutFraction,
   messagePosition,
-  steppedPart,
+  steppedProgress,
 } from "../../../../../src/views/panel/ring/message-position.ts";
 import {
   findFreeLabelPosition,
@@ -135,7 +135,7 @@ test("a message on a cut link waits at the cut, and is lost there", () => {
   assert.equal(messagePosition(waiting, 40, 700, 0.4)?.part, 0.2);
   assert.equal(messagePosition(waiting, 190, 700, 0.4)?.part, 0.4);
   assert.equal(messagePosition(lost, 300, 700, 0.4)?.part, 0.4);
-  assert.equal(messagePosition(lost, 300)?.part, cutPart, "the link has healed since");
+  assert.equal(messagePosition(lost, 300)?.part, linkCutFraction, "the link has healed since");
 });
 
 test("a message passes a cut that will heal before it arrives", () => {
@@ -160,11 +160,11 @@ test("a caption names what flies by its term", () => {
 });
 
 test("where motion is reduced a message stands at three positions on its way, never going back", () => {
-  const parts = Array.from({ length: 101 }, (_, at) => steppedPart(at / 100));
+  const parts = Array.from({ length: 101 }, (_, at) => steppedProgress(at / 100));
   assert.equal(new Set(parts).size, 3);
   assert.deepEqual(
     parts,
     parts.toSorted((one, other) => one - other),
   );
-  assert.equal(steppedPart(0.5), 0.5);
+  assert.equal(steppedProgress(0.5), 0.5);
 });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  signPart,
+  messageTipPath,
   timelineMessageOf,
 } from "../../../../../src/views/panel/timeline/message-paths.ts";
 import { scaleOf } from "../../../../../src/views/panel/timeline/model.ts";
@@ -20,5 +20,5 @@ test("a message to a crashed node ends in a bar at that node, and not in a cross
     laneOf: (id: string) => lanes.get(id),
   };
   const message = timelineMessageOf(flight(1, { sent: 20, end: { time: 20, how: "down" } }), scene);
-  assert.equal(message && signPart(message), "M16 44h8");
+  assert.equal(message && messageTipPath(message), "M16 44h8");
 });

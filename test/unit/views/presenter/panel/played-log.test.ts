@@ -11,7 +11,7 @@ import { momentTime } from "../../../../../src/views/panel/cluster/moment-time.t
 import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
 import { isMajorityKnown } from "../../../../../src/views/panel/cluster/voting.ts";
 import { majorityOf } from "../../../../../src/raft/index.ts";
-import { quotedParts } from "../../../../../src/views/panel/heads/quoted-lines.ts";
+import { splitAtLogReferences } from "../../../../../src/views/panel/heads/quoted-lines.ts";
 import type { Picture } from "../../../../../src/views/panel/index.ts";
 import { logTableModel } from "../../../../../src/views/panel/log-table/model.ts";
 import { roundTicks } from "../../../../../src/views/panel/timeline/ticks.ts";
@@ -424,7 +424,7 @@ test("the times below the lanes are round by the clock of the lines", async () =
 test("a line that the summary quotes is a link, and a time or an address is none", () => {
   const sentence =
     "10.0.0.1:8300 stops at 03:54:49 (a/n1.log:127), as in n1.log:3 and (other.log:5).";
-  const parts = quotedParts(sentence, ["n1.log", "a/n1.log"]);
+  const parts = splitAtLogReferences(sentence, ["n1.log", "a/n1.log"]);
   assert.equal(parts.map(({ text }) => text).join(""), sentence);
   assert.deepEqual(
     parts.flatMap(({ location }) => location ?? []),

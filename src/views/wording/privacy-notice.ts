@@ -10,7 +10,7 @@ export interface RunToSend {
 }
 
 /** Says what an exported page shows of the user's program or logs; undefined if it shows nothing of them. */
-export function privatePartsText(run: RunToSend, t: Translate): string | undefined {
+export function exportPrivacyNotice(run: RunToSend, t: Translate): string | undefined {
   const { events, diagnoses = [], about } = run;
   const has = (kind: string) => events.some((event) => event.kind === kind);
   const files = [...new Set(diagnoses.flatMap(quotedFiles))].join(", ");

@@ -27,7 +27,7 @@ export interface LogSection {
 }
 
 /** Gives each statement of a log its node, and sorts it into its test and its group. */
-export class LogParts {
+export class LogSectionSplitter {
   /** In the order of the log. */
   readonly sections: LogSection[] = [];
   readonly writers: Writers;

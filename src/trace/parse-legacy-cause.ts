@@ -12,7 +12,7 @@ const guessLabel = "A guess from the source: ";
 const onlyGuess = "the recording does not show the cause, so this is a guess from the source: ";
 
 /** Earlier releases have saved only `text` and `fact` of a cause, so its parts are found by their punctuation. */
-export function oldCauseParts(text: string, fact = text): OldCauseParts {
+export function parseLegacyCause(text: string, fact = text): OldCauseParts {
   if (text.startsWith(onlyGuess)) return { fact: null, guess: text.slice(onlyGuess.length) };
   const isFollowed = text.startsWith(`${fact}:`) || text.startsWith(`${fact}.`);
   const [seen, rest] = isFollowed ? [fact, text.slice(fact.length)] : [text, ""];

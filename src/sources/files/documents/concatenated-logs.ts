@@ -9,7 +9,7 @@ import {
 } from "../../logs/index.ts";
 
 /** Gives a log its parts, if it is the logs of several nodes one after the other, as `cat` joins them. */
-export function withJoinedParts(log: LabLog): LabLog {
+export function splitConcatenatedLog(log: LabLog): LabLog {
   const { file, statements, healthWarnings, holes = [], counts } = log;
   // The text in front of a line, such as a host or a pod, tells the nodes apart by itself.
   const isBare = ({ statement }: PlacedStatement) =>

@@ -1,11 +1,11 @@
 import type { ExtensionContext, LogOutputChannel } from "vscode";
-import type { CommandParts } from "../../../commands/index.ts";
+import type { CommandContext } from "../../../commands/index.ts";
 import type { LastRun } from "./last-run.ts";
 import type { NodesView } from "./nodes-view.ts";
 import type { ClusterPanel } from "./panel.ts";
 
-/** The parts of the window that the commands of every feature work with. */
-export interface Parts extends CommandParts {
+/** The objects of the window that the commands of every feature work with. */
+export interface WindowContext extends CommandContext {
   readonly extension: ExtensionContext;
   readonly channel: LogOutputChannel;
   readonly nodes: NodesView;

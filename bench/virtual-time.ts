@@ -32,7 +32,7 @@ type Solution = Awaited<ReturnType<typeof built>>;
 type Build = Solution["own"];
 
 /** One way to try the seeds of a test, and what it has done so far. */
-interface Way {
+interface Mode {
   readonly name: string;
   readonly attempt: (number: number) => Promise<Outcome>;
   readonly outcomes: Outcome[];
@@ -83,13 +83,13 @@ async function compare(solutions: readonly Solution[]): Promise<void> {
     const plain = median((await plainRuns(solution, test)).map((each) => each.seconds));
     console.log(`${number} (${lab.edition}) plain test: ${plain.toFixed(2)} s a run`);
     await warmUp([own, ...others], test);
-    const search = await searchWay(own, test);
-    const beside = await Promise.all(others.map((each) => searchWay(each, test)));
-    beside.push(aloneWay(own, test));
+    const search = await searchMode(own, test);
+    const beside = await Promise.all(others.map((each) => searchMode(each, test)));
+    beside.push(aloneMode(own, test));
     // The ways take turns, so that a busy machine slows them down alike.
     while (search.seconds < seconds) {
       await step(search);
-      for (const way of beside) if (way.seconds < search.seconds / 3) await step(way);
+      for (const mode of beside) if (mode.seconds < search.seconds / 3) await step(mode);
     }
     for (const { name, outcomes, seconds: spent } of [search, ...beside]) {
       const ratio = (plain * outcomes.length) / spent;
@@ -115,17 +115,17 @@ async function tabulate(solutions: readonly Solution[], seeds: number): Promise<
       const more = { RAFT_BREAK: bug };
       const outcomes = await plainRuns(solution, test, more);
       const spent = outcomes.reduce((sum, each) => sum + each.seconds, 0);
-      const ways = await Promise.all([own, ...others].map((each) => searchWay(each, test, more)));
-      ways.push(aloneWay(own, test, more));
-      for (let at = 0; at < seeds; at++) for (const way of ways) await step(way);
+      const modes = await Promise.all([own, ...others].map((each) => searchMode(each, test, more)));
+      modes.push(aloneMode(own, test, more));
+      for (let at = 0; at < seeds; at++) for (const mode of modes) await step(mode);
       console.log(`${number} (${lab.edition}) ${test} ${bug}`);
-      for (const way of [{ name: "plain test", outcomes, seconds: spent }, ...ways]) {
-        const each = way.seconds / way.outcomes.length;
-        const failed = way.outcomes.filter(({ hasFailed }) => hasFailed).length;
+      for (const mode of [{ name: "plain test", outcomes, seconds: spent }, ...modes]) {
+        const each = mode.seconds / mode.outcomes.length;
+        const failed = mode.outcomes.filter(({ hasFailed }) => hasFailed).length;
         const cost = `${each.toFixed(2).padStart(6)} (${((each * runs) / spent).toFixed(2)})`;
-        const rate = `${((60 * failed) / way.seconds).toFixed(1)} a minute`;
+        const rate = `${((60 * failed) / mode.seconds).toFixed(1)} a minute`;
         console.log(
-          `  ${way.name.padEnd(14)}${cost}, ${failed} of ${way.outcomes.length}: ${rate}`,
+          `  ${mode.name.padEnd(14)}${cost}, ${failed} of ${mode.outcomes.length}: ${rate}`,
         );
       }
     }
@@ -179,7 +179,7 @@ function seedOf({ wholeSeedOf, program }: Build, test: string, number: number) {
   return wholeSeedOf(program, { number, faults: number % 2 === 1 ? "own" : "harsh", test }, false);
 }
 
-async function searchWay(build: Build, test: string, more = {}): Promise<Way> {
+async function searchMode(build: Build, test: string, more = {}): Promise<Mode> {
   const { name, seedTrier, lab, program, folder } = build;
   const searchEnvironment = { lab, program, folder, environment: { ...environment, ...more } };
   const trySeed = await seedTrier(searchEnvironment, signal);
@@ -190,11 +190,11 @@ async function searchWay(build: Build, test: string, more = {}): Promise<Way> {
 
 /** Node compiles the reader during its first seed. That would count far more here than in a search of minutes. */
 async function warmUp(builds: readonly Build[], test: string): Promise<void> {
-  for (const build of builds) await step(await searchWay(build, test));
+  for (const build of builds) await step(await searchMode(build, test));
 }
 
 /** A tester that fails a harsh seed may only have given up, so its words decide whether that counts. */
-function aloneWay(build: Build, test: string, more = {}): Way {
+function aloneMode(build: Build, test: string, more = {}): Mode {
   const { runSeed, lab, program, folder } = build;
   const attempt = async (number: number) => {
     const seed = seedOf(build, test, number);
@@ -208,10 +208,10 @@ function aloneWay(build: Build, test: string, more = {}): Way {
   return { name: "tester alone", attempt, outcomes: [], seconds: 0 };
 }
 
-async function step(way: Way): Promise<void> {
+async function step(mode: Mode): Promise<void> {
   const before = processorSeconds();
-  way.outcomes.push(await way.attempt(way.outcomes.length + 1));
-  way.seconds += processorSeconds() - before;
+  mode.outcomes.push(await mode.attempt(mode.outcomes.length + 1));
+  mode.seconds += processorSeconds() - before;
 }
 
 function countIn(text: string): number {

@@ -39,7 +39,7 @@ export function changeMembership(step: Step, request: MembershipRequest): void {
   if (role.kind !== "leader") {
     return tell(step, { kind: "notLeader", leaderId: leaderOf(step.state) });
   }
-  if (role.change !== null || role.transfer !== null || isUnderWay(step)) {
+  if (role.change !== null || role.transfer !== null || isChangeInProgress(step)) {
     return tell(step, { kind: "busy" });
   }
   const change = changeTo(newestConfiguration(step.state), request);
@@ -152,7 +152,7 @@ function changeTo(
       };
 }
 
-function isUnderWay(step: Step): boolean {
+function isChangeInProgress(step: Step): boolean {
   return !isNewestCommitted(step) || isJoint(newestConfiguration(step.state));
 }
 

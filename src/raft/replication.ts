@@ -254,7 +254,7 @@ export function acknowledged(step: Step, from: NodeId, index: LogIndex): void {
     nextIndex,
     matchIndex: known,
     isProbing: false,
-    underWay: stillUnderWay(step.state.log, peer, known),
+    underWay: charactersInFlight(step.state.log, peer, known),
     installing: hasSnapshot ? null : installing,
     heard: heardNow(step, peer),
   });
@@ -264,7 +264,7 @@ export function acknowledged(step: Step, from: NodeId, index: LogIndex): void {
 }
 
 /** How many characters are still on their way to a peer that has acknowledged all entries up to `known`. */
-function stillUnderWay(log: Log, peer: Progress, known: LogIndex): number {
+function charactersInFlight(log: Log, peer: Progress, known: LogIndex): number {
   const { nextIndex, matchIndex, isProbing, underWay } = peer;
   // The entries of a probe are not counted, because only one probe is under way at a time.
   if (isProbing || known >= nextIndex - 1) return 0;

@@ -127,7 +127,7 @@ const idStep = 1_000_000;
 
 /** An added call is sent, delayed and lost together with its original. */
 function* disguised({ records }: LabRun, disguise: Disguise): Generator<RawRecord, void> {
-  const { body, damage } = disguise.ways;
+  const { body, damage } = disguise.variants;
   const encoded = new Map<string, Buffer>();
   const blobOf = (stream: string, values: readonly FieldValue[], at: number, isBody = true) => {
     const isUntyped = isBody && body === "untyped";

@@ -1,7 +1,7 @@
 /** However a correct Raft writes its messages and states, it gets no error. `disguises.ts` runs the long series. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Disguise, type Ways } from "../support/disguise.ts";
+import { Disguise, type Variants } from "../support/disguise.ts";
 import { drawn } from "../support/drawn.ts";
 import { recordLabRuns, verdictOn, type LabRun } from "./disguised-runs.ts";
 
@@ -18,7 +18,7 @@ function isSeen(run: LabRun, disguise: Disguise): boolean {
   return [...errors, ...hints].some(({ code }) => code === run.bug);
 }
 
-const understood: readonly Partial<Ways>[] = [
+const understood: readonly Partial<Variants>[] = [
   {},
   { flag: "refusalOrTerm", heartbeat: "bare" },
   { repeat: "always", entryIndex: "carried" },

@@ -105,7 +105,7 @@ export const membershipBugs: readonly Bug[] = [
     name: "two changes are under way at a time",
     id: "M61",
     file: "raft/membership.ts",
-    find: "role.change !== null || role.transfer !== null || isUnderWay(step)",
+    find: "role.change !== null || role.transfer !== null || isChangeInProgress(step)",
     replace: "role.transfer !== null",
     caughtBy: [membership("only one change is under way at a time (§6)")],
   },

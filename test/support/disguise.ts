@@ -33,7 +33,7 @@ export interface PaperState {
 }
 
 /** The ways to differ from the paper, each with how many of 100 disguises have it. */
-const ways = {
+const variants = {
   names: { paper: 35, plausible: 35, odd: 22, meaningless: 8 },
   flag: {
     yes: 50,
@@ -57,7 +57,7 @@ const ways = {
   savedShape: { values: 50, struct: 25, moreNumbers: 25 },
 } as const;
 
-export type Ways = { readonly [W in keyof typeof ways]: keyof (typeof ways)[W] };
+export type Variants = { readonly [W in keyof typeof variants]: keyof (typeof variants)[W] };
 
 /** For each name: plausible ones, and after the bar odd ones. */
 const otherNames: Readonly<Record<string, string>> = {
@@ -89,43 +89,48 @@ const otherNames: Readonly<Record<string, string>> = {
 };
 
 export class Disguise {
-  readonly ways: Ways;
+  readonly variants: Variants;
   readonly #seed: number;
   readonly #drawn = new Map<string, number>();
   /** For each struct: its own names in their order, each with the paper's name. */
   readonly #structs = new Map<string, ReadonlyMap<string, string>>();
 
   /** `fixed` sets some ways, and leaves the others as in the paper. */
-  constructor(seed: number, fixed?: Partial<Ways>) {
+  constructor(seed: number, fixed?: Partial<Variants>) {
     this.#seed = seed;
-    const way = <Way extends string>(name: string, shares: Readonly<Record<Way, number>>): Way => {
+    const variant = <Variant extends string>(
+      name: string,
+      shares: Readonly<Record<Variant, number>>,
+    ): Variant => {
       let rest = fixed === undefined ? this.happens(name) * 100 : 0;
       for (const each in shares) if ((rest -= shares[each]) < 0) return each;
       throw new Error(`the shares of ${name} are less than 100`);
     };
-    this.ways = {
-      names: way("names", ways.names),
-      flag: way("flag", ways.flag),
-      count: way("count", ways.count),
-      emptyTerm: way("emptyTerm", ways.emptyTerm),
-      entryIndex: way("entryIndex", ways.entryIndex),
-      repeat: way("repeat", ways.repeat),
-      body: way("body", ways.body),
-      extra: way("extra", ways.extra),
-      heartbeat: way("heartbeat", ways.heartbeat),
-      trial: way("trial", ways.trial),
-      damage: way("damage", ways.damage),
-      savedLog: way("savedLog", ways.savedLog),
-      savedVote: way("savedVote", ways.savedVote),
-      savedShape: way("savedShape", ways.savedShape),
+    this.variants = {
+      names: variant("names", variants.names),
+      flag: variant("flag", variants.flag),
+      count: variant("count", variants.count),
+      emptyTerm: variant("emptyTerm", variants.emptyTerm),
+      entryIndex: variant("entryIndex", variants.entryIndex),
+      repeat: variant("repeat", variants.repeat),
+      body: variant("body", variants.body),
+      extra: variant("extra", variants.extra),
+      heartbeat: variant("heartbeat", variants.heartbeat),
+      trial: variant("trial", variants.trial),
+      damage: variant("damage", variants.damage),
+      savedLog: variant("savedLog", variants.savedLog),
+      savedVote: variant("savedVote", variants.savedVote),
+      savedShape: variant("savedShape", variants.savedShape),
       ...fixed,
     };
   }
 
   /** The ways in which it differs from the paper. */
   toString(): string {
-    const standard = new Map(Object.entries(new Disguise(0, {}).ways));
-    const own = Object.entries(this.ways).filter(([name, way]) => standard.get(name) !== way);
+    const standard = new Map(Object.entries(new Disguise(0, {}).variants));
+    const own = Object.entries(this.variants).filter(
+      ([name, variant]) => standard.get(name) !== variant,
+    );
     return `disguise ${this.#seed} (${own.map((each) => each.join(": ")).join(", ")})`;
   }
 
@@ -148,12 +153,13 @@ export class Disguise {
     if (method === "RequestVote") return { forth: this.#vote(args), back: [] };
     const LastIncludedIndex = Number(args["LastIncludedIndex"]) + this.#shift;
     const call = this.#call(method, { ...args, LastIncludedIndex }, (reply) => reply);
-    const back = this.ways.extra === "notice" ? [extraCall("SnapshotDone", args, { From: 1 })] : [];
+    const back =
+      this.variants.extra === "notice" ? [extraCall("SnapshotDone", args, { From: 1 })] : [];
     return { forth: [call], back };
   }
 
   saved({ term, vote, log, start }: PaperState): readonly FieldValue[] {
-    const { savedLog, savedVote, savedShape } = this.ways;
+    const { savedLog, savedVote, savedShape } = this.variants;
     const skipped = savedLog === "noPlaceholder" || this.#shift !== 0 ? 1 : 0;
     const kept = log.slice(skipped);
     const entries = kept.map((entry, at) => this.#entry(entry, start + skipped + at));
@@ -182,15 +188,15 @@ export class Disguise {
   }
 
   get #shift(): number {
-    return this.ways.count.startsWith("from0") ? -1 : 0;
+    return this.variants.count.startsWith("from0") ? -1 : 0;
   }
 
   #termAt(index: number, term: FieldValue | undefined): number {
-    return index === 0 && this.ways.emptyTerm === "minus1" ? -1 : Number(term);
+    return index === 0 && this.variants.emptyTerm === "minus1" ? -1 : Number(term);
   }
 
   #vote(args: Body): readonly DisguisedCall[] {
-    const { count, trial } = this.ways;
+    const { count, trial } = this.variants;
     const [term, last] = [Number(args["Term"]), Number(args["LastLogIndex"])];
     const isLength = count === "lastIsLength" || count === "from0WithCounts";
     const own = {
@@ -214,7 +220,7 @@ export class Disguise {
   }
 
   #append(args: Body, previous: PaperEntry) {
-    const { count, repeat, heartbeat, extra } = this.ways;
+    const { count, repeat, heartbeat, extra } = this.variants;
     const [Term, prev] = [Number(args["Term"]), Number(args["PrevLogIndex"])];
     const sent: readonly PaperEntry[] = Array.isArray(args["Entries"]) ? args["Entries"] : [];
     const repeats = repeat === "always" || (repeat === "withEntries" && sent.length > 0);
@@ -255,7 +261,7 @@ export class Disguise {
   }
 
   #entry({ Term, Command }: PaperEntry, index: number): Body {
-    const indexField = this.ways.entryIndex === "carried" && { Index: index + this.#shift };
+    const indexField = this.variants.entryIndex === "carried" && { Index: index + this.#shift };
     const entry = { EntryTerm: this.#termAt(index, Term), Command, ...indexField };
     return this.#renamed("entry", entry);
   }
@@ -271,11 +277,11 @@ export class Disguise {
       status: { Status: isYes ? "OK" : "ErrRefused" },
       twoFlags: { Stale: !isYes && isLate, Mismatch: !isYes && !isLate },
     };
-    return { ...rest, ...flags[this.ways.flag] };
+    return { ...rest, ...flags[this.variants.flag] };
   }
 
   #call(method: string, request: Body, answer: (reply: Body) => Body): DisguisedCall {
-    const { body } = this.ways;
+    const { body } = this.variants;
     const name = this.#nameOf("method", method);
     return {
       method: body === "tagged" || body === "parts" ? "Handle" : name,
@@ -290,7 +296,7 @@ export class Disguise {
       return this.#renamed(struct, Object.fromEntries(own));
     };
     const whole = this.#renamed(struct, fields);
-    switch (this.ways.body) {
+    switch (this.variants.body) {
       case "header": {
         const rest = part((name) => !isOfHeader(name));
         return { Header: part(isOfHeader), ...rest };
@@ -338,7 +344,7 @@ export class Disguise {
   #nameOf(struct: string, name: string): string {
     const standard = name === "EntryTerm" ? "Term" : name;
     const [plausible, odd] = otherNames[name]?.split(" | ") ?? [];
-    const { names } = this.ways;
+    const { names } = this.variants;
     if (names === "paper" || plausible === undefined || odd === undefined) return standard;
     // The index and the term of one entry are named alike.
     const stem = name.length > 5 && !name.startsWith("Entry") ? name.slice(0, 7) : name;

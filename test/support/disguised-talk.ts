@@ -55,7 +55,7 @@ function play(
   disguise: Disguise,
   talk: Talk,
 ): void {
-  const { body, damage } = disguise.ways;
+  const { body, damage } = disguise.variants;
   const isTied = wire === "calls" || disguise.happens("in_reply_to") < 0.5;
   let sent = 0;
   const send = (from: number, to: number, method: string, fields: Body, replyTo?: number) => {

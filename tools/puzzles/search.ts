@@ -28,9 +28,9 @@ export function searchShortest(
     if (games + ways.length > limits.games) return { kind: "none", moves, states: seen.size };
     games += ways.length;
     const longer: (readonly GameMove[])[] = [];
-    for (const way of ways) {
-      const game = gameAfter(scenario, way);
-      if (game.isWon) return { kind: "found", lines: way.map(lineOfMove), states: seen.size };
+    for (const path of ways) {
+      const game = gameAfter(scenario, path);
+      if (game.isWon) return { kind: "found", lines: path.map(lineOfMove), states: seen.size };
       const { key } = game;
       if (seen.has(key)) continue;
       seen.add(key);

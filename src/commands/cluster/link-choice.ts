@@ -11,7 +11,7 @@ export interface DirectedLink {
 }
 
 /** Both directions of a link, or only the given one if `isOneWay` is true. */
-export function waysOf({
+export function linkDirections({
   from,
   to,
   isOneWay = false,
@@ -61,22 +61,22 @@ function statusText(
   { t }: Host,
 ): string {
   const { view } = watch;
-  const ways = waysOf({ from, to });
-  const cut = ways.filter((way) => view.cutLinks.has(linkName(way.from, way.to)));
+  const ways = linkDirections({ from, to });
+  const cut = ways.filter((direction) => view.cutLinks.has(linkName(direction.from, direction.to)));
   const [only] = cut;
   if (cut.length === 2) return t("cut");
   if (only !== undefined) {
     return t("cut from {0} to {1}", format.nameOf(only.from), format.nameOf(only.to));
   }
-  const isDisturbed = ways.some((way) => {
-    const found = findLinkFault(view, way.from, way.to);
+  const isDisturbed = ways.some((direction) => {
+    const found = findLinkFault(view, direction.from, direction.to);
     return found !== undefined && (found.delay.max > 0 || found.loss > 0);
   });
   return isDisturbed ? t("slow or lossy") : "";
 }
 
 /** Asks the user whether both directions of a link are meant, or only one. */
-export async function pickWay(
+export async function pickLinkDirection(
   {
     title,
     running: { format },
@@ -88,12 +88,16 @@ export async function pickWay(
   },
   host: Host,
 ): Promise<readonly DirectedLink[] | undefined> {
-  const both = waysOf(link);
+  const both = linkDirections(link);
   const items = [
     { label: host.t("Both ways"), ways: both },
-    ...both.map((way) => ({
-      label: host.t("Only from {0} to {1}", format.nameOf(way.from), format.nameOf(way.to)),
-      ways: [way],
+    ...both.map((direction) => ({
+      label: host.t(
+        "Only from {0} to {1}",
+        format.nameOf(direction.from),
+        format.nameOf(direction.to),
+      ),
+      ways: [direction],
     })),
   ];
   const placeholder = host.t("Which direction?");

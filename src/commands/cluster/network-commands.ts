@@ -11,7 +11,7 @@ import {
   linkFaultArgument,
   sideArgument,
 } from "./fault-arguments.ts";
-import { pickLink, pickWay, waysOf, type DirectedLink } from "./link-choice.ts";
+import { linkDirections, pickLink, pickLinkDirection, type DirectedLink } from "./link-choice.ts";
 import { allNodes, nodeNamed, pickNodes } from "./node-choice.ts";
 import { chosenNode, isStillWanted } from "./node-commands.ts";
 import { performAll, type ClusterChange } from "./perform-action.ts";
@@ -115,9 +115,10 @@ export async function disturbNetwork(raw: unknown, running: RunningCluster, host
   if (link === undefined) return undefined;
   const chosen = linkFault ?? (await pickLinkFault(title, running, host));
   if (chosen === undefined) return undefined;
-  const ways = link === null ? [{ from: null, to: null }] : waysOf(namedLink(link, running));
+  const directions =
+    link === null ? [{ from: null, to: null }] : linkDirections(namedLink(link, running));
   return change(
-    ways.map((way) => ({ kind: "disturb", ...way, ...chosen })),
+    directions.map((direction) => ({ kind: "disturb", ...direction, ...chosen })),
     running,
     host,
   );
@@ -152,13 +153,17 @@ async function changeLink(
     ) {
       return undefined;
     }
-    const ways = waysOf(link);
-    const left = ways.filter(isLeft);
+    const directions = linkDirections(link);
+    const left = directions.filter(isLeft);
     // If there is nothing left to change, the cluster still gets the request. It refuses it, and the user
     // learns the reason.
-    return change((left.length === 0 ? ways.slice(0, 1) : left).map(withKind(kind)), running, host);
+    return change(
+      (left.length === 0 ? directions.slice(0, 1) : left).map(withKind(kind)),
+      running,
+      host,
+    );
   }
-  const isOpen = (link: DirectedLink) => waysOf(link).some(isLeft);
+  const isOpen = (link: DirectedLink) => linkDirections(link).some(isLeft);
   const { members } = running.cluster;
   const hasAny = members.some((one) =>
     members.some((other) => one !== other && isOpen({ from: one.id, to: other.id })),
@@ -166,8 +171,9 @@ async function changeLink(
   if (!hasAny) return host.refuse(none);
   const link = await pickLink({ title, running, among: isOpen }, host);
   if (link === undefined || link === null) return undefined;
-  const ways = waysOf(link).filter(isLeft);
-  const chosen = ways.length < 2 ? ways : await pickWay({ title, running, link }, host);
+  const directions = linkDirections(link).filter(isLeft);
+  const chosen =
+    directions.length < 2 ? directions : await pickLinkDirection({ title, running, link }, host);
   return chosen && change(chosen.map(withKind(kind)), running, host);
 }
 

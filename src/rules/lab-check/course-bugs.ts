@@ -106,9 +106,9 @@ function bugOf(key: string, all: readonly Sighting[], check: LabCheck): CourseBu
   if (reach === undefined || shortest === undefined) return undefined;
   const failures = [...new Set(own.map(({ failure }) => failure))];
   const tried = check.tests.filter(({ name }) => failures.some(({ test }) => test === name));
-  const ways = [...new Set(failures.map(({ way }) => way))];
+  const modes = [...new Set(failures.map(({ way }) => way))];
   const counted = failures.every(({ isRefused }) => isRefused) ? "runs" : "judged";
-  const runs = tried.flatMap((each) => ways.map((way) => each[counted][way]));
+  const runs = tried.flatMap((each) => modes.map((mode) => each[counted][mode]));
   return {
     ...shortest,
     key,

@@ -10,8 +10,8 @@ export {
   type LabCheckResult,
   type LabPartResult,
   type LabTestResult,
+  type RunCounts,
   type ShortTestResult,
-  type WayCount,
 } from "./lab-check-result.ts";
 export { bugKeyOf, causeKeyOf, isSameFailure } from "./causes.ts";
 export { failuresToReplay, openPastBugs, requiredPasses, type FixVerdict } from "./fix-verdicts.ts";
@@ -32,7 +32,7 @@ export {
   type CheckedFailure,
   type EndedRun,
   type LabCheck,
-  type RunWay,
+  type RunMode,
   type UncheckedRules,
   type UnreadSeed,
   type UnwrittenPart,

@@ -10,7 +10,7 @@ import {
   unwrittenFor,
   type CheckedFailure,
   type LabCheck,
-  type RunWay,
+  type RunMode,
   type TriedTest,
   type UnwrittenPart,
 } from "./lab-check.ts";
@@ -29,11 +29,11 @@ export interface LabCheckResult extends Pick<
   /** One for each failure of the code before the last edit. */
   readonly verdicts: readonly FixVerdict[];
   /** The steps that are left. Empty until all parts hold. */
-  readonly lastSteps: readonly Extract<RunWay, "race" | "real">[];
+  readonly lastSteps: readonly Extract<RunMode, "race" | "real">[];
 }
 
 /** `failed` counts the runs with a safety violation, a panic or a hang. */
-export interface ShortTestResult extends WayCount, Omit<ShortRecord, "failures"> {
+export interface ShortTestResult extends RunCounts, Omit<ShortRecord, "failures"> {
   readonly scope: ReturnType<typeof shortScopeOf>;
 }
 
@@ -46,7 +46,7 @@ export interface LabPartResult {
   readonly tests: readonly LabTestResult[];
 }
 
-export interface LabTestResult extends Readonly<Record<RunWay, WayCount>> {
+export interface LabTestResult extends Readonly<Record<RunMode, RunCounts>> {
   readonly name: string;
   /** Harsh faults do not change it, because the course does not grade them. */
   readonly state: "passed" | "fails" | "breaksRule" | "notTried";
@@ -54,7 +54,7 @@ export interface LabTestResult extends Readonly<Record<RunWay, WayCount>> {
   readonly hasResult: boolean;
 }
 
-export interface WayCount {
+export interface RunCounts {
   readonly runs: number;
   /** The rules have read this many. The tester alone has checked the others. */
   readonly judged: number;
@@ -85,8 +85,8 @@ export function labResultOf(check: LabCheck): LabCheckResult {
     return { ...bug, isNew: before && !verdicts.some((verdict) => isStillFailing(bug, verdict)) };
   });
   const isHolding = parts.length > 0 && parts.every(({ state }) => state === "holds");
-  const left = (["race", "real"] as const).filter((way) => {
-    return tests.some((each) => each[way].runs === each[way].doubtful);
+  const left = (["race", "real"] as const).filter((mode) => {
+    return tests.some((each) => each[mode].runs === each[mode].doubtful);
   });
   const lastSteps = isHolding ? left : [];
   return { parts, short, bugs, verdicts, lastSteps, isReplayOnly, notes, unjudged, unread };
@@ -139,8 +139,8 @@ export function openTestsOf({ parts }: Pick<LabCheckResult, "parts">): readonly 
     .flatMap(({ tests }) => tests.filter(({ hasResult }) => !hasResult));
 }
 
-export function sumOfCounts(counts: readonly WayCount[]): WayCount {
-  const sum = (field: keyof WayCount) => counts.reduce((all, each) => all + each[field], 0);
+export function sumOfCounts(counts: readonly RunCounts[]): RunCounts {
+  const sum = (field: keyof RunCounts) => counts.reduce((all, each) => all + each[field], 0);
   return {
     runs: sum("runs"),
     judged: sum("judged"),
@@ -151,11 +151,11 @@ export function sumOfCounts(counts: readonly WayCount[]): WayCount {
 }
 
 /** The runs of these tests that the course would grade. */
-export function gradedCountOf(tests: readonly LabTestResult[]): WayCount {
+export function gradedCountOf(tests: readonly LabTestResult[]): RunCounts {
   return sumOfCounts(tests.flatMap(({ own, race, real }) => [own, race, real]));
 }
 
-export function passedRunsIn({ runs, failed, broken, doubtful }: WayCount): number {
+export function passedRunsIn({ runs, failed, broken, doubtful }: RunCounts): number {
   return runs - failed - broken - doubtful;
 }
 
@@ -165,12 +165,12 @@ function testResult(
   trueOnes: ReadonlySet<CheckedFailure>,
   isInDoubt: boolean,
 ): LabTestResult {
-  const countOf = (way: RunWay): WayCount => {
-    const here = all.filter((each) => each.test === name && each.way === way);
+  const countOf = (mode: RunMode): RunCounts => {
+    const here = all.filter((each) => each.test === name && each.way === mode);
     const sure = here.filter((each) => trueOnes.has(each));
     const failed = runsIn(sure.filter(({ isRefused }) => isRefused));
     const [broken, doubtful] = [runsIn(sure) - failed, runsIn(here) - runsIn(sure)];
-    return { runs: runs[way], judged: judged[way], failed, broken, doubtful };
+    return { runs: runs[mode], judged: judged[mode], failed, broken, doubtful };
   };
   const [own, race, real] = [countOf("own"), countOf("race"), countOf("real")];
   const graded = [own, race, real];
@@ -180,7 +180,7 @@ function testResult(
   return { name, state, hasResult, own, harsh: countOf("harsh"), race, real };
 }
 
-function stateOf(graded: readonly WayCount[], hasResult: boolean): LabTestResult["state"] {
+function stateOf(graded: readonly RunCounts[], hasResult: boolean): LabTestResult["state"] {
   if (graded.some(({ failed }) => failed > 0)) return "fails";
   if (graded.some(({ broken }) => broken > 0)) return "breaksRule";
   return hasResult ? "passed" : "notTried";

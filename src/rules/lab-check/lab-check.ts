@@ -34,18 +34,18 @@ export interface LabCheck {
 export const shortTest = "TestRaftLabShort";
 
 /** How a test has run: in virtual time with the tester's `own` or with `harsh` faults, with `-race`, or in `real` time. */
-export type RunWay = "own" | "harsh" | "race" | "real";
+export type RunMode = "own" | "harsh" | "race" | "real";
 
 export interface TriedTest {
   readonly name: string;
-  readonly runs: Readonly<Record<RunWay, number>>;
+  readonly runs: Readonly<Record<RunMode, number>>;
   /** The rules have read this many of the runs. Only these can show a hidden bug. */
-  readonly judged: Readonly<Record<RunWay, number>>;
+  readonly judged: Readonly<Record<RunMode, number>>;
 }
 
 export interface CheckedFailure {
   readonly test: string;
-  readonly way: RunWay;
+  readonly way: RunMode;
   /** Null in real time. */
   readonly seed: string | null;
   /** Whether the tester has failed the run. Otherwise only a rule is broken. */
@@ -64,7 +64,7 @@ export interface CheckedFailure {
 /** A seed that has failed, and is not diagnosed yet. If the check is stopped, the next one begins with it. */
 export interface UnreadSeed {
   readonly test: string;
-  readonly way: RunWay;
+  readonly way: RunMode;
   readonly seed: string;
 }
 
@@ -118,7 +118,7 @@ export function violationOfBug({
 /** A run that has ended. `failure` lacks its diagnosis if an earlier run has the same symptom. */
 export interface EndedRun {
   readonly test: string;
-  readonly way: RunWay;
+  readonly way: RunMode;
   readonly isJudged: boolean;
   readonly unjudged?: readonly UncheckedRules[];
   /** Nothing was recorded, so the rules have not checked even a failure. */

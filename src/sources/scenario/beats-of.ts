@@ -21,8 +21,8 @@ export function beatsOf(
   let drawn: Pick<Beat, "drawn"> = {};
   let coming: Pick<Beat, "chapter" | "marks"> = {};
   const add = (seq: number, time: Millis, told: Omit<Beat, "seq" | "time">): void => {
-    const way = time - (beats.at(-1)?.time ?? 0);
-    const pace = drawn.drawn && { playMillis: Math.min(way * slowness, maxPlayMillis) };
+    const elapsed = time - (beats.at(-1)?.time ?? 0);
+    const pace = drawn.drawn && { playMillis: Math.min(elapsed * slowness, maxPlayMillis) };
     beats.push({ seq, time, ...drawn, ...pace, ...coming, ...told });
     coming = {};
   };

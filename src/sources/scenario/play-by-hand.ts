@@ -74,7 +74,7 @@ function talk(nodes: readonly NodeId[], { hand }: Stage): string | undefined {
   const links = linksOf(nodes, nodes);
   for (let round = 0; round < maxRounds; round++) {
     for (const node of nodes) hand?.finish(node);
-    const open = links.filter(([from, to]) => hand?.isUnderWay(from, to) === true);
+    const open = links.filter(([from, to]) => hand?.hasInFlight(from, to) === true);
     if (open.length === 0) return undefined;
     for (const [from, to] of open) hand?.deliver(from, to);
   }

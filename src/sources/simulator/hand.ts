@@ -106,9 +106,9 @@ export class Hand implements Agenda {
    * Returns how many messages arrived.
    */
   deliver(from: NodeId, to: NodeId): number {
-    const underWay = this.#lettersOf(from, to).filter(({ appointment }) => !appointment.cancelled);
-    for (const { appointment } of underWay) this.#arrive(appointment);
-    return underWay.length;
+    const inFlight = this.#lettersOf(from, to).filter(({ appointment }) => !appointment.cancelled);
+    for (const { appointment } of inFlight) this.#arrive(appointment);
+    return inFlight.length;
   }
 
   /**
@@ -140,7 +140,7 @@ export class Hand implements Agenda {
   }
 
   /** True if a message is under way over this link. */
-  isUnderWay(from: NodeId, to: NodeId): boolean {
+  hasInFlight(from: NodeId, to: NodeId): boolean {
     return this.#lettersOf(from, to).some(({ appointment }) => !appointment.cancelled);
   }
 

@@ -20,7 +20,7 @@ export function paperBeats(
   return stops.map(({ id, seq, watch, title, text, section, focus }, at): Beat => {
     const before = stops[at - 1];
     const [asked, answered] = [questions[id], before && questions[before.id]];
-    const way = timeAt(seq) - timeAt(before?.seq);
+    const durationMillis = timeAt(seq) - timeAt(before?.seq);
     // A question takes the large type, so the title then begins the text.
     const [first = "", ...others] = text;
     const told = asked === undefined ? text : [`${title}. ${first}`, ...others];
@@ -29,7 +29,7 @@ export function paperBeats(
       seq,
       time: timeAt(seq),
       text: asked?.text ?? title,
-      playMillis: Math.min(Math.max(way, playMillis.min), playMillis.max),
+      playMillis: Math.min(Math.max(durationMillis, playMillis.min), playMillis.max),
       commentary: { watch, paragraphs, section, focus },
       ...(asked && { question: { choices: asked.choices, right: asked.right } }),
       ...(answered && { isAnswer: true }),

@@ -131,7 +131,7 @@ class Page {
     const before = this.#stage;
     this.#clock = new DisplayClock();
     this.#stage = this.#newStage();
-    before.giveWayTo(this.#stage);
+    before.replaceWith(this.#stage);
   }
 
   #take(update: PanelUpdate): void {

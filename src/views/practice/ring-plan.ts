@@ -1,7 +1,7 @@
 import type { NodeId } from "../../raft/index.ts";
 import type { Board, BoardMessage } from "./board.ts";
 import { distanceBetween, pointsAlong, type Rectangle, type Xy } from "./plane.ts";
-import { tokensOn, type MessageToken, type MessageWay } from "./token-positions.ts";
+import { tokensOn, type MessageArrow, type MessageToken } from "./token-positions.ts";
 
 /** What each node has beside it in the ring. The rest is in its row of the logs. */
 export type Beside = "stateAndMoves" | "moves" | "nothing";
@@ -22,7 +22,7 @@ export interface RingPlan {
   /** Where the buttons of each node are, if the nodes have only their moves beside them. */
   readonly buttons: ReadonlyMap<NodeId, ButtonRoom>;
   /** By the key of the message. */
-  readonly ways: ReadonlyMap<string, MessageWay>;
+  readonly arrows: ReadonlyMap<string, MessageArrow>;
   /** The keys of the last messages of each link. Their arrows are drawn, and only they can have a token. */
   readonly inFront: ReadonlySet<string>;
   readonly tokens: ReadonlyMap<string, MessageToken>;
@@ -75,16 +75,16 @@ export function ringPlan({ nodes, messages }: Board, room: RingRoom): RingPlan {
     for (const [id, at] of positions) buttons.set(id, buttonRoomAt(at, centre, reach, room));
   }
   const scale = isRoomy ? (count > 3 ? 1.1 : 1.25) : 1;
-  const ways = new Map<string, MessageWay>();
+  const arrows = new Map<string, MessageArrow>();
   for (const { key, from, to } of messages) {
     const [start, end] = [positions.get(from), positions.get(to)];
-    if (start && end && from !== to) ways.set(key, wayBetween(start, end, reach, scale));
+    if (start && end && from !== to) arrows.set(key, arrowBetween(start, end, reach, scale));
   }
   const perLink = isRoomy && count <= 3 ? 2 : 1;
   const links = [...new Set(messages.map(linkOf).toReversed())].toReversed().flatMap((link) => {
     const keys = messages.filter((each) => linkOf(each) === link).map(({ key }) => key);
-    const way = ways.get(keys[0] ?? "");
-    return way === undefined ? [] : [{ way, keys }];
+    const arrow = arrows.get(keys[0] ?? "");
+    return arrow === undefined ? [] : [{ arrow, keys }];
   });
   const inFront = new Set(links.flatMap(({ keys }) => keys.slice(-perLink)));
   const tokens = tokensOn(links, perLink, {
@@ -95,7 +95,7 @@ export function ringPlan({ nodes, messages }: Board, room: RingRoom): RingPlan {
     buttons: [...buttons.values()],
     mayCoverLines: isRoomy,
   });
-  return { radius, scale, centre, nodes: positions, buttons, ways, inFront, tokens };
+  return { radius, scale, centre, nodes: positions, buttons, arrows, inFront, tokens };
 }
 
 /** The room around the ring for what its nodes have beside them. */
@@ -130,7 +130,7 @@ function linkOf({ from, to }: BoardMessage): string {
 /** Messages keep to the right of their link, so that the two directions do not meet. */
 const lane = 7;
 
-function wayBetween(start: Xy, end: Xy, reach: number, scale: number): MessageWay {
+function arrowBetween(start: Xy, end: Xy, reach: number, scale: number): MessageArrow {
   const point = pointsAlong(start, end);
   return {
     from: point(reach, lane * scale),

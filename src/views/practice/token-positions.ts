@@ -8,7 +8,7 @@ import {
 } from "./plane.ts";
 
 /** The arrow from the sender to the receiver. */
-export interface MessageWay {
+export interface MessageArrow {
   readonly from: Xy;
   readonly to: Xy;
   readonly degrees: number;
@@ -32,7 +32,7 @@ export const pileShift = 3;
 
 /** The messages that wait on one arrow. */
 interface Link {
-  readonly way: MessageWay;
+  readonly arrow: MessageArrow;
   readonly keys: readonly string[];
 }
 
@@ -55,7 +55,7 @@ interface Environment {
 
 interface WantedToken extends Omit<MessageToken, "at"> {
   readonly key: string;
-  readonly way: MessageWay;
+  readonly arrow: MessageArrow;
 }
 
 /**
@@ -68,9 +68,9 @@ export function tokensOn(
   perLink: number,
   environment: Environment,
 ): ReadonlyMap<string, MessageToken> {
-  const wanted = links.toReversed().flatMap(({ way, keys }) =>
+  const wanted = links.toReversed().flatMap(({ arrow, keys }) =>
     keys.slice(-perLink).map((key, position) => {
-      return { key, way, others: position === 0 ? Math.max(0, keys.length - perLink) : 0 };
+      return { key, arrow, others: position === 0 ? Math.max(0, keys.length - perLink) : 0 };
     }),
   );
   const withLength = (isLong: (others: number) => boolean) =>
@@ -93,17 +93,17 @@ function placedInOrder(
   environment: Environment,
   mayCoverLines: boolean,
 ) {
-  const ways = [...new Set(wanted.map(({ way }) => way))];
-  const taken = [...environment.nodes, ...ways.map(headOf)];
+  const arrows = [...new Set(wanted.map(({ arrow }) => arrow))];
+  const taken = [...environment.nodes, ...arrows.map(headOf)];
   const tokens = new Map<string, MessageToken>();
   for (const token of wanted) {
-    const { key, way, others, isLong } = token;
-    const placeBeside = (lines: readonly MessageWay[]) =>
-      positionsOn(way).find((at) =>
+    const { key, arrow, others, isLong } = token;
+    const placeBeside = (lines: readonly MessageArrow[]) =>
+      positionsOn(arrow).find((at) =>
         discsOf(at, token, environment).every((disc) => isFree(disc, taken, lines, environment)),
       );
     const at =
-      placeBeside(ways.filter((each) => each !== way)) ??
+      placeBeside(arrows.filter((each) => each !== arrow)) ??
       (mayCoverLines ? placeBeside([]) : undefined);
     if (at === undefined) continue;
     taken.push(...discsOf(at, token, environment));
@@ -112,7 +112,7 @@ function placedInOrder(
   return tokens;
 }
 
-function headOf({ from, to }: MessageWay): Disc {
+function headOf({ from, to }: MessageArrow): Disc {
   return { at: pointsAlong(to, from)(5, 0), radius: 5 };
 }
 
@@ -125,7 +125,7 @@ const steps = Array.from({ length: 32 }, (_, at) => at / 32).toSorted(
 );
 
 /** From the best position on. */
-function positionsOn({ from, to }: MessageWay): readonly Xy[] {
+function positionsOn({ from, to }: MessageArrow): readonly Xy[] {
   const [length, point] = [distanceBetween(from, to), pointsAlong(from, to)];
   return shifts.flatMap((shift) => steps.map((step) => point(length * step, shift)));
 }
@@ -136,7 +136,7 @@ const minGap = 2;
 function isFree(
   { at, radius }: Disc,
   taken: readonly Disc[],
-  lines: readonly MessageWay[],
+  lines: readonly MessageArrow[],
   { width, height, buttons }: Environment,
 ): boolean {
   const room = radius + minGap;

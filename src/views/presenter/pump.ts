@@ -34,7 +34,7 @@ export class Pump<Update> {
   #timer: ReturnType<typeof setTimeout> | undefined;
   #isAsked = false;
   /** The update that was sent but has not arrived yet. */
-  #underWay: Update | undefined;
+  #inFlight: Update | undefined;
   #isEnded = false;
   #hasFailed = false;
   /**
@@ -59,7 +59,7 @@ export class Pump<Update> {
     this.#toldClosed = "";
     this.#hasFailed = false;
     // This update was sent to the page before. It no longer matters whether that page gets it.
-    this.#underWay = undefined;
+    this.#inFlight = undefined;
     this.ask();
   }
 
@@ -69,7 +69,7 @@ export class Pump<Update> {
   }
 
   #schedule(): void {
-    if (this.#timer !== undefined || this.#underWay !== undefined) return;
+    if (this.#timer !== undefined || this.#inFlight !== undefined) return;
     if (this.#isEnded || this.#hasFailed) return;
     const { now, isVisible, restMillis } = this.#options;
     if (!isVisible()) return;
@@ -95,9 +95,9 @@ export class Pump<Update> {
     if (subject !== undefined) this.#toldClosed = "";
     if (update !== undefined || subject?.runs === true) this.#told = now();
     if (update !== undefined) {
-      this.#underWay = update;
+      this.#inFlight = update;
       await post(update);
-      if (this.#underWay === update) this.#underWay = undefined;
+      if (this.#inFlight === update) this.#inFlight = undefined;
     }
     if (this.#isAsked || subjectNow()?.runs === true) this.#schedule();
   }

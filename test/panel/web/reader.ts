@@ -35,14 +35,14 @@ export function atBeat(at: number): BeatStatus {
   return { at, isThere: true };
 }
 
-export function onWayFrom(at: number): BeatStatus {
+export function leavingBeat(at: number): BeatStatus {
   return { at, isThere: false };
 }
 
 /** Leaves a beat by `act`, and skips the way to the next one by a key. The time must stand still. */
 export async function goOn(tab: Tab, from: number, act: () => Promise<void>): Promise<void> {
   await act();
-  const { isThere } = await reached(tab, onWayFrom(from), atBeat(from + 1));
+  const { isThere } = await reached(tab, leavingBeat(from), atBeat(from + 1));
   if (isThere) return;
   await tab.page.keyboard.press("ArrowRight");
   await reached(tab, atBeat(from + 1));

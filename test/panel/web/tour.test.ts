@@ -5,7 +5,7 @@ import { drawsFewer } from "../../support/drawn.ts";
 import { sampleTour } from "../../support/sample-tour.ts";
 import { drawn } from "../preview.ts";
 import { beatLook, type BeatLook } from "./beat-look.ts";
-import { atBeat, goOn, onWayFrom, pressUntil, reached, releaseTime, stopTime } from "./reader.ts";
+import { atBeat, goOn, leavingBeat, pressUntil, reached, releaseTime, stopTime } from "./reader.ts";
 import { addressOf, visitor, type Tab } from "./site.ts";
 
 const beats = (await sampleTour("tour")).map(({ beat }) => beat);
@@ -148,10 +148,10 @@ test("keys, chapters and Try it yourself lead through the tour", async (context)
 
   // Space pauses, although Next has the focus. The first arrow then plays on, and only the second one skips.
   await panel.locator(".beat-next").click();
-  await reached(tab, onWayFrom(question));
+  await reached(tab, leavingBeat(question));
   for (const key of ["Space", "ArrowRight"]) await page.keyboard.press(key);
   await drawn(page);
-  await reached(tab, onWayFrom(question));
+  await reached(tab, leavingBeat(question));
   await page.keyboard.press("ArrowRight");
   await reached(tab, atBeat(question + 1));
   await panel.locator(".beat-back").click();

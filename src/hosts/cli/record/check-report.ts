@@ -106,8 +106,8 @@ function nextFlags(result: LabCheckResult): readonly string[] | undefined {
   const [open, ...others] = openTestsOf(result);
   if (others.length > 0) return [];
   if (open !== undefined) return ["--run", `^${open.name}$`];
-  const [way] = result.lastSteps;
-  return way && [way === "race" ? "--race" : "--real-time"];
+  const [mode] = result.lastSteps;
+  return mode && [mode === "race" ? "--race" : "--real-time"];
 }
 
 /** A part whose tests are wrong names this many of them. JSON has all. */

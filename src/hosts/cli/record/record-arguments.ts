@@ -59,12 +59,12 @@ export function readCheckArguments(parsed: ParsedRecordArguments): CheckAsked {
   if (!Number.isFinite(minutes) || minutes <= 0) {
     throw new UsageError("--minutes needs a number above 0, such as 0.5 or 60");
   }
-  const way = values.race ? "race" : "own";
+  const mode = values.race ? "race" : "own";
   const isJson = isJsonFormat(values.format);
   const run = values.run === undefined ? undefined : testPatternIn(values.run);
   return {
     folder: folderIn(parsed),
-    way: isReal ? "real" : way,
+    way: isReal ? "real" : mode,
     minutes,
     run,
     isJson,

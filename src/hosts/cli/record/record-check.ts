@@ -20,7 +20,7 @@ export async function recordCheck(
   terminal: Terminal,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const { folder, way, minutes, run, isJson, isVerbose } = asked;
+  const { folder, way: mode, minutes, run, isJson, isVerbose } = asked;
   const chosen = run && (await testsChosenBy(run, folder));
   const progress = new ProgressLine(terminal);
   let shown = "";
@@ -41,7 +41,7 @@ export async function recordCheck(
   const task = {
     folder: resolve(folder),
     go,
-    way,
+    way: mode,
     millis,
     only: chosen,
     thread: terminal.checkThread,

@@ -13,7 +13,7 @@ import { fittingPythons } from "./python-choice.ts";
 
 type Chosen = Promise<Uri | Refused | undefined>;
 
-interface Way extends PickItem {
+interface SetupOption extends PickItem {
   readonly choose: () => Chosen;
 }
 
@@ -30,7 +30,7 @@ export async function chosenSetupFile(isAgain: boolean, extension: ExtensionCont
   const files = await setupFiles(last);
   const hasDefault = files.some(({ path }) => path === defaultFile.path);
   if (hasDefault && files.length === 1) return defaultFile;
-  const written = files.map((file): Way => ({
+  const written = files.map((file): SetupOption => ({
     label: l10n.t("Start {0}", workspace.asRelativePath(file)),
     choose: () => Promise.resolve(file),
   }));
@@ -42,13 +42,16 @@ export async function chosenSetupFile(isAgain: boolean, extension: ExtensionCont
   // The list Your Lab has offered these very scripts.
   if (isAgain && files.length === 0 && proposal?.wire === "raftos")
     return await newSetup(root, proposal);
-  const way = await pickOne({
+  const option = await pickOne({
     title: l10n.t("Start My Own Nodes"),
     placeholder: l10n.t("Which nodes?"),
-    items: proposal === undefined ? written : [...written, ...newWays(root, proposal, extension)],
+    items:
+      proposal === undefined
+        ? written
+        : [...written, ...newSetupOptions(root, proposal, extension)],
     active: undefined,
   });
-  return await way?.choose();
+  return await option?.choose();
 }
 
 /** The last file first, then those in the folders of the workspace and in the folders directly inside them. */
@@ -68,9 +71,13 @@ async function setupFiles(last: Uri | undefined): Promise<readonly Uri[]> {
 }
 
 /** The ways for a workspace that has no file of its own yet. */
-function newWays(root: Uri, proposal: SetupProposal, extension: ExtensionContext): readonly Way[] {
+function newSetupOptions(
+  root: Uri,
+  proposal: SetupProposal,
+  extension: ExtensionContext,
+): readonly SetupOption[] {
   const { program, wire, command } = proposal;
-  const own: Way = {
+  const own: SetupOption = {
     ...(program === undefined
       ? {
           label: l10n.t("Write {0} myself", setupName),
@@ -85,7 +92,7 @@ function newWays(root: Uri, proposal: SetupProposal, extension: ExtensionContext
         }),
     choose: () => newSetup(root, proposal),
   };
-  const sample: Way = {
+  const sample: SetupOption = {
     label: l10n.t("Try the sample"),
     description: l10n.t("Python, 3 nodes"),
     detail: l10n.t("Copies a short Raft into a new folder here. You can read it, and break it."),

@@ -18,7 +18,7 @@ import { readyToDebug, type DebuggingTools } from "./readiness.ts";
 import type { RecordingContext, SeedOrigin, TestRuns, TestsEnded } from "./test-runs.ts";
 import type { LabTest } from "./test-tree.ts";
 import { offerAgain, offerSearch } from "./virtual-result.ts";
-import type { TestMode } from "./way-choice.ts";
+import type { TestMode } from "./test-mode-choice.ts";
 
 /** A test that has not failed always gets this seed, so that each start of the debugger gives the same run. */
 const firstSeed: Seed = { number: 1, faults: "own", isRace: false, identity: null, test: null };
@@ -67,16 +67,16 @@ export class DebugCommands {
   /** Records a seed first, so that the panel has the run that the debugger goes through. */
   async fromStart(
     [{ lab, name }, ...others]: readonly [LabTest, ...LabTest[]],
-    way: TestMode,
-    record: (way: TestMode) => Promise<TestsEnded>,
+    mode: TestMode,
+    record: (mode: TestMode) => Promise<TestsEnded>,
   ): Promise<TestsEnded> {
     if (others.length > 0) return refuse(l10n.t("The debugger runs one test. Choose that test."));
     const tools = await readyToDebug(lab);
     if ("refused" in tools) return tools;
     const failing = this.#seeds.of(lab.uri.toString(), name);
-    const seed = way.seed ?? (failing && seedIn(failing.seed)) ?? firstSeed;
+    const seed = mode.seed ?? (failing && seedIn(failing.seed)) ?? firstSeed;
     const before = this.#runs.newest;
-    const recorded = await record({ ...way, seed, isRace: seed.isRace });
+    const recorded = await record({ ...mode, seed, isRace: seed.isRace });
     const run = this.#runs.newest;
     const origin = run === before ? undefined : run && this.#runs.originOf(run);
     // The recording has said why the test was not built, or why it ran in real time.

@@ -22,7 +22,7 @@ import { summaryOfTests } from "./result-text.ts";
 import { TestReport, type KnownComplaint } from "./test-report.ts";
 import type { LabTest } from "./test-tree.ts";
 import type { VirtualProgress } from "./virtual-progress.ts";
-import type { TestMode } from "./way-choice.ts";
+import type { TestMode } from "./test-mode-choice.ts";
 
 /** The tests to record, all of one lab, and how to run them. */
 export interface RecordingConfig extends TestMode {
@@ -122,7 +122,7 @@ function onMessage(
   progress.onMessage(message);
 }
 
-/** Whether the tests run once, in real time. The other ways report their own progress. */
+/** Whether the tests run once, in real time. The other modes report their own progress. */
 function isPlain({ repeat, search, seed }: TestMode): boolean {
   return repeat === null && search === undefined && seed === undefined;
 }

@@ -37,15 +37,15 @@ import { TestRuns, type RecordingContext, type TestsEnded } from "./test-runs.ts
 import { TestTree, type LabTest } from "./test-tree.ts";
 import { offerSearch } from "./virtual-result.ts";
 import {
-  chosenWay,
-  debuggingWay,
-  searchingWay,
-  wayItems,
-  wayNamed,
+  debugModeItem,
+  parseSearchMode,
+  parseTestMode,
+  promptForTestMode,
+  testModeItems,
   withGroup,
   type TestMode,
-  type WayItem,
-} from "./way-choice.ts";
+  type TestModeItem,
+} from "./test-mode-choice.ts";
 
 /** The result of a command that runs tests; undefined if the user has stopped it. */
 type TestCommandResult = Promise<TestRecorded | Refused | undefined>;
@@ -81,13 +81,14 @@ export class Recordings implements Disposable {
     this.#debugging = new DebugCommands(context, this.#runs, this.problems, this.#seeds);
     const { controller } = this.#tree;
     controller.refreshHandler = () => this.refresh();
-    // VS Code uses the default profile unless the user chooses another one. The rarer ways are under "More…".
-    const ways = wayItems().filter(({ hasLens }) => hasLens);
-    for (const [at, way] of ways.entries()) this.#addProfile(way, TestRunProfileKind.Run, at === 0);
+    // VS Code uses the default profile unless the user chooses another one. The rarer modes are under "More…".
+    const ways = testModeItems().filter(({ hasLens }) => hasLens);
+    for (const [at, testMode] of ways.entries())
+      this.#addProfile(testMode, TestRunProfileKind.Run, at === 0);
     controller.createRunProfile(l10n.t("Check My Lab"), TestRunProfileKind.Run, (request, token) =>
       this.#checkChosen(request, token),
     );
-    this.#addProfile(debuggingWay(), TestRunProfileKind.Debug, true);
+    this.#addProfile(debugModeItem(), TestRunProfileKind.Debug, true);
     const tests = { language: "go", scheme: "file", pattern: "**/*_test.go" };
     const isInLab = ({ path }: Uri) => this.#labs.some(({ uri }) => path.startsWith(uri.path));
     const seeChanged = (uri: Uri) => {
@@ -151,15 +152,15 @@ export class Recordings implements Disposable {
   /** `raftLab.recordTest`. */
   record(raw: unknown): TestCommandResult {
     return this.#runNamed(raw, l10n.t("Record Test"), (areNamed) =>
-      areNamed ? wayNamed(raw) : chosenWay(),
+      areNamed ? parseTestMode(raw) : promptForTestMode(),
     );
   }
 
   /** `raftLab.findFailure`. */
   async findFailure(raw: unknown): TestCommandResult {
-    const way = searchingWay(raw);
-    if ("refused" in way) return way;
-    return await this.#runNamed(raw, l10n.t("Find a Failure"), () => Promise.resolve(way));
+    const testMode = parseSearchMode(raw);
+    if ("refused" in testMode) return testMode;
+    return await this.#runNamed(raw, l10n.t("Find a Failure"), () => Promise.resolve(testMode));
   }
 
   /** `raftLab.runSeedAgain`. */
@@ -173,7 +174,7 @@ export class Recordings implements Disposable {
 
   /** `raftLab.debugSeed`. For a test without a seed, it takes the seed with which that test has failed. */
   async debugSeed(raw: unknown): TestCommandResult {
-    const { label, ask } = debuggingWay();
+    const { label, ask } = debugModeItem();
     const { seed, test } = fieldsOf(raw);
     const meant = seed === undefined && test !== undefined ? undefined : this.#seedMeant(raw);
     return await (meant === undefined
@@ -231,8 +232,8 @@ export class Recordings implements Disposable {
       .find(({ name }) => name === test)
       ?.lab.uri.toString();
     const named = { folder, ...fieldsOf(meant), ...(test !== null && { test }) };
-    const way = { ...mode, isRace: seed.isRace, repeat: null, seed };
-    return await this.#runNamed(named, title, () => Promise.resolve(way), among);
+    const testMode = { ...mode, isRace: seed.isRace, repeat: null, seed };
+    return await this.#runNamed(named, title, () => Promise.resolve(testMode), among);
   }
 
   /** Runs the tests that a command's arguments name. If they name none, asks the user under this title. */
@@ -249,12 +250,12 @@ export class Recordings implements Disposable {
     if (tests === undefined) return undefined;
     const [first, ...others] = tests;
     if (first === undefined) return refuse(l10n.t("The lab has no test or part with this name."));
-    const way = await ask(named !== null);
-    if (way === undefined || "refused" in way) return way;
-    if (way.seed !== undefined && others.length > 0) {
+    const testMode = await ask(named !== null);
+    if (testMode === undefined || "refused" in testMode) return testMode;
+    if (testMode.seed !== undefined && others.length > 0) {
       return refuse(l10n.t("A seed runs one test. Name that test."));
     }
-    const chosen = await withGroup(way, first.lab, fieldsOf(raw)["group"]);
+    const chosen = await withGroup(testMode, first.lab, fieldsOf(raw)["group"]);
     if (chosen === undefined) return undefined;
     const request = new TestRunRequest(tests.map(({ item }) => item));
     return await this.#start(request, [first, ...others], chosen);
@@ -263,12 +264,14 @@ export class Recordings implements Disposable {
   #start(
     request: TestRunRequest,
     tests: readonly [LabTest, ...LabTest[]],
-    way: TestMode,
+    testMode: TestMode,
     token?: CancellationToken,
   ): Promise<TestsEnded> {
     const run = (mode: TestMode) =>
       this.#runs.start(this.#tree.controller.createTestRun(request), tests, mode, token);
-    return way.isDebugged === true ? this.#debugging.fromStart(tests, way, run) : run(way);
+    return testMode.isDebugged === true
+      ? this.#debugging.fromStart(tests, testMode, run)
+      : run(testMode);
   }
 
   /** Looks for the tests that a command's arguments name. Returns why no test can run, if that is so. */
@@ -299,20 +302,20 @@ export class Recordings implements Disposable {
   }
 
   #addProfile(
-    { label, isVirtual, ask }: WayItem,
+    { label, isVirtual, ask }: TestModeItem,
     kind: TestRunProfileKind,
     isDefault: boolean,
   ): void {
     const { controller } = this.#tree;
     const run = async (request: TestRunRequest, token: CancellationToken): Promise<void> => {
       if (request.include === undefined && !isVirtual && !(await this.#areAllMeant())) return;
-      const way = await ask();
-      if (way === undefined || "refused" in way || token.isCancellationRequested) return;
+      const testMode = await ask();
+      if (testMode === undefined || "refused" in testMode || token.isCancellationRequested) return;
       for (const [first, ...others] of this.#tree.requested(request)) {
-        const chosen = first && (await withGroup(way, first.lab));
+        const chosen = first && (await withGroup(testMode, first.lab));
         if (first === undefined || chosen === undefined) return;
         const ended = await this.#start(request, [first, ...others], chosen, token);
-        if (way.isDebugged === true) return;
+        if (testMode.isDebugged === true) return;
         // A search ends with its first failure. The next lab's failure would take its place on the panel.
         if (ended === undefined || ("virtual" in ended && ended.virtual.seed !== null)) return;
       }

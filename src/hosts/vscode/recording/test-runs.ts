@@ -24,7 +24,7 @@ import {
   tellStoppedSearch,
   tellVirtualResult,
 } from "./virtual-result.ts";
-import type { TestMode } from "./way-choice.ts";
+import type { TestMode } from "./test-mode-choice.ts";
 
 /** The parts of the extension that recordings use. */
 export type RecordingContext = Pick<WindowContext, "channel" | "extension" | "lab" | "panel">;
@@ -88,14 +88,14 @@ export class TestRuns {
   start(
     run: TestRun,
     tests: RecordingConfig["tests"],
-    way: TestMode,
+    mode: TestMode,
     token?: CancellationToken,
   ): Promise<TestsEnded> {
     const stopping = new AbortController();
     const stop = () => stopping.abort();
     const listening = [run.token, token].map((each) => each?.onCancellationRequested(stop));
     const signal = AbortSignal.any([stopping.signal, this.#closing.signal]);
-    const recording = this.#start(run, tests, way, signal).finally(() => {
+    const recording = this.#start(run, tests, mode, signal).finally(() => {
       for (const each of listening) each?.dispose();
       run.end();
       this.#under.delete(recording);
@@ -113,7 +113,7 @@ export class TestRuns {
   async #start(
     run: TestRun,
     tests: RecordingConfig["tests"],
-    way: TestMode,
+    mode: TestMode,
     signal: AbortSignal,
   ): Promise<TestsEnded> {
     const ready = await readyFor(tests[0].lab);
@@ -122,7 +122,7 @@ export class TestRuns {
       for (const { item } of tests) run.skipped(item);
       return ready;
     }
-    const config = { tests, ...way, go: ready.go.path };
+    const config = { tests, ...mode, go: ready.go.path };
     try {
       return await withProgress(titleOf(config), (cancelled, tell) =>
         this.#record(config, run, AbortSignal.any([cancelled, signal]), tell),

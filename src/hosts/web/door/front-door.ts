@@ -15,14 +15,14 @@ export class FrontDoor {
   constructor(context: WebContext) {
     const { host, panel, shell } = context;
     this.#context = context;
-    const way = (label: string, press: () => unknown, look = "") =>
+    const button = (label: string, press: () => unknown, look = "") =>
       html`<button class="button ${look}" @click=${() => press()}>${label}</button>`;
     render(html`<h1>${host.t("How servers agree, even when some fail")}</h1>`, shell.door.head);
     render(
       [
-        way(host.t("Take the tour · 7 min"), () => host.execute("raftLab.startTour"), "primary"),
-        way(host.t("Play with a cluster"), () => startOpening(context)),
-        way(host.t("Solve a puzzle"), () => host.execute("raftLab.practise")),
+        button(host.t("Take the tour · 7 min"), () => host.execute("raftLab.startTour"), "primary"),
+        button(host.t("Play with a cluster"), () => startOpening(context)),
+        button(host.t("Solve a puzzle"), () => host.execute("raftLab.practise")),
       ],
       shell.door.ways,
     );

@@ -12,7 +12,7 @@ export function download(
   name: string,
   type: string,
   bytes: BlobPart,
-  ...otherWays: readonly NoticeButton[]
+  ...alternatives: readonly NoticeButton[]
 ): boolean {
   const href = URL.createObjectURL(new Blob([bytes], { type }));
   const outcome = follow(Object.assign(document.createElement("a"), { href, download: name }));
@@ -23,10 +23,14 @@ export function download(
       ? t("{0} was not downloaded, because the site that embeds this page blocks downloads.", name)
       : t("If {0} was not downloaded, the site that embeds this page blocks downloads.", name);
   const advice =
-    otherWays.length === 0
+    alternatives.length === 0
       ? t("Open this page in its own tab.")
       : t("You can copy the text, and save it under that name.");
-  showNotice(outcome === "forbidden" ? "warning" : "information", `${text} ${advice}`, otherWays);
+  showNotice(
+    outcome === "forbidden" ? "warning" : "information",
+    `${text} ${advice}`,
+    alternatives,
+  );
   return false;
 }
 

@@ -100,7 +100,7 @@ export interface CallWait {
   readonly wait: Wait;
 }
 
-/** A way through a function that takes the lock and does not release it. */
+/** A path through a function that takes the lock and does not release it. */
 export interface LockLeak {
   readonly taken: ProgramLine;
   readonly left: ProgramLine;

@@ -67,8 +67,8 @@ export async function linesAt(path: string): Promise<FoundLines | null> {
 }
 
 export function isWithin(path: string, top: string): boolean {
-  const way = relative(top, path);
-  return !/^\.\.(?:[\\/]|$)/.test(way) && !isAbsolute(way);
+  const relativePath = relative(top, path);
+  return !/^\.\.(?:[\\/]|$)/.test(relativePath) && !isAbsolute(relativePath);
 }
 
 const maxCharacters = 1_000_000;

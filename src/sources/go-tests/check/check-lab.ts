@@ -10,7 +10,7 @@ import {
   shortTest,
   withNotes,
   type LabCheck,
-  type RunWay,
+  type RunMode,
 } from "../../../rules/lab-check/index.ts";
 import { digestOfLab } from "../debugging/lab-digest.ts";
 import { readPackage } from "../lab/go-package.ts";
@@ -34,7 +34,7 @@ import { unwrittenPartsOf } from "./unwritten-parts.ts";
 
 export interface CheckTask extends Pick<RecordOptions, "environment" | "folder" | "go"> {
   /** `own` has harsh seeds and our short test, too. `real` runs each test once, however long that takes. */
-  readonly way: Exclude<RunWay, "harsh">;
+  readonly way: Exclude<RunMode, "harsh">;
   /** The time for the seeds, after the build. A failure is still followed to its end after that. */
   readonly millis: Millis;
   /** The tests to run; by default, all. The others keep their results. */
@@ -125,10 +125,10 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckEnd> {
     );
     for (const test of ofMemory) plan.leaveVirtualTime(test);
     const checkEnvironment = { lab, go: task.go, digest, program, environment, folder };
-    const ways: readonly RunWay[] = task.way === "race" ? ["race"] : ["own", "harsh"];
+    const modes: readonly RunMode[] = task.way === "race" ? ["race"] : ["own", "harsh"];
     const dispatcher = new Dispatcher(shared, plan, {
       tests: chosen,
-      ways: isRealTime || isReplayOnly ? [] : ways,
+      modes: isRealTime || isReplayOnly ? [] : modes,
     });
     const hasShortTests =
       (await decideFit(shared, checkEnvironment, signal)) && isChosen(shortTest);

@@ -4,7 +4,7 @@ import {
   runsIn,
   unwrittenFor,
   type LabCheck,
-  type RunWay,
+  type RunMode,
 } from "../../../rules/lab-check/index.ts";
 import { seedIn } from "../request/seed.ts";
 import { Turns } from "../search/turns.ts";
@@ -12,7 +12,7 @@ import { Turns } from "../search/turns.ts";
 /** One run that a worker must make. */
 export interface TestWorkerRequest {
   readonly test: string;
-  readonly way: RunWay;
+  readonly way: RunMode;
   /** A run with `-race` is in real time, too, if virtual time cannot make it. */
   readonly isRealTime: boolean;
   /** The number of the seed. Real time has none. */
@@ -47,7 +47,7 @@ const searching = /unreliable|figure8|crash/i;
 
 /** Decides which run of the course's tests comes next: what failed before, then each test once, then seeds where they tell most. */
 export class CheckPlan {
-  readonly #way: Exclude<RunWay, "harsh">;
+  readonly #mode: Exclude<RunMode, "harsh">;
   readonly #hasHarshFaults: boolean;
   #first: Planned[];
   /** A test that cannot run in virtual time is taken out. */
@@ -58,28 +58,28 @@ export class CheckPlan {
   constructor(
     check: LabCheck,
     chosen: readonly string[],
-    way: Exclude<RunWay, "harsh">,
+    mode: Exclude<RunMode, "harsh">,
     { number, hasHarshFaults, isRealTime, isReplayOnly = false }: PlanEnvironment,
   ) {
-    [this.#way, this.#number, this.#hasHarshFaults] = [way, number, hasHarshFaults];
+    [this.#mode, this.#number, this.#hasHarshFaults] = [mode, number, hasHarshFaults];
     this.#isReplayOnly = isReplayOnly;
     const tests = chosen.filter((test) => unwrittenFor(test, check) === undefined);
     const past = openPastBugs(check);
     const seeds = past.flatMap(({ failure: { test, way: ofSeed, seed } }): readonly Planned[] => {
-      const fits = tests.includes(test) && (ofSeed === "harsh" ? "own" : ofSeed) === way;
+      const fits = tests.includes(test) && (ofSeed === "harsh" ? "own" : ofSeed) === mode;
       const read = fits && !isRealTime && seed !== null ? seedIn(seed) : undefined;
       return read === undefined ? [] : [{ test, way: ofSeed, number: read.number }];
     });
     const isTried = (test: string) =>
-      check.tests.some(({ name, runs }) => name === test && runs[way] > 0) ||
-      seeds.some((each) => each.test === test && each.way === way);
+      check.tests.some(({ name, runs }) => name === test && runs[mode] > 0) ||
+      seeds.some((each) => each.test === test && each.way === mode);
     const failed = tests.filter((test) => past.some((bug) => bug.tests.includes(test)));
     const all = isReplayOnly ? [] : [...new Set([...failed, ...tests])];
     const untried = all.filter((test) => !isTried(test));
     // Real time has only this one round. If it is complete, the user wants another.
     const round = isRealTime && untried.length === 0 ? all : untried;
     const distinct = new Map(seeds.map((each) => [JSON.stringify(each), each]));
-    this.#first = [...distinct.values(), ...round.map((test) => ({ test, way, isRealTime }))];
+    this.#first = [...distinct.values(), ...round.map((test) => ({ test, way: mode, isRealTime }))];
     this.#turns = new Turns(isRealTime ? [] : tests);
   }
 
@@ -105,10 +105,10 @@ export class CheckPlan {
 
   /** Virtual time cannot run this test. It runs once in real time, and gets no more seeds. */
   leaveVirtualTime(test: string): void {
-    const way = this.#way === "race" ? "race" : "real";
+    const mode = this.#mode === "race" ? "race" : "real";
     if (!this.#turns.remove(test) || this.#isReplayOnly) return;
     const others = this.#first.filter((each) => each.test !== test);
-    this.#first = [...others, { test, way, isRealTime: true }];
+    this.#first = [...others, { test, way: mode, isRealTime: true }];
   }
 
   #nextReplay(check: LabCheck): Planned | undefined {
@@ -124,7 +124,7 @@ export class CheckPlan {
   #mostTelling(check: LabCheck): Planned | undefined {
     const suspects = openPastBugs(check).flatMap(({ tests }) => tests);
     const turn = this.#turns.neediest((test) => {
-      if (hasToldEnough(test, this.#way, check)) return 0;
+      if (hasToldEnough(test, this.#mode, check)) return 0;
       return (searching.test(test) ? 3 : 1) * (suspects.includes(test) ? 4 : 1);
     });
     if (turn === undefined) return undefined;
@@ -133,25 +133,25 @@ export class CheckPlan {
       return each.test === test && each.isRefused && each.way !== "harsh";
     });
     // Harsh seeds still find bugs that the short test misses, such as a race between a check and a lock.
-    const mayBeHarsh = this.#way === "own" && this.#hasHarshFaults && !hasFailed;
+    const mayBeHarsh = this.#mode === "own" && this.#hasHarshFaults && !hasFailed;
     const isHarsh = mayBeHarsh && count % 3 === 2 && !hasToldEnough(test, "harsh", check);
-    return { test, way: isHarsh ? "harsh" : this.#way };
+    return { test, way: isHarsh ? "harsh" : this.#mode };
   }
 }
 
-function knownSymptoms(test: string, way: RunWay, { failures }: LabCheck): readonly string[] {
+function knownSymptoms(test: string, mode: RunMode, { failures }: LabCheck): readonly string[] {
   const symptoms = failures
-    .filter((each) => each.test === test && each.way === way && !each.isRefused)
+    .filter((each) => each.test === test && each.way === mode && !each.isRefused)
     .map(({ symptom }) => symptom);
   return symptoms.filter(
     (one) => symptoms.filter((each) => each === one).length >= diagnosesOfRule,
   );
 }
 
-function hasToldEnough(test: string, way: RunWay, { tests, failures }: LabCheck): boolean {
-  const runs = tests.find(({ name }) => name === test)?.runs[way] ?? 0;
+function hasToldEnough(test: string, mode: RunMode, { tests, failures }: LabCheck): boolean {
+  const runs = tests.find(({ name }) => name === test)?.runs[mode] ?? 0;
   const failed = runsIn(
-    failures.filter((each) => each.test === test && each.way === way && each.isRefused),
+    failures.filter((each) => each.test === test && each.way === mode && each.isRefused),
   );
   return failed >= (failed === runs ? enoughIfAlways : enoughFailures);
 }

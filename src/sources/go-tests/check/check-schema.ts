@@ -11,11 +11,11 @@ import { diagnosisSchema } from "../../../trace/index.ts";
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
-const way = v.picklist(["own", "harsh", "race", "real"]);
+const mode = v.picklist(["own", "harsh", "race", "real"]);
 
 const failure = v.object({
   test: v.string(),
-  way,
+  way: mode,
   seed: v.nullable(v.string()),
   isRefused: v.boolean(),
   isDoubtful: v.boolean(),
@@ -56,7 +56,7 @@ const uncheckedRules = v.object({
 const version2 = v.object({
   ...version1.entries,
   version: v.literal(2),
-  unread: v.array(v.object({ test: v.string(), way, seed: v.string() })),
+  unread: v.array(v.object({ test: v.string(), way: mode, seed: v.string() })),
   unjudged: v.array(uncheckedRules),
   short: v.nullable(
     v.object({

@@ -4,7 +4,7 @@ import {
   withNotes,
   withRun,
   type LabCheck,
-  type RunWay,
+  type RunMode,
   type UnreadSeed,
 } from "../../../rules/lab-check/index.ts";
 import { seedIn } from "../request/seed.ts";
@@ -27,10 +27,10 @@ interface WorkerState {
   failed?: UnreadSeed | undefined;
 }
 
-/** The seeds that a check can run. It has no ways if only real time is used. */
+/** The seeds that a check can run. It has no modes if only real time is used. */
 interface Scope {
   readonly tests: readonly string[];
-  readonly ways: readonly RunWay[];
+  readonly modes: readonly RunMode[];
 }
 
 /** The end of a check cuts one seed short in each worker. That is worth a note only if it has run longer than this. */
@@ -49,13 +49,13 @@ export class Dispatcher {
   readonly #decidable: Set<string>;
   #isLate = false;
 
-  constructor(shared: SharedCheck, plan: CheckPlan, { tests, ways }: Scope) {
+  constructor(shared: SharedCheck, plan: CheckPlan, { tests, modes }: Scope) {
     this.#shared = shared;
     this.#plan = plan;
     this.#unread = shared.check.unread.filter(({ test, way }) => {
-      return tests.includes(test) && ways.includes(way);
+      return tests.includes(test) && modes.includes(way);
     });
-    this.#decidable = new Set(ways.length === 0 ? [] : tests);
+    this.#decidable = new Set(modes.length === 0 ? [] : tests);
   }
 
   /** A run in real time mostly waits, so the runs that decide excused failures get a worker of their own. */

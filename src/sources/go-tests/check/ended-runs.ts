@@ -1,5 +1,5 @@
 import type { Diagnosis } from "../../../rules/index.ts";
-import type { EndedRun, RunWay, UncheckedRules } from "../../../rules/lab-check/index.ts";
+import type { EndedRun, RunMode, UncheckedRules } from "../../../rules/lab-check/index.ts";
 import { harshFaults, isHeartbeatExcess, type Coverage } from "../../../rules/observed/index.ts";
 import type { RecordedTest, RecordedTests } from "../request/recording.ts";
 import { countedNotice } from "../search/virtual-notices.ts";
@@ -16,14 +16,14 @@ export function endedRunIn(
     missing,
     isPlain,
   }: Pick<RecordedTests, "coverage" | "diagnoses" | "isPlain" | "missing">,
-  way: RunWay,
+  mode: RunMode,
   seed: string | null,
 ): EndedRun | undefined {
   const found = diagnoses.find((each) => each.test === test);
   const unchecked = uncheckedRulesIn(coverage);
   const run = {
     test,
-    way,
+    way: mode,
     isJudged: missing.length === 0,
     unjudged: unchecked,
     ...(isPlain && { isPlain }),

@@ -4,7 +4,7 @@ import type { Diagnosis } from "../../../rules/index.ts";
 import {
   withoutCause,
   type EndedRun,
-  type RunWay,
+  type RunMode,
   type UnreadSeed,
 } from "../../../rules/lab-check/index.ts";
 import { digestOfLab } from "../debugging/lab-digest.ts";
@@ -102,8 +102,8 @@ async function obeyerOf(checkEnvironment: CheckEnvironment, link: WorkerLink) {
 
   if (program === null) return inRealTime;
   const trySeed = await seedTrier({ ...checkEnvironment, program }, signal);
-  const sayFailed = (seed: WholeSeed, way: RunWay) =>
-    link.send({ kind: "failed", failed: { test: seed.test, way, seed: seedText(seed) } });
+  const sayFailed = (seed: WholeSeed, mode: RunMode) =>
+    link.send({ kind: "failed", failed: { test: seed.test, way: mode, seed: seedText(seed) } });
 
   const withSeed = async (
     seed: WholeSeed,
@@ -139,7 +139,7 @@ async function obeyerOf(checkEnvironment: CheckEnvironment, link: WorkerLink) {
 /** Records a seed that has failed. Undefined if it has no result. */
 export async function diagnoseSeed(
   seed: WholeSeed,
-  way: RunWay,
+  mode: RunMode,
   { lab, go, program, environment }: CheckEnvironment & SeedEnvironment,
   signal: AbortSignal,
 ): Promise<EndedRun | undefined> {
@@ -158,5 +158,5 @@ export async function diagnoseSeed(
     { virtualFor: () => Promise.resolve(built), programFor: () => Promise.resolve(undefined) },
   );
   const { millis = 0 } = recorded.tests.at(-1) ?? {};
-  return endedRunIn({ name: seed.test, millis, outcome: "failed" }, recorded, way, seedText(seed));
+  return endedRunIn({ name: seed.test, millis, outcome: "failed" }, recorded, mode, seedText(seed));
 }

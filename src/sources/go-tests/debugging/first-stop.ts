@@ -50,7 +50,7 @@ const maxStatementsPerStep = 100_000;
  * The way from the first stop to the line that a diagnosis shows: the last statement at that line in the step,
  * or before it for an assignment. Otherwise the debugger stays, and a sentence says why.
  */
-export async function wayToShownLine(
+export async function findTargetLineStatement(
   location: DebugLocation,
   halt: Halt,
   built: DebugProgram,

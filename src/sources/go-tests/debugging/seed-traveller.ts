@@ -4,10 +4,10 @@ import type { DebugLocation } from "./debug-location.ts";
 import { scout, type DebugProgram } from "./debug-program.ts";
 import { DebuggedRun, type RunOutcome } from "./debugged-run.ts";
 import {
+  findTargetLineStatement,
   lastStatementOf,
   stopRequestFor,
   stopRequestForStart,
-  wayToShownLine,
 } from "./first-stop.ts";
 import type { WatchedField } from "./inspection.ts";
 import { anyDepth, foundWriteSchema } from "./debuggee-protocol.ts";
@@ -70,7 +70,12 @@ export class SeedTraveller {
     const isAstray = node !== null && found.halt.thread.node !== node;
     const stop = { kind: "stopped", ...found, reason: "entry", isAstray } as const;
     if (isAstray) return stop;
-    const { statement, warning } = await wayToShownLine(location, found.halt, this.#built, signal);
+    const { statement, warning } = await findTargetLineStatement(
+      location,
+      found.halt,
+      this.#built,
+      signal,
+    );
     if (statement === found.halt.statement) return { ...stop, warning };
     if (statement < found.halt.statement) {
       const note =

@@ -1,7 +1,7 @@
 import { childAs, codeOf, nodesWithin, type GoNode } from "../lab/go-syntax.ts";
 import { lockCallsIn, type CodeNames } from "./lock-calls.ts";
 
-/** One way through a function, as far as one lock is concerned. */
+/** One path through a function, as far as one lock is concerned. */
 export interface LockPath {
   /** The line in which the function has taken the lock; null while the lock is free. */
   readonly taken: number | "byCaller" | null;
@@ -9,7 +9,7 @@ export interface LockPath {
 }
 
 export interface Flow {
-  /** The ways that reach the mark. */
+  /** The paths that reach the mark. */
   readonly marked: readonly LockPath[];
   /** Where the function takes the lock, and where it then leaves without releasing it. */
   readonly leaks: readonly Leak[];
@@ -29,22 +29,22 @@ interface Question {
 }
 
 /**
- * Follows every way through a function or a function literal. It knows no values, so it also follows ways
+ * Follows every path through a function or a function literal. It knows no values, so it also follows paths
  * that cannot happen.
  */
-export function flowOf(owner: GoNode, question: Question, ways: readonly LockPath[]): Flow {
+export function flowOf(owner: GoNode, question: Question, paths: readonly LockPath[]): Flow {
   const walk = new Walk(question);
   const body = childAs(owner, "body") ?? owner;
-  const last = walk.through([body], ways, { broken: [], continued: [] });
+  const last = walk.through([body], paths, { broken: [], continued: [] });
   walk.leave(last, body.children.at(-1) ?? body, "return");
   // A function that releases its caller's lock for a while must return with the lock held.
   return { marked: walk.marked, leaks: walk.isLockLent ? [] : walk.leaks };
 }
 
-/** Collects the ways that jump out of the innermost loop or switch. */
+/** Collects the paths that jump out of the innermost loop or switch. */
 interface Jumps {
   readonly broken: LockPath[];
-  readonly continued: { readonly at: GoNode; readonly ways: readonly LockPath[] }[];
+  readonly continued: { readonly at: GoNode; readonly paths: readonly LockPath[] }[];
 }
 
 class Walk {
@@ -58,19 +58,19 @@ class Walk {
     this.#question = question;
   }
 
-  through(nodes: readonly GoNode[], ways: readonly LockPath[], jumps: Jumps): readonly LockPath[] {
-    return nodes.reduce((before, node) => this.#step(node, before, jumps), ways);
+  through(nodes: readonly GoNode[], paths: readonly LockPath[], jumps: Jumps): readonly LockPath[] {
+    return nodes.reduce((before, node) => this.#step(node, before, jumps), paths);
   }
 
-  leave(ways: readonly LockPath[], left: GoNode, by: Leak["by"]): void {
-    for (const { taken, isDeferred } of ways) {
+  leave(paths: readonly LockPath[], left: GoNode, by: Leak["by"]): void {
+    for (const { taken, isDeferred } of paths) {
       if (typeof taken !== "number" || (isDeferred && by === "return")) continue;
       this.leaks.push({ taken, left, by });
     }
   }
 
-  #step(node: GoNode, ways: readonly LockPath[], jumps: Jumps): readonly LockPath[] {
-    if (node === this.#question.mark) this.marked.push(...ways);
+  #step(node: GoNode, paths: readonly LockPath[], jumps: Jumps): readonly LockPath[] {
+    if (node === this.#question.mark) this.marked.push(...paths);
     // The body of a literal runs at another time. The blocks of a statement come after its head.
     const isLater = ({ type, field }: GoNode) =>
       type.endsWith("_case") ||
@@ -81,14 +81,14 @@ class Walk {
     const first = node.children.filter(
       (child) => !isLater(child) && !(isDeferred && child.isNamed),
     );
-    const after = this.through(first, ways, jumps);
+    const after = this.through(first, paths, jumps);
     const hasLabel = node.children.length > 1;
     switch (node.type) {
       case "call_expression":
         return this.#call(node, after);
       case "defer_statement": {
         const releases = this.#callAmong(nodesWithin(node)) === "unlock";
-        return releases ? after.map((way) => ({ ...way, isDeferred: true })) : after;
+        return releases ? after.map((path) => ({ ...path, isDeferred: true })) : after;
       }
       case "return_statement":
         this.leave(after, node, "return");
@@ -100,7 +100,7 @@ class Walk {
         if (!hasLabel) jumps.broken.push(...after);
         return [];
       case "continue_statement":
-        if (!hasLabel) jumps.continued.push({ at: node, ways: after });
+        if (!hasLabel) jumps.continued.push({ at: node, paths: after });
         return [];
       case "if_statement": {
         const branches = node.children.filter(isLater);
@@ -124,13 +124,13 @@ class Walk {
     }
   }
 
-  #call(node: GoNode, ways: readonly LockPath[]): readonly LockPath[] {
+  #call(node: GoNode, paths: readonly LockPath[]): readonly LockPath[] {
     if (endsProgram.test(codeOf(childAs(node, "function")))) return [];
     const kind = this.#callAmong([node]);
-    if (kind === undefined) return ways;
+    if (kind === undefined) return paths;
     this.#hasLocked ||= kind === "lock";
     this.isLockLent ||= !this.#hasLocked;
-    return distinct(ways.map((way) => ({ ...way, taken: kind === "lock" ? node.line : null })));
+    return distinct(paths.map((path) => ({ ...path, taken: kind === "lock" ? node.line : null })));
   }
 
   /** What the first call among these nodes does to our lock. */
@@ -142,25 +142,25 @@ class Walk {
   #loop(
     body: readonly GoNode[],
     isEndless: boolean,
-    ways: readonly LockPath[],
+    paths: readonly LockPath[],
   ): readonly LockPath[] {
     const jumps: Jumps = { broken: [], continued: [] };
     const round = (before: readonly LockPath[]) => {
       const after = this.through(body, before, jumps);
-      return distinct([...after, ...jumps.continued.flatMap((jump) => jump.ways)]);
+      return distinct([...after, ...jumps.continued.flatMap((jump) => jump.paths)]);
     };
-    const first = round(ways);
+    const first = round(paths);
     const isFree = ({ taken }: LockPath) => taken === null;
-    const beganFree = ways.every(isFree);
-    if (beganFree) for (const jump of jumps.continued) this.leave(jump.ways, jump.at, "continue");
+    const beganFree = paths.every(isFree);
+    if (beganFree) for (const jump of jumps.continued) this.leave(jump.paths, jump.at, "continue");
     // A second round matters only if the first has left the lock taken.
     const second = beganFree && !first.every(isFree) ? round(first) : [];
-    return [...jumps.broken, ...(isEndless ? [] : [...ways, ...first, ...second])];
+    return [...jumps.broken, ...(isEndless ? [] : [...paths, ...first, ...second])];
   }
 }
 
 const endsProgram = /^(?:panic$|os\.Exit$|log\.(?:Fatal|Panic))/;
 
-function distinct(ways: readonly LockPath[]): readonly LockPath[] {
-  return [...new Map(ways.map((way) => [`${way.taken} ${way.isDeferred}`, way])).values()];
+function distinct(paths: readonly LockPath[]): readonly LockPath[] {
+  return [...new Map(paths.map((path) => [`${path.taken} ${path.isDeferred}`, path])).values()];
 }

@@ -26,7 +26,7 @@ export async function readStackSource({ raftFolder, serviceFolders }: GoLab): Pr
   return new StackSource(new Map(await parseFolders([raftFolder, ...serviceFolders])));
 }
 
-/** Whether a goroutine holds a lock. `perhaps`: it does on some ways through its code. */
+/** Whether a goroutine holds a lock. `perhaps`: it does on some paths through its code. */
 export type Holding =
   | { readonly kind: "free" }
   | { readonly kind: "surely" | "perhaps"; readonly taken: ProgramLine };
@@ -147,24 +147,24 @@ export class StackSource {
   }
 
   #follow(frames: readonly StackFrame[], lock: string): Holding {
-    let ways: readonly LockPath[] = [{ taken: null, isDeferred: false }];
+    let paths: readonly LockPath[] = [{ taken: null, isDeferred: false }];
     let taken: ProgramLine | undefined;
     for (const frame of frames.toReversed()) {
       const location = this.#locationOf(frame);
       if (location?.mark === undefined || location.body === undefined) continue;
       const { file, body, mark } = location;
-      const { marked } = flowOf(body, { lock, names: this.#source.namesIn(file), mark }, ways);
+      const { marked } = flowOf(body, { lock, names: this.#source.namesIn(file), mark }, paths);
       if (marked.length === 0) continue;
-      const at = marked.map((way) => way.taken).find((each) => typeof each === "number");
+      const at = marked.map((path) => path.taken).find((each) => typeof each === "number");
       if (at !== undefined) taken = programLine(file, at);
-      ways = marked.map((way) => ({
-        taken: way.taken === null ? null : "byCaller",
+      paths = marked.map((path) => ({
+        taken: path.taken === null ? null : "byCaller",
         isDeferred: false,
       }));
     }
-    const held = ways.filter((way) => way.taken !== null).length;
+    const held = paths.filter((path) => path.taken !== null).length;
     if (held === 0 || taken === undefined) return { kind: "free" };
-    return { kind: held === ways.length ? "surely" : "perhaps", taken };
+    return { kind: held === paths.length ? "surely" : "perhaps", taken };
   }
 
   /** The locations at which the student's code can leave the lock taken. */

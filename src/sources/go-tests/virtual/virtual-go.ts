@@ -82,23 +82,23 @@ async function make(config: VirtualGoConfig): Promise<VirtualGo> {
   const environment = { RAFTLAB_MODULE: lab.module, ...(isDownloaded && { GOROOT }) };
   const note = join(folder, isRace ? "proved-with-race" : "proved");
   // If only the shortcut does not fit this Go, the same runs are made more slowly.
-  const ways = [
+  const variants = [
     { patch: () => Promise.resolve(fast), note },
     { patch: () => patchLibrary(root, false), note: `${note}-without-shortcut` },
   ];
-  for (const way of ways) {
-    if (!(await pathExists(way.note))) continue;
-    const replaced = await keepPatch(await way.patch(), folder, GOROOT);
+  for (const variant of variants) {
+    if (!(await pathExists(variant.note))) continue;
+    const replaced = await keepPatch(await variant.patch(), folder, GOROOT);
     return { kind: "ready", replaced, identity, environment };
   }
   let reason = "";
-  for (const way of ways) {
+  for (const variant of variants) {
     signal?.throwIfAborted();
-    const replaced = await keepPatch(await way.patch(), folder, GOROOT);
+    const replaced = await keepPatch(await variant.patch(), folder, GOROOT);
     const proof = { go, isRace, replaced, signal, onProgress };
     const flaw = await flawOfPatch({ ...proof, environment: { ...own, ...environment } });
     if (flaw === undefined) {
-      await writeFile(way.note, "");
+      await writeFile(variant.note, "");
       return { kind: "ready", replaced, identity, environment };
     }
     reason = flaw;

@@ -9,7 +9,7 @@ import type { LiveNodeEnvironment } from "../node-environment.ts";
 export class Peers {
   readonly #self: NodeId;
   readonly #around: LiveNodeEnvironment;
-  readonly #ways = new Map<NodeId, PeerConnection>();
+  readonly #connections = new Map<NodeId, PeerConnection>();
   readonly #encoder = new MessageEncoder();
 
   constructor(self: NodeId, around: LiveNodeEnvironment) {
@@ -25,30 +25,30 @@ export class Peers {
   /** Called when a peer has come up. Connects to it without delay. */
   isUp(peer: NodeId): void {
     if (peer === this.#self) return;
-    const way = getOrInsert(this.#ways, peer, () => this.#wayTo(peer));
-    way.connect();
+    const connection = getOrInsert(this.#connections, peer, () => this.#connectionTo(peer));
+    connection.connect();
   }
 
   /** Called when a peer has been removed from the cluster and will not come back. */
   isGone(peer: NodeId): void {
-    this.#ways.get(peer)?.close();
-    this.#ways.delete(peer);
+    this.#connections.get(peer)?.close();
+    this.#connections.delete(peer);
   }
 
   send(message: Message): void {
     const { network, portOf } = this.#around;
-    const way = this.#ways.get(message.to);
+    const connection = this.#connections.get(message.to);
     const put = (frame: MessageFrame): boolean =>
       // After the peer has crashed, our socket may still look open. So we ask for its port, too.
-      portOf(message.to) !== null && way?.send(frame) === true;
+      portOf(message.to) !== null && connection?.send(frame) === true;
     network.send(message, put);
   }
 
   close(): void {
-    for (const way of this.#ways.values()) way.close();
+    for (const connection of this.#connections.values()) connection.close();
   }
 
-  #wayTo(peer: NodeId): PeerConnection {
+  #connectionTo(peer: NodeId): PeerConnection {
     const { clock, network, portOf, token, cluster } = this.#around;
     let wasOpen = false;
     const onState = (state: PeerState): void => {

@@ -136,7 +136,7 @@ function explained(complaint: Complaint, statements: readonly NodeStatement[]): 
       };
     }
     case "agreement": {
-      const { explanation, lines } = wayOf(complaint.command, statements);
+      const { explanation, lines } = explainCommandProgress(complaint.command, statements);
       const command = shownText(complaint.command, 40);
       return { fact: `The tester found no agreement on command ${command}.`, explanation, lines };
     }
@@ -164,7 +164,7 @@ function explained(complaint: Complaint, statements: readonly NodeStatement[]): 
 }
 
 /** How far a command came: stored on some nodes, committed, applied. */
-function wayOf(
+function explainCommandProgress(
   command: string,
   statements: readonly NodeStatement[],
 ): Required<Omit<Explained, "fact">> {

@@ -39,18 +39,19 @@ export function splitByRuns(
 /** A program writes the names of its nodes in one way. So `S1` and `node 1` are nodes of two programs. */
 function splitByPrograms(logs: readonly Spoken[]): readonly (readonly Spoken[])[] {
   const linked = new Linked();
-  const waysOf = ({ speakers }: Spoken) => [...speakers].flatMap((node) => wayOfNaming(node) ?? []);
-  for (const [way = "", ...others] of logs.map(waysOf)) {
-    for (const other of others) linked.link(way, other);
+  const namingStylesOf = ({ speakers }: Spoken) =>
+    [...speakers].flatMap((node) => namingStyleOf(node) ?? []);
+  for (const [style = "", ...others] of logs.map(namingStylesOf)) {
+    for (const other of others) linked.link(style, other);
   }
-  const named = logs.filter((log) => waysOf(log).length > 0);
-  const unnamed = logs.filter((log) => waysOf(log).length === 0);
-  const programs = grouped(named, (log) => linked.of(waysOf(log)[0] ?? ""));
+  const named = logs.filter((log) => namingStylesOf(log).length > 0);
+  const unnamed = logs.filter((log) => namingStylesOf(log).length === 0);
+  const programs = grouped(named, (log) => linked.of(namingStylesOf(log)[0] ?? ""));
   // The lines of some programs name no node. If the folder has logs of one program only, they belong to it.
   return programs.size < 2 ? [logs] : [...programs.values(), ...unnamed.map((log) => [log])];
 }
 
-function wayOfNaming(node: string): string | undefined {
+function namingStyleOf(node: string): string | undefined {
   if (isUnique(node)) return /[.:]/.test(node) ? "address" : "id";
   return /^(?:S|node )(?=\d)/.exec(node)?.[0];
 }

@@ -43,7 +43,7 @@ interface Opened extends SeenMessage {
 }
 
 /** What happens when a message arrives or is lost. */
-type UnderWay =
+type InFlightMessage =
   | { readonly kind: "request"; readonly asked: OpenRequest }
   | { readonly kind: "reply"; readonly call: Call; readonly isShown: boolean };
 
@@ -73,7 +73,7 @@ export class MessageReader {
   readonly #voteForms: VoteForms;
   /** The requests that are heartbeats only because a winner sends them. Their replies accuse nobody. */
   readonly #unnamedBeats = new WeakSet<Call>();
-  readonly #underWay = new Map<MessageId, UnderWay>();
+  readonly #inFlight = new Map<MessageId, InFlightMessage>();
   readonly #asked = new Recent<MessageId, OpenRequest>(maxRemembered, ({ shown }) => {
     return "entries" in shown ? 1 + shown.entries.length / 100 : 1;
   });
@@ -187,9 +187,9 @@ export class MessageReader {
 
   /** Records `received`, if the message is in the trace. */
   arrived(id: MessageId): void {
-    const message = this.#underWay.get(id);
+    const message = this.#inFlight.get(id);
     if (message === undefined) return;
-    this.#underWay.delete(id);
+    this.#inFlight.delete(id);
     const node = message.kind === "request" ? message.asked.call.to : message.call.from;
     if (message.kind === "request" || message.isShown) {
       this.#verdicts.showAt(this.#run.record(this.#idOf(node), { kind: "received", id }));
@@ -200,8 +200,8 @@ export class MessageReader {
 
   /** The router records `dropped` itself. */
   lost(id: MessageId): void {
-    const message = this.#underWay.get(id);
-    this.#underWay.delete(id);
+    const message = this.#inFlight.get(id);
+    this.#inFlight.delete(id);
     this.#asked.delete(id);
     if (message?.kind === "request") this.#exchanges.fail(message.asked, this.#run.now());
     if (message?.kind === "reply") this.#exchanges.return(message.call, false, this.#run.now());
@@ -319,7 +319,7 @@ export class MessageReader {
     this.#nodes.request({ from, to, shown });
     const paper = requestMessage({ from, to, shown }, this.#run.nodes, (node) => this.#idOf(node));
     call.requestEvent = this.#record(message, paper);
-    this.#underWay.set(id, { kind: "request", asked });
+    this.#inFlight.set(id, { kind: "request", asked });
     this.#asked.set(id, asked);
     this.#verdicts.noteFields(call, fields);
     this.#exchanges.send(asked);
@@ -414,7 +414,7 @@ export class MessageReader {
         replyMessage(route, reply, (node) => this.#idOf(node)),
       );
     }
-    this.#underWay.set(id, { kind: "reply", call, isShown: !isBare });
+    this.#inFlight.set(id, { kind: "reply", call, isShown: !isBare });
     this.#verdicts.take({ kind: "answered", call });
     return !isBare;
   }

@@ -36,7 +36,7 @@ export function linkFaults(
   const oneWay = [
     { from, to },
     { from: to, to: from },
-  ].filter((way) => !isCut(way.from, way.to));
+  ].filter((direction) => !isCut(direction.from, direction.to));
   const isEnabled = true;
   return [
     ...(state === "cut"
@@ -52,13 +52,13 @@ export function linkFaults(
         ]),
     ...(state === "whole"
       ? oneWay.map(
-          (way) =>
+          (direction) =>
             ({
               command: "cutLink",
               icon: "debug-disconnect",
-              text: t("Cut {0} → {1}", nameOf(way.from), nameOf(way.to)),
+              text: t("Cut {0} → {1}", nameOf(direction.from), nameOf(direction.to)),
               isEnabled,
-              target: { ...way, isOneWay: true },
+              target: { ...direction, isOneWay: true },
             }) as const,
         )
       : [

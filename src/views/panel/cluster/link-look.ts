@@ -24,7 +24,7 @@ export interface LinkDirection {
 
 type Network = Pick<Picture, "cutLinks" | "disturbances">;
 
-export function wayOf(picture: Network, { from, to }: Ends): LinkDirection {
+export function linkConditionsOf(picture: Network, { from, to }: Ends): LinkDirection {
   const isCut = picture.cutLinks.some((link) => link.from === from && link.to === to);
   const { delay, loss } = findLinkFault(picture, from, to) ?? noFault;
   return { isCut, delay, loss };
@@ -58,7 +58,7 @@ function linkFaultsText({ disturbances }: Network, t: Translate): string {
  * Class names for the style sheet: `is-slow is-lossy`. If the direction is cut, the name is only
  * `is-cut`.
  */
-export function lookOfWay({ isCut, delay, loss }: LinkDirection): string {
+export function linkCssClasses({ isCut, delay, loss }: LinkDirection): string {
   if (isCut) return "is-cut";
   return [...(delay.max > 0 ? ["is-slow"] : []), ...(loss > 0 ? ["is-lossy"] : [])].join(" ");
 }
@@ -67,14 +67,15 @@ export type LinkState = "whole" | "cut" | "cutOneWay";
 
 /** How much of a link is cut. The menu of the link depends on it. */
 export function linkState(picture: Network, { from, to }: Ends): LinkState {
-  const cut = [wayOf(picture, { from, to }), wayOf(picture, { from: to, to: from })].filter(
-    ({ isCut }) => isCut,
-  );
+  const cut = [
+    linkConditionsOf(picture, { from, to }),
+    linkConditionsOf(picture, { from: to, to: from }),
+  ].filter(({ isCut }) => isCut);
   return cut.length === 0 ? "whole" : cut.length === 2 ? "cut" : "cutOneWay";
 }
 
 /** What happens to messages in this direction, in a few words. */
-export function wayText({ isCut, delay, loss }: LinkDirection, t: Translate): string {
+export function formatLinkConditions({ isCut, delay, loss }: LinkDirection, t: Translate): string {
   if (isCut) return t("cut: no messages get through");
   const told = [
     ...(delay.max === 0
@@ -96,8 +97,8 @@ export function linkLabel(
   nameOf: (id: NodeId) => string,
   t: Translate,
 ): string {
-  const there = wayText(wayOf(picture, ends), t);
-  const back = wayText(wayOf(picture, { from: ends.to, to: ends.from }), t);
+  const there = formatLinkConditions(linkConditionsOf(picture, ends), t);
+  const back = formatLinkConditions(linkConditionsOf(picture, { from: ends.to, to: ends.from }), t);
   const [from, to] = [nameOf(ends.from), nameOf(ends.to)];
   return there === back
     ? t("Link between {0} and {1}: {2}", from, to, there)

@@ -1,6 +1,6 @@
 import { isQuorum, isVoter, type NodeId } from "../../../raft/index.ts";
 import { namesOrCount, type Translate } from "../../wording/index.ts";
-import { lookOfWay, wayOf, wayText } from "./link-look.ts";
+import { formatLinkConditions, linkConditionsOf, linkCssClasses } from "./link-look.ts";
 import { isLagging, nameIn } from "./node-look.ts";
 import { sidesOf, spareNodes } from "./partition.ts";
 import type { NodePicture, Picture } from "../protocol/protocol.ts";
@@ -51,8 +51,8 @@ export function deafnessOf(
   const told = picture.nodes.flatMap((node) => {
     const { id, life } = node;
     if (id === leader.id || life !== "running") return [];
-    const isDeaf = wayOf(picture, { from: leader.id, to: id }).isCut;
-    const isUnheard = wayOf(picture, { from: id, to: leader.id }).isCut;
+    const isDeaf = linkConditionsOf(picture, { from: leader.id, to: id }).isCut;
+    const isUnheard = linkConditionsOf(picture, { from: id, to: leader.id }).isCut;
     if (isDeaf)
       return [t("{0} gets no messages from {1}, so it will time out", nameOf(id), leading)];
     // If the node lags, `laggardsOf` already names this as the reason.
@@ -70,12 +70,17 @@ export function disturbedText(picture: Picture, t: Translate): string {
   const ids = picture.members.map(({ id }) => id);
   const pairs = ids.flatMap((from, at) => ids.slice(at + 1).map((to) => ({ from, to })));
   const disturbed = pairs.flatMap(({ from, to }) => {
-    const ways = [wayOf(picture, { from, to }), wayOf(picture, { from: to, to: from })];
-    const open = ways.filter(({ isCut }) => !isCut);
-    const way = open.find((each) => lookOfWay(each) !== "");
-    if (way === undefined) return [];
-    const isAlike = open.every((each) => wayText(each, t) === wayText(way, t));
-    return [{ from, to, text: wayText(way, t), isAlike }];
+    const directions = [
+      linkConditionsOf(picture, { from, to }),
+      linkConditionsOf(picture, { from: to, to: from }),
+    ];
+    const open = directions.filter(({ isCut }) => !isCut);
+    const direction = open.find((each) => linkCssClasses(each) !== "");
+    if (direction === undefined) return [];
+    const isAlike = open.every(
+      (each) => formatLinkConditions(each, t) === formatLinkConditions(direction, t),
+    );
+    return [{ from, to, text: formatLinkConditions(direction, t), isAlike }];
   });
   const [first] = disturbed;
   if (first === undefined) return "";
@@ -158,7 +163,7 @@ export function withDeadLinksCut(picture: Picture): Picture {
   const ids = picture.members.map(({ id }) => id);
   const links = ids.flatMap((from) => ids.filter((to) => to !== from).map((to) => ({ from, to })));
   const cutLinks = links.filter((link) => {
-    const { isCut, loss } = wayOf(picture, link);
+    const { isCut, loss } = linkConditionsOf(picture, link);
     return isCut || loss >= 1;
   });
   return { ...picture, cutLinks };

@@ -32,7 +32,7 @@ export function offeredBy<Button extends { readonly command: PanelCommand }>(
 }
 
 /** How the user starts a cluster. A host without sockets and files starts a simulated one. */
-export function wayToStart(limits: HostLimits, t: Translate) {
+export function startClusterCommand(limits: HostLimits, t: Translate) {
   return hostHas(limits, "startCluster")
     ? ({ command: "startCluster", title: t("Start Raft Cluster") } as const)
     : ({ command: "startSimulation", title: t("Start Simulation") } as const);

@@ -16,7 +16,7 @@ export interface MessagePosition {
 export const linkCutFraction = 0.56;
 
 /** If the arrival of a message is unknown, we assume that it travels for this long, in milliseconds. */
-const guessedWay = 500;
+const guessedTravelMillis = 500;
 
 /**
  * Where a message is drawn; null before it is sent, and after it has arrived. A lost message stays
@@ -35,7 +35,7 @@ export function messagePosition(
   if (time < sent) return null;
   const lost = end !== null && end.how !== "received" ? end : null;
   const arrives = end?.how === "received" ? end.time : arrival;
-  const way = Math.max(1, (arrives ?? sent + guessedWay) - sent);
+  const travelMillis = Math.max(1, (arrives ?? sent + guessedTravelMillis) - sent);
   // The link may have healed since it stopped the message, or may heal before the message arrives.
   const max = end?.how === "received" ? 1 : (cutAt ?? (end?.how === "cut" ? linkCutFraction : 1));
   const isToDownNode = lost?.how === "down";
@@ -43,11 +43,11 @@ export function messagePosition(
   if (lostAt !== undefined && time >= lostAt) {
     const faded = (time - lostAt) / fadeMillis;
     if (faded >= 1) return null;
-    const part = Math.min(max, isToDownNode ? 1 : Math.max(0.12, (lostAt - sent) / way));
+    const part = Math.min(max, isToDownNode ? 1 : Math.max(0.12, (lostAt - sent) / travelMillis));
     return { part, isLost: true, strength: 1 - faded };
   }
   if (arrives !== null && time >= arrives) return null;
-  return { part: Math.min(max, (time - sent) / way), isLost: false, strength: 1 };
+  return { part: Math.min(max, (time - sent) / travelMillis), isLost: false, strength: 1 };
 }
 
 /**

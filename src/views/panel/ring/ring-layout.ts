@@ -64,8 +64,8 @@ export function ringLayout(
   };
   const labelMargin = { x: 26, y: 18 + labelLines * labelLineHeight };
   for (let radius = maxRadius; radius >= readableRadius; radius--) {
-    const wayLength = radius * (count <= 3 ? 3.6 : count <= 5 ? 2.2 : 1.1);
-    const layout = fit(radius, labelMargin, radius === readableRadius ? 2 * gap : wayLength);
+    const linkLength = radius * (count <= 3 ? 3.6 : count <= 5 ? 2.2 : 1.1);
+    const layout = fit(radius, labelMargin, radius === readableRadius ? 2 * gap : linkLength);
     if (layout !== null) return layout;
   }
   // In a low space, the nodes get the room that their texts would take.

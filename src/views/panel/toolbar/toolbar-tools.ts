@@ -1,7 +1,7 @@
 import type { NodeId } from "../../../raft/index.ts";
 import type { Translate } from "../../wording/index.ts";
 import { isWithFiles } from "../inspector/model.ts";
-import { offeredBy, wayToStart } from "../cluster/offered.ts";
+import { offeredBy, startClusterCommand } from "../cluster/offered.ts";
 import {
   canBeDebugged,
   hasDiagnosis,
@@ -220,7 +220,7 @@ function start(source: Picture["source"], t: Translate): Tool {
       label: t("Start Again"),
     });
   }
-  const { command, title } = wayToStart(source, t);
+  const { command, title } = startClusterCommand(source, t);
   return tool(command, "debug-start", title, { label: title });
 }
 

@@ -1,7 +1,7 @@
 import { unreachable } from "../../../raft/index.ts";
 import { html as template, render, type TemplateResult } from "lit";
 import type { PanelModel } from "../model.ts";
-import { wayToStart } from "../cluster/offered.ts";
+import { startClusterCommand } from "../cluster/offered.ts";
 import { hostHas, type ClosedBecause, type PanelCommand } from "../protocol/protocol.ts";
 import { createTranslator, type Translate } from "../../wording/index.ts";
 import { html } from "../drawing/view/html.ts";
@@ -46,7 +46,7 @@ export class ClosedView implements View {
     const isOwn = isIdle && model.hadOwnNodes;
     const start = isOwn
       ? ({ command: "startOwnNodes", title: t("Start My Own Nodes") } as const)
-      : wayToStart(model, t);
+      : startClusterCommand(model, t);
     const isReal = start.command !== "startSimulation";
     // A simulation leaves no files behind.
     const hadCluster = model.hadCluster && isReal;

@@ -99,7 +99,7 @@ export class StageView implements View {
   }
 
   /** Puts another stage in the place of this one. */
-  giveWayTo({ element }: StageView): void {
+  replaceWith({ element }: StageView): void {
     this.#resized.disconnect();
     this.element.replaceWith(element);
   }

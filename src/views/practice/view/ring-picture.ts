@@ -34,7 +34,7 @@ export function ringPicture(play: Play, beside: Beside, desk: Desk): TemplateRes
       ${repeat(
         board.messages,
         ({ key }) => key,
-        (message) => wayView(message, play, plan),
+        (message) => arrowView(message, play, plan),
       )}
       ${board.nodes.map((node) => nodeView(node, play, plan))}
       ${repeat(
@@ -114,14 +114,14 @@ function positionBeside({ id }: BoardNode, plan: RingPlan, width: number) {
     : { side: "right", style: `left: ${x + away}px; right: 0; top: ${y - 30}px` };
 }
 
-function wayView(
+function arrowView(
   message: BoardMessage,
   play: Play,
-  { ways, inFront }: RingPlan,
+  { arrows, inFront }: RingPlan,
 ): TemplateResult | typeof nothing {
-  const way = ways.get(message.key);
-  if (way === undefined) return nothing;
-  const { from, to, degrees } = way;
+  const arrow = arrows.get(message.key);
+  if (arrow === undefined) return nothing;
+  const { from, to, degrees } = arrow;
   return svg`<g
     class=${`way ${messageClasses(message, play)}${inFront.has(message.key) ? "" : " is-behind"}${inFront.size > 6 ? " is-one-of-many" : ""}`}
     data-spot=${spotKey({ kind: "message", key: message.key })}
@@ -138,8 +138,8 @@ function tokenView(
   plan: RingPlan,
   desk: Desk,
 ): TemplateResult | typeof nothing {
-  const [token, way] = [plan.tokens.get(message.key), plan.ways.get(message.key)];
-  if (token === undefined || way === undefined) return nothing;
+  const [token, arrow] = [plan.tokens.get(message.key), plan.arrows.get(message.key)];
+  if (token === undefined || arrow === undefined) return nothing;
   const spot: Spot = { kind: "message", key: message.key };
   const delivery = offersAt(play.offers, spot).find(isDelivery);
   const placed = ({ x, y }: Xy) => `translate(${x}px, ${y}px) scale(${plan.scale})`;
@@ -151,7 +151,7 @@ function tokenView(
   return svg`<g
     class=${`token ${messageClasses(message, play)}${delivery === undefined ? "" : " is-offered"}`}
     data-spot=${spotKey(spot)}
-    data-goal=${placed(way.to)}
+    data-goal=${placed(arrow.to)}
     .style=${`${termStyle(message.term)}; transform: ${placed(token.at)}`}
     @click=${delivery === undefined ? nothing : () => sendMove(delivery, desk)}
   >

@@ -24,7 +24,7 @@ import type { Translate } from "../../wording/index.ts";
 import { commandText, type FormatContext } from "../../wording/sentences/index.ts";
 
 /** A simulated client reaches a node at once. The picture lets its messages take as long as those of the nodes. */
-const clientWayMillis = 10;
+const clientTravelMillis = 10;
 /** The picture has room for so many clients. */
 const maxClients = 2;
 const [maxMessages, maxEntries] = [60, 20];
@@ -144,9 +144,11 @@ export class Scenes {
     const names = [...new Set(all.map(({ client }) => client))].slice(0, maxClients);
     return (names.length === 0 ? [""] : names).map((name) => {
       const own = all.filter(({ client }) => client === name);
-      const call = own.findLast((each) => each.time - clientWayMillis < time);
+      const call = own.findLast((each) => each.time - clientTravelMillis < time);
       const end =
-        call?.end !== undefined && call.end.time + clientWayMillis <= time ? call.end : undefined;
+        call?.end !== undefined && call.end.time + clientTravelMillis <= time
+          ? call.end
+          : undefined;
       const told = end?.isConfirmed === true ? "confirmed" : "failed";
       const state = call === undefined ? "idle" : end === undefined ? "waiting" : told;
       // A single client that waits for nothing would send its next command to the leader.
@@ -164,25 +166,25 @@ export class Scenes {
   #clientMessages({ time }: Position): readonly SceneMessage[] {
     const messages = [...this.#calls].flatMap(([id, call]): readonly SceneMessage[] => {
       const [client, { node, end }] = [clientId(call.client), call];
-      const way = (key: string, sent: Millis) => ({
+      const trip = (key: string, sent: Millis) => ({
         key,
         term: 0,
         sent,
-        arrival: sent + clientWayMillis,
+        arrival: sent + clientTravelMillis,
         end: null,
       });
       const text = this.#commandsText([call.command]);
       const asked = {
-        ...way(`to ${id}`, call.time - clientWayMillis),
+        ...trip(`to ${id}`, call.time - clientTravelMillis),
         from: client,
         to: node,
         text,
       };
       if (end === undefined) return [asked];
       const response = end.isConfirmed ? this.#t("OK") : this.#t("failed");
-      return [asked, { ...way(`from ${id}`, end.time), from: node, to: client, text: response }];
+      return [asked, { ...trip(`from ${id}`, end.time), from: node, to: client, text: response }];
     });
-    return messages.filter(({ sent }) => sent < time && time < sent + 2 * clientWayMillis);
+    return messages.filter(({ sent }) => sent < time && time < sent + 2 * clientTravelMillis);
   }
 
   #textOf(

@@ -7,7 +7,7 @@ import {
   type LabCheckResult,
   type LabPartResult,
   type LabTestResult,
-  type WayCount,
+  type RunCounts,
 } from "../../../rules/lab-check/index.ts";
 import type { Translate } from "../translate.ts";
 import { labResultSentence, partName } from "./lab-result-sentence.ts";
@@ -150,7 +150,7 @@ export function testResultText({ own, harsh, race, real }: LabTestResult, t: Tra
   return texts.length === 0 ? t("no result yet") : texts.join("; ");
 }
 
-function seedsText({ runs, judged, failed, broken, doubtful }: WayCount, t: Translate): string {
+function seedsText({ runs, judged, failed, broken, doubtful }: RunCounts, t: Translate): string {
   if (runs === 1 && failed + broken > 0)
     return failed > 0 ? t("failed its first seed") : t("passed 1 seed, but broke a rule");
   if (failed > 0) return t("fails in {0} of {1} seeds", failed, runs);
@@ -164,17 +164,17 @@ function seedsText({ runs, judged, failed, broken, doubtful }: WayCount, t: Tran
   return runs === 1 ? t("passed 1 seed") : t("passed {0} seeds", runs);
 }
 
-function realText({ runs, failed, broken }: WayCount, t: Translate): string {
+function realText({ runs, failed, broken }: RunCounts, t: Translate): string {
   if (failed > 0) return runs === 1 ? t("failed") : t("fails in {0} of {1} runs", failed, runs);
   return broken > 0 ? t("passes, but breaks a rule") : t("passed");
 }
 
-function harshTexts({ runs, failed, broken }: WayCount, t: Translate): readonly string[] {
+function harshTexts({ runs, failed, broken }: RunCounts, t: Translate): readonly string[] {
   const wrong = failed + broken;
   return wrong === 0 ? [] : [t("unsafe in {0} of {1} harsh seeds", wrong, runs)];
 }
 
-function excusedTexts({ doubtful }: WayCount, t: Translate): readonly string[] {
+function excusedTexts({ doubtful }: RunCounts, t: Translate): readonly string[] {
   if (doubtful === 0) return [];
   return [
     doubtful === 1 ? t("1 failed seed is excused") : t("{0} failed seeds are excused", doubtful),

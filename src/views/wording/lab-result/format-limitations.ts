@@ -23,10 +23,10 @@ export function formatLimitations(result: LabCheckResult, t: Translate): readonl
   ];
 }
 
-function unreadText({ seed, way }: LabCheckResult["unread"][number], t: Translate): string {
+function unreadText({ seed, way: mode }: LabCheckResult["unread"][number], t: Translate): string {
   const fact = t("Seed {0} failed, and is not diagnosed yet.", seed);
   const next =
-    way === "race"
+    mode === "race"
       ? t("If the check is stopped, the next one with -race begins with it.")
       : t("If the check is stopped, the next one begins with it.");
   return `${fact} ${next}`;

@@ -7,10 +7,10 @@ import {
   withRun,
   withShortRun,
   type Counterexample,
-  type ShortRun,
   type EndedRun,
   type LabCheck,
-  type RunWay,
+  type RunMode,
+  type ShortRun,
 } from "../../../../src/rules/lab-check/index.ts";
 
 export function checkOf(
@@ -21,8 +21,8 @@ export function checkOf(
   return runs.reduce(withRun, { ...emptyCheck("a", tests), ...more });
 }
 
-export function passing(test: string, times: number, way: RunWay = "own"): readonly EndedRun[] {
-  return Array.from({ length: times }, () => ({ test, way, isJudged: true, failure: null }));
+export function passing(test: string, times: number, mode: RunMode = "own"): readonly EndedRun[] {
+  return Array.from({ length: times }, () => ({ test, way: mode, isJudged: true, failure: null }));
 }
 
 /** A proved cause at a guessed line, unless `more` says otherwise. */
@@ -44,7 +44,7 @@ export function causeIn(
 }
 
 export interface Failing {
-  readonly way?: RunWay;
+  readonly way?: RunMode;
   readonly isRefused?: boolean;
   readonly isDoubtful?: boolean;
   readonly earlier?: Cause;

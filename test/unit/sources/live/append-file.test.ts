@@ -26,7 +26,7 @@ async function tell(file: AppendFile, text: string): Promise<void> {
 
 test("a node's output goes on at the real end of its file, whatever was done to it", async (t) => {
   const text = fc.oneof(fc.constantFrom("", "mine", "mine\n", "\n", "one\ntwo"), fc.string());
-  const way = fc.constantFrom<Saving | "deletes" | "adds">(
+  const mode = fc.constantFrom<Saving | "deletes" | "adds">(
     "inPlace",
     "byRenaming",
     "deletes",
@@ -36,7 +36,7 @@ test("a node's output goes on at the real end of its file, whatever was done to 
   let expected = "";
   let count = 0;
   await fc.assert(
-    fc.asyncProperty(text, way, async (theirs, how) => {
+    fc.asyncProperty(text, mode, async (theirs, how) => {
       if (how === "deletes") {
         await rm(path, { force: true });
         expected = "";

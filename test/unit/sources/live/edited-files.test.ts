@@ -318,14 +318,14 @@ longTest(
   "whatever people do to the files, no entry is missing and no text of theirs is lost",
   async (t) => {
     await withoutSyncs(t);
-    const way = fc.constantFrom<Saving | "deletes">("inPlace", "inPlace", "byRenaming", "deletes");
+    const mode = fc.constantFrom<Saving | "deletes">("inPlace", "inPlace", "byRenaming", "deletes");
     const edit = fc.record({
       ending: fc.constantFrom(...endings),
       text: fc.oneof(
         fc.constantFrom(...Object.values(edits)),
         fc.string({ unit: codePoint }).map((text) => () => text),
       ),
-      way,
+      way: mode,
       stores: fc.integer({ min: 1, max: 3 }),
     });
     await fc.assert(
@@ -366,8 +366,8 @@ longTest(
 
 test("while people save and nodes write at the same time, no entry is missing in the end", async (t) => {
   await withoutSyncs(t);
-  const way = fc.constantFrom<Saving | "deletes">("inPlace", "byRenaming", "deletes");
-  const edit = fc.record({ ending: fc.constantFrom(...endings), way });
+  const mode = fc.constantFrom<Saving | "deletes">("inPlace", "byRenaming", "deletes");
+  const edit = fc.record({ ending: fc.constantFrom(...endings), way: mode });
   await fc.assert(
     fc.asyncProperty(fc.array(edit, { minLength: 5, maxLength: 30 }), async (steps) => {
       const node = await Node.of(t);

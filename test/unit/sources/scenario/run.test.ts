@@ -65,8 +65,8 @@ test("played by hand, what a node sends is on its way for as long as it takes of
   outcomeOf("by hand\nelect n1 by n2\nsubmit 2 commands\ntalk n1 n2 n3", (event) => {
     if (event.kind === "sent") sent.set(event.id, event);
     if (event.kind !== "received") return;
-    const way = event.time - (sent.get(event.id)?.time ?? Infinity);
-    assert(way >= 5, `message ${event.id} took ${way} ms`);
+    const latency = event.time - (sent.get(event.id)?.time ?? Infinity);
+    assert(latency >= 5, `message ${event.id} took ${latency} ms`);
     arrived++;
   });
   assert(arrived > 10, `${arrived} arrived`);

@@ -14,7 +14,7 @@ import { sampleBoard } from "../../../support/sample-practice.ts";
 
 /** What lies on something else, or outside the room. */
 function overlapsOf(board: Board, room: RingRoom): readonly string[] {
-  const { nodes, radius, scale, buttons, ways, inFront, tokens } = ringPlan(board, room);
+  const { nodes, radius, scale, buttons, arrows, inFront, tokens } = ringPlan(board, room);
   const discs = [
     ...[...nodes].map(([name, at]) => ({ name, at, radius: radius * 1.15 })),
     ...[...tokens].flatMap(([name, { at, isLong }]) =>
@@ -25,7 +25,7 @@ function overlapsOf(board: Board, room: RingRoom): readonly string[] {
       })),
     ),
   ];
-  const arrows = [...ways].filter(([key]) => inFront.has(key));
+  const frontArrows = [...arrows].filter(([key]) => inFront.has(key));
   const found = new Set<string>();
   for (const { name, at, radius: size } of discs) {
     const note = (isSo: boolean, what: string) => isSo && found.add(`${name} ${what}`);
@@ -36,9 +36,9 @@ function overlapsOf(board: Board, room: RingRoom): readonly string[] {
         `on ${other.name}`,
       );
     for (const [id, box] of buttons) note(distanceToBox(at, box) < size, `on the buttons of ${id}`);
-    const own = ways.get(name);
+    const own = arrows.get(name);
     if (own === undefined) continue;
-    for (const [key, { from, to }] of arrows) {
+    for (const [key, { from, to }] of frontArrows) {
       note(distanceBetween(at, to) < size, `on the head of ${key}`);
       const mayCover = room.beside === "stateAndMoves" || distanceBetween(to, own.to) === 0;
       note(!mayCover && distanceToLine(at, from, to) < size, `on the arrow of ${key}`);

@@ -5,7 +5,7 @@ import { testResultText } from "../../../../views/wording/index.ts";
 import { t } from "../../ui/translate.ts";
 import { locationOf } from "../editor-location.ts";
 import type { LabTest } from "../test-tree.ts";
-import type { TestMode } from "../way-choice.ts";
+import type { TestMode } from "../test-mode-choice.ts";
 import type { LabResult } from "./checked-lab.ts";
 
 /** What the result holds against a test; undefined if it has passed, or has not run. */

@@ -1,6 +1,6 @@
 import { html, type TemplateResult } from "lit";
 import type { Translate } from "../../../wording/index.ts";
-import { wayToStart } from "../../cluster/offered.ts";
+import { startClusterCommand } from "../../cluster/offered.ts";
 import type { Send } from "../../drawing/view/view.ts";
 import {
   hostHas,
@@ -18,8 +18,8 @@ export function endPage(
   t: Translate,
   send: Send,
 ): TemplateResult {
-  const start = wayToStart(limits, t);
-  const way = (label: string, command: PanelCommand, more = {}) =>
+  const start = startClusterCommand(limits, t);
+  const commandButton = (label: string, command: PanelCommand, more = {}) =>
     hostHas(limits, command)
       ? html`<button
           class="button ${command === start.command ? "primary" : ""}"
@@ -50,8 +50,8 @@ export function endPage(
       }
     </div>
     <div class="buttons">
-      ${way(start.title, start.command)} ${way(t("Solve a Puzzle"), "practise")}
-      ${way(t("See the Details"), "startTour", { inPapersWords: true })}
+      ${commandButton(start.title, start.command)} ${commandButton(t("Solve a Puzzle"), "practise")}
+      ${commandButton(t("See the Details"), "startTour", { inPapersWords: true })}
     </div>
   </div>`;
 }

@@ -25,10 +25,11 @@ export function sceneMessagesView(
   scene: MessageScene,
 ) {
   const placed = messages.flatMap((message) => {
-    const way = wayOf(message, scene);
+    const route = routeOf(message, scene);
     const position =
-      way && messagePosition(message, time, message.text === "" ? fadeMillis : Infinity, way.cutAt);
-    return way && position ? [{ message, way, position }] : [];
+      route &&
+      messagePosition(message, time, message.text === "" ? fadeMillis : Infinity, route.cutAt);
+    return route && position ? [{ message, route, position }] : [];
   });
   // A leader repeats an entry until it is confirmed. The first copy stands for all.
   const keyOf = ({ from, to, text, key }: SceneMessage) =>
@@ -38,23 +39,23 @@ export function sceneMessagesView(
       ({ message }, at) =>
         placed.findIndex((each) => keyOf(each.message) === keyOf(message)) === at,
     )
-    .map(({ message, way, position: { part, isLost, strength } }) => {
+    .map(({ message, route, position: { part, isLost, strength } }) => {
       const meets = placed.some(
         ({ message: { from, to } }) => from === message.to && to === message.from,
       );
-      const { start, length, along } = way;
+      const { start, length, along } = route;
       const [ahead, aside] = [part * length, meets ? 20 : 0];
       const x = start.x + along.x * ahead - along.y * aside;
       const y = start.y + along.y * ahead + along.x * aside;
       const colour = message.term === 0 ? "var(--fg)" : termColour(scene.colourOf(message.term));
       return svg`<g class="scene-message ${isLost ? "is-lost" : ""}" .style=${`--term: ${colour}`}
         transform=${`translate(${x.toFixed(1)} ${y.toFixed(1)})`} opacity=${strength.toFixed(1)}>
-        ${message.text === "" ? svg`<circle r="8" />` : pill(way, isLost)}
+        ${message.text === "" ? svg`<circle r="8" />` : pill(route, isLost)}
       </g>`;
     });
 }
 
-function pill({ text, half, reach, along }: Way, isLost: boolean): TemplateResult {
+function pill({ text, half, reach, along }: Route, isLost: boolean): TemplateResult {
   const degrees = Math.round((Math.atan2(along.y, along.x) * 180) / Math.PI);
   const ahead = `translate(${along.x * (reach + 12)} ${along.y * (reach + 12)}) rotate(${degrees})`;
   return svg`<rect x=${-half} y="-17" width=${2 * half} height="34" rx="17" />
@@ -63,10 +64,10 @@ function pill({ text, half, reach, along }: Way, isLost: boolean): TemplateResul
     ${isLost ? nothing : svg`<path d="M-5 -7l11 7l-11 7z" transform=${ahead} />`}`;
 }
 
-type Way = NonNullable<ReturnType<typeof wayOf>>;
+type Route = NonNullable<ReturnType<typeof routeOf>>;
 
 /** The part of the link on which the message covers neither of its ends, and where a wall stops it. */
-function wayOf(message: SceneMessage, { positions, wall }: MessageScene) {
+function routeOf(message: SceneMessage, { positions, wall }: MessageScene) {
   const [from, to] = [positions.get(message.from), positions.get(message.to)];
   if (from === undefined || to === undefined) return undefined;
   const text = cutToFit(message.text, 100, font);

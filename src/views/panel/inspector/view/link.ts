@@ -1,6 +1,6 @@
 import { html, type TemplateResult } from "lit";
 import { linkFaults } from "../../cluster/fault-actions.ts";
-import { wayOf, wayText, type Ends } from "../../cluster/link-look.ts";
+import { formatLinkConditions, linkConditionsOf, type Ends } from "../../cluster/link-look.ts";
 import { actionButtons, factList, hint, nodeLink, type InspectorScene } from "./widgets.ts";
 
 /** A link between two nodes, and what happens to messages in each direction. */
@@ -13,8 +13,16 @@ export function renderLinkDetails(ends: Ends, scene: InspectorScene): TemplateRe
     ${actionButtons(linkFaults(ends, picture, nameOf, t), {}, scene)}
     <h3>${t("Messages")}</h3>
     ${factList([
-      { name: `${from} → ${to}`, value: wayText(wayOf(picture, ends), t), isCode: false },
-      { name: `${to} → ${from}`, value: wayText(wayOf(picture, back), t), isCode: false },
+      {
+        name: `${from} → ${to}`,
+        value: formatLinkConditions(linkConditionsOf(picture, ends), t),
+        isCode: false,
+      },
+      {
+        name: `${to} → ${from}`,
+        value: formatLinkConditions(linkConditionsOf(picture, back), t),
+        isCode: false,
+      },
     ])}
     ${hint(t("A message is lost if the link is cut at the time it would arrive."))}`;
 }

@@ -96,8 +96,8 @@ export class FlightMark {
       }),
     });
     this.element.style.setProperty("--term", termColour(flight.term));
-    const way = isStepped ? [wayArrow(lane, look.cutAt ?? 1)] : [];
-    this.element.replaceChildren(svg("title", {}, label), ...way, this.#mover);
+    const arrows = isStepped ? [directionArrow(lane, look.cutAt ?? 1)] : [];
+    this.element.replaceChildren(svg("title", {}, label), ...arrows, this.#mover);
   }
 
   #drawBody(
@@ -133,7 +133,7 @@ export class FlightMark {
 }
 
 /** An arrow along the lane, up to this part of it. */
-function wayArrow(lane: LinkLane, part: number): SVGElement {
+function directionArrow(lane: LinkLane, part: number): SVGElement {
   const { from, along } = lane;
   const to = pointOn(lane, part);
   const barb = (side: number) =>

@@ -4,9 +4,9 @@ import type { Picture, Selection } from "../../protocol/protocol.ts";
 import { laneOf, type Box, type RingLayout } from "../ring-layout.ts";
 import { cutLines } from "../side-layout.ts";
 import type { Translate } from "../../../wording/index.ts";
-import { lookOfWay, wayOf, type Ends } from "../../cluster/link-look.ts";
+import { linkConditionsOf, linkCssClasses, type Ends } from "../../cluster/link-look.ts";
 import { nameIn } from "../../cluster/node-look.ts";
-import { CutMark, LinkButton, tear, WayMark } from "./link-mark.ts";
+import { CutMark, LinkButton, LinkLineMark, tear } from "./link-mark.ts";
 import { Pool, setText, set, svg } from "../../drawing/view/svg.ts";
 import { configurationOf, shownLeaderIn } from "../../cluster/voting.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
@@ -43,7 +43,7 @@ function isSame(drawn: Drawn, before: Drawn | null): boolean {
  */
 export class LinkLayer {
   readonly element = svg("g", { class: "links" });
-  readonly #ways: Pool<string, WayMark>;
+  readonly #directions: Pool<string, LinkLineMark>;
   readonly #tears = svg("path", { class: "tear" });
   readonly #cuts: Pool<string, CutMark>;
   readonly #buttons: Pool<string, LinkButton>;
@@ -58,7 +58,7 @@ export class LinkLayer {
       return element;
     };
     this.#hulls = new Pool(layer("hulls"), () => new HullMark());
-    this.#ways = new Pool(layer("lines"), () => new WayMark());
+    this.#directions = new Pool(layer("lines"), () => new LinkLineMark());
     layer("tears").append(this.#tears);
     this.#cuts = new Pool(layer("cuts"), () => new CutMark());
     this.#buttons = new Pool(layer("link-areas"), () => new LinkButton());
@@ -93,7 +93,7 @@ export class LinkLayer {
 
     const pairs = ids.flatMap((from, at) => ids.slice(at + 1).map((to) => ({ from, to })));
     const isDisturbed = (ends: Ends) =>
-      layout.kind === "full" && lookOfWay(wayOf(picture, ends)) !== "";
+      layout.kind === "full" && linkCssClasses(linkConditionsOf(picture, ends)) !== "";
     const isShown = (ends: Ends) =>
       ids.length <= maxInMesh || ends.from === leader || ends.to === leader || isDisturbed(ends);
     const isAcross = ({ from, to }: Ends) => fields.get(from) !== fields.get(to);
@@ -103,19 +103,21 @@ export class LinkLayer {
     };
     const key = ({ from, to }: Ends) => `${from} ${to}`;
 
-    const ways = pairs
+    const directions = pairs
       .filter((pair) => !isAcross(pair))
-      .flatMap((pair) => waysOf(pair, picture, isShown(pair)));
-    this.#ways.draw(
-      ways
+      .flatMap((pair) => directionsOf(pair, picture, isShown(pair)));
+    this.#directions.draw(
+      directions
         .filter(({ look }) => look !== "is-cut")
-        .map((way) => [`${key(way)} ${way.aside}`, way] as const),
-      (mark, way) => mark.draw(lane(way, way.aside), way.look),
+        .map((direction) => [`${key(direction)} ${direction.aside}`, direction] as const),
+      (mark, direction) => mark.draw(lane(direction, direction.aside), direction.look),
     );
     this.#cuts.draw(
-      ways.filter(({ look }) => look === "is-cut").map((way) => [key(way), way] as const),
+      directions
+        .filter(({ look }) => look === "is-cut")
+        .map((direction) => [key(direction), direction] as const),
       // The bar stands on the lane of one direction, so it shows which direction is cut.
-      (mark, way) => taken.push(mark.draw(lane(way, way.aside), t("cut"))),
+      (mark, direction) => taken.push(mark.draw(lane(direction, direction.aside), t("cut"))),
     );
     this.#taken = taken;
     const scene = { picture, nameOf: nameIn(picture), t };
@@ -126,19 +128,28 @@ export class LinkLayer {
   }
 }
 
-interface DrawnWay extends Ends {
+interface DrawnDirection extends Ends {
   readonly look: string;
   /** How far the line is from the middle of the link. */
   readonly aside: number;
 }
 
 /** One line for the link. If the two directions differ or are cut, one line for each of them. */
-function waysOf({ from, to }: Ends, picture: Picture, isShown: boolean): readonly DrawnWay[] {
-  const there = { from, to, look: lookOfWay(wayOf(picture, { from, to })), aside: 5 };
+function directionsOf(
+  { from, to }: Ends,
+  picture: Picture,
+  isShown: boolean,
+): readonly DrawnDirection[] {
+  const there = {
+    from,
+    to,
+    look: linkCssClasses(linkConditionsOf(picture, { from, to })),
+    aside: 5,
+  };
   const back = {
     from: to,
     to: from,
-    look: lookOfWay(wayOf(picture, { from: to, to: from })),
+    look: linkCssClasses(linkConditionsOf(picture, { from: to, to: from })),
     aside: 5,
   };
   const isOne = there.look === back.look && there.look !== "is-cut";

@@ -13,15 +13,15 @@ export function tear(from: Point, to: Point): string {
   const steps = Math.max(2, Math.round(length / 9));
   const along = { x: (to.x - from.x) / length, y: (to.y - from.y) / length };
   const corners = Array.from({ length: steps + 1 }, (_, at) => {
-    const [way, aside] = [(at * length) / steps, at % 2 === 0 ? -2.5 : 2.5];
-    const [x, y] = [along.x * way - along.y * aside, along.y * way + along.x * aside];
+    const [ahead, aside] = [(at * length) / steps, at % 2 === 0 ? -2.5 : 2.5];
+    const [x, y] = [along.x * ahead - along.y * aside, along.y * ahead + along.x * aside];
     return `${round(from.x + x)} ${round(from.y + y)}`;
   });
   return `M${corners.join("L")}`;
 }
 
 /** One direction of a link, or both if they are alike. The line is a wave if messages are late. */
-export class WayMark {
+export class LinkLineMark {
   readonly element = svg("path");
 
   draw(lane: LinkLane, look: string): void {

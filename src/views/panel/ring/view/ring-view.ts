@@ -1,6 +1,6 @@
 import type { NodeId } from "../../../../raft/index.ts";
 import { canBeParted } from "../group-choice.ts";
-import { wayOf, type Ends } from "../../cluster/link-look.ts";
+import { linkConditionsOf, type Ends } from "../../cluster/link-look.ts";
 import type { PanelModel } from "../../model.ts";
 import { sidesOf } from "../../cluster/partition.ts";
 import {
@@ -28,7 +28,7 @@ import type { ViewContext, View } from "../../drawing/view/view.ts";
 /** If there are more messages than this, only the newest ones are drawn. */
 const maxFlights = 500;
 
-type Way = Pick<FlightLook, "lane" | "cutAt">;
+type Route = Pick<FlightLook, "lane" | "cutAt">;
 
 interface Drawn {
   readonly picture: Picture;
@@ -48,7 +48,7 @@ export class RingView implements View {
   readonly #captions = new CaptionLayer();
   #size = { width: 0, height: 0 };
   #drawn: Drawn | null = null;
-  #ways = new Map<string, Way>();
+  #routes = new Map<string, Route>();
   #labels: ReadonlyMap<NodeId, NodeLabelPosition> = new Map();
   #placed = "";
   #group: PanelModel["group"] = [];
@@ -111,7 +111,7 @@ export class RingView implements View {
     const { members, cutLinks } = picture;
     const isSame = before?.picture.members === members && before.picture.cutLinks === cutLinks;
     if (isSame && before.showsDetails === showsDetails) return before.layout;
-    this.#ways = new Map();
+    this.#routes = new Map();
     this.#placed = "";
     const { width, height } = this.#size;
     const ids = members.map(({ id }) => id);
@@ -182,10 +182,10 @@ export class RingView implements View {
     this.#flights.draw(
       flights.map((flight) => [flight.id, flight] as const),
       (mark, flight) => {
-        const way = this.#way(flight, picture, layout);
+        const route = this.#route(flight, picture, layout);
         const isSelected = flight.id === selected;
         const draw = (hasChip: boolean) =>
-          mark.draw(flight, { ...look, ...way, isSelected, hasChip }, time);
+          mark.draw(flight, { ...look, ...route, isSelected, hasChip }, time);
         let box = draw(withChip.has(flight));
         // In motion, a chip covers a text only for an instant.
         if (isStill && box !== null && withChip.has(flight)) {
@@ -204,17 +204,20 @@ export class RingView implements View {
   }
 
   /** The way of a message. It stays the same until the layout or the cuts change. */
-  #way(ends: Ends, picture: Picture, layout: RingLayout): Way {
+  #route(ends: Ends, picture: Picture, layout: RingLayout): Route {
     const key = `${ends.from} ${ends.to}`;
-    let way = this.#ways.get(key);
-    if (way === undefined) {
+    let route = this.#routes.get(key);
+    if (route === undefined) {
       const { positions, centre, radius, kind } = layout;
       const [from, to] = [positions.get(ends.from) ?? centre, positions.get(ends.to) ?? centre];
       const lane = laneOf(from, to, radius, kind === "compact" ? 0 : 5);
-      way = { lane, cutAt: wayOf(picture, ends).isCut ? cutOn(lane, ends, layout) : null };
-      this.#ways.set(key, way);
+      route = {
+        lane,
+        cutAt: linkConditionsOf(picture, ends).isCut ? cutOn(lane, ends, layout) : null,
+      };
+      this.#routes.set(key, route);
     }
-    return way;
+    return route;
   }
 
   #listen(select: ViewContext["select"], choose: ViewContext["choose"]): void {

@@ -15,7 +15,7 @@ import { textWidth } from "../../drawing/view/text-size.ts";
 import { SubmitBox } from "./submit-box.ts";
 
 /** The widths of the toolbar's padding with its menu button, and of the way back to a diagnosis. */
-const [frameWidth, wayBackWidth] = [56, 130];
+const [frameWidth, backActionWidth] = [56, 130];
 
 /** The commands of the default lab as buttons, and all others in a menu. */
 export class ToolbarView implements View {
@@ -71,7 +71,7 @@ export class ToolbarView implements View {
     this.#submitBox.draw(picture, t);
     const tools = toolsOf(picture, node, t);
     const hasRules = selection?.kind === "rules";
-    const back = wayBack(picture, t);
+    const back = backAction(picture, t);
     const key = JSON.stringify([
       tools,
       this.#width,
@@ -84,7 +84,8 @@ export class ToolbarView implements View {
     this.#drawn = key;
     this.element.setAttribute("aria-label", t("Cluster"));
     const focused = this.element.querySelector(":focus");
-    const taken = frameWidth + labelWidth(t("Details")) + (back === undefined ? 0 : wayBackWidth);
+    const taken =
+      frameWidth + labelWidth(t("Details")) + (back === undefined ? 0 : backActionWidth);
     const space = { width: this.#width - taken, showsDetails, textWidth: labelWidth };
     const { left, right, menu } = toolbarLayout(tools, space);
     render(
@@ -133,7 +134,7 @@ export class ToolbarView implements View {
   }
 
   /** At the moment itself, the button stays, so that it keeps the focus. */
-  #backButton({ seq, node, text, isThere }: WayBack): TemplateResult {
+  #backButton({ seq, node, text, isThere }: BackAction): TemplateResult {
     const go = () => {
       if (node !== undefined) this.#select(node);
       this.#send({ kind: "seek", seq });
@@ -224,14 +225,14 @@ export class ToolbarView implements View {
 }
 
 /** Says whether the panel shows the moment of the diagnosis, and leads back to it. */
-interface WayBack {
+interface BackAction {
   readonly seq: number;
   readonly node: PanelModel["selection"] | undefined;
   readonly text: string;
   readonly isThere: boolean;
 }
 
-function wayBack(picture: Picture, t: Translate): WayBack | undefined {
+function backAction(picture: Picture, t: Translate): BackAction | undefined {
   const diagnosis = shownDiagnosis(picture);
   if (diagnosis === undefined || !isMomentKept(diagnosis.seq, picture)) return undefined;
   const { seq, cause } = diagnosis;

@@ -60,7 +60,7 @@ test("the progress gives no all-clear while a failed seed is being diagnosed", (
 });
 
 test("when all parts pass, the text gives the command for -race, and then that for real time", () => {
-  const after = (way: "own" | "race") => labResultText(checkOf([a], passing(a, 1, way)), "raft");
+  const after = (mode: "own" | "race") => labResultText(checkOf([a], passing(a, 1, mode)), "raft");
   assert.match(after("own"), /hand in.*raft --check --race\n$/);
   assert.match(after("race"), /hand in.*raft --check --real-time\n$/);
 });

@@ -8,15 +8,15 @@ const [a, b, c] = ["TestA3A", "TestB3B", "TestUnreliable3C"] as const;
 const tests = [a, b, c];
 const cause = causeIn("f", "vote-is-saved");
 
-function planFor(check: LabCheck, way: "own" | "race" | "real" = "own"): CheckPlan {
+function planFor(check: LabCheck, mode: "own" | "race" | "real" = "own"): CheckPlan {
   return new CheckPlan(
     check,
     check.tests.map(({ name }) => name),
-    way,
+    mode,
     {
       number: 100,
       hasHarshFaults: true,
-      isRealTime: way === "real",
+      isRealTime: mode === "real",
     },
   );
 }

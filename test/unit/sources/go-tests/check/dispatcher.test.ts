@@ -17,7 +17,7 @@ function running(check = checkOf([name], passing(name, 5))) {
     hasHarshFaults: false,
     isRealTime: false,
   });
-  const dispatcher = new Dispatcher(shared, plan, { tests: [name], ways: ["own"] });
+  const dispatcher = new Dispatcher(shared, plan, { tests: [name], modes: ["own"] });
   const worker = dispatcher.connect();
   const request = worker.nextRequest();
   const end = (run: EndedRun) => {

@@ -223,7 +223,7 @@ test("a send on applyCh under the lock is a deadlock if Snapshot waits for the l
   });
 });
 
-test("a holder is only probable if not every way to its line takes the lock", () => {
+test("a holder is only probable if not every path to its line takes the lock", () => {
   const source = raft.replace(
     "for {\n\t\trf.mu.Lock()",
     "for {\n\t\tif rf.isBusy { rf.mu.Lock() }",
@@ -278,7 +278,7 @@ test("of several returns without Unlock, the list comes after the wait", () => {
   );
 });
 
-test("code that releases the lock on every way is not accused of keeping it", () => {
+test("code that releases the lock on every path is not reported as keeping it", () => {
   const { texts, isHopeless } = checked(looks(30, [tester]));
   assert.match(texts.join(), /cannot tell which function has taken it$/);
   assert.equal(isHopeless, false);

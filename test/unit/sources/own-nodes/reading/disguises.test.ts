@@ -1,12 +1,12 @@
 /** However a correct Raft writes its messages, it gets no error. `test/own-nodes/disguises.ts` runs the long series. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Disguise, type Ways } from "../../../../support/disguise.ts";
+import { Disguise, type Variants } from "../../../../support/disguise.ts";
 import { disguisedWires, plantedRun, verdictOnTalk } from "../../../../support/disguised-talk.ts";
 import { drawn } from "../../../../support/drawn.ts";
 import { messageRun } from "../../../../support/message-runs.ts";
 
-const understood: readonly Partial<Ways>[] = [
+const understood: readonly Partial<Variants>[] = [
   { flag: "refusalOrTerm", heartbeat: "bare", body: "header" },
   { flag: "refusal", trial: "method", body: "parts", count: "from0" },
 ];

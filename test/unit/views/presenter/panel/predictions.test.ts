@@ -79,17 +79,17 @@ for (const [choice, chosen] of [
 }
 
 test("Play, a step and a jump to the end each skip the question; it stays a stop, but hides nothing again", async () => {
-  for (const way of ["play", "step", "end"]) {
+  for (const mode of ["play", "step", "end"]) {
     const { run, session, arrive, page, beat, seq } = await begun();
     arrive();
-    if (way === "play") session.playOrPause();
-    else if (way === "step") session.step(1);
+    if (mode === "play") session.playOrPause();
+    else if (mode === "step") session.step(1);
     else session.goLive();
-    assert.deepEqual([beat().at, beat().choices], [way === "end" ? 2 : 0, []], way);
+    assert.deepEqual([beat().at, beat().choices], [mode === "end" ? 2 : 0, []], mode);
     session.seek(3);
     session.playOrPause();
     arrive();
-    assert.deepEqual([session.seq, page().timeline.end], [seq, run.history.end], way);
+    assert.deepEqual([session.seq, page().timeline.end], [seq, run.history.end], mode);
   }
 });
 

@@ -6,13 +6,13 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 standInForVscode();
 const vscode = await import("vscode");
 const { seedNamed } = await import("../../../../../src/hosts/vscode/recording/search-choice.ts");
-const { searchingWay, wayNamed } =
-  await import("../../../../../src/hosts/vscode/recording/way-choice.ts");
+const { parseSearchMode, parseTestMode } =
+  await import("../../../../../src/hosts/vscode/recording/test-mode-choice.ts");
 
-test("More… offers the ways that have no command above the test", async () => {
+test("More… offers the modes that have no command above the test", async () => {
   const calls = vscodeCalls(vscode);
   calls.press(1);
-  assert.deepEqual(await wayNamed({ way: "ask" }), searchingWay({ isRace: true }));
+  assert.deepEqual(await parseTestMode({ way: "ask" }), parseSearchMode({ isRace: true }));
   assert.deepEqual(calls.shown[0]?.choices, [
     "Run and Record with -race",
     "Find a Failure with -race",
@@ -24,8 +24,8 @@ test("More… offers the ways that have no command above the test", async () => 
 
 function limitsOf(raw: unknown) {
   vscodeCalls(vscode);
-  const way = searchingWay(raw);
-  return "refused" in way ? "refused" : [way.search?.seeds, way.search?.millis];
+  const mode = parseSearchMode(raw);
+  return "refused" in mode ? "refused" : [mode.search?.seeds, mode.search?.millis];
 }
 
 test("a search takes five minutes at most, unless its arguments name other limits", () => {

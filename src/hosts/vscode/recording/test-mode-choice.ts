@@ -20,8 +20,8 @@ export interface TestMode {
   readonly group?: string;
 }
 
-/** A way as the user chooses it, from a list. */
-export interface WayItem {
+/** A mode as the user chooses it, from a list. */
+export interface TestModeItem {
   readonly label: string;
   readonly description: string;
   readonly isVirtual: boolean;
@@ -31,7 +31,7 @@ export interface WayItem {
 }
 
 /** The first is the default. */
-export function wayItems(): readonly WayItem[] {
+export function testModeItems(): readonly TestModeItem[] {
   const once = (isRace: boolean) => ({
     description: l10n.t("once, in real time"),
     isVirtual: false,
@@ -48,7 +48,7 @@ export function wayItems(): readonly WayItem[] {
     description: l10n.t("many runs, in real time"),
     isVirtual: false,
     hasLens: false,
-    ask: () => askedWay(isRace),
+    ask: () => askedMode(isRace),
   });
   return [
     { label: l10n.t("Run and Record"), ...once(false) },
@@ -60,7 +60,7 @@ export function wayItems(): readonly WayItem[] {
   ];
 }
 
-export function debuggingWay(): WayItem {
+export function debugModeItem(): TestModeItem {
   return {
     label: l10n.t("Debug"),
     description: l10n.t("one seed from its start, in virtual time"),
@@ -71,51 +71,55 @@ export function debuggingWay(): WayItem {
 }
 
 /** Asks the user how to run a test. */
-export async function chosenWay(items = wayItems()): Promise<TestMode | Refused | undefined> {
+export async function promptForTestMode(
+  items = testModeItems(),
+): Promise<TestMode | Refused | undefined> {
   const [title, placeholder] = [l10n.t("Record Test"), l10n.t("How should it run?")];
   return await (await pickOne({ title, placeholder, items, active: undefined }))?.ask();
 }
 
 /** Asks the user how often or how long to repeat a test until it fails. */
-async function askedWay(isRace: boolean): Promise<TestMode | Refused | undefined> {
+async function askedMode(isRace: boolean): Promise<TestMode | Refused | undefined> {
   const repeat = await chosenRepeat();
   return repeat === undefined || "refused" in repeat ? repeat : { isRace, repeat };
 }
 
 /** In a sharded lab, adds the group: the one that is named, or else the one that the user chooses. */
 export async function withGroup(
-  way: TestMode,
+  mode: TestMode,
   { groups }: GoLab,
   named?: unknown,
 ): Promise<TestMode | undefined> {
-  if (groups.length === 0) return way;
+  if (groups.length === 0) return mode;
   if (typeof named === "string" || typeof named === "number")
-    return { ...way, group: String(named) };
+    return { ...mode, group: String(named) };
   const items = groups.map((group) => ({ label: l10n.t("Group {0}", group), group }));
   const title = l10n.t("Record Test");
   const placeholder = l10n.t("Which group should the panel show? All groups are checked.");
   const chosen = await pickOne({ title, placeholder, items, active: undefined });
-  return chosen && { ...way, group: chosen.group };
+  return chosen && { ...mode, group: chosen.group };
 }
 
 /**
  * Reads `{ isRace, repeat }` from the arguments of a command. `repeat: "ask"` asks the user how often, and
- * `way: "ask"` offers the ways that have no command above the test.
+ * `way: "ask"` offers the modes that have no command above the test.
  */
-export async function wayNamed(raw: unknown): Promise<TestMode | Refused | undefined> {
+export async function parseTestMode(raw: unknown): Promise<TestMode | Refused | undefined> {
   const { isRace: given, repeat, way } = fieldsOf(raw);
   if (way === "ask")
-    return await chosenWay([...wayItems(), debuggingWay()].filter(({ hasLens }) => !hasLens));
+    return await promptForTestMode(
+      [...testModeItems(), debugModeItem()].filter(({ hasLens }) => !hasLens),
+    );
   const isRace = given === true;
   if (repeat === undefined) return { isRace, repeat: null };
-  if (repeat === "ask") return await askedWay(isRace);
+  if (repeat === "ask") return await askedMode(isRace);
   const named = repeatNamed(repeat);
   if (named !== undefined) return { isRace, repeat: named };
   return refuse(l10n.t("To repeat a test, specify a whole number of times or minutes."));
 }
 
 /** Reads `{ isRace, seeds, minutes }` from the arguments of a command. */
-export function searchingWay(raw: unknown): TestMode | Refused {
+export function parseSearchMode(raw: unknown): TestMode | Refused {
   const search = searchNamed(raw);
   if ("refused" in search) return search;
   return { isRace: fieldsOf(raw)["isRace"] === true, repeat: null, search };

@@ -1,5 +1,5 @@
 import { indexOfQuorum, newestConfiguration } from "./configuration.ts";
-import type { LeaderRole, RaftState, Reading } from "./state.ts";
+import type { LeaderReadState, LeaderRole, RaftState } from "./state.ts";
 import type { Message } from "./messages.ts";
 import { send, setRole, type Step } from "./step.ts";
 import type { Millis, NodeId, Term } from "./units.ts";
@@ -9,7 +9,7 @@ import type { Millis, NodeId, Term } from "./units.ts";
 // confirmed (dissertation §6.4).
 
 /** The state at the beginning of a leader's term: there are no reads, and no round has been sent. */
-export const nothingRead: Reading = {
+export const nothingRead: LeaderReadState = {
   pending: [],
   round: 0,
   acknowledged: new Map(),
@@ -30,7 +30,7 @@ export function beginRound(step: Step): void {
     read.index !== null && read.round === null ? { ...read, round } : read,
   );
   const sent = [...reading.sent, { round, time: step.now }];
-  updateReading(step, role, { ...reading, pending, round, sent: pruned(step, sent) });
+  updateReadState(step, role, { ...reading, pending, round, sent: pruned(step, sent) });
 }
 
 /** The number of the round for AppendEntries; undefined if there are no reads and no leases. */
@@ -68,7 +68,7 @@ export function noteRound(step: Step, from: NodeId, round: number): void {
   // Ignores a round that this leader has not sent: nobody can have answered it.
   if (round > reading.round || round <= (reading.acknowledged.get(from) ?? 0)) return;
   const acknowledged = new Map(reading.acknowledged).set(from, round);
-  updateReading(step, role, { ...reading, acknowledged });
+  updateReadState(step, role, { ...reading, acknowledged });
 }
 
 /** The newest round that a quorum, including this leader, has answered. */
@@ -102,7 +102,7 @@ export function hasLease({ state, now }: Step): boolean {
 export function giveUpLease(step: Step): void {
   const { role } = step.state;
   if (role.kind !== "leader") return;
-  updateReading(step, role, { ...role.reading, isLeaseGivenUp: true });
+  updateReadState(step, role, { ...role.reading, isLeaseGivenUp: true });
 }
 
 function wantsRound({ state }: Step, { reading }: LeaderRole): boolean {
@@ -111,7 +111,7 @@ function wantsRound({ state }: Step, { reading }: LeaderRole): boolean {
 }
 
 /** Forgets the rounds that were sent too long ago for a lease. */
-function pruned(step: Step, sent: Reading["sent"]): Reading["sent"] {
+function pruned(step: Step, sent: LeaderReadState["sent"]): LeaderReadState["sent"] {
   const millis = leaseMillis(step.state);
   return millis === null ? [] : sent.filter(({ time }) => step.now - time < millis);
 }
@@ -126,6 +126,6 @@ function leaseMillis({ extensions, timing }: Step["state"]): Millis | null {
   return timing.electionTimeoutMillis.min * (1 - lease.clockDrift);
 }
 
-function updateReading(step: Step, role: LeaderRole, reading: Reading): void {
+function updateReadState(step: Step, role: LeaderRole, reading: LeaderReadState): void {
   setRole(step, { ...role, reading });
 }

@@ -92,7 +92,7 @@ export interface LeaderRole {
   readonly transfer: Transfer | null;
   /** The members that the cluster will have after the present change (§6). Null if no change is under way. */
   readonly change: MembershipChange | null;
-  readonly reading: Reading;
+  readonly reading: LeaderReadState;
 }
 
 /** What a leader knows about a peer that gets its log. */
@@ -131,7 +131,7 @@ export interface MembershipChange {
 }
 
 /** What a leader needs to answer reads without writing to the log (dissertation §6.4). */
-export interface Reading {
+export interface LeaderReadState {
   /** Reads that are not answered yet, oldest first. */
   readonly pending: readonly PendingRead[];
   /** The number of the newest round of AppendEntries; 0 before the first round of the term. */

@@ -52,7 +52,7 @@ export interface FindingParts {
   readonly advice?: string | undefined;
   /** A well-known mistake that the source seems to have. */
   readonly guess?: string | undefined;
-  /** Further sentences, such as the values of variables, or a reading on which the finding rests. */
+  /** Further sentences, such as the values of variables, or an assumption on which the finding rests. */
   readonly remarks?: readonly string[] | undefined;
 }
 

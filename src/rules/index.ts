@@ -35,9 +35,9 @@ export type {
 export {
   hindranceText,
   unreadMessagesText,
+  type Assumption,
+  type AssumptionStrength,
   type Hindrance,
-  type StatedReading,
-  type ReadingStrength,
 } from "./verdict.ts";
 export type { LastLog, LastLogs, Violation, ViolationKind } from "./violation.ts";
 export type { OwnNodesSummary, SeenProgress, SummaryRow } from "./own-nodes-summary.ts";

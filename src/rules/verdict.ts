@@ -1,10 +1,10 @@
 /** A decision about somebody else's material, such as "this flag means success". */
-export interface StatedReading<Name extends string = string> {
+export interface Assumption<Name extends string = string> {
   readonly name: Name;
-  /** What it is about, such as a method. A reading replaces the one with the same name and subject. */
+  /** What it is about, such as a method. An assumption replaces the one with the same name and subject. */
   readonly subject?: string;
-  readonly strength: ReadingStrength;
-  /** A whole sentence that shows the reading. For a missing reading, it says what was not found. */
+  readonly strength: AssumptionStrength;
+  /** A whole sentence that shows the assumption. For a missing assumption, it says what was not found. */
   readonly text: string;
   /** What the user can write into their file to settle it, as a whole sentence that has the line. */
   readonly advice?: string;
@@ -14,12 +14,12 @@ export interface StatedReading<Name extends string = string> {
 
 /**
  * `given`: by the user's file, or by a name of the paper. `confirmed`: it has predicted other evidence.
- * `guessed`: it only looks right. `missing`: no reading fits, or the evidence has refuted ours.
+ * `guessed`: it only looks right. `missing`: no assumption fits, or the evidence has refuted ours.
  */
-export type ReadingStrength = "given" | "confirmed" | "guessed" | "missing";
+export type AssumptionStrength = "given" | "confirmed" | "guessed" | "missing";
 
 /** Why a rule was not checked. */
-export type Hindrance = Pick<StatedReading, "text" | "advice" | "about"> & {
+export type Hindrance = Pick<Assumption, "text" | "advice" | "about"> & {
   /** Set if it holds only from a restart on. */
   readonly since?: "restart";
 };
@@ -27,26 +27,26 @@ export type Hindrance = Pick<StatedReading, "text" | "advice" | "about"> & {
 /** What may be said about a rule that looks broken. */
 export type Ruling =
   | { readonly kind: "error" }
-  | { readonly kind: "hint"; readonly guesses: readonly StatedReading[] }
+  | { readonly kind: "hint"; readonly guesses: readonly Assumption[] }
   | { readonly kind: "notJudged"; readonly hindrance: Hindrance };
 
 /**
- * `readings` are those that the rule needs. `unread` is what could not be read in the span that it checks, and
+ * `assumptions` are those that the rule needs. `unread` is what could not be read in the span that it checks, and
  * may excuse what it has seen.
  */
-export function decide(readings: readonly StatedReading[], unread: readonly Hindrance[]): Ruling {
-  const hindrance = readings.find(({ strength }) => strength === "missing") ?? unread[0];
+export function decide(assumptions: readonly Assumption[], unread: readonly Hindrance[]): Ruling {
+  const hindrance = assumptions.find(({ strength }) => strength === "missing") ?? unread[0];
   if (hindrance !== undefined) return { kind: "notJudged", hindrance };
-  const guesses = readings.filter(({ strength }) => strength === "guessed");
+  const guesses = assumptions.filter(({ strength }) => strength === "guessed");
   return guesses.length > 0 ? { kind: "hint", guesses } : { kind: "error" };
 }
 
 /** The text of a finding, followed by the guesses on which it rests. */
-export function withGuesses(text: string, guesses: readonly StatedReading[]): string {
+export function withGuesses(text: string, guesses: readonly Assumption[]): string {
   return `${text}. ${guessesRemark(guesses)}`;
 }
 
-export function guessesRemark(guesses: readonly StatedReading[]): string {
+export function guessesRemark(guesses: readonly Assumption[]): string {
   const shown = guesses.flatMap((guess) => [guess.text, guess.advice ?? []].flat()).join(" ");
   // A finding's text has no full stop at its end.
   return `This depends on a guess: ${shown.replace(/\.$/, "")}`;

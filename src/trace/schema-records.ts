@@ -52,7 +52,7 @@ const changeSchema = v.strictObject({
   isAwaited: v.boolean(),
 });
 
-const readingSchema = v.strictObject({
+const readStateSchema = v.strictObject({
   pending: list(
     v.strictObject({
       from: nodeIdSchema,
@@ -88,7 +88,7 @@ const roleSchema = v.variant("kind", [
     heartbeatDeadline: millisSchema,
     transfer: v.nullable(v.strictObject({ to: nodeIdSchema, deadline: millisSchema })),
     change: v.nullable(changeSchema),
-    reading: readingSchema,
+    reading: readStateSchema,
   }),
 ]);
 

@@ -166,8 +166,8 @@ const cases: readonly Case[] = [
 async function runCase(each: Case, project: string): Promise<EndedNodes> {
   const { program = "node.py", seconds, hasFaults = false } = each;
   await copyFile(join(import.meta.dirname, "cases", program), join(project, program));
-  const reading = readSetup(JSON.stringify(each.setup), project);
-  assert.ok(reading.kind === "read", JSON.stringify(reading));
+  const parsed = readSetup(JSON.stringify(each.setup), project);
+  assert.ok(parsed.kind === "read", JSON.stringify(parsed));
   const stopping = new AbortController();
   let said = "";
   const progress = {
@@ -175,7 +175,7 @@ async function runCase(each: Case, project: string): Promise<EndedNodes> {
     onChange: (run: Run) => (each.until?.(run, said) === true ? stopping.abort() : undefined),
   };
   const asked = { name: "case", seed: 7, seconds, hasFaults };
-  return await feedOwnNodes(reading.setup, asked, progress, stopping.signal);
+  return await feedOwnNodes(parsed.setup, asked, progress, stopping.signal);
 }
 
 suite("the result of a run says what happened", { concurrency: 3 }, () => {

@@ -67,9 +67,9 @@ suite("a right Raft gets no finding in the standard series", { concurrency: true
   }
 
   void test("the sample, as it is shipped", async () => {
-    const reading = await loadSetup(join(import.meta.dirname, "../../media/sample"));
-    assert.ok(reading?.kind === "read", JSON.stringify(reading));
-    const ended = await runStandardSeries(reading.setup, 1);
+    const parsed = await loadSetup(join(import.meta.dirname, "../../media/sample"));
+    assert.ok(parsed?.kind === "read", JSON.stringify(parsed));
+    const ended = await runStandardSeries(parsed.setup, 1);
     assertReadAndRight(ended);
     assert.deepEqual(ended.missing, []);
   });

@@ -25,9 +25,9 @@ export interface Ended extends OwnNodesResult {
 
 /** The setup of a `raft-nodes.jsonc` with this content. */
 export function setupOf(file: object): Setup {
-  const reading = readSetup(JSON.stringify(file), raftsFolder);
-  assert.ok(reading.kind === "read", JSON.stringify(reading));
-  return reading.setup;
+  const parsed = readSetup(JSON.stringify(file), raftsFolder);
+  assert.ok(parsed.kind === "read", JSON.stringify(parsed));
+  return parsed.setup;
 }
 
 /** Starts the nodes, plays the script, and ends the nodes. None of their processes may be left. */

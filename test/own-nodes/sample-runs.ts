@@ -52,10 +52,10 @@ export async function runSample(bug: MarkedBug | undefined, seed: number): Promi
     assert.ok(bug === undefined || text.split(bug.right).length === 2, bug?.right);
     await writeFile(join(project, "raft.py"), bug ? text.replace(bug.right, bug.wrong) : text);
     await copyFile(join(sample, setupName), join(project, setupName));
-    const reading = await loadSetup(project);
-    assert.ok(reading?.kind === "read", JSON.stringify(reading));
+    const parsed = await loadSetup(project);
+    assert.ok(parsed?.kind === "read", JSON.stringify(parsed));
     const asked = { name: "sample", seed, seconds: undefined, hasFaults: true };
-    return await feedOwnNodes(reading.setup, asked, { report() {} }, new AbortController().signal);
+    return await feedOwnNodes(parsed.setup, asked, { report() {} }, new AbortController().signal);
   } finally {
     await rm(project, { recursive: true, force: true });
   }

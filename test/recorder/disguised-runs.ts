@@ -84,7 +84,7 @@ export async function recordLabRuns(): Promise<{ right: LabRun[]; wrong: LabRun[
 
 /**
  * `gaps` is empty only if all rules of safety have checked the whole run and could have given an error: none is
- * listed as not checked, no reading is left a guess, and no sentence says that a rule cannot be checked.
+ * listed as not checked, no assumption is left a guess, and no sentence says that a rule cannot be checked.
  */
 export function verdictOn(run: LabRun, disguise?: Disguise) {
   const findings: Finding[] = [];

@@ -29,7 +29,7 @@ import {
 } from "../../src/sources/go-tests/index.ts";
 import { labIn } from "../../src/sources/go-tests/lab/lab.ts";
 import { runSeed } from "../../src/sources/go-tests/running/virtual-program.ts";
-import { ReadingBudget } from "../../src/sources/go-tests/search/reading-budget.ts";
+import { RecordingBudget } from "../../src/sources/go-tests/search/recording-budget.ts";
 import { Turns } from "../../src/sources/go-tests/search/turns.ts";
 import { openRun } from "../../src/sources/saved/index.ts";
 import { drawn } from "../support/drawn.ts";
@@ -174,7 +174,7 @@ test("the seventh and the eighth seed bring their variables to the rules", async
 });
 
 test("a seed that is not recorded counts as unread, unless it may have failed", async (t) => {
-  t.mock.method(ReadingBudget.prototype, "depthOf", () => "nothing");
+  t.mock.method(RecordingBudget.prototype, "depthOf", () => "nothing");
   const countsOf = async (name: string, bug: string) => {
     const { search } = (await ran(name, bug, searchOf(2))).virtual;
     return [search?.seeds, search?.judged, search?.unread];
@@ -184,7 +184,7 @@ test("a seed that is not recorded counts as unread, unless it may have failed", 
 });
 
 test("a harsh seed that is not recorded is read if it panics, but not if the tester only gives up", async (t) => {
-  t.mock.method(ReadingBudget.prototype, "depthOf", () => "nothing");
+  t.mock.method(RecordingBudget.prototype, "depthOf", () => "nothing");
   let name = "TestGivesUp";
   t.mock.method(Turns.prototype, "neediest", () => ({ test: name, spent: 0, count: 1 }));
   assert.equal((await ran(name, "", searchOf(1))).virtual.search?.unread, 1);

@@ -109,9 +109,9 @@ export const readBugs: readonly Bug[] = [
     name: "a lease counts from the reply",
     id: "",
     file: "raft/rounds.ts",
-    find: "updateReading(step, role, { ...reading, acknowledged });",
+    find: "updateReadState(step, role, { ...reading, acknowledged });",
     replace:
-      "const sent = reading.sent.map((each) => (each.round === round ? { round, time: step.now } : each));\n  updateReading(step, role, { ...reading, acknowledged, sent });",
+      "const sent = reading.sent.map((each) => (each.round === round ? { round, time: step.now } : each));\n  updateReadState(step, role, { ...reading, acknowledged, sent });",
     caughtBy: [
       scenarioFile("lease-counts-from-sending"),
       lease("a lease counts from when the round was sent, however late the reply is"),

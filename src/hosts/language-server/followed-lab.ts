@@ -315,7 +315,7 @@ export class FollowedLab {
     }
   }
 
-  /** Readings take turns, so that an older text never replaces a newer one. */
+  /** Reads take turns, so that an older text never replaces a newer one. */
   #readChanged(): Promise<void> {
     const reading = this.#reading.then(async () => {
       await this.#scan();

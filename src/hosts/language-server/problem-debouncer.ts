@@ -1,7 +1,7 @@
 import type { ProblemsByFile } from "../../sources/files/index.ts";
 import type { Problem } from "../../sources/text/index.ts";
 
-/** A problem must be seen in this many further readings. Time alone also passes while the computer stalls. */
+/** A problem must be seen in this many further reads. Time alone also passes while the computer stalls. */
 const minRepeats = 4;
 
 interface Sighting {
@@ -12,11 +12,11 @@ interface Sighting {
 
 /**
  * Holds back new problems while the files are changing. Files are written and read one after the other, so a
- * reading may combine a new file with an old one. Such a problem is gone at the next reading.
+ * read may combine a new file with an old one. Such a problem is gone at the next read.
  */
 export class ProblemDebouncer {
   readonly #maxDelayMillis: number;
-  /** The problems of the last reading that were held back. */
+  /** The problems of the last read that were held back. */
   #held = new Map<string, Sighting>();
   /** The problems that are shown. They stay shown if only their text changes. */
   #shown = new Set<string>();

@@ -46,7 +46,7 @@ export type Loss =
 export interface FolderListener {
   /** We need this file, but must wait because another program keeps it open. */
   waitsFor(file: string): void;
-  /** See `tellOfReading`. */
+  /** See `reportBytesRead`. */
   hasRead(bytes: number): void;
   /**
    * Another program has deleted or changed the wal of a running node, so the node has written it again.
@@ -83,7 +83,7 @@ export function tellOfWaiting(path: string): void {
  * Reports that we have read this many bytes of the file. 0 reports other long work on the file. Throws if
  * the result is no longer needed, which ends the work.
  */
-export function tellOfReading(path: string, bytes: number): void {
+export function reportBytesRead(path: string, bytes: number): void {
   holdOver(path)?.told.hasRead(bytes);
 }
 

@@ -1,6 +1,6 @@
 import type { TraceEvent } from "../../trace/index.ts";
 import { cite, type Finding } from "../finding.ts";
-import { withGuesses, type StatedReading } from "../verdict.ts";
+import { withGuesses, type Assumption } from "../verdict.ts";
 import { checkHistory } from "./check-history.ts";
 import {
   firmHistoryOf,
@@ -180,7 +180,7 @@ export class ClientHistoryChecker {
     return true;
   }
 
-  #report({ part, all }: WrongResponses, guess?: StatedReading): void {
+  #report({ part, all }: WrongResponses, guess?: Assumption): void {
     const found = wrongReadOf(part, all, this.#nameOf, this.#hasLed);
     const doubt = ". No read has returned a written value, so Raft Lab may misread the replies";
     this.#onFinding({

@@ -1,5 +1,5 @@
 import type { TraceEvent } from "../../trace/index.ts";
-import type { StatedReading } from "../verdict.ts";
+import type { Assumption } from "../verdict.ts";
 import type { Operation } from "./operation.ts";
 
 /** What a client asks a student's node. */
@@ -14,7 +14,7 @@ export interface OperationOutcome {
   /** What a read has returned; null if the key has no value. */
   readonly value?: string | null;
   /** Given if we only guess that the reply says "done". */
-  readonly guess?: StatedReading;
+  readonly guess?: Assumption;
   /** Describes a reply that is not `ok`, as it follows the name of the node: "answered with error 11." */
   readonly reply?: string;
 }
@@ -33,7 +33,7 @@ export interface Exchange {
     readonly differs?: boolean;
   };
   /** The guess on which the response rests. */
-  guess?: StatedReading | undefined;
+  guess?: Assumption | undefined;
 }
 
 /** The value that a cas needs; undefined for any other question. */

@@ -1,6 +1,6 @@
 import type { BookRuleId } from "../book.ts";
 import { nothingExercised } from "./model/exercise-counter.ts";
-import type { Coverage, Exercised } from "./model/readings.ts";
+import type { Coverage, Exercised } from "./model/assumptions.ts";
 
 export const noCoverage: Coverage = {
   exercised: nothingExercised,

@@ -13,15 +13,15 @@ export type {
   TesterComplaint,
 } from "./model/facts.ts";
 export type {
-  ClusterReading,
+  AssumptionName,
+  ClusterAssumption,
   Coverage,
-  FactSubject,
   EvidenceGap,
   Exercised,
-  ReadingFact,
-  ReadingName,
+  FactSubject,
+  TranslationFact,
   UnreadMessage,
-} from "./model/readings.ts";
+} from "./model/assumptions.ts";
 export { joinCoverage, noCoverage } from "./coverage.ts";
 export {
   formatCauseParts,

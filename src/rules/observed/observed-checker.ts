@@ -25,7 +25,7 @@ import type { ClusterFact } from "./model/facts.ts";
 import { Footing } from "./model/footing.ts";
 import type { Needs } from "./model/needs.ts";
 import { ObservedCluster, type LogOf } from "./model/observed-cluster.ts";
-import type { Coverage, Exercised, ReadingFact } from "./model/readings.ts";
+import type { Coverage, Exercised, TranslationFact } from "./model/assumptions.ts";
 import { lostCallsAreNotAwaited } from "./program/awaited-calls.ts";
 import { callFitsHandler, fieldsAreExported } from "./program/encoding.ts";
 import { noDeadlock } from "./program/hangs.ts";
@@ -231,7 +231,7 @@ export class ObservedChecker {
   /** `at` is the trace event that shows the fact. */
   take(fact: ClusterFact, at: TraceEvent): void {
     this.#time = fact.time;
-    if (isReadingFact(fact)) return this.state(fact);
+    if (isTranslationFact(fact)) return this.state(fact);
     if (fact.kind === "variablesRead") return this.#read(fact, at);
     if (fact.kind === "testBegan") this.#beginTest();
     this.#footing.take(fact, this.#cluster);
@@ -246,7 +246,7 @@ export class ObservedChecker {
   }
 
   /** Takes what a source says about its own work. No event shows that. */
-  state(fact: ReadingFact): void {
+  state(fact: TranslationFact): void {
     this.#footing.state(fact);
     this.#decide(this.#time);
   }
@@ -347,7 +347,7 @@ export class ObservedChecker {
   #hindranceOf({ id, needs }: ObservedDetector): Hindrance | undefined {
     const ruling = this.#footing.ruling(needs, this.#footing.excuses(needs, null));
     if (ruling.kind === "notJudged") return ruling.hindrance;
-    const isForeign = this.#cluster.audit.isForeign && needs.readings.includes("entries");
+    const isForeign = this.#cluster.audit.isForeign && needs.assumptions.includes("entries");
     const leftOut = this.#withheld.get(id) ?? this.#footing.leftOut(needs);
     return leftOut ?? (isForeign ? foreignLogs : undefined);
   }
@@ -357,7 +357,7 @@ function keyOf(rule: BookRuleId, { node, certainty }: Finding): string {
   return `${rule} ${node} ${certainty}`;
 }
 
-function isReadingFact(fact: ClusterFact): fact is ClusterFact & ReadingFact {
+function isTranslationFact(fact: ClusterFact): fact is ClusterFact & TranslationFact {
   const { kind } = fact;
   return kind === "read" || kind === "unread" || kind === "leftOut" || kind === "cut";
 }

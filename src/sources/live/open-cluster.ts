@@ -140,7 +140,7 @@ export async function openCluster(options: OpenOptions): Promise<LiveCluster> {
   let cluster: LiveCluster | undefined;
   let isOpen = false;
   let lost: FolderLost | undefined;
-  const reading = new Reading(options);
+  const readProgress = new ReadProgress(options);
   const unlock = await lockFolder(folder, {
     signal,
     askedToStop: options.askedToStop,
@@ -149,7 +149,7 @@ export async function openCluster(options: OpenOptions): Promise<LiveCluster> {
       waitsFor,
       wroteAgain,
       hasRead: (bytes) => {
-        if (!isOpen) reading.take(bytes);
+        if (!isOpen) readProgress.take(bytes);
       },
     },
     lost: (error) => {
@@ -165,7 +165,7 @@ export async function openCluster(options: OpenOptions): Promise<LiveCluster> {
     await removeLeftovers(folder);
     if (options.startAnew) await moveToEarlier(folder, signal);
     const { file, imported } = await prepare(options);
-    await reading.begin(file.members.map((member) => pathsOf(folder, member)));
+    await readProgress.begin(file.members.map((member) => pathsOf(folder, member)));
     signal.throwIfAborted();
     cluster = new LiveCluster({
       folder,
@@ -203,7 +203,7 @@ export async function openCluster(options: OpenOptions): Promise<LiveCluster> {
  * Counts how much we have read at the start: of the wals, and of the `.log` files that we
  * compare with them.
  */
-class Reading {
+class ReadProgress {
   readonly #signal: AbortSignal;
   readonly #progress: (share: number) => void;
   #total = 0;

@@ -10,9 +10,9 @@ export type {
 export { openOwnNodes } from "./own-nodes-source.ts";
 export {
   StartFailure,
+  type ClientApiSummary,
   type ClientOperation,
   type ClientOutcome,
-  type ClientReading,
 } from "./wire.ts";
 export {
   runSeries,

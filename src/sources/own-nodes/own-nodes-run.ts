@@ -6,7 +6,7 @@ import type { Coverage } from "../../rules/observed/index.ts";
 import type { Control, ActionOutcome, RunSource } from "../../run/index.ts";
 import type { MessageId, TraceEvent } from "../../trace/index.ts";
 import type { MessageGuess } from "./reading/index.ts";
-import type { ClientOperation, ClientOutcome, ClientReading, OperationName } from "./wire.ts";
+import type { ClientApiSummary, ClientOperation, ClientOutcome, OperationName } from "./wire.ts";
 
 /**
  * A run of a student's own nodes. `feed` starts the processes, and ends them when its signal aborts. It
@@ -103,7 +103,7 @@ export interface OwnNodesResult {
   readonly guesses: readonly MessageGuess[];
   readonly clients: ClientsSummary;
   /** Missing if the wire's own protocol says how a client asks, and every reply was understood. */
-  readonly clientReading?: ClientReading | undefined;
+  readonly clientReading?: ClientApiSummary | undefined;
   readonly coverage: Coverage;
   readonly progress: SeenProgress;
   /** The nodes that have never sent a message. */

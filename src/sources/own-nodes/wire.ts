@@ -1,4 +1,4 @@
-import type { StatedReading } from "../../rules/index.ts";
+import type { Assumption } from "../../rules/index.ts";
 import type { MessageId } from "../../trace/index.ts";
 
 /**
@@ -132,7 +132,7 @@ export interface ClientLearning {
   /** True until it is known which operations there are. `perform` waits for that. */
   readonly isPending: boolean;
   /** Undefined while there is nothing to tell. */
-  readonly reading: ClientReading | undefined;
+  readonly summary: ClientApiSummary | undefined;
   /** Whether a call that we have only guessed may be why this node dies now. */
   mayHaveKilled(node: number): boolean;
   /** Call it once, when the nodes start. Never rejects. */
@@ -147,7 +147,7 @@ export interface LearningView {
 }
 
 /** What we have found out about the calls of a client. It is plain data. */
-export interface ClientReading {
+export interface ClientApiSummary {
   /** The calls that were learned from the responses, in one sentence. */
   readonly learned?: string | undefined;
   /** What was not found or not understood, in whole sentences. */
@@ -172,7 +172,7 @@ export type ClientOutcome =
    * The operation has happened. A read has its `value`, which is null if the key has none. With `guess`, the
    * reply may mean less, such as "accepted".
    */
-  | { readonly kind: "ok"; readonly value?: string | null; readonly guess?: StatedReading }
+  | { readonly kind: "ok"; readonly value?: string | null; readonly guess?: Assumption }
   /** The operation has certainly not happened. `leader` is the node that the client should ask instead. */
   | { readonly kind: "refused"; readonly leader?: number; readonly reply?: string }
   /** A write with `from` has not happened, because the key had another value. */

@@ -3,7 +3,7 @@ import type { Call, NodeNumber, Request } from "../../rules/observed/index.ts";
 import { kindOfCall } from "./calls.ts";
 import { adviceFor, type MethodCorrection } from "./corrections.ts";
 import { fieldNameOf, type Fields } from "./figure-names.ts";
-import type { Inquiry } from "./stated-readings.ts";
+import type { Inquiry } from "./assumption-reporter.ts";
 import { isSought, spellingOf } from "./vocabulary.ts";
 
 type Kind = Request["kind"] | "other";

@@ -1,11 +1,11 @@
 import type { LogIndex, Term } from "../../raft/index.ts";
 import type {
+  AssumptionName,
   Call,
   NodeNumber,
-  ReadingFact,
-  ReadingName,
   Reply,
   Request,
+  TranslationFact,
 } from "../../rules/observed/index.ts";
 import { ReplyFlagInference, type Caller } from "./reply-flag-inference.ts";
 import { CallForms, type CallForm } from "./call-forms.ts";
@@ -34,7 +34,7 @@ import { IndexCounting, type CountedRequest } from "./index-counting.ts";
 import { openedBody } from "./opened-body.ts";
 import { RepeatedEntries } from "./repeated-entries.ts";
 import { SavedStates } from "./saved-states.ts";
-import { StatedReadings } from "./stated-readings.ts";
+import { AssumptionReporter } from "./assumption-reporter.ts";
 import { UnnamedField } from "./unnamed-field.ts";
 import { isSought, type Meaning } from "./vocabulary.ts";
 
@@ -47,7 +47,7 @@ export interface RequestInForm extends CountedRequest {
 /** A node asks for votes in each term that it begins, so no reply is this far ahead of all requests. */
 const maxUnseenTerms = 1000;
 
-const readingOfField: { readonly [M in Meaning]?: ReadingName } = {
+const assumptionOfField: { readonly [M in Meaning]?: AssumptionName } = {
   lastLogIndex: "lastLog",
   lastLogTerm: "lastLog",
   prevLogIndex: "entries",
@@ -67,7 +67,7 @@ const readingOfField: { readonly [M in Meaning]?: ReadingName } = {
 export class Conventions {
   readonly counting: IndexCounting;
   readonly #corrections: Corrections;
-  readonly #readings = new StatedReadings();
+  readonly #assumptions = new AssumptionReporter();
   readonly #forms = new CallForms((form) => this.#stateForm(form));
   readonly #repeats = new RepeatedEntries();
   readonly #saved: SavedStates;
@@ -92,7 +92,7 @@ export class Conventions {
     this.#corrections = corrections;
     this.#entries = new Entries(corrections.entry);
     this.counting = new IndexCounting(corrections.firstIndex);
-    this.#saved = new SavedStates(this.#readings, this.counting);
+    this.#saved = new SavedStates(this.#assumptions, this.counting);
   }
 
   /** What we could not find out, as sentences for the user. */
@@ -102,10 +102,10 @@ export class Conventions {
       return `${calls} not checked: the method does not look like a Raft message with a term. Declare its kind in ${correctionsLocationText}.`;
     });
     const { mistakes } = this.#corrections;
-    return [...new Set([...mistakes, ...unread, ...this.#missing, ...this.#readings.missing])];
+    return [...new Set([...mistakes, ...unread, ...this.#missing, ...this.#assumptions.missing])];
   }
 
-  /** Whether we wait for evidence that decides between two readings. */
+  /** Whether we wait for evidence that decides between two assumptions. */
   get isUnsure(): boolean {
     if (this.#repeats.isOpen || this.counting.isOpen || this.counting.hasOpenField) return true;
     for (const flag of this.#flags.values()) if (flag.isOpen) return true;
@@ -113,7 +113,7 @@ export class Conventions {
     return false;
   }
 
-  /** Takes the likeliest readings, because the evidence has not come in time. */
+  /** Takes the likeliest assumptions, because the evidence has not come in time. */
   stopWaiting(): void {
     for (const each of [this.#repeats, this.counting, ...this.#flags.values()]) each.stopWaiting();
     for (const form of this.#forms.all) form.isOpen = false;
@@ -122,12 +122,12 @@ export class Conventions {
   }
 
   /** What the rules must know before they get what was returned since the last call. */
-  takeUpdates(): readonly ReadingFact[] {
+  takeUpdates(): readonly TranslationFact[] {
     if (this.#provisional.length > 0 && !this.isUnsure) {
       for (const correct of this.#provisional) correct();
       this.#provisional = [];
     }
-    return this.#readings.takeUpdates();
+    return this.#assumptions.takeUpdates();
   }
 
   beginTest(): void {
@@ -152,7 +152,7 @@ export class Conventions {
     if (form.choice === "AppendEntries" && carriesSnapshot(values)) {
       const text = `Some calls of ${method} carry a snapshot, and Raft Lab cannot tell what they do to the log.`;
       const mayBe = ["AppendEntries", "InstallSnapshot", "successes", "otherMessage"] as const;
-      this.#readings.skip({ name: method, mayBe, example: exampleOf(method, values), text });
+      this.#assumptions.skip({ name: method, mayBe, example: exampleOf(method, values), text });
       return undefined;
     }
     const store = { entries: this.#entries, stream };
@@ -170,7 +170,7 @@ export class Conventions {
       unnamed.learn(this.counting.predicts(route.from, shown));
       // No rule rests on an index while all logs are empty.
       const matters = this.counting.hasEntries || unnamed.strength === "missing";
-      if (matters) this.#readings.state(unnamed.reading, form.key, unnamed);
+      if (matters) this.#assumptions.state(unnamed.assumption, form.key, unnamed);
     }
     this.#expected.send(route, shown, form.key);
     if (shown.kind === "AppendEntries") {
@@ -227,7 +227,7 @@ export class Conventions {
     return state;
   }
 
-  /** Compares our readings with a command that the tester has received. */
+  /** Compares our assumptions with a command that the tester has received. */
   applied(node: NodeNumber, index: LogIndex, command: string): void {
     this.#repeats.applied(node, this.counting.ownIndexOf(index), command);
     this.counting.applied(node, index, command);
@@ -235,7 +235,7 @@ export class Conventions {
     this.#stateIndexes();
   }
 
-  /** Compares our readings with a snapshot that the tester has received. */
+  /** Compares our assumptions with a snapshot that the tester has received. */
   restored(node: NodeNumber, index: LogIndex): void {
     this.counting.restored(node, index);
     this.#stateIndexes();
@@ -303,18 +303,19 @@ export class Conventions {
 
   /** A trial binds nobody, so no rule rests on its term or its replies. An open form may still prove to be one. */
   #stateForm(form: CallForm): void {
-    this.#readings.state("message", form.key, form);
+    this.#assumptions.state("message", form.key, form);
     if (form.isOpen || form.choice === "other" || form.choice === "PreVote") return;
-    this.#readings.state("term", form.key, form.term);
+    this.#assumptions.state("term", form.key, form.term);
     const flag = this.#flags.get(flagKeyOf(form));
-    if (flag !== undefined) this.#readings.state(flag.meaning, flagKeyOf(form), flag);
+    if (flag !== undefined) this.#assumptions.state(flag.meaning, flagKeyOf(form), flag);
   }
 
   #stateIndexes(): void {
-    this.counting.state(this.#readings);
-    if (this.#repeats.choice !== undefined) this.#readings.state("entries", "first", this.#repeats);
+    this.counting.state(this.#assumptions);
+    if (this.#repeats.choice !== undefined)
+      this.#assumptions.state("entries", "first", this.#repeats);
     for (const [method, field] of this.#guessedPositions) {
-      this.#readings.state("entries", method, {
+      this.#assumptions.state("entries", method, {
         strength: this.counting.isConfirmed ? "confirmed" : "guessed",
         describe: () => ({
           text: `The field ${field} of ${method} is PrevLogIndex.`,
@@ -332,8 +333,8 @@ export class Conventions {
     this.#seen.add(form);
     const absent = absentFields(form.name, own.kind, values, names);
     const mayBeHidden = own.kind !== "PreVote" && hidesField(own.kind, values, names);
-    const readings = mayBeHidden ? absent.flatMap((each) => readingOfField[each] ?? []) : [];
-    this.#lack(method, "request", absent, readings);
+    const assumptions = mayBeHidden ? absent.flatMap((each) => assumptionOfField[each] ?? []) : [];
+    this.#lack(method, "request", absent, assumptions);
     const position = own.kind === "AppendEntries" ? fieldNameOf(values, "prevLogIndex") : undefined;
     if (position === undefined || names?.prevLogIndex !== undefined) return;
     if (!isSought(position, "prevLogIndex")) this.#guessedPositions.set(method, position);
@@ -342,7 +343,7 @@ export class Conventions {
   #skip(method: string, values: Fields): undefined {
     this.#unread.set(method, (this.#unread.get(method) ?? 0) + 1);
     const subjects = subjectsOf(values, (kind) => this.#forms.has(kind));
-    this.#readings.skip({
+    this.#assumptions.skip({
       name: method,
       mayBe: [...subjects, "otherMessage"],
       example: exampleOf(method, values),
@@ -352,12 +353,12 @@ export class Conventions {
     return undefined;
   }
 
-  /** A struct may really lack a field. `readings` are those that the rules miss because we may not know its name. */
+  /** A struct may really lack a field. `assumptions` are those that the rules miss because we may not know its name. */
   #lack(
     method: string,
     part: "request" | "reply",
     meanings: readonly Meaning[],
-    readings: readonly ReadingName[] = [],
+    assumptions: readonly AssumptionName[] = [],
   ): void {
     if (meanings.length === 0) return;
     const struct = `${part} of ${method}`;
@@ -365,8 +366,8 @@ export class Conventions {
     const text = `The ${struct} has no field that looks like ${meanings.join(" or ")}, so the rules that need one cannot be checked.`;
     const advice = `If it has one, name it in ${correctionFileAndLine(method, { [part]: fields })}.`;
     this.#missing.add(`${text} ${advice}`);
-    for (const name of readings) {
-      this.#readings.state(name, struct, {
+    for (const name of assumptions) {
+      this.#assumptions.state(name, struct, {
         strength: "missing",
         describe: () => ({ text, advice }),
       });

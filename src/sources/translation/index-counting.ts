@@ -2,7 +2,7 @@ import { unreachable, type Entry, type LogIndex, type Term } from "../../raft/in
 import type { Call, NodeNumber, Request } from "../../rules/observed/index.ts";
 import { correctionsLocationText } from "./corrections.ts";
 import { isBlank } from "./entries.ts";
-import type { Inquiry, StatedReadings } from "./stated-readings.ts";
+import type { AssumptionReporter, Inquiry } from "./assumption-reporter.ts";
 
 type Candidacy = Extract<Request, { readonly kind: "RequestVote" | "PreVote" }>;
 type Append = Extract<Request, { readonly kind: "AppendEntries" }>;
@@ -125,13 +125,13 @@ export class IndexCounting {
     return index - this.#shift;
   }
 
-  state(readings: StatedReadings): void {
+  state(assumptions: AssumptionReporter): void {
     const { isEstablished, isOpen } = this;
     const first = 1 - this.#shift;
     const sure = this.#isCorrected ? "given" : "confirmed";
     const unsure = isOpen ? "guessed" : "missing";
     if (!isEstablished || this.#test.highest > 0) {
-      readings.state("entries", "count", {
+      assumptions.state("entries", "count", {
         strength: isEstablished ? sure : unsure,
         choice: isEstablished,
         isOpen,
@@ -155,7 +155,7 @@ export class IndexCounting {
       if (!shift.wasLeftOut) continue;
       shift.wasLeftOut = false;
       const text = `${field} does not count like PrevLogIndex, and some requests came before the recording showed how it counts.`;
-      readings.leaveOut(name, text);
+      assumptions.leaveOut(name, text);
     }
   }
 

@@ -1,7 +1,7 @@
 import type { Entry, LogIndex, Term } from "../../raft/index.ts";
 import type { NodeNumber, Request } from "../../rules/observed/index.ts";
 import { isBlank } from "./entries.ts";
-import type { Inquiry } from "./stated-readings.ts";
+import type { Inquiry } from "./assumption-reporter.ts";
 
 type Append = Extract<Request, { readonly kind: "AppendEntries" }>;
 
@@ -73,7 +73,7 @@ export class RepeatedEntries implements Inquiry {
     }
   }
 
-  /** A leader applies its own log, which is the same in both readings. */
+  /** A leader applies its own log, which is the same under both assumptions. */
   applied(node: NodeNumber, index: LogIndex, command: string): void {
     if (this.#isConfirmed || this.#leaders.has(node)) return;
     const [fitsRepeated, fitsPlain] = (this.#rivals.get(index) ?? []).map((entry) => {

@@ -5,7 +5,7 @@ import { adviceFor } from "./corrections.ts";
 import type { ExpectedReply, RefusalReason } from "./reply-predictor.ts";
 import { fieldNameOf, type Fields, type GivenFieldNames } from "./figure-names.ts";
 import { isZero } from "./opened-body.ts";
-import type { Inquiry } from "./stated-readings.ts";
+import type { Inquiry } from "./assumption-reporter.ts";
 import { isSought } from "./vocabulary.ts";
 
 /** When the replies had one value in their flag. */
@@ -36,8 +36,8 @@ export interface Caller {
 const nearlyAlways = 4;
 
 /**
- * Finds out how the replies of one method say yes. The name of a flag suggests a reading. If the nodes then refuse
- * at nearly every chance where they must agree, we try the other reading, and take it if it explains the run.
+ * Finds out how the replies of one method say yes. The name of a flag suggests an assumption. If the nodes then refuse
+ * at nearly every chance where they must agree, we try the other assumption, and take it if it explains the run.
  * A broken Raft may refuse like that, too. So the paper's own name yields only to what the callers take for a yes.
  */
 export class ReplyFlagInference implements Inquiry {
@@ -53,7 +53,7 @@ export class ReplyFlagInference implements Inquiry {
   /** Some followers never say yes to a heartbeat, so heartbeats count only until entries are answered. */
   #isOnlyHeartbeats: boolean;
   #hasProgressed = false;
-  /** A candidate has won with replies that fit both readings. */
+  /** A candidate has won with replies that fit both assumptions. */
   #hasUnclearWin = false;
   #hasWaited = false;
   #isFinal = false;

@@ -5,7 +5,7 @@ import type { ObservedState } from "./facts.ts";
 import type { FieldValue } from "./field-value.ts";
 import { isFields } from "./figure-names.ts";
 import type { IndexCounting } from "./index-counting.ts";
-import type { Inquiry, StatedReadings } from "./stated-readings.ts";
+import type { AssumptionReporter, Inquiry } from "./assumption-reporter.ts";
 
 const byChance =
   "A saved number equals a vote, but was not seen to change with one, so it may be another number.";
@@ -18,7 +18,7 @@ interface SavedNumbers {
 
 /** Finds the log and the numbers among the values that the nodes of one solution save. */
 export class SavedStates {
-  readonly #readings: StatedReadings;
+  readonly #assumptions: AssumptionReporter;
   readonly #counting: IndexCounting;
   /** True until a node answers a call. Until then no node leads, so every log is empty. */
   #isEmpty = true;
@@ -31,8 +31,8 @@ export class SavedStates {
   #isVoteFound: boolean | undefined;
   readonly #numbers = new Map<NodeNumber, SavedNumbers>();
 
-  constructor(readings: StatedReadings, counting: IndexCounting) {
-    this.#readings = readings;
+  constructor(assumptions: AssumptionReporter, counting: IndexCounting) {
+    this.#assumptions = assumptions;
     this.#counting = counting;
   }
 
@@ -67,7 +67,7 @@ export class SavedStates {
       return this.#findVote(true);
     // This is a gap and no guess, because a later vote that no number shows is still surely unsaved.
     const mayBeChance = !isGuess && !isFirstVote && numbers.length > 2;
-    if (mayBeChance) this.#readings.leaveOut("savedVote", byChance);
+    if (mayBeChance) this.#assumptions.leaveOut("savedVote", byChance);
   }
 
   /** `saved` are the values that a node has saved, in their order. `stream` is as in `Entries.list`. */
@@ -125,12 +125,12 @@ export class SavedStates {
   }
 
   #stateLog(strength: Inquiry["strength"], text: string): void {
-    this.#readings.state("savedLog", "", { strength, describe: () => ({ text }) });
+    this.#assumptions.state("savedLog", "", { strength, describe: () => ({ text }) });
   }
 
   #findVote(isFound: boolean): void {
     this.#isVoteFound = isFound;
-    this.#readings.state("savedVote", "", {
+    this.#assumptions.state("savedVote", "", {
       strength: isFound ? "confirmed" : "guessed",
       describe: () => ({ text: "The term and the vote are among the numbers of a saved state." }),
     });

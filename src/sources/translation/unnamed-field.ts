@@ -2,7 +2,7 @@ import type { NodeNumber, Request } from "../../rules/observed/index.ts";
 import { absentFields, unknownFields } from "./calls.ts";
 import { adviceFor } from "./corrections.ts";
 import type { Fields, GivenFieldNames } from "./figure-names.ts";
-import type { Inquiry } from "./stated-readings.ts";
+import type { Inquiry } from "./assumption-reporter.ts";
 import { hasWord } from "./vocabulary.ts";
 
 /**
@@ -10,7 +10,7 @@ import { hasWord } from "./vocabulary.ts";
  * is always its sender, we try the other. The run must then confirm it.
  */
 export class UnnamedField implements Inquiry {
-  readonly reading: "leaderCommit" | "lastLog";
+  readonly assumption: "leaderCommit" | "lastLog";
   strength: Inquiry["strength"] = "guessed";
   readonly #method: string;
   readonly #pair: readonly string[];
@@ -37,11 +37,11 @@ export class UnnamedField implements Inquiry {
 
   private constructor(
     method: string,
-    reading: UnnamedField["reading"],
+    assumption: UnnamedField["assumption"],
     pair: readonly string[],
     lastLogTerm?: string,
   ) {
-    [this.#method, this.reading, this.#lastLogTerm] = [method, reading, lastLogTerm];
+    [this.#method, this.assumption, this.#lastLogTerm] = [method, assumption, lastLogTerm];
     [this.#pair, this.#senders] = [pair, pair];
   }
 
@@ -60,7 +60,7 @@ export class UnnamedField implements Inquiry {
 
   describe() {
     const [method, field] = [this.#method, this.#field];
-    const meaning = this.reading === "lastLog" ? "LastLogIndex" : "LeaderCommit";
+    const meaning = this.assumption === "lastLog" ? "LastLogIndex" : "LeaderCommit";
     const text =
       this.strength === "missing"
         ? `No field of ${method} behaves like ${meaning}, so the rules that need one cannot be checked.`
@@ -73,7 +73,7 @@ export class UnnamedField implements Inquiry {
   }
 
   get #names(): GivenFieldNames {
-    if (this.reading === "leaderCommit") return { leaderCommit: this.#field };
+    if (this.assumption === "leaderCommit") return { leaderCommit: this.#field };
     const lastLogTerm = this.#lastLogTerm;
     return { lastLogIndex: this.#field, ...(lastLogTerm !== undefined && { lastLogTerm }) };
   }

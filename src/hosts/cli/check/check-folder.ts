@@ -19,7 +19,7 @@ import {
   type FoundFiles,
   type FileNotice,
 } from "../../../sources/files/node/index.ts";
-import type { LogsRead } from "./reading-text.ts";
+import type { LogsRead } from "./read-summary.ts";
 
 /** A finding, or a notice about reading a file, as the terminal prints it. */
 export interface PrintedFinding {
@@ -71,7 +71,7 @@ export function checkFound(
   const read = lab.whatWasRead();
   return {
     files: lab.checked.length - read.dropped,
-    findings: [...readingFindings(found, linesFolder), ...findings].toSorted(inOrder),
+    findings: [...readErrorFindings(found, linesFolder), ...findings].toSorted(inOrder),
     causes: causesToPrint(lab).map(printed),
     accountsIn: (folder) => lab.accounts((file) => join(folder, named(file))),
     read,
@@ -105,7 +105,7 @@ export async function checksOnFolder(folder: string): Promise<readonly TraceChec
 }
 
 /** The files that were skipped or only partly read, and the mistakes in `raft-lines.json`. */
-export function readingFindings(
+export function readErrorFindings(
   { lines, notices }: Pick<FoundFiles, "lines" | "notices">,
   linesFolder = "",
 ): readonly PrintedFinding[] {

@@ -9,7 +9,7 @@ import {
 import { shownJson, type Severity } from "../../../sources/text/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import type { PrintedFinding } from "./check-folder.ts";
-import { readingText, type LogsRead } from "./reading-text.ts";
+import { formatReadSummary, type LogsRead } from "./read-summary.ts";
 
 export interface CheckReport extends LogsRead {
   /** The names of their files are paths from the folder that the user named. */
@@ -37,9 +37,9 @@ export function textReport(report: CheckReport, folder: string, isWhole = false)
   const said = files === 0 ? "nothing was checked" : counts;
   const looked = `${counted(files, "file")}${folders === undefined ? "" : ` in ${counted(folders, "folder")}`}`;
   // Programs read the first line, which says what was read if there is no finding. So the result follows it.
-  const reading = readingText(report);
-  const end = reading.indexOf("\n") + 1;
-  const summary = `${reading.slice(0, end)}${resultText(accounts)}${reading.slice(end)}`;
+  const readSummary = formatReadSummary(report);
+  const end = readSummary.indexOf("\n") + 1;
+  const summary = `${readSummary.slice(0, end)}${resultText(accounts)}${readSummary.slice(end)}`;
   const shown = (all: readonly PrintedFinding[]) => (isWhole ? all : folded(all));
   const list = findingsText(shown(causes), folder, "cause") + findingsText(shown(findings), folder);
   return `${list}${summary}${looked}: ${said}.\n`;

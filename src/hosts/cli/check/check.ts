@@ -20,7 +20,7 @@ import type { Terminal } from "../terminal.ts";
 import { checkFound, checksOnFolder, moved, type PrintedFinding } from "./check-folder.ts";
 import { countOf, jsonReport, textReport, type CheckReport } from "./check-report.ts";
 import { checksReport } from "./checks-report.ts";
-import { noLogsRead, readingText, withLogsRead } from "./reading-text.ts";
+import { formatReadSummary, noLogsRead, withLogsRead } from "./read-summary.ts";
 
 const checkHelp = `Usage: raft-lab check FOLDER_OR_FILES [--recursive] [--format text|json] [--all]
 
@@ -218,7 +218,7 @@ function print(
   { out, err }: Terminal,
 ): void {
   out(form === "json" ? jsonReport(outcome) : textReport(outcome, folder, form === "whole"));
-  if (form === "json") err(readingText(outcome));
+  if (form === "json") err(formatReadSummary(outcome));
 }
 
 function exitCodeOf(outcome: CheckReport, below: readonly string[], { err }: Terminal): number {
@@ -230,7 +230,7 @@ function exitCodeOf(outcome: CheckReport, below: readonly string[], { err }: Ter
 /** Why nothing was checked, and what to do about it. */
 function nothingChecked(outcome: CheckReport, below: readonly string[]): string {
   const { findings, skipped } = outcome;
-  const isTold = readingText(outcome) !== "";
+  const isTold = formatReadSummary(outcome) !== "";
   const sentences = [
     isTold || findings.length > 0
       ? "nothing was checked, for the reasons above."

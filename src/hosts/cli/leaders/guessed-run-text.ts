@@ -18,11 +18,11 @@ export function guessedRunText(
   const rows = aligned(
     quotes.map(({ file, line, text }, row) => {
       const told = leaderships[row];
-      const reading = told
+      const meaning = told
         ? [`${oneLine(told.leader)} leads`, `term ${told.term ?? "unknown"}`]
         : [];
       return [
-        ...reading,
+        ...meaning,
         formatLogLocation(file, line),
         shownText(text.replaceAll("\t", " "), maxQuoteLength),
       ];

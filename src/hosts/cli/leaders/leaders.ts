@@ -27,11 +27,11 @@ import {
   type SkippedFile,
 } from "../../../sources/files/node/index.ts";
 import { isArchive, listed } from "../../../sources/text/index.ts";
-import { readingFindings } from "../check/check-folder.ts";
+import { readErrorFindings } from "../check/check-folder.ts";
 import { foldersFrom } from "../folders.ts";
 import { accountsText, type AccountsOfLogs } from "./accounts-text.ts";
 import { leadersJson } from "./leaders-json.ts";
-import { readingText, withLogsRead, type LogsRead } from "../check/reading-text.ts";
+import { formatReadSummary, withLogsRead, type LogsRead } from "../check/read-summary.ts";
 import { findingsText } from "../check/check-report.ts";
 import type { Terminal } from "../terminal.ts";
 import { fail, pastLimitText, tooManyLinesText, unreadText, UsageError } from "../failure.ts";
@@ -110,7 +110,7 @@ async function leaders(
     const files = groups.length === 1 ? [] : logs.map(({ file }) => file);
     return accounts.length === 0 ? [] : [{ files, accounts }];
   });
-  const remarks = [...gathered.remarks, readingText(read)].join("");
+  const remarks = [...gathered.remarks, formatReadSummary(read)].join("");
   const accounts = told.flatMap((each) => each.accounts);
   if (isJson) terminal.out(leadersJson(accounts));
   if (accounts.length > 0) {
@@ -196,7 +196,7 @@ function taken(
   linesFolder: string,
   gathered: Gathered,
 ): readonly LabLog[] {
-  for (const finding of readingFindings(found, linesFolder)) {
+  for (const finding of readErrorFindings(found, linesFolder)) {
     gathered.remarks.add(findingsText([finding], folder));
   }
   for (const { notice } of found.notices) gathered.notices.push(notice);

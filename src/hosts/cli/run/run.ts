@@ -121,18 +121,18 @@ async function setupFor(
   terminal: Terminal,
 ): Promise<Setup | number> {
   const project = process.cwd();
-  let reading = await loadSetup(project, flags);
+  let loaded = await loadSetup(project, flags);
   // In `raft-lab run > raft-nodes.jsonc`, the shell makes an empty file before we start.
-  const isEmpty = reading?.kind === "mistaken" && reading.isEmpty === true;
-  if (isEmpty) reading = undefined;
-  if (reading === undefined && flags.command !== undefined) {
+  const isEmpty = loaded?.kind === "mistaken" && loaded.isEmpty === true;
+  if (isEmpty) loaded = undefined;
+  if (loaded === undefined && flags.command !== undefined) {
     if (flags.wire === undefined) {
       throw new UsageError(`specify how the nodes communicate: --wire ${wireNames.join("|")}`);
     }
-    reading = setupOfFlags(project, flags);
+    loaded = setupOfFlags(project, flags);
   }
-  if (reading?.kind === "read") return reading.setup;
-  if (reading !== undefined) throw new UsageError(...reading.mistakes.map(setupMistakeText));
+  if (loaded?.kind === "read") return loaded.setup;
+  if (loaded !== undefined) throw new UsageError(...loaded.mistakes.map(setupMistakeText));
   const { text } = await proposeSetup(project, findRaftosPythons);
   terminal.err(
     isEmpty

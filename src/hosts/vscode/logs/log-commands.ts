@@ -24,8 +24,8 @@ export async function checkLogs(
   const checked = await withProgressIfLong(title, () => language.checkFolder(folder.toString()));
   const { files, errors, warnings, read, skipped = [] } = checked;
   const teach = { label: l10n.t("Describe My Log Format"), command: "raftLab.teachForm" } as const;
-  const reading = [
-    ...(read === undefined ? [] : readingSentences(read)),
+  const readSummary = [
+    ...(read === undefined ? [] : readSummarySentences(read)),
     ...skippedSentence(skipped),
     ...(await archivesSentence(folder)),
   ];
@@ -34,7 +34,7 @@ export async function checkLogs(
       "Nothing was checked: {0} has no node files, and no log with node output that Raft Lab understands.",
       name,
     );
-    return refuse([text, ...reading].join(" "), teach);
+    return refuse([text, ...readSummary].join(" "), teach);
   }
   const counts = l10n.t(
     "Checked {0}. Files: {1}, errors: {2}, warnings: {3}.",
@@ -49,7 +49,7 @@ export async function checkLogs(
   const hasFailed = read !== undefined && read.failedTests.count + read.complaints.count > 0;
   notify(
     hasProblems || hasFailed ? "warning" : "information",
-    [counts, ...reading].join(" "),
+    [counts, ...readSummary].join(" "),
     offers,
   );
   return { folder: folder.fsPath, files, errors, warnings };
@@ -78,7 +78,7 @@ function mayTeachingHelp(read: WhatWasRead, skippedFiles: number): boolean {
   return hasUnread && read.gaps > 0 && !read.isTaught;
 }
 
-function readingSentences(read: WhatWasRead): readonly string[] {
+function readSummarySentences(read: WhatWasRead): readonly string[] {
   const { logs, runs, nodes, leaderships, understood, guesses, missed, failedTests, complaints } =
     read;
   const sentences = [

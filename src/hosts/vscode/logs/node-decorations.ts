@@ -30,7 +30,7 @@ export class NodeDecorations implements FileDecorationProvider, Disposable {
   readonly #changed = new EventEmitter<undefined>();
   readonly #disposables: Disposable[];
   /** The `cluster.json` files that are being read, by URI. VS Code asks for all files of a folder at once. */
-  readonly #reading = new Map<string, Promise<Names>>();
+  readonly #pendingReads = new Map<string, Promise<Names>>();
   #isWatching = false;
 
   readonly onDidChangeFileDecorations = this.#changed.event;
@@ -60,8 +60,8 @@ export class NodeDecorations implements FileDecorationProvider, Disposable {
   #namesIn(file: Uri): Promise<Names> {
     const key = file.toString();
     const names =
-      this.#reading.get(key) ?? readNames(file).finally(() => this.#reading.delete(key));
-    this.#reading.set(key, names);
+      this.#pendingReads.get(key) ?? readNames(file).finally(() => this.#pendingReads.delete(key));
+    this.#pendingReads.set(key, names);
     return names;
   }
 
@@ -77,7 +77,7 @@ export class NodeDecorations implements FileDecorationProvider, Disposable {
   }
 
   #forget(): void {
-    this.#reading.clear();
+    this.#pendingReads.clear();
     if (this.#isWatching) this.#changed.fire(undefined);
   }
 }

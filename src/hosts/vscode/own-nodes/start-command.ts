@@ -59,8 +59,8 @@ export async function startOwnNodes(raw: unknown, context: WindowContext): Start
   await workspace.saveAll(false);
   const { task } = fieldsOf(raw);
   if (typeof task === "number") return await startFrom(file, task, context);
-  const reading = await loadSetup(Uri.joinPath(file, "..").fsPath);
-  const tasks = reading?.kind === "read" ? (reading.setup.tasks?.all ?? []) : [];
+  const loaded = await loadSetup(Uri.joinPath(file, "..").fsPath);
+  const tasks = loaded?.kind === "read" ? (loaded.setup.tasks?.all ?? []) : [];
   const last = tasks.find((each) => each === lastSetupTask(context.extension));
   if (isAgain || tasks.length < 2) return await startFrom(file, last, context);
   const chosen = await pickOne({
@@ -79,16 +79,16 @@ async function startFrom(
   context: WindowContext,
   isPythonChosen = false,
 ): StartResult {
-  const reading = await loadSetup(Uri.joinPath(file, "..").fsPath, { task });
-  if (reading === undefined) {
+  const loaded = await loadSetup(Uri.joinPath(file, "..").fsPath, { task });
+  if (loaded === undefined) {
     return refuse(l10n.t("{0} does not exist.", workspace.asRelativePath(file)));
   }
-  if (reading.kind === "mistaken") {
-    const { mistakes } = reading;
+  if (loaded.kind === "mistaken") {
+    const { mistakes } = loaded;
     await showFile(file, mistakes[0]?.line);
     return refuse(mistakes.slice(0, 3).map(setupMistakeText).join(" "));
   }
-  const { setup } = reading;
+  const { setup } = loaded;
   const { globalState: memento, workspaceState } = context.extension;
   const agrees = async () => {
     const consent = await consentTo(setup, file, workspaceState);

@@ -61,7 +61,7 @@ function electedByQuorum(unchecked: string): ObservedDetector {
   return {
     id: "leader-elected-by-quorum",
     needs: ofMessages({
-      readings: ["voteGranted"],
+      assumptions: ["voteGranted"],
       all: ["votes"],
       occasions: ["elections", "leaderships"],
     }),

@@ -37,7 +37,7 @@ const maxRefusals = 50;
 export const upToDateLogGetsVote: ObservedDetector = {
   id: "up-to-date-log-gets-vote",
   needs: ofMessages({
-    readings: ["voteGranted", "lastLog", "success", "entries"],
+    assumptions: ["voteGranted", "lastLog", "success", "entries"],
     occasions: ["votes"],
     ending: isFailedTest,
   }),

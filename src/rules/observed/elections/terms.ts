@@ -9,7 +9,7 @@ import type { ObservedCluster } from "../model/observed-cluster.ts";
 /** Figure 2, both RPCs: reply false if term < currentTerm. */
 export const oldTermsAreRefused: ObservedDetector = {
   id: "old-terms-are-refused",
-  needs: ofMessages({ readings: ["voteGranted", "success"] }),
+  needs: ofMessages({ assumptions: ["voteGranted", "success"] }),
   watch(cluster) {
     const restarts = new RestartedTerms();
     return (fact, found) => {
@@ -32,7 +32,7 @@ export const oldTermsAreRefused: ObservedDetector = {
 /** Figure 2: currentTerm is persistent state. */
 export const observedTermsNeverGoBack: ObservedDetector = {
   id: "terms-never-go-back",
-  needs: ofMessages({ readings: ["voteGranted", "success"], occasions: ["restarts", "saves"] }),
+  needs: ofMessages({ assumptions: ["voteGranted", "success"], occasions: ["restarts", "saves"] }),
   watch(cluster) {
     const restarts = new RestartedTerms();
     /** What each node had saved when it crashed. A program that saves nothing yet need not keep its term. */
@@ -67,7 +67,7 @@ function whyForgotten(term: Term, numbers: readonly number[]): Omit<Allegation, 
 /** The same rule for nodes whose saves we do not see. They must keep their term at every restart. */
 export const restartKeepsTerm: ObservedDetector = {
   id: "terms-never-go-back",
-  needs: ofMessages({ readings: ["voteGranted", "success"], occasions: ["restarts"] }),
+  needs: ofMessages({ assumptions: ["voteGranted", "success"], occasions: ["restarts"] }),
   watch(cluster) {
     const restarts = new RestartedTerms();
     return (fact, found) => {

@@ -17,7 +17,7 @@ import { complains } from "../model/test-end.ts";
 export const refusalHasReason: ObservedDetector = {
   id: "refusal-has-reason",
   needs: ofMessages({
-    readings: ["voteGranted", "lastLog", "entries"],
+    assumptions: ["voteGranted", "lastLog", "entries"],
     occasions: ["votes"],
     ending: complaint("noLeader", "noAgreement"),
   }),

@@ -27,7 +27,7 @@ function voteIn(fact: ClusterFact, cluster: ObservedCluster): CallOf<"RequestVot
  */
 export const observedOneVotePerTerm: ObservedDetector = {
   id: "one-vote-per-term",
-  needs: ofMessages({ readings: ["voteGranted"], occasions: ["votes"] }),
+  needs: ofMessages({ assumptions: ["voteGranted"], occasions: ["votes"] }),
   watch(cluster) {
     const votes = new TermVotes<Call>();
     /** The nodes that have restarted since their last vote. */
@@ -61,7 +61,7 @@ export const observedOneVotePerTerm: ObservedDetector = {
  */
 export const candidateVotesForItself: ObservedDetector = {
   id: "candidate-votes-for-itself",
-  needs: ofMessages({ readings: ["voteGranted"], occasions: ["votes"] }),
+  needs: ofMessages({ assumptions: ["voteGranted"], occasions: ["votes"] }),
   watch(cluster) {
     const votes = new Map<string, Call>();
     const candidacies = new Map<string, Call>();
@@ -99,7 +99,7 @@ export const candidateVotesForItself: ObservedDetector = {
 export const voteIsSaved: ObservedDetector = {
   id: "vote-is-saved",
   needs: ofMessages({
-    readings: ["voteGranted", "savedVote"],
+    assumptions: ["voteGranted", "savedVote"],
     all: ["saved", "savedVote"],
     occasions: ["votes", "saves"],
   }),
@@ -170,7 +170,7 @@ function positionsOfVote(
 export const voteForUpToDateLog: ObservedDetector = {
   id: "vote-for-up-to-date-log",
   needs: ofMessages({
-    readings: ["voteGranted", "lastLog", "success", "entries"],
+    assumptions: ["voteGranted", "lastLog", "success", "entries"],
     occasions: ["votes", "entries"],
   }),
   watch(cluster) {

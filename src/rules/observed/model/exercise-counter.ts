@@ -1,6 +1,6 @@
 import type { Term } from "../../../raft/index.ts";
 import type { Call, ClusterFact, NodeNumber } from "./facts.ts";
-import type { Exercised } from "./readings.ts";
+import type { Exercised } from "./assumptions.ts";
 
 export const nothingExercised: Exercised = {
   tests: 0,

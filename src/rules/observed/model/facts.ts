@@ -1,7 +1,7 @@
 import type { Entry, LogIndex, Millis, Term } from "../../../raft/index.ts";
 import type { Answer, RecognisedVariables, TraceEvent } from "../../../trace/index.ts";
 import type { ProgramFault } from "./program-faults.ts";
-import type { EvidenceGap, ReadingFact } from "./readings.ts";
+import type { EvidenceGap, TranslationFact } from "./assumptions.ts";
 
 /**
  * Something that happened in a cluster that we watch from outside. A source decodes its calls and states into
@@ -34,7 +34,7 @@ export type UntimedFact<OwnCall = Call, OwnState = PersistedState> =
   /** In this order: the call is sent; its handler begins; its handler answers; the caller gets the result. */
   | { readonly kind: "called" | "arrived" | "answered" | "returned"; readonly call: OwnCall }
   | ServiceFact
-  | ReadingFact
+  | TranslationFact
   /** Only in virtual time: the node has released its lock, and a variable has changed. */
   | { readonly kind: "variablesRead"; readonly node: NodeNumber; readonly variables: ReadVariables }
   | { readonly kind: "saved"; readonly node: NodeNumber; readonly state: OwnState }

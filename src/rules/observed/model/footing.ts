@@ -4,31 +4,31 @@ import type { Call, ClusterFact } from "./facts.ts";
 import type { Needs } from "./needs.ts";
 import type { ObservedCluster } from "./observed-cluster.ts";
 import type {
-  ClusterReading,
+  AssumptionName,
+  ClusterAssumption,
   Coverage,
   EvidenceGap,
-  ReadingFact,
-  ReadingName,
+  TranslationFact,
   UnreadMessage,
-} from "./readings.ts";
+} from "./assumptions.ts";
 
 /** A program may put a key or an id into each name. Further names are counted together. */
 const maxNames = 8;
 
 const otherNames = { name: "…", text: "Messages with further names were not read." };
 
-/** What the findings can rest on: the readings of a program, and the gaps in the running test. */
+/** What the findings can rest on: the assumptions about a program, and the gaps in the running test. */
 export class Footing {
-  readonly #readings = new Map<string, ClusterReading>();
+  readonly #assumptions = new Map<string, ClusterAssumption>();
   /** The rules have taken wrong facts in this test, and remember them until it ends. */
-  readonly #revised = new Map<ReadingName, Hindrance>();
+  readonly #revised = new Map<AssumptionName, Hindrance>();
   /** The first gap of each kind in this test. */
   readonly #gaps = new Map<string, EvidenceGap>();
   readonly #unread = new Map<string, Coverage["unread"][number]>();
   #cut: Hindrance | undefined;
 
-  get guesses(): readonly ClusterReading[] {
-    return [...this.#readings.values()].filter(({ strength }) => strength === "guessed");
+  get guesses(): readonly ClusterAssumption[] {
+    return [...this.#assumptions.values()].filter(({ strength }) => strength === "guessed");
   }
 
   /** The unread messages of this test. */
@@ -47,8 +47,8 @@ export class Footing {
     this.#unread.clear();
   }
 
-  state(fact: ReadingFact): void {
-    if (fact.kind === "read") this.#read(fact.reading, fact.isRevised === true);
+  state(fact: TranslationFact): void {
+    if (fact.kind === "read") this.#read(fact.assumption, fact.isRevised === true);
     else if (fact.kind === "cut") this.#cut ??= fact.why;
     else if (fact.kind === "leftOut") this.#note(fact.gap);
     else this.#skip(fact.message);
@@ -73,27 +73,27 @@ export class Footing {
   }
 
   /** A gap that has kept values from the rule. The rule has checked the rest. */
-  leftOut({ readings }: Needs): Hindrance | undefined {
+  leftOut({ assumptions }: Needs): Hindrance | undefined {
     return [...this.#gaps.values()].find((gap) => {
-      return gap.readings?.some((name) => readings.includes(name));
+      return gap.assumptions?.some((name) => assumptions.includes(name));
     });
   }
 
-  ruling({ readings: names }: Needs, excuses: readonly Hindrance[]): Ruling {
-    const readings = [...this.#readings.values()].filter(({ name }) => names.includes(name));
+  ruling({ assumptions: names }: Needs, excuses: readonly Hindrance[]): Ruling {
+    const assumptions = [...this.#assumptions.values()].filter(({ name }) => names.includes(name));
     const revised = names.flatMap((name) => this.#revised.get(name) ?? []);
-    return decide(readings, [...revised, ...excuses]);
+    return decide(assumptions, [...revised, ...excuses]);
   }
 
-  #read(reading: ClusterReading, isRevised: boolean): void {
-    this.#readings.set(`${reading.name} ${reading.subject ?? ""}`, reading);
+  #read(assumption: ClusterAssumption, isRevised: boolean): void {
+    this.#assumptions.set(`${assumption.name} ${assumption.subject ?? ""}`, assumption);
     if (!isRevised) return;
-    const text = `Raft Lab changed how it interprets the messages during a test. ${reading.text}`;
-    this.#revised.set(reading.name, { ...reading, text });
+    const text = `Raft Lab changed how it interprets the messages during a test. ${assumption.text}`;
+    this.#revised.set(assumption.name, { ...assumption, text });
   }
 
   #note(gap: EvidenceGap): void {
-    const key = `${gap.mayBe.join()} ${gap.readings?.join()}`;
+    const key = `${gap.mayBe.join()} ${gap.assumptions?.join()}`;
     if (!this.#gaps.has(key)) this.#gaps.set(key, gap);
   }
 
@@ -115,7 +115,7 @@ function unreadVoteIn(fact: ClusterFact): EvidenceGap | undefined {
   const call = callIn(fact, "returned", "RequestVote");
   if (call?.returned?.isOk !== true || !hasUnreadReply(call)) return undefined;
   const text = `Raft Lab could not read whether some replies to ${call.method} grant the vote.`;
-  return { text, about: call.method, mayBe: ["votes"], readings: ["voteGranted"] };
+  return { text, about: call.method, mayBe: ["votes"], assumptions: ["voteGranted"] };
 }
 
 /** A node may have accepted entries, and we cannot tell which ones. */
@@ -124,11 +124,11 @@ function hiddenEntriesIn(fact: ClusterFact): EvidenceGap | undefined {
   if (call === undefined || isHeartbeat(call)) return undefined;
   if (hasUnreadReply(call)) {
     const text = `Raft Lab could not read whether some replies to ${call.method} accept the entries.`;
-    return { text, about: call.method, mayBe: ["successes"], readings: ["success"] };
+    return { text, about: call.method, mayBe: ["successes"], assumptions: ["success"] };
   }
   if (call.reply?.isGranted === false || call.request.prevLogIndex !== undefined) return undefined;
   const text = `Raft Lab could not tell at which index some entries of ${call.method} belong.`;
-  return { text, about: call.method, mayBe: ["successes"], readings: ["entries"] };
+  return { text, about: call.method, mayBe: ["successes"], assumptions: ["entries"] };
 }
 
 /** The term and the vote are two numbers, unless the vote is saved in a form that we do not know. */
@@ -147,5 +147,5 @@ function unplacedLogIn(fact: ClusterFact, cluster: ObservedCluster): EvidenceGap
   if (state === undefined || state.placed !== undefined) return undefined;
   const text =
     "In some saved states, Raft Lab has found no log, or cannot tell at which index it begins.";
-  return { text, mayBe: [], readings: ["savedLog"] };
+  return { text, mayBe: [], assumptions: ["savedLog"] };
 }

@@ -1,12 +1,12 @@
 import type { ClusterFact, TesterComplaint } from "./facts.ts";
 import type { CheckedVariable } from "./node-variables.ts";
 import type { ObservedCluster } from "./observed-cluster.ts";
-import type { Exercised, FactSubject, ReadingName } from "./readings.ts";
+import type { AssumptionName, Exercised, FactSubject } from "./assumptions.ts";
 import { complains } from "./test-end.ts";
 
 /** What the findings of a detector rest on, and when it has something to check. */
 export interface Needs {
-  readonly readings: readonly ReadingName[];
+  readonly assumptions: readonly AssumptionName[];
   /** It must have seen all of these since the test began, because one more could excuse a node. */
   readonly all: readonly FactSubject[];
   /** It has nothing to check unless all of these happen in a test. */
@@ -19,13 +19,13 @@ export interface Needs {
 
 /** For a detector of the program's faults, or of what the service is told. It reads no message. */
 export function withoutMessages(needs: Partial<Needs> = {}): Needs {
-  return { readings: [], all: [], occasions: [], ...needs };
+  return { assumptions: [], all: [], occasions: [], ...needs };
 }
 
 /** Each detector of messages needs their kinds and terms. Any of them may bring a node into a newer term. */
-export function ofMessages({ readings = [], all = [], ...rest }: Partial<Needs> = {}): Needs {
+export function ofMessages({ assumptions = [], all = [], ...rest }: Partial<Needs> = {}): Needs {
   return {
-    readings: ["message", "term", ...readings],
+    assumptions: ["message", "term", ...assumptions],
     all: ["RequestVote", "AppendEntries", "InstallSnapshot", ...all],
     occasions: ["requests"],
     ...rest,
@@ -34,14 +34,14 @@ export function ofMessages({ readings = [], all = [], ...rest }: Partial<Needs> 
 
 /** For a detector that compares the entries that a node has accepted with its saved log. */
 export const ofSavedLogs = ofMessages({
-  readings: ["success", "entries", "savedLog"],
+  assumptions: ["success", "entries", "savedLog"],
   all: ["saved"],
   occasions: ["entries", "saves"],
 });
 
 /** For a detector that counts the nodes that hold a committed entry. */
 export const ofHolders = ofMessages({
-  readings: ["success", "entries", "leaderCommit"],
+  assumptions: ["success", "entries", "leaderCommit"],
   all: ["entries", "successes"],
   occasions: ["commits"],
 });

@@ -13,7 +13,7 @@ import { observedNodesText } from "./stall.ts";
 export const commandIsAgreedOn: ObservedDetector = {
   id: "command-is-agreed-on",
   needs: ofMessages({
-    readings: ["success", "entries", "leaderCommit"],
+    assumptions: ["success", "entries", "leaderCommit"],
     ending: complaint("noAgreement"),
   }),
   watch(cluster) {

@@ -13,7 +13,7 @@ const longSilence = { min: 6000, firstTimeouts: 3 };
 export const candidateTriesAgain: ObservedDetector = {
   id: "timeout-starts-election",
   needs: ofMessages({
-    readings: ["voteGranted"],
+    assumptions: ["voteGranted"],
     all: ["PreVote", "otherMessage"],
     occasions: ["elections"],
     ending: (end, cluster) => lostElection(end, cluster) !== undefined,

@@ -5,7 +5,7 @@ import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { ClusterFact, NodeNumber, Request, TesterComplaint } from "../model/facts.ts";
 import { ofMessages } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import type { ReadingName } from "../model/readings.ts";
+import type { AssumptionName } from "../model/assumptions.ts";
 import {
   exchangesOf,
   progressTimeoutMillis,
@@ -28,7 +28,7 @@ export type StallExplanation = (
  */
 export function stallDetector(
   id: ObservedDetector["id"],
-  readings: readonly ReadingName[],
+  assumptions: readonly AssumptionName[],
   kinds: readonly TesterComplaint["kind"][],
   explain: StallExplanation,
 ): ObservedDetector {
@@ -39,7 +39,7 @@ export function stallDetector(
   return {
     id,
     needs: ofMessages({
-      readings,
+      assumptions,
       all: ["PreVote", "otherMessage"],
       occasions: [],
       ending: (end, cluster) => calmBefore(end, cluster) !== undefined,

@@ -29,7 +29,7 @@ const waitLonger = "The lab allows ten, so the leader must wait longer between t
 export const messagesAreFew: ObservedDetector = {
   id: "messages-are-few",
   needs: withoutMessages({
-    readings: ["message"],
+    assumptions: ["message"],
     occasions: ["requests"],
     ending: complaint("tooManyMessages", "tooManyBytes"),
   }),

@@ -17,7 +17,7 @@ import { AcknowledgedLogs, type Acknowledgement } from "./acknowledged-logs.ts";
 export const restartKeepsLog: ObservedDetector = {
   id: "log-survives-restart",
   needs: ofMessages({
-    readings: ["voteGranted", "lastLog", "success", "entries"],
+    assumptions: ["voteGranted", "lastLog", "success", "entries"],
     occasions: ["restarts", "entries"],
   }),
   watch(cluster) {
@@ -72,7 +72,7 @@ function lossIn(fact: ClusterFact, logs: AcknowledgedLogs) {
 export const voteRespectsAcknowledged: ObservedDetector = {
   id: "vote-for-up-to-date-log",
   needs: ofMessages({
-    readings: ["voteGranted", "lastLog", "success", "entries"],
+    assumptions: ["voteGranted", "lastLog", "success", "entries"],
     occasions: ["votes", "entries"],
   }),
   watch(cluster) {

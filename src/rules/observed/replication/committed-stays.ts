@@ -26,7 +26,7 @@ interface Uncommitted {
 /** A leader says that an entry is committed, and a later one sends another entry in its place. Needs no reply. */
 export const observedCommittedStays: ObservedDetector = {
   id: "committed-stays",
-  needs: ofMessages({ readings: ["entries", "leaderCommit"], occasions: ["commits"] }),
+  needs: ofMessages({ assumptions: ["entries", "leaderCommit"], occasions: ["commits"] }),
   watch() {
     const committed = new Map<LogIndex, { readonly entry: Entry; readonly commit: Commit }>();
     const leaders = new Map<NodeNumber, Uncommitted>();

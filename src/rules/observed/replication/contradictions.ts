@@ -16,7 +16,7 @@ function audited(id: LogMistake["rule"]): ObservedDetector {
   return {
     id,
     needs: ofMessages({
-      readings: ["success", "entries"],
+      assumptions: ["success", "entries"],
       all: ["entries", "otherMessage"],
       ending: isFailedTest,
     }),

@@ -19,7 +19,10 @@ const recentRequests = 8;
  */
 export const followerCommitsWhatMatches: ObservedDetector = {
   id: "follower-commits-what-matches",
-  needs: ofMessages({ readings: ["success", "entries", "leaderCommit"], occasions: ["commits"] }),
+  needs: ofMessages({
+    assumptions: ["success", "entries", "leaderCommit"],
+    occasions: ["commits"],
+  }),
   watch(cluster) {
     const requests = new Map<NodeNumber, readonly PlacedAppend[]>();
     const applied = remembered<LogIndex, { command: string; stale: ObservedFinding | undefined }>();

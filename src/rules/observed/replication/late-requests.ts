@@ -12,7 +12,7 @@ import { AcknowledgedLogs } from "./acknowledged-logs.ts";
  */
 export const lateRequestKeepsAcknowledged: ObservedDetector = {
   id: "late-request-keeps-log",
-  needs: ofMessages({ readings: ["success", "entries"], occasions: ["entries"] }),
+  needs: ofMessages({ assumptions: ["success", "entries"], occasions: ["entries"] }),
   watch() {
     const logs = new AcknowledgedLogs();
     /** The requests that follow an acknowledged entry, each with the end of the shorter request before it. */

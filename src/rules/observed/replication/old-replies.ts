@@ -54,7 +54,10 @@ const beforePanic: Millis = 500;
  */
 export const oldRepliesAreDropped: ObservedDetector = {
   id: "old-replies-are-dropped",
-  needs: ofMessages({ readings: ["success", "entries", "leaderCommit"], occasions: ["entries"] }),
+  needs: ofMessages({
+    assumptions: ["success", "entries", "leaderCommit"],
+    occasions: ["entries"],
+  }),
   watch(cluster) {
     const leaderships = new Leaderships();
     /** The last old success of each leader for entries beyond its log. */

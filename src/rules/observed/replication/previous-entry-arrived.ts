@@ -11,7 +11,11 @@ import { ofMessages } from "../model/needs.ts";
  */
 export const previousEntryHasArrived: ObservedDetector = {
   id: "previous-entry-is-checked",
-  needs: ofMessages({ readings: ["success", "entries"], all: ["entries"], occasions: ["entries"] }),
+  needs: ofMessages({
+    assumptions: ["success", "entries"],
+    all: ["entries"],
+    occasions: ["entries"],
+  }),
   watch() {
     /** For each entry, by its term and index: the nodes that have got or sent it, with a bit for each. */
     const holders = new Map<Term, Map<LogIndex, number>>();

@@ -12,7 +12,7 @@ import { complains } from "../model/test-end.ts";
 export const receivedSnapshotIsApplied: ObservedDetector = {
   id: "received-snapshot-is-applied",
   needs: ofMessages({
-    readings: ["lastIncluded"],
+    assumptions: ["lastIncluded"],
     occasions: ["snapshots"],
     ending: complaint("badSnapshot", "applyOrder"),
   }),

@@ -14,7 +14,7 @@ const maxEvents = 1000;
 /** §5.3: two entries with the same index and term have the same command. */
 export const observedLogMatching: ObservedDetector = {
   id: "log-matching",
-  needs: ofMessages({ readings: ["entries"], occasions: ["entries"] }),
+  needs: ofMessages({ assumptions: ["entries"], occasions: ["entries"] }),
   watch() {
     /** A whole call, with its reply and its other entries, would take many times the memory. */
     const known = remembered<string, { readonly entry: Entry } & Pick<Call, "from">>();

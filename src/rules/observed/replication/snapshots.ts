@@ -192,7 +192,7 @@ function setback(
 export const snapshotTrimsLog: ObservedDetector = {
   id: "snapshot-trims-log",
   needs: withoutMessages({
-    readings: ["savedLog"],
+    assumptions: ["savedLog"],
     all: ["saved"],
     occasions: ["snapshots"],
     ending: complaint("logTooLarge"),

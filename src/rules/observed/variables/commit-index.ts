@@ -102,7 +102,11 @@ export const commitIndexIsOfOwnTerm: ObservedDetector = {
 /** Figure 2: a follower sets commitIndex = min(leaderCommit, index of last new entry). */
 export const followerCommitsWhatIsTold: ObservedDetector = {
   id: "follower-commits-what-is-told",
-  needs: ofMessages({ readings: ["entries", "leaderCommit"], occasions: ["commits"], variables }),
+  needs: ofMessages({
+    assumptions: ["entries", "leaderCommit"],
+    occasions: ["commits"],
+    variables,
+  }),
   watch(cluster) {
     const acknowledgements = new Acknowledgements(cluster);
     /** The newest term in which each node has sent AppendEntries, and in which it has got one. */

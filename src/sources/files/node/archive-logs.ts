@@ -35,7 +35,7 @@ export async function archiveLogs(
   maxBytes: number = inputLimits.maxArchiveBytes,
 ): Promise<ArchiveLogs> {
   let measured: Promise<FileNotice | null> | undefined;
-  const reading = new ArchiveReading(forms, options, async (bytesRead) => {
+  const reader = new ArchiveReader(forms, options, async (bytesRead) => {
     if (bytesRead > maxBytes) return tooManyBytes;
     // Measuring unpacks a tar a second time, so it waits until the logs turn out to be large.
     if (bytesRead > maxBytes / 200) measured ??= measuredExcess(path, maxBytes, options);
@@ -43,21 +43,21 @@ export async function archiveLogs(
   });
   try {
     for await (const member of membersOf(path, smallPieceBytes, options)) {
-      await reading.take(member);
-      if (reading.excess !== null) return refused(reading.excess);
+      await reader.take(member);
+      if (reader.excess !== null) return refused(reader.excess);
       if (options.budget?.isExceeded === true) break;
     }
   } catch (error) {
     if (error instanceof TooManyMembers) return refused({ kind: "manyMembers" });
     const isOfSystem = error instanceof Error && "syscall" in error;
-    reading.tell(
+    reader.tell(
       "",
       isOfSystem
         ? { kind: "unreadable", error: errorName(error) }
         : { kind: "archive", why: "damaged" },
     );
   }
-  return reading.result();
+  return reader.result();
 }
 
 class TooManyMembers extends Error {}
@@ -142,7 +142,7 @@ function isGzipped(name: string): boolean {
 type ExcessAt = (bytesRead: number) => Promise<FileNotice | null>;
 
 /** Reads each member of one archive, or notes why it does not. */
-class ArchiveReading {
+class ArchiveReader {
   readonly #logs = new Map<string, ReadLog | null>();
   readonly #notices: LeftOut[] = [];
   readonly #otherFiles: string[] = [];

@@ -228,7 +228,7 @@ async function readText(
   forms: readonly LineForm[],
   { goesOn, budget }: Budgeted,
 ): Promise<ReadLog | null> {
-  const reading = new Reading(forms, budget);
+  const reader = new LogReader(forms, budget);
   let rest = "";
   /** This much of `rest` was read already. It is kept because it shows whether the text has columns. */
   let done = 0;
@@ -243,14 +243,14 @@ async function readText(
       // `join` makes a flat string, whose characters are read faster than those of a sum.
       const text = [rest, piece].join("");
       const end = Math.max(done, endOfWholeLines(text));
-      if (end > done) reading.take(text, done, end);
+      if (end > done) reader.take(text, done, end);
       const kept = end <= charactersAround ? 0 : text.indexOf("\n", end - charactersAround) + 1;
       [rest, done] = [text.slice(kept), end - kept];
       if (rest.length - done > inputLimits.maxLineBytes) {
-        longLines.add(reading.lineNumber);
+        longLines.add(reader.lineNumber);
         [rest, done] = ["", 0];
       }
-      if (budget.isExceeded || (await goesOn?.(reading, bytes.length)) === false) break;
+      if (budget.isExceeded || (await goesOn?.(reader, bytes.length)) === false) break;
     }
   } catch (error) {
     damage = damageOf(error);
@@ -258,10 +258,10 @@ async function readText(
   if (isEmpty) damage ??= { kind: "empty" };
   // The last line before a damage may be cut, as "term 1" of "term 12".
   const last = damage === null ? `${rest}\n` : rest.slice(0, rest.lastIndexOf("\n") + 1);
-  reading.take(last, done, last.length);
+  reader.take(last, done, last.length);
   if (budget.isExceeded)
     return unreadLog(name, forms, { kind: "tooManyLines", limit: budget.limit });
-  const read = reading.result(name, damage);
+  const read = reader.result(name, damage);
   if (read === null || read.notice !== null) return read;
   const [line] = longLines;
   if (line !== undefined) {
@@ -313,7 +313,7 @@ export function damageOf(error: unknown): FileNotice {
   return name.startsWith("Z_") ? { kind: "damaged" } : { kind: "unreadable", error: name };
 }
 
-class Reading implements ReadSoFar {
+class LogReader implements ReadSoFar {
   unread: string | null = null;
   readonly #quotes = new Map<number, string>();
   readonly #kept = new StatementCollector();

@@ -1,7 +1,7 @@
-import type { ReadingFact } from "../../../rules/observed/index.ts";
+import type { TranslationFact } from "../../../rules/observed/index.ts";
 
 /** The request may have been of any kind, and may have changed the node's term, vote and log. */
-export const unrecordedRequest: ReadingFact = {
+export const unrecordedRequest: TranslationFact = {
   kind: "leftOut",
   gap: {
     text: "The handlers have run more often than the recording has requests.",

@@ -25,7 +25,7 @@ interface OpenCall {
 
 const full = "The recording reached its size limit. It does not show what happened after that.";
 
-/** The rules wait at most this long for the evidence that decides between two readings. */
+/** The rules wait at most this long for the evidence that decides between two assumptions. */
 const maxDoubtMillis: Millis = 1000;
 
 /** Turns records into facts. It finds out which node calls which, and gives the calls the paper's names. */
@@ -80,7 +80,7 @@ export class Interpreter {
     return this.#unsureSince !== undefined;
   }
 
-  /** No more evidence will come in time. Makes the facts so far final, and returns the readings that result. */
+  /** No more evidence will come in time. Makes the facts so far final, and returns the assumptions that result. */
   settle(): readonly ObservedFact[] {
     if (!this.isUnsure) return [];
     this.#unsureSince = undefined;

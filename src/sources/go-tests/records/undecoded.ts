@@ -1,4 +1,4 @@
-import type { FactSubject, ReadingFact } from "../../../rules/observed/index.ts";
+import type { FactSubject, TranslationFact } from "../../../rules/observed/index.ts";
 import { deepestValue } from "./gob.ts";
 import type { Blob } from "./records.ts";
 
@@ -9,7 +9,7 @@ export function undecoded(
   name: string,
   { bytes }: Blob,
   mayBe: readonly FactSubject[],
-): ReadingFact {
+): TranslationFact {
   const text = `Raft Lab could not decode a ${name}. It reads Go's gob encoding, with values up to ${deepestValue} levels deep.`;
   const example = `${bytes.length}-byte value that begins with ${bytes.toString("hex", 0, shownBytes)}`;
   return { kind: "unread", message: { name, text, example, mayBe } };

@@ -15,7 +15,7 @@ import type { InsightSource } from "../records/insight-reader.ts";
 import type { WholeSeed } from "../request/seed.ts";
 import { recordingName } from "../running/run-tests.ts";
 import { runSeed, type VirtualProgram } from "../running/virtual-program.ts";
-import { ReadingBudget, type Depth } from "./reading-budget.ts";
+import { RecordingBudget, type Depth } from "./recording-budget.ts";
 import { lengthOf } from "./replay-notice.ts";
 
 /** What one core needs to try seeds. */
@@ -81,7 +81,7 @@ export async function seedTrier(seedEnvironment: SeedEnvironment, signal: AbortS
     // `all` and `tests` only name the line of a print, and a search shows no print.
     source: { raft, all: raft, tests: "", statements: program.statements },
   };
-  const budget = new ReadingBudget(lab.folder !== lab.raftFolder);
+  const budget = new RecordingBudget(lab.folder !== lab.raftFolder);
   const tryAt = async (seed: WholeSeed, depth: Depth, onRefused?: () => void) => {
     const folder = await mkdtemp(join(seedEnvironment.folder, "seed-"));
     const begin = performance.now();

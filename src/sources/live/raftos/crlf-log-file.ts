@@ -6,7 +6,7 @@ import {
   openRegular,
   readAt,
   renamePatiently,
-  tellOfReading,
+  reportBytesRead,
   temporaryBeside,
   writeAt,
 } from "../../../platform/node/index.ts";
@@ -65,7 +65,7 @@ async function* piecesOf(path: string, file: FileHandle): AsyncIterable<Buffer> 
   for (let position = 0; ; position += pieceBytes) {
     const piece = Buffer.allocUnsafe(pieceBytes);
     const length = await readAt(file, position, piece);
-    tellOfReading(path, 0);
+    reportBytesRead(path, 0);
     yield piece.subarray(0, length);
     if (length < pieceBytes) return;
   }

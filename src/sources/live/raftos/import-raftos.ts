@@ -87,7 +87,7 @@ interface ReadNode {
   readonly entries: readonly Entry[];
 }
 
-interface Reading {
+interface ReadContext {
   readonly folder: string;
   /** The names of all files of raftos in the folder. */
   readonly names: ReadonlySet<string>;
@@ -121,15 +121,15 @@ function byHostAndPort(one: string, other: string): number {
 }
 
 /** Reads the files of one node. Adds a problem for each file that we cannot use. */
-async function readNode(reading: Reading): Promise<ReadNode> {
-  const { address, addresses, problems } = reading;
+async function readNode(context: ReadContext): Promise<ReadNode> {
+  const { address, addresses, problems } = context;
   const stem = address.replace(":", "_");
   const logName = `${stem}.log`;
   const storageName = `${stem}.storage`;
 
   const before = problems.length;
-  const entries = await readLog(reading, logName);
-  const storage = await readStorage(reading, storageName);
+  const entries = await readLog(context, logName);
+  const storage = await readStorage(context, storageName);
   const tell = (reason: string): void => {
     problems.push({ file: storageName, line: 1, reason });
   };
@@ -149,15 +149,15 @@ async function readNode(reading: Reading): Promise<ReadNode> {
  * Reads the term and the vote. If the file is missing or empty, the node has seen no term yet,
  * as in raftos.
  */
-async function readStorage(reading: Reading, name: string): Promise<RaftosStorage> {
+async function readStorage(context: ReadContext, name: string): Promise<RaftosStorage> {
   const nothing: RaftosStorage = { term: 0, votedFor: null };
-  const bytes = await readFile(reading, name, storageLimit);
+  const bytes = await readFile(context, name, storageLimit);
   if (bytes === undefined) return nothing;
   const text = textOf(bytes);
   const decoded: Decoded<RaftosStorage> =
     text === undefined ? { kind: "bad", reason: binary } : decodeStorage(text);
   if (decoded.kind === "good") return decoded.value;
-  reading.problems.push({ file: name, line: 1, reason: decoded.reason });
+  context.problems.push({ file: name, line: 1, reason: decoded.reason });
   return nothing;
 }
 
@@ -165,9 +165,9 @@ const storageLimit = 64 * 1024;
 const logLimit = 512 * 1024 * 1024;
 
 /** Reads the entries up to the first problem. */
-async function readLog(reading: Reading, name: string): Promise<readonly Entry[]> {
+async function readLog(context: ReadContext, name: string): Promise<readonly Entry[]> {
   const entries: Entry[] = [];
-  const bytes = await readFile(reading, name, logLimit);
+  const bytes = await readFile(context, name, logLimit);
   if (bytes === undefined) return entries;
 
   const pace = new Pace();
@@ -177,7 +177,7 @@ async function readLog(reading: Reading, name: string): Promise<readonly Entry[]
     const end = newline === -1 ? bytes.length : newline;
     const decoded = decodeEntry(bytes.subarray(start, end), newline === -1, lastTerm);
     if (decoded.kind === "bad") {
-      reading.problems.push({ file: name, line, reason: decoded.reason });
+      context.problems.push({ file: name, line, reason: decoded.reason });
       return entries;
     }
     entries.push(decoded.value);
@@ -225,7 +225,7 @@ function textOf(bytes: Uint8Array): string | undefined {
  * The bytes of a file; undefined if it does not exist or we cannot use it. The second case adds a problem.
  */
 async function readFile(
-  { folder, names, problems }: Reading,
+  { folder, names, problems }: ReadContext,
   name: string,
   limit: number,
 ): Promise<Buffer | undefined> {

@@ -1,7 +1,7 @@
 import type { FileHandle } from "node:fs/promises";
 import { crc32 } from "node:zlib";
 import { entryAt, type Log, type LogIndex } from "../../../raft/index.ts";
-import { tellOfReading, readAt } from "../../../platform/node/index.ts";
+import { readAt, reportBytesRead } from "../../../platform/node/index.ts";
 import { linesFrom } from "./log-file-lines.ts";
 import { Pace } from "../../../platform/index.ts";
 import type { LogFileBeginning } from "../wal-follower.ts";
@@ -47,7 +47,7 @@ export async function beginsWith(
   for (let position = 0; position < bytes; position += bytesAtOnce) {
     const buffer = Buffer.allocUnsafe(Math.min(bytesAtOnce, bytes - position));
     if ((await readAt(file, position, buffer)) < buffer.length) return false;
-    tellOfReading(path, buffer.length);
+    reportBytesRead(path, buffer.length);
     found = crc32(buffer, found);
   }
   return found === crc;

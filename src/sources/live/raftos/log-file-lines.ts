@@ -1,6 +1,6 @@
 import type { FileHandle } from "node:fs/promises";
 import { entryAt, firstDifference, type Entry, type Log } from "../../../raft/index.ts";
-import { tellOfReading, readAt } from "../../../platform/node/index.ts";
+import { readAt, reportBytesRead } from "../../../platform/node/index.ts";
 import { logLine } from "./raftos-format.ts";
 import type { LogFileBeginning } from "../wal-follower.ts";
 
@@ -49,7 +49,7 @@ export async function endsIfPrefix(
     const expected = Buffer.from(lines.join(""));
     const actual = Buffer.allocUnsafe(Math.min(expected.length, size - position));
     const length = await readAt(file, position, actual);
-    tellOfReading(path, length);
+    reportBytesRead(path, length);
     if (!expected.subarray(0, length).equals(actual.subarray(0, length))) return undefined;
     let end = position;
     for (const line of lines) {

@@ -18,18 +18,18 @@ import {
   type OnNotice,
 } from "../derived-file.ts";
 import {
+  createRegular,
   find,
   holdOver,
-  tellOfReading,
-  createRegular,
   isPresence,
   isSameFile,
   openRegular,
   readAt,
+  reportBytesRead,
+  retryWhileHeld,
   writeAt,
   writeAtEnd,
   type Access,
-  retryWhileHeld,
 } from "../../../platform/node/index.ts";
 import { FileGuard } from "../file-guard.ts";
 import { beginsWith, nothingBefore } from "./log-file-beginning.ts";
@@ -353,7 +353,7 @@ export class RaftosLogFile {
     const { log } = this.#content;
     const isFirst = this.#ends.last === log.start;
     while (this.#ends.last < lastIndex(log)) {
-      tellOfReading(this.#path, 0);
+      reportBytesRead(this.#path, 0);
       await this.#append(linesFrom(this.#ends.last + 1, (index) => entryAt(log, index)));
     }
     await this.#leave(isFirst && this.#ends.end > 0);

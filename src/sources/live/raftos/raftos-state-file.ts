@@ -15,7 +15,7 @@ import {
 } from "../../../raft/index.ts";
 import type { Notice } from "../../../trace/index.ts";
 import { completed, keepAside, type OnNotice } from "../derived-file.ts";
-import { find, tellOfReading, openRegular } from "../../../platform/node/index.ts";
+import { find, openRegular, reportBytesRead } from "../../../platform/node/index.ts";
 import { Pace, paced } from "../../../platform/index.ts";
 import { WholeFile } from "./whole-file.ts";
 
@@ -74,7 +74,7 @@ export class RaftosStateFile {
     onNotice: OnNotice,
   ): Promise<OpenedStateFile> {
     const found = await find(readState(path, source));
-    const pace = new Pace(() => tellOfReading(path, 0));
+    const pace = new Pace(() => reportBytesRead(path, 0));
     const held = found.kind === "found" ? await lastHeld(found.value, source, pace) : undefined;
     const isWrong = found.kind !== "absent" && held === undefined;
     const notice = isWrong ? await keepAside(path) : undefined;

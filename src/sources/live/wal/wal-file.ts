@@ -14,16 +14,16 @@ import {
 } from "../../../raft/index.ts";
 import type { Notice } from "../../../trace/index.ts";
 import {
-  isAbsence,
+  heldTimeoutMillis,
   holdOver,
-  tellOfReading,
+  isAbsence,
   openRegular,
   readAt,
-  writeAt,
-  writeDurably,
+  reportBytesRead,
   syncFolder,
+  writeAt,
   writeAtomically,
-  heldTimeoutMillis,
+  writeDurably,
 } from "../../../platform/node/index.ts";
 import { keepAside, keepAsideIfThere } from "../derived-file.ts";
 import { markOf } from "../file-guard.ts";
@@ -174,7 +174,7 @@ export class WalFile implements FollowedWal {
       return { kind: "missing" };
     }
     try {
-      const recovery = await readOpen(file, owner, (bytes) => tellOfReading(path, bytes), known);
+      const recovery = await readOpen(file, owner, (bytes) => reportBytesRead(path, bytes), known);
       if (recovery.kind !== "recovered") {
         await file.close();
         return recovery;

@@ -300,17 +300,16 @@ export function eventIn(sentence: Sentence): ReadEvent | null {
   if (holds(words, "if")) return null;
   const isPreVote = holds(words, "prevote");
   const first = words.find(({ word }) => !/^(?:NODE|->|,|event)$/.test(word));
-  let best: { readonly reading: ReadEvent; readonly rank: number } | null = null;
+  let best: { readonly event: ReadEvent; readonly rank: number } | null = null;
   for (const [at, token] of words.entries()) {
     // A name from the code is an event only at the start. `got a lock in startElection` starts nothing.
     if (token.isCode && token.start !== first?.start && token.word !== "new") continue;
     for (const { phrase, rule, rank } of phrasesByWord.get(token.word) ?? []) {
       if (rank >= (best?.rank ?? rules.length)) break;
       const end = endOfPhrase(phrase, words, at);
-      const reading = end === -1 ? null : rule.read(new Clause(sentence, at, end));
-      if (reading !== null && (!isPreVote || reading.said.kind === "asks"))
-        best = { reading, rank };
+      const event = end === -1 ? null : rule.read(new Clause(sentence, at, end));
+      if (event !== null && (!isPreVote || event.said.kind === "asks")) best = { event, rank };
     }
   }
-  return best?.reading ?? null;
+  return best?.event ?? null;
 }

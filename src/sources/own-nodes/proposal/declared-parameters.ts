@@ -77,7 +77,7 @@ export function declaredVariablesIn(
   { code }: NodeProgram,
   files: readonly ProjectFile[],
 ): readonly ProgramParameter[] {
-  const reading =
+  const readPattern =
     /(?:environ(?:\.get\(|\[)|[gG]et_?[eE]nv\w{0,10}\(|env::var\(|ENV\[|process\.env[.[])["']?([A-Z][A-Z\d_]{1,40})(?:["'], ?["']?([^"'\s)]{1,200}))?/g;
   const shown = files
     .filter(({ kind }) => kind === "manual")
@@ -86,7 +86,7 @@ export function declaredVariablesIn(
     ]);
   const variables = new Map<string, ProgramParameter>();
   for (const { text } of code) {
-    for (const { 1: name = "", 2: preset, index } of text.matchAll(reading)) {
+    for (const { 1: name = "", 2: preset, index } of text.matchAll(readPattern)) {
       if (variables.has(name) || variables.size >= 30) continue;
       const value = shown.find(([, set]) => set === name)?.[2] ?? preset;
       const values = value === undefined ? [] : [value];

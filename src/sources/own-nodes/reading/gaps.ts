@@ -1,4 +1,4 @@
-import type { EvidenceGap, ReadingFact } from "../../../rules/observed/index.ts";
+import type { EvidenceGap, TranslationFact } from "../../../rules/observed/index.ts";
 import type { MethodCorrection } from "../../translation/index.ts";
 import { setupName } from "../setup/index.ts";
 
@@ -42,13 +42,13 @@ const leftOut = {
     sentence: () =>
       "Some entries have a term in which no node was seen to lead. They may be entries from an earlier run, or a node may append without leading. They are shown only if they were sent, and their commits were not checked.",
     mayBe: [],
-    readings: ["leaderCommit"],
+    assumptions: ["leaderCommit"],
   },
   commitAhead: {
     sentence: (name: string) =>
       `The commit index in ${name} seems to be one more than a majority holds. It is read as a count of entries. If it is an index, the leader commits too early.`,
     mayBe: [],
-    readings: ["leaderCommit"],
+    assumptions: ["leaderCommit"],
   },
   unreadEntries: {
     sentence: (name: string) =>
@@ -100,13 +100,13 @@ const leftOut = {
       `Majorities were not checked while no node had sent anything to ${node}, because the program might have counted fewer nodes than were started.`,
     mayBe: ["votes", "successes"],
   },
-  guessedVote: { sentence: guessedAnswer, mayBe: [], readings: ["voteGranted"] },
-  guessedSuccess: { sentence: guessedAnswer, mayBe: [], readings: ["success"] },
+  guessedVote: { sentence: guessedAnswer, mayBe: [], assumptions: ["voteGranted"] },
+  guessedSuccess: { sentence: guessedAnswer, mayBe: [], assumptions: ["success"] },
   noLastEntry: {
     sentence: (name: string) =>
       `${name} names no last entry, so votes were compared only with the entries that the candidate received. If it names one, say where ${correct}.`,
     mayBe: [],
-    readings: ["lastLog"],
+    assumptions: ["lastLog"],
   },
 } satisfies Record<string, Omit<EvidenceGap, "text"> & { sentence(name: string): string }>;
 
@@ -118,10 +118,10 @@ const maxNames = 3;
 
 /** Tells the rules and the user what the reader could not make out. */
 export class Gaps {
-  readonly #state: (fact: ReadingFact) => void;
+  readonly #state: (fact: TranslationFact) => void;
   readonly #texts = new Map<Gap, Set<string>>();
 
-  constructor(state: (fact: ReadingFact) => void) {
+  constructor(state: (fact: TranslationFact) => void) {
     this.#state = state;
   }
 
@@ -137,7 +137,7 @@ export class Gaps {
     const text = lostEntries[why](name);
     this.#tell(why, text, {
       kind: "read",
-      reading: { name: "entries", strength: "missing", text, about: name },
+      assumption: { name: "entries", strength: "missing", text, about: name },
     });
   }
 
@@ -147,8 +147,8 @@ export class Gaps {
     const advice = first === 0 && {
       advice: `Confirm or correct it in ${setupName}: "firstIndex": 0.`,
     };
-    const reading = { name: "entries", subject: "counting", strength, text, ...advice } as const;
-    this.#state({ kind: "read", reading });
+    const assumption = { name: "entries", subject: "counting", strength, text, ...advice } as const;
+    this.#state({ kind: "read", assumption });
   }
 
   cut(why: keyof typeof cuts, name = ""): void {
@@ -165,7 +165,7 @@ export class Gaps {
     this.#tell(why, gap.text, { kind: "leftOut", gap });
   }
 
-  #tell(gap: Gap, text: string, fact: ReadingFact): void {
+  #tell(gap: Gap, text: string, fact: TranslationFact): void {
     const texts = this.#texts.get(gap) ?? new Set();
     if (texts.size >= maxNames || texts.has(text)) return;
     this.#texts.set(gap, texts.add(text));

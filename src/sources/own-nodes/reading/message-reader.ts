@@ -30,7 +30,7 @@ import { shortPayload } from "./payload.ts";
 import { Pings } from "./pings.ts";
 import { ReplyFlags } from "./reply-flags.ts";
 import { indexLimit, Requests } from "./requests.ts";
-import type { ReadingContext, SeenMessage } from "./seen.ts";
+import type { MessageReaderContext, SeenMessage } from "./seen.ts";
 import { Senders } from "./senders.ts";
 import { ShownNodes } from "./shown-nodes.ts";
 import { MessageVerdicts } from "./verdicts.ts";
@@ -56,7 +56,7 @@ const allKinds = ["RequestVote", "PreVote", "AppendEntries", "InstallSnapshot"] 
 
 /** Reads the messages of a student's nodes, on any wire. It adds them to the trace, and has the rules check them. */
 export class MessageReader {
-  readonly #run: ReadingContext;
+  readonly #run: MessageReaderContext;
   readonly #corrections: Corrections;
   readonly #gaps: Gaps = new Gaps((fact) => this.#verdicts.state(fact));
   readonly #guesses = new Guesses();
@@ -89,7 +89,7 @@ export class MessageReader {
   /** The rules allow for a program that counts its commits from 1, so at first they count one fewer than this. */
   #shownCommit: LogIndex = 0;
 
-  constructor(run: ReadingContext, corrections: Corrections) {
+  constructor(run: MessageReaderContext, corrections: Corrections) {
     this.#run = run;
     this.#corrections = corrections;
     this.#nodes = new ShownNodes(run);
@@ -348,8 +348,8 @@ export class MessageReader {
     const tie = mayBeForUnread ? "unsure" : pair.tie;
     if (tie === "unsure") {
       const text = `A reply ${name} could not be matched to one request.`;
-      const reading = pair.asked.shown.kind.endsWith("Vote") ? "voteGranted" : "success";
-      this.#stateUnread(message, { text, mayBe: [], readings: [reading] });
+      const assumption = pair.asked.shown.kind.endsWith("Vote") ? "voteGranted" : "success";
+      this.#stateUnread(message, { text, mayBe: [], assumptions: [assumption] });
     }
     if (tie !== "exact") this.#verdicts.noteLoosePair();
     return { ...pair, tie };

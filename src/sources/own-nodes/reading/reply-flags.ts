@@ -1,9 +1,9 @@
 import type { LogIndex, Term } from "../../../raft/index.ts";
 import type {
   Call,
-  ClusterReading,
+  ClusterAssumption,
   NodeNumber,
-  ReadingFact,
+  TranslationFact,
 } from "../../../rules/observed/index.ts";
 import { ReplyPredictor } from "../../translation/index.ts";
 import type { ReplyMeaning } from "./reply-interpreter.ts";
@@ -36,12 +36,12 @@ interface Flag {
   readonly values: Set<string>;
   /** The values that each node has got in its newest term, since it last won or committed. */
   readonly heard: Map<NodeNumber, { readonly term: Term; readonly values: Set<string> }>;
-  stated?: ClusterReading["strength"];
+  stated?: ClusterAssumption["strength"];
 }
 
 const maxFlags = 16;
 
-/** After so many agreements, we stop testing a reading. */
+/** After so many agreements, we stop testing an assumption. */
 const enough = 8;
 
 /**
@@ -50,12 +50,12 @@ const enough = 8;
  * after replies that all had one value, it has taken that value for a yes.
  */
 export class ReplyFlags {
-  readonly #state: (fact: ReadingFact) => void;
+  readonly #state: (fact: TranslationFact) => void;
   readonly #flags = new Map<string, Flag>();
   readonly #expected = new ReplyPredictor();
   readonly #commits = new Map<NodeNumber, { readonly term: Term; readonly commit: LogIndex }>();
 
-  constructor(state: (fact: ReadingFact) => void) {
+  constructor(state: (fact: TranslationFact) => void) {
     this.#state = state;
   }
 
@@ -161,7 +161,7 @@ export class ReplyFlags {
     flag.isDoubted ||= value !== flag.yes;
     // A broken Raft may refuse at every opportunity, too, but it then gets nowhere.
     const isContradicted = by === "progress" && flag.agreed === 0 && flag.contradicted > 2;
-    // A win on `vote_granted: false` is more likely a bug than a habit, so that reading stays a guess.
+    // A win on `vote_granted: false` is more likely a bug than a habit, so that assumption stays a guess.
     const isRefuted = isContradicted && !(flag.isOfPaper && flag.meaning === "voteGranted");
     if (isRefuted) [flag.yes, flag.agreed, flag.contradicted] = [value, flag.contradicted, 0];
     this.#tell(flag, isRefuted);
@@ -182,7 +182,7 @@ export class ReplyFlags {
     const text = `A reply ${name} ${act} if ${condition}.`;
     this.#state({
       kind: "read",
-      reading: { name: meaning, subject: name, strength, text, ...advice },
+      assumption: { name: meaning, subject: name, strength, text, ...advice },
       isRevised,
     });
   }

@@ -17,7 +17,7 @@ export interface SeenMessage {
 }
 
 /** The run for which messages are read. */
-export interface ReadingContext {
+export interface MessageReaderContext {
   /** The ids of the nodes in the trace. Findings call the nodes by them, too. */
   readonly nodes: readonly NodeId[];
   /** The time of the run. */

@@ -2,18 +2,18 @@ import type { Entry, LogIndex } from "../../../raft/index.ts";
 import type { NodeNumber, Reply } from "../../../rules/observed/index.ts";
 import { NodeStates, type ShownCall } from "../../translation/index.ts";
 import { indexLimit } from "./requests.ts";
-import type { ReadingContext } from "./seen.ts";
+import type { MessageReaderContext } from "./seen.ts";
 
 /** Shows the state of each node in the trace. A node may have entries that we have never seen, or lose all. */
 export class ShownNodes {
-  readonly #run: ReadingContext;
+  readonly #run: MessageReaderContext;
   readonly #states: NodeStates;
   /** The nodes that have not shown their log since their restart. */
   readonly #restarted = new Set<NodeNumber>();
   /** For each node: its log is unknown up to this index. */
   readonly #starts = new Map<NodeNumber, LogIndex>();
 
-  constructor(run: ReadingContext) {
+  constructor(run: MessageReaderContext) {
     this.#run = run;
     const idOf = (node: NodeNumber) => run.nodes[node] ?? "";
     this.#states = new NodeStates((node, happening) => run.record(idOf(node), happening), idOf);

@@ -16,12 +16,12 @@ import {
   rewordedFinding,
   withRemark,
   type Call,
-  type ClusterReading,
+  type ClusterAssumption,
   type Coverage,
   type EvidenceGap,
   type LogOf,
   type NodeNumber,
-  type ReadingFact,
+  type TranslationFact,
   type UntimedFact,
 } from "../../../rules/observed/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
@@ -31,7 +31,7 @@ import type { MessageFields } from "./message-fields.ts";
 import { SeenElections } from "./seen-elections.ts";
 import { SeenReplies } from "./seen-replies.ts";
 import { SeenRestarts } from "./seen-restarts.ts";
-import type { ReadingContext, SeenMessage } from "./seen.ts";
+import type { MessageReaderContext, SeenMessage } from "./seen.ts";
 
 type Rules = readonly (BookRuleId | null)[];
 
@@ -47,7 +47,7 @@ const maxHeartbeatMillis: Millis = 3000;
 /** The rules remember something about each term, so they stop after this many. */
 const termLimit = 10_000;
 
-/** The rules wait for at most this many facts until a reading is decided. */
+/** The rules wait for at most this many facts until an assumption is decided. */
 const maxHeld = 2000;
 
 const backlog = "The nodes sent messages faster than Raft Lab could read them.";
@@ -59,7 +59,7 @@ export class MessageVerdicts {
   readonly elections: SeenElections;
   readonly replies = new SeenReplies();
   readonly restarts = new SeenRestarts();
-  readonly #run: ReadingContext;
+  readonly #run: MessageReaderContext;
   readonly #gaps: Gaps;
   readonly #checker: ObservedChecker;
   readonly #findings: Finding[] = [];
@@ -76,15 +76,15 @@ export class MessageVerdicts {
     unread: false,
     loosePair: false,
   };
-  /** The text with which each reading is missing now, by its name. */
+  /** The text with which each assumption is missing now, by its name. */
   readonly #missing = new Map<string, string | undefined>();
   #at: TraceEvent | undefined;
-  /** What the rules will get once a reading is decided. Undefined while they get everything at once. */
+  /** What the rules will get once an assumption is decided. Undefined while they get everything at once. */
   #held: (() => void)[] | undefined;
   #isStopped = false;
   #hasEntries = false;
 
-  constructor(run: ReadingContext, gaps: Gaps, logOf: LogOf) {
+  constructor(run: MessageReaderContext, gaps: Gaps, logOf: LogOf) {
     this.elections = new SeenElections(run.nodes.length);
     this.#run = run;
     this.#gaps = gaps;
@@ -130,7 +130,7 @@ export class MessageVerdicts {
     this.state({ kind: "cut", why: { text: backlog } });
   }
 
-  state(fact: ReadingFact): void {
+  state(fact: TranslationFact): void {
     this.#isStopped ||= fact.kind === "cut";
     if (this.#held === undefined) this.#checker.state(fact);
     else this.#keep(() => this.#checker.state(fact));
@@ -141,16 +141,16 @@ export class MessageVerdicts {
   }
 
   /** States a guess that may soon change. The rules would remember misread facts, so they get none for now. */
-  hold(guess: ReadingFact): void {
+  hold(guess: TranslationFact): void {
     this.#checker.state(guess);
     this.#held ??= [];
   }
 
-  /** States the readings, and then gives the rules the facts that have waited for them. */
-  release(readings: readonly ReadingFact[] = []): void {
+  /** States the assumptions, and then gives the rules the facts that have waited for them. */
+  release(assumptions: readonly TranslationFact[] = []): void {
     const held = this.#held ?? [];
     this.#held = undefined;
-    for (const reading of readings) this.#checker.state(reading);
+    for (const assumption of assumptions) this.#checker.state(assumption);
     for (const give of held) give();
   }
 
@@ -245,13 +245,13 @@ export class MessageVerdicts {
     this.#miss("leaderCommit", this.#hasEntries && !commit ? noCommit : undefined, append);
   }
 
-  /** States that a reading is missing for this reason, or without a reason that it no longer is. */
-  #miss(name: ClusterReading["name"], why: string | undefined, about = ""): void {
+  /** States that an assumption is missing for this reason, or without a reason that it no longer is. */
+  #miss(name: ClusterAssumption["name"], why: string | undefined, about = ""): void {
     if (this.#missing.get(name) === why) return;
     this.#missing.set(name, why);
     const strength = why === undefined ? "confirmed" : "missing";
     const text = why ?? "Later messages have shown what the fields mean.";
-    this.state({ kind: "read", reading: { name, subject: "fields", strength, text, about } });
+    this.state({ kind: "read", assumption: { name, subject: "fields", strength, text, about } });
   }
 
   /** What a leader may have heard, although no message that we have read shows it. */

@@ -1,5 +1,5 @@
 import type { Term } from "../../../raft/index.ts";
-import type { Call, NodeNumber, ReadingFact } from "../../../rules/observed/index.ts";
+import type { Call, NodeNumber, TranslationFact } from "../../../rules/observed/index.ts";
 import { isJsonObject } from "../is-json-object.ts";
 import { messageAdvice } from "./gaps.ts";
 import type { Guesses } from "./guesses.ts";
@@ -83,7 +83,7 @@ export class VoteForms {
     const basis = isCorrected ? "sure" : isGuess ? "none" : "name";
     const form: VoteForm = { key, name, kind, isGuess, basis, unbound: new Map(), held: [] };
     this.#forms.set(key, form);
-    if (isGuess) this.#verdicts.hold(readingOf(form, false));
+    if (isGuess) this.#verdicts.hold(assumptionOf(form, false));
     return form;
   }
 
@@ -107,7 +107,7 @@ export class VoteForms {
     form.unbound.set(link, request.term);
     if (form.isGuess) return;
     form.isGuess = true;
-    this.#verdicts.hold(readingOf(form, false));
+    this.#verdicts.hold(assumptionOf(form, false));
   }
 
   /** The node sends AppendEntries in this term. */
@@ -116,8 +116,8 @@ export class VoteForms {
     const [real] = used.findLast(([, newest]) => newest === term) ?? [];
     if (real === undefined) return;
     this.#used.delete(node);
-    const readings = used.flatMap(([form]) => {
-      if (form === real && form.basis === "mixed") return [readingOf(form, false)];
+    const assumptions = used.flatMap(([form]) => {
+      if (form === real && form.basis === "mixed") return [assumptionOf(form, false)];
       const hasMisled = form.basis === "name" || !this.#verdicts.isHolding;
       if (form === real || form.isGuess) form.basis = "sure";
       if (!form.isGuess) return [];
@@ -132,13 +132,16 @@ export class VoteForms {
       );
       if (isAlone) this.#guesses.revise(form.name, form.kind, kind);
       [form.kind, form.isGuess, form.held] = [kind, false, []];
-      return [readingOf(form, isRevised)];
+      return [assumptionOf(form, isRevised)];
     });
-    if (readings.length > 0) this.#verdicts.release(readings);
+    if (assumptions.length > 0) this.#verdicts.release(assumptions);
   }
 }
 
-function readingOf({ key, name, kind, isGuess, basis }: VoteForm, isRevised: boolean): ReadingFact {
+function assumptionOf(
+  { key, name, kind, isGuess, basis }: VoteForm,
+  isRevised: boolean,
+): TranslationFact {
   const text = `${key} asks for a ${kind === "PreVote" ? "pre-vote, which is not binding" : "real vote, and not for a pre-vote"}.`;
   // The file can only say what all messages of a name are.
   const advice =
@@ -146,7 +149,7 @@ function readingOf({ key, name, kind, isGuess, basis }: VoteForm, isRevised: boo
   const strength = isGuess ? "guessed" : "confirmed";
   return {
     kind: "read",
-    reading: { name: "message", subject: key, strength, text, ...advice },
+    assumption: { name: "message", subject: key, strength, text, ...advice },
     isRevised,
   };
 }

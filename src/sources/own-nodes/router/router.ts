@@ -11,7 +11,7 @@ import type { Finding } from "../../../rules/index.ts";
 import { Outcomes, stopped, type ActionOutcome, type RunInput } from "../../../run/index.ts";
 import type { ActionId, MessageId, Refusal, TraceEvent } from "../../../trace/index.ts";
 import type { OwnNodesControl, OwnNodesResult } from "../own-nodes-run.ts";
-import type { MessageGuess, MessageReader, ReadingContext } from "../reading/index.ts";
+import type { MessageGuess, MessageReader, MessageReaderContext } from "../reading/index.ts";
 import {
   nameOfId,
   otherProtocolTopic,
@@ -39,7 +39,7 @@ import type { Warnings } from "./warnings.ts";
 export interface RouterOptions {
   readonly wire: Wire;
   readonly launcher: Launcher;
-  readonly readerFor: (run: ReadingContext) => MessageReader;
+  readonly readerFor: (run: MessageReaderContext) => MessageReader;
   readonly warnings: Warnings;
   readonly seed: number;
   readonly limits: RouterLimits;
@@ -204,7 +204,7 @@ export class Router implements Switchboard, OwnNodesControl {
       missing,
       guesses: this.guesses(),
       clients,
-      clientReading: this.#options.wire.client?.learning?.reading,
+      clientReading: this.#options.wire.client?.learning?.summary,
       coverage: this.#writer.reader.coverage,
       progress,
       silent: this.#ids.filter((_, node) => !this.#senders.has(node)),

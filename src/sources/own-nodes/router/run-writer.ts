@@ -7,7 +7,7 @@ import type {
   NodeHappening,
   TraceEvent,
 } from "../../../trace/index.ts";
-import type { MessageReader, ReadingContext } from "../reading/index.ts";
+import type { MessageReader, MessageReaderContext } from "../reading/index.ts";
 import { askedHappening, toldHappening } from "./client-events.ts";
 import { deathFinding } from "./death-finding.ts";
 import { ProgressWatch } from "./progress-watch.ts";
@@ -44,7 +44,7 @@ export class RunWriter {
   constructor(
     nodes: readonly NodeId[],
     output: RunOutput,
-    readerFor: (run: ReadingContext) => MessageReader,
+    readerFor: (run: MessageReaderContext) => MessageReader,
   ) {
     this.#nodes = nodes;
     this.#output = output;

@@ -10,7 +10,7 @@ export {
   setupMistakeText,
   setupOfFlags,
   type SetupFlags,
-  type SetupReading,
+  type SetupParseResult,
 } from "./read-setup.ts";
 export {
   defaultOwnNodeCount,

@@ -17,7 +17,7 @@ import {
   type WireName,
 } from "./setup.ts";
 
-export type SetupReading =
+export type SetupParseResult =
   | { readonly kind: "read"; readonly setup: Setup }
   | {
       readonly kind: "mistaken";
@@ -55,7 +55,7 @@ const maxBytes = 100_000;
 export async function loadSetup(
   project: string,
   flags: SetupFlags = {},
-): Promise<SetupReading | undefined> {
+): Promise<SetupParseResult | undefined> {
   try {
     const bytes = await readRegular(join(project, setupName), maxBytes);
     if (bytes !== undefined && textOfUserFile(bytes).trim() === "") {
@@ -71,14 +71,14 @@ export async function loadSetup(
 }
 
 /** The setup of `raft-lab run -- COMMAND…` in a folder without a file. */
-export function setupOfFlags(project: string, flags: SetupFlags): SetupReading {
-  const reading = readSetup("{}", project, flags);
-  if (reading.kind === "read") return reading;
-  return mistaken(...reading.mistakes.map(({ sentence }) => ({ sentence })));
+export function setupOfFlags(project: string, flags: SetupFlags): SetupParseResult {
+  const result = readSetup("{}", project, flags);
+  if (result.kind === "read") return result;
+  return mistaken(...result.mistakes.map(({ sentence }) => ({ sentence })));
 }
 
 /** Reads the text of the file, which is JSON with comments. */
-export function readSetup(text: string, project: string, flags: SetupFlags = {}): SetupReading {
+export function readSetup(text: string, project: string, flags: SetupFlags = {}): SetupParseResult {
   const { root, syntaxError, mistakes } = parseSettings(text);
   if (syntaxError !== undefined) return mistaken(syntaxError);
   if (!root.isObject) root.refuse("The file must be one object in braces.");
@@ -118,7 +118,7 @@ export function commandLinesOf({ nodes, input = "" }: Setup): readonly string[] 
   return [...new Set(lines)].map((line) => line + typed);
 }
 
-function mistaken(...mistakes: readonly SetupMistake[]): SetupReading {
+function mistaken(...mistakes: readonly SetupMistake[]): SetupParseResult {
   return { kind: "mistaken", mistakes: mistakes.map(({ line, sentence }) => ({ line, sentence })) };
 }
 

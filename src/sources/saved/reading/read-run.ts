@@ -3,14 +3,14 @@ import type { History } from "../../../run/history/index.ts";
 import { Run, type Bookmark } from "../../../run/index.ts";
 import {
   savedSource,
-  type SavedRunReading,
   type RunFile,
   type RunProblem,
+  type SavedRunReadResult,
 } from "./saved-source.ts";
 
 /** The result of opening a file: the run, or the reason why there is none. */
 export type OpenedRun =
-  | (Extract<SavedRunReading, { readonly kind: "run" }> & {
+  | (Extract<SavedRunReadResult, { readonly kind: "run" }> & {
       readonly run: Run;
       /** The members of the cluster before the first event. */
       readonly members: readonly Member[];

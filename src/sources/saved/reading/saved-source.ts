@@ -30,7 +30,7 @@ export interface RunFile {
 }
 
 /** The header of the file and the verdicts of the checks, or the reason why it holds no run. */
-export type SavedRunReading =
+export type SavedRunReadResult =
   | {
       readonly kind: "run";
       /** What the run is about. Traces of version 1 and of seeds do not say it. */
@@ -57,12 +57,12 @@ export interface RunProblem {
 export function savedSource(
   file: RunFile,
   progress: (share: number) => void,
-): RunSource<SavedRunReading> {
+): RunSource<SavedRunReadResult> {
   return {
     description: { about: null, recorded: "everything" },
     // Only the file tells which events the checks can rely on, so they run here.
     bringsFindings: true,
-    feed: (into, signal) => new Reading(into, signal).read(file, progress),
+    feed: (into, signal) => new RunReader(into, signal).read(file, progress),
   };
 }
 
@@ -73,7 +73,7 @@ const oneVote = "one-vote-per-term";
 /** Up to release 0.5.0, only this line before `crashed` shows that a script has ended. */
 const oldScriptEnd = "Raft Lab: The script has ended.";
 
-class Reading {
+class RunReader {
   readonly #decoder = new TraceDecoder();
   readonly #names = new NameLimits();
   readonly #into: RunInput;
@@ -105,7 +105,7 @@ class Reading {
   async read(
     { name, size, read }: RunFile,
     progress: (share: number) => void,
-  ): Promise<SavedRunReading> {
+  ): Promise<SavedRunReadResult> {
     const chunk = new Uint8Array(chunkBytes);
     // A byte order mark stays in the text: the decoder of the trace handles it.
     const characters = new TextDecoder("utf-8", { ignoreBOM: true });
@@ -261,7 +261,7 @@ class Reading {
     return new Checker(checks, note, recorded, from);
   }
 
-  #end(name: string): SavedRunReading {
+  #end(name: string): SavedRunReadResult {
     this.#decoder.end();
     const [first] = this.#decoder.problems;
     let problem = this.#problem ?? (first && this.#told(first)) ?? null;

@@ -65,13 +65,13 @@ export async function readFiles(
 ): Promise<ReadFiles> {
   const files = held.filter(({ reportForm }) => reportForm === undefined);
   const ofNodes = foldersWithNodes(files);
-  const reading = { files, forms, budget, texts: new Map<HeldFile, string>() };
-  const first = await readFolder(ofNodes[0] ?? { path: "", files: [] }, reading);
+  const context = { files, forms, budget, texts: new Map<HeldFile, string>() };
+  const first = await readFolder(ofNodes[0] ?? { path: "", files: [] }, context);
   // Other programs use the names of our files, too.
   const isPrinted = (file: string) =>
     first.lab?.view().labLogs.some((log) => log.file === file) === true;
   const isOurs = first.lab !== null && first.lab.checked.some((file) => !isPrinted(file));
-  const printed = isOurs ? [] : await printedLogs(reading);
+  const printed = isOurs ? [] : await printedLogs(context);
   const readable = printed.filter(({ lab }) => lab !== null);
   const chosen = readable[0] ?? (ofNodes.length > 0 ? first : (printed[0] ?? first));
   const { lab, texts, own } = chosen;
@@ -102,7 +102,7 @@ export async function readFiles(
   };
 }
 
-interface Reading extends Pick<ReadOptions, "forms" | "budget"> {
+interface ReadContext extends Pick<ReadOptions, "forms" | "budget"> {
   readonly files: readonly HeldFile[];
   /** The files that were read before. Each counts only once for the budget. */
   readonly texts: Map<HeldFile, string>;
@@ -115,11 +115,11 @@ interface ReadFolder extends Pick<ReadFiles, "lab" | "problems" | "remarks"> {
   readonly own: OwnLines | undefined;
 }
 
-async function readFolder(folder: NodeFolder, reading: Reading): Promise<ReadFolder> {
+async function readFolder(folder: NodeFolder, context: ReadContext): Promise<ReadFolder> {
   const problems: string[] = [];
-  const texts = await textsOf(folder, reading, problems);
-  const own = texts.size === 0 ? undefined : await ownLinesFor(folder, reading.files);
-  const lab = labOf(texts, [...reading.forms, ...(own?.forms ?? [])]);
+  const texts = await textsOf(folder, context, problems);
+  const own = texts.size === 0 ? undefined : await ownLinesFor(folder, context.files);
+  const lab = labOf(texts, [...context.forms, ...(own?.forms ?? [])]);
   const remarks = [...(own?.mistakes ?? [])];
   for (const { file } of ofEarlierRuns(lab?.view().labLogs ?? [])) {
     lab?.delete(file);
@@ -134,10 +134,10 @@ async function readFolder(folder: NodeFolder, reading: Reading): Promise<ReadFol
 }
 
 /** Reads the folders with printed logs, in the order of `foldersWithLogs`. Those of one cluster become one. */
-async function printedLogs(reading: Reading): Promise<readonly ReadFolder[]> {
+async function printedLogs(context: ReadContext): Promise<readonly ReadFolder[]> {
   const folders: ReadFolder[] = [];
-  for (const folder of foldersWithLogs(reading.files))
-    folders.push(await readFolder(folder, reading));
+  for (const folder of foldersWithLogs(context.files))
+    folders.push(await readFolder(folder, context));
   const groups = sideBySide(
     folders.map((folder) => ({
       path: folder.path,
@@ -145,7 +145,7 @@ async function printedLogs(reading: Reading): Promise<readonly ReadFolder[]> {
       folder,
     })),
   );
-  const packed = reading.files.filter(
+  const packed = context.files.filter(
     (file) =>
       isOtherArchive(file.path) &&
       isNamedAsLog(heldFileName(file)) &&
@@ -160,7 +160,7 @@ async function printedLogs(reading: Reading): Promise<readonly ReadFolder[]> {
   return folders.flatMap((folder) => {
     const group = groups.find(([first]) => first?.folder === folder)?.map((each) => each.folder);
     if (group === undefined) return [];
-    const read = group.length === 1 ? folder : together(group, folder, reading.forms);
+    const read = group.length === 1 ? folder : together(group, folder, context.forms);
     return read.lab === null ? read : { ...read, remarks: [...read.remarks, ...unpacked] };
   });
 }
@@ -238,7 +238,7 @@ const maxNodeFiles = 400;
 /** The texts of a folder's files, by name. Of several copies of a file, only one is read. */
 async function textsOf(
   { files }: NodeFolder,
-  { budget, texts: known }: Reading,
+  { budget, texts: known }: ReadContext,
   problems: string[],
 ): Promise<Map<string, string>> {
   if (files.length > maxNodeFiles) {

@@ -85,7 +85,7 @@ export interface Originals {
   readonly hasOtherLogs: boolean;
 }
 
-export interface ReadingOptions {
+export interface ReadSourceOptions {
   /** Called with the share of the work that is done, from 0 to 1. */
   readonly progress?: (share: number) => void;
   readonly signal?: AbortSignal;
@@ -100,7 +100,7 @@ export interface ReadingOptions {
 export function readSource(
   path: string,
   folder: string | null,
-  options: ReadingOptions,
+  options: ReadSourceOptions,
 ): Promise<ReportSource> {
   return orUnreadable(options, async () => {
     if ((await stat(path)).isDirectory()) return await readFolder(path, options);
@@ -118,7 +118,7 @@ export function readSource(
 async function sourceOfTasks(
   folder: string,
   run: string,
-  options: ReadingOptions,
+  options: ReadSourceOptions,
   remarks: readonly string[] = [],
 ): Promise<ReportSource | undefined> {
   const { last, earlier } = await runsOfLab({ folder, run });
@@ -173,7 +173,10 @@ async function folderOfRun(path: string, opened: OpenedRun): Promise<string | un
 }
 
 /** Reads the run, the node files and the answers that an HTML report carries. */
-export function readEmbeddedSource(html: string, options: ReadingOptions): Promise<ReportSource> {
+export function readEmbeddedSource(
+  html: string,
+  options: ReadSourceOptions,
+): Promise<ReportSource> {
   return orUnreadable(options, async () => {
     const embedded = embeddedFiles(Buffer.from(html));
     if (embedded.length === 0) {
@@ -204,7 +207,7 @@ export function readEmbeddedSource(html: string, options: ReadingOptions): Promi
 
 async function tasksAmong(
   embedded: readonly EmbeddedFile[],
-  options: ReadingOptions,
+  options: ReadSourceOptions,
 ): Promise<readonly OpenedTask[]> {
   const tasks: OpenedTask[] = [];
   for (const { name, unpack } of embedded) {
@@ -218,7 +221,7 @@ async function tasksAmong(
 }
 
 async function orUnreadable(
-  { signal }: ReadingOptions,
+  { signal }: ReadSourceOptions,
   read: () => Promise<ReportSource>,
 ): Promise<ReportSource> {
   try {
@@ -266,7 +269,7 @@ function withAnswers(source: ReportSource, answers: FoundAnswers | null): Report
   return source.kind === "source" && answers !== null ? { ...source, answers } : source;
 }
 
-async function readFolder(named: string, options: ReadingOptions): Promise<ReportSource> {
+async function readFolder(named: string, options: ReadSourceOptions): Promise<ReportSource> {
   const [newest] = await runFoldersIn(named);
   const isBeforeNewest = newest !== undefined && (await hasOnlyEarlierTasks(named, newest));
   const path = isBeforeNewest ? newest : await folderWithFiles(named);

@@ -31,7 +31,7 @@ import { withTyped } from "../with-typed.ts";
 import { carry, continues, keepsPractice } from "./carry.ts";
 import { findBrowser } from "./find-browser.ts";
 import { printPdf } from "./print-pdf.ts";
-import { readEmbeddedSource, readSource, type ReadingOptions } from "./read-source.ts";
+import { readEmbeddedSource, readSource, type ReadSourceOptions } from "./read-source.ts";
 import { keepBeside, readReportFile, whyNotWritten } from "./disk.ts";
 
 /** A report can be written to files with these endings. */
@@ -61,7 +61,7 @@ export interface ReportRequest {
   readonly strings: Strings;
 }
 
-interface WritingOptions extends ReadingOptions {
+interface WritingOptions extends ReadSourceOptions {
   /** Compares an HTML report with the one that it replaces. If the old one is better, a copy of it is kept. */
   readonly score?: ReportScorer;
 }
@@ -155,23 +155,23 @@ async function make(
   request: ReportRequest,
   page: string | null,
   t: Translate,
-  { progress = () => {}, signal, remarked = () => {} }: ReadingOptions,
+  { progress = () => {}, signal, remarked = () => {} }: ReadSourceOptions,
 ) {
   const { source, folder, out, name } = request;
-  const reading = {
+  const readOptions = {
     progress: (share: number) => progress(share / 2),
     remarked,
     ...(signal && { signal }),
   };
   const found = await (page === null
-    ? readSource(source, folder, reading)
-    : readEmbeddedSource(page, reading));
+    ? readSource(source, folder, readOptions)
+    : readEmbeddedSource(page, readOptions));
   if (found.kind !== "source") return found;
   if (found.run?.problem != null) remarked(found.run.problem);
   const isHtml = extname(out).toLowerCase() === ".html";
   const own = request.answers === undefined ? null : await readAnswersAt(request.answers);
   const answers = own ?? found.answers;
-  const clusterHistory = await openClusterHistory(found.clusterHistory ?? [], reading);
+  const clusterHistory = await openClusterHistory(found.clusterHistory ?? [], readOptions);
   const { parts } = clusterHistory;
   const { earlierTasks = [] } = found;
   const originals = {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Finding, ReadingStrength } from "../../../../src/rules/index.ts";
+import type { AssumptionStrength, Finding } from "../../../../src/rules/index.ts";
 import {
   joinCoverage,
   ObservedChecker,
@@ -26,9 +26,9 @@ const ended = {
 const twoVotes = [...vote(0, 2, 1, true), ...vote(1, 2, 1, true)];
 const election = [...vote(0, 2, 1, true), ...heartbeat(0, 2, 1)];
 
-function flag(strength: ReadingStrength, isRevised = false): UntimedFact {
+function flag(strength: AssumptionStrength, isRevised = false): UntimedFact {
   const [text, advice] = ["Ok means yes.", 'Write "voteGranted": "Ok".'];
-  return { kind: "read", reading: { name: "voteGranted", strength, text, advice }, isRevised };
+  return { kind: "read", assumption: { name: "voteGranted", strength, text, advice }, isRevised };
 }
 
 function unread(subject: FactSubject, name = "Ask"): UntimedFact {
@@ -58,7 +58,7 @@ function whyNot({ unjudged }: Coverage, rule = "one-vote-per-term"): string | un
 
 const [error, hint] = [["proved one-vote-per-term"], ["likely one-vote-per-term"]];
 
-test("a given or confirmed reading allows an error at once", () => {
+test("a given or confirmed assumption allows an error at once", () => {
   for (const strength of ["given", "confirmed"] as const) {
     assert.deepEqual(checked(flag(strength), ...twoVotes).told(), error);
   }
@@ -83,7 +83,7 @@ test("the hint comes while the test goes on, and also if the test never ends", (
   assert.deepEqual(told(), hint);
 });
 
-test("a revised reading drops what waits, and its rules are checked again only in the next test", () => {
+test("a revised assumption drops what waits, and its rules are checked again only in the next test", () => {
   const first = [flag("guessed"), ...twoVotes, flag("confirmed", true), ended];
   assert.deepEqual(checked(...first).told(), []);
   const { told, coverage } = checked(...first, ...began, ...twoVotes);
@@ -91,7 +91,7 @@ test("a revised reading drops what waits, and its rules are checked again only i
   assert.match(whyNot(coverage) ?? "", /changed how it interprets/);
 });
 
-test("a missing reading stops the rules that need it, and no other", () => {
+test("a missing assumption stops the rules that need it, and no other", () => {
   const leaders = [...heartbeat(0, 2, 1), ...heartbeat(1, 2, 1)];
   const { told, coverage } = checked(flag("missing"), ...twoVotes, ...leaders, ended);
   assert.deepEqual(told(), ["proved election-safety"]);
@@ -123,7 +123,7 @@ test("after a cut no message accuses, and no rule counts as checked", () => {
 });
 
 test("a rule that has lost some values checks the rest, but does not count as checked", () => {
-  const gap = { text: "Some flags.", mayBe: [], readings: ["voteGranted"] } as const;
+  const gap = { text: "Some flags.", mayBe: [], assumptions: ["voteGranted"] } as const;
   const { told, coverage } = checked({ kind: "leftOut", gap }, ...twoVotes);
   assert.deepEqual([told(), whyNot(coverage)], [error, "Some flags."]);
 });

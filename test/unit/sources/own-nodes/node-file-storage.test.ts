@@ -26,11 +26,11 @@ async function started(t: TestContext, keys: object = {}) {
   await write(join(project, "node.py"));
   await write(join(project, "raft-lab-runs/run-9/task3_node1.txt"), "earlier");
   const file = { wire: "raftos", command: "node", nodes: 2, copy: true, ...keys };
-  const reading = readSetup(JSON.stringify(file), project);
-  assert(reading.kind === "read");
+  const parsed = readSetup(JSON.stringify(file), project);
+  assert(parsed.kind === "read");
   const wired = ["a", "b"].map((id) => ({ id, address: "", reaches: [] }));
-  const launches = await prepareLaunches(reading.setup, wired);
-  const storage = new NodeFileStorage(reading.setup, launches.scratchFolders);
+  const launches = await prepareLaunches(parsed.setup, wired);
+  const storage = new NodeFileStorage(parsed.setup, launches.scratchFolders);
   await storage.start();
   t.after(async () => {
     await storage.close();

@@ -307,11 +307,11 @@ test("the answer is the field with a known name, or else the only boolean field"
   assert.deepEqual(answerTo({ Term: 2 }), { term: 2, isGranted: undefined });
 });
 
-/** The last strength that was stated for a reading, and whether it was ever revised. */
+/** The last strength that was stated for an assumption, and whether it was ever revised. */
 function stated(conventions: Conventions, name: string) {
   const updates = conventions.takeUpdates().filter((each) => each.kind === "read");
-  const own = updates.filter(({ reading }) => reading.name === name);
-  return [own.at(-1)?.reading.strength, own.some(({ isRevised }) => isRevised === true)];
+  const own = updates.filter(({ assumption }) => assumption.name === name);
+  return [own.at(-1)?.assumption.strength, own.some(({ isRevised }) => isRevised === true)];
 }
 
 test("a flag that is false whenever a heartbeat must be accepted means refused", () => {
@@ -457,7 +457,7 @@ test("a saved number that equals the vote leaves a gap, unless it has changed wi
     for (const state of states) conventions.state(1, state, "save");
     vote(0, 0);
     return conventions.takeUpdates().some((each) => {
-      return each.kind === "leftOut" && each.gap.readings?.includes("savedVote") === true;
+      return each.kind === "leftOut" && each.gap.assumptions?.includes("savedVote") === true;
     });
   };
   assert.equal(hasGap([1, -1, 0]), true);

@@ -13,7 +13,11 @@ import {
 } from "./client-response.ts";
 import { portOfCall, type ClientCall, type ClientCalls } from "./client-calls.ts";
 import { CallsLearning } from "./calls-learning.ts";
-import { formatResponseWithStatus, receiptGuessOf, unseenWriteGuessOf } from "./client-reading.ts";
+import {
+  formatResponseWithStatus,
+  receiptGuessOf,
+  unseenWriteGuessOf,
+} from "./client-api-summary.ts";
 import {
   askByGrpc,
   askByHttp,

@@ -1,7 +1,12 @@
 import { sleep } from "../../../../platform/index.ts";
-import type { ClientLearning, ClientOperation, ClientReading, LearningView } from "../../wire.ts";
+import type {
+  ClientApiSummary,
+  ClientLearning,
+  ClientOperation,
+  LearningView,
+} from "../../wire.ts";
 import { messageNameOf, type ClientCall, type ClientCalls } from "./client-calls.ts";
-import { clientReadingOf, noLikelyCall } from "./client-reading.ts";
+import { noLikelyCall, summarizeClientApi } from "./client-api-summary.ts";
 import {
   ClientTrials,
   type FoundCalls,
@@ -22,7 +27,7 @@ const dyingMillis = 1000;
  */
 export class CallsLearning implements ClientLearning {
   isPending: boolean;
-  reading: ClientReading | undefined;
+  summary: ClientApiSummary | undefined;
   found: FoundCalls | undefined;
   readonly #calls: ClientCalls;
   readonly #means: Means;
@@ -34,7 +39,7 @@ export class CallsLearning implements ClientLearning {
     this.#calls = calls;
     this.#means = means;
     this.isPending = !calls.areGiven && calls.writes.length > 0;
-    if (calls.writes.length === 0) this.reading = noLikelyCall;
+    if (calls.writes.length === 0) this.summary = noLikelyCall;
   }
 
   /** While the trials are pending, these are the operations that may turn out to exist. */
@@ -82,7 +87,7 @@ export class CallsLearning implements ClientLearning {
       const result = await tryCalls({ ...view, ...means }, allowed, signal);
       this.#means.watch.forget();
       if (result.kind === "found") this.found = result;
-      this.reading = clientReadingOf(result, areGiven ? reads[0] : undefined);
+      this.summary = summarizeClientApi(result, areGiven ? reads[0] : undefined);
     }
     this.isPending = false;
   }

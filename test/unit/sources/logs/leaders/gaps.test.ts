@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readingText } from "../../../../../src/hosts/cli/check/reading-text.ts";
+import { formatReadSummary } from "../../../../../src/hosts/cli/check/read-summary.ts";
 import { LabFolder } from "../../../../../src/sources/files/index.ts";
 import { leaderHistoriesIn } from "../../../../../src/sources/logs/index.ts";
 import { clustersIn } from "../../../../../src/sources/logs/runs/clusters.ts";
@@ -35,7 +35,7 @@ function told(...lines: readonly string[]): string {
 }
 
 const summary = (...lines: readonly string[]) =>
-  readingText({ read: folderOf(lines, formsOfWins).whatWasRead(), skipped: [] });
+  formatReadSummary({ read: folderOf(lines, formsOfWins).whatWasRead(), skipped: [] });
 const stands = (node: string, term: number) => `${node} starts election for term ${term}`;
 const wins = (node: string, term: number) => [
   stands(node, term),

@@ -19,10 +19,10 @@ const wired = [0, 1, 2].map((index) => ({
 
 /** The launches of three nodes, and that of the second. */
 async function launched(t: TestContext, keys: object, project = tmpdir(), added = {}) {
-  const reading = readSetup(JSON.stringify({ wire: "grpc", command: "node", ...keys }), project);
-  assert(reading.kind === "read", JSON.stringify(reading));
+  const parsed = readSetup(JSON.stringify({ wire: "grpc", command: "node", ...keys }), project);
+  assert(parsed.kind === "read", JSON.stringify(parsed));
   const launches = await prepareLaunches(
-    reading.setup,
+    parsed.setup,
     wired.map((node) => ({ ...node, ...added })),
   );
   t.after(() => launches.remove());
@@ -59,9 +59,9 @@ test("a program's questions get the node's own answers", async (t) => {
 });
 
 test("the input is shown with the command, because it may be a program", () => {
-  const reading = readSetup('{"wire": "udp", "command": "python3", "input": "go()\\n"}', tmpdir());
-  assert(reading.kind === "read");
-  assert.deepEqual(commandLinesOf(reading.setup), ['python3, with the input "go()\\n"']);
+  const parsed = readSetup('{"wire": "udp", "command": "python3", "input": "go()\\n"}', tmpdir());
+  assert(parsed.kind === "read");
+  assert.deepEqual(commandLinesOf(parsed.setup), ['python3, with the input "go()\\n"']);
 });
 
 test("each node has a second port, which the others know", async (t) => {

@@ -13,7 +13,7 @@ import {
   setupOfFlags,
   wireNames,
   type Setup,
-  type SetupReading,
+  type SetupParseResult,
 } from "../../../../../src/sources/own-nodes/setup/index.ts";
 import { placeholderNames } from "../../../../../src/sources/own-nodes/setup/placeholders.ts";
 import { nodeKeys } from "../../../../../src/sources/own-nodes/setup/read-nodes.ts";
@@ -32,14 +32,14 @@ function fileOf(keys: object): string {
   return ["{", ...lines, "}"].join("\n");
 }
 
-function setupOf(reading: SetupReading | undefined): Setup {
-  assert(reading?.kind === "read", JSON.stringify(reading));
-  return reading.setup;
+function setupOf(parsed: SetupParseResult | undefined): Setup {
+  assert(parsed?.kind === "read", JSON.stringify(parsed));
+  return parsed.setup;
 }
 
-function mistakesOf(reading: SetupReading | undefined): string {
-  assert(reading?.kind === "mistaken", "there is no mistake");
-  return reading.mistakes.map(setupMistakeText).join("\n");
+function mistakesOf(parsed: SetupParseResult | undefined): string {
+  assert(parsed?.kind === "mistaken", "there is no mistake");
+  return parsed.mistakes.map(setupMistakeText).join("\n");
 }
 
 const read = (keys: object) => setupOf(readSetup(fileOf(keys), project));

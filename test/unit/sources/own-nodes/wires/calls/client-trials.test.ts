@@ -59,7 +59,7 @@ async function learned(
   await append("first heartbeat");
   const learning = lab.wire.client?.learning ?? assert.fail("no learning");
   await learning.run({ leader: () => 0, isRaftCall: () => false }, new AbortController().signal);
-  return { ...lab, verbs, reading: learning.reading };
+  return { ...lab, verbs, reading: learning.summary };
 }
 
 const write = { kind: "write", key: "x", value: "3" } as const;

@@ -1,19 +1,19 @@
 import { getOrInsert } from "../../platform/index.ts";
 import type {
-  ClusterReading,
-  ReadingFact,
-  ReadingName,
+  AssumptionName,
+  ClusterAssumption,
+  TranslationFact,
   UnreadMessage,
 } from "../../rules/observed/index.ts";
 
 /** One thing that we must find out about a solution, with the answer that the evidence gives so far. */
 export interface Inquiry {
-  readonly strength: ClusterReading["strength"];
+  readonly strength: ClusterAssumption["strength"];
   /** If this changes, the earlier messages were misread. */
   readonly choice?: string | boolean | undefined;
   /** True while the rules wait for the answer. It may then change without harm. */
   readonly isOpen?: boolean;
-  describe(): Pick<ClusterReading, "text" | "advice">;
+  describe(): Pick<ClusterAssumption, "text" | "advice">;
 }
 
 /** The strength that the rules know, and the choice with which they have got facts. */
@@ -22,22 +22,22 @@ interface Told {
   choice?: Inquiry["choice"];
 }
 
-/** Tells the rules of each reading that is new or has changed, and of each message that was not read. */
-export class StatedReadings {
-  readonly #stated = new Map<string, ClusterReading>();
+/** Tells the rules of each assumption that is new or has changed, and of each message that was not read. */
+export class AssumptionReporter {
+  readonly #stated = new Map<string, ClusterAssumption>();
   /** By name and subject. Each message asks several times, and a joined key would take much longer. */
-  readonly #told = new Map<ReadingName, Map<string, Told>>();
-  #updates: ReadingFact[] = [];
+  readonly #told = new Map<AssumptionName, Map<string, Told>>();
+  #updates: TranslationFact[] = [];
 
-  /** The readings that we have not found, as sentences for the user. Of each name, the first is the cause. */
+  /** The assumptions that we could not make, as sentences for the user. Of each name, the first is the cause. */
   get missing(): readonly string[] {
     const missing = [...this.#stated.values()].filter(({ strength }) => strength === "missing");
     return missing
-      .filter((reading) => reading === missing.find(({ name }) => name === reading.name))
+      .filter((assumption) => assumption === missing.find(({ name }) => name === assumption.name))
       .map(({ text, advice }) => (advice === undefined ? text : `${text} ${advice}`));
   }
 
-  state(name: ReadingName, subject: string, inquiry: Inquiry): void {
+  state(name: AssumptionName, subject: string, inquiry: Inquiry): void {
     const { strength, choice, isOpen = false } = inquiry;
     const subjects = getOrInsert(this.#told, name, () => new Map());
     const told = getOrInsert(subjects, subject, () => ({}));
@@ -46,14 +46,14 @@ export class StatedReadings {
     if (isChosen) told.choice = choice;
     else if (told.strength === strength) return;
     told.strength = strength;
-    const reading = { name, subject, strength, ...inquiry.describe() };
-    this.#stated.set(`${name} ${subject}`, reading);
-    this.#updates.push({ kind: "read", reading, isRevised: isChosen && before !== undefined });
+    const assumption = { name, subject, strength, ...inquiry.describe() };
+    this.#stated.set(`${name} ${subject}`, assumption);
+    this.#updates.push({ kind: "read", assumption, isRevised: isChosen && before !== undefined });
   }
 
-  /** The rules get a fact without the value that this reading is about. */
-  leaveOut(name: ReadingName, text: string): void {
-    this.#updates.push({ kind: "leftOut", gap: { text, mayBe: [], readings: [name] } });
+  /** The rules get a fact without the value that this assumption is about. */
+  leaveOut(name: AssumptionName, text: string): void {
+    this.#updates.push({ kind: "leftOut", gap: { text, mayBe: [], assumptions: [name] } });
   }
 
   skip(message: UnreadMessage): void {
@@ -61,7 +61,7 @@ export class StatedReadings {
   }
 
   /** What the rules have not been told yet. */
-  takeUpdates(): readonly ReadingFact[] {
+  takeUpdates(): readonly TranslationFact[] {
     const updates = this.#updates;
     this.#updates = [];
     return updates;

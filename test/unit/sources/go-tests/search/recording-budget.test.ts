@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ReadingBudget } from "../../../../../src/sources/go-tests/search/reading-budget.ts";
+import { RecordingBudget } from "../../../../../src/sources/go-tests/search/recording-budget.ts";
 
 const costly = { messages: 3000, running: 100, reading: 400 };
 
 /** The seeds of one test, with alternating faults, if each seed that is read has this cost. */
-function searched(count: number, cost = costly, budget = new ReadingBudget(), name = "TestA") {
+function searched(count: number, cost = costly, budget = new RecordingBudget(), name = "TestA") {
   return Array.from({ length: count }, (_, at) => {
     const kind = { test: name, faults: at % 2 === 0 ? "own" : "harsh" } as const;
     const depth = budget.depthOf(kind);
@@ -23,7 +23,7 @@ const readOf = (seeds: Seeds, faults: string) =>
   seeds.filter((each) => each.isRead && each.faults === faults);
 
 test("the first seeds of each test are read, however costly another test was", () => {
-  const budget = new ReadingBudget();
+  const budget = new RecordingBudget();
   assert(searched(20, costly, budget).some(({ isRead }) => !isRead));
   assert(searched(6, costly, budget, "TestB").every(({ isRead }) => isRead));
 });
@@ -40,7 +40,7 @@ test("most of the time goes to harsh seeds that are read, and little to other re
 });
 
 test("without harsh faults, the other seeds get their time", () => {
-  const [budget, kind] = [new ReadingBudget(), { test: "TestA", faults: "own" } as const];
+  const [budget, kind] = [new RecordingBudget(), { test: "TestA", faults: "own" } as const];
   const depths = Array.from({ length: 1000 }, () => {
     const depth = budget.depthOf(kind);
     budget.spend(kind, { depth, ...costly, reading: depth === "nothing" ? 0 : costly.reading });
@@ -68,13 +68,13 @@ test("every fourth read seed of both kinds of faults has the variables", () => {
 });
 
 test("a seed that must be read is read beyond the budget", () => {
-  const [budget, kind] = [new ReadingBudget(), { test: "TestA", faults: "own" } as const];
+  const [budget, kind] = [new RecordingBudget(), { test: "TestA", faults: "own" } as const];
   searched(6, costly, budget);
   assert.deepEqual([budget.depthOf(kind), budget.readDepthOf(kind)], ["nothing", "variables"]);
 });
 
 test("in a lab on top of Raft, the first two seeds are read, and then a fifth of the time goes to reading", () => {
-  const seeds = searched(1000, costly, new ReadingBudget(true));
+  const seeds = searched(1000, costly, new RecordingBudget(true));
   assert.deepEqual(
     seeds.slice(0, 4).map(({ isRead }) => isRead),
     [true, true, false, false],

@@ -1,13 +1,13 @@
-import type { StatedReading } from "../../../../rules/index.ts";
+import type { Assumption } from "../../../../rules/index.ts";
 import { setupName, type ClientCallSetup } from "../../setup/index.ts";
-import type { ClientReading } from "../../wire.ts";
+import type { ClientApiSummary } from "../../wire.ts";
 import { quotedResponse, successIn, type WireResponse } from "./client-response.ts";
 import type { ClientCall } from "./client-calls.ts";
 import type { FoundCalls, TrialReply, TrialsResult } from "./client-trials.ts";
 import { likelyOkOf, saysPending } from "./reply-forms.ts";
 
 /** What the user is told about the trial calls. `givenRead` is the read that their file names. */
-export function clientReadingOf(result: TrialsResult, givenRead?: ClientCall): ClientReading {
+export function summarizeClientApi(result: TrialsResult, givenRead?: ClientCall): ClientApiSummary {
   if (result.kind === "none") {
     const { calls, example } = result;
     const tried = calls === 1 ? "1 trial call" : `${calls} trial calls`;
@@ -46,7 +46,7 @@ export function clientReadingOf(result: TrialsResult, givenRead?: ClientCall): C
 }
 
 /** The guess on which a confirmed write rests, if its reply may only mean "accepted". */
-export function receiptGuessOf(response: WireResponse): StatedReading {
+export function receiptGuessOf(response: WireResponse): Assumption {
   return {
     name: "receipt",
     strength: "guessed",
@@ -56,7 +56,7 @@ export function receiptGuessOf(response: WireResponse): StatedReading {
 }
 
 /** The guess on which every response rests, if the write may be no command of Raft at all. */
-export function unseenWriteGuessOf({ name }: ClientCall): StatedReading {
+export function unseenWriteGuessOf({ name }: ClientCall): Assumption {
   return {
     name: "write",
     strength: "guessed",
@@ -66,7 +66,7 @@ export function unseenWriteGuessOf({ name }: ClientCall): StatedReading {
 }
 
 /** For a project in which no call is worth a try. */
-export const noLikelyCall: ClientReading = {
+export const noLikelyCall: ClientApiSummary = {
   problem: "Raft Lab found no call in the project that looks like a client's write.",
 };
 

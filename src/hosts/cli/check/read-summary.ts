@@ -42,7 +42,7 @@ export function withLogsRead(
 }
 
 /** Says what was read, in lines that each end with a newline. Empty if there are no printed logs. */
-export function readingText({ read, skipped }: LogsRead): string {
+export function formatReadSummary({ read, skipped }: LogsRead): string {
   const { logs, failedTests, complaints } = read;
   const unknown = skipped.filter(({ missed }) => missed > 0);
   const others = skipped.filter(({ missed }) => missed === 0);

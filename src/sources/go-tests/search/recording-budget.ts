@@ -55,7 +55,7 @@ type Kind = Pick<RunnableSeed, "faults" | "test">;
  * Decides which seeds the rules read. To record and read a long test takes several times as long as to run it,
  * so the tester alone checks some of its seeds.
  */
-export class ReadingBudget {
+export class RecordingBudget {
   readonly #accounts = new Map<string, Account>();
   readonly #plan: Plan;
 

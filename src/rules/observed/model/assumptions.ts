@@ -1,8 +1,8 @@
 import type { BookRuleId } from "../../book.ts";
-import type { Hindrance, StatedReading } from "../../verdict.ts";
+import type { Assumption, Hindrance } from "../../verdict.ts";
 
 /** What a source decides about a program's messages and states. */
-export type ReadingName =
+export type AssumptionName =
   /** Which message of the paper a method is. */
   | "message"
   /** Which field of a request or reply is the term. */
@@ -23,14 +23,14 @@ export type ReadingName =
   /** Whether the term and the vote are among the numbers of a saved state. */
   | "savedVote";
 
-export type ClusterReading = StatedReading<ReadingName>;
+export type ClusterAssumption = Assumption<AssumptionName>;
 
 /** What a source says about its own work. It comes before the facts that it is about. */
-export type ReadingFact =
-  /** A reading holds for all later tests, too. One that no source has stated counts as given. */
+export type TranslationFact =
+  /** An assumption holds for all later tests, too. One that no source has stated counts as given. */
   | {
       readonly kind: "read";
-      readonly reading: ClusterReading;
+      readonly assumption: ClusterAssumption;
       /** True if earlier facts of this test were read in another way, and are therefore wrong. */
       readonly isRevised?: boolean;
     }
@@ -45,7 +45,7 @@ export interface EvidenceGap extends Hindrance {
   /** What it may hide. A rule that needs all of that accuses nobody from then on. */
   readonly mayBe: readonly FactSubject[];
   /** The values that some facts lack. A rule that needs them still checks the other facts. */
-  readonly readings?: readonly ReadingName[];
+  readonly assumptions?: readonly AssumptionName[];
 }
 
 /** A request, a reply or a saved state that the rules do not get. */
@@ -113,6 +113,6 @@ export interface Coverage {
     readonly count: number;
     readonly example: string;
   })[];
-  /** The readings that are still guesses. A rule that needs one gives only hints. */
-  readonly guesses: readonly ClusterReading[];
+  /** The assumptions that are still guesses. A rule that needs one gives only hints. */
+  readonly guesses: readonly ClusterAssumption[];
 }

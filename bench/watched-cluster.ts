@@ -5,7 +5,7 @@ import { ClientSessions, type Action } from "../src/cluster/index.ts";
 import { runningRetention, type History } from "../src/run/history/index.ts";
 import { Run, submit, type Submitted, type Watch } from "../src/run/index.ts";
 import { openLiveSource, type LiveSource, type OpenOptions } from "../src/sources/live/index.ts";
-import { aboutOf, RunStorage } from "../src/sources/saved/index.ts";
+import { runMetadataOf, RunStorage } from "../src/sources/saved/index.ts";
 import type { PanelUpdate } from "../src/views/panel/index.ts";
 import { PanelPump, PanelSession, sessionOptionsOf } from "../src/views/presenter/index.ts";
 
@@ -61,7 +61,7 @@ export class WatchedCluster {
       history,
       path: join(folder, "runs", "last.rafttrace"),
       previousPath: join(folder, "runs", "previous.rafttrace"),
-      about: aboutOf(run),
+      about: runMetadataOf(run),
       failed,
     });
     this.#ended = run.start(this.#stopping.signal, { onEvent: () => this.#pump.ask() });

@@ -1,4 +1,4 @@
-import type { TraceEvent, About } from "../trace/index.ts";
+import type { RunOrigin, TraceEvent } from "../trace/index.ts";
 import {
   book,
   rulesFoundIn,
@@ -189,7 +189,7 @@ export const raftosExcuse = "raftos itself broke a rule. That costs no points if
 
 /** Whether raftos itself broke a rule. It writes all messages, so only the death of a node is the script's fault. */
 export function hasRaftosViolation(
-  about: About | null | undefined,
+  about: RunOrigin | null | undefined,
   findings: readonly Pick<Finding, "rule" | "certainty">[],
 ): boolean {
   const isOfRaftos = about?.kind === "ownNodes" && about.wire === "raftos";

@@ -2,7 +2,7 @@ import type { Action, Cluster, Member } from "../cluster/index.ts";
 import type { Millis } from "../raft/index.ts";
 import type { Diagnosis, Finding, OwnNodesSummary } from "../rules/index.ts";
 import type { Recorded } from "../rules/checks/index.ts";
-import type { About, LogSummary, TraceEvent } from "../trace/index.ts";
+import type { LogSummary, RunOrigin, TraceEvent } from "../trace/index.ts";
 import type { Beat } from "./beat.ts";
 import type { Excerpt } from "./history/index.ts";
 
@@ -34,7 +34,7 @@ export interface Control extends Pick<Cluster, "act"> {
 /** What a source says about its run. It is plain data. */
 export interface Description {
   /** Null if the source does not know, as in a saved run of version 1. */
-  readonly about: About | null;
+  readonly about: RunOrigin | null;
   /** The kinds of events that the source has without gaps. */
   readonly recorded: Recorded;
   /** The only actions that the control takes. If missing, it takes all. */

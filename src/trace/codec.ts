@@ -8,7 +8,7 @@ import { recordSchema, type RecordToStore, type StoredRecord } from "./schema-re
 import { storedEventSchema } from "./schema.ts";
 import { LogReader, LogWriter } from "./stored-logs.ts";
 import { MomentReader, recordsOf } from "./stored-moment.ts";
-import { versionFor } from "./about.ts";
+import { versionFor } from "./run-origin.ts";
 
 // A trace is stored as JSON Lines. Its first line has the version. In version 1, every other line has one
 // event. In version 2, a line can also have another record (schema-records.ts): for example what the
@@ -35,7 +35,7 @@ const problemLimit = 1000;
 const longLog = 256;
 
 /** What a trace is about: its members, its date and the kind of run. */
-export type TraceAbout = Omit<Extract<StoredRecord, { readonly record: "about" }>, "record">;
+export type TraceMetadata = Omit<Extract<StoredRecord, { readonly record: "about" }>, "record">;
 
 /** A remark about an event: a user's bookmark, or a text from a scenario. */
 export type TraceRemark = Omit<Extract<StoredRecord, { readonly record: "remark" }>, "record">;
@@ -69,7 +69,7 @@ export class TraceEncoder {
    * that had ended by then, but which the network copied later.
    */
   *beginning(
-    about: TraceAbout,
+    about: TraceMetadata,
     from: Moment,
     landed: ReadonlyMap<MessageId, Message> = new Map(),
   ): Generator<string, void> {
@@ -148,7 +148,7 @@ export class TraceDecoder {
   #line = 0;
   /** The version of the trace. Undefined before the header was read, null if we cannot read this text. */
   #version: number | null | undefined;
-  #about: TraceAbout | undefined;
+  #metadata: TraceMetadata | undefined;
   #from: Moment | undefined;
   readonly #landed = new Map<MessageId, Message>();
   #remark: TraceRemark | undefined;
@@ -166,8 +166,8 @@ export class TraceDecoder {
   }
 
   /** What the trace is about, if it says so. */
-  get about(): TraceAbout | undefined {
-    return this.#about;
+  get about(): TraceMetadata | undefined {
+    return this.#metadata;
   }
 
   /** The moment before the first event, if the trace does not begin with event 0. */
@@ -244,7 +244,7 @@ export class TraceDecoder {
     switch (record.record) {
       case "about": {
         const { record: _, ...about } = record;
-        this.#about = about;
+        this.#metadata = about;
         return undefined;
       }
       case "remark": {

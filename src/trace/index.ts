@@ -1,4 +1,4 @@
-export { seedOf, storedAs, type About } from "./about.ts";
+export { seedOf, storedAs, type RunOrigin } from "./run-origin.ts";
 export {
   decodeTrace,
   encodeEvent,
@@ -8,8 +8,8 @@ export {
   TraceEncoder,
   traceHeader,
   traceText,
-  type TraceAbout,
   type TraceFinding,
+  type TraceMetadata,
   type TraceProblem,
   type TraceRemark,
 } from "./codec.ts";

@@ -20,7 +20,7 @@ import {
   termSchema,
   timingSchema,
 } from "./schema-values.ts";
-import { aboutSchema } from "./about.ts";
+import { runOriginSchema } from "./run-origin.ts";
 
 // The records of a trace that are no events: what the trace is about, and the moment at which it begins.
 // A record that needs a log has only the number of that log: see `LogWriter`.
@@ -169,7 +169,7 @@ export const recordSchema = v.variant("record", [
     record: v.literal("about"),
     members: list(memberSchema),
     date: v.nullable(countSchema),
-    run: v.nullable(aboutSchema),
+    run: v.nullable(runOriginSchema),
   }),
   /**
    * A remark about the moment before this line. `by` is `scenario`, `diagnosis`, `logs`, or `user` for a bookmark.

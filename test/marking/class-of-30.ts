@@ -4,8 +4,8 @@ import { parseScenario, runScenario } from "../../src/sources/scenario/index.ts"
 import {
   beginning,
   TraceEncoder,
-  type TraceAbout,
   type TraceEvent,
+  type TraceMetadata,
 } from "../../src/trace/index.ts";
 import { WrittenCluster, type Files } from "../logs/written-cluster.ts";
 import { zipOf, type Zipped } from "../support/zip-of.ts";
@@ -64,7 +64,7 @@ export class Lab {
     return this.traceOf({ date: null, run: null });
   }
 
-  traceOf(about: Pick<TraceAbout, "date" | "run">): string {
+  traceOf(about: Pick<TraceMetadata, "date" | "run">): string {
     const encoder = new TraceEncoder();
     const [started] = this.events;
     const ids = started?.kind === "started" ? started.members : [];

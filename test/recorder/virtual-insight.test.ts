@@ -6,7 +6,7 @@ import { after, before, test } from "node:test";
 import { Run } from "../../src/run/index.ts";
 import { Builds, findGo, seedText } from "../../src/sources/go-tests/index.ts";
 import { oneRunSource } from "../../src/sources/go-tests/one-run-source.ts";
-import { aboutOf, openRun, saveRun } from "../../src/sources/saved/index.ts";
+import { openRun, runMetadataOf, saveRun } from "../../src/sources/saved/index.ts";
 import { recogniseVariables, variablesAfter, type Variables } from "../../src/trace/index.ts";
 import { changedLab, inRaft } from "./changed-lab.ts";
 
@@ -159,7 +159,7 @@ test("a diagnosis quotes the variables that it is about", async () => {
 
 test("a saved run has the prints, the variables and the seed", async () => {
   const path = join(root, "run.rafttrace");
-  await saveRun(seen.run.history, path, aboutOf(seen.run));
+  await saveRun(seen.run.history, path, runMetadataOf(seen.run));
   assert((await readFile(path, "utf8")).startsWith('{"rafttrace":4}\n'));
   const opened = await openRun(path);
   assert(opened.kind === "run" && opened.problem === null);

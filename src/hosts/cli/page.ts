@@ -4,9 +4,9 @@ import { pathExists } from "../../platform/node/index.ts";
 import type { Run } from "../../run/index.ts";
 import { oneLine } from "../../sources/files/node/index.ts";
 import {
-  aboutOf,
   isNamedAsPage,
   plainPageName,
+  runMetadataOf,
   TooLargeForPage,
   watchedText,
   wholeRun,
@@ -87,6 +87,6 @@ function announced(run: Run, { out }: Terminal): PageContent["run"] {
   const events = history.events(history.start.seq, history.count);
   const text = exportPrivacyNotice({ ...description, events }, inEnglish);
   if (text !== undefined) out(`${oneLine(text)}\n`);
-  const written = wholeRun(history, aboutOf(run), description.bookmarks);
+  const written = wholeRun(history, runMetadataOf(run), description.bookmarks);
   return { name: description.file?.name ?? "", text: watchedText(written) };
 }

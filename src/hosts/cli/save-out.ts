@@ -5,7 +5,7 @@ import { errorName } from "../../cluster/index.ts";
 import { createReplacement, keepOld, temporaryBeside } from "../../platform/node/index.ts";
 import type { Bookmark, Run } from "../../run/index.ts";
 import { oneLine } from "../../sources/files/node/index.ts";
-import { aboutOf, saveRun } from "../../sources/saved/index.ts";
+import { runMetadataOf, saveRun } from "../../sources/saved/index.ts";
 import type { Terminal } from "./terminal.ts";
 
 /** Saves a run in the file of `--out`. Returns false if that fails; the run is then saved elsewhere. */
@@ -15,7 +15,7 @@ export async function saveOut(
   { err }: Terminal,
   bookmarks: readonly Bookmark[] = [],
 ): Promise<boolean> {
-  const saveAs = (file: string) => saveRun(run.history, file, aboutOf(run), { bookmarks });
+  const saveAs = (file: string) => saveRun(run.history, file, runMetadataOf(run), { bookmarks });
   const temporary = temporaryBeside(path);
   try {
     // The empty file carries the mode of the old one, and saving keeps it.

@@ -136,7 +136,7 @@ function registerRequestHandlers({ connection, labs, documents, abilities }: Ser
   /**
    * Responds to a request about a document's current text. If `respond` fails, logs the error and returns null.
    */
-  const about = async <T>(
+  const withDocument = async <T>(
     uri: string,
     cancelled: CancellationToken,
     respond: (found: DocumentInLab) => T | Promise<T>,
@@ -156,23 +156,23 @@ function registerRequestHandlers({ connection, labs, documents, abilities }: Ser
     }
   };
   connection.onHover(({ textDocument: { uri }, position }, cancelled) =>
-    about(uri, cancelled, ({ lab, file, uriOf }) => {
+    withDocument(uri, cancelled, ({ lab, file, uriOf }) => {
       const hover = lab.folder.hover(file, position);
       return hover === null ? null : toHover(hover, abilities().hoverFormat, uriOf);
     }),
   );
   connection.onCodeAction(({ textDocument: { uri }, context }, cancelled) =>
-    about(uri, cancelled, ({ lab, file }) => {
+    withDocument(uri, cancelled, ({ lab, file }) => {
       const document = documents.get(uri);
       const isCurrent = document !== undefined && lab.freshnessOf(file) === "current";
       return isCurrent ? restoreActions(document, context.diagnostics) : [];
     }),
   );
   connection.onDocumentSymbol(({ textDocument: { uri } }, cancelled) =>
-    about(uri, cancelled, ({ lab, file }) => lab.folder.outline(file).map(toSymbol)),
+    withDocument(uri, cancelled, ({ lab, file }) => lab.folder.outline(file).map(toSymbol)),
   );
   connection.onFoldingRanges(({ textDocument: { uri } }, cancelled) =>
-    about(uri, cancelled, ({ lab, file }) => lab.folder.folds(file).map(toFoldingRange)),
+    withDocument(uri, cancelled, ({ lab, file }) => lab.folder.folds(file).map(toFoldingRange)),
   );
   connection.onRequest(highlightsRequest, (raw: unknown) => {
     const asked = decodeHighlightsParameters(raw);
@@ -182,7 +182,7 @@ function registerRequestHandlers({ connection, labs, documents, abilities }: Ser
     return documentHighlights(found, document, kinds[document.languageId], asked.intervals);
   });
   connection.onCodeLens(({ textDocument: { uri } }, cancelled) =>
-    about(uri, cancelled, ({ lab, file, uriOf }) =>
+    withDocument(uri, cancelled, ({ lab, file, uriOf }) =>
       logCaptionsOf(file, lab.folder.analysisOf(file)).map((caption) => toCodeLens(caption, uriOf)),
     ),
   );
@@ -195,16 +195,16 @@ function registerRequestHandlers({ connection, labs, documents, abilities }: Ser
     return print && { uri: pathToFileURL(print.path).href, range: wholeLine(print.line) };
   };
   connection.onDefinition(({ textDocument: { uri }, position }, cancelled) =>
-    about(uri, cancelled, ({ lab, file, uriOf }) => {
+    withDocument(uri, cancelled, ({ lab, file, uriOf }) => {
       const location = lab.folder.sameEntry(file, position);
       return location === null ? printAt(uri, position.line) : toLocation(location, uriOf);
     }),
   );
   connection.onImplementation(({ textDocument: { uri }, position }, cancelled) =>
-    about(uri, cancelled, () => printAt(uri, position.line)),
+    withDocument(uri, cancelled, () => printAt(uri, position.line)),
   );
   connection.onReferences(({ textDocument: { uri }, position }, cancelled) =>
-    about(uri, cancelled, ({ lab, file, uriOf }) =>
+    withDocument(uri, cancelled, ({ lab, file, uriOf }) =>
       lab.folder.allLocations(file, position).map((location) => toLocation(location, uriOf)),
     ),
   );
@@ -212,13 +212,13 @@ function registerRequestHandlers({ connection, labs, documents, abilities }: Ser
   semanticTokens.on(async ({ textDocument: { uri } }, cancelled) => {
     const respond = (found: DocumentInLab): Promise<SemanticTokens> =>
       tokensIn(found, { from: 0, to: Number.POSITIVE_INFINITY }, cancelled, documents);
-    return (await about(uri, cancelled, respond)) ?? { data: [] };
+    return (await withDocument(uri, cancelled, respond)) ?? { data: [] };
   });
   semanticTokens.onRange(async ({ textDocument: { uri }, range }, cancelled) => {
     const lines = { from: range.start.line, to: range.end.line + 1 };
     const respond = (found: DocumentInLab): Promise<SemanticTokens> =>
       tokensIn(found, lines, cancelled, documents);
-    return (await about(uri, cancelled, respond)) ?? { data: [] };
+    return (await withDocument(uri, cancelled, respond)) ?? { data: [] };
   });
   connection.onRequest(checkFolderRequest, (raw: unknown) => {
     const folder = folderIn(raw);

@@ -10,7 +10,7 @@ import { invariant, unreachable, type Millis } from "../../raft/index.ts";
 import { PanelSession } from "../../views/presenter/index.ts";
 import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { stoppedSource } from "../../views/panel/index.ts";
-import type { About } from "../../trace/index.ts";
+import type { RunOrigin } from "../../trace/index.ts";
 import type { Figure } from "./model.ts";
 
 export type Draw = (request: PictureRequest) => DrawnPicture;
@@ -106,7 +106,7 @@ export interface FiguresOptions {
   readonly format: FormatContext;
   readonly draw: Draw;
   /** Only for raftos scripts, whose nodes may be down without a crash. */
-  readonly about?: About | null;
+  readonly about?: RunOrigin | null;
   /** The run was made up from log files, so its state machines mean nothing. */
   readonly hasOnlyLogs?: boolean;
 }

@@ -4,7 +4,7 @@ import type { NodeId } from "../../raft/index.ts";
 import type { History } from "../../run/history/index.ts";
 import type { FolderView } from "../../sources/files/index.ts";
 import { namesOf, type FormatContext } from "../../views/wording/sentences/index.ts";
-import type { TraceAbout } from "../../trace/index.ts";
+import type { TraceMetadata } from "../../trace/index.ts";
 import { timeText, unseenText } from "../../views/wording/index.ts";
 import { catchUpSection } from "./catch-up.ts";
 import type { Labels, Report, Section } from "./model.ts";
@@ -36,7 +36,7 @@ export interface RunToReport {
   readonly history: History;
   /** The members of the cluster before the first event. */
   readonly members: readonly Member[];
-  readonly about: Pick<TraceAbout, "date" | "run"> | null;
+  readonly about: Pick<TraceMetadata, "date" | "run"> | null;
   /** The verdict of each check, by the id of the check. */
   readonly verdicts: ReadonlyMap<string, RuleVerdict>;
   /** The files that the nodes have on disk now; null if there are none any more. */

@@ -4,7 +4,7 @@ import type { FolderView } from "../../sources/files/index.ts";
 import { isOfLinks, isSameWork, linksText } from "../../views/presenter/index.ts";
 import { eventText, type FormatContext } from "../../views/wording/sentences/index.ts";
 import { stepTexts } from "../../views/wording/narrator/index.ts";
-import type { TraceAbout } from "../../trace/index.ts";
+import type { TraceMetadata } from "../../trace/index.ts";
 import { timeText } from "../../views/wording/index.ts";
 import {
   clusterCaption,
@@ -62,7 +62,7 @@ const maxSpanMillis = 18_000;
 
 export function clusterSection(
   { details, members, format }: Telling,
-  run: TraceAbout["run"],
+  run: TraceMetadata["run"],
   isSaved: boolean,
 ): Section {
   const { t } = format;
@@ -93,7 +93,11 @@ export function clusterSection(
   return { heading: t("The cluster"), blocks };
 }
 
-function sourceText(run: TraceAbout["run"], { test }: ReportDetails, { t }: FormatContext): string {
+function sourceText(
+  run: TraceMetadata["run"],
+  { test }: ReportDetails,
+  { t }: FormatContext,
+): string {
   if (run?.kind === "ownNodes" && run.wire === "raftos") {
     return t(
       "The nodes are the scripts of “{0}”, with the library raftos. Raft Lab inferred their roles, terms and logs from their messages. The lines of node output are the scripts' own; Raft Lab added the time, the term and the role.",

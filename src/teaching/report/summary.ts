@@ -1,5 +1,5 @@
 import { hasRaftosViolation, raftosExcuse } from "../../rules/index.ts";
-import type { About } from "../../trace/index.ts";
+import type { RunOrigin } from "../../trace/index.ts";
 import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { timeText } from "../../views/wording/index.ts";
 import { submittedCount } from "../../cluster/index.ts";
@@ -18,7 +18,7 @@ import {
 /** A summary of the run, for teachers who read many reports. `missing` says what was not checked. */
 export function summaryOf(
   details: ReportDetails,
-  about: About | null,
+  about: RunOrigin | null,
   missing: readonly string[],
   format: FormatContext,
 ): string {

@@ -9,13 +9,13 @@ import {
   TraceEncoder,
   traceText,
   type NodeHappening,
-  type TraceAbout,
   type TraceEvent,
+  type TraceMetadata,
 } from "../../../src/trace/index.ts";
 
 // Tests that everything that was written can be read again, however long a text or a list in it is.
 
-const about: TraceAbout = { members: [], date: 0, run: { kind: "live" } };
+const about: TraceMetadata = { members: [], date: 0, run: { kind: "live" } };
 const configuration = { voters: ["n1"], outgoing: [], learners: [] };
 
 /**

@@ -6,8 +6,8 @@ import {
   TraceDecoder,
   TraceEncoder,
   type Moment,
-  type TraceAbout,
   type TraceEvent,
+  type TraceMetadata,
 } from "../../../src/trace/index.ts";
 import { drawn } from "../../support/drawn.ts";
 import { longTest } from "../../support/long-test.ts";
@@ -16,7 +16,7 @@ import { grown, historyOf, runOf } from "../run/history/runs.ts";
 
 // A trace may begin with any moment. Read back, the moment must be the same.
 
-const about: TraceAbout = {
+const about: TraceMetadata = {
   members: [{ id: "n1", name: "node1", address: "127.0.0.1:8000" }],
   date: 1_700_000_000_000,
   run: { kind: "simulation", recipe: { seed: 7, actions: [[1, { kind: "crash" }]] } },

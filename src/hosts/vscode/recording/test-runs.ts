@@ -7,7 +7,7 @@ import { refuse, type Refused } from "../ui/notifications.ts";
 import { withProgress } from "../ui/progress.ts";
 import type { WindowContext } from "../window/window-context.ts";
 import type { CheckedLabs } from "./check/checked-labs.ts";
-import { complaintAbout, endedRunsOf } from "./check/test-verdicts.ts";
+import { endedRunsOf, failureMessageFor } from "./check/test-verdicts.ts";
 import { labSeed, type FailingSeeds, type LabSeed } from "./failing-seeds.ts";
 import type { StudentLab } from "./labs.ts";
 import type { Problems } from "./problems.ts";
@@ -154,7 +154,7 @@ export class TestRuns {
     };
     const note = async (result: TestsResult): Promise<KnownComplaint> => {
       const known = await this.#checked.note(lab, digest, endedRunsOf(result, config));
-      return (test) => Promise.resolve(known && complaintAbout(test, known));
+      return (test) => Promise.resolve(known && failureMessageFor(test, known));
     };
     const recorder = {
       ...this.#context,

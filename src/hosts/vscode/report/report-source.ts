@@ -2,7 +2,7 @@ import { commands, l10n, Uri, window, workspace } from "vscode";
 import { runName } from "../../../commands/index.ts";
 import { pickOne } from "../ui/ask.ts";
 import type { Run } from "../../../run/index.ts";
-import { aboutOf, saveRun as write } from "../../../sources/saved/index.ts";
+import { runMetadataOf, saveRun as write } from "../../../sources/saved/index.ts";
 import { removePatiently } from "../../../platform/node/index.ts";
 import { earlierWorkItems } from "../window/earlier-work-items.ts";
 import { folderOfFinishedFiles } from "../window/finished-files.ts";
@@ -51,7 +51,7 @@ export async function sourceOf(
     const isStarted = latestStarted?.run === run;
     const files = isStarted ? latestStarted.files : null;
     const ofOwnNodes = isStarted ? lastRunFolder(extension) : undefined;
-    await write(run.history, path, aboutOf(run), { signal });
+    await write(run.history, path, runMetadataOf(run), { signal });
     await files?.settled();
     return { path, folder: files?.folder ?? ofOwnNodes ?? null, release };
   } catch (error) {

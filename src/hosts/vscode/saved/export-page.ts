@@ -2,8 +2,8 @@ import { l10n, Uri, window, workspace } from "vscode";
 import { proposedFileName, refuseNothingToSave, whileSaving } from "../../../commands/index.ts";
 import type { Run } from "../../../run/index.ts";
 import {
-  aboutOf,
   isNamedAsPage,
+  runMetadataOf,
   TooLargeForPage,
   watchedText,
   wholeRun,
@@ -25,7 +25,7 @@ export async function exportPage(
   if (run === undefined) return refuseNothingToSave(host);
   // The run may go on. The page gets only the events that the question is about.
   const { history, description } = run;
-  const written = wholeRun(history, aboutOf(run), session?.bookmarks.items);
+  const written = wholeRun(history, runMetadataOf(run), session?.bookmarks.items);
   const events = history.events(history.start.seq, history.count);
   const detail = exportPrivacyNotice({ ...description, events }, host.t);
   const [question, yes] = [l10n.t("Export this run as a web page?"), l10n.t("Export")];

@@ -1,7 +1,7 @@
 import { l10n, Uri, window, workspace } from "vscode";
 import { proposedFileName, refuseNothingToSave, whileSaving } from "../../../commands/index.ts";
 import type { Run } from "../../../run/index.ts";
-import { aboutOf, saveRun as write } from "../../../sources/saved/index.ts";
+import { runMetadataOf, saveRun as write } from "../../../sources/saved/index.ts";
 import type { RunSaved } from "../ui/api.ts";
 import { fileArgument } from "../ui/arguments.ts";
 import { notify, refuse, type Refused } from "../ui/notifications.ts";
@@ -34,7 +34,7 @@ export async function saveRunCommand(
   const events = history.count - history.start.seq;
   const isSaved = await whileSaving(host, name, async (options) => {
     const bookmarks = session?.bookmarks.items ?? [];
-    await write(history, uri.fsPath, aboutOf(run), { ...options, bookmarks });
+    await write(history, uri.fsPath, runMetadataOf(run), { ...options, bookmarks });
     return true;
   });
   if (isSaved === undefined) return undefined;

@@ -16,7 +16,7 @@ import {
   type ReportedRun,
 } from "../../../sources/saved/packed/index.ts";
 import type { RunFile } from "../../../sources/saved/reading/index.ts";
-import { aboutOf, watchedText, wholeRun } from "../../../sources/saved/writing/index.ts";
+import { runMetadataOf, watchedText, wholeRun } from "../../../sources/saved/writing/index.ts";
 import { onDroppedFile } from "../ui/dropped-files.ts";
 import { chooseFile, download } from "../ui/files.ts";
 import { showNotice } from "../ui/notices.ts";
@@ -125,7 +125,7 @@ async function downloadRun({ host, panel: { run, session } }: WebContext): Promi
   if (run === undefined) return refuseNothingToSave(host);
   const name = `${proposedFileName(run)}.rafttrace`;
   return await whileSaving(host, name, async (options) => {
-    const written = wholeRun(run.history, aboutOf(run), session?.bookmarks.items);
+    const written = wholeRun(run.history, runMetadataOf(run), session?.bookmarks.items);
     const pieces: string[] = [];
     const pace = new Pace();
     for (const piece of watchedText(written, options)) {

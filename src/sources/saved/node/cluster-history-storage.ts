@@ -16,7 +16,7 @@ import {
 import { invariant } from "../../../raft/index.ts";
 import type { History } from "../../../run/history/index.ts";
 import { TraceEncoder, type TraceEvent } from "../../../trace/index.ts";
-import { writtenBeginning, writtenEvents, type RunAbout } from "../writing/written-run.ts";
+import { writtenBeginning, writtenEvents, type RunMetadata } from "../writing/written-run.ts";
 import { MilestoneFinder } from "../cluster-history/milestone-finder.ts";
 import {
   clusterHistoryLimits,
@@ -37,7 +37,7 @@ export interface ClusterHistoryStorageOptions {
   readonly history: History;
   /** The folder of the cluster. */
   readonly folder: string;
-  readonly about: RunAbout;
+  readonly about: RunMetadata;
   readonly limits?: Partial<typeof defaultLimits>;
   /** Is called once, if a file could not be written in several tries. After that, nothing more is saved. */
   readonly failed: (error: unknown) => void;

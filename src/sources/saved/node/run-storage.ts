@@ -18,7 +18,7 @@ import {
   writtenBeginning,
   writtenEvents,
   writtenRun,
-  type RunAbout,
+  type RunMetadata,
   type WrittenPiece,
 } from "../writing/written-run.ts";
 
@@ -30,9 +30,9 @@ export interface RunStorageOptions {
   readonly path: string;
   /** If the file already has an earlier run, it is renamed to this path. */
   readonly previousPath: string;
-  readonly about: RunAbout;
+  readonly about: RunMetadata;
   /** What else is known of another program's run. It is written whenever the whole file is, and at the end. */
-  readonly remarks?: () => Pick<RunAbout, "diagnoses" | "missing">;
+  readonly remarks?: () => Pick<RunMetadata, "diagnoses" | "missing">;
   /** The greatest size of the file in bytes. The default is 32 MB. */
   readonly limit?: number;
   /** Is called once, if the file could not be written. After that, nothing more is saved. */

@@ -4,7 +4,7 @@ import type { Bookmark } from "../../../run/index.ts";
 import {
   watchedText,
   wholeRun,
-  type RunAbout,
+  type RunMetadata,
   type WritingOptions,
 } from "../writing/written-run.ts";
 
@@ -19,7 +19,7 @@ export interface SaveRunOptions extends WritingOptions {
 export async function saveRun(
   history: History,
   path: string,
-  about: RunAbout,
+  about: RunMetadata,
   options: SaveRunOptions = {},
 ): Promise<void> {
   options.signal?.throwIfAborted();

@@ -1,5 +1,5 @@
 import type { NodeId } from "../../../raft/index.ts";
-import type { Moment, TraceAbout, TraceEvent } from "../../../trace/index.ts";
+import type { Moment, TraceEvent, TraceMetadata } from "../../../trace/index.ts";
 
 /**
  * How many different nodes, and different variables, a saved run may name. Each event copies the map of the
@@ -11,7 +11,7 @@ export const maxNamesInRun = 1000;
 export class NameLimits {
   readonly #nodes = new Set<NodeId>();
   readonly #variables = new Set<string>();
-  #about: TraceAbout | undefined;
+  #about: TraceMetadata | undefined;
   #from: Moment | undefined;
 
   /** The kind of names of which the run has too many. */
@@ -21,7 +21,7 @@ export class NameLimits {
   }
 
   /** Takes the records that come before the events. One that was taken already costs no time. */
-  takeBeginning(about: TraceAbout | undefined, from: Moment | undefined): void {
+  takeBeginning(about: TraceMetadata | undefined, from: Moment | undefined): void {
     if (about !== this.#about) for (const { id } of about?.members ?? []) this.#nodes.add(id);
     if (from !== this.#from) {
       for (const { id, variables } of from?.view.nodes.values() ?? []) {

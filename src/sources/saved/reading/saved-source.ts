@@ -11,9 +11,9 @@ import {
   storedAs,
   TraceDecoder,
   type LogSummary,
-  type TraceAbout,
   type TraceEvent,
   type TraceFinding,
+  type TraceMetadata,
   type TraceProblem,
   type TraceRemark,
 } from "../../../trace/index.ts";
@@ -34,7 +34,7 @@ export type SavedRunReadResult =
   | {
       readonly kind: "run";
       /** What the run is about. Traces of version 1 and of seeds do not say it. */
-      readonly about: TraceAbout | null;
+      readonly about: TraceMetadata | null;
       /** The verdict of each check, by the id of the check. */
       readonly verdicts: ReadonlyMap<string, RuleVerdict>;
       /** What is wrong with the file, such as why the run ends early; null if nothing is. */
@@ -294,7 +294,7 @@ class RunReader {
   }
 
   /** What the file says about the run, without a date that no calendar has. */
-  #about(): TraceAbout | null {
+  #about(): TraceMetadata | null {
     const { about = null } = this.#decoder;
     return about !== null && (about.date ?? 0) > lastDate ? { ...about, date: null } : about;
   }

@@ -5,15 +5,15 @@ import type { Member } from "../../../cluster/index.ts";
 import {
   TraceEncoder,
   type LogSummary,
-  type TraceAbout,
   type TraceEvent,
+  type TraceMetadata,
   type TraceRemark,
 } from "../../../trace/index.ts";
 import type { Bookmark, Run } from "../../../run/index.ts";
 import { diagnosis, gap, logs, scenario, user } from "../reading/remark-authors.ts";
 
 /** What a run is about. */
-export interface RunAbout extends Pick<TraceAbout, "run"> {
+export interface RunMetadata extends Pick<TraceMetadata, "run"> {
   /** The members of the cluster before event 0. */
   readonly members: readonly Member[];
   /** The date of the run, in milliseconds since 1970; null if it is unknown. */
@@ -24,7 +24,7 @@ export interface RunAbout extends Pick<TraceAbout, "run"> {
 }
 
 /** What the file of a run says about the run. */
-export function aboutOf({ members, description }: Run): RunAbout {
+export function runMetadataOf({ members, description }: Run): RunMetadata {
   const { about, date = null, diagnoses, missing, logSummary } = description;
   return {
     members,
@@ -54,7 +54,7 @@ const maxPausesPerChunk = 64;
 /** The text of all that a history keeps. The run may go on while it is read, but later events are not in it. */
 export function wholeRun(
   history: History,
-  about: RunAbout,
+  about: RunMetadata,
   bookmarks?: readonly Bookmark[],
 ): Iterable<WrittenPiece> {
   return writtenRun(history, history.start.seq, about, new TraceEncoder(), bookmarks);
@@ -82,7 +82,7 @@ export interface WrittenPiece {
 export function writtenRun(
   history: History,
   seq: number,
-  { members, date, run, diagnoses = [], missing = [], logSummary }: RunAbout,
+  { members, date, run, diagnoses = [], missing = [], logSummary }: RunMetadata,
   encoder: TraceEncoder,
   bookmarks: readonly Bookmark[] = [],
 ): Iterable<WrittenPiece> {
@@ -112,7 +112,7 @@ export function writtenRun(
 export function writtenBeginning(
   history: History,
   seq: number,
-  { members: first, date, run }: RunAbout,
+  { members: first, date, run }: RunMetadata,
   encoder: TraceEncoder,
 ): Iterable<WrittenPiece> | undefined {
   if (notesOf(history).length > 0) return undefined;

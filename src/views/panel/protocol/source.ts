@@ -1,13 +1,13 @@
 import type { Millis, NodeId, Timing } from "../../../raft/index.ts";
 import type { Diagnosis, OwnNodesSummary } from "../../../rules/index.ts";
-import { lostShownMillis, type About, type LogSummary } from "../../../trace/index.ts";
+import { lostShownMillis, type LogSummary, type RunOrigin } from "../../../trace/index.ts";
 import type { CitedSentence } from "../../wording/index.ts";
 import { hostHas, type HostLimits } from "./commands.ts";
 
 /** What the panel knows about the source of its run. `about` decides only texts, and whether the nodes have files. */
 export interface Source extends HostLimits {
   /** Null if a saved run does not say so. */
-  readonly about: About | null;
+  readonly about: RunOrigin | null;
   /** The user can still travel through the past of a run that has ended. */
   readonly state: "running" | "paused" | "ended";
   /** Whether the user acts on the nodes, as long as the run goes on. */
@@ -140,7 +140,7 @@ export function isPlayedLog({ about }: Pick<Source, "about">): boolean {
 }
 
 /** The seed of a test that ran in virtual time; undefined for all other runs. */
-export function virtualSeedOf(about: About | null): string | undefined {
+export function virtualSeedOf(about: RunOrigin | null): string | undefined {
   return about?.kind === "recording" ? about.seed : undefined;
 }
 

@@ -248,7 +248,7 @@ export class Playhead {
   }
 }
 
-const aboutEntries: ReadonlySet<string> = new Set([
+const entryEventKinds: ReadonlySet<string> = new Set([
   "appended",
   "truncated",
   "committed",
@@ -259,5 +259,5 @@ const aboutEntries: ReadonlySet<string> = new Set([
 ]);
 
 function isAboutEntries(event: TraceEvent): boolean {
-  return aboutEntries.has(event.kind === "mentioned" ? event.fact.kind : event.kind);
+  return entryEventKinds.has(event.kind === "mentioned" ? event.fact.kind : event.kind);
 }

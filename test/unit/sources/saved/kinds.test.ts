@@ -6,7 +6,7 @@ import { test, type TestContext } from "node:test";
 import { observedKinds } from "../../../../src/rules/checks/index.ts";
 import { Run } from "../../../../src/run/index.ts";
 import { logsSource } from "../../../../src/sources/files/index.ts";
-import { aboutOf, openRun, saveRun } from "../../../../src/sources/saved/index.ts";
+import { openRun, runMetadataOf, saveRun } from "../../../../src/sources/saved/index.ts";
 import { diagnosis, undiagnosed } from "../../../support/diagnoses.ts";
 import { tourRun } from "../../../support/tour-run.ts";
 
@@ -26,7 +26,7 @@ async function reopened(context: TestContext, run: Run) {
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-kinds-"));
   context.after(() => rm(folder, { recursive: true }));
   const path = join(folder, "run.rafttrace");
-  await saveRun(run.history, path, aboutOf(run));
+  await saveRun(run.history, path, runMetadataOf(run));
   return await readBack(path);
 }
 
@@ -64,7 +64,7 @@ test("a recorded test keeps its diagnoses in version 2, as remarks that releases
   const run = await playedLog();
   const diagnoses = [diagnosis, undiagnosed];
   const about = { kind: "recording", test: diagnosis.test } as const;
-  await saveRun(run.history, path, { ...aboutOf(run), run: about, diagnoses });
+  await saveRun(run.history, path, { ...runMetadataOf(run), run: about, diagnoses });
   const diagnosesIn = async () => {
     const opened = await openRun(path);
     assert(opened.kind === "run" && opened.problem === null);

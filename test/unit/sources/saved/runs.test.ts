@@ -21,7 +21,7 @@ import {
   openRun,
   RunStorage,
   saveRun,
-  type RunAbout,
+  type RunMetadata,
 } from "../../../../src/sources/saved/index.ts";
 import { encodeEvent, type NodeHappening, type TraceEvent } from "../../../../src/trace/index.ts";
 import {
@@ -37,7 +37,7 @@ import { longTest } from "../../../support/long-test.ts";
 
 // Tests that a run can be saved to a file and opened again, even if the end of the file is missing.
 
-const about: RunAbout = {
+const about: RunMetadata = {
   members: [{ id: "n1", name: "node1", address: "127.0.0.1:8000" }],
   date: 1_700_000_000_000,
   run: { kind: "scenario", name: "figure-8" },

@@ -3,7 +3,7 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { clusterNow } from "../../../../src/hosts/vscode/checklist/cluster-now.ts";
-import { aboutOf, saveRun } from "../../../../src/sources/saved/index.ts";
+import { runMetadataOf, saveRun } from "../../../../src/sources/saved/index.ts";
 import { checklistOf, type WindowSituation } from "../../../../src/teaching/checklist/index.ts";
 import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
 import { defaultTask, markSubmission } from "../../../../src/teaching/marking/index.ts";
@@ -344,7 +344,7 @@ test("a student with their own nodes is led by their run, and never to our clust
   await one.does();
   const sees = async (plan: OwnRunPlan, isStopped: boolean) => {
     const { run, history } = await savedOwnRun(plan);
-    await saveRun(history, one.paths.run, aboutOf(run));
+    await saveRun(history, one.paths.run, runMetadataOf(run));
     const progress = await checkLabProgress({ ...one.paths, isOwnProgram: true });
     const cluster = isStopped ? "none" : clusterNow(history.view, (node) => node);
     const situation = { isTourTaken: true, isOwnProgram: true, cluster } as const;
@@ -363,7 +363,7 @@ test("a student with their own nodes is led by their run, and never to our clust
 test("with raftos, nobody is asked to submit, and the kept files are compared", async () => {
   const one = await student();
   const { run, history } = await savedOwnRun({ entries: 0 });
-  await saveRun(history, one.paths.run, aboutOf(run));
+  await saveRun(history, one.paths.run, runMetadataOf(run));
   await mkdir(one.paths.folder);
   const stepsWith = async (...values: readonly number[]) => {
     for (const [at, x] of values.entries()) {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { raftosExcuse } from "../../../../src/rules/index.ts";
-import { aboutOf, saveRun } from "../../../../src/sources/saved/index.ts";
+import { runMetadataOf, saveRun } from "../../../../src/sources/saved/index.ts";
 import { checklistOf, type WindowSituation } from "../../../../src/teaching/checklist/index.ts";
 import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
@@ -15,7 +15,7 @@ async function listAfter(plans: readonly OwnRunPlan[], more: Partial<WindowSitua
   const earlierRuns = plans.slice(1).map((_, at) => join(paths.workspace, `${at}.rafttrace`));
   for (const [at, plan] of plans.entries()) {
     const { run, history } = await savedOwnRun({ ...plan, wire: "raftos" });
-    await saveRun(history, earlierRuns[at] ?? paths.run, aboutOf(run));
+    await saveRun(history, earlierRuns[at] ?? paths.run, runMetadataOf(run));
   }
   const isOwnProgram = plans.length > 0;
   const progress = await checkLabProgress({ ...paths, isOwnProgram, earlierRuns });

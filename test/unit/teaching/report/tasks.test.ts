@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { makeRunFolder } from "../../../../src/platform/node/index.ts";
-import { aboutOf, embeddedRunName, saveRun } from "../../../../src/sources/saved/index.ts";
+import { embeddedRunName, runMetadataOf, saveRun } from "../../../../src/sources/saved/index.ts";
 import { defaultTask, markSubmission } from "../../../../src/teaching/marking/index.ts";
 import { writeReport } from "../../../../src/teaching/report/index.ts";
 import { savedOwnRun } from "../../../support/saved-own-run.ts";
@@ -25,7 +25,7 @@ async function projectAfter(
       isSilent: task === 3,
       prints,
     });
-    await saveRun(history, join(folder, embeddedRunName), aboutOf(run));
+    await saveRun(history, join(folder, embeddedRunName), runMetadataOf(run));
     await writeFile(join(folder, `task${task}_node1.txt`), `done writing run${at + 1}\n`);
     const log = task === 3 ? '{"term": 1, "command": {"x": 1}}\n' : "";
     for (const port of [8000, 8001, 8002])

@@ -9,7 +9,7 @@ import type { TestMode } from "../test-mode-choice.ts";
 import type { LabResult } from "./checked-lab.ts";
 
 /** What the result holds against a test; undefined if it has passed, or has not run. */
-export async function complaintAbout(
+export async function failureMessageFor(
   { name, lab }: LabTest,
   { checkResult, formatted }: LabResult,
 ): Promise<TestMessage | undefined> {
@@ -37,7 +37,7 @@ export async function markVerdicts(
 ): Promise<void> {
   const all = result.checkResult.parts.flatMap((part) => part.tests);
   for (const test of tests) {
-    const complaint = await complaintAbout(test, result);
+    const complaint = await failureMessageFor(test, result);
     if (complaint !== undefined) run.failed(test.item, complaint);
     else if (all.some(({ name, state }) => name === test.name && state === "passed"))
       run.passed(test.item);

@@ -1,7 +1,7 @@
 import { html, type TemplateResult } from "lit";
 import { unreachable } from "../../../../raft/index.ts";
 import type { Translate } from "../../../wording/index.ts";
-import { seedOf, type About } from "../../../../trace/index.ts";
+import { seedOf, type RunOrigin } from "../../../../trace/index.ts";
 import {
   hostHas,
   virtualSeedOf,
@@ -72,7 +72,7 @@ function renderLogResult(
 }
 
 /** What kind of run a file holds, and when it took place. Empty if the file says neither. */
-export function savedText(of: About | null, { date }: FilePicture, t: Translate): string {
+export function savedText(of: RunOrigin | null, { date }: FilePicture, t: Translate): string {
   return [...(of ? [ofText(of, t)] : []), ...(date === null ? [] : [whenText(date)])].join(" · ");
 }
 
@@ -123,7 +123,7 @@ function headOf({ label, name, content, close }: Head, { send }: ViewContext): T
 }
 
 /** Says that a test ran in virtual time. One click selects the whole seed, so that it is easy to copy. */
-export function renderSeed(of: About | null, t: Translate): TemplateResult | null {
+export function renderSeed(of: RunOrigin | null, t: Translate): TemplateResult | null {
   const seed = virtualSeedOf(of);
   if (seed === undefined) return null;
   const why = t("The times are those of a virtual clock. The same seed reproduces the run.");
@@ -152,13 +152,13 @@ export function againButton(
   </button>`;
 }
 
-function unrecorded(t: Translate, of: About | null): TemplateResult | null {
+function unrecorded(t: Translate, of: RunOrigin | null): TemplateResult | null {
   const text = unrecordedText(of, t);
   return text === undefined ? null : html`<p class="muted">${text}</p>`;
 }
 
 /** Says which values are missing, so that nobody takes this for a mistake of the program. */
-export function unrecordedText(of: About | null, t: Translate): string | undefined {
+export function unrecordedText(of: RunOrigin | null, t: Translate): string | undefined {
   // Only the timers are missing, and the head needs its room for the seed.
   if (virtualSeedOf(of) !== undefined) return undefined;
   return of?.kind === "logs"
@@ -181,7 +181,7 @@ function outcomeText(outcome: VerdictPicture["outcome"], t: Translate): string {
   }
 }
 
-function ofText(of: About, t: Translate): string {
+function ofText(of: RunOrigin, t: Translate): string {
   switch (of.kind) {
     case "live":
       return t("Cluster run");

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { About } from "../../../../../src/trace/index.ts";
+import type { RunOrigin } from "../../../../../src/trace/index.ts";
 import { virtualRun } from "../../../../support/virtual-run.ts";
 import { historyOf } from "../../../run/history/runs.ts";
 import { vscodeCalls } from "../vscode-calls.ts";
@@ -12,10 +12,10 @@ const { DebugCommands } =
   await import("../../../../../src/hosts/vscode/recording/debug-commands.ts");
 
 const history = historyOf(virtualRun());
-const ofSeed: About = { kind: "recording", test: "TestB", seed: "7-k3f9-B" };
+const ofSeed: RunOrigin = { kind: "recording", test: "TestB", seed: "7-k3f9-B" };
 
 /** What the user is told, with the buttons. The stand-ins have only what the commands use. */
-async function refusalOf(raw: unknown, about?: About, origin?: object): Promise<string> {
+async function refusalOf(raw: unknown, about?: RunOrigin, origin?: object): Promise<string> {
   const calls = vscodeCalls(vscode);
   const panel = about ? { run: { history, description: { about } }, session: { seq: 9 } } : {};
   const problems = { byId() {}, byMessage() {} };

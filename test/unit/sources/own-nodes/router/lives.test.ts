@@ -7,7 +7,7 @@ import { detailsOf, raftosExcuse } from "../../../../../src/rules/index.ts";
 import { StartFailure } from "../../../../../src/sources/own-nodes/index.ts";
 import { CallsLearning } from "../../../../../src/sources/own-nodes/wires/calls/calls-learning.ts";
 import { ValueWatch } from "../../../../../src/sources/own-nodes/wires/calls/value-watch.ts";
-import { aboutOf, openRun, saveRun } from "../../../../../src/sources/saved/index.ts";
+import { openRun, runMetadataOf, saveRun } from "../../../../../src/sources/saved/index.ts";
 import { causeHeading } from "../../../../../src/views/wording/index.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { until } from "../../../../support/until.ts";
@@ -317,7 +317,7 @@ test("a saved run has version 3, and opens with its events, findings, diagnoses 
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-own-"));
   context.after(() => rm(folder, { recursive: true }));
   const path = join(folder, "run.rafttrace");
-  await saveRun(nodes.run.history, path, aboutOf(nodes.run));
+  await saveRun(nodes.run.history, path, runMetadataOf(nodes.run));
 
   assert((await readFile(path, "utf8")).startsWith('{"rafttrace":3}\n'));
   const opened = await openRun(path);

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { Run } from "../../../../../src/run/index.ts";
 import { logsSource } from "../../../../../src/sources/files/index.ts";
-import { aboutOf, openRun, saveRun } from "../../../../../src/sources/saved/index.ts";
+import { openRun, runMetadataOf, saveRun } from "../../../../../src/sources/saved/index.ts";
 import { nodeLabel } from "../../../../../src/views/panel/cluster/node-look.ts";
 import { momentTime } from "../../../../../src/views/panel/cluster/moment-time.ts";
 import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
@@ -253,7 +253,7 @@ test("a played log that is saved opens with the same pictures", async (context) 
   context.after(() => rm(folder, { recursive: true }));
   const path = join(folder, "output.log");
   const run = await played(oneOfEtcd, etcd(9000, "a1 became leader at term 12"));
-  await saveRun(run.history, path, aboutOf(run));
+  await saveRun(run.history, path, runMetadataOf(run));
   assert.deepEqual(picturesOf(await opened(path)), picturesOf(run));
 });
 

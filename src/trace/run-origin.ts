@@ -1,7 +1,7 @@
 import * as v from "valibot";
 
 /** The kinds of runs. A source says which one it makes, a saved run stores it, and titles name it. */
-export const aboutSchema = v.variant("kind", [
+export const runOriginSchema = v.variant("kind", [
   v.strictObject({ kind: v.literal("live") }),
   /** Today the recipe is `{ seed }`. The format allows more. */
   v.strictObject({ kind: v.literal("simulation"), recipe: v.unknown() }),
@@ -18,14 +18,14 @@ export const aboutSchema = v.variant("kind", [
   v.strictObject({ kind: v.literal("ownNodes"), name: v.string(), wire: v.string() }),
 ]);
 
-export type About = Readonly<v.InferOutput<typeof aboutSchema>>;
+export type RunOrigin = Readonly<v.InferOutput<typeof runOriginSchema>>;
 
 /**
  * How a run of each kind is saved. `version` is the oldest version of the format that has the kind, so that
  * as many releases as possible can read the file. The nodes of an observed run are another program's.
  */
 export const storedAs: Readonly<
-  Record<About["kind"], { readonly version: number; readonly isObserved: boolean }>
+  Record<RunOrigin["kind"], { readonly version: number; readonly isObserved: boolean }>
 > = {
   live: { version: 2, isObserved: false },
   simulation: { version: 2, isObserved: false },
@@ -36,12 +36,12 @@ export const storedAs: Readonly<
 };
 
 /** The oldest version of the format that can hold the run. A run in virtual time has newer events. */
-export function versionFor(about: About): number {
+export function versionFor(about: RunOrigin): number {
   return about.kind === "recording" && about.seed !== undefined ? 4 : storedAs[about.kind].version;
 }
 
 /** The seed of a simulation; null for other runs, and if a saved run does not have it. */
-export function seedOf(about: About | null): number | null {
+export function seedOf(about: RunOrigin | null): number | null {
   const recipe = about?.kind === "simulation" ? about.recipe : null;
   const isObject = typeof recipe === "object" && recipe !== null;
   return isObject && "seed" in recipe && typeof recipe.seed === "number" ? recipe.seed : null;

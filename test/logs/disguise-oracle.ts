@@ -2,7 +2,7 @@ import type { Millis } from "../../src/raft/index.ts";
 import { LabFolder } from "../../src/sources/files/index.ts";
 import {
   summarizeLeaders,
-  type ClusterAccount,
+  type LeaderAnalysis,
   type LeaderHistory,
   type Leadership,
   type ReportedLeaderlessInterval,
@@ -26,22 +26,22 @@ export interface DisguiseVerdict {
 export function checkDisguise(logs: DisguisedLogs): DisguiseVerdict {
   const folder = new LabFolder();
   for (const [file, lines] of logs.files) folder.set(file, textOfLines(lines), "labLog");
-  const accounts = folder.accounts();
-  const histories = accounts.map(({ history }) => history);
+  const analyses = folder.leaderAnalyses();
+  const histories = analyses.map(({ history }) => history);
   const { runs } = folder.whatWasRead();
   const truth = new Truth(logs);
   const falsehoods = [
     ...(runs > 1 ? [`runs: ${runs} runs`] : []),
     ...histories.flatMap((history) => truth.falseRows(history)),
-    ...accounts.flatMap(({ intervals }) => truth.falseIntervals(intervals)),
+    ...analyses.flatMap(({ intervals }) => truth.falseIntervals(intervals)),
     ...(runs > 1 ? [] : histories.flatMap((history) => truth.falseCounts(history))),
-    ...truth.falseResult(accounts),
-    ...accounts.flatMap((account) => truth.falseEndings(account)),
+    ...truth.falseResult(analyses),
+    ...analyses.flatMap((analysis) => truth.falseEndings(analysis)),
     ...[...folder.allProblems().values()].flat().flatMap((problem) => truth.falseFinding(problem)),
   ];
   const hasRows = histories.some(({ leaderships }) => leaderships.length > 0);
   // A guessed list never claims to be complete, so its rows are counted.
-  const hasGap = accounts.some(({ history, guess }) =>
+  const hasGap = analyses.some(({ history, guess }) =>
     guess === undefined
       ? history.isAtLeast.leaderships
       : history.leaderships.length < logs.leaderships.length,
@@ -122,7 +122,7 @@ class Truth {
    * Each span must contain the true end, and the true time until the next win. A leader that was cut off has no
    * such moment: it ended between its last contact with a majority and the end of its role.
    */
-  falseEndings({ history, endings }: ClusterAccount): readonly string[] {
+  falseEndings({ history, endings }: LeaderAnalysis): readonly string[] {
     return history.leaderships.flatMap((row, at) => {
       const [ending, real] = [endings[at], this.#leadershipOf(row)];
       if (ending == null || real === undefined) return [];
@@ -155,8 +155,8 @@ class Truth {
   }
 
   /** The first and the last of the three lines. The second one chooses among the intervals. */
-  falseResult(accounts: readonly ClusterAccount[]): readonly string[] {
-    const { leaders, standsOut } = summarizeLeaders(accounts);
+  falseResult(analyses: readonly LeaderAnalysis[]): readonly string[] {
+    const { leaders, standsOut } = summarizeLeaders(analyses);
     const won = this.#logs.leaderships.filter(({ term, from }) => this.#covers(term, from)).length;
     const count = Number(/^Leaders: (\d+) /.exec(leaders)?.[1] ?? Infinity);
     return [

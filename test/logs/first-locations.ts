@@ -13,7 +13,7 @@ export function firstLocationsIn(lab: LabFolder) {
 /** The text that `raft-lab check` prints for these files. */
 export function checkTextOf(lab: LabFolder): string {
   const found = { toLab: () => lab, paths: new Map(), lines: null, notices: [], skipped: [] };
-  return textReport({ ...checkFound(found), accounts: [] }, "");
+  return textReport({ ...checkFound(found), analyses: [] }, "");
 }
 
 function firstOfCheck(lab: LabFolder): string | undefined {

@@ -20,13 +20,13 @@ import { beginsIn, logMovedAfter } from "./documents/log-begins.ts";
 import type { CommitEvidence } from "./rules/commitment.ts";
 import { readDocument, type Document, type WalEnd } from "./documents/documents.ts";
 import {
-  accountsOf,
-  type ClusterAccount,
-  tellsOfRaft,
-  type LabLog,
+  analyseLeaders,
   isOfNode,
-  type LineForm,
+  tellsOfRaft,
   whatWasRead,
+  type LabLog,
+  type LeaderAnalysis,
+  type LineForm,
   type WhatWasRead,
 } from "../logs/index.ts";
 import { addressOfFile, type FolderView } from "./documents/folder-view.ts";
@@ -174,8 +174,8 @@ export class LabFolder {
   }
 
   /** The leaders of each run and Raft group in the printed logs. `pathOf` names a file for the user. */
-  accounts(pathOf?: (file: string) => string): readonly ClusterAccount[] {
-    return accountsOf(this.#currentAnalysis().labLogs.clusters, pathOf);
+  leaderAnalyses(pathOf?: (file: string) => string): readonly LeaderAnalysis[] {
+    return analyseLeaders(this.#currentAnalysis().labLogs.clusters, pathOf);
   }
 
   /** The files sorted by kind, for code that checks them in its own way. */

@@ -4,12 +4,12 @@
 // value as Raft's initial one.
 
 export {
-  accountsOf,
+  analyseLeaders,
   endingTexts,
-  type AccountGuess,
-  type ClusterAccount,
+  type LeaderAnalysis,
+  type LeaderGuessDetails,
   type ReportedLeaderlessInterval,
-} from "./result/account.ts";
+} from "./result/leader-analysis.ts";
 export {
   byImportance,
   clustersText,

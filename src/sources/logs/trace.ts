@@ -11,7 +11,7 @@ import {
   type UnknownSpan,
   type UnsureEnd,
 } from "../../trace/index.ts";
-import { accountsInSteps, type ClusterAccount } from "./result/account.ts";
+import { analyseLeadersInSteps, type LeaderAnalysis } from "./result/leader-analysis.ts";
 import { leaderSummaryLines, summarizeLeaders } from "./result/leader-summary.ts";
 import { timeToWin } from "./leaders/claims.ts";
 import { isGuessedRun } from "./leaders/guessed-leaders.ts";
@@ -56,10 +56,10 @@ export function* traceOf(
   proofs: ReadonlySet<string>,
 ): Generator<void, LoggedTrace> {
   const writer = new Writer();
-  const accounts = yield* accountsInSteps(clusters);
-  for (const cluster of clusters) yield* writer.take(cluster, accounts.get(cluster), proofs);
+  const analyses = yield* analyseLeadersInSteps(clusters);
+  for (const cluster of clusters) yield* writer.take(cluster, analyses.get(cluster), proofs);
   const { events, lines, gaps, ends, clocks } = writer;
-  const told = [...accounts.values()];
+  const told = [...analyses.values()];
   const isGuessed = clusters.some(isGuessedRun);
   const answer = [
     ...leaderSummaryLines(summarizeLeaders(told)),
@@ -89,13 +89,13 @@ class Writer implements OpenTrace {
 
   *take(
     whole: LoggedCluster,
-    account: ClusterAccount | undefined,
+    analysis: LeaderAnalysis | undefined,
     proofs: ReadonlySet<string>,
   ): Generator<void, void> {
     const { test, group } = whole;
     if (whole.statements.length === 0) return;
     this.#isGuessed = isGuessedRun(whole);
-    const told = account?.history.leaderships ?? [];
+    const told = analysis?.history.leaderships ?? [];
     const { statements, leaderships } = this.#isGuessed
       ? guessedLinesOf(whole, told, proofs)
       : { statements: whole.statements, leaderships: told };
@@ -121,7 +121,7 @@ class Writer implements OpenTrace {
     const ahead = new LinesAhead();
     // A later line of a guessed leader is a new win. It does not show that the node has led on.
     if (!this.#isGuessed) yield* ahead.read(statements);
-    const unknown = unknownSpansOf(cluster, account, { times, shift, ahead });
+    const unknown = unknownSpansOf(cluster, analysis, { times, shift, ahead });
     for (const gap of unknown.gaps) this.gaps.push(gap);
     for (const end of unknown.ends) this.ends.push(end);
     const nodes = new LoggedNodes(this, ahead, leaderships);

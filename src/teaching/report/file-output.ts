@@ -1,4 +1,4 @@
-import { accountsOf, clustersIn } from "../../sources/logs/index.ts";
+import { analyseLeaders, clustersIn } from "../../sources/logs/index.ts";
 import type { NodeOutputDocument, FolderView } from "../../sources/files/index.ts";
 import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { inColumns, type ReportOutputLine } from "./node-output.ts";
@@ -111,7 +111,7 @@ export function leadersInLogs(
   { labLogs }: FolderView,
   { t }: Pick<FormatContext, "t">,
 ): readonly Table[] {
-  return accountsOf(clustersIn(labLogs))
+  return analyseLeaders(clustersIn(labLogs))
     .filter(({ history }) => history.leaderships.length > 0)
     .slice(-maxTables)
     .map(({ history: { name, leaderships, isAtLeast }, doubts, guess }) => {

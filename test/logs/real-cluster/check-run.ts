@@ -1,6 +1,6 @@
 import { basename } from "node:path";
 import type { Millis } from "../../../src/raft/index.ts";
-import type { ClusterAccount, Ending, Leadership } from "../../../src/sources/logs/index.ts";
+import type { Ending, LeaderAnalysis, Leadership } from "../../../src/sources/logs/index.ts";
 import type { OperatorForm } from "./operator-forms.ts";
 import { realNodeNames } from "./real-nodes.ts";
 import type { ToldAboutRun } from "./told-about-run.ts";
@@ -44,25 +44,25 @@ interface CheckedForm extends Pick<OperatorForm, "clocks" | "isLossy"> {
 /** The product may give its times by any node's clock. */
 export function checkRun(
   truth: TrueRun,
-  { accounts, printed }: ToldAboutRun,
+  { analyses, printed }: ToldAboutRun,
   { clocks = {}, isLossy, window }: CheckedForm = {},
 ): RunVerdict {
   const longest = printed.split("\n")[1] ?? "";
-  if (accounts.length === 0) return { result: "none", mistakes: [], ends: [], longest: "" };
+  if (analyses.length === 0) return { result: "none", mistakes: [], ends: [], longest: "" };
   const isDoubted = printed.split("\n", 3).join(" ").includes("cannot be read with certainty");
   const mistakes = [...mistakesInLongest(longest, truth, window)];
-  if (accounts.length > 1 && !isDoubted) {
-    mistakes.push({ kind: "runs", text: `tells one cluster as ${accounts.length}` });
+  if (analyses.length > 1 && !isDoubted) {
+    mistakes.push({ kind: "runs", text: `tells one cluster as ${analyses.length}` });
   }
   // A few milliseconds are within the tolerance, and must not add to it.
   const offsets = [0, ...Object.values(clocks).filter((ahead) => Math.abs(ahead) > tolerance)];
-  const { rows, invented } = matched(truth.leaderships, accounts, offsets);
+  const { rows, invented } = matched(truth.leaderships, analyses, offsets);
   for (const { leader, term, from } of isDoubted ? [] : invented) {
     const about = `${leader} from ${clock(from)}, term ${term ?? "unknown"},`;
     mistakes.push({ kind: "invented", about, text: "did not win then, or is told twice" });
   }
-  mistakes.push(...mistakesInOtherIntervals(accounts, truth, offsets));
-  const admitsGaps = accounts.some(({ history }) => history.isAtLeast.leaderships);
+  mistakes.push(...mistakesInOtherIntervals(analyses, truth, offsets));
+  const admitsGaps = analyses.some(({ history }) => history.isAtLeast.leaderships);
   const ends: CheckedEnd[] = [];
   for (const real of truth.leaderships) {
     const row = rows.get(real);
@@ -99,12 +99,12 @@ interface Row extends Leadership {
 /** Gives each told leadership to the true one whose win is nearest, or in which its line lies. */
 function matched(
   truth: readonly TrueLeadership[],
-  accounts: readonly ClusterAccount[],
+  analyses: readonly LeaderAnalysis[],
   offsets: readonly Millis[],
 ): { rows: ReadonlyMap<TrueLeadership, Row>; invented: readonly Row[] } {
   const rows = new Map<TrueLeadership, Row>();
   const invented: Row[] = [];
-  const told = accounts.flatMap(({ history, endings }) =>
+  const told = analyses.flatMap(({ history, endings }) =>
     history.leaderships.map((each, index) => ({ ...each, ending: endings[index] ?? null })),
   );
   const winsFirst = (one: Row, other: Row) =>
@@ -206,11 +206,11 @@ function* mistakesInEnd(
 
 /** A time without a leader that is not told as lying between two leaderships must not cover a true leadership. */
 function* mistakesInOtherIntervals(
-  accounts: readonly ClusterAccount[],
+  analyses: readonly LeaderAnalysis[],
   { leaderships }: TrueRun,
   offsets: readonly Millis[],
 ): Generator<RunMistake> {
-  for (const { from, millis, row, mayHaveHadLeader } of accounts.flatMap(
+  for (const { from, millis, row, mayHaveHadLeader } of analyses.flatMap(
     ({ intervals }) => intervals,
   )) {
     if (row !== undefined || mayHaveHadLeader) continue;

@@ -40,7 +40,7 @@ export async function reportOnRuns(
       mkdirSync(location, { recursive: true });
       const told = await toldAbout(form.write(run, location)).catch((error: unknown) => {
         console.log(`  ${form.name}: ${String(error)}`);
-        return { accounts: [], printed: "" };
+        return { analyses: [], printed: "" };
       });
       const verdict = checkRun(truth, told, { ...form, window: form.windowOf?.(run) });
       const lacksResult =

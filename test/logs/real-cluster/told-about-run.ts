@@ -4,16 +4,16 @@ import { foldersFrom } from "../../../src/hosts/cli/folders.ts";
 import { leadersSubcommand } from "../../../src/hosts/cli/leaders/leaders.ts";
 import { findInFolders, findNamed } from "../../../src/sources/files/node/index.ts";
 import {
-  accountsOf,
+  analyseLeaders,
   clustersIn,
   summarizeLeaders,
-  type ClusterAccount,
   type LabLog,
+  type LeaderAnalysis,
 } from "../../../src/sources/logs/index.ts";
 
 /** What `raft-lab leaders` makes of a path. */
 export interface ToldAboutRun {
-  readonly accounts: readonly ClusterAccount[];
+  readonly analyses: readonly LeaderAnalysis[];
   /** The text that the command itself prints. */
   readonly printed: string;
 }
@@ -24,13 +24,13 @@ export async function toldAbout(path: string): Promise<ToldAboutRun> {
   const print = (text: string) => void (printed += text);
   await leadersSubcommand.start([path], { out: print, err: print, version: async () => "" });
   const groups = await logsAt(path);
-  const accounts = groups.flatMap((logs) => accountsOf(clustersIn(logs)));
+  const analyses = groups.flatMap((logs) => analyseLeaders(clustersIn(logs)));
   const isAlike =
-    accounts.length === 0
+    analyses.length === 0
       ? !printed.startsWith("Leaders:")
-      : printed.startsWith(summarizeLeaders(accounts).leaders);
+      : printed.startsWith(summarizeLeaders(analyses).leaders);
   if (!isAlike) throw new Error("the judge does not read the files as the command does");
-  return { accounts, printed };
+  return { analyses, printed };
 }
 
 async function logsAt(path: string): Promise<readonly (readonly LabLog[])[]> {

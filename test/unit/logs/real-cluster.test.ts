@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import type { ClusterAccount, Ending, Leadership } from "../../../src/sources/logs/index.ts";
+import type { Ending, LeaderAnalysis, Leadership } from "../../../src/sources/logs/index.ts";
 import { checkRun } from "../../logs/real-cluster/check-run.ts";
 import { readSavedRealRun, withClockAhead } from "../../logs/real-cluster/saved-run.ts";
 import { toldAbout } from "../../logs/real-cluster/told-about-run.ts";
@@ -15,8 +15,8 @@ const told = await toldAbout(folder);
 const [killed, paused, stopped, alone] = [0, 1, 2, 3];
 const at = (time: string) => Date.parse(`2026-12-28T${time}Z`);
 
-function mistakesWith(change: (account: ClusterAccount) => ClusterAccount, printed = told.printed) {
-  return checkRun(truth, { accounts: told.accounts.map(change), printed }).mistakes.map(
+function mistakesWith(change: (account: LeaderAnalysis) => LeaderAnalysis, printed = told.printed) {
+  return checkRun(truth, { analyses: told.analyses.map(change), printed }).mistakes.map(
     ({ kind }) => kind,
   );
 }

@@ -45,7 +45,7 @@ for (const [program, [kinds, longest]] of Object.entries(runs)) {
     const told = await toldAbout(folder);
     const verdict = checkRun(trueRunOf(readSavedRealRun(folder)), told);
     assert.deepEqual(verdict.mistakes, []);
-    const endings = told.accounts.flatMap((account) =>
+    const endings = told.analyses.flatMap((account) =>
       account.endings.flatMap((each) => each ?? []),
     );
     assert.equal(endings.map(({ kind }) => kind).join(" "), kinds);

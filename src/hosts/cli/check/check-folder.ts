@@ -6,7 +6,7 @@ import {
   type LabFolder,
   type TraceCheckResult,
 } from "../../../sources/files/index.ts";
-import type { ClusterAccount } from "../../../sources/logs/index.ts";
+import type { LeaderAnalysis } from "../../../sources/logs/index.ts";
 import type { Problem, Severity } from "../../../sources/text/index.ts";
 import {
   findInFolder,
@@ -47,7 +47,7 @@ export interface CheckedFolder extends LogsRead {
   /** The lines from which the findings follow. Empty if the findings are at these lines already. */
   readonly causes: readonly PrintedFinding[];
   /** Finds the leaders in the printed logs. `folder` is put before the names of files. */
-  readonly accountsIn: (folder: string) => readonly ClusterAccount[];
+  readonly analysesIn: (folder: string) => readonly LeaderAnalysis[];
 }
 
 /**
@@ -73,7 +73,7 @@ export function checkFound(
     files: lab.checked.length - read.dropped,
     findings: [...readErrorFindings(found, linesFolder), ...findings].toSorted(inOrder),
     causes: causesToPrint(lab).map(printed),
-    accountsIn: (folder) => lab.accounts((file) => join(folder, named(file))),
+    analysesIn: (folder) => lab.leaderAnalyses((file) => join(folder, named(file))),
     read,
     skipped: found.skipped,
   };

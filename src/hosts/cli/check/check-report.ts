@@ -4,7 +4,7 @@ import { grouped } from "../../../platform/index.ts";
 import {
   leaderSummaryLines,
   summarizeLeaders,
-  type ClusterAccount,
+  type LeaderAnalysis,
 } from "../../../sources/logs/index.ts";
 import { shownJson, type Severity } from "../../../sources/text/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
@@ -17,7 +17,7 @@ export interface CheckReport extends LogsRead {
   /** The lines from which the findings follow. They are not counted, and the JSON leaves them out. */
   readonly causes: readonly PrintedFinding[];
   /** The leaders in the printed logs. */
-  readonly accounts: readonly ClusterAccount[];
+  readonly analyses: readonly LeaderAnalysis[];
   readonly files: number;
   /** Undefined if the user named files. */
   readonly folders?: number;
@@ -29,7 +29,7 @@ export interface CheckReport extends LogsRead {
  * leaders. A summary ends the text. Unless `isWhole`, long series of one finding are folded.
  */
 export function textReport(report: CheckReport, folder: string, isWhole = false): string {
-  const { causes, findings, accounts, files, folders } = report;
+  const { causes, findings, analyses, files, folders } = report;
   const counts = (["error", "warning"] as const)
     .map((severity) => counted(countOf(findings, severity), severity))
     .join(", ");
@@ -39,17 +39,17 @@ export function textReport(report: CheckReport, folder: string, isWhole = false)
   // Programs read the first line, which says what was read if there is no finding. So the result follows it.
   const readSummary = formatReadSummary(report);
   const end = readSummary.indexOf("\n") + 1;
-  const summary = `${readSummary.slice(0, end)}${resultText(accounts)}${readSummary.slice(end)}`;
+  const summary = `${readSummary.slice(0, end)}${resultText(analyses)}${readSummary.slice(end)}`;
   const shown = (all: readonly PrintedFinding[]) => (isWhole ? all : folded(all));
   const list = findingsText(shown(causes), folder, "cause") + findingsText(shown(findings), folder);
   return `${list}${summary}${looked}: ${said}.\n`;
 }
 
-function resultText(accounts: readonly ClusterAccount[]): string {
-  if (accounts.length === 0) return "";
+function resultText(analyses: readonly LeaderAnalysis[]): string {
+  if (analyses.length === 0) return "";
   // "Nothing stands out" would contradict the findings.
-  const isPlain = accounts.every(({ standsOut }) => standsOut === null);
-  return `${leaderSummaryLines(summarizeLeaders(accounts))
+  const isPlain = analyses.every(({ standsOut }) => standsOut === null);
+  return `${leaderSummaryLines(summarizeLeaders(analyses))
     .slice(0, isPlain ? 2 : 3)
     .join("\n")}\n`;
 }

@@ -11,7 +11,7 @@ import {
   standardInput,
   oneLine,
 } from "../../../sources/files/node/index.ts";
-import type { ClusterAccount } from "../../../sources/logs/index.ts";
+import type { LeaderAnalysis } from "../../../sources/logs/index.ts";
 import { exampleNames } from "../../../sources/text/index.ts";
 import { fail, pastLimitText, tooManyLinesText, unreadText, UsageError } from "../failure.ts";
 import { foldersFrom, labFoldersBelow } from "../folders.ts";
@@ -143,7 +143,7 @@ async function checkNamed(
   const budget = new LineBudget();
   const named = await findNamed(paths, { budget });
   const found = checkFound(named, dirname(paths[0] ?? "."));
-  const checked = { ...found, accounts: form === "json" ? [] : found.accountsIn("") };
+  const checked = { ...found, analyses: form === "json" ? [] : found.analysesIn("") };
   print(checked, "", form, terminal);
   if (budget.isExceeded) return fail(terminal, tooManyLinesText);
   const isRefused = named.notices.some(({ notice }) => isPastLimit(notice));
@@ -180,7 +180,7 @@ async function checkFolders(
   // Several folders may have the same `raft-lines.json`. Its mistakes are told once.
   const findings = new Map<string, PrintedFinding>();
   const causes: (readonly PrintedFinding[])[] = [];
-  const accounts: (readonly ClusterAccount[])[] = [];
+  const analyses: (readonly LeaderAnalysis[])[] = [];
   let [files, logs] = [0, noLogsRead];
   let isRefused = false;
   for await (const found of all) {
@@ -188,7 +188,7 @@ async function checkFolders(
     const checked = checkFound(found);
     files += checked.files;
     causes.push(checked.causes.map((each) => moved(each, found.below)));
-    if (form !== "json") accounts.push(checked.accountsIn(join(folder, found.below)));
+    if (form !== "json") analyses.push(checked.analysesIn(join(folder, found.below)));
     logs = withLogsRead(logs, checked, (file) => join(folder, found.below, file));
     for (const finding of checked.findings.map((each) => moved(each, found.below))) {
       findings.set(JSON.stringify(finding), finding);
@@ -199,7 +199,7 @@ async function checkFolders(
   else if (isRefused && files === 0) failures.push(pastLimitText);
   const outcome = {
     ...logs,
-    accounts: accounts.flat(),
+    analyses: analyses.flat(),
     causes: causes.flat(),
     findings: [...findings.values()],
     files,

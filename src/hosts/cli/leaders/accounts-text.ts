@@ -4,17 +4,17 @@ import {
   byImportance,
   clustersText,
   leadershipsText,
-  type ClusterAccount,
+  type LeaderAnalysis,
 } from "../../../sources/logs/index.ts";
 import { listed } from "../../../sources/text/index.ts";
 import { guessedRunText } from "./guessed-run-text.ts";
 import { leaderHistoryText } from "./leader-history-text.ts";
 
 /** The runs and Raft groups of logs that are checked together. */
-export interface AccountsOfLogs {
+export interface LogGroupAnalyses {
   /** Empty if there are no other logs, so that these need no heading. */
   readonly files: readonly string[];
-  readonly accounts: readonly ClusterAccount[];
+  readonly analyses: readonly LeaderAnalysis[];
 }
 
 /** Tables of about this many lines are printed whole. */
@@ -25,15 +25,15 @@ const [maxTables, maxBriefs] = [3, 8];
 const [rowsOfOne, rowsOfSeveral] = [16, 8];
 
 /** The tables of all runs and groups. Unless `isAll`, they are folded to about a screen. */
-export function accountsText(told: readonly AccountsOfLogs[], isAll: boolean): string {
-  const all = told.flatMap(({ accounts }) => accounts).filter(isWorthTable);
+export function accountsText(told: readonly LogGroupAnalyses[], isAll: boolean): string {
+  const all = told.flatMap(({ analyses }) => analyses).filter(isWorthTable);
   const isFolded = !isAll && all.reduce((sum, each) => sum + sizeOf(each), 0) > screen;
   const ranked = isFolded ? all.toSorted(byImportance) : all;
   const tables = new Set(isFolded ? ranked.slice(0, maxTables) : ranked);
   const foldedRows = tables.size === 1 ? rowsOfOne : rowsOfSeveral;
   const maxRows = isFolded ? foldedRows : Infinity;
-  const texts = told.flatMap(({ files, accounts }) => {
-    const shown = accounts.filter((each) => tables.has(each));
+  const texts = told.flatMap(({ files, analyses }) => {
+    const shown = analyses.filter((each) => tables.has(each));
     if (shown.length === 0) return [];
     const heading =
       files.length === 0
@@ -51,35 +51,36 @@ export function accountsText(told: readonly AccountsOfLogs[], isAll: boolean): s
 }
 
 /** For a guessed run without a name and without rows, the first line of the result says all. */
-function isWorthTable({ history, guess }: ClusterAccount): boolean {
+function isWorthTable({ history, guess }: LeaderAnalysis): boolean {
   return guess?.quotes.length !== 0 || history.name !== "";
 }
 
-function rowCountOf({ history, guess }: ClusterAccount): number {
+function rowCountOf({ history, guess }: LeaderAnalysis): number {
   return (guess?.quotes ?? history.leaderships).length;
 }
 
 /** About how many lines the whole table has. */
-function sizeOf(account: ClusterAccount): number {
-  const { history, signs } = account;
+function sizeOf(analysis: LeaderAnalysis): number {
+  const { history, signs } = analysis;
   return signs.reduce(
     (sum, { length }) => sum + length,
-    rowCountOf(account) + history.gaps.length + 3,
+    rowCountOf(analysis) + history.gaps.length + 3,
   );
 }
 
-function tableText(account: ClusterAccount, maxRows: number): string {
-  if (account.guess !== undefined) return guessedRunText(account.history, account.guess, maxRows);
-  const { name, leaderships, elections, refusals, gaps } = account.history;
+function tableText(analysis: LeaderAnalysis, maxRows: number): string {
+  if (analysis.guess !== undefined)
+    return guessedRunText(analysis.history, analysis.guess, maxRows);
+  const { name, leaderships, elections, refusals, gaps } = analysis.history;
   const isEmpty = leaderships.length + elections + refusals.size + gaps.length === 0;
-  if (!isEmpty || account.intervals.some(({ isListed }) => isListed)) {
-    return leaderHistoryText(account.history, account, maxRows);
+  if (!isEmpty || analysis.intervals.some(({ isListed }) => isListed)) {
+    return leaderHistoryText(analysis.history, analysis, maxRows);
   }
   return `${name === "" ? "" : `${oneLine(name)}\n`}A node asked whether it would get votes. No recognised line shows a candidate or a leader.\n`;
 }
 
 /** `others` has the most important one first. Their lines are printed in the order of `all`. */
-function othersText(others: readonly ClusterAccount[], all: readonly ClusterAccount[]): string {
+function othersText(others: readonly LeaderAnalysis[], all: readonly LeaderAnalysis[]): string {
   const briefs = new Set(others.slice(0, others.length > maxBriefs + 1 ? maxBriefs : undefined));
   const lines = all
     .filter((each) => briefs.has(each))
@@ -95,9 +96,9 @@ function othersText(others: readonly ClusterAccount[], all: readonly ClusterAcco
   return lines.join("");
 }
 
-function doubtsText(accounts: readonly ClusterAccount[]): string {
-  const gaps = accounts.reduce((sum, { history }) => sum + history.gaps.length, 0);
-  const unsure = accounts.filter(({ history }) => history.runDoubt !== undefined).length;
+function doubtsText(analyses: readonly LeaderAnalysis[]): string {
+  const gaps = analyses.reduce((sum, { history }) => sum + history.gaps.length, 0);
+  const unsure = analyses.filter(({ history }) => history.runDoubt !== undefined).length;
   const doubts = [
     ...(gaps === 0 ? [] : [counted(gaps, "gap")]),
     ...(unsure === 0

@@ -1,7 +1,7 @@
 import { oneLine } from "../../../sources/files/node/index.ts";
 import {
   formatLogLocation,
-  type AccountGuess,
+  type LeaderGuessDetails,
   type LeaderHistory,
 } from "../../../sources/logs/index.ts";
 import { shownText } from "../../../sources/text/index.ts";
@@ -12,7 +12,7 @@ const maxQuoteLength = 160;
 /** The leaders of a run whose wording is guessed, each with its line. Without leaders, the lines that look like wins. */
 export function guessedRunText(
   { name, leaderships, runDoubt }: LeaderHistory,
-  { quotes }: AccountGuess,
+  { quotes }: LeaderGuessDetails,
   maxRows: number,
 ): string {
   const rows = aligned(

@@ -9,17 +9,17 @@ import {
   logTimeText,
   signText,
   witnessText,
-  type ClusterAccount,
+  type AfterReplacement,
   type Ending,
+  type LeaderAnalysis,
   type LeaderHistory,
   type Leadership,
-  type AfterReplacement,
 } from "../../../sources/logs/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import { listed } from "../../../sources/text/index.ts";
 import { aligned } from "../../../views/wording/index.ts";
 
-type Remarks = Pick<ClusterAccount, "signs" | "endings" | "intervals" | "standsOut">;
+type Remarks = Pick<LeaderAnalysis, "signs" | "endings" | "intervals" | "standsOut">;
 
 /**
  * The leaders of one cluster, one row for each, as `raft-lab leaders` prints them. If there are more than

@@ -2,37 +2,37 @@ import {
   leaderSummaryLines,
   leadsAtEnd,
   summarizeLeaders,
-  type ClusterAccount,
+  type LeaderAnalysis,
   type Leadership,
 } from "../../../sources/logs/index.ts";
 import { shownJson } from "../../../sources/text/index.ts";
 
 /** The result of `leaders` for other programs, as docs/formats.md describes it. It says no more than the text. */
-export function leadersJson(accounts: readonly ClusterAccount[]): string {
-  const answer = accounts.length === 0 ? [] : leaderSummaryLines(summarizeLeaders(accounts));
-  return shownJson({ version: 1, answer, runs: accounts.map(runOf) });
+export function leadersJson(analyses: readonly LeaderAnalysis[]): string {
+  const answer = analyses.length === 0 ? [] : leaderSummaryLines(summarizeLeaders(analyses));
+  return shownJson({ version: 1, answer, runs: analyses.map(runOf) });
 }
 
-function runOf(account: ClusterAccount) {
-  const { title: name, history, guess } = account;
-  if (guess === undefined) return knownRunOf(account);
+function runOf(analysis: LeaderAnalysis) {
+  const { title: name, history, guess } = analysis;
+  if (guess === undefined) return knownRunOf(analysis);
   const wins = history.leaderships.length === 0 ? guess.quotes : [];
   return {
     name,
     format: "guessed",
-    doubt: doubtOf(account),
+    doubt: doubtOf(analysis),
     mayLackLeaders: true,
     leaders: history.leaderships.map(leaderOf),
     linesLikeWins: wins.map(({ file, line, text }) => ({ file, line: line + 1, text })),
   };
 }
 
-function knownRunOf(account: ClusterAccount) {
-  const { title: name, history, endings, intervals } = account;
+function knownRunOf(analysis: LeaderAnalysis) {
+  const { title: name, history, endings, intervals } = analysis;
   return {
     name,
     format: "known",
-    doubt: doubtOf(account),
+    doubt: doubtOf(analysis),
     mayLackLeaders: history.isAtLeast.leaderships,
     leaders: history.leaderships.map((leadership, row) => ({
       ...leaderOf(leadership),
@@ -50,7 +50,7 @@ function knownRunOf(account: ClusterAccount) {
   };
 }
 
-function doubtOf({ doubts }: ClusterAccount): string | null {
+function doubtOf({ doubts }: LeaderAnalysis): string | null {
   return doubts.length === 0 ? null : doubts.map(({ detail }) => detail).join(" ");
 }
 

@@ -2,7 +2,7 @@ import { readdir, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { errorName } from "../../../cluster/index.ts";
 import {
-  accountsOf,
+  analyseLeaders,
   clustersIn,
   leaderSummaryLines,
   noLinesRead,
@@ -29,7 +29,7 @@ import {
 import { isArchive, listed } from "../../../sources/text/index.ts";
 import { readErrorFindings } from "../check/check-folder.ts";
 import { foldersFrom } from "../folders.ts";
-import { accountsText, type AccountsOfLogs } from "./accounts-text.ts";
+import { accountsText, type LogGroupAnalyses } from "./accounts-text.ts";
 import { leadersJson } from "./leaders-json.ts";
 import { formatReadSummary, withLogsRead, type LogsRead } from "../check/read-summary.ts";
 import { findingsText } from "../check/check-report.ts";
@@ -103,20 +103,20 @@ async function leaders(
   const together = named.map((log) => withInputDoubts(log, gathered.unread));
   const groups = [together, ...gathered.groups].filter((logs) => logs.length > 0);
   let read: LogsRead = { read: noLinesRead, skipped: gathered.skipped };
-  const told = groups.flatMap((logs): readonly AccountsOfLogs[] => {
+  const told = groups.flatMap((logs): readonly LogGroupAnalyses[] => {
     const clusters = clustersIn(logs);
     read = withLogsRead(read, { read: whatWasRead(logs, clusters), skipped: [] }, (file) => file);
-    const accounts = accountsOf(clusters);
+    const analyses = analyseLeaders(clusters);
     const files = groups.length === 1 ? [] : logs.map(({ file }) => file);
-    return accounts.length === 0 ? [] : [{ files, accounts }];
+    return analyses.length === 0 ? [] : [{ files, analyses }];
   });
   const remarks = [...gathered.remarks, formatReadSummary(read)].join("");
-  const accounts = told.flatMap((each) => each.accounts);
-  if (isJson) terminal.out(leadersJson(accounts));
-  if (accounts.length > 0) {
+  const analyses = told.flatMap((each) => each.analyses);
+  if (isJson) terminal.out(leadersJson(analyses));
+  if (analyses.length > 0) {
     if (isJson) terminal.err(remarks);
     else {
-      const summary = `${leaderSummaryLines(summarizeLeaders(accounts)).join("\n")}\n`;
+      const summary = `${leaderSummaryLines(summarizeLeaders(analyses)).join("\n")}\n`;
       const parts = [summary, accountsText(told, isAll), remarks];
       terminal.out(parts.filter((part) => part !== "").join("\n"));
     }

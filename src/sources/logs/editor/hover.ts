@@ -2,7 +2,7 @@ import { type Hover, type HoverPart, shownText } from "../../text/index.ts";
 import type { LabLog, LabLogLine } from "../runs/document.ts";
 import { sendOf, wholeLineLocation, type LabLogs } from "./messages.ts";
 import { isGuessedRun } from "../leaders/guessed-leaders.ts";
-import { cachedAccountsOf } from "./accounts.ts";
+import { cachedLeaderAnalyses } from "./cached-leader-analyses.ts";
 import { lineReference } from "../rules/locations.ts";
 import { statementText } from "../lines/statement-text.ts";
 
@@ -21,10 +21,10 @@ function meaningOf(log: LabLog, line: number, logs: LabLogs): readonly (readonly
   const isHere = (each: LabLogLine) => each.line === line && each.log.file === log.file;
   const cluster = logs.clusters.find((each) => each.statements.some(isHere));
   const writer = cluster?.statements.find(isHere)?.node ?? node ?? "A node";
-  const account = cluster && cachedAccountsOf(logs.clusters).get(cluster);
+  const analysis = cluster && cachedLeaderAnalyses(logs.clusters).get(cluster);
   const leadership =
     said.kind === "leads"
-      ? account?.history.leaderships.find((each) => each.line === line && each.file === log.file)
+      ? analysis?.history.leaderships.find((each) => each.line === line && each.file === log.file)
       : undefined;
   const text = statementText(said, shownText(writer), ownTerm ?? leadership?.term ?? null);
   if (text === "") return [];
@@ -32,7 +32,7 @@ function meaningOf(log: LabLog, line: number, logs: LabLogs): readonly (readonly
     ...(leadership?.term != null && !leadership.isTermPrinted
       ? ["The term is taken from other lines."]
       : []),
-    ...(account?.doubts ?? []).map(({ detail }) => detail),
+    ...(analysis?.doubts ?? []).map(({ detail }) => detail),
     ...(isGuess
       ? ["This is a guess from the wording. You can correct it in raft-lines.json."]
       : []),

@@ -5,11 +5,11 @@ import { clustersIn, type LoggedCluster } from "../runs/clusters.ts";
 import { lineRange, type LabLog } from "../runs/document.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
 import { follow } from "../runs/nodes.ts";
-import type { ClusterAccount } from "../result/account.ts";
+import type { LeaderAnalysis } from "../result/leader-analysis.ts";
 import { historyGapText } from "../result/gap-text.ts";
 import { isGuessedRun } from "../leaders/guessed-leaders.ts";
 import type { Leadership } from "../leaders/leaderships.ts";
-import { cachedAccountsOf } from "./accounts.ts";
+import { cachedLeaderAnalyses } from "./cached-leader-analyses.ts";
 import type { LabLogs } from "./messages.ts";
 
 const itemLimit = 5_000;
@@ -18,7 +18,7 @@ const itemLimit = 5_000;
 export function outlineOfLabLog(document: LabLog, folder: LabLogs): readonly OutlineItem[] {
   const isHere = ({ file }: { readonly file: string }) => file === document.file;
   const clusters = folder.logs.some(isHere) ? folder.clusters : clustersIn([document]);
-  const accounts = cachedAccountsOf(clusters);
+  const analyses = cachedLeaderAnalyses(clusters);
   return clusters
     .flatMap((cluster) => {
       // If a file has the logs of its nodes one after the other, a cluster's statements are in another order.
@@ -29,12 +29,12 @@ export function outlineOfLabLog(document: LabLog, folder: LabLogs): readonly Out
       const first = statements[0] ?? test;
       if (first === null) return [];
       const own = { ...cluster, test, statements };
-      const account = accounts.get(cluster);
-      const leaderships = account?.history.leaderships ?? [];
+      const analysis = analyses.get(cluster);
+      const leaderships = analysis?.history.leaderships ?? [];
       const terms = isGuessedRun(cluster)
         ? leaderships.filter(isHere).map((row) => guessedItemOf(document, row))
         : termsOf(document, own, leaderships);
-      const doubts = account === undefined ? [] : doubtItemsOf(document, account, first.line);
+      const doubts = analysis === undefined ? [] : doubtItemsOf(document, analysis, first.line);
       return itemsOf(document, own, [...doubts, ...terms]);
     })
     .slice(-itemLimit);
@@ -43,7 +43,7 @@ export function outlineOfLabLog(document: LabLog, folder: LabLogs): readonly Out
 /** The doubts are listed at the first line of their run. One item stands for all gaps. */
 function doubtItemsOf(
   document: LabLog,
-  { doubts, history }: ClusterAccount,
+  { doubts, history }: LeaderAnalysis,
   line: number,
 ): readonly OutlineItem[] {
   const items = doubts.map(({ summary, detail }) =>

@@ -1,6 +1,6 @@
 import type { Millis, NodeId } from "../../../raft/index.ts";
 import type { UnknownSpan, UnsureEnd } from "../../../trace/index.ts";
-import type { ClusterAccount } from "../result/account.ts";
+import type { LeaderAnalysis } from "../result/leader-analysis.ts";
 import { leadsAtEnd } from "../result/endings.ts";
 import { historyGapText } from "../result/gap-text.ts";
 import { ChangeSigns } from "../result/signs.ts";
@@ -21,10 +21,10 @@ export interface RoleDoubt {
  */
 export function unknownSpansOf(
   cluster: LoggedCluster,
-  account: ClusterAccount | undefined,
+  analysis: LeaderAnalysis | undefined,
   { times, shift, ahead }: { times: readonly Millis[]; shift: Millis; ahead: LinesAhead },
 ) {
-  const { gaps: told = [], leaderships = [] } = account?.history ?? {};
+  const { gaps: told = [], leaderships = [] } = analysis?.history ?? {};
   const gaps = told.map((gap): UnknownSpan => {
     const [from = 0, to = 0] = gap.positions.map((position) => times[position]);
     return { from, to, text: historyGapText(gap) };
@@ -32,7 +32,7 @@ export function unknownSpansOf(
   const doubts = gaps.map(({ from }): RoleDoubt => ({ time: from, node: null, that: "leads" }));
   const ends: UnsureEnd[] = [];
   for (const [row, { leader: node, term, from }] of leaderships.entries()) {
-    const ending = account?.endings[row];
+    const ending = analysis?.endings[row];
     const isPrinted = ending?.kind === "stopped" || ending?.kind === "steppedDown";
     if (ending == null || from === null || isPrinted) continue;
     const earliest = Math.max(from, ending.earliest ?? from);
@@ -43,8 +43,8 @@ export function unknownSpansOf(
     if (earliest - from >= shortestSeen) doubts.push({ time: since, node, that: "leads" });
     doubts.push({ time: to, node, that: "leads" });
   }
-  const last = account?.guess === undefined ? leaderships.at(-1) : undefined;
-  if (last !== undefined && leadsAtEnd(last, account?.endings.at(-1) ?? null) === null) {
+  const last = analysis?.guess === undefined ? leaderships.at(-1) : undefined;
+  if (last !== undefined && leadsAtEnd(last, analysis?.endings.at(-1) ?? null) === null) {
     const from = times[successionOf(cluster).claims.at(-1)?.last.position ?? 0] ?? 0;
     const to = times.at(-1) ?? from;
     // A gap is drawn already.

@@ -11,9 +11,9 @@ import {
 import {
   afterEndingText,
   longestOf,
-  type ClusterAccount,
+  type LeaderAnalysis,
   type ReportedLeaderlessInterval,
-} from "./account.ts";
+} from "./leader-analysis.ts";
 import { nodeNamesText } from "./leaderless.ts";
 import { uncertainText, type RunDoubt } from "./run-doubts.ts";
 
@@ -28,10 +28,10 @@ export interface LeaderSummary {
 }
 
 /** The result for all these runs and Raft groups together. If there are several, it names the one it means. */
-export function summarizeLeaders(accounts: readonly ClusterAccount[]): LeaderSummary {
-  const known = accounts.filter(({ guess }) => guess === undefined);
-  const guessed = accounts.filter(({ guess }) => guess !== undefined);
-  const standsOut = `Stands out: ${standsOutText(accounts)}.`;
+export function summarizeLeaders(analyses: readonly LeaderAnalysis[]): LeaderSummary {
+  const known = analyses.filter(({ guess }) => guess === undefined);
+  const guessed = analyses.filter(({ guess }) => guess !== undefined);
+  const standsOut = `Stands out: ${standsOutText(analyses)}.`;
   if (guessed.length === 0) return { ...summarizeKnownLeaders(known), standsOut };
   const ofInput = guessed.flatMap(({ doubts }) => doubts).filter(({ kind }) => kind === "input");
   const guesses = `${guessedLeadersText(guessed)}${ofInput.length > 0 ? ` Also, ${summaryOf(ofInput)}.` : ""}`;
@@ -51,11 +51,11 @@ export function summarizeLeaders(accounts: readonly ClusterAccount[]): LeaderSum
   };
 }
 
-function guessedLeadersText(accounts: readonly ClusterAccount[]): string {
+function guessedLeadersText(analyses: readonly LeaderAnalysis[]): string {
   const leaders = new Set(
-    accounts.flatMap(({ history }) => history.leaderships.map(({ leader }) => leader)),
+    analyses.flatMap(({ history }) => history.leaderships.map(({ leader }) => leader)),
   );
-  const [doubt] = accounts.flatMap(({ guess }) => guess?.doubt ?? []);
+  const [doubt] = analyses.flatMap(({ guess }) => guess?.doubt ?? []);
   const why = `cannot be read with certainty: ${doubt}.`;
   if (leaders.size === 0) {
     return doubt === undefined
@@ -67,14 +67,14 @@ function guessedLeadersText(accounts: readonly ClusterAccount[]): string {
 }
 
 function summarizeKnownLeaders(
-  accounts: readonly ClusterAccount[],
+  analyses: readonly LeaderAnalysis[],
 ): Omit<LeaderSummary, "standsOut"> {
-  const doubts = accounts.flatMap((account) => account.doubts);
+  const doubts = analyses.flatMap((analysis) => analysis.doubts);
   const uncertain = doubts.filter(({ kind }) => kind === "reading").length;
-  const isUnknown = uncertain > 0 && uncertain === accounts.length;
+  const isUnknown = uncertain > 0 && uncertain === analyses.length;
   return {
-    leaders: `Leaders: ${leadersText(accounts)}${doubts.length > 0 ? `, but ${summaryOf(doubts)}` : ""}.`,
-    leaderless: `Longest time without a leader: ${isUnknown ? `unknown, because ${uncertainText}` : leaderlessText(accounts)}.`,
+    leaders: `Leaders: ${leadersText(analyses)}${doubts.length > 0 ? `, but ${summaryOf(doubts)}` : ""}.`,
+    leaderless: `Longest time without a leader: ${isUnknown ? `unknown, because ${uncertainText}` : leaderlessText(analyses)}.`,
   };
 }
 
@@ -93,7 +93,7 @@ export function leaderSummaryLines({
 }
 
 /** The one that stands out most is first. Of the others, those with more leaderships come earlier. */
-export function byImportance(one: ClusterAccount, other: ClusterAccount): number {
+export function byImportance(one: LeaderAnalysis, other: LeaderAnalysis): number {
   return (
     (other.standsOut?.rank ?? 0) - (one.standsOut?.rank ?? 0) ||
     (other.standsOut?.size ?? 0) - (one.standsOut?.size ?? 0) ||
@@ -102,39 +102,39 @@ export function byImportance(one: ClusterAccount, other: ClusterAccount): number
 }
 
 /** `3 leaderships`, or `at least 3 leaderships` if some may be missing. */
-export function leadershipsText(accounts: readonly ClusterAccount[]): string {
-  const count = accounts.reduce((sum, { history }) => sum + history.leaderships.length, 0);
+export function leadershipsText(analyses: readonly LeaderAnalysis[]): string {
+  const count = analyses.reduce((sum, { history }) => sum + history.leaderships.length, 0);
   if (count === 0) return "no known leader";
-  const isAtLeast = accounts.some(({ history }) => history.isAtLeast.leaderships);
+  const isAtLeast = analyses.some(({ history }) => history.isAtLeast.leaderships);
   return `${isAtLeast ? "at least " : ""}${counted(count, "leadership")}`;
 }
 
 /** What these are, and how many: `run`, `Raft group`, or `history` if they are of both kinds. */
-export function clustersText(accounts: readonly ClusterAccount[], more = ""): string {
-  const groups = new Set(accounts.map(({ raftGroup }) => raftGroup));
+export function clustersText(analyses: readonly LeaderAnalysis[], more = ""): string {
+  const groups = new Set(analyses.map(({ raftGroup }) => raftGroup));
   const [one, many] =
-    !groups.has(null) && groups.size === accounts.length
+    !groups.has(null) && groups.size === analyses.length
       ? ["Raft group", "Raft groups"]
       : groups.size === 1
         ? ["run", "runs"]
         : ["run or Raft group", "runs and Raft groups"];
-  return counted(accounts.length, `${more}${one}`, `${more}${many}`);
+  return counted(analyses.length, `${more}${one}`, `${more}${many}`);
 }
 
-function leadersText(accounts: readonly ClusterAccount[]): string {
-  const [first] = accounts;
-  const count = leadershipsText(accounts);
+function leadersText(analyses: readonly LeaderAnalysis[]): string {
+  const [first] = analyses;
+  const count = leadershipsText(analyses);
   if (first === undefined) return count;
-  const spans = accounts.flatMap(({ history }) => history.span ?? []);
+  const spans = analyses.flatMap(({ history }) => history.span ?? []);
   const from = spans.reduce((min, span) => Math.min(min, span.from), Infinity);
   const to = spans.reduce((max, span) => Math.max(max, span.to), -Infinity);
-  const isTimed = spans.length === accounts.length && to > from;
+  const isTimed = spans.length === analyses.length && to > from;
   const time = isTimed ? spanText(from, to, first.history.offset) : "";
-  if (accounts.length === 1) {
+  if (analyses.length === 1) {
     const leaders = [...new Set(first.history.leaderships.map(({ leader }) => leader))];
     return `${count}${leaders.length === 0 ? "" : ` (${nodeNamesText(leaders)})`}${time}`;
   }
-  const [max, second] = accounts.toSorted(
+  const [max, second] = analyses.toSorted(
     (one, other) => other.history.leaderships.length - one.history.leaderships.length,
   );
   const top = max?.history.leaderships.length ?? 0;
@@ -142,13 +142,13 @@ function leadersText(accounts: readonly ClusterAccount[]): string {
     max !== undefined && top > (second?.history.leaderships.length ?? 0)
       ? `; ${titleOf(max)} has the most (${top})`
       : "";
-  if (accounts.every(({ raftGroup }) => raftGroup !== null)) {
-    return `${count} of ${clustersText(accounts)}${time}${which}`;
+  if (analyses.every(({ raftGroup }) => raftGroup !== null)) {
+    return `${count} of ${clustersText(analyses)}${time}${which}`;
   }
   // The clock may begin again with each run.
   const sum = spans.reduce((all, span) => all + Math.max(0, span.to - span.from), 0);
   const together = isTimed ? `, whose Raft lines cover ${elapsedText(0, sum)} in all` : "";
-  return `${count} in ${clustersText(accounts)}${together}${which}`;
+  return `${count} in ${clustersText(analyses)}${together}${which}`;
 }
 
 function spanText(from: Millis, to: Millis, offset: number): string {
@@ -158,30 +158,30 @@ function spanText(from: Millis, to: Millis, offset: number): string {
     : ` in ${elapsedText(from, to)} of Raft lines, ${periodText(from, to, offset)}`;
 }
 
-function leaderlessText(accounts: readonly ClusterAccount[]): string {
-  const intervals = accounts.flatMap((account) =>
-    account.intervals.map((interval) => ({ interval, account, millis: interval.millis })),
+function leaderlessText(analyses: readonly LeaderAnalysis[]): string {
+  const intervals = analyses.flatMap((analysis) =>
+    analysis.intervals.map((interval) => ({ interval, analysis, millis: interval.millis })),
   );
-  const { interval, account } = longestOf(intervals) ?? {};
-  const mayHide = accounts.some(({ mayHideIntervals }) => mayHideIntervals);
+  const { interval, analysis } = longestOf(intervals) ?? {};
+  const mayHide = analyses.some(({ mayHideIntervals }) => mayHideIntervals);
   const length = boundsText(interval?.millis ?? 0, interval?.max ?? null);
   const isOpenEnded = usefulUpperBound(interval?.millis ?? 0, interval?.max ?? null) === null;
   const saysLittle = (interval?.millis ?? 0) < (mayHide ? 1000 : isOpenEnded ? 100 : 0);
   if (
     interval === undefined ||
-    account === undefined ||
+    analysis === undefined ||
     (saysLittle && interval.endsWith !== "log")
   ) {
-    if (accounts.every(({ history }) => history.span === null))
+    if (analyses.every(({ history }) => history.span === null))
       return "unknown, because the lines have no timestamp that Raft Lab can read";
     if (!mayHide && interval === undefined) return "no line shows such a period";
-    return accounts.some(({ history }) => history.gaps.length > 0)
+    return analyses.some(({ history }) => history.gaps.length > 0)
       ? "unknown, because the history has a gap"
       : "unknown, because the lines do not show when each leader was lost and the next one was found";
   }
   const { from, millis, endsWith, row } = interval;
-  const { offset, leaderships } = account.history;
-  const where = accounts.length === 1 ? "" : ` in ${titleOf(account)}`;
+  const { offset, leaderships } = analysis.history;
+  const where = analyses.length === 1 ? "" : ` in ${titleOf(analysis)}`;
   const start = `from ${logTimeText(from, offset)}`;
   if (endsWith === "log" && millis < 1000)
     return `unknown, because the log ends without a known leader${where}, ${start}${witnessText(interval)}`;
@@ -196,7 +196,7 @@ function leaderlessText(accounts: readonly ClusterAccount[]): string {
     !isOpenEnded && (mayHide || intervals.some(mayBeLonger))
       ? "; another may have been longer"
       : "";
-  return `${length}${where}, until ${end}${witnessText(interval) || afterEndingText(account, row)}${more}`;
+  return `${length}${where}, until ${end}${witnessText(interval) || afterEndingText(analysis, row)}${more}`;
 }
 
 /** Whose lines show the interval, if that matters. */
@@ -205,17 +205,17 @@ export function witnessText({ nodes, mayHaveHadLeader }: ReportedLeaderlessInter
   return mayHaveHadLeader ? `, as far as ${who} knew; other nodes may have had one` : "";
 }
 
-function standsOutText(accounts: readonly ClusterAccount[]): string {
-  const [first, ...others] = accounts
+function standsOutText(analyses: readonly LeaderAnalysis[]): string {
+  const [first, ...others] = analyses
     .filter(({ standsOut }) => standsOut !== null)
     .toSorted(byImportance);
   if (first?.standsOut == null) return "nothing in the recognised lines";
-  if (accounts.length === 1) return first.standsOut.text;
+  if (analyses.length === 1) return first.standsOut.text;
   const alike = others.filter(({ standsOut }) => standsOut?.rank === first.standsOut?.rank);
   const more = alike.length === 0 ? "" : `. It is similar in ${clustersText(alike, "more ")}`;
   return `in ${titleOf(first)}, ${first.standsOut.text}${more}`;
 }
 
-function titleOf({ title }: ClusterAccount): string {
+function titleOf({ title }: LeaderAnalysis): string {
   return `"${shownText(title, 200)}"`;
 }

@@ -11,7 +11,7 @@ const inTest = (lines: string, nodes = 3) =>
 const lawful = elected(0, 1) + elected(1, 2) + elected(2, 3);
 
 function resultFor(files: Readonly<Record<string, string>>, forms?: typeof formsOfWins): string {
-  return leaderSummaryLines(summarizeLeaders(lab(files, forms).accounts())).join("\n");
+  return leaderSummaryLines(summarizeLeaders(lab(files, forms).leaderAnalyses())).join("\n");
 }
 
 test("a guessed format gets only its leaders, and a described one the full result", () => {
@@ -37,7 +37,7 @@ for (const [why, log] of Object.entries(misread)) {
     const folder = lab({ "out.log": log });
     assert.match(resultFor({ "out.log": log }), new RegExp(`^Leaders: unknown, .*: ${why}`));
     assert.deepEqual(
-      folder.accounts().flatMap(({ guess }) => guess?.quotes.map(({ text }) => text)),
+      folder.leaderAnalyses().flatMap(({ guess }) => guess?.quotes.map(({ text }) => text)),
       log.split("\n").filter((line) => line.includes("becomes leader")),
     );
     assert.doesNotMatch(JSON.stringify(folder.outline("out.log")), /leads/);
@@ -92,7 +92,8 @@ test("a node that has lost its term and wins an old one again is reported", () =
 test("heartbeats without a term list their node again only after another election", () => {
   const heartbeats =
     "S0 sends heartbeat to S1\nS1 becomes follower\nS0 sends AppendEntries to S2\n";
-  const rowsOf = (log: string) => lab({ "out.log": log }).accounts()[0]?.history.leaderships.length;
+  const rowsOf = (log: string) =>
+    lab({ "out.log": log }).leaderAnalyses()[0]?.history.leaderships.length;
   const once = `S0 starts election for T0\n${heartbeats}`;
   assert.equal(rowsOf(once), 1);
   assert.equal(rowsOf(`${once}S0 starts election for T2\n${heartbeats}`), 2);

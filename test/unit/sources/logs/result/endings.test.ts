@@ -14,10 +14,10 @@ const seconds = (time: number | null) =>
 /** `end` is the kind of the first leadership's end, and the two times between which it lies. */
 function told(files: Files) {
   const texts = Object.entries(files).map(([file, lines]) => [file, textOf(lines)]);
-  const accounts = lab(Object.fromEntries(texts)).accounts();
-  const ending = accounts[0]?.endings[0];
+  const analyses = lab(Object.fromEntries(texts)).leaderAnalyses();
+  const ending = analyses[0]?.endings[0];
   const end = ending && `${ending.kind} ${seconds(ending.earliest)} ${seconds(ending.latest)}`;
-  return { ...summarizeLeaders(accounts), end };
+  return { ...summarizeLeaders(analyses), end };
 }
 
 const settings = etcd(

@@ -20,7 +20,7 @@ async function outputsOf(t: TestContext, files: Files) {
   const { printed: check } = await commandOn(t, files, "check", ".");
   const lab = (await findInFolder(folder)).toLab();
   const [file = ""] = Object.keys(files);
-  const { answer, runs } = JSON.parse(leadersJson(lab.accounts()));
+  const { answer, runs } = JSON.parse(leadersJson(lab.leaderAnalyses()));
   const { logSummary } = resultOf(runIn(lab));
   const outline = JSON.stringify(lab.outline(file));
   const summaries = {
@@ -69,7 +69,7 @@ for (const [kind, inputs] of Object.entries(cases)) {
   for (const [name, files] of Object.entries(inputs)) {
     test(`the doubt about ${name} reaches every output`, async (t) => {
       const { summaries, run, hover, lab } = await outputsOf(t, files);
-      const doubt = lab.accounts()[0]?.doubts.find((each) => each.kind === kind);
+      const doubt = lab.leaderAnalyses()[0]?.doubts.find((each) => each.kind === kind);
       assert(doubt !== undefined, summaries.text);
       for (const [output, shown] of Object.entries(summaries))
         assert(shown.includes(doubt.summary), `${output}: ${shown}`);

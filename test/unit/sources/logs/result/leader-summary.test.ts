@@ -8,9 +8,9 @@ type Files = Readonly<Record<string, readonly string[]>>;
 
 function told(files: Files) {
   const texts = Object.entries(files).map(([file, lines]) => [file, `${lines.join("\n")}\n`]);
-  const accounts = lab(Object.fromEntries(texts), formsOfWins).accounts();
-  const signs = accounts.flatMap((each) => each.signs.flat().map((sign) => signText(sign)));
-  return { ...summarizeLeaders(accounts), signs };
+  const analyses = lab(Object.fromEntries(texts), formsOfWins).leaderAnalyses();
+  const signs = analyses.flatMap((each) => each.signs.flat().map((sign) => signText(sign)));
+  return { ...summarizeLeaders(analyses), signs };
 }
 
 const times = (count: number) => Array.from({ length: count }, (_, at) => at);
@@ -291,6 +291,9 @@ test("the log of a follower that votes in each term counts the elections exactly
     etcd(term, `${a} ${entry}, vote: 0] cast MsgVote for ${b} ${entry}] at term ${term}`),
     etcd(term, `${a} glorps the leader of term ${term}`),
   ]);
-  const [account] = lab({ "a.log": `${lines.join("\n")}\n` }).accounts();
-  assert.deepEqual([account?.history.elections, account?.history.isAtLeast.elections], [2, false]);
+  const [analysis] = lab({ "a.log": `${lines.join("\n")}\n` }).leaderAnalyses();
+  assert.deepEqual(
+    [analysis?.history.elections, analysis?.history.isAtLeast.elections],
+    [2, false],
+  );
 });

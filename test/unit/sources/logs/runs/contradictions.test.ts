@@ -1,18 +1,22 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accountsOf, clustersIn, summarizeLeaders } from "../../../../../src/sources/logs/index.ts";
+import {
+  analyseLeaders,
+  clustersIn,
+  summarizeLeaders,
+} from "../../../../../src/sources/logs/index.ts";
 import { a, b, c, consul, etcd, foundIn, logsOf, wins } from "../operations.ts";
 
 type Files = Readonly<Record<string, readonly string[]>>;
 
 /** The leaderships as `S0@1`, and why the logs cannot be read with certainty, if the result says so. */
 function read(files: Files): { readonly leaders: string; readonly why: string } {
-  const accounts = accountsOf(clustersIn(logsOf(files)));
-  const { leaders, standsOut } = summarizeLeaders(accounts);
+  const analyses = analyseLeaders(clustersIn(logsOf(files)));
+  const { leaders, standsOut } = summarizeLeaders(analyses);
   const why =
     /the logs cannot be read with certainty: (.*)\./.exec(`${leaders}\n${standsOut}`)?.[1] ?? "";
   assert.equal(leaders.includes("cannot be read with certainty"), why !== "");
-  const rows = accounts.map(({ history }) =>
+  const rows = analyses.map(({ history }) =>
     history.leaderships.map(({ leader, term }) => `${leader}@${term ?? "?"}`).join(" "),
   );
   return { leaders: rows.join(" | "), why };
@@ -163,7 +167,7 @@ test("a step down in whole seconds and the program's own line in that second are
     "2018/09/28 20:52:15 [WARN] raft: Failed to contact quorum of nodes, stepping down",
     "2018/09/28 20:52:15.860901 [INFO] nomad: cluster leadership lost",
   ];
-  assert.deepEqual(accountsOf(clustersIn(logsOf({ "nomad.log": lines })))[0]?.history.gaps, []);
+  assert.deepEqual(analyseLeaders(clustersIn(logsOf({ "nomad.log": lines })))[0]?.history.gaps, []);
 });
 
 const enters = (seconds: number, host: string, role: string, term = 3) =>

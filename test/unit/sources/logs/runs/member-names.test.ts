@@ -12,8 +12,8 @@ function folderOf(files: Files) {
 }
 
 function leadersIn(files: Files): readonly string[] {
-  const accounts = folderOf(files).accounts();
-  return accounts.flatMap(({ history }) => history.leaderships.map(({ leader }) => leader));
+  const analyses = folderOf(files).leaderAnalyses();
+  return analyses.flatMap(({ history }) => history.leaderships.map(({ leader }) => leader));
 }
 
 /** What the lines of each cluster say, with the names that the cluster gives its nodes. */

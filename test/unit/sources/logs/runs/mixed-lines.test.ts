@@ -10,7 +10,7 @@ const announcement = (leader: string) => `JetStream cluster new metadata leader:
 
 function read(...lines: readonly string[]) {
   const folder = lab({ "all.log": lines.join("\n") });
-  const { leaderships = [], gaps = [] } = folder.accounts()[0]?.history ?? {};
+  const { leaderships = [], gaps = [] } = folder.leaderAnalyses()[0]?.history ?? {};
   return {
     leaders: leaderships.map(({ leader }) => leader),
     gaps: gaps.map(({ evidence }) => evidence.kind),

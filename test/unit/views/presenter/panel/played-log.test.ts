@@ -319,7 +319,7 @@ test("a node has the name of its file, as in the summary", async () => {
 
 test("a killed leader's bar ends where the summary says, and not when it is replaced", async () => {
   const texts = Object.entries(withKilledLeader).map(([file, lines]) => [file, lines.join("\n")]);
-  const ending = lab(Object.fromEntries(texts)).accounts()[0]?.endings[0];
+  const ending = lab(Object.fromEntries(texts)).leaderAnalyses()[0]?.endings[0];
   const [earliest, latest] = [ending?.earliest, ending?.latest].map((time) =>
     new Date(time ?? NaN).toISOString().slice(11, 21),
   );

@@ -32,7 +32,7 @@ import { stormPaceText, stormsIn } from "./storms.ts";
  * The leaders of one run or Raft group, with what a reader wants to know about them. It is plain data.
  * The text, the JSON, the editor and the picture all show this result.
  */
-export interface ClusterAccount {
+export interface LeaderAnalysis {
   readonly history: LeaderHistory;
   /** The name of the history, or else that of its first log. A test that is run again also has its line. */
   readonly title: string;
@@ -48,11 +48,11 @@ export interface ClusterAccount {
   readonly mayHideIntervals: boolean;
   /** The most important thing to say about the leaders; null if nothing stands out. */
   readonly standsOut: NotableFact | null;
-  /** Set if the wording is guessed. Then the account has only leaders and terms, a storm, and the tester's verdict. */
-  readonly guess?: AccountGuess;
+  /** Set if the wording is guessed. Then the analysis has only leaders and terms, a storm, and the tester's verdict. */
+  readonly guess?: LeaderGuessDetails;
 }
 
-export interface AccountGuess extends Pick<GuessedLeaders, "doubt"> {
+export interface LeaderGuessDetails extends Pick<GuessedLeaders, "doubt"> {
   /** The line of each leadership. If there is none, the lines that look like wins. */
   readonly quotes: readonly QuotedLine[];
 }
@@ -82,24 +82,24 @@ export interface NotableFact {
 }
 
 /**
- * The accounts of the clusters whose lines say something about leaders. `pathOf` gives the name by which the
+ * The analyses of the clusters whose lines say something about leaders. `pathOf` gives the name by which the
  * user knows a file. It is used for signs, and in sentences.
  */
-export function accountsOf(
+export function analyseLeaders(
   clusters: readonly LoggedCluster[],
   pathOf?: (file: string) => string,
-): readonly ClusterAccount[] {
-  return [...resultOf(accountsInSteps(clusters, pathOf)).values()];
+): readonly LeaderAnalysis[] {
+  return [...resultOf(analyseLeadersInSteps(clusters, pathOf)).values()];
 }
 
 /** The same in steps, so that other work can run in between. */
-export function* accountsInSteps(
+export function* analyseLeadersInSteps(
   clusters: readonly LoggedCluster[],
   pathOf: (file: string) => string = (file) => file,
-): Generator<void, ReadonlyMap<LoggedCluster, ClusterAccount>> {
+): Generator<void, ReadonlyMap<LoggedCluster, LeaderAnalysis>> {
   const names = grouped(clusters, ({ test }) => test?.name);
   const guesses = yield* guessedLeadersIn(clusters, pathOf);
-  const accounts = new Map<LoggedCluster, ClusterAccount>();
+  const analyses = new Map<LoggedCluster, LeaderAnalysis>();
   for (const cluster of clusters) {
     const { test, group, statements } = cluster;
     const isRepeated = test !== null && names.get(test.name)?.length !== 1;
@@ -109,26 +109,26 @@ export function* accountsInSteps(
     const history = leaderHistoryOf(cluster);
     yield;
     const guessed = guesses.get(cluster);
-    const account = yield* guessed === undefined
-      ? accountOf(cluster, history, title, pathOf)
-      : guessedAccountOf(cluster, history, title, guessed);
+    const analysis = yield* guessed === undefined
+      ? analysisOf(cluster, history, title, pathOf)
+      : guessedAnalysisOf(cluster, history, title, guessed);
     const { leaderships, elections, refusals, gaps } = history;
     const isTelling =
       leaderships.length + elections + refusals.size + gaps.length > 0 ||
-      account.intervals.some(({ isListed }) => isListed) ||
+      analysis.intervals.some(({ isListed }) => isListed) ||
       statements.some(({ said, isGuess }) => said.kind === "asks" && !isGuess);
     if (isTelling)
-      accounts.set(cluster, { ...account, doubts: runDoubtsOf(cluster, guessed, pathOf) });
+      analyses.set(cluster, { ...analysis, doubts: runDoubtsOf(cluster, guessed, pathOf) });
   }
-  return accounts;
+  return analyses;
 }
 
-function* guessedAccountOf(
+function* guessedAnalysisOf(
   cluster: LoggedCluster,
   history: LeaderHistory,
   title: string,
   guessed: GuessedLeaders,
-): Generator<void, Omit<ClusterAccount, "doubts">> {
+): Generator<void, Omit<LeaderAnalysis, "doubts">> {
   return {
     history: {
       ...history,
@@ -154,12 +154,12 @@ function* guessedAccountOf(
 /** One step looks for the signs at so many changes of leader. */
 const changesInStep = 500;
 
-function* accountOf(
+function* analysisOf(
   cluster: LoggedCluster,
   history: LeaderHistory,
   title: string,
   pathOf: (file: string) => string,
-): Generator<void, Omit<ClusterAccount, "doubts">> {
+): Generator<void, Omit<LeaderAnalysis, "doubts">> {
   const { statements, raftGroup = null } = cluster;
   const succession = successionOf(cluster);
   const { leaderships, gaps } = history;
@@ -299,7 +299,7 @@ function isLedToEnd(last: Leadership | undefined): boolean {
   return last?.end.kind === "leadsOn" || last?.end.kind === "unread";
 }
 
-interface Facts extends Pick<ClusterAccount, "history" | "signs" | "endings" | "intervals"> {
+interface Facts extends Pick<LeaderAnalysis, "history" | "signs" | "endings" | "intervals"> {
   readonly cluster: LoggedCluster;
   readonly isOfStudent: boolean;
   /** The last new start of the only node; undefined if there is none, or if several nodes have lines. */

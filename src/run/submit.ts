@@ -124,7 +124,7 @@ class Client {
       const obstacle = this.#node === null ? await this.#withoutLeader() : undefined;
       if (obstacle !== undefined) return this.#doubt ?? this.#replaced ?? obstacle;
       if (watch.isEnded) return this.#doubt ?? { kind: "refused", reason: { kind: "stopped" } };
-      const end = await this.#after(await this.#ask());
+      const end = await this.#handleOutcome(await this.#ask());
       if (end !== undefined) return end;
     }
   }
@@ -149,7 +149,7 @@ class Client {
   }
 
   /** The outcome of the submission; undefined if the command must be submitted again. */
-  async #after(outcome: ActionOutcome): Promise<Submitted | undefined> {
+  async #handleOutcome(outcome: ActionOutcome): Promise<Submitted | undefined> {
     switch (outcome.kind) {
       case "unanswered":
       case "nothingYet":

@@ -16,6 +16,6 @@ export {
   type OpenOptions,
 } from "./open-cluster.ts";
 export { logFileBeginsAfter, storedNodes } from "./stored-nodes.ts";
-export type { SnapshotAfter } from "./node-environment.ts";
+export type { SnapshotThreshold } from "./node-environment.ts";
 export { logLine, storageText } from "./raftos/raftos-format.ts";
 export { openLiveSource, type LiveSource } from "./live-source.ts";

@@ -26,7 +26,7 @@ import { LiveNode } from "./live-node.ts";
 import { pathsOf, type NodePaths } from "./node-paths.ts";
 import { MemberChanges } from "./member-changes.ts";
 import { Roster } from "./roster.ts";
-import type { LiveNodeEnvironment, SnapshotAfter } from "./node-environment.ts";
+import type { LiveNodeEnvironment, SnapshotThreshold } from "./node-environment.ts";
 
 export interface LiveClusterOptions {
   readonly folder: string;
@@ -35,7 +35,7 @@ export interface LiveClusterOptions {
   readonly extensions: Extensions;
   /** See `OpenOptions`. */
   readonly quickElections: boolean;
-  readonly snapshotAfter: SnapshotAfter;
+  readonly snapshotAfter: SnapshotThreshold;
   /** A peer or a client must show this token to connect. */
   readonly token: string;
   readonly unlock: Unlock;

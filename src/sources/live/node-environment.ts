@@ -8,7 +8,7 @@ import type { LiveNetwork } from "./live-network.ts";
 import type { NodeFilesOptions } from "./node-files.ts";
 
 /** A node takes a snapshot when it has applied this many entries since the last one; 0 means never. */
-export interface SnapshotAfter {
+export interface SnapshotThreshold {
   readonly entries: number;
 }
 
@@ -25,7 +25,7 @@ export interface LiveNodeEnvironment extends NodeFilesOptions {
   /** See `OpenOptions`. */
   readonly quickElections: boolean;
   /** When a node takes a snapshot. */
-  readonly snapshotAfter: SnapshotAfter;
+  readonly snapshotAfter: SnapshotThreshold;
   readonly token: string;
   readonly clock: ClusterClock;
   readonly recorder: Recorder;

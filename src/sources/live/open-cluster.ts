@@ -23,7 +23,7 @@ import { readRaftosFolder, type RaftosNode } from "./raftos/import-raftos.ts";
 import { LiveCluster } from "./live-cluster.ts";
 import { pathsOf, type NodePaths } from "./node-paths.ts";
 import { loopback } from "./sockets/sockets.ts";
-import type { SnapshotAfter } from "./node-environment.ts";
+import type { SnapshotThreshold } from "./node-environment.ts";
 import { WalFile } from "./wal/wal-file.ts";
 
 /** What we found in a folder in which a cluster should start. */
@@ -59,7 +59,7 @@ export interface OpenOptions {
    */
   readonly quickElections?: boolean;
   /** When the nodes take snapshots. By default never. */
-  readonly snapshotAfter?: SnapshotAfter;
+  readonly snapshotAfter?: SnapshotThreshold;
   /** Gets every event, from the first one on. */
   readonly listener: Listener;
   /** Called if a file cannot be written, but the node can go on without it. */

@@ -33,7 +33,7 @@ export {
 } from "./leaders/leader-history.ts";
 export type { GapEvidence, HistoryGap } from "./leaders/gaps.ts";
 export type { UnreadForm } from "./lines/unread-forms.ts";
-export type { Leadership, AfterReplacement } from "./leaders/leaderships.ts";
+export type { Leadership, ReplacedLeaderOutcome } from "./leaders/leaderships.ts";
 export { learnedLines, resultWith, type LearnedLine } from "./learning/learned-lines.ts";
 export { LogSample } from "./learning/log-sample.ts";
 export { objectIn } from "./lines/line-record.ts";

@@ -3,7 +3,7 @@ import { Attention, isRoutineChange } from "./attention.ts";
 import { BeatView } from "./beats/view/beat-view.ts";
 import { DisplayClock } from "./clock.ts";
 import { Frames } from "./frames.ts";
-import { choiceBy, loading, modelAfter, type PanelModel } from "./model.ts";
+import { applyPanelUpdate, choiceBy, loading, type PanelModel } from "./model.ts";
 import {
   needsDetails,
   type PageExportRequest,
@@ -136,7 +136,7 @@ class Page {
 
   #take(update: PanelUpdate): void {
     const before = this.#model;
-    this.#model = modelAfter(before, update);
+    this.#model = applyPanelUpdate(before, update);
     const { picture, phase, run, selection } = this.#model;
     if (run !== null && run !== before.run) this.#beginRun();
     const isSelected = selection !== null && selection !== before.selection;

@@ -71,7 +71,7 @@ const maxMarks = 3000;
  */
 const landedShownMillis = 1500;
 
-export function modelAfter(before: PanelModel, update: PanelUpdate): PanelModel {
+export function applyPanelUpdate(before: PanelModel, update: PanelUpdate): PanelModel {
   const model = updated(before, update);
   const given = update.kind === "opened" ? update.selection : undefined;
   const selection = given ?? newlyStopped(before, model) ?? newlyAtFault(before, model);
@@ -115,7 +115,7 @@ function updated(model: PanelModel, update: PanelUpdate): PanelModel {
     }
     case "changed":
       if (model.picture === null) return model;
-      return { ...model, picture: pictureAfter(model.picture, update.change) };
+      return { ...model, picture: applyPictureChange(model.picture, update.change) };
     case "cursor":
       return { ...model, cursor: update.entry };
     case "refused":
@@ -133,7 +133,7 @@ export function choiceBy(selection: Selection | null, { picture }: PanelModel): 
 }
 
 /** The picture with its changed parts in place of the old ones. */
-export function pictureAfter(picture: Picture, change: PictureChange): Picture {
+export function applyPictureChange(picture: Picture, change: PictureChange): Picture {
   const { source, members, clock, nodes, cutLinks, disturbances, logTable, timeline } = change;
   const { events, episodes, entryTally, event, reason, findings, detail, beat, runs } = change;
   const { bookmarks, rules, outlook, replaced, prints, printMarks } = change;

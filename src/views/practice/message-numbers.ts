@@ -17,7 +17,7 @@ interface MessageNumber {
  *
  * `before` is null for the first board, on which no message is new.
  */
-export function numbersAfter(
+export function updateMessageNumbers(
   before: MessageNumbers | null,
   messages: readonly BoardMessage[],
   moves: number,

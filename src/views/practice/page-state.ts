@@ -1,5 +1,5 @@
 import type { Film, BoardFrame } from "./board.ts";
-import { numbersAfter, type MessageNumbers } from "./message-numbers.ts";
+import { updateMessageNumbers, type MessageNumbers } from "./message-numbers.ts";
 import type { PracticeScreen } from "./protocol.ts";
 
 /** The little that the page knows and the host does not. */
@@ -43,7 +43,11 @@ export function pageStateAfter(
     const known = earlier?.exercise.kind === "puzzle" ? earlier.exercise : undefined;
     const hint = hints.length === known?.hints.length ? kept.hint : hints.length;
     const isFirst = known === undefined || made.length === 0;
-    const numbers = numbersAfter(isFirst ? null : kept.numbers, frame.board.messages, made.length);
+    const numbers = updateMessageNumbers(
+      isFirst ? null : kept.numbers,
+      frame.board.messages,
+      made.length,
+    );
     return { ...kept, ...film, hint, numbers };
   }
   if (earlier !== undefined && answersIn(earlier) === answersIn(screen))
@@ -83,7 +87,8 @@ export function numbersInFilm({ frames }: Film, frame: number): MessageNumbers {
   return frames
     .slice(0, frame + 1)
     .reduce<MessageNumbers>(
-      (numbers, { board }, at) => numbersAfter(at === 0 ? null : numbers, board.messages, at),
+      (numbers, { board }, at) =>
+        updateMessageNumbers(at === 0 ? null : numbers, board.messages, at),
       new Map(),
     );
 }

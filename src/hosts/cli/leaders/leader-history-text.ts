@@ -9,11 +9,11 @@ import {
   logTimeText,
   signText,
   witnessText,
-  type AfterReplacement,
   type Ending,
   type LeaderAnalysis,
   type LeaderHistory,
   type Leadership,
+  type ReplacedLeaderOutcome,
 } from "../../../sources/logs/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import { listed } from "../../../sources/text/index.ts";
@@ -225,7 +225,7 @@ const ownEnds = {
   movedOn: "was in a later term",
 } as const;
 
-function afterwardsText(kind: AfterReplacement["kind"], pause: string | null): string {
+function afterwardsText(kind: ReplacedLeaderOutcome["kind"], pause: string | null): string {
   if (kind === "ledOn") return `but acted as leader ${pause === null ? "" : `${pause} `}longer`;
   return `and ${ownEnds[kind]} ${pause === null ? "" : `${pause} `}later`;
 }

@@ -2,7 +2,7 @@ import { l10n, Uri, workspace, type ExtensionContext } from "vscode";
 import { isTiming } from "../../../commands/index.ts";
 import type { Extensions } from "../../../raft/index.ts";
 import type { PresetName } from "../../../cluster/index.ts";
-import type { SnapshotAfter } from "../../../sources/live/index.ts";
+import type { SnapshotThreshold } from "../../../sources/live/index.ts";
 import { folderWithin } from "./folder-setting.ts";
 import { isEntryCount, settingDefaults } from "./manifest.ts";
 import { workspaceOnDisk } from "./workspace-on-disk.ts";
@@ -17,7 +17,7 @@ export type LabSettings =
       readonly preset: PresetName;
       readonly extensions: Extensions;
       readonly quickElections: boolean;
-      readonly snapshotAfter: SnapshotAfter;
+      readonly snapshotAfter: SnapshotThreshold;
     }
   | { readonly kind: "bad"; readonly setting: string; readonly text: string };
 

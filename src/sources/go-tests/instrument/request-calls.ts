@@ -1,7 +1,7 @@
 import {
-  bodyAfter,
   closing,
   codeOnly,
+  findBodyStart,
   goFunctionsIn,
   Insertions,
   type GoFunction,
@@ -72,7 +72,7 @@ function returnsOf({ body, end }: GoFunction, code: string): readonly number[] {
     const at = body + index;
     if (at < literalEnd) continue;
     if (word === "return") found.push(at);
-    else literalEnd = closing(code, bodyAfter(code, closing(code, code.indexOf("(", at))));
+    else literalEnd = closing(code, findBodyStart(code, closing(code, code.indexOf("(", at))));
   }
   return found;
 }

@@ -68,7 +68,7 @@ export function goFunctionsIn(code: string): readonly GoFunction[] {
   return [...code.matchAll(header)].map((found) => {
     const open = found.index + found[0].length - 1;
     const close = closing(code, open);
-    const body = bodyAfter(code, close);
+    const body = findBodyStart(code, close);
     return {
       self: found[1],
       type: found[3],
@@ -82,7 +82,7 @@ export function goFunctionsIn(code: string): readonly GoFunction[] {
 }
 
 /** Finds the brace that opens the body. Result types may have braces, too, as in `interface{}`. */
-export function bodyAfter(code: string, close: number): number {
+export function findBodyStart(code: string, close: number): number {
   let brace = code.indexOf("{", close);
   while (brace !== -1 && /\b(?:interface|struct)\s?$/.test(code.slice(close, brace))) {
     brace = code.indexOf("{", closing(code, brace));

@@ -15,7 +15,7 @@ export function nothingBefore(index: LogIndex): LogFileBeginning {
  * Extends the beginning by the entries up to `start`. The log is about to lose them, but the
  * `.log` keeps them.
  */
-export async function beginningAfter(
+export async function extendLogFileBeginning(
   { after, bytes, crc }: LogFileBeginning,
   log: Log,
   start: LogIndex,

@@ -27,7 +27,7 @@ import {
 } from "../../../platform/node/index.ts";
 import { keepAside, keepAsideIfThere } from "../derived-file.ts";
 import { markOf } from "../file-guard.ts";
-import { beginningAfter, nothingBefore } from "../raftos/log-file-beginning.ts";
+import { extendLogFileBeginning, nothingBefore } from "../raftos/log-file-beginning.ts";
 import { snapshotBeside } from "../node-paths.ts";
 import { SerialQueue } from "./serial-queue.ts";
 import { Looks } from "./looks.ts";
@@ -298,7 +298,7 @@ export class WalFile implements FollowedWal {
       throw new TornWrite();
     }
     this.#nextNumber = nextNumber;
-    this.#saved = changes.reduce(savedAfter, this.#saved);
+    this.#saved = changes.reduce(applyChange, this.#saved);
     follower.saved(changes);
   }
 
@@ -349,7 +349,7 @@ export class WalFile implements FollowedWal {
     this.#saved = { ...this.#saved, snapshot, log };
     if (isKept && log.start === before.start) return;
     const logFile = isKept
-      ? await beginningAfter(this.#logFile, before, log.start)
+      ? await extendLogFileBeginning(this.#logFile, before, log.start)
       : nothingBefore(log.start);
     await this.#replace(this.#saved, logFile);
     if (!isKept) follower.restarted(log.start);
@@ -371,7 +371,7 @@ export class WalFile implements FollowedWal {
   }
 }
 
-function savedAfter(saved: Persistent, { vote, log }: Change): Persistent {
+function applyChange(saved: Persistent, { vote, log }: Change): Persistent {
   const voted = vote === null ? saved : { ...saved, ...vote };
   if (log === null) return voted;
   return { ...voted, log: append(truncateFrom(saved.log, log.from), log.entries) };

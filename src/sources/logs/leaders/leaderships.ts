@@ -45,7 +45,7 @@ export type LeadershipEnd =
   | {
       readonly kind: "replaced";
       readonly time: Millis | null;
-      readonly afterwards: AfterReplacement | null;
+      readonly afterwards: ReplacedLeaderOutcome | null;
     }
   /** The next leader is the same node. */
   | { readonly kind: "reelected"; readonly time: Millis | null }
@@ -62,7 +62,7 @@ export type LeadershipEnd =
   | { readonly kind: "leadsOn" };
 
 /** What a leader did after it was replaced. */
-export interface AfterReplacement {
+export interface ReplacedLeaderOutcome {
   readonly kind: Exclude<OwnEnd, "movedOn"> | "ledOn";
   readonly time: Millis | null;
 }
@@ -367,7 +367,7 @@ function afterReplacementOf(
   claim: LeaderClaim,
   { first }: LeaderClaim,
   course: Course,
-): AfterReplacement | null {
+): ReplacedLeaderOutcome | null {
   if (!course.isOrdered || claim.basis === "namedByOthers") return null;
   const { last } = claim;
   const end = clearEndOf(claim);

@@ -18,7 +18,10 @@ export function* inOrder(logs: readonly Statements[]): Generator<void, Statement
     // A line without a time or a term stays behind the line before it.
     let [time, position] = [firstTime(log) ?? 0, 0];
     for (const statement of log) {
-      const [next, own] = [timeAfter(time, statement.time), positionByTerm(statement) || position];
+      const [next, own] = [
+        orderPreservingTime(time, statement.time),
+        positionByTerm(statement) || position,
+      ];
       [time, position] = [next, hasClock && next !== time ? own : Math.max(position, own)];
       // A clock of whole seconds does not show what came first. This grows with the term, and stays within the second.
       const fraction = isTimed ? (999 * position) / (position + 10_000) : 0;
@@ -30,11 +33,11 @@ export function* inOrder(logs: readonly Statements[]): Generator<void, Statement
 }
 
 function isFullyTimed(log: Statements): boolean {
-  return log.every(({ time }, at) => timeAfter(log[at - 1]?.time ?? 0, time) === time);
+  return log.every(({ time }, at) => orderPreservingTime(log[at - 1]?.time ?? 0, time) === time);
 }
 
 /** etcd 3.4 prints whole seconds in some lines, and fractions in others. Such a line keeps its position. */
-export function timeAfter(before: Millis, time: Millis | null): Millis {
+export function orderPreservingTime(before: Millis, time: Millis | null): Millis {
   return time === null || time === Math.floor(before / 1000) * 1000 ? before : time;
 }
 

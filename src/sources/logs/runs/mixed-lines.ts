@@ -4,7 +4,7 @@ import { moment } from "../lines/times.ts";
 import { replicaSet } from "../programs/mongodb.ts";
 import { metaGroup } from "../programs/nats.ts";
 import type { LabLog } from "./document.ts";
-import { timeAfter } from "./merge-logs.ts";
+import { orderPreservingTime } from "./merge-logs.ts";
 import { unnamedProcessesIn } from "./unnamed-processes.ts";
 
 // Most lines of Consul, Nomad, Vault, MongoDB and NATS do not name their node. If the logs of several nodes are
@@ -64,7 +64,7 @@ function byTime(lines: readonly PlacedStatement[]): readonly PlacedStatement[] {
   if (lines.some(({ statement }) => statement.time === null)) return lines;
   let time = 0;
   return lines
-    .map((placed) => ({ placed, time: (time = timeAfter(time, placed.statement.time)) }))
+    .map((placed) => ({ placed, time: (time = orderPreservingTime(time, placed.statement.time)) }))
     .toSorted((one, other) => one.time - other.time)
     .map(({ placed }) => placed);
 }

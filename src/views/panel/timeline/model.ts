@@ -81,7 +81,7 @@ const pastReach = { min: 0.04, max: 0.96, back: 0.5 };
  * between. So the messages move on the page, and the past does not. While the run goes on, `whole`
  * has no end. After the run is over, the lanes show nothing beyond its end.
  */
-export function zoomAfter(
+export function zoomFollowingPlayhead(
   zoom: Zoom,
   time: Millis,
   position: ClockPicture["position"],

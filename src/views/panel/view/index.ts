@@ -3,7 +3,7 @@
 export { momentTime } from "../cluster/moment-time.ts";
 export { createTranslator, timeText, type Translate } from "../../wording/index.ts";
 export { characterWidth, commandSize } from "../log-table/columns.ts";
-export { loading, modelAfter, type PanelModel } from "../model.ts";
+export { applyPanelUpdate, loading, type PanelModel } from "../model.ts";
 export { isPlayedLog, messagesAround } from "../protocol/protocol.ts";
 export { downSignText, nodeLabel } from "../cluster/node-look.ts";
 export { maxNodesInRing } from "../ring/ring-layout.ts";
@@ -14,7 +14,7 @@ export {
   roundStep,
   scaleOf,
   spanOf,
-  zoomAfter,
+  zoomFollowingPlayhead,
   type LanePiece,
   type Scale,
   type TimeSpan,

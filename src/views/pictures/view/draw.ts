@@ -1,9 +1,9 @@
 import { unreachable } from "../../../raft/index.ts";
 import {
+  applyPanelUpdate,
   createTranslator,
   loading,
   maxNodesInRing,
-  modelAfter,
   nodeLabel,
 } from "../../panel/view/index.ts";
 import type { Drawing, PictureRequest } from "../drawing.ts";
@@ -34,7 +34,7 @@ function sheetOf({ kind, opened, width, span }: PictureRequest): PictureSheet {
   const { picture, strings } = opened;
   // Time stands still in a picture, even if the cluster runs.
   const still = { ...picture, clock: { ...picture.clock, runs: false } };
-  const model = modelAfter(loading, { ...opened, picture: still });
+  const model = applyPanelUpdate(loading, { ...opened, picture: still });
   switch (kind) {
     case "cluster":
       return picture.members.length > maxNodesInRing

@@ -12,7 +12,7 @@ import {
   timelineHatch,
   TimelineLanes,
   timelineMessagesOf,
-  zoomAfter,
+  zoomFollowingPlayhead,
   type LanesScene,
   type PanelModel,
   type TimelineMessage,
@@ -118,7 +118,7 @@ function areKnown({ messages, clock }: Picture, { from, to }: TimeSpan): boolean
 function defaultSpan({ timeline, timing, clock }: Picture): TimeSpan {
   const zoom = firstZoom(timing.heartbeatMillis);
   const whole = { from: timeline.start, to: Number.POSITIVE_INFINITY };
-  return spanOf(zoomAfter(zoom, clock.time, clock.position, whole));
+  return spanOf(zoomFollowingPlayhead(zoom, clock.time, clock.position, whole));
 }
 
 function shapeOf({ nodes }: Picture, width: number): TimelineShape {

@@ -11,7 +11,7 @@ import {
   truncateFrom,
   type Entry,
 } from "../../../../src/raft/index.ts";
-import { beginningAfter } from "../../../../src/sources/live/raftos/log-file-beginning.ts";
+import { extendLogFileBeginning } from "../../../../src/sources/live/raftos/log-file-beginning.ts";
 import { RaftosLogFile } from "../../../../src/sources/live/raftos/raftos-log-file.ts";
 import { logLine } from "../../../../src/sources/live/raftos/raftos-format.ts";
 import { wholeLogFile } from "../../../../src/sources/live/wal/wal.ts";
@@ -29,7 +29,7 @@ test("a log file is cut at the right line, although many entries before are gone
   const options = { earlierLog: null, lost: () => assert.fail("nothing is lost"), onNotice() {} };
   const file = await RaftosLogFile.open(path, { ...options, log: before, beginning: wholeLogFile });
   t.after(() => file.close());
-  const beginning = await beginningAfter(wholeLogFile, before, 2000);
+  const beginning = await extendLogFileBeginning(wholeLogFile, before, 2000);
   let whole = before;
   for (const [keep, name] of [
     [2500, "more"],
@@ -46,8 +46,8 @@ test("a log file is cut at the right line, although many entries before are gone
 
 test("the beginning has the length and the checksum of all lines whose entries are gone", async () => {
   const log = logOf(entriesOf(2500, "x"));
-  const first = await beginningAfter(wholeLogFile, log, 1234);
-  const second = await beginningAfter(first, compacted(log, 1234), 2001);
+  const first = await extendLogFileBeginning(wholeLogFile, log, 1234);
+  const second = await extendLogFileBeginning(first, compacted(log, 1234), 2001);
   const text = slice(log, 1, 2001).map(logLine).join("");
   assert.deepEqual(second, { after: 0, bytes: text.length, crc: crc32(text) });
 });

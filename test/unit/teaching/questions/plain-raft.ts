@@ -47,7 +47,7 @@ function textOf(log: Terms): string {
 }
 
 /** Every log that a follower can have after this leader has sent it none, some or all of its entries. */
-export function afterHearing(log: Terms, leader: Terms): readonly Terms[] {
+export function possibleFollowerLogs(log: Terms, leader: Terms): readonly Terms[] {
   const pair = `${textOf(log)} ${textOf(leader)}`;
   const known = heard.get(pair);
   if (known !== undefined) return known;
@@ -88,7 +88,7 @@ export function possibleLogs(maxTerms: number, maxEntries: number): readonly (re
         if (!canWin(before, logs)) continue;
         for (let own = before; own.length <= maxEntries; own = [...own, term]) {
           const choices = logs.map((log, node) =>
-            node === leader ? [own] : afterHearing(log, own),
+            node === leader ? [own] : possibleFollowerLogs(log, own),
           );
           for (const after of combinationsOf(choices)) reached.set(keyOf(after), after);
         }
@@ -109,7 +109,7 @@ export function laterLeaders(logs: readonly Terms[], leading: Terms | null): rea
   const done = new Set<string>();
   const lead = (leader: Terms, before: readonly Terms[]): void => {
     if (done.has(`${textOf(leader)}: ${keyOf(before)}`)) return;
-    for (const after of combinationsOf(before.map((log) => afterHearing(log, leader)))) {
+    for (const after of combinationsOf(before.map((log) => possibleFollowerLogs(log, leader)))) {
       reached.set(keyOf(after), after);
       done.add(`${textOf(leader)}: ${keyOf(after)}`);
     }

@@ -4,10 +4,10 @@ import assert from "node:assert/strict";
 import type { QuestionKind } from "../../../../src/teaching/questions/index.ts";
 import type { Board, BoardNode, Part } from "../../../../src/views/practice/index.ts";
 import {
-  afterHearing,
   appended,
   keyOf,
   laterLeaders,
+  possibleFollowerLogs,
   possibleLogs,
   subsetsOf,
   wouldVote,
@@ -76,7 +76,7 @@ function repair({ nodes }: Board, [, second]: readonly Part[]) {
   const accepted = leaders.findLastIndex(
     (term, at) => appended(own, { index: at + 1, term }, []) !== null,
   );
-  const reached = afterHearing(own, leaders);
+  const reached = possibleFollowerLogs(own, leaders);
   assert(reached.some((log) => log.join() === leaders.join()));
   const deleted = own.flatMap((term, at) =>
     reached.some((log) => log[at] !== term) ? [`${follower.id}:${at + 1}`] : [],

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Attention } from "../../../../src/views/panel/attention.ts";
-import { loading, modelAfter } from "../../../../src/views/panel/model.ts";
+import { applyPanelUpdate, loading } from "../../../../src/views/panel/model.ts";
 import { SampleCluster } from "../../../support/sample-pictures.ts";
 
 /** A cluster with a leader, and a page that gets its updates. `pass` returns the level at the end. */
@@ -14,7 +14,7 @@ function watched() {
     for (let passed = 0; passed < millis; passed += 500) {
       cluster.run(500);
       const update = cluster.session.nextUpdate();
-      if (update !== undefined) model = modelAfter(model, update);
+      if (update !== undefined) model = applyPanelUpdate(model, update);
       attention.take(model.picture, cluster.simulator.now);
     }
     const { now } = cluster.simulator;

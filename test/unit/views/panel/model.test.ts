@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
+  applyPanelUpdate,
+  applyPictureChange,
   loading,
-  modelAfter,
-  pictureAfter,
   type PanelModel,
 } from "../../../../src/views/panel/model.ts";
 import { withEvent } from "../../../../src/views/panel/events/event-filter.ts";
@@ -16,7 +16,7 @@ const line = (seq: number): EventLine => ({ seq, time: seq, icon: "note", text: 
 
 test("a node that changed takes its place; the others stay the same objects", () => {
   const before = picture([node("n1"), node("n2"), node("n3")]);
-  const after = pictureAfter(before, { nodes: [node("n2", { currentTerm: 2 })] });
+  const after = applyPictureChange(before, { nodes: [node("n2", { currentTerm: 2 })] });
   assert.deepEqual(
     after.nodes.map(({ id, currentTerm }) => [id, currentTerm]),
     [
@@ -33,7 +33,7 @@ test("a node that changed takes its place; the others stay the same objects", ()
 test("a node that comes stands where it belongs among the members, one that leaves is gone", () => {
   const before = picture([node("n1"), node("n2")]);
   const { members } = picture([node("n2"), node("n3")]);
-  const after = pictureAfter(before, { members, nodes: [node("n3", { currentTerm: 3 })] });
+  const after = applyPictureChange(before, { members, nodes: [node("n3", { currentTerm: 3 })] });
   assert.deepEqual(
     after.nodes.map(({ id, currentTerm }) => [id, currentTerm]),
     [
@@ -47,36 +47,38 @@ test("a node that comes stands where it belongs among the members, one that leav
 
 test("a change that names nothing changes nothing", () => {
   const before = picture([node("n1")], { flights: [flight(1)] });
-  assert.deepEqual(pictureAfter(before, {}), before);
+  assert.deepEqual(applyPictureChange(before, {}), before);
 });
 
 test("a message that landed has its end, and is forgotten a while later", () => {
   const clock = (time: number) => ({ ...picture([]).clock, time });
-  const sent = pictureAfter(picture([]), { flights: [flight(1)], clock: clock(10) });
+  const sent = applyPictureChange(picture([]), { flights: [flight(1)], clock: clock(10) });
   assert.deepEqual(sent.flights, [flight(1)]);
   assert.deepEqual(sent.messages, [flight(1)]);
-  const landed = pictureAfter(sent, { landed: [1], clock: clock(100) });
+  const landed = applyPictureChange(sent, { landed: [1], clock: clock(100) });
   assert.deepEqual(landed.flights[0]?.end, { time: 100, how: "received" });
   assert.deepEqual(landed.messages[0]?.end, { time: 100, how: "received" });
-  const later = pictureAfter(landed, { clock: clock(3000) });
+  const later = applyPictureChange(landed, { clock: clock(3000) });
   assert.deepEqual(later.flights, []);
   assert.equal(later.messages.length, 1);
 });
 
 test("a lost message keeps its own end when it is let go", () => {
   const end = { time: 40, how: "cut" as const };
-  const before = pictureAfter(picture([]), { flights: [flight(1, { end })] });
-  assert.deepEqual(pictureAfter(before, { landed: [1] }).flights[0]?.end, end);
+  const before = applyPictureChange(picture([]), { flights: [flight(1, { end })] });
+  assert.deepEqual(applyPictureChange(before, { landed: [1] }).flights[0]?.end, end);
 });
 
 test("events follow on those that are there; none stands twice; the oldest go", () => {
   let after = picture([], { events: [line(1), line(2)] });
-  after = pictureAfter(after, { events: [line(2), line(3)] });
+  after = applyPictureChange(after, { events: [line(2), line(3)] });
   assert.deepEqual(
     after.events.map(({ seq }) => seq),
     [1, 2, 3],
   );
-  after = pictureAfter(after, { events: Array.from({ length: 900 }, (_, at) => line(at + 4)) });
+  after = applyPictureChange(after, {
+    events: Array.from({ length: 900 }, (_, at) => line(at + 4)),
+  });
   assert.equal(after.events.length, 300);
   assert.equal(after.events.at(-1)?.seq, 903);
 });
@@ -93,7 +95,7 @@ test("the timeline grows at its end and forgets what ended before its start", ()
       lanes: { n1: [stretch(0, 1)] },
     },
   });
-  const { timeline } = pictureAfter(before, {
+  const { timeline } = applyPictureChange(before, {
     timeline: {
       start: 60,
       forgotten: 512,
@@ -114,13 +116,17 @@ test("the timeline grows at its end and forgets what ended before its start", ()
 
 test("an opened picture of the same run keeps what is selected; a closed one forgets everything", () => {
   const selection = { kind: "node", node: "n1" } as const;
-  const opened = modelAfter(
+  const opened = applyPanelUpdate(
     { ...loading, run: "a", selection },
     { kind: "opened", run: "a", picture: picture([]), strings: {} },
   );
   assert.equal(opened.phase, "open");
   assert.equal(opened.selection, selection);
-  const closed = modelAfter(opened, { kind: "closed", why: "noCluster", strings: { a: "b" } });
+  const closed = applyPanelUpdate(opened, {
+    kind: "closed",
+    why: "noCluster",
+    strings: { a: "b" },
+  });
   assert.deepEqual(closed, {
     ...loading,
     phase: "closed",
@@ -133,8 +139,8 @@ test("another run begins without what was selected in the one before", () => {
   const selection = { kind: "message", id: 7 } as const;
   const before = { ...loading, run: "a", selection };
   const update = { kind: "opened", picture: picture([]), strings: {} } as const;
-  assert.equal(modelAfter(before, { ...update, run: "a" }).selection, selection);
-  assert.equal(modelAfter(before, { ...update, run: "b" }).selection, null);
+  assert.equal(applyPanelUpdate(before, { ...update, run: "a" }).selection, selection);
+  assert.equal(applyPanelUpdate(before, { ...update, run: "b" }).selection, null);
 });
 
 test("a seed that runs again keeps the selected node, or selects the node at fault", () => {
@@ -145,7 +151,7 @@ test("a seed that runs again keeps the selected node, or selects the node at fau
     return { ...plain, members, source: { ...plain.source, about, diagnoses: [diagnosis] } };
   };
   const selectedAfter = (selection: PanelModel["selection"], seed: string) =>
-    modelAfter(
+    applyPanelUpdate(
       { ...loading, run: "a", picture: ofSeed("7"), selection },
       { kind: "opened", run: "b", picture: ofSeed(seed), strings: {} },
     ).selection;
@@ -161,33 +167,37 @@ test("a diagnosis selects the node at fault when it comes, and only then", () =>
   const source = { ...running.source, diagnoses: [diagnosis] };
   const selection = { kind: "node", node: "a" } as const;
   const update = { kind: "changed", change: { source } } as const;
-  const failed = modelAfter({ ...loading, run: "a", picture: running, selection }, update);
+  const failed = applyPanelUpdate({ ...loading, run: "a", picture: running, selection }, update);
   assert.deepEqual(failed.selection, { kind: "node", node: "c" });
-  assert.equal(modelAfter({ ...failed, selection }, update).selection, selection);
+  assert.equal(applyPanelUpdate({ ...failed, selection }, update).selection, selection);
   const reopened = {
     kind: "opened",
     run: "a",
     picture: { ...running, source },
     strings: {},
   } as const;
-  assert.equal(modelAfter({ ...loading, run: "a", selection }, reopened).selection, selection);
+  assert.equal(
+    applyPanelUpdate({ ...loading, run: "a", selection }, reopened).selection,
+    selection,
+  );
 });
 
 test("a change before anything was opened is of no use", () => {
-  assert.equal(modelAfter(loading, { kind: "changed", change: {} }), loading);
+  assert.equal(applyPanelUpdate(loading, { kind: "changed", change: {} }), loading);
 });
 
 test("a refusal is kept until the next picture", () => {
-  const opened = modelAfter(loading, {
+  const opened = applyPanelUpdate(loading, {
     kind: "opened",
     run: "a",
     picture: picture([]),
     strings: {},
   });
-  const refused = modelAfter(opened, { kind: "refused", text: "no" });
+  const refused = applyPanelUpdate(opened, { kind: "refused", text: "no" });
   assert.equal(refused.refusal, "no");
   assert.equal(
-    modelAfter(refused, { kind: "opened", run: "a", picture: picture([]), strings: {} }).refusal,
+    applyPanelUpdate(refused, { kind: "opened", run: "a", picture: picture([]), strings: {} })
+      .refusal,
     null,
   );
 });

@@ -14,7 +14,7 @@ import {
   spanOf,
   wholeSpan,
   wholeZoom,
-  zoomAfter,
+  zoomFollowingPlayhead,
   zoomReleased,
   type TimeSpan,
   type Zoom,
@@ -125,7 +125,7 @@ export class TimelineView implements View {
     this.#clock = clock;
     const zoom = this.#handling.isDragging
       ? before
-      : zoomAfter(
+      : zoomFollowingPlayhead(
           before,
           shown,
           picture.clock.position,

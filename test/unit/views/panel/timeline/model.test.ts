@@ -21,9 +21,9 @@ import {
   spanOf,
   ticksIn,
   wholeSpan,
-  zoomAfter,
   zoomedBy,
   zoomedTo,
+  zoomFollowingPlayhead,
   zoomReleased,
 } from "../../../../../src/views/panel/timeline/model.ts";
 import { liveSource, stoppedSource } from "../../../../support/sources.ts";
@@ -36,7 +36,7 @@ test("the lanes follow the moment in leaps and stand still in between", () => {
   let zoom = firstZoom(600);
   let leaps = 0;
   for (let time = 0; time <= 60_000; time += 50) {
-    const next = zoomAfter(zoom, time, "live", whole);
+    const next = zoomFollowingPlayhead(zoom, time, "live", whole);
     if (next !== zoom) leaps++;
     zoom = next;
     const { from, to } = spanOf(zoom);
@@ -46,11 +46,11 @@ test("the lanes follow the moment in leaps and stand still in between", () => {
 });
 
 test("at the start of a run the lanes begin with it", () => {
-  assert.equal(spanOf(zoomAfter(firstZoom(600), 10, "live", whole)).from, 0);
+  assert.equal(spanOf(zoomFollowingPlayhead(firstZoom(600), 10, "live", whole)).from, 0);
 });
 
 test("what the user has put somewhere stays there", () => {
-  assert.equal(zoomAfter(held, 55_000, "live", whole), held);
+  assert.equal(zoomFollowingPlayhead(held, 55_000, "live", whole), held);
 });
 
 test("it is let go of on the way back to live, and by a journey to a moment outside", () => {
@@ -66,10 +66,10 @@ test("it is let go of on the way back to live, and by a journey to a moment outs
 
 test("a run of a few milliseconds fills the lanes, and stays so when one zooms in", () => {
   const short = { from: 0, to: 6 };
-  const zoom = zoomAfter(firstZoom(600), 3, "past", short);
+  const zoom = zoomFollowingPlayhead(firstZoom(600), 3, "past", short);
   assert.deepEqual(spanOf(zoom), short);
   const nearer = { ...zoomedBy(zoom, 0.5, 3), isHeld: true };
-  assert.deepEqual(spanOf(zoomAfter(nearer, 3, "past", short)), short);
+  assert.deepEqual(spanOf(zoomFollowingPlayhead(nearer, 3, "past", short)), short);
 });
 
 test("zooming keeps the time below the pointer in its place", () => {
@@ -266,8 +266,8 @@ function clock(end: number) {
 
 test("after a run is over, the lanes show nothing beyond its end", () => {
   const short = { from: 100, to: 400 };
-  assert.deepEqual(spanOf(zoomAfter(firstZoom(50), 390, "past", short)), short);
-  const end = zoomAfter(firstZoom(50), 59_990, "past", whole);
+  assert.deepEqual(spanOf(zoomFollowingPlayhead(firstZoom(50), 390, "past", short)), short);
+  const end = zoomFollowingPlayhead(firstZoom(50), 59_990, "past", whole);
   assert.equal(spanOf(end).to, whole.to);
-  assert.equal(zoomAfter(end, 59_995, "past", whole), end);
+  assert.equal(zoomFollowingPlayhead(end, 59_995, "past", whole), end);
 });

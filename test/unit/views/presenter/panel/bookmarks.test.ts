@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { loading, modelAfter } from "../../../../../src/views/panel/model.ts";
+import { applyPanelUpdate, loading } from "../../../../../src/views/panel/model.ts";
 import { Bookmarks } from "../../../../../src/views/presenter/panel/bookmarks.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
 import { pausedSource } from "../../../../support/sources.ts";
@@ -65,7 +65,7 @@ test("the panel is told of the bookmarks, and of each change", () => {
   const second = session.nextUpdate();
   assert(second?.kind === "changed");
   assert.deepEqual(Object.keys(second.change), ["bookmarks"]);
-  const model = modelAfter({ ...loading, picture: first.picture }, second);
+  const model = applyPanelUpdate({ ...loading, picture: first.picture }, second);
   assert.deepEqual(
     model.picture?.bookmarks.map(({ seq }) => seq),
     [40, 50],

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { messagePosition } from "../../../../../src/views/panel/ring/message-position.ts";
-import { loading, modelAfter } from "../../../../../src/views/panel/model.ts";
+import { applyPanelUpdate, loading } from "../../../../../src/views/panel/model.ts";
 import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
 import { lostShownIn } from "../../../../../src/views/panel/protocol/source.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
@@ -17,7 +17,7 @@ async function picturesOf(text: string) {
   return Array.from({ length: run.history.count + 1 }, (_, seq) => {
     session.seek(seq);
     const update = session.nextUpdate();
-    if (update !== undefined) model = modelAfter(model, update);
+    if (update !== undefined) model = applyPanelUpdate(model, update);
     return model.picture ?? assert.fail();
   });
 }
@@ -43,7 +43,7 @@ answer "Nobody" because "It has crashed."`;
   const { session, arrive } = await lessonRun(scenario(steps));
   arrive();
   session.reset();
-  const { picture } = modelAfter(loading, session.nextUpdate() ?? assert.fail());
+  const { picture } = applyPanelUpdate(loading, session.nextUpdate() ?? assert.fail());
   assert.equal(picture?.timeline.leaders.at(-1)?.leader, "node1");
 });
 

@@ -10,7 +10,7 @@ import type {
   Source,
   BeatPicture,
 } from "../../../../../src/views/panel/index.ts";
-import { loading, modelAfter } from "../../../../../src/views/panel/model.ts";
+import { applyPanelUpdate, loading } from "../../../../../src/views/panel/model.ts";
 import { entryAt, paperTiming } from "../../../../../src/raft/index.ts";
 import {
   fairWeather,
@@ -71,7 +71,7 @@ function updated(before: Picture | undefined, session: Session): Picture {
   if (update?.kind === "opened") return update.picture;
   assert(before);
   if (update === undefined) return before;
-  return modelAfter({ ...loading, picture: before }, update).picture ?? assert.fail();
+  return applyPanelUpdate({ ...loading, picture: before }, update).picture ?? assert.fail();
 }
 
 /** The parts of a picture that do not depend on the way to its moment. */
@@ -195,7 +195,7 @@ longTest("§6: members that come and go are told as they do, live", () => {
     const update = session.nextUpdate();
     if (update === undefined) continue;
     assertWellFormed(update);
-    const after = modelAfter({ ...loading, picture }, update).picture;
+    const after = applyPanelUpdate({ ...loading, picture }, update).picture;
     picture = after ?? assert.fail();
     const ids = picture.members.map(({ id }) => id);
     told.add(ids.join(" "));

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Beat, Run } from "../../../../../src/run/index.ts";
-import { loading, modelAfter } from "../../../../../src/views/panel/model.ts";
+import { applyPanelUpdate, loading } from "../../../../../src/views/panel/model.ts";
 import { NodeOutputSession } from "../../../../../src/views/presenter/index.ts";
 import { lessonRun, lessonText } from "../../../../support/lesson-run.ts";
 import { longTest } from "../../../../support/long-test.ts";
@@ -31,7 +31,7 @@ async function begun(text = lesson) {
   let model = loading;
   const page = () => {
     const update = session.nextUpdate();
-    if (update !== undefined) model = modelAfter(model, update);
+    if (update !== undefined) model = applyPanelUpdate(model, update);
     return model.picture ?? assert.fail();
   };
   const predict = (choice: number | null) => {

@@ -9,7 +9,7 @@ import {
   type Picture,
   type PrintChoice,
 } from "../../../../../src/views/panel/index.ts";
-import { loading, modelAfter } from "../../../../../src/views/panel/model.ts";
+import { applyPanelUpdate, loading } from "../../../../../src/views/panel/model.ts";
 import { listLines } from "../../../../../src/views/panel/events/print-list.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
 import { VirtualObserver, virtualRun, virtualSource } from "../../../../support/virtual-run.ts";
@@ -29,7 +29,7 @@ function panelOf(events: readonly TraceEvent[]) {
     const update = session.nextUpdate();
     if (update !== undefined) {
       assertWellFormed(update);
-      model = modelAfter(model, update);
+      model = applyPanelUpdate(model, update);
     }
     assert(model.picture !== null);
     return model.picture;

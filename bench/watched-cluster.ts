@@ -64,7 +64,7 @@ export class WatchedCluster {
       about: runMetadataOf(run),
       failed,
     });
-    this.#ended = run.start(this.#stopping.signal, { onEvent: () => this.#pump.ask() });
+    this.#ended = run.start(this.#stopping.signal, { onEvent: () => this.#pump.requestUpdate() });
   }
 
   /** Opens a cluster in a new folder. Calls `failed` with every unexpected error. */

@@ -124,13 +124,13 @@ class Client {
       const obstacle = this.#node === null ? await this.#withoutLeader() : undefined;
       if (obstacle !== undefined) return this.#doubt ?? this.#replaced ?? obstacle;
       if (watch.isEnded) return this.#doubt ?? { kind: "refused", reason: { kind: "stopped" } };
-      const end = await this.#handleOutcome(await this.#ask());
+      const end = await this.#handleOutcome(await this.#submitOnce());
       if (end !== undefined) return end;
     }
   }
 
   /** Submits the command once. Stops waiting for a silent leader when another node leads. */
-  async #ask(): Promise<ActionOutcome> {
+  async #submitOnce(): Promise<ActionOutcome> {
     const { watch } = this.#target;
     const { command, signal } = this.#submission;
     const node = this.#node;

@@ -83,8 +83,8 @@ export abstract class Panel {
     this.#disposables = [
       this.#changed,
       this.#pump,
-      lab.onDidHappen(() => this.#pump.ask()),
-      lab.onDidFind(() => this.#pump.ask()),
+      lab.onDidHappen(() => this.#pump.requestUpdate()),
+      lab.onDidFind(() => this.#pump.requestUpdate()),
       lab.onDidChange(() => this.#labChanged()),
     ];
   }
@@ -185,7 +185,7 @@ export abstract class Panel {
 
   /** Updates the page. Call this after a change of the session. */
   refresh(): void {
-    this.#pump.ask();
+    this.#pump.requestUpdate();
     this.#changed.fire();
   }
 

@@ -94,7 +94,7 @@ export class ClosedLogs {
     const before = this.#compared;
     this.#compared = file;
     if (file === null && before !== null) this.#forget();
-    if (file !== null && before === null) this.#ask(0);
+    if (file !== null && before === null) this.#scheduleRefresh(0);
   }
 
   /** True if this file is read here when it is not open. */
@@ -105,7 +105,7 @@ export class ClosedLogs {
   changedOnDisk(file: string): void {
     if (!this.follows(file)) return;
     this.#changed.add(file);
-    this.#ask(this.#pause);
+    this.#scheduleRefresh(this.#pause);
   }
 
   /** Finds the changes that the editor has not reported. */
@@ -117,7 +117,7 @@ export class ClosedLogs {
   /** Reads all logs again. */
   readAnew(): void {
     this.#isListed = false;
-    if (this.#compared !== null) this.#ask(0);
+    if (this.#compared !== null) this.#scheduleRefresh(0);
   }
 
   /** Resolves when all logs were read. Waits a short time for a log that is being written. */
@@ -183,7 +183,7 @@ export class ClosedLogs {
   }
 
   /** Looks at the files after `delay` milliseconds, or earlier if that was asked before. */
-  #ask(delay: number): void {
+  #scheduleRefresh(delay: number): void {
     const due = performance.now() + delay;
     if (this.#timer !== undefined && this.#due <= due) return;
     clearTimeout(this.#timer);
@@ -200,8 +200,9 @@ export class ClosedLogs {
       .finally(() => {
         this.#work = undefined;
         if (this.#compared === null) return;
-        if (!this.#isListed) this.#ask(0);
-        else if (this.#changed.size > 0) this.#ask(Math.max(this.#pause, this.#settleMillis));
+        if (!this.#isListed) this.#scheduleRefresh(0);
+        else if (this.#changed.size > 0)
+          this.#scheduleRefresh(Math.max(this.#pause, this.#settleMillis));
       });
     return this.#work;
   }

@@ -27,7 +27,7 @@ export class DebouncedWork {
   }
 
   /** Asks for the work to begin after a pause of `millis`. */
-  ask(millis: number): void {
+  schedule(millis: number): void {
     const now = performance.now();
     this.#askedAt ??= now;
     this.#runAfter(Math.max(Math.min(millis, this.#askedAt + this.#maxDelayMillis - now), 0));
@@ -46,7 +46,7 @@ export class DebouncedWork {
     this.#isAskedAgain = false;
     this.#running = this.#work().finally(() => {
       this.#running = undefined;
-      if (this.#isAskedAgain) this.ask(0);
+      if (this.#isAskedAgain) this.schedule(0);
     });
     return this.#running;
   }

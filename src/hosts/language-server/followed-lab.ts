@@ -134,7 +134,7 @@ export class FollowedLab {
     if (path !== null && timing.readsAhead === true) {
       this.#watcher = new FolderWatcher(path, () => this.#readAhead());
     }
-    this.#looks.ask(0);
+    this.#looks.schedule(0);
   }
 
   /** `kind` follows from the document's language in the editor. Undefined: the file name tells the kind. */
@@ -144,7 +144,7 @@ export class FollowedLab {
     this.#changed.add(file);
     this.#lookAtCopies(file);
     this.#apply(file, text, kind);
-    this.#looks.ask(0);
+    this.#looks.schedule(0);
   }
 
   change(file: string, text: string): void {
@@ -169,7 +169,7 @@ export class FollowedLab {
     this.#documents.delete(file);
     this.#onDisk.delete(file);
     this.#readAgain(file);
-    this.#looks.ask(this.#timing.quiet);
+    this.#looks.schedule(this.#timing.quiet);
   }
 
   /** Takes a file event of the editor. It only speeds up what the next poll would find. */
@@ -181,7 +181,7 @@ export class FollowedLab {
   /** Reads `raft-lines.json` and the nodes' files again, because they may have changed. */
   learnAnew(): void {
     this.#isListed = false;
-    this.#looks.ask(this.#timing.quiet);
+    this.#looks.schedule(this.#timing.quiet);
   }
 
   /** Reads and checks all files again, and shows all their problems from now on. */
@@ -254,7 +254,7 @@ export class FollowedLab {
     if (document === undefined) return;
     this.#update(file, document, edit);
     if (document.needsReading) this.#changed.add(file);
-    this.#looks.ask(this.#timing.quiet);
+    this.#looks.schedule(this.#timing.quiet);
   }
 
   #update(file: string, document: OpenDocument, update: (document: OpenDocument) => void): void {
@@ -272,7 +272,7 @@ export class FollowedLab {
     if (this.#closedLogs?.follows(file) === true) return this.#closedLogs.changedOnDisk(file);
     if (!isOfLab(file) && !this.folder.files.includes(file)) return;
     this.#changed.add(file);
-    this.#looks.ask(this.#timing.quiet);
+    this.#looks.schedule(this.#timing.quiet);
   }
 
   #pollLater(path: string): void {
@@ -293,7 +293,7 @@ export class FollowedLab {
       if (notice.kind === "unreadable" && notice.error === "EBUSY") this.#changed.add(file);
     }
     if (await this.#learn(path)) this.#isListed = false;
-    if (this.#changed.size > 0 || !this.#isListed) this.#looks.ask(0);
+    if (this.#changed.size > 0 || !this.#isListed) this.#looks.schedule(0);
     else if (this.#looks.isIdle) this.#requestReloads();
   }
 
@@ -334,7 +334,7 @@ export class FollowedLab {
 
   /** Only the highlights follow at once. The problems wait until the files are quiet. */
   async #readAhead(): Promise<void> {
-    this.#looks.ask(this.#timing.quiet);
+    this.#looks.schedule(this.#timing.quiet);
     try {
       await this.#readChanged();
       await this.ready();
@@ -350,7 +350,7 @@ export class FollowedLab {
       this.#requestReloads();
       // If no file has changed since the first scan, the texts are those of one moment.
       await this.#scan();
-      if (this.#changed.size > 0) this.#looks.ask(this.#timing.quiet);
+      if (this.#changed.size > 0) this.#looks.schedule(this.#timing.quiet);
       await this.#runChecks();
     } catch (error) {
       this.#listener.failed(error);
@@ -404,7 +404,7 @@ export class FollowedLab {
       },
       changed: () => {
         this.#edition++;
-        this.#looks.ask(0);
+        this.#looks.schedule(0);
       },
       failed: (error) => this.#listener.failed(error),
     });
@@ -534,7 +534,7 @@ export class FollowedLab {
     this.#hasRecentChange = false;
     const { shown, isHolding } = this.#debouncer.filter(problems, isStable);
     this.#tell(shown, view);
-    if (isHolding) this.#looks.ask(this.#timing.quiet);
+    if (isHolding) this.#looks.schedule(this.#timing.quiet);
   }
 
   #tell(problems: ProblemsByFile, view: FolderView): void {

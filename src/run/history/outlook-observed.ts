@@ -4,7 +4,7 @@ import { ballotsOf } from "./ballots.ts";
 import type { Coming } from "./coming.ts";
 import { newestTerm } from "./condition.ts";
 import { missingOf } from "./missing.ts";
-import { canAsk, hasVoters, isUp, reachesQuorum } from "./reach.ts";
+import { canRoundTrip, hasVoters, isUp, reachesQuorum } from "./reach.ts";
 
 // A recording of a student's program has no timers, and often no nextIndex or matchIndex. So this
 // outlook uses only the nodes that are up, the links that are whole, and the votes that have arrived.
@@ -19,7 +19,8 @@ export function outlookOfObserved(node: NodeId, moment: Moment): readonly Coming
     if (!hasVoters(seen)) return [];
     const ballots = ballotsOf(moment, node);
     const hasVote = (each: NodeId) => ballots?.get(each) === "granted";
-    const isOpen = (each: NodeId) => ballots?.get(each) === "none" && canAsk(moment, node, each);
+    const isOpen = (each: NodeId) =>
+      ballots?.get(each) === "none" && canRoundTrip(moment, node, each);
     const missing = missingOf(configuration, hasVote, isOpen);
     return [
       missing === null

@@ -21,7 +21,7 @@ import { foretold, type Arrival } from "./foretold.ts";
 import type { Coming } from "./coming.ts";
 import { missingOf } from "./missing.ts";
 import { outlookOfObserved, outlookOfObservedCluster } from "./outlook-observed.ts";
-import { canAsk, hasVoters, isUp, reachesQuorum } from "./reach.ts";
+import { canRoundTrip, hasVoters, isUp, reachesQuorum } from "./reach.ts";
 import { configurationIn, type EntryStatus } from "./entry-status.ts";
 
 /** What must happen next before the state of one node changes. */
@@ -117,7 +117,8 @@ function outlookOfCandidate(state: RaftState, moment: Moment): readonly Coming[]
   const ballots = ballotsOf(moment, node);
   const configuration = newestConfiguration(state);
   const hasVote = (each: NodeId) => ballots?.get(each) === "granted";
-  const isOpen = (each: NodeId) => ballots?.get(each) === "none" && canAsk(moment, node, each);
+  const isOpen = (each: NodeId) =>
+    ballots?.get(each) === "none" && canRoundTrip(moment, node, each);
   const missing = missingOf(configuration, hasVote, isOpen);
   const stands = { kind: "stands", node, term: term + 1, at, asks: extensions.preVote } as const;
   return [
@@ -164,7 +165,7 @@ function commitOf(state: RaftState, moment: Moment, wanted: LogIndex): Coming {
     return role.kind === "leader" ? (progressOf(role, node)?.matchIndex ?? 0) : 0;
   };
   const hasIt = (node: NodeId) => matchIndex(node) >= index;
-  const isOpen = (node: NodeId) => !hasIt(node) && canAsk(moment, leader, node);
+  const isOpen = (node: NodeId) => !hasIt(node) && canRoundTrip(moment, leader, node);
   const missing = missingOf(newestConfiguration(state), hasIt, isOpen);
   return missing === null
     ? cutOff(state, moment)

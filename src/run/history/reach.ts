@@ -20,17 +20,19 @@ export function isUp({ view }: Pick<Moment, "view">, node: NodeId): boolean {
 }
 
 /** True if `other` is up and can answer a request of `node`. */
-export function canAsk({ view }: Pick<Moment, "view">, node: NodeId, other: NodeId): boolean {
+export function canRoundTrip({ view }: Pick<Moment, "view">, node: NodeId, other: NodeId): boolean {
   if (!isUp({ view }, other)) return false;
   return node === other || (arrivesAt(view, node, other) && arrivesAt(view, other, node));
 }
 
 /** True if the node is up, and a quorum of this configuration can answer it. */
-export function canAskQuorum(
+export function canRoundTripToQuorum(
   view: ClusterView,
   { id, configuration }: Pick<NodeView, "id" | "configuration">,
 ): boolean {
-  return isUp({ view }, id) && isQuorum(configuration, (other) => canAsk({ view }, id, other));
+  return (
+    isUp({ view }, id) && isQuorum(configuration, (other) => canRoundTrip({ view }, id, other))
+  );
 }
 
 /** True if this node knows which nodes vote. The log of another program may not name them. */
@@ -44,5 +46,5 @@ export function reachesQuorum(moment: Moment, node: NodeId): boolean {
   if (seen === undefined) return false;
   const state = moment.states.get(node);
   const configuration = state === undefined ? seen.configuration : newestConfiguration(state);
-  return canAskQuorum(moment.view, { id: node, configuration });
+  return canRoundTripToQuorum(moment.view, { id: node, configuration });
 }

@@ -3,7 +3,7 @@
 
 export { editedIn, type Difference } from "./compare-files.ts";
 export { crashedIn } from "./crash-marks.ts";
-export { FolderInUse, FolderLost, hasHolderToAsk } from "./folder-lock/folder-lock.ts";
+export { FolderInUse, FolderLost, hasStoppableHolder } from "./folder-lock/folder-lock.ts";
 export { clustersWithin, type FoundCluster } from "./clusters-within.ts";
 export type { LiveCluster } from "./live-cluster.ts";
 export type { NodePaths } from "./node-paths.ts";

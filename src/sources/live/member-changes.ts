@@ -102,10 +102,10 @@ export class MemberChanges {
     const told = this.#lent.roster.depart(id).catch((error: unknown) => {
       this.#around.fileFailed(id, clusterFileName, error);
     });
-    this.#keep(told.then(() => this.#around.clock.act(() => this.#askToRemove(action, id))));
+    this.#keep(told.then(() => this.#around.clock.act(() => this.#proposeRemove(action, id))));
   }
 
-  #askToRemove(action: ActionId, id: NodeId): void {
+  #proposeRemove(action: ActionId, id: NodeId): void {
     const leader = this.#lent.leader();
     if (leader === undefined) {
       this.#stay(id);

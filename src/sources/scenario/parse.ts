@@ -9,7 +9,7 @@ import {
 } from "../../raft/index.ts";
 import { checks } from "../../rules/checks/index.ts";
 import { resultOf } from "../../cluster/index.ts";
-import { askProblems } from "./read-ask.ts";
+import { findQuestionProblems } from "./read-question.ts";
 import { handReaders } from "./read-hand-step.ts";
 import { Line } from "./line.ts";
 import { maxScenarioNodes } from "./read-nodes.ts";
@@ -164,7 +164,10 @@ class Parser {
     }
     if (this.#problems.length === 0) {
       const { steps } = this.#block;
-      this.#problems.push(...askProblems(steps), ...drawProblems(steps, this.#size + this.#added));
+      this.#problems.push(
+        ...findQuestionProblems(steps),
+        ...drawProblems(steps, this.#size + this.#added),
+      );
     }
     if (this.#problems.length > 0) {
       const problems = this.#problems.toSorted((a, b) => a.line - b.line || a.column - b.column);

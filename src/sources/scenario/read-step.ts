@@ -1,6 +1,6 @@
 import type { Message } from "../../raft/index.ts";
 import type { Line } from "./line.ts";
-import { askReaders } from "./read-ask.ts";
+import { questionStepReaders } from "./read-question.ts";
 import { readExpectation } from "./read-expectation.ts";
 import { handReaders } from "./read-hand-step.ts";
 import { readNodes, type KnownNodeNames } from "./read-nodes.ts";
@@ -130,7 +130,7 @@ const readers = {
   },
   ...tellingReaders,
   ...handReaders,
-  ...askReaders,
+  ...questionStepReaders,
 } as const satisfies Record<string, Read>;
 
 type FirstWord = keyof typeof readers;

@@ -168,7 +168,7 @@ export type HandStep =
   | { readonly kind: "elect"; readonly node: Nodes; readonly by: Nodes };
 
 /** The question of a lesson, and its answer at the place where the run has shown it. Neither changes the run. */
-export type AskStep =
+export type QuestionStep =
   | { readonly kind: "ask"; readonly question: string; readonly choices: readonly Offered[] }
   | { readonly kind: "answer"; readonly right: Offered; readonly why: string };
 
@@ -194,7 +194,7 @@ export type ScenarioStep = StepBody & { readonly line: number };
 
 export type StepBody =
   | HandStep
-  | AskStep
+  | QuestionStep
   | TellingStep
   /** Lets time pass. */
   | { readonly kind: "run"; readonly millis: TimeRange }

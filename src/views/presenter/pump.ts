@@ -27,7 +27,7 @@ export interface PumpOptions<Update> {
 
 /**
  * Sends updates to a page: with a pause of `restMillis` between them, one at a time, and none while
- * the page is hidden. It sleeps until `ask` is called, so that a cluster at rest costs nothing.
+ * the page is hidden. It sleeps until `requestUpdate` is called, so that a cluster at rest costs nothing.
  */
 export class Pump<Update> {
   readonly #options: PumpOptions<Update>;
@@ -49,7 +49,7 @@ export class Pump<Update> {
   }
 
   /** Call this if something may have changed. */
-  ask(): void {
+  requestUpdate(): void {
     this.#isAsked = true;
     this.#schedule();
   }
@@ -60,7 +60,7 @@ export class Pump<Update> {
     this.#hasFailed = false;
     // This update was sent to the page before. It no longer matters whether that page gets it.
     this.#inFlight = undefined;
-    this.ask();
+    this.requestUpdate();
   }
 
   dispose(): void {
@@ -91,7 +91,7 @@ export class Pump<Update> {
     this.#isAsked = false;
     const subject = subjectNow();
     const update = subject === undefined ? this.#closed() : subject.next(isAsked);
-    if (update === "later") return this.ask();
+    if (update === "later") return this.requestUpdate();
     if (subject !== undefined) this.#toldClosed = "";
     if (update !== undefined || subject?.runs === true) this.#told = now();
     if (update !== undefined) {

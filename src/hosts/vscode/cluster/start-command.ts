@@ -13,7 +13,7 @@ import {
   crashedIn,
   FolderInUse,
   FolderLost,
-  hasHolderToAsk,
+  hasStoppableHolder,
   inspectFolder,
   OpenFailure,
   openLiveSource,
@@ -220,7 +220,7 @@ async function chosenSize(
 ): Promise<Choice | undefined> {
   if (size !== null) return { size, startAnew: startAnew || startsAnew(contents, size), folder };
   const title = l10n.t("Start Raft Cluster");
-  const isHeld = contents.kind === "cluster" && (await hasHolderToAsk(folder.path));
+  const isHeld = contents.kind === "cluster" && (await hasStoppableHolder(folder.path));
   const down =
     contents.kind === "cluster" ? (await crashedIn(folder.path)).map(({ name }) => name) : [];
   const first = startAnew ? [] : firstChoices(contents, folder.shown, { elsewhere, isHeld, down });

@@ -53,8 +53,8 @@ export class Highlighter implements Disposable {
     this.#disposables = [
       this.#painter,
       roles,
-      lab.onDidChange(() => roles.ask()),
-      lab.onDidHappen(() => roles.ask()),
+      lab.onDidChange(() => roles.schedule()),
+      lab.onDidHappen(() => roles.schedule()),
       window.onDidChangeVisibleTextEditors(() => this.refresh()),
       // This event also comes when a document gets another language.
       workspace.onDidOpenTextDocument(() => this.refresh()),

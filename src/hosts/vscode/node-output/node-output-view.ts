@@ -50,7 +50,7 @@ export class NodeOutputView implements Disposable {
     this.#lab = lab;
     this.#panel = panel;
     this.#channel = channel;
-    const ask = () => this.#pump?.ask();
+    const ask = () => this.#pump?.requestUpdate();
     this.#disposables = [lab.onDidHappen(ask), lab.onDidChange(ask), panel.onDidChange(ask)];
   }
 
@@ -74,7 +74,7 @@ export class NodeOutputView implements Disposable {
       now: () => performance.now(),
     });
     this.#pump = pump;
-    view.onDidChangeVisibility(() => pump.ask());
+    view.onDidChangeVisibility(() => pump.requestUpdate());
     view.onDidDispose(() => {
       pump.dispose();
       if (this.#view === view) this.#view = undefined;
@@ -126,7 +126,7 @@ export class NodeOutputView implements Disposable {
     this.#session?.onRequest(request);
     if (request.kind === "ready") return pump.reset();
     await this.#do(request);
-    pump.ask();
+    pump.requestUpdate();
   }
 
   async #do(request: NodeOutputRequest): Promise<void> {

@@ -152,7 +152,7 @@ class Show {
 
   take(event: TraceEvent): void {
     if (event.kind === "testBegan") this.#enter(event.name);
-    if (this.#hasBegun) return this.#refreshing.ask();
+    if (this.#hasBegun) return this.#refreshing.schedule();
     this.#hasBegun = true;
     this.#recorder.keep(this.#run);
     this.#recorder.panel.explore(this.#run);
@@ -169,7 +169,7 @@ class Show {
       const { history, description } = this.#run;
       panel.session?.seek(momentWorthSeeing(history, description.diagnoses));
     }
-    this.#refreshing.ask();
+    this.#refreshing.schedule();
   }
 
   #enter(name: string): void {

@@ -92,7 +92,7 @@ export class Recordings implements Disposable {
     const tests = { language: "go", scheme: "file", pattern: "**/*_test.go" };
     const isInLab = ({ path }: Uri) => this.#labs.some(({ uri }) => path.startsWith(uri.path));
     const seeChanged = (uri: Uri) => {
-      if (uri.path.endsWith("_test.go") && isInLab(uri)) this.#reading.ask();
+      if (uri.path.endsWith("_test.go") && isInLab(uri)) this.#reading.schedule();
     };
     this.#disposables = [
       this.#tree,
@@ -105,9 +105,9 @@ export class Recordings implements Disposable {
       this.#reading,
       languages.registerCodeLensProvider(tests, this.#lenses),
       languages.registerCodeActionsProvider({ language: "go", scheme: "file" }, this.problems),
-      workspace.onDidChangeWorkspaceFolders(() => this.#searching.ask()),
+      workspace.onDidChangeWorkspaceFolders(() => this.#searching.schedule()),
       workspace.onDidOpenTextDocument(({ uri }) => {
-        if (uri.path.endsWith("_test.go") && !isInLab(uri)) this.#searching.ask();
+        if (uri.path.endsWith("_test.go") && !isInLab(uri)) this.#searching.schedule();
       }),
       workspace.onDidChangeTextDocument(({ document }) => seeChanged(document.uri)),
       workspace.onDidSaveTextDocument(({ uri }) => seeChanged(uri)),

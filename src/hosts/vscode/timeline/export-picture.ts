@@ -14,7 +14,7 @@ import type { DrawnPicture, PictureKind, PictureRequest } from "../../../views/p
 import { runInThread } from "../../../platform/node/index.ts";
 import type { PictureExported } from "../ui/api.ts";
 import { fileArgument } from "../ui/arguments.ts";
-import { askPage } from "./ask-page.ts";
+import { requestFromPage } from "./request-from-page.ts";
 import { choose, refuse, type Refused } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
 import type { WindowContext } from "../window/window-context.ts";
@@ -82,7 +82,7 @@ function formatOf({ path }: Uri): PictureFormat | undefined {
  * lanes.
  */
 async function spanOf({ page, isVisible }: ClusterPanel): Promise<PictureRequest["span"]> {
-  const lanes = page && isVisible ? await askPage(page, { kind: "tellLanes" }) : undefined;
+  const lanes = page && isVisible ? await requestFromPage(page, { kind: "tellLanes" }) : undefined;
   return typeof lanes === "object" && lanes !== null ? lanes : undefined;
 }
 
@@ -90,7 +90,7 @@ async function spanOf({ page, isVisible }: ClusterPanel): Promise<PictureRequest
 async function pngOf({ svg }: DrawnPicture, panel: ClusterPanel): Promise<Buffer | undefined> {
   if (!panel.isVisible) panel.show();
   const { page } = panel;
-  const url = page && (await askPage(page, { kind: "paint", svg, scale: pngScale }));
+  const url = page && (await requestFromPage(page, { kind: "paint", svg, scale: pngScale }));
   const [, data = ""] = typeof url === "string" ? url.split("data:image/png;base64,") : [];
   return data === "" ? undefined : Buffer.from(data, "base64");
 }

@@ -1,4 +1,4 @@
-/** Calls `act` soon after `ask`, but at most once in `millis`. */
+/** Calls `act` soon after `schedule`, but at most once in `millis`. */
 export class Throttle {
   readonly #act: () => void;
   readonly #millis: number;
@@ -10,7 +10,7 @@ export class Throttle {
     this.#act = act;
   }
 
-  ask(): void {
+  schedule(): void {
     this.#asked = true;
     if (this.#timer === undefined) this.#wait(0);
   }

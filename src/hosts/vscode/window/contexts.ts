@@ -15,17 +15,17 @@ export class Contexts implements Disposable {
 
   constructor(lab: Lab) {
     this.#lab = lab;
-    lab.onDidChange(() => this.#throttle.ask());
+    lab.onDidChange(() => this.#throttle.schedule());
     lab.onDidHappen(({ what }) => {
-      if (mattersTo.has(what.kind)) this.#throttle.ask();
+      if (mattersTo.has(what.kind)) this.#throttle.schedule();
     });
     // After a restart of the extension host, the window may still have the old contexts.
-    this.#throttle.ask();
+    this.#throttle.schedule();
   }
 
   follow(panel: ClusterPanel): void {
     this.#panel = panel;
-    panel.onDidChange(() => this.#throttle.ask());
+    panel.onDidChange(() => this.#throttle.schedule());
   }
 
   dispose(): void {

@@ -43,14 +43,14 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
   constructor(lab: Lab) {
     this.#lab = lab;
     this.#view = window.createTreeView(nodesView, { treeDataProvider: this });
-    this.#view.onDidChangeVisibility(() => this.#throttle.ask());
+    this.#view.onDidChangeVisibility(() => this.#throttle.schedule());
     lab.onDidChange(() => {
       this.#showMessage(lab.state.kind === "starting" ? l10n.t("Starting…") : "");
       this.#showFindings();
       if (this.#pending !== "list") this.#announce(undefined);
-      this.#throttle.ask();
+      this.#throttle.schedule();
     });
-    lab.onDidHappen(() => this.#throttle.ask());
+    lab.onDidHappen(() => this.#throttle.schedule());
     lab.onDidFind(() => this.#showFindings());
   }
 
@@ -121,7 +121,7 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
   #endPending(): void {
     clearTimeout(this.#retry);
     this.#pending = undefined;
-    this.#throttle.ask();
+    this.#throttle.schedule();
   }
 
   /** VS Code sends even an unchanged message to the window. */

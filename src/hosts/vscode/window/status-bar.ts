@@ -18,8 +18,8 @@ export class StatusBar implements Disposable {
     this.#item = window.createStatusBarItem("raftLab.status", StatusBarAlignment.Left, 50);
     this.#item.name = name;
     this.#item.command = "raftLab.showPanel" satisfies CommandId;
-    lab.onDidChange(() => this.#throttle.ask());
-    lab.onDidHappen(() => this.#throttle.ask());
+    lab.onDidChange(() => this.#throttle.schedule());
+    lab.onDidHappen(() => this.#throttle.schedule());
   }
 
   dispose(): void {

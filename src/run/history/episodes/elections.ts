@@ -1,7 +1,7 @@
 import { isQuorum, lastIndex, type NodeId, type Term } from "../../../raft/index.ts";
 import type { ClusterView, EventOf, NodeView, TraceEvent } from "../../../trace/index.ts";
 import { lacksMajority } from "../circumstances.ts";
-import { canAsk, canAskQuorum } from "../reach.ts";
+import { canRoundTrip, canRoundTripToQuorum } from "../reach.ts";
 import {
   groupFrom,
   including,
@@ -97,11 +97,11 @@ export function electionObstacle(
   const nodes = candidates.flatMap((id) => view.nodes.get(id) ?? []);
   const canWin = ({ id, configuration }: NodeView) =>
     isQuorum(configuration, (voter) =>
-      votes.has(voter) ? votes.get(voter) === id : canAsk({ view }, id, voter),
+      votes.has(voter) ? votes.get(voter) === id : canRoundTrip({ view }, id, voter),
     );
   if (nodes.length === 0 || nodes.some(canWin)) return null;
   if (nodes.every((node) => lacksMajority(node, view))) return "noMajorityUp";
-  const connected = nodes.filter((node) => canAskQuorum(view, node));
+  const connected = nodes.filter((node) => canRoundTripToQuorum(view, node));
   if (connected.length === 0) return "noMajorityReached";
   return connected.length > 1 ? "splitVote" : null;
 }

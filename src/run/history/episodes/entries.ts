@@ -12,7 +12,7 @@ import {
   type NodeView,
   type TraceEvent,
 } from "../../../trace/index.ts";
-import { canAskQuorum } from "../reach.ts";
+import { canRoundTripToQuorum } from "../reach.ts";
 import { groupFrom, including, type EntriesEpisode, type Episode } from "./episode.ts";
 
 /** Entries that follow each other faster than a user can click share an episode. */
@@ -97,7 +97,7 @@ export function pendingIn(episode: EntriesEpisode, view: ClusterView): PendingEn
   const leader = leaderIn(view);
   const isPassedOver =
     leader !== undefined && leader.currentTerm > episode.entry.term && !holders.includes(leader);
-  const isCutOff = !holders.some((node) => canAskQuorum(view, node));
+  const isCutOff = !holders.some((node) => canRoundTripToQuorum(view, node));
   return {
     count: Math.max(...holders.map(countOn)),
     holders: holders.map(({ id }) => id),

@@ -153,7 +153,7 @@ export async function lockFolder(folder: string, options: LockOptions = {}): Pro
  * True if another process runs the cluster of this folder, and can be asked to stop. False if the folder
  * cannot be read: `lockFolder` then says why.
  */
-export async function hasHolderToAsk(folder: string): Promise<boolean> {
+export async function hasStoppableHolder(folder: string): Promise<boolean> {
   const path = join(folder, markFile);
   try {
     const [found, machine] = [await readMark(path), await thisMachine()];

@@ -169,7 +169,7 @@ export async function pingHolder(
   { millis, signal }: { readonly millis: number; readonly signal: AbortSignal | undefined },
 ): Promise<boolean> {
   for (let asked = 0; asked < questions; asked++) {
-    await ask(path, key);
+    await sendPing(path, key);
     await timers.setTimeout(millis / questions, undefined, { signal });
     const now = await readMark(path);
     // The mark is gone, or another process has the folder now. The caller looks at the folder anew.
@@ -188,7 +188,7 @@ export function isQuestion(mtime: Date): boolean {
 const dayMillis = 24 * 60 * 60 * 1000;
 
 /** Asks about the mark with this id only: another process may have taken the folder since we read it. */
-async function ask(path: string, id: string): Promise<void> {
+async function sendPing(path: string, id: string): Promise<void> {
   try {
     const file = await openRegular(path, "write", heldTimeoutMillis.essential);
     try {

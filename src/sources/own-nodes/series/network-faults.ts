@@ -74,7 +74,7 @@ export async function makeConflict(stage: SeriesStage, follower: NodeId): Promis
  * Cuts off a follower while the others go on. Then its requests get through, but it still hears nothing, so it
  * cannot catch up before it asks for votes. That shows a voter that does not compare the logs (§5.4.1).
  */
-export async function askWithShortLog(stage: SeriesStage): Promise<void> {
+export async function campaignWithShortLog(stage: SeriesStage): Promise<void> {
   const { messages } = stage;
   if (!stage.canSpareNode) return;
   const leader = await stage.workingLeader(", so no follower was cut off");

@@ -1,7 +1,7 @@
 import type { Millis } from "../../../raft/index.ts";
 import { aimsWith, type SeriesAim } from "./aims.ts";
 import {
-  askWithShortLog,
+  campaignWithShortLog,
   cutLeader,
   disturb,
   makeConflict,
@@ -151,7 +151,7 @@ async function runRound(stage: SeriesStage, mayBegin: () => boolean): Promise<vo
   const oldLeader = stage.isOver ? undefined : await cutLeader(stage);
   if (oldLeader !== undefined && mayBegin()) await makeConflict(stage, oldLeader);
   await stage.heal();
-  for (const step of [askWithShortLog, repeatRequest, disturb]) {
+  for (const step of [campaignWithShortLog, repeatRequest, disturb]) {
     if (!mayBegin()) return;
     await step(stage);
     await stage.heal();

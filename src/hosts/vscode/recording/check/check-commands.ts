@@ -71,7 +71,7 @@ export class CheckCommands implements Disposable {
       this.#obey(request, shown),
     );
     const files = workspace.createFileSystemWatcher("**/*.go");
-    const read = () => this.#reading.ask();
+    const read = () => this.#reading.schedule();
     this.#disposables = [
       this.#panel,
       this.#reading,

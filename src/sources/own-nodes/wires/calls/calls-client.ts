@@ -19,9 +19,9 @@ import {
   unseenWriteGuessOf,
 } from "./client-api-summary.ts";
 import {
-  askByGrpc,
-  askByHttp,
   notListening,
+  sendGrpcClientRequest,
+  sendHttpClientRequest,
   type ClientResult,
   type KeyAndValue,
 } from "./client-request.ts";
@@ -176,12 +176,14 @@ export class CallsClient implements WireClient {
     if (signal.aborted) return { kind: "unanswered" };
     if (call.kind === "grpc") {
       const session = this.#callees.sessionTo(endpoint);
-      return session === undefined ? notListening : askByGrpc(session, call, words, signal);
+      return session === undefined
+        ? notListening
+        : sendGrpcClientRequest(session, call, words, signal);
     }
     const host = this.#callees.hostOf(endpoint);
     return host === undefined
       ? notListening
-      : askByHttp({ ...endpoint, host }, call, words, signal);
+      : sendHttpClientRequest({ ...endpoint, host }, call, words, signal);
   }
 
   #remember(pair: string): void {

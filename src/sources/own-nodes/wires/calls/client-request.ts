@@ -24,7 +24,7 @@ export type ClientResult =
 
 export const notListening: ClientResult = { kind: "notSent" };
 
-export async function askByHttp(
+export async function sendHttpClientRequest(
   endpoint: { readonly host: string; readonly port: number },
   call: Exclude<ClientCall, { kind: "grpc" }>,
   keyAndValue: KeyAndValue,
@@ -85,7 +85,7 @@ function statusOf(status: number): WireResponse["status"] {
   return [301, 307, 308].includes(status) ? "redirected" : "failed";
 }
 
-export async function askByGrpc(
+export async function sendGrpcClientRequest(
   session: ClientHttp2Session,
   { method, request }: Extract<ClientCall, { kind: "grpc" }>,
   keyAndValue: KeyAndValue,

@@ -15,12 +15,12 @@ test("a throttle acts soon, and at most once in its time", () => {
   withMockedTime((pass) => {
     let count = 0;
     const throttle = new Throttle(100, () => count++);
-    throttle.ask();
-    throttle.ask();
+    throttle.schedule();
+    throttle.schedule();
     pass(1);
     assert.equal(count, 1);
     for (let i = 0; i < 50; i++) {
-      throttle.ask();
+      throttle.schedule();
       pass(1);
     }
     assert.equal(count, 1);
@@ -33,14 +33,14 @@ test("a throttle that nobody asks does nothing", () => {
   withMockedTime((pass) => {
     let count = 0;
     const throttle = new Throttle(100, () => count++);
-    throttle.ask();
+    throttle.schedule();
     pass(1);
     pass(10_000);
     assert.equal(count, 1);
-    throttle.ask();
+    throttle.schedule();
     pass(1);
     assert.equal(count, 2);
-    throttle.ask();
+    throttle.schedule();
     throttle.dispose();
     pass(1000);
     assert.equal(count, 2);

@@ -222,11 +222,11 @@ test("nobody who does not look costs anything, and a long past costs others no t
     t.mock.timers.tick(millis);
     for (let turn = 0; turn < 5; turn++) await Promise.resolve();
   };
-  pump.ask();
+  pump.requestUpdate();
   await pass(1000);
   assert.deepEqual(slices, []);
   isVisible = true;
-  pump.ask();
+  pump.requestUpdate();
   for (let turn = 0; turn < 5; turn++) await pass(0);
   assert.equal(posted.length, 1);
   assert.equal(slices.length, 5);
@@ -236,7 +236,7 @@ test("nobody who does not look costs anything, and a long past costs others no t
   );
   // However often something happens, the page gets only a few updates a second.
   for (let at = 0; at < 100; at++) {
-    pump.ask();
+    pump.requestUpdate();
     await pass(10);
   }
   assert(posted.length > 3 && posted.length < 10, String(posted.length));
@@ -255,7 +255,7 @@ test("while a past is played, the node output is looked at a few times a second"
     failed: (error) => assert.fail(String(error)),
     now: () => time,
   });
-  pump.ask();
+  pump.requestUpdate();
   for (; time < 1000; time++) {
     t.mock.timers.tick(1);
     for (let turn = 0; turn < 4; turn++) await Promise.resolve();

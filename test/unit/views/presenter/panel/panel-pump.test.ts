@@ -62,7 +62,7 @@ function pumped(t: TestContext) {
   };
   const happen = () => {
     state.pending++;
-    pump.ask();
+    pump.requestUpdate();
   };
   return { state, pump, pass, happen };
 }
@@ -153,7 +153,7 @@ test("nothing is told while nobody sees it, and everything once somebody does", 
 test("a past that is played is told on and on, by the time that passed", async (t) => {
   const { state, pump, pass } = pumped(t);
   state.isPlaying = true;
-  pump.ask();
+  pump.requestUpdate();
   await pass(1000);
   const sum = state.ticks.reduce((total, tick) => total + tick, 0);
   assert(state.ticks.length >= 28 && state.ticks.length <= 32, `${state.ticks.length} ticks`);
@@ -168,7 +168,7 @@ test("a past that is played is told on and on, by the time that passed", async (
 test("while a live cluster runs, the time is told though nothing happens", async (t) => {
   const { state, pump, pass } = pumped(t);
   state.isLive = true;
-  pump.ask();
+  pump.requestUpdate();
   for (let at = 0; at < 1000; at++) {
     state.pending = 1;
     await pass(1);
@@ -186,7 +186,7 @@ test("while a live cluster runs, the time is told though nothing happens", async
 test("between the heartbeats of a cluster at rest, the time alone is sent four times a second", async (t) => {
   const { state, pump, pass } = pumped(t);
   state.isLive = true;
-  pump.ask();
+  pump.requestUpdate();
   await pass(3100);
   for (let at = 0; at < 1000; at++) {
     state.pending = 1;
@@ -198,9 +198,9 @@ test("between the heartbeats of a cluster at rest, the time alone is sent four t
 test("that there is nothing to see is told once, and again to a page that forgot", async (t) => {
   const { state, pump, pass } = pumped(t);
   state.hasSession = false;
-  pump.ask();
+  pump.requestUpdate();
   await pass(50);
-  pump.ask();
+  pump.requestUpdate();
   await pass(50);
   assert.deepEqual(
     state.posted.map(({ update }) => update.kind),

@@ -20,7 +20,7 @@ let tickets = 0;
  * Asks the panel's page for something that only a page can do. A hidden page loads anew when it is shown,
  * so it is asked again once it is ready. Answers undefined if the page does not answer in time.
  */
-export function askPage(
+export function requestFromPage(
   { webview }: Pick<WebviewPanel, "webview">,
   pageRequest: Untold<PageExportRequest>,
 ): Promise<PageResponse | undefined> {

@@ -1,15 +1,15 @@
 import type { Line } from "./line.ts";
 import { maxScenarioNodes, type KnownNodeNames } from "./read-nodes.ts";
 import { readQuoted } from "./read-values.ts";
-import type { AskStep, Offered, ScenarioProblem, ScenarioStep } from "./scenario.ts";
+import type { Offered, QuestionStep, ScenarioProblem, ScenarioStep } from "./scenario.ts";
 
 /** The greatest lengths in characters. The question stands beside the picture, which needs the room. */
 const maxLengths = { question: 200, choice: 80, why: 300 };
 
 /** Read the two lines of a question. */
-export const askReaders = {
+export const questionStepReaders = {
   /** `ask "Who wins?" n1 n2`, `ask "Is it committed?" "Yes" "No"` */
-  ask(line: Line, names: KnownNodeNames): AskStep | undefined {
+  ask(line: Line, names: KnownNodeNames): QuestionStep | undefined {
     const question = readQuoted(line, "a question", maxLengths.question);
     if (question === undefined) return undefined;
     const choices: Offered[] = [];
@@ -25,7 +25,7 @@ export const askReaders = {
     return { kind: "ask", question, choices };
   },
   /** `answer n1 because "Its log is the newest."` */
-  answer(line: Line, names: KnownNodeNames): AskStep | undefined {
+  answer(line: Line, names: KnownNodeNames): QuestionStep | undefined {
     const right = readOffered(line, names);
     const why = right && line.oneOf(["because"]) && readQuoted(line, "a reason", maxLengths.why);
     return right === undefined || why === undefined ? undefined : { kind: "answer", right, why };
@@ -41,7 +41,7 @@ function readOffered(line: Line, names: KnownNodeNames): Offered | undefined {
 }
 
 /** What is wrong with the first faulty question of a scenario, if each of its lines can be read. */
-export function askProblems(steps: readonly ScenarioStep[]): readonly ScenarioProblem[] {
+export function findQuestionProblems(steps: readonly ScenarioStep[]): readonly ScenarioProblem[] {
   const asking = askStepsIn(steps);
   const before = new Map(steps.map((step, at) => [step, steps[at - 1]]));
   for (const [at, ask] of asking.entries()) {
@@ -51,7 +51,7 @@ export function askProblems(steps: readonly ScenarioStep[]): readonly ScenarioPr
   return [];
 }
 
-type AskingStep = Extract<ScenarioStep, AskStep>;
+type AskingStep = Extract<ScenarioStep, QuestionStep>;
 
 /** `stepBefore` has the steps that are not inside a block. */
 function problemsOf(

@@ -11,7 +11,7 @@ import { Run } from "../../src/run/index.ts";
 import { leaderIn, type ClusterView } from "../../src/trace/index.ts";
 import { quickElections, timing } from "./contender.ts";
 
-export type Asked = "close" | "crash" | "look" | "restart";
+export type ProcessRequest = "close" | "crash" | "look" | "restart";
 
 export interface State {
   readonly ports: readonly number[];
@@ -42,10 +42,10 @@ const ended = run.start(stopping.signal, {
 });
 let crashed = "";
 
-process.on("message", (asked: Asked) => void perform(asked));
+process.on("message", (asked: ProcessRequest) => void perform(asked));
 await tell();
 
-async function perform(asked: Asked): Promise<void> {
+async function perform(asked: ProcessRequest): Promise<void> {
   const leader = leaderIn(watch.view)?.id;
   if (asked === "close") {
     stopping.abort();

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { connectClient, type Client } from "../../test/support/connect-client.ts";
 import { firstCommit, value, type Contender } from "./contender.ts";
-import type { Asked, State } from "./our-process.ts";
+import type { ProcessRequest, State } from "./our-process.ts";
 
 /** Three live nodes with the checks and the history of the panel, in their own process. */
 export class Ours implements Contender {
@@ -56,7 +56,7 @@ export class Ours implements Contender {
     await ended;
   }
 
-  async #ask(what: Asked): Promise<void> {
+  async #ask(what: ProcessRequest): Promise<void> {
     const answered = stateFrom(this.#process);
     this.#process.send(what);
     this.#state = await answered;

@@ -44,7 +44,7 @@ export type {
 export {
   entryArgument,
   fieldsOf,
-  isAskedByHand,
+  isInvokedByUser,
   isPanelArgument,
   isPanelMenuArgument,
   nodeArgument,

@@ -171,19 +171,19 @@ export class Driver {
   }
 
   /** Clients ask for their commands to be appended, in this order. */
-  request(asked: readonly Asked[]): void {
+  request(commands: readonly Asked[]): void {
     // A repeated command is recognised only by one that is in the log. So no group has two of one client.
-    for (const together of apart(asked)) {
+    for (const together of apart(commands)) {
       if (this.#running) this.#request(together);
     }
   }
 
-  #request(asked: readonly Asked[]): void {
+  #request(commands: readonly Asked[]): void {
     const { isReady } = this.#applier;
     const isLeading = this.#node.state.role.kind === "leader";
     const isForgetful = ignores(this.#node.state, "repeated-once");
     const receiver = { isLeading, isReady, isForgetful, now: this.#world.now() };
-    const decisions = asked.map((each) => this.#repeats.decide(each, receiver));
+    const decisions = commands.map((each) => this.#repeats.decide(each, receiver));
     const requests = decisions.map(({ request }) => request);
     this.#world.record({ kind: "requested", requests });
     this.#proposals.ask(requests);

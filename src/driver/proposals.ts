@@ -22,16 +22,16 @@ interface ClientResponse {
 export class Proposals {
   /** The waiting actions, by the index of their command. Two terms may have used the same index. */
   readonly #byIndex = new Map<LogIndex, Proposal[]>();
-  readonly #asked = new Set<ActionId>();
+  readonly #pending = new Set<ActionId>();
   /** The term of the last entry that was applied. */
   #term: Term = 0;
 
   ask(requests: readonly ClientRequest[]): void {
-    for (const { id } of requests) this.#asked.add(id);
+    for (const { id } of requests) this.#pending.add(id);
   }
 
   forget(requests: readonly ClientRequest[]): void {
-    for (const { id } of requests) this.#asked.delete(id);
+    for (const { id } of requests) this.#pending.delete(id);
   }
 
   /** The commands are in the log now, from index `first` on. */
@@ -62,7 +62,7 @@ export class Proposals {
       const proposals = this.#byIndex.get(index) ?? [];
       this.#byIndex.delete(index);
       return proposals.map(({ action, term }) => {
-        this.#asked.delete(action);
+        this.#pending.delete(action);
         const response: Answer =
           term === entry.term ? { kind: "committed", index, term } : { kind: "superseded", index };
         return { action, answer: response };
@@ -86,7 +86,7 @@ export class Proposals {
       else this.#byIndex.set(proposedIndex, left);
       for (const { action, term } of waiting) {
         if (term >= committed.term) continue;
-        this.#asked.delete(action);
+        this.#pending.delete(action);
         responses.push({ action, answer: { kind: "superseded", index: committed.index } });
       }
     }
@@ -103,7 +103,7 @@ export class Proposals {
       if (proposedIndex > index) continue;
       this.#byIndex.delete(proposedIndex);
       for (const { action } of waiting) {
-        this.#asked.delete(action);
+        this.#pending.delete(action);
         lost.push(action);
       }
     }
@@ -112,6 +112,6 @@ export class Proposals {
 
   /** The actions that are not answered yet. */
   open(): readonly ActionId[] {
-    return [...this.#asked];
+    return [...this.#pending];
   }
 }

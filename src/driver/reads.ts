@@ -3,30 +3,30 @@ import type { ActionId, ClientRead } from "../trace/index.ts";
 
 /** The reads of clients that a node has taken and not yet answered. */
 export class Reads {
-  readonly #asked = new Map<ActionId, ClientRead>();
+  readonly #pending = new Map<ActionId, ClientRead>();
   /** For each confirmed read, the index that must be applied before the read is answered. */
   readonly #ready = new Map<ActionId, LogIndex>();
 
   ask(reads: readonly ClientRead[]): void {
-    for (const read of reads) this.#asked.set(read.id, read);
+    for (const read of reads) this.#pending.set(read.id, read);
   }
 
   /** The read may be answered when everything up to `index` is applied. */
   ready(id: ActionId, index: LogIndex): void {
-    if (this.#asked.has(id)) this.#ready.set(id, index);
+    if (this.#pending.has(id)) this.#ready.set(id, index);
   }
 
   /** Forgets the read. Returns false if nobody waits for it. */
   take(id: ActionId): boolean {
     this.#ready.delete(id);
-    return this.#asked.delete(id);
+    return this.#pending.delete(id);
   }
 
   /** Removes and returns the reads that can be answered when everything up to `lastApplied` is applied. */
   answerable(lastApplied: LogIndex): readonly ClientRead[] {
     const answerable: ClientRead[] = [];
     for (const [id, index] of this.#ready) {
-      const read = this.#asked.get(id);
+      const read = this.#pending.get(id);
       if (index > lastApplied || read === undefined) continue;
       this.take(id);
       answerable.push(read);
@@ -36,6 +36,6 @@ export class Reads {
 
   /** The reads that are not answered yet. */
   open(): readonly ActionId[] {
-    return [...this.#asked.keys()];
+    return [...this.#pending.keys()];
   }
 }

@@ -170,10 +170,10 @@ export class Repeats {
 }
 
 /** Divides the commands into groups, so that no client has two commands in one group. */
-export function apart(asked: readonly Asked[]): readonly (readonly Asked[])[] {
+export function apart(commands: readonly Asked[]): readonly (readonly Asked[])[] {
   const groups: Asked[][] = [];
   let clients = new Set<string>();
-  for (const each of asked) {
+  for (const each of commands) {
     const client = each.session?.client;
     const isTwice = client !== undefined && clients.has(client);
     if (groups.length === 0 || isTwice) {

@@ -134,11 +134,12 @@ class Client {
     const { watch } = this.#target;
     const { command, signal } = this.#submission;
     const node = this.#node;
-    const asked = leaderIn(watch.view)?.id;
+    const initialLeader = leaderIn(watch.view)?.id;
     const action = { kind: "submit", node, command, session: this.#session } as const;
     return await stoppable(signal, async (waiting, stop) => {
       const forget = watch.onLeader((leader) => {
-        if (this.#mayRepeat && node === null && leader !== undefined && leader !== asked) stop();
+        if (this.#mayRepeat && node === null && leader !== undefined && leader !== initialLeader)
+          stop();
       });
       try {
         return await this.#target.perform(action, waiting);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import type { Frame } from "playwright-core";
 import * as v from "valibot";
 import { Attempt, levelOf, type PuzzleId } from "../../src/teaching/puzzles/index.ts";
-import type { AskedPart } from "../../src/teaching/questions/index.ts";
+import type { PartWithAnswer } from "../../src/teaching/questions/index.ts";
 import { createTranslator } from "../../src/views/wording/index.ts";
 
 /** A button, as a user would describe it. */
@@ -63,7 +63,7 @@ export class PracticeMouse {
   }
 
   /** Picks the options that each part calls right. */
-  async answer(parts: readonly Pick<AskedPart, "right">[]): Promise<void> {
+  async answer(parts: readonly Pick<PartWithAnswer, "right">[]): Promise<void> {
     for (const [at, { right }] of parts.entries()) {
       if (at > 0) await this.click({ label: `Continue to Part ${at + 1}` });
       for (const option of right) await this.click({ option });

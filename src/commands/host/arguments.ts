@@ -137,7 +137,7 @@ export function isPanelMenuArgument(raw: unknown): boolean {
  * argument, and the panel passes one that we recognise. Programs and the tree always pass an argument, even
  * if it is `undefined`. The tree shows the cluster as it is now.
  */
-export function isAskedByHand(given: readonly unknown[]): boolean {
+export function isInvokedByUser(given: readonly unknown[]): boolean {
   return given.length === 0 || isPanelArgument(given[0]);
 }
 

@@ -11,7 +11,7 @@ export interface CommandContext {
 
 /**
  * Carries out a command. `raw` is its argument, which can be anything; command-results.ts has the results.
- * `isByHand` is true if a user called the command and may be looking at the panel: see `isAskedByHand`.
+ * `isByHand` is true if a user called the command and may be looking at the panel: see `isInvokedByUser`.
  */
 export type CommandHandler<Context = CommandContext> = (
   raw: unknown,

@@ -58,7 +58,7 @@ submissions. With results.json or result.json it is 0 once that file is written.
 
 const nothingToMark = 3;
 
-interface Asked {
+interface MarkArguments {
   readonly path: string;
   readonly task: string | undefined;
   /** All files to write. `answers` is one of them. */
@@ -152,7 +152,7 @@ async function taskFor(
 }
 
 async function markAll(
-  { path, out, answers, task: taskFile }: Asked,
+  { path, out, answers, task: taskFile }: MarkArguments,
   task: Task,
   taskFolder: string | undefined,
   terminal: Terminal,
@@ -184,7 +184,7 @@ async function markAll(
 }
 
 async function markOne(
-  { path, out, answers }: Asked,
+  { path, out, answers }: MarkArguments,
   task: Task,
   taskFolder: string | undefined,
   terminal: Terminal,

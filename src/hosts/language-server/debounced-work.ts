@@ -6,8 +6,8 @@ export class DebouncedWork {
   readonly #maxDelayMillis: number;
   #timer: NodeJS.Timeout | undefined;
   /** When the next piece was first asked for; undefined if none is due. */
-  #askedAt: number | undefined;
-  #isAskedAgain = false;
+  #firstRequestedAt: number | undefined;
+  #needsRerun = false;
   #running: Promise<void> | undefined;
   #isClosed = false;
 
@@ -23,30 +23,32 @@ export class DebouncedWork {
   }
 
   get isIdle(): boolean {
-    return this.#running === undefined && this.#askedAt === undefined;
+    return this.#running === undefined && this.#firstRequestedAt === undefined;
   }
 
   /** Asks for the work to begin after a pause of `millis`. */
   schedule(millis: number): void {
     const now = performance.now();
-    this.#askedAt ??= now;
-    this.#runAfter(Math.max(Math.min(millis, this.#askedAt + this.#maxDelayMillis - now), 0));
+    this.#firstRequestedAt ??= now;
+    this.#runAfter(
+      Math.max(Math.min(millis, this.#firstRequestedAt + this.#maxDelayMillis - now), 0),
+    );
   }
 
   /** Repeats the work after `millis`, unless it was asked for anyway. */
   repeatAfter(millis: number): void {
-    if (this.#askedAt === undefined) this.#runAfter(millis);
+    if (this.#firstRequestedAt === undefined) this.#runAfter(millis);
   }
 
   /** Begins the work now, unless it is under way. Resolves when that piece has ended. */
   run(): Promise<void> {
     if (this.#running !== undefined) return this.#running;
     clearTimeout(this.#timer);
-    this.#askedAt = undefined;
-    this.#isAskedAgain = false;
+    this.#firstRequestedAt = undefined;
+    this.#needsRerun = false;
     this.#running = this.#work().finally(() => {
       this.#running = undefined;
-      if (this.#isAskedAgain) this.schedule(0);
+      if (this.#needsRerun) this.schedule(0);
     });
     return this.#running;
   }
@@ -61,7 +63,7 @@ export class DebouncedWork {
     clearTimeout(this.#timer);
     this.#timer = startTimer(() => {
       if (this.#running === undefined) void this.run();
-      else this.#isAskedAgain = true;
+      else this.#needsRerun = true;
     }, millis);
   }
 }

@@ -1,5 +1,5 @@
 import {
-  isAskedByHand,
+  isInvokedByUser,
   isPanelMenuArgument,
   sharedCommands,
   type TourGuide,
@@ -85,5 +85,5 @@ export async function runCommand(
 ): Promise<unknown> {
   // The palette, which passes no argument, and the menus of the panel take the focus from the page.
   if (given.length === 0 || isPanelMenuArgument(given[0])) await context.panel.focusReturned();
-  return await command(given[0], context, isAskedByHand(given));
+  return await command(given[0], context, isInvokedByUser(given));
 }

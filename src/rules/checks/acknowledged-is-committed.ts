@@ -33,14 +33,14 @@ export const acknowledgedIsCommitted: Check = {
         const { index } = answer;
         if (index <= seen.forgotten) return;
         const entry = entryAt(seen.committed, index);
-        const asked = request === undefined ? [] : [request.event];
+        const requestEvents = request === undefined ? [] : [request.event];
         if (entry === undefined) {
           const last = lastIndex(seen.committed);
           const commit = seen.commitOf(last);
           found({
             about: index,
             text: `${node} told a client that entry ${index} is committed, but the cluster has committed only up to ${last}.`,
-            because: commit === undefined ? asked : [...asked, commit.event],
+            because: commit === undefined ? requestEvents : [...requestEvents, commit.event],
           });
         } else if (answer.kind === "committed" && !isThat(entry, answer.term, request)) {
           const commit = seen.commitOf(index);
@@ -48,7 +48,7 @@ export const acknowledgedIsCommitted: Check = {
           found({
             about: index,
             text: `${node} told a client that ${what} is committed at index ${index} in term ${answer.term}, but the entry committed there is ${quotedEntry(entry)}.`,
-            because: commit === undefined ? asked : [...asked, commit.event],
+            because: commit === undefined ? requestEvents : [...requestEvents, commit.event],
           });
         }
       },

@@ -75,7 +75,7 @@ export class LiveCluster implements Cluster {
     isPaused: () => this.#clock.isPaused,
     members: () => [...this.#nodes.keys()],
   };
-  #asked: { readonly id: ActionId; readonly action: Action }[] = [];
+  #pendingActions: { readonly id: ActionId; readonly action: Action }[] = [];
   #closing: Promise<void> | undefined;
 
   constructor(options: LiveClusterOptions) {
@@ -170,10 +170,11 @@ export class LiveCluster implements Cluster {
 
   act(id: ActionId, action: Action): void {
     if (this.#closing !== undefined) return this.#refuse(id, { kind: "stopped" });
-    this.#asked.push({ id, action });
+    this.#pendingActions.push({ id, action });
     // Do not act at once. A listener may ask for an action while a node is in the middle of a step, which
     // we must not disturb. If several actions are requested together, we also do them together.
-    if (this.#asked.length === 1) setImmediate(() => this.#clock.act(() => this.#perform()));
+    if (this.#pendingActions.length === 1)
+      setImmediate(() => this.#clock.act(() => this.#perform()));
   }
 
   subscribe(listener: Listener): Unsubscribe {
@@ -275,8 +276,8 @@ export class LiveCluster implements Cluster {
   }
 
   #refuseTheRest(): void {
-    for (const { id } of this.#asked) this.#refuse(id, { kind: "stopped" });
-    this.#asked = [];
+    for (const { id } of this.#pendingActions) this.#refuse(id, { kind: "stopped" });
+    this.#pendingActions = [];
   }
 
   #refuse(action: ActionId, reason: Refusal): void {
@@ -284,8 +285,8 @@ export class LiveCluster implements Cluster {
   }
 
   #perform(): void {
-    const asked = this.#asked;
-    this.#asked = [];
+    const asked = this.#pendingActions;
+    this.#pendingActions = [];
     let batch: { readonly node: LiveNode; readonly asked: Asked[] } | undefined;
     const handOver = (): void => {
       batch?.node.driver?.request(batch.asked);

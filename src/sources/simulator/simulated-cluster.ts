@@ -49,7 +49,7 @@ export class SimulatedCluster implements Cluster {
   readonly #rerun: Rerun;
   /** All actions that took effect, beginning with those of the recipe. */
   readonly #actions: PlacedAction[];
-  #asked: { readonly id: ActionId; readonly action: Action }[] = [];
+  #pendingActions: { readonly id: ActionId; readonly action: Action }[] = [];
   #phase: "repeating" | "playing" | "closed" = "repeating";
   #standsStill = false;
   /** The cluster's time at the real time `#realNow`. */
@@ -118,7 +118,7 @@ export class SimulatedCluster implements Cluster {
   /** The action takes effect in the next turn, which comes soon, even while the cluster is paused. */
   act(id: ActionId, action: Action): void {
     if (this.#isClosed) return this.#simulator.refuse(id, { kind: "stopped" });
-    this.#asked.push({ id, action });
+    this.#pendingActions.push({ id, action });
     if (this.#phase === "playing") this.#goOnIn(0);
   }
 
@@ -155,7 +155,8 @@ export class SimulatedCluster implements Cluster {
     this.#callOff();
     this.#recipe = this.recipe;
     this.#phase = "closed";
-    for (const { id } of this.#asked.splice(0)) this.#simulator.refuse(id, { kind: "stopped" });
+    for (const { id } of this.#pendingActions.splice(0))
+      this.#simulator.refuse(id, { kind: "stopped" });
   }
 
   get #isClosed(): boolean {
@@ -175,10 +176,10 @@ export class SimulatedCluster implements Cluster {
     }
     // Actions come before the time moves on. So a cluster that is paused before it starts stays at its
     // first moment.
-    for (const { id, action } of this.#asked.splice(0)) this.#perform(id, action);
+    for (const { id, action } of this.#pendingActions.splice(0)) this.#perform(id, action);
     this.#moveOn();
     // We stop as soon as there is a new action. So a listener can pause the run exactly at an event.
-    this.#simulator.runUntil(this.#time, () => this.#asked.length > 0 || isLate());
+    this.#simulator.runUntil(this.#time, () => this.#pendingActions.length > 0 || isLate());
     this.#setAlarm();
     if (isFirst && !this.#isClosed) this.#begun();
   }
@@ -199,7 +200,7 @@ export class SimulatedCluster implements Cluster {
 
   #setAlarm(): void {
     const { isPaused, speed, now, nextTime = Number.POSITIVE_INFINITY } = this.#simulator;
-    if (this.#asked.length > 0) return this.#goOnIn(0);
+    if (this.#pendingActions.length > 0) return this.#goOnIn(0);
     if (isPaused || this.#standsStill) return;
     // If the slice was too short for everything that was due, the cluster gets slower and does not catch
     // up later.

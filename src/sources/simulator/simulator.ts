@@ -99,7 +99,7 @@ export class Simulator implements Cluster {
     isPaused: () => this.#paused,
     members: () => [...this.#nodes.keys()],
   };
-  #asked: { readonly id: ActionId; readonly action: Action }[] = [];
+  #pendingActions: { readonly id: ActionId; readonly action: Action }[] = [];
   /**
    * The run that this one continues, until `takeOver` has finished with it. `#lives` starts the nodes
    * that were up.
@@ -266,7 +266,7 @@ export class Simulator implements Cluster {
 
   /** The action takes effect when the simulation next runs. */
   act(id: ActionId, action: Action): void {
-    this.#asked.push({ id, action });
+    this.#pendingActions.push({ id, action });
   }
 
   /**
@@ -325,9 +325,9 @@ export class Simulator implements Cluster {
   }
 
   #processPendingActions(): void {
-    while (this.#asked.length > 0) {
-      const asked = this.#asked;
-      this.#asked = [];
+    while (this.#pendingActions.length > 0) {
+      const asked = this.#pendingActions;
+      this.#pendingActions = [];
       for (const { id, action } of asked) {
         const reason = isAsFastAsItGoes(action) ? null : refusalOf(action, this.#situation);
         if (reason === null) this.#do(id, action);

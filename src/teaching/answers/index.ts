@@ -17,5 +17,10 @@ export {
 } from "./answers.ts";
 export { isGarbledName, nameKey, questionSeed, wordsOfName } from "./names.ts";
 export { playedAgain } from "./played-again.ts";
-export { isOwnPuzzle, ownPuzzleId, type AskedPuzzle, type PracticeTask } from "./practice-task.ts";
+export {
+  isOwnPuzzle,
+  ownPuzzleId,
+  type AssignedPuzzle,
+  type PracticeTask,
+} from "./practice-task.ts";
 export { holdsAnswers, readAnswers, type ReadAnswers } from "./read-answers.ts";

@@ -4,7 +4,7 @@ import { Game } from "../../sources/scenario/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import { lastMoveText } from "../board/index.ts";
 import { isPuzzleId, levelOf, readLevel, type Level } from "../puzzles/index.ts";
-import type { AskedPuzzle } from "./practice-task.ts";
+import type { AssignedPuzzle } from "./practice-task.ts";
 
 export interface PlayedAgain {
   readonly title: string;
@@ -21,11 +21,11 @@ export interface PlayedAgain {
  * do not matter, and the limits of a game bound the work.
  */
 export function playedAgain(
-  puzzle: AskedPuzzle,
+  puzzle: AssignedPuzzle,
   moves: readonly string[],
   t: Translate,
 ): PlayedAgain {
-  const level = levelAsked(puzzle);
+  const level = assignedLevel(puzzle);
   const game = new Game(level, { isQuick: true });
   const made: string[] = [];
   const played = { title: level.title, goal: level.puzzle.goal, made, isWon: false };
@@ -54,7 +54,7 @@ export function playedAgain(
 
 const maxShownChars = 60;
 
-function levelAsked({ id, text }: AskedPuzzle): Level {
+function assignedLevel({ id, text }: AssignedPuzzle): Level {
   if (isPuzzleId(id)) return levelOf(id);
   const read = text === undefined ? undefined : readLevel(text);
   invariant(read?.kind === "level", `the puzzle ${id} was read with its task`);

@@ -3,7 +3,7 @@ import type { Option } from "../../views/practice/index.ts";
 import { joined, type Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { isSamePick } from "./outcome.ts";
-import type { AskedPart } from "./question.ts";
+import type { PartWithAnswer } from "./question.ts";
 
 export function nodeNamesOf(nodes: readonly { readonly id: NodeId }[], t: Translate): string {
   const names = nodes.map(({ id }) => nodeName(id));
@@ -38,8 +38,8 @@ export function indexesAfter(before: LogIndex, last: LogIndex): readonly LogInde
 /** Keeps the mistakes that lead to a wrong answer on this board, and of those with the same answer the first. */
 export function mistakesBeside(
   right: readonly string[],
-  all: AskedPart["mistakes"],
-): AskedPart["mistakes"] {
+  all: PartWithAnswer["mistakes"],
+): PartWithAnswer["mistakes"] {
   return all.filter(
     ({ picked }, at) =>
       picked.length > 0 &&

@@ -5,7 +5,7 @@ import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { isSamePick } from "./outcome.ts";
 import { mistakesBeside, nodeNamesOf, nodeOption, noneOption, orNone } from "./answer-options.ts";
-import type { AskedPart, Question } from "./question.ts";
+import type { PartWithAnswer, Question } from "./question.ts";
 import { isAsUpToDate, oneOf, reachableStates, shuffled, type DrawnNode } from "./reachable.ts";
 import { QuestionGame } from "./question-game.ts";
 import { whyVotes } from "./why-vote.ts";
@@ -145,7 +145,7 @@ function wrongVotings(t: Translate): readonly { readonly votes: Voting; readonly
   ];
 }
 
-function winnersPart(cluster: Cluster, t: Translate): AskedPart {
+function winnersPart(cluster: Cluster, t: Translate): PartWithAnswer {
   const { disks, running } = cluster;
   const winners = winnersOf(cluster, byRule);
   const right = idsOf(winners);
@@ -200,7 +200,7 @@ function voteRule(t: Translate): CitedSentence {
   return { text, section: "§5.4.1" };
 }
 
-function votersPart(cluster: Cluster, candidate: DrawnNode, t: Translate): AskedPart {
+function votersPart(cluster: Cluster, candidate: DrawnNode, t: Translate): PartWithAnswer {
   const others = othersOf(cluster, candidate);
   const pickedBy = (votes: Voting) => orNone(idsOf(votersOf(cluster, candidate, votes)));
   const right = pickedBy(byRule);

@@ -1,3 +1,8 @@
 export { questionOf, questionTitleOf } from "./kinds.ts";
 export { isRightAnswer, outcomeOf } from "./outcome.ts";
-export { questionKinds, type AskedPart, type Question, type QuestionKind } from "./question.ts";
+export {
+  questionKinds,
+  type PartWithAnswer,
+  type Question,
+  type QuestionKind,
+} from "./question.ts";

@@ -4,7 +4,7 @@ import type { Film } from "../../views/practice/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { boardOfLogs } from "./board-of-logs.ts";
 import { mistakesBeside, nodeNamesOf, nodeOption, noneOption, orNone } from "./answer-options.ts";
-import type { AskedPart, Question } from "./question.ts";
+import type { PartWithAnswer, Question } from "./question.ts";
 import { canWin, isAsUpToDate, oneOf, type DrawnLog } from "./reachable.ts";
 import { drawLeaderships } from "./leaderships.ts";
 import { FilmRecorder } from "./film-recorder.ts";
@@ -106,7 +106,7 @@ function pickOf(nodes: readonly DrawnLog[]): readonly string[] {
   return orNone(nodes.map(({ id }) => id));
 }
 
-function rivalsPart(asked: EntryAndLogs, t: Translate): AskedPart {
+function rivalsPart(asked: EntryAndLogs, t: Translate): PartWithAnswer {
   const { entry, nodes } = asked;
   const right = pickOf(rivalsOf(entry, nodes));
   return {
@@ -142,7 +142,7 @@ function whyOf(asked: EntryAndLogs, t: Translate): readonly CitedSentence[] {
   ];
 }
 
-function mistakesOf(asked: EntryAndLogs, t: Translate): AskedPart["mistakes"] {
+function mistakesOf(asked: EntryAndLogs, t: Translate): PartWithAnswer["mistakes"] {
   const { entry, nodes } = asked;
   const lackers = lackersOf(asked);
   const isLongEnough = ({ log }: DrawnLog): boolean =>

@@ -1,8 +1,8 @@
 import type { PartOutcome } from "../../views/practice/index.ts";
-import type { AskedPart, Question } from "./question.ts";
+import type { PartWithAnswer, Question } from "./question.ts";
 
 /** Checks the ids that were picked for a part. Their order does not matter. */
-export function outcomeOf(part: AskedPart, picked: readonly string[]): PartOutcome {
+export function outcomeOf(part: PartWithAnswer, picked: readonly string[]): PartOutcome {
   const isRight = isSamePick(picked, part.right);
   const mistake = isRight
     ? undefined

@@ -12,12 +12,12 @@ export interface Question {
   /** All that the answer depends on is on the board or in the situation. */
   readonly board: Board;
   /** They are asked in order. A part may give away the answer to the parts before it. */
-  readonly parts: readonly AskedPart[];
+  readonly parts: readonly PartWithAnswer[];
   /** Plays a run that shows the answer. It is played in small steps, and only on request. */
   readonly proof: () => Generator<void, Film>;
 }
 
-export interface AskedPart extends Part {
+export interface PartWithAnswer extends Part {
   /** The ids of exactly the options that are right. */
   readonly right: readonly string[];
   /** The rule, applied to this board. */

@@ -17,7 +17,7 @@ import {
   noneOption,
   orNone,
 } from "./answer-options.ts";
-import type { AskedPart, Question } from "./question.ts";
+import type { PartWithAnswer, Question } from "./question.ts";
 import { agreedLength, oneOf, type DrawnNode } from "./reachable.ts";
 import { QuestionGame } from "./question-game.ts";
 
@@ -92,7 +92,7 @@ function staged(nodes: RequestNodes, t: Translate): QuestionGame {
   return game;
 }
 
-function agreementPart({ leader, follower, kept }: Repair, t: Translate): AskedPart {
+function agreementPart({ leader, follower, kept }: Repair, t: Translate): PartWithAnswer {
   const right = [kept === 0 ? "none" : String(kept)];
   const shorter = Math.min(leader.log.length, follower.log.length);
   const same =
@@ -136,7 +136,7 @@ function agreementPart({ leader, follower, kept }: Repair, t: Translate): AskedP
   };
 }
 
-function deletionPart({ leader, follower, kept }: Repair, t: Translate): AskedPart {
+function deletionPart({ leader, follower, kept }: Repair, t: Translate): PartWithAnswer {
   const { id: node, log } = follower;
   const name = nodeName(node);
   const idsOf = (indexes: readonly LogIndex[]) =>

@@ -6,7 +6,7 @@ import type { Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { receiverConditions, type WaitingRequest, type EntriesRequest } from "./conditions.ts";
 import { indexOptions, mistakesBeside } from "./answer-options.ts";
-import type { AskedPart, Question } from "./question.ts";
+import type { PartWithAnswer, Question } from "./question.ts";
 import { agreedLength, shuffled } from "./reachable.ts";
 import { drawScript, type RequestScript } from "./request-scripts.ts";
 import { deliveryOf, QuestionGame } from "./question-game.ts";
@@ -103,7 +103,7 @@ function replyPart(
   { correction }: RequestScript,
   random: RandomGenerator,
   t: Translate,
-): AskedPart {
+): PartWithAnswer {
   const { request, receiver, isYes, replyTerm, marked } = exchange;
   const isSameTerm = request.term === receiver.currentTerm;
   const wrongTerm = isSameTerm ? replyTerm + 1 : Math.min(request.term, receiver.currentTerm);
@@ -173,13 +173,13 @@ function laterParts(
   exchange: Exchange,
   random: RandomGenerator,
   t: Translate,
-): readonly AskedPart[] {
+): readonly PartWithAnswer[] {
   const { request, isYes } = exchange;
   if (!isYes) return [reasonPart(exchange, random, t)];
   return request.kind === "AppendEntries" ? [logEndPart(exchange, request, t)] : [];
 }
 
-function reasonPart(exchange: Exchange, random: RandomGenerator, t: Translate): AskedPart {
+function reasonPart(exchange: Exchange, random: RandomGenerator, t: Translate): PartWithAnswer {
   const conditions = receiverConditions(exchange, t);
   const [broken, ...others] = conditions.filter(({ holds }) => !holds);
   invariant(broken !== undefined && others.length === 0, "exactly one rule refuses the request");
@@ -198,7 +198,7 @@ function logEndPart(
   exchange: Exchange,
   { prevLogIndex, entries }: EntriesRequest,
   t: Translate,
-): AskedPart {
+): PartWithAnswer {
   const { sender, receiver, logAfter, marked } = exchange;
   const right = [String(logAfter.length)];
   const delayed = {

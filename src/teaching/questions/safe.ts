@@ -5,7 +5,7 @@ import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { boardOfLogs, withMatchIndexes } from "./board-of-logs.ts";
 import { mistakesBeside, noneOption, orNone } from "./answer-options.ts";
-import type { AskedPart, Question } from "./question.ts";
+import type { PartWithAnswer, Question } from "./question.ts";
 import { agreedLength, oneOf, type DrawnLog } from "./reachable.ts";
 import { drawLeaderships, reachedIn, type DrawnLeadership } from "./leaderships.ts";
 import { FilmRecorder } from "./film-recorder.ts";
@@ -161,7 +161,7 @@ function countingMistakes(
   { leadership, onAll }: LeaderProgress,
   last: LogIndex,
   t: Translate,
-): AskedPart["mistakes"] {
+): PartWithAnswer["mistakes"] {
   const { log, term } = leadership;
   const ownTermOnly = {
     picked: upTo(leadership, last, log.indexOf(term)),
@@ -181,7 +181,7 @@ function countingMistakes(
   ];
 }
 
-function committedPart(asked: LeaderProgress, t: Translate): AskedPart {
+function committedPart(asked: LeaderProgress, t: Translate): PartWithAnswer {
   const { leadership, onAll, onMajority, acknowledged, committed } = asked;
   const right = upTo(leadership, committed);
   const onEveryNode = {
@@ -240,7 +240,7 @@ function whyCommitted(
   return [{ text, section: "§5.4.2" }];
 }
 
-function safePart(asked: LeaderProgress, t: Translate): AskedPart {
+function safePart(asked: LeaderProgress, t: Translate): PartWithAnswer {
   const { leadership, onMajority, committed, safe } = asked;
   const right = upTo(leadership, safe);
   return {

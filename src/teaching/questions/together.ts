@@ -5,7 +5,7 @@ import { nodeName } from "../../views/wording/narrator/index.ts";
 import { boardOfLogs } from "./board-of-logs.ts";
 import { flawsOf, logRules, nodePairsOf, whyImpossible, type Flaw, type LogRule } from "./flaws.ts";
 import { mistakesBeside, nodeOption } from "./answer-options.ts";
-import type { AskedPart, Question } from "./question.ts";
+import type { PartWithAnswer, Question } from "./question.ts";
 import { agreedLength, oneOf, shuffled, type DrawnLog } from "./reachable.ts";
 import { refusalFilm } from "./refusal-film.ts";
 import { drawLeaderships, type DrawnLeadership } from "./leaderships.ts";
@@ -109,7 +109,7 @@ function possiblePart(
   answer: "yes" | "no",
   why: readonly CitedSentence[],
   t: Translate,
-): AskedPart {
+): PartWithAnswer {
   return {
     prompt: t("Can these logs occur at the same moment?"),
     picks: "one",
@@ -138,7 +138,7 @@ function possiblePart(
   };
 }
 
-function positionPart(nodes: readonly DrawnLog[], flaw: Flaw, t: Translate): AskedPart {
+function positionPart(nodes: readonly DrawnLog[], flaw: Flaw, t: Translate): PartWithAnswer {
   const right = nodes
     .filter((node) => node === flaw.node || node === flaw.witness)
     .map(({ id }) => id);
@@ -163,7 +163,7 @@ function positionPart(nodes: readonly DrawnLog[], flaw: Flaw, t: Translate): Ask
   };
 }
 
-function rulePart(order: readonly LogRule[], flaw: Flaw, t: Translate): AskedPart {
+function rulePart(order: readonly LogRule[], flaw: Flaw, t: Translate): PartWithAnswer {
   const labels: Record<LogRule, string> = {
     falling: t("In one log, an entry has a lower term than the entry before it."),
     matching: t("Two logs have the same term at one index, but differ before it."),

@@ -2,7 +2,7 @@ export type { Report } from "./model.ts";
 export { fieldsIn, typedIn, type ReportField } from "./page/fields.ts";
 export { styles as reportStyles } from "./page/html-styles.ts";
 export { reportSummaryIn, safeBody, safePage } from "./page/safe-page.ts";
-export { asAsked, labQuestions } from "./questions.ts";
+export { labQuestions, normalizeQuestion } from "./questions.ts";
 export type { ReportLoss, ReportScorer } from "./report-loss.ts";
 export { findBrowser } from "./node/find-browser.ts";
 export { printPdf } from "./node/print-pdf.ts";

@@ -5,7 +5,7 @@ import {
   isGarbledName,
   playedAgain,
   questionSeed,
-  type AskedPuzzle,
+  type AssignedPuzzle,
   type GivenAnswer,
   type PracticeAnswers,
   type PracticeTask,
@@ -59,7 +59,7 @@ export function practiceSection(
 }
 
 function puzzleBlocks(
-  puzzle: AskedPuzzle,
+  puzzle: AssignedPuzzle,
   answers: PracticeAnswers,
   t: Translate,
 ): readonly Block[] {

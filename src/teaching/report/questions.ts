@@ -18,11 +18,12 @@ export function labQuestions(t: Translate): Readonly<Record<string, string>> {
 
 /** Asks these questions, or those of the lab if there are none. */
 export function questionsSection(questions: readonly string[], t: Translate): Section {
-  const asked = questions.length > 0 ? questions.map(asAsked) : Object.values(labQuestions(t));
+  const asked =
+    questions.length > 0 ? questions.map(normalizeQuestion) : Object.values(labQuestions(t));
   return { heading: t("Questions"), blocks: [{ kind: "questions", questions: asked }] };
 }
 
 /** A teacher's question as a report asks it: in one line, and with control characters spelt out. */
-export function asAsked(question: string): string {
+export function normalizeQuestion(question: string): string {
   return visible(question.trim().replace(/\s+/g, " "));
 }

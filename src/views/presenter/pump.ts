@@ -4,9 +4,9 @@ export interface PumpSubject<Update> {
   readonly runs: boolean;
   /**
    * The next update; undefined if the page knows everything; `later` if other work should come
-   * first. `isAsked` is false if only time has passed since the last call.
+   * first. `isRequested` is false if only time has passed since the last call.
    */
-  next(isAsked: boolean): Update | "later" | undefined;
+  next(isRequested: boolean): Update | "later" | undefined;
 }
 
 export interface PumpOptions<Update> {
@@ -32,7 +32,7 @@ export interface PumpOptions<Update> {
 export class Pump<Update> {
   readonly #options: PumpOptions<Update>;
   #timer: ReturnType<typeof setTimeout> | undefined;
-  #isAsked = false;
+  #isRequested = false;
   /** The update that was sent but has not arrived yet. */
   #inFlight: Update | undefined;
   #isEnded = false;
@@ -50,7 +50,7 @@ export class Pump<Update> {
 
   /** Call this if something may have changed. */
   requestUpdate(): void {
-    this.#isAsked = true;
+    this.#isRequested = true;
     this.#schedule();
   }
 
@@ -87,10 +87,10 @@ export class Pump<Update> {
   async #pump(): Promise<void> {
     const { subject: subjectNow, isVisible, now, post } = this.#options;
     if (!isVisible() || this.#isEnded) return;
-    const isAsked = this.#isAsked;
-    this.#isAsked = false;
+    const isRequested = this.#isRequested;
+    this.#isRequested = false;
     const subject = subjectNow();
-    const update = subject === undefined ? this.#closed() : subject.next(isAsked);
+    const update = subject === undefined ? this.#closed() : subject.next(isRequested);
     if (update === "later") return this.requestUpdate();
     if (subject !== undefined) this.#toldClosed = "";
     if (update !== undefined || subject?.runs === true) this.#told = now();
@@ -99,7 +99,7 @@ export class Pump<Update> {
       await post(update);
       if (this.#inFlight === update) this.#inFlight = undefined;
     }
-    if (this.#isAsked || subjectNow()?.runs === true) this.#schedule();
+    if (this.#isRequested || subjectNow()?.runs === true) this.#schedule();
   }
 
   #closed(): Update | undefined {

@@ -12,12 +12,12 @@ import { acknowledge, leaderRole, receive, saved, step, vote, wake } from "./cas
 
 export function change(
   node: RaftNode,
-  { add = [], remove = [], as = "voters" }: Asked,
+  { add = [], remove = [], as = "voters" }: RequestedChange,
 ): readonly Effect[] {
   return step(node, { kind: "changeMembership", add, remove, as });
 }
 
-export interface Asked {
+export interface RequestedChange {
   readonly add?: readonly string[];
   readonly remove?: readonly string[];
   readonly as?: "voters" | "learners";

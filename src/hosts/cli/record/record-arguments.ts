@@ -7,7 +7,7 @@ import {
 import { UsageError } from "../failure.ts";
 import { isJsonFormat, onlyPath, runFileIn, type ParsedArguments } from "../subcommand.ts";
 
-export interface RecordAsked {
+export interface RecordArguments {
   readonly folder: string;
   readonly run: string;
   readonly isRace: boolean;
@@ -21,7 +21,7 @@ export interface RecordAsked {
 }
 
 /** What `--check` asks for. */
-export interface CheckAsked extends Pick<RecordAsked, "folder" | "isJson"> {
+export interface LabCheckArguments extends Pick<RecordArguments, "folder" | "isJson"> {
   readonly way: CheckTask["way"];
   readonly minutes: number;
   readonly isVerbose: boolean;
@@ -46,7 +46,7 @@ export const recordOptions = {
 
 type ParsedRecordArguments = ParsedArguments<typeof recordOptions>;
 
-export function readCheckArguments(parsed: ParsedRecordArguments): CheckAsked {
+export function readCheckArguments(parsed: ParsedRecordArguments): LabCheckArguments {
   const { values } = parsed;
   const others = ["until-failure", "seed", "group", "out"] as const;
   const other = others.find((name) => values[name] !== undefined);
@@ -91,7 +91,7 @@ function folderIn({ positionals }: ParsedRecordArguments): string {
   return onlyPath(positionals, "name the FOLDER that contains the tests", "name one FOLDER only");
 }
 
-export function readRecordArguments(parsed: ParsedRecordArguments): RecordAsked {
+export function readRecordArguments(parsed: ParsedRecordArguments): RecordArguments {
   const { values } = parsed;
   const folder = folderIn(parsed);
   if (values.minutes !== undefined) throw new UsageError("--minutes needs --check");

@@ -10,17 +10,17 @@ import { UsageError } from "../failure.ts";
 import type { Terminal } from "../terminal.ts";
 import { checkProgress, isCheckPassed, labResultJson, labResultText } from "./check-report.ts";
 import { ProgressLine } from "./progress-line.ts";
-import type { CheckAsked, TestPattern } from "./record-arguments.ts";
+import type { LabCheckArguments, TestPattern } from "./record-arguments.ts";
 import { buildingLine } from "./virtual-report.ts";
 
 /** Runs `raft-lab record --check`, and prints the result. True if the chosen tests hold and show no bug. */
 export async function recordCheck(
-  asked: CheckAsked,
+  options: LabCheckArguments,
   go: string,
   terminal: Terminal,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const { folder, way: mode, minutes, run, isJson, isVerbose } = asked;
+  const { folder, way: mode, minutes, run, isJson, isVerbose } = options;
   const chosen = run && (await testsChosenBy(run, folder));
   const progress = new ProgressLine(terminal);
   let shown = "";

@@ -15,7 +15,7 @@ import {
 } from "../../../sources/go-tests/index.ts";
 import { UsageError } from "../failure.ts";
 import { ProgressLine } from "./progress-line.ts";
-import type { RecordAsked } from "./record-arguments.ts";
+import type { RecordArguments } from "./record-arguments.ts";
 import { feedRecording, type Recording } from "./recording-feed.ts";
 import { recordingJson, recordingText, summaryText } from "./recording-report.ts";
 import type { Terminal } from "../terminal.ts";
@@ -35,18 +35,18 @@ export type VirtualEnd =
 
 /** Runs `raft-lab record --virtual`, and prints its report. */
 export async function recordVirtual(
-  asked: RecordAsked,
+  options: RecordArguments,
   go: string,
   terminal: Terminal,
   signal: AbortSignal,
 ): Promise<VirtualEnd> {
-  const { folder, run, isRace, group, seed, isJson } = asked;
+  const { folder, run, isRace, group, seed, isJson } = options;
   const progress = new ProgressLine(terminal);
   const write = (text: string): void => {
     progress.clear();
     (isJson ? terminal.err : terminal.out)(text);
   };
-  const aim = aimOf(asked, terminal);
+  const aim = aimOf(options, terminal);
   const seeds: TriedSeed[] = [];
   const source = virtualSource({
     folder: resolve(folder),
@@ -63,7 +63,7 @@ export async function recordVirtual(
       write(seedLine(tried));
     },
   });
-  const { result, ...fed } = await feedRecording(source, asked, signal).finally(() =>
+  const { result, ...fed } = await feedRecording(source, options, signal).finally(() =>
     progress.clear(),
   );
   if (result.kind === "whichTest") throw new UsageError(whichText(seed, result.tests));
@@ -79,14 +79,14 @@ export async function recordVirtual(
   terminal.out(
     isJson
       ? recordingJson(recorded, fed.chapters, json)
-      : report + virtualText(asked, recorded, virtual),
+      : report + virtualText(options, recorded, virtual),
   );
   const recording = { ...fed, result: recorded, run: virtual.seed === null ? undefined : fed.run };
   return { kind: "reported", recording, exitCode: exitCodeOf(recorded, virtual) };
 }
 
 function aimOf(
-  { seed, times }: RecordAsked,
+  { seed, times }: RecordArguments,
   { searchThread: thread }: Terminal,
 ): VirtualTask["aim"] {
   if (times === undefined)

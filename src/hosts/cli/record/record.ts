@@ -16,8 +16,8 @@ import {
   readCheckArguments,
   readRecordArguments,
   recordOptions,
-  type CheckAsked,
-  type RecordAsked,
+  type LabCheckArguments,
+  type RecordArguments,
 } from "./record-arguments.ts";
 import { recordCheck } from "./record-check.ts";
 import { recordVirtual } from "./record-virtual.ts";
@@ -86,51 +86,55 @@ export const recordSubcommand = subcommand({
 });
 
 /** Replaces the path that the user has named by the folder of its lab. If it has none, `goIn` says why. */
-async function withLabFolder<Asked extends CheckAsked | RecordAsked>(asked: Asked): Promise<Asked> {
-  const folders = await labFoldersAt(asked.folder);
+async function withLabFolder<Asked extends LabCheckArguments | RecordArguments>(
+  options: Asked,
+): Promise<Asked> {
+  const folders = await labFoldersAt(options.folder);
   if (folders.length > 1) {
     throw new UsageError(
-      `${asked.folder} holds ${folders.length} labs. Specify one of them: ${folders.join(", ")}`,
+      `${options.folder} holds ${folders.length} labs. Specify one of them: ${folders.join(", ")}`,
     );
   }
-  return { ...asked, folder: folders[0] ?? asked.folder };
+  return { ...options, folder: folders[0] ?? options.folder };
 }
 
-async function check(asked: CheckAsked, terminal: Terminal): Promise<number> {
-  const go = await goIn({ ...asked, group: undefined });
+async function check(options: LabCheckArguments, terminal: Terminal): Promise<number> {
+  const go = await goIn({ ...options, group: undefined });
   const signal = terminal.interrupted?.() ?? new AbortController().signal;
-  const isSound = await recordCheck(asked, go, terminal, signal);
+  const isSound = await recordCheck(options, go, terminal, signal);
   return signal.aborted ? stopped : Number(!isSound);
 }
 
-async function record(asked: RecordAsked, terminal: Terminal): Promise<number> {
-  const go = await goIn(asked);
-  await refuseUnwritable(asked.out);
+async function record(options: RecordArguments, terminal: Terminal): Promise<number> {
+  const go = await goIn(options);
+  await refuseUnwritable(options.out);
   const signal = terminal.interrupted?.() ?? new AbortController().signal;
   const finish = async (recording: Recording, exitCode: number | null): Promise<number> => {
-    if (asked.out !== undefined && !(await save(recording, asked.out, terminal)))
+    if (options.out !== undefined && !(await save(recording, options.out, terminal)))
       return wrongExitCode;
     return signal.aborted ? stopped : (exitCode ?? stopped);
   };
-  const virtual = asked.isVirtual ? await recordVirtual(asked, go, terminal, signal) : undefined;
+  const virtual = options.isVirtual
+    ? await recordVirtual(options, go, terminal, signal)
+    : undefined;
   if (virtual?.kind === "reported") return finish(virtual.recording, virtual.exitCode);
-  const times = virtual?.isOnce === true ? 1 : (asked.times ?? 1);
-  const run = virtual?.run ?? asked.run;
-  const recording = await recordUntilFailure({ ...asked, run, times }, go, terminal, signal);
+  const times = virtual?.isOnce === true ? 1 : (options.times ?? 1);
+  const run = virtual?.run ?? options.run;
+  const recording = await recordUntilFailure({ ...options, run, times }, go, terminal, signal);
   if (recording === undefined) return stopped;
   const { result, chapters } = recording;
   terminal.out(
-    asked.isJson
+    options.isJson
       ? recordingJson(result, chapters, virtual?.json)
       : recordingText(result, chapters) + summaryText(result, null, virtual?.notes),
   );
   // With --virtual a broken rule is a failure, also where the tests had to run in real time.
-  const isBroken = asked.isVirtual && result.exitCode === 0 && isWrong(result);
+  const isBroken = options.isVirtual && result.exitCode === 0 && isWrong(result);
   return finish(recording, isBroken ? 1 : result.exitCode);
 }
 
 /** Finds the `go` program for the tests in the folder. A `UsageError` says why they cannot run. */
-async function goIn({ folder, group }: Pick<RecordAsked, "folder" | "group">): Promise<string> {
+async function goIn({ folder, group }: Pick<RecordArguments, "folder" | "group">): Promise<string> {
   const lab = await findLab(folder);
   if (lab === undefined) {
     const unread = await access(folder).catch(errorName);
@@ -164,31 +168,31 @@ async function goIn({ folder, group }: Pick<RecordAsked, "folder" | "group">): P
   }
 }
 
-type RealTime = RecordAsked & { readonly times: number };
+type RealTime = RecordArguments & { readonly times: number };
 
 async function recordUntilFailure(
-  asked: RealTime,
+  options: RealTime,
   go: string,
   terminal: Terminal,
   signal: AbortSignal,
 ): Promise<Recording | undefined> {
-  const builds = asked.times === 1 ? undefined : new Builds();
+  const builds = options.times === 1 ? undefined : new Builds();
   try {
-    return await recordRuns(asked, go, terminal, signal, builds);
+    return await recordRuns(options, go, terminal, signal, builds);
   } finally {
     await builds?.close();
   }
 }
 
 async function recordRuns(
-  asked: RealTime,
+  options: RealTime,
   go: string,
   terminal: Terminal,
   signal: AbortSignal,
   builds: Builds | undefined,
 ): Promise<Recording | undefined> {
-  const { folder, run, isRace, group, times } = asked;
-  const write = asked.isJson ? terminal.err : terminal.out;
+  const { folder, run, isRace, group, times } = options;
+  const write = options.isJson ? terminal.err : terminal.out;
   let last: Recording | undefined;
   for (let round = 1; round <= times && !signal.aborted; round++) {
     // If the tests run several times, only the output of a failed run or of the last run is printed.
@@ -198,7 +202,7 @@ async function recordRuns(
       { folder: resolve(folder), run, isRace, group, go, onOutput },
       builds,
     );
-    const recording = await feedRecording(source, asked, signal);
+    const recording = await feedRecording(source, options, signal);
     const { result } = recording;
     // If the user stops a run before its first test, the run before it is the last one.
     if (signal.aborted && result.tests.length === 0) break;

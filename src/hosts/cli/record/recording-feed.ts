@@ -1,7 +1,7 @@
 import { Run, type RunInput, type RunSource } from "../../../run/index.ts";
 import type { RecordedTests } from "../../../sources/go-tests/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
-import type { RecordAsked } from "./record-arguments.ts";
+import type { RecordArguments } from "./record-arguments.ts";
 import type { ReportedTest } from "./recording-report.ts";
 
 export interface Recording<Result = RecordedTests> {
@@ -14,7 +14,7 @@ export interface Recording<Result = RecordedTests> {
 /** Runs the source of a recording to its end. */
 export async function feedRecording<Result>(
   source: RunSource<Result>,
-  { out }: Pick<RecordAsked, "out">,
+  { out }: Pick<RecordArguments, "out">,
   signal: AbortSignal,
 ): Promise<Recording<Result>> {
   const chapters: ReportedTest[] = [];

@@ -8,7 +8,7 @@ import {
   type VirtualNotice,
   type VirtualOutcome,
 } from "../../../sources/go-tests/index.ts";
-import type { RecordAsked } from "./record-arguments.ts";
+import type { RecordArguments } from "./record-arguments.ts";
 
 /** The search that is offered after a seed has passed. */
 const offeredSeeds = "1000";
@@ -33,19 +33,19 @@ export function seedLine({ seed, hasFailed, endlessLoop, isJudged }: TriedSeed):
 
 /** The end of a report in virtual time: what the result means, and the command for the next step. */
 export function virtualText(
-  asked: Pick<RecordAsked, "folder" | "group" | "isRace" | "run">,
+  options: Pick<RecordArguments, "folder" | "group" | "isRace" | "run">,
   recorded: RecordedTests,
   virtual: VirtualOutcome,
 ): string {
   const lines = [
     ...virtual.notices.filter((each) => !isToldAtOnce(each)).map(({ text }) => text),
-    ...nextSteps(asked, recorded, virtual),
+    ...nextSteps(options, recorded, virtual),
   ];
   return lines.length === 0 ? "" : `\n${lines.map((line) => `${oneLine(line)}\n`).join("")}`;
 }
 
 function nextSteps(
-  { folder, group, isRace, run }: Pick<RecordAsked, "folder" | "group" | "isRace" | "run">,
+  { folder, group, isRace, run }: Pick<RecordArguments, "folder" | "group" | "isRace" | "run">,
   recorded: RecordedTests,
   { seed, search }: VirtualOutcome,
 ): readonly string[] {

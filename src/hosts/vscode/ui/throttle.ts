@@ -2,7 +2,7 @@
 export class Throttle {
   readonly #act: () => void;
   readonly #millis: number;
-  #asked = false;
+  #isScheduled = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(millis: number, act: () => void) {
@@ -11,7 +11,7 @@ export class Throttle {
   }
 
   schedule(): void {
-    this.#asked = true;
+    this.#isScheduled = true;
     if (this.#timer === undefined) this.#wait(0);
   }
 
@@ -22,8 +22,8 @@ export class Throttle {
   #wait(millis: number): void {
     this.#timer = setTimeout(() => {
       this.#timer = undefined;
-      if (!this.#asked) return;
-      this.#asked = false;
+      if (!this.#isScheduled) return;
+      this.#isScheduled = false;
       this.#wait(this.#millis);
       this.#act();
     }, millis);

@@ -1,6 +1,6 @@
 import { html } from "lit";
 import {
-  isAskedByHand,
+  isInvokedByUser,
   type CancellableTask,
   type CommandHandler,
   type Host,
@@ -38,7 +38,7 @@ export class WebHost implements Host {
     context: Context,
   ): void {
     for (const [id, command] of Object.entries(commands)) {
-      this.#commands.set(id, (given) => command(given[0], context, isAskedByHand(given)));
+      this.#commands.set(id, (given) => command(given[0], context, isInvokedByUser(given)));
     }
   }
 

@@ -4,7 +4,7 @@ import type { Answer, NodeHappening } from "../../../trace/index.ts";
 import type { SightedQuestion, Sighting } from "./sighting.ts";
 
 /** The event in which a node gets a client's question. */
-export function askedHappening({ action: id, operation }: SightedQuestion): NodeHappening {
+export function clientRequestHappening({ action: id, operation }: SightedQuestion): NodeHappening {
   if (operation.kind === "read")
     return { kind: "readRequested", reads: [{ id, name: operation.key }] };
   const { key, from, value } = operation;

@@ -8,7 +8,7 @@ import type {
   TraceEvent,
 } from "../../../trace/index.ts";
 import type { MessageReader, MessageReaderContext } from "../reading/index.ts";
-import { askedHappening, toldHappening } from "./client-events.ts";
+import { clientRequestHappening, toldHappening } from "./client-events.ts";
 import { deathFinding } from "./death-finding.ts";
 import { ProgressWatch } from "./progress-watch.ts";
 import type { SightedQuestion, Sighting } from "./sighting.ts";
@@ -129,7 +129,7 @@ export class RunWriter {
           checker.asked(question.node, question.operation),
         );
         this.#responseHandlers.set(question, responseHandlers);
-        this.#atNode(this.#idOf(question.node), askedHappening(question));
+        this.#atNode(this.#idOf(question.node), clientRequestHappening(question));
         return;
       }
       case "told": {

@@ -23,7 +23,7 @@ import {
   type MarkedRequirement,
   type Task,
 } from "../../marking/index.ts";
-import { asAsked, isDraftReport, readSource, typedIn } from "../../report/index.ts";
+import { isDraftReport, normalizeQuestion, readSource, typedIn } from "../../report/index.ts";
 import { isFindingInFiles } from "../files-step-status.ts";
 import type { FileError, LabProgress } from "../progress.ts";
 import { defaultLabTask } from "../steps.ts";
@@ -157,7 +157,7 @@ async function reportAt(
     met: requirements.filter(({ verdict }) => verdict === "met").map(({ id }) => id),
     hasName: typed.name.trim() !== "",
     unanswered: typed.answers.filter(({ answer }) => answer.trim() === "").length,
-    hasQuestions: task.questions.every((question) => asked.has(asAsked(question))),
+    hasQuestions: task.questions.every((question) => asked.has(normalizeQuestion(question))),
   };
   return { report, answers: typed.answers };
 }

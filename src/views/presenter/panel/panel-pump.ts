@@ -39,9 +39,9 @@ export class PanelPump extends Pump<PanelUpdate> {
     let ticked = page.now();
     let lastChangeAt = ticked;
     const isQuiet = () => ticked - lastChangeAt >= quietAfterMillis;
-    const next = (session: Pumped, isAsked: boolean) => {
+    const next = (session: Pumped, isRequested: boolean) => {
       const time = page.now();
-      if (!isAsked && session.runs && isQuiet() && time - ticked < clockOnlyMillis)
+      if (!isRequested && session.runs && isQuiet() && time - ticked < clockOnlyMillis)
         return undefined;
       if (session.isPlaying) session.tick(Math.min(time - ticked, maxTickMillis));
       ticked = time;
@@ -51,7 +51,12 @@ export class PanelPump extends Pump<PanelUpdate> {
     };
     const subject = () => {
       const session = sessionNow();
-      return session && { runs: session.runs, next: (isAsked: boolean) => next(session, isAsked) };
+      return (
+        session && {
+          runs: session.runs,
+          next: (isRequested: boolean) => next(session, isRequested),
+        }
+      );
     };
     const restMillis = () => {
       if (isUnattended()) return unattendedRestMillis;

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sharedCommands } from "../../../../src/commands/commands.ts";
-import { isAskedByHand } from "../../../../src/commands/host/arguments.ts";
+import { isInvokedByUser } from "../../../../src/commands/host/arguments.ts";
 import { unreachable } from "../../../../src/raft/index.ts";
 import { ScriptedHost } from "../scripted-host.ts";
 import { byHand, follower, labShowing, members, type Shows } from "./lab-showing.ts";
@@ -21,7 +21,7 @@ function showing(shows: Shows, isVisible = true) {
     await Reflect.apply(commands[id], undefined, [
       given[0],
       { host, lab, panel },
-      isAskedByHand(given),
+      isInvokedByUser(given),
     ]);
   return { run, done, host, isLive };
 }

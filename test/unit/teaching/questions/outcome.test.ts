@@ -3,11 +3,11 @@ import { test } from "node:test";
 import {
   isRightAnswer,
   outcomeOf,
-  type AskedPart,
+  type PartWithAnswer,
   type Question,
 } from "../../../../src/teaching/questions/index.ts";
 
-const part: AskedPart = {
+const part: PartWithAnswer = {
   prompt: "Who?",
   picks: "many",
   options: ["n1", "n2", "n3"].map((id) => ({ id, at: null, label: id })),

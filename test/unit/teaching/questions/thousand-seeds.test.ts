@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import {
   questionKinds,
   questionOf,
-  type AskedPart,
+  type PartWithAnswer,
   type Question,
 } from "../../../../src/teaching/questions/index.ts";
 import type { Option } from "../../../../src/views/practice/index.ts";
@@ -62,7 +62,7 @@ for (const kind of questionKinds) {
       if (parts.length === 0) continue;
       const chance = meanOf(parts, ({ options }) => 1 / options.length);
       const shares = Object.entries(blindGuesses).map(([name, guess]) => {
-        const isRight = ({ options, right }: AskedPart) => right.join() === guess(options)?.id;
+        const isRight = ({ options, right }: PartWithAnswer) => right.join() === guess(options)?.id;
         return { name, share: meanOf(parts, (part) => Number(isRight(part))) };
       });
       const best = shares.reduce((one, other) => (other.share > one.share ? other : one));
@@ -73,7 +73,10 @@ for (const kind of questionKinds) {
   });
 }
 
-function meanOf(parts: readonly AskedPart[], valueOf: (part: AskedPart) => number): number {
+function meanOf(
+  parts: readonly PartWithAnswer[],
+  valueOf: (part: PartWithAnswer) => number,
+): number {
   return parts.reduce((sum, part) => sum + valueOf(part), 0) / parts.length;
 }
 

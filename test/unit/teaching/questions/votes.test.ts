@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { test } from "node:test";
 import {
   questionOf,
-  type AskedPart,
+  type PartWithAnswer,
   type Question,
 } from "../../../../src/teaching/questions/index.ts";
 import type { Board, BoardNode, Option, Spot } from "../../../../src/views/practice/index.ts";
@@ -31,7 +31,7 @@ function nodeOn({ nodes }: Board, id: string | undefined): BoardNode {
   return nodes.find((node) => node.id === id) ?? assert.fail(`${id} is not on the board`);
 }
 
-function markedNode(part: AskedPart | undefined): string {
+function markedNode(part: PartWithAnswer | undefined): string {
   const [spot] = part?.marked ?? [];
   return spot?.kind === "node" ? spot.node : assert.fail("the part marks no node");
 }

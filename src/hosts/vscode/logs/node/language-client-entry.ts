@@ -84,9 +84,9 @@ export async function startLanguageServer({
   const follower = followDisk(client, documents, channel);
   const highlighter = new Highlighter(lab, async ({ uri }, intervals) => {
     if (!client.isRunning()) return null;
-    const asked: HighlightsParameters = { uri: uri.toString(), intervals };
+    const parameters: HighlightsParameters = { uri: uri.toString(), intervals };
     return await client
-      .sendRequest<Highlights | null>(highlightsRequest, asked)
+      .sendRequest<Highlights | null>(highlightsRequest, parameters)
       .catch((error: unknown) => {
         if (client.isRunning()) channel.error(String(error));
         return null;

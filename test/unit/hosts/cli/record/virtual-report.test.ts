@@ -9,7 +9,7 @@ const seed: WholeSeed = { number: 7, faults: "own", isRace: true, identity: "k3f
 
 /** The last two lines of the report. */
 function nextStep(exitCode: number, recorded: WholeSeed | null, group?: string): string {
-  const asked = { folder: "raft", run: "3A", isRace: false, group };
+  const options = { folder: "raft", run: "3A", isRace: false, group };
   const result = {
     exitCode,
     tests: [],
@@ -28,7 +28,7 @@ function nextStep(exitCode: number, recorded: WholeSeed | null, group?: string):
     millis: 1,
     tests: [],
   };
-  return virtualText(asked, result, { seed: recorded, search, notices: [] }).trim();
+  return virtualText(options, result, { seed: recorded, search, notices: [] }).trim();
 }
 
 test("a seed that fails comes with the command that runs it again", () => {

@@ -18,7 +18,7 @@ export { refuseBusy } from "./cluster/busy.ts";
 export { meantBy, whileRunning } from "./cluster/commands.ts";
 export { isOtherRun, refuseOverOtherRun, returnToLive, shownBy } from "./cluster/live-first.ts";
 export { allNodes, isCalled, nodeItems } from "./cluster/node-choice.ts";
-export { chosenNode } from "./cluster/node-commands.ts";
+export { resolveOrPickNode } from "./cluster/node-commands.ts";
 export { isStaleLeaderIn, nodeSummary, termColourId } from "./cluster/node-summary.ts";
 export { nodesText, pickSize, sizes } from "./cluster/sizes.ts";
 export { writeFinding } from "./cluster/write-finding.ts";

@@ -29,7 +29,7 @@ export async function setSpeed(
   running: RunningCluster,
   host: Host,
 ): Promise<SpeedSet | Refused | undefined> {
-  const speed = speedArgument(raw) ?? (await chosenSpeed(running, host));
+  const speed = speedArgument(raw) ?? (await pickOrAskSpeed(running, host));
   if (speed === undefined) return undefined;
   const title = host.t("Setting the speed");
   return (await performAction(running, { kind: "setSpeed", speed }, title, host)) ?? { speed };
@@ -37,7 +37,7 @@ export async function setSpeed(
 
 const presetSpeeds: readonly number[] = [0.1, 0.25, 0.5, 1, 2, 5, 10];
 
-async function chosenSpeed(running: RunningCluster, host: Host): Promise<number | undefined> {
+async function pickOrAskSpeed(running: RunningCluster, host: Host): Promise<number | undefined> {
   const another = { label: host.t("Another Speed…"), description: "", speed: null };
   const choice = await pickSpeed(presetSpeeds, running.watch.view.speed, [another], host);
   return choice?.speed === null ? askSpeed(running, host) : choice?.speed;

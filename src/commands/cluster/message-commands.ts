@@ -37,7 +37,7 @@ function onMessage(
 ) {
   return async (raw: unknown, running: RunningCluster, host: Host, panel: Panel): Result => {
     const title = titleOf(host);
-    const message = await chosenMessage(raw, running, host, panel, title);
+    const message = await resolveOrPickMessage(raw, running, host, panel, title);
     if (typeof message !== "number") return message;
     const action = actionOn(message, raw, running);
     return (await performAction(running, action, title, host)) ?? { message };
@@ -47,7 +47,7 @@ function onMessage(
 type Result = Promise<MessageChanged | Refused | undefined>;
 
 /** The given message; else the one selected in the panel; else one that the user chooses. */
-async function chosenMessage(
+async function resolveOrPickMessage(
   raw: unknown,
   running: RunningCluster,
   host: Host,

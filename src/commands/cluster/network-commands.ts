@@ -13,7 +13,7 @@ import {
 } from "./fault-arguments.ts";
 import { linkDirections, pickLink, pickLinkDirection, type DirectedLink } from "./link-choice.ts";
 import { allNodes, nodeNamed, pickNodes } from "./node-choice.ts";
-import { chosenNode, isStillWanted } from "./node-commands.ts";
+import { isStillWanted, resolveOrPickNode } from "./node-commands.ts";
 import { performAll, type ClusterChange } from "./perform-action.ts";
 import { pickLinkFault } from "./link-fault-choice.ts";
 
@@ -54,7 +54,7 @@ export async function partition(raw: unknown, running: RunningCluster, host: Hos
 
 /** Cuts all links of a node. The other links stay as they are. */
 export async function isolateNode(raw: unknown, running: RunningCluster, host: Host): Result {
-  const node = await chosenNode(raw, running, host, {
+  const node = await resolveOrPickNode(raw, running, host, {
     title: host.t("Isolate Node"),
     among: allNodes,
     none: host.t("The cluster has no nodes."),

@@ -12,7 +12,7 @@ export async function crashNode(
   running: RunningCluster,
   host: Host,
 ): Promise<NodeChanged | Refused | undefined> {
-  const node = await chosenNode(raw, running, host, {
+  const node = await resolveOrPickNode(raw, running, host, {
     title: host.t("Crash Node"),
     among: runningNodes,
     none: host.t("No node is running. Restart one first."),
@@ -28,7 +28,7 @@ export async function restartNode(
   running: RunningCluster,
   host: Host,
 ): Promise<NodeChanged | Refused | undefined> {
-  const node = await chosenNode(raw, running, host, {
+  const node = await resolveOrPickNode(raw, running, host, {
     title: host.t("Restart Node"),
     among: crashedNodes,
     none: host.t("Every node is running. Crash one first."),
@@ -45,7 +45,7 @@ export async function crashMidWrite(
   running: RunningCluster,
   host: Host,
 ): Promise<NodeChanged | Refused | undefined> {
-  const node = await chosenNode(raw, running, host, {
+  const node = await resolveOrPickNode(raw, running, host, {
     title: host.t("Crash Node in the Middle of a Write"),
     among: runningNodes,
     none: host.t("No node is running. Restart one first."),
@@ -71,7 +71,7 @@ export async function timeOutNode(
   host: Host,
 ): Promise<NodeChanged | Refused | undefined> {
   const leader = leaderIn(running.watch.view)?.id;
-  const node = await chosenNode(raw, running, host, {
+  const node = await resolveOrPickNode(raw, running, host, {
     title: host.t("Force Election Timeout"),
     among: (other) => runningNodes(other) && other.id !== leader,
     none: host.t("No other node is running. Restart one first."),
@@ -89,7 +89,7 @@ export async function transferLeadershipCommand(
   host: Host,
 ): Promise<NodeChanged | Refused | undefined> {
   const leader = leaderIn(running.watch.view)?.id;
-  const node = await chosenNode(raw, running, host, {
+  const node = await resolveOrPickNode(raw, running, host, {
     title: host.t("Transfer Leadership"),
     among: (other) => runningNodes(other) && other.id !== leader,
     none: host.t("No other node is running. Restart one first."),
@@ -106,7 +106,7 @@ export async function takeSnapshot(
   running: RunningCluster,
   host: Host,
 ): Promise<NodeChanged | Refused | undefined> {
-  const node = await chosenNode(raw, running, host, {
+  const node = await resolveOrPickNode(raw, running, host, {
     title: host.t("Take Snapshot"),
     among: runningNodes,
     none: host.t("No node is running. Restart one first."),
@@ -136,7 +136,7 @@ interface Choice {
 }
 
 /** The given node, or one that the user chooses. */
-export async function chosenNode(
+export async function resolveOrPickNode(
   raw: unknown,
   running: RunningCluster,
   host: Host,

@@ -11,7 +11,7 @@ import type { CommandContext } from "../lab/command.ts";
 import type { ShownRun } from "../lab/open-runs.ts";
 import { addOrigin, nextBranchName, recipeAt } from "./go-on.ts";
 import { hostSimulation } from "./host-simulation.ts";
-import { chosenSimulation } from "./simulation-choices.ts";
+import { resolveSimulationOptions } from "./simulation-choices.ts";
 import { experimentAdvice } from "./start-simulation.ts";
 
 export interface Repetition {
@@ -90,7 +90,7 @@ async function optionsFor(
   host: CommandContext["host"],
 ): Promise<SimulatorOptions | undefined> {
   if (start.kind === "new") {
-    const choice = await chosenSimulation(start, host);
+    const choice = await resolveSimulationOptions(start, host);
     return typeof choice === "object" ? choice.options : undefined;
   }
   const { of: run, seq, seed } = start;

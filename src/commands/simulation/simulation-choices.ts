@@ -23,7 +23,7 @@ const loss = 0.1;
  * and for more options if they want. Returns undefined if the user cancels, and a text if a given option is
  * wrong.
  */
-export async function chosenSimulation(
+export async function resolveSimulationOptions(
   given: SimulationArgument,
   host: Host,
 ): Promise<SimulationChoice | string | undefined> {

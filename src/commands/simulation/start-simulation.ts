@@ -6,7 +6,7 @@ import type { Host } from "../host/host.ts";
 import type { CommandContext } from "../lab/command.ts";
 import { experiments } from "./experiments.ts";
 import { hostSimulation } from "./host-simulation.ts";
-import { chosenSimulation } from "./simulation-choices.ts";
+import { resolveSimulationOptions } from "./simulation-choices.ts";
 
 /** Starts a simulated cluster, on which the user can act. It stands in front of the lab's other clusters. */
 export async function startSimulation(
@@ -14,7 +14,7 @@ export async function startSimulation(
   context: CommandContext,
 ): Promise<Simulated | Refused | undefined> {
   const { host, lab, panel } = context;
-  const choice = await chosenSimulation(simulationArgument(raw), host);
+  const choice = await resolveSimulationOptions(simulationArgument(raw), host);
   if (choice === undefined) return undefined;
   if (typeof choice === "string") return host.refuse(choice);
   const { options, speed } = choice;

@@ -78,7 +78,7 @@ export function conditionText(
  * Asks the user for a condition. If a node is selected, the list offers a change of its role. `term` is the
  * newest term.
  */
-export async function chosenCondition(
+export async function pickWaitCondition(
   selected: NodeId | null,
   members: readonly Member[],
   term: Term,

@@ -1,12 +1,12 @@
 import { l10n, languages, Uri, workspace } from "vscode";
 import {
   allNodes,
-  chosenNode,
   entryArgument,
   isCalled,
   isPanelArgument,
   meantBy,
   nodeArgument,
+  resolveOrPickNode,
   type RunningCluster,
 } from "../../../commands/index.ts";
 import { logFileBeginsAfter, storedNodes } from "../../../sources/live/index.ts";
@@ -33,7 +33,7 @@ export async function openNodeFile(
   if (files === null) return refuse(l10n.t("A simulated cluster has no files."));
   const meant = meantBy(raw, context);
   if (which === "log" && nodeArgument(meant) === null) return await openLogsOfLab(raw, context);
-  const node = await chosenNode(meant, running, context.host, {
+  const node = await resolveOrPickNode(meant, running, context.host, {
     title: l10n.t("Open Node Output as a File"),
     among: allNodes,
     none: l10n.t("The cluster has no nodes."),

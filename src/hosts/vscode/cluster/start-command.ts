@@ -77,7 +77,7 @@ export async function startCluster(
     return refuseFiles(defaults, contents.problems, argument, context.channel);
   }
 
-  const choice = await chosenSize(argument, contents, elsewhere, defaults, context);
+  const choice = await resolveStartChoice(argument, contents, elsewhere, defaults, context);
   if (choice === undefined) return undefined;
   if (!sizes.includes(choice.size)) return refuse(l10n.t("A cluster has 1 to 9 nodes."));
   await context.extension.globalState.update(rememberedSize, choice.size);
@@ -211,7 +211,7 @@ interface Choice {
   readonly keepsCrashes?: boolean;
 }
 
-async function chosenSize(
+async function resolveStartChoice(
   { size, sizeIfNew, startAnew }: StartArgument,
   contents: FolderContents,
   elsewhere: readonly FoundCluster[],

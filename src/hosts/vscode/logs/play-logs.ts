@@ -38,7 +38,7 @@ export async function playLogs(
   { panel }: Pick<WindowContext, "panel">,
 ): Promise<LogsPlayed | Refused | undefined> {
   const given = uriArgument(raw);
-  const uri = given === null ? await logInFrontOrChosen() : uriOf(given);
+  const uri = given === null ? await activeLogOrPickFolder() : uriOf(given);
   if (given === null && uri === undefined) return undefined;
   if (uri === undefined) return refuse(l10n.t("Open a log first, or choose a folder with logs."));
   const name = workspace.asRelativePath(uri);
@@ -76,7 +76,7 @@ export async function playLogs(
 }
 
 /** The Explorer's menu lacks this command in a workspace without Raft files, so the palette asks for a folder. */
-async function logInFrontOrChosen(): Promise<Uri | undefined> {
+async function activeLogOrPickFolder(): Promise<Uri | undefined> {
   const inFront = uriInFront();
   const language = window.activeTextEditor?.document.languageId ?? "plaintext";
   const mayBeLog = /^(?:log|plaintext|json|csv|raft-)/.test(language);

@@ -28,7 +28,7 @@ import type { WindowContext } from "../window/window-context.ts";
 import { onPageRequest, pageStrings, panelIcon, postToPage, showPage } from "../ui/show-page.ts";
 import { fileNameOf } from "../ui/uri-of.ts";
 import { exportAnswers, exportMarks } from "./export-results.ts";
-import { chosenFileIn, SubmissionFiles } from "./submission-files.ts";
+import { pickSubmissionFile, SubmissionFiles } from "./submission-files.ts";
 
 type MarkAgain = () => Promise<ClassMarks | Refused | undefined>;
 
@@ -87,7 +87,7 @@ export class MarksPanel {
       case "look": {
         const { name } = this.#submission(request.folder) ?? {};
         if (name === undefined) return;
-        const file = await chosenFileIn(this.#stored(request.folder), name);
+        const file = await pickSubmissionFile(this.#stored(request.folder), name);
         if (file !== undefined) await this.#openFile(request.folder, file, null);
         return;
       }

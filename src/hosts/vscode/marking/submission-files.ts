@@ -58,7 +58,7 @@ export class SubmissionFiles implements Disposable {
 }
 
 /** Lets the user choose a file of a submission. */
-export async function chosenFileIn(
+export async function pickSubmissionFile(
   submission: StoredSubmission,
   name: string,
 ): Promise<string | undefined> {

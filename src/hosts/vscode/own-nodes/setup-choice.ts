@@ -11,17 +11,17 @@ import { copySample, writeNew } from "./node/new-files.ts";
 import { pythonProgram } from "./node/python-program.ts";
 import { fittingPythons } from "./python-choice.ts";
 
-type Chosen = Promise<Uri | Refused | undefined>;
+type PickResult = Promise<Uri | Refused | undefined>;
 
 interface SetupOption extends PickItem {
-  readonly choose: () => Chosen;
+  readonly choose: () => PickResult;
 }
 
 /** The search for files looks into this many folders of the workspace. */
 const maxFolders = 200;
 
 /** The file whose nodes the user wants to start. It may have been written just now. */
-export async function chosenSetupFile(isAgain: boolean, extension: ExtensionContext): Chosen {
+export async function pickSetupFile(isAgain: boolean, extension: ExtensionContext): PickResult {
   const last = lastSetupFile(extension);
   if (isAgain && last !== undefined) return last;
   const root = workspaceOnDisk();
@@ -102,7 +102,7 @@ function newSetupOptions(
 }
 
 /** Writes and shows the file. Its nodes are started only if the student has nothing to fill in. */
-async function newSetup(root: Uri, { text, advice }: SetupProposal): Chosen {
+async function newSetup(root: Uri, { text, advice }: SetupProposal): PickResult {
   const file = Uri.joinPath(root, setupName);
   await writeNew(file.fsPath, text);
   await window.showTextDocument(file, { preview: false });
@@ -112,7 +112,7 @@ async function newSetup(root: Uri, { text, advice }: SetupProposal): Chosen {
   return undefined;
 }
 
-async function newSample(root: Uri, extension: ExtensionContext): Chosen {
+async function newSample(root: Uri, extension: ExtensionContext): PickResult {
   const python = await pythonProgram();
   if (python === undefined) {
     return refuse(

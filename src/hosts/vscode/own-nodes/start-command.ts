@@ -33,7 +33,7 @@ import type { WindowContext } from "../window/window-context.ts";
 import { consentTo } from "./consent.ts";
 import { drawSeed, NodesInThread, NodesNotStarted } from "./nodes-in-thread.ts";
 import { canTryPythonUnasked, settlePython } from "./python-choice.ts";
-import { chosenSetupFile } from "./setup-choice.ts";
+import { pickSetupFile } from "./setup-choice.ts";
 
 type StartResult = Promise<OwnNodesStarted | Refused | undefined>;
 
@@ -48,7 +48,7 @@ export async function startOwnNodes(raw: unknown, context: WindowContext): Start
   if (context.lab.started.kind !== "idle") return refuseBusy(context);
   const given = fileArgument(raw);
   const isAgain = fieldsOf(raw)["isAgain"] === true;
-  const file = given === null ? await chosenSetupFile(isAgain, context.extension) : uriOf(given);
+  const file = given === null ? await pickSetupFile(isAgain, context.extension) : uriOf(given);
   if (file === undefined || "refused" in file) return file;
   // Trust is given to a workspace, and not to a file that somebody has opened beside it.
   const isInside = file.scheme === "file" && workspace.getWorkspaceFolder(file) !== undefined;

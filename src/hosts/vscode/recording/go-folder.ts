@@ -41,7 +41,7 @@ export async function chooseGoFolder(): Promise<GoChosen | Refused | undefined> 
 }
 
 /** The Go in the folder that the user has chosen; undefined if they have chosen none. */
-export async function chosenGo(): Promise<Go | Refused | undefined> {
+export async function findConfiguredGo(): Promise<Go | Refused | undefined> {
   const folder: unknown = workspace.getConfiguration().get(setting);
   if (typeof folder !== "string" || folder === "") return undefined;
   const go = await goIn(folder);

@@ -10,7 +10,7 @@ import {
 } from "../../../sources/go-tests/index.ts";
 import { choose, refuse, type Refused } from "../ui/notifications.ts";
 import { refuseUntrusted } from "../ui/trust.ts";
-import { chosenGo, offerGoFolder } from "./go-folder.ts";
+import { findConfiguredGo, offerGoFolder } from "./go-folder.ts";
 import type { StudentLab } from "./labs.ts";
 
 /** Saves the open files of a lab and finds Go for its tests, or says why the tests cannot run. */
@@ -24,7 +24,7 @@ export async function readyFor(
   }
   // The lab's go.mod may have changed since the lab was found.
   const lab = { ...known, ...(await findLab(known.folder)) };
-  const chosen = await chosenGo();
+  const chosen = await findConfiguredGo();
   if (chosen !== undefined && "refused" in chosen) return chosen;
   const found = await goFor(lab, chosen?.path ?? namedTool(lab.uri, "go", "goroot"));
   if (found.kind !== "found") return refuseFor(found, lab);

@@ -32,7 +32,7 @@ import { findLabs, obstacleText, type StudentLab } from "./labs.ts";
 import { Problems } from "./problems.ts";
 import { seedNamed } from "./search-choice.ts";
 import { showFinding } from "./show-finding.ts";
-import { chosenLab, chosenTests, folderNamed, testsNamed } from "./test-choice.ts";
+import { folderNamed, promptForLab, promptForTests, testsNamed } from "./test-choice.ts";
 import { TestRuns, type RecordingContext, type TestsEnded } from "./test-runs.ts";
 import { TestTree, type LabTest } from "./test-tree.ts";
 import { offerSearch } from "./virtual-result.ts";
@@ -136,7 +136,7 @@ export class Recordings implements Disposable {
     const named = testsNamed({ folder }, this.tests);
     if (named?.length === 0)
       return refuse(l10n.t("This folder contains no tests of the Raft lab."));
-    const lab = await chosenLab(named ?? this.tests, l10n.t("Check My Lab"));
+    const lab = await promptForLab(named ?? this.tests, l10n.t("Check My Lab"));
     if (lab === undefined) return undefined;
     return await (isShown === true ? this.#checks.showResult(lab) : this.#checks.check(lab, mode));
   }
@@ -246,7 +246,7 @@ export class Recordings implements Disposable {
     const obstacle = await this.#lookFor(raw);
     if (obstacle !== undefined) return refuse(obstacle);
     const named = testsNamed(raw, among());
-    const tests = named ?? (await chosenTests(this.tests, title));
+    const tests = named ?? (await promptForTests(this.tests, title));
     if (tests === undefined) return undefined;
     const [first, ...others] = tests;
     if (first === undefined) return refuse(l10n.t("The lab has no test or part with this name."));

@@ -9,7 +9,7 @@ const maxMinutes = 24 * 60;
 const maxTimes = 100_000;
 
 /** Asks the user how often or how long to repeat a test. Returns undefined if the user cancels. */
-export async function chosenRepeat(): Promise<Repeat | Refused | undefined> {
+export async function promptForRepeat(): Promise<Repeat | Refused | undefined> {
   const items = [
     ...[20, 100, 500].map((times) => timesItem(times)),
     ...[10, 60].map((minutes) => minutesItem(minutes)),

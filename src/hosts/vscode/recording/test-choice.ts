@@ -12,7 +12,7 @@ interface TestsItem extends PickItem {
 }
 
 /** Asks the user for one test, for all tests of a part, or for all tests of a lab. */
-export async function chosenTests(
+export async function promptForTests(
   all: readonly LabTest[],
   title: string,
 ): Promise<readonly LabTest[] | undefined> {
@@ -22,7 +22,7 @@ export async function chosenTests(
 }
 
 /** The lab of these tests. If they are of several labs, the user is asked. */
-export async function chosenLab(
+export async function promptForLab(
   tests: readonly LabTest[],
   title: string,
 ): Promise<StudentLab | undefined> {

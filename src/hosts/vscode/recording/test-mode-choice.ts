@@ -3,7 +3,7 @@ import { fieldsOf } from "../../../commands/index.ts";
 import { pickOne } from "../ui/ask.ts";
 import type { GoLab, Repeat, Search, Seed } from "../../../sources/go-tests/index.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
-import { chosenRepeat, repeatNamed } from "./repeat-choice.ts";
+import { promptForRepeat, repeatNamed } from "./repeat-choice.ts";
 import { defaultSearchOptions, searchNamed } from "./search-choice.ts";
 
 /** How to run a test: with or without the race detector; once, repeatedly, or in virtual time. */
@@ -80,7 +80,7 @@ export async function promptForTestMode(
 
 /** Asks the user how often or how long to repeat a test until it fails. */
 async function askedMode(isRace: boolean): Promise<TestMode | Refused | undefined> {
-  const repeat = await chosenRepeat();
+  const repeat = await promptForRepeat();
   return repeat === undefined || "refused" in repeat ? repeat : { isRace, repeat };
 }
 

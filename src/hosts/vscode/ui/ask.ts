@@ -30,7 +30,7 @@ export function pickOne<Item extends PickItem>(
   pick.matchOnDescription = true;
   const active = pick.items.find(({ item }) => item === options.active);
   if (active !== undefined) pick.activeItems = [active];
-  return chosen(pick);
+  return showSinglePick(pick);
 }
 
 /** Lets the user tick several items, or none. */
@@ -63,7 +63,7 @@ export function pickOrType<Item extends PickItem>(
     const isKnown = text === "" || items.some(({ label }) => label === text);
     pick.items = isKnown ? known : [shown(typed(text)), ...known];
   });
-  return chosen(pick);
+  return showSinglePick(pick);
 }
 
 /** An item as VS Code gets it, together with the original item. */
@@ -83,7 +83,7 @@ function shown<Item extends PickItem>(item: Item): Shown<Item> {
 }
 
 /** Shows the list and returns the chosen item, or undefined if the user closes the list. */
-function chosen<Item>(pick: QuickPick<Shown<Item>>): Promise<Item | undefined> {
+function showSinglePick<Item>(pick: QuickPick<Shown<Item>>): Promise<Item | undefined> {
   return accepted(pick, () => pick.selectedItems[0]?.item);
 }
 

@@ -60,7 +60,7 @@ export class PrintFeed {
   /** The prints around the moment `seq`. */
   picture(seq: number, events: ListedEvents): PrintsPicture {
     const choice = this.#choice;
-    const prints = this.#chosen();
+    const prints = this.#filteredPrints();
     const now = printedBy(prints, seq);
     const lines = choice.isAlone
       ? prints
@@ -119,7 +119,7 @@ export class PrintFeed {
     });
   }
 
-  #chosen(): readonly Print[] {
+  #filteredPrints(): readonly Print[] {
     const { prints, start, count } = this.#history;
     const { node, filter } = this.#choice;
     const all = node === null ? prints.all : (prints.byNode.get(node) ?? []);

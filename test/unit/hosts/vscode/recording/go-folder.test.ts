@@ -8,7 +8,7 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
 const vscode = await import("vscode");
-const { chooseGoFolder, chosenGo } =
+const { chooseGoFolder, findConfiguredGo } =
   await import("../../../../../src/hosts/vscode/recording/go-folder.ts");
 
 const skip = process.platform === "win32" && "the stand-in for Go is a script of a shell";
@@ -42,7 +42,7 @@ test("a folder with a Go, or its bin, takes the place of the last choice", { ski
     const { told } = windowWith({ stored: root, picked });
     assert.deepEqual(await chooseGoFolder(), { folder: picked, version: "1.24.2" });
     assert.match(told(), /^Your tests now run with Go 1\.24\.2\./);
-    assert.deepEqual(await chosenGo(), { path: join(bin, "go"), version: "1.24.2" });
+    assert.deepEqual(await findConfiguredGo(), { path: join(bin, "go"), version: "1.24.2" });
   }
 });
 
@@ -68,9 +68,9 @@ test("no Go is chosen in a workspace that is not trusted", async () => {
 test("a setting that names no Go, or is no full path, is refused; an empty one is no choice", async () => {
   for (const stored of [root, relative(homedir(), folder)]) {
     const { told } = windowWith({ stored });
-    await chosenGo();
+    await findConfiguredGo();
     assert.match(told(), /clear the setting .* \| Choose Go's Folder \| Open Settings$/);
   }
   const { told } = windowWith({});
-  assert.deepEqual([await chosenGo(), told()], [undefined, ""]);
+  assert.deepEqual([await findConfiguredGo(), told()], [undefined, ""]);
 });

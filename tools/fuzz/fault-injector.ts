@@ -2,7 +2,7 @@ import type { Action } from "../../src/cluster/index.ts";
 import { configurationAt, membersIn, type Millis, type NodeId } from "../../src/raft/index.ts";
 import type { RandomGenerator, Simulator } from "../../src/sources/simulator/index.ts";
 import type { ActionId } from "../../src/trace/index.ts";
-import type { Storm } from "./climate.ts";
+import type { Storm } from "./fuzz-config.ts";
 import type { FaultName } from "./fault-counts.ts";
 import { drawPartition, shuffled, type Partition, type Shape } from "./partition.ts";
 

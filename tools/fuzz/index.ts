@@ -1,5 +1,5 @@
 export { checkClientHistory, ClientHistory } from "./client-history.ts";
-export { drawClimate, profiles, type Climate, type Profile, type Storm } from "./climate.ts";
+export { drawClimate, profiles, type FuzzConfig, type Profile, type Storm } from "./fuzz-config.ts";
 export { FaultCounter, faultNames, noFaults, type FaultCounts } from "./fault-counts.ts";
 export { figuresLine, type Figures } from "./figures.ts";
 export {

@@ -13,7 +13,7 @@ import { fairWeather, RandomGenerator, Simulator } from "../../src/sources/simul
 import type { ActionId, TraceEvent } from "../../src/trace/index.ts";
 import type { Operation } from "../../src/rules/linearizability/index.ts";
 import { Clients } from "./clients.ts";
-import { drawClimate, type Profile, type Storm } from "./climate.ts";
+import { drawClimate, type Profile, type Storm } from "./fuzz-config.ts";
 import { FaultCounter, type FaultCounts } from "./fault-counts.ts";
 import type { Shape } from "./partition.ts";
 import { FaultInjector } from "./fault-injector.ts";

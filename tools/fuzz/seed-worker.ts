@@ -10,7 +10,7 @@ import { encodeEvent, traceText, type TraceEvent } from "../../src/trace/index.t
 import { encodeOperation } from "./history.ts";
 import { runSeed } from "./run-seed.ts";
 import { nothing, sumOf, totalsOf, type Totals } from "./totals.ts";
-import type { Profile } from "./climate.ts";
+import type { Profile } from "./fuzz-config.ts";
 
 /** Some seeds to run. */
 export interface Task {

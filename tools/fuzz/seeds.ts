@@ -15,7 +15,7 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { Worker } from "node:worker_threads";
-import { profiles, type Profile } from "./climate.ts";
+import { profiles, type Profile } from "./fuzz-config.ts";
 import { faultNames } from "./fault-counts.ts";
 import { figuresLine, type Figures } from "./figures.ts";
 import { shapes } from "./partition.ts";

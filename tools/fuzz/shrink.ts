@@ -10,7 +10,7 @@ import { writeFile } from "node:fs/promises";
 import { parseArgs } from "node:util";
 import { checks } from "../../src/rules/checks/index.ts";
 import { rules, unreachable } from "../../src/raft/index.ts";
-import { profiles } from "./climate.ts";
+import { profiles } from "./fuzz-config.ts";
 import { figuresLine, type Figures } from "./figures.ts";
 import type { Progress } from "./shrink/cutter.ts";
 import { shrinkSeed, type Failing, type Shrunk } from "./shrink/shrink-seed.ts";

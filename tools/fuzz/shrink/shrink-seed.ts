@@ -1,7 +1,7 @@
 import { paperOnly, type RuleId } from "../../../src/raft/index.ts";
 import type { Finding } from "../../../src/rules/index.ts";
 import type { TraceEvent } from "../../../src/trace/index.ts";
-import { drawClimate, type Profile } from "../climate.ts";
+import { drawClimate, type Profile } from "../fuzz-config.ts";
 import { runSeed } from "../run-seed.ts";
 import { Cutter, type Progress } from "./cutter.ts";
 import { Lookout } from "./lookout.ts";

@@ -57,10 +57,10 @@ function resultOf(result: Shrunk): string {
   }
 }
 
-function tell({ nodes, deeds, plays }: Progress): void {
+function tell({ nodes, stimuli, plays }: Progress): void {
   if (performance.now() - lastTold < 1000) return;
   lastTold = performance.now();
-  console.error(`seed ${seed}: ${nodes} nodes and ${deeds} steps are left after ${plays} runs`);
+  console.error(`seed ${seed}: ${nodes} nodes and ${stimuli} steps are left after ${plays} runs`);
 }
 
 interface Options {

@@ -87,9 +87,9 @@ const toldLimit = 8;
 export function violationText(key: string, operations: readonly Operation[]): string {
   const deeds = operations.slice(0, toldLimit).map((operation, i) => {
     const before = operations[i - 1];
-    if (before === undefined) return deedOf(operation);
+    if (before === undefined) return describeOperation(operation);
     const isAfter = before.ret === null || before.ret < operation.call;
-    return `${isAfter ? "then" : "meanwhile"} ${deedOf(operation)}`;
+    return `${isAfter ? "then" : "meanwhile"} ${describeOperation(operation)}`;
   });
   const more = operations.length - deeds.length;
   if (more > 0) deeds.push(`and ${more} more`);
@@ -97,7 +97,7 @@ export function violationText(key: string, operations: readonly Operation[]): st
   return `${what} explains the replies to clients about ${shortText(key)}: ${deeds.join(", ")}.`;
 }
 
-function deedOf(operation: Operation): string {
+function describeOperation(operation: Operation): string {
   const { client, op, value, ret, result } = operation;
   const unknown = ret === null ? ", without a reply" : "";
   switch (op) {

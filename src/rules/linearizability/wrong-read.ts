@@ -35,7 +35,9 @@ export function wrongReadOf(
   const last = answered.findLast((each) => reads.includes(each) || valueNeeded(each) !== undefined);
   invariant(last !== undefined, "writes alone always have an order");
   const listed = answered.slice(-listedLimit);
-  const responses = listed.map((each) => `${nameOf(each.node)} ${deedOf(each)} ${timeOf(each)}`);
+  const responses = listed.map(
+    (each) => `${nameOf(each.node)} ${describeOperation(each)} ${timeOf(each)}`,
+  );
   return {
     text: `no order of the writes explains the replies for the key ${quoted(last.question.key)}: ${responses.join("; ")}`,
     at: last.response.at,
@@ -76,7 +78,7 @@ function staleText(read: Answered, newer: Answered, nameOf: NameOf, hasLed: bool
   return `${reader} answered a read of the key ${quoted(read.question.key)} with ${got} ${timeOf(read)}. Before that read began, ${other} had ${did} the newer value ${quoted(valueOf(newer) ?? "")}, ${timeOf(newer)}. ${why}`;
 }
 
-function deedOf(exchange: Answered): string {
+function describeOperation(exchange: Answered): string {
   const [value, needed] = [valueOf(exchange), valueNeeded(exchange)];
   if (needed !== undefined) {
     return value === null

@@ -102,7 +102,7 @@ export class GameChronicle {
   /** The entries that were in a majority of the logs at some moment. */
   readonly onMajority: PlacedEntry[] = [];
   /** Who has led, voted and committed, as texts. Checks remember this after the nodes have forgotten it. */
-  readonly deeds = new Set<string>();
+  readonly pastFacts = new Set<string>();
   /** The first case of each kind. */
   confirmedDeleted: Deletion | undefined;
   majorityDeleted: Deletion | undefined;
@@ -169,13 +169,15 @@ export class GameChronicle {
       case "applied":
         return this.#noteApplied(event);
       case "roleChanged":
-        if (event.role === "leader") this.deeds.add(`${event.node} led ${event.term}`);
+        if (event.role === "leader") this.pastFacts.add(`${event.node} led ${event.term}`);
         return;
       case "voted":
-        this.deeds.add(`${event.node} chose ${event.candidate} in ${event.term}`);
+        this.pastFacts.add(`${event.node} chose ${event.candidate} in ${event.term}`);
         return;
       case "committed":
-        this.deeds.add(`${event.index} of ${entryAt(this.#logOf(event.node), event.index)?.term}`);
+        this.pastFacts.add(
+          `${event.index} of ${entryAt(this.#logOf(event.node), event.index)?.term}`,
+        );
         return this.#noteCommitted(event);
       default:
         return;

@@ -48,7 +48,7 @@ export function pastKey(condition: WinCondition, chronicle: GameChronicle): stri
         .toSorted()
         .join();
     case "breaks":
-      return [...chronicle.deeds].toSorted().join();
+      return [...chronicle.pastFacts].toSorted().join();
     case "confirmedLost":
       return chronicle.confirmed.map(({ toldIn }) => toldIn).join();
     default:

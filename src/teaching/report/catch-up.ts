@@ -11,7 +11,7 @@ import {
   isUnbroken,
   restartAfter,
   successionToTell,
-  type Deed,
+  type NodeMoment,
   type ReportDetails,
 } from "./report-details.ts";
 
@@ -68,8 +68,8 @@ export function catchUpSection(telling: Telling): Section {
 }
 
 /** If the node starts with the whole cluster, the moment at which the last node has started. */
-function allStartedAt({ part, seq }: Deed, { starts }: ReportDetails): number {
-  const isLast = (each: Deed) =>
+function allStartedAt({ part, seq }: NodeMoment, { starts }: ReportDetails): number {
+  const isLast = (each: NodeMoment) =>
     each.part === part && part.history.moment(each.seq).view.nodes.size >= part.members.length;
   return Math.max(seq, (part.from === 0 ? starts.find(isLast)?.seq : 0) ?? 0);
 }
@@ -88,7 +88,7 @@ function stillDownSection({ details, format: { t, nameOf } }: Telling): Section 
 
 /** A node that restarts without some of the committed entries. */
 interface Return {
-  readonly restart: Deed;
+  readonly restart: NodeMoment;
   /** The last entry that was committed when the node restarted. */
   readonly goal: KnownCommit;
 }
@@ -143,7 +143,7 @@ function partsFrom(first: ToldPart, { parts }: ReportDetails): readonly ToldPart
 }
 
 /** Whether a node starts for the first time, after it was added to the cluster. */
-function isNewcomer({ node, part, seq }: Deed): boolean {
+function isNewcomer({ node, part, seq }: NodeMoment): boolean {
   const isAdded = part.history.newcomer(node) !== undefined;
   return isAdded && !part.history.moment(seq - 1).view.nodes.has(node);
 }
@@ -187,7 +187,7 @@ function stepsOf(found: Return, details: ReportDetails, format: FormatContext) {
     // Requests that were sent before the leader knew only repeat what the table has shown.
     const text =
       message === undefined
-        ? deedText(event, format)
+        ? nodeActionText(event, format)
         : end
           ? undefined
           : receivedText(message, format);
@@ -218,7 +218,7 @@ function receivedText(message: Message, { t, nameOf }: FormatContext): string | 
   );
 }
 
-function deedText(event: TraceEvent, { t, nameOf }: FormatContext): string | undefined {
+function nodeActionText(event: TraceEvent, { t, nameOf }: FormatContext): string | undefined {
   const name = event.node === null ? "" : nameOf(event.node);
   switch (event.kind) {
     case "termChanged":

@@ -26,7 +26,7 @@ import {
 import { connectedComponents } from "./reach.ts";
 
 /** Something that happened at a node; `seq` is the first moment that shows it. */
-export interface Deed extends PartMoment {
+export interface NodeMoment extends PartMoment {
   readonly node: NodeId;
   readonly time: Millis;
 }
@@ -34,11 +34,11 @@ export interface Deed extends PartMoment {
 /** The election of one term: its candidates and its winner. */
 export interface Election {
   readonly term: Term;
-  readonly candidates: readonly Deed[];
+  readonly candidates: readonly NodeMoment[];
   /** The nodes whose votes the winner had when it became leader. The winner itself comes first. */
   readonly votes: readonly NodeId[];
   /** Null if no candidate won. */
-  readonly leader: Deed | null;
+  readonly leader: NodeMoment | null;
   /** The number of gaps before the last part in which the winner is known to be the newest leader. */
   readonly gaps: number;
 }
@@ -46,13 +46,13 @@ export interface Election {
 /** Candidates of one term and one run that are part of no `Election`. */
 export interface OtherElection {
   readonly term: Term;
-  readonly candidates: readonly Deed[];
+  readonly candidates: readonly NodeMoment[];
   /** True if these candidates surely lost. If false, a gap may hide a winner. */
   readonly isLost: boolean;
 }
 
 /** A node went down. */
-export interface Fall extends Deed {
+export interface Fall extends NodeMoment {
   readonly wasLeader: boolean;
   /** The term of the node, if it was leader. */
   readonly term: Term | undefined;
@@ -86,7 +86,7 @@ export interface ReportDetails extends Pick<ToldPart, "history" | "from" | "to">
   readonly attempts: readonly OtherElection[];
   readonly falls: readonly Fall[];
   /** Each start of a node, in order. */
-  readonly starts: readonly Deed[];
+  readonly starts: readonly NodeMoment[];
   /** Faults, restarts and changes of the members, in order. */
   readonly incidents: readonly Incident[];
   /** A moment at which the network is in several parts; null if it never is. */
@@ -133,10 +133,10 @@ function testToTell({ timeline, findings, start }: History): Chapter | undefined
 
 /** An election whose events are still being read. */
 interface Contest {
-  candidates: Deed[];
+  candidates: NodeMoment[];
   /** The votes that have arrived at their candidates. */
   readonly grants: { readonly voter: NodeId; readonly candidate: NodeId }[];
-  leader: Deed | null;
+  leader: NodeMoment | null;
   votes: readonly NodeId[];
   gaps: number;
 }
@@ -147,11 +147,11 @@ class Reader {
   /** The term in which each node last became leader. */
   readonly #led = new Map<NodeId, Term>();
   /** Each time that a node became a candidate, by term. */
-  readonly #candidacies = new Map<Term, Deed[]>();
+  readonly #candidacies = new Map<Term, NodeMoment[]>();
   /** For a term that certainly had no leader in an earlier gap: the number of those gaps. */
   readonly #openAfter = new Map<Term, number>();
   readonly #falls: Fall[] = [];
-  readonly #starts: Deed[] = [];
+  readonly #starts: NodeMoment[] = [];
   readonly #incidents: Incident[] = [];
   readonly #installed = new Map<NodeId, LogIndex>();
   readonly #applied = new Map<NodeId, LogIndex>();
@@ -237,7 +237,7 @@ class Reader {
     });
     const inElections = new Set(elections.flatMap(({ candidates }) => candidates));
     const attempts = [...this.#candidacies].flatMap(([term, deeds]) => {
-      const others = deeds.filter((deed) => !inElections.has(deed));
+      const others = deeds.filter((nodeMoment) => !inElections.has(nodeMoment));
       const winner = this.#elections.get(term)?.leader?.node;
       // If a gap lies within the winner's election, its own candidacy is left over, too.
       const losers = others.filter(({ node }) => node !== winner);
@@ -264,20 +264,20 @@ class Reader {
       return;
     }
     if (isKeptDown(this.#part.history, event)) return this.#keepDown(event.node, event);
-    const deed = { node: event.node, time: event.time, seq: event.seq + 1, part: this.#part };
+    const nodeMoment = { node: event.node, time: event.time, seq: event.seq + 1, part: this.#part };
     switch (event.kind) {
       case "received":
         this.#onReceived(event.id);
         return;
       case "roleChanged":
         this.#roles.set(event.node, event.role);
-        if (event.role === "candidate") this.#stand(event.term, deed);
-        if (event.role === "leader") this.#elect(event.term, deed);
+        if (event.role === "candidate") this.#stand(event.term, nodeMoment);
+        if (event.role === "leader") this.#elect(event.term, nodeMoment);
         return;
       case "voted":
         // If a candidate of another program starts its next election, only its vote shows that.
         if (event.candidate === event.node && this.#roles.get(event.node) === "candidate")
-          this.#stand(event.term, deed);
+          this.#stand(event.term, nodeMoment);
         return;
       case "crashed":
       case "failed": {
@@ -285,14 +285,14 @@ class Reader {
         const failure = event.kind === "failed" ? event.failure : null;
         const term = wasLeader ? this.#led.get(event.node) : undefined;
         const isScriptEnd = event.action === scriptEndAction;
-        this.#falls.push({ ...deed, wasLeader, term, failure, isScriptEnd });
+        this.#falls.push({ ...nodeMoment, wasLeader, term, failure, isScriptEnd });
         this.#roles.set(event.node, "follower");
         this.#tell(event);
         return;
       }
       case "started":
       case "appeared":
-        if (event.kind === "started") this.#starts.push(deed);
+        if (event.kind === "started") this.#starts.push(nodeMoment);
         // The first start of a node is no incident. Only a restart is one.
         if (this.#roles.has(event.node)) this.#tell(event);
         this.#roles.set(event.node, "follower");
@@ -348,7 +348,7 @@ class Reader {
   }
 
   /** A node that was down may stand in a term that the others have long left. It was no rival then. */
-  #stand(term: Term, candidate: Deed): void {
+  #stand(term: Term, candidate: NodeMoment): void {
     const earlier = this.#candidacies.get(term) ?? [];
     if (earlier.some(({ node }) => node === candidate.node)) return;
     this.#candidacies.set(term, [...earlier, candidate]);
@@ -357,7 +357,7 @@ class Reader {
     if (gaps > 0 && isNewToMajority(term, candidate)) this.#openAfter.set(term, gaps);
   }
 
-  #elect(term: Term, leader: Deed): void {
+  #elect(term: Term, leader: NodeMoment): void {
     const election = this.#election(term);
     const { part } = leader;
     this.#led.set(leader.node, term);
@@ -422,7 +422,7 @@ export function wonElections({ elections }: ReportDetails): readonly Won[] {
 }
 
 export interface Won extends Election {
-  readonly leader: Deed;
+  readonly leader: NodeMoment;
 }
 
 /** Whether two parts are of the same run, and nothing is missing between them. */
@@ -489,7 +489,7 @@ export function fallWithoutHeir(details: ReportDetails): Fall | undefined {
 }
 
 /** The first start of a node after it went down. */
-export function restartAfter(fall: Fall, { starts }: ReportDetails): Deed | undefined {
+export function restartAfter(fall: Fall, { starts }: ReportDetails): NodeMoment | undefined {
   return starts.find(
     (each) => each.node === fall.node && momentSortKey(each) > momentSortKey(fall),
   );

@@ -34,8 +34,8 @@ import {
   settledAt,
   successionToTell,
   wonElections,
-  type Deed,
   type Incident,
+  type NodeMoment,
   type ReportDetails,
   type Succession,
   type Won,
@@ -146,7 +146,7 @@ export function clusterFigure(telling: Telling, { part, seq }: PartMoment): Figu
 function electionFigures(
   telling: Telling,
   won: Won,
-  start: Deed = won.candidates[0] ?? won.leader,
+  start: NodeMoment = won.candidates[0] ?? won.leader,
   captionOf = ({ from }: PictureSpan) => electionText(electionSince(from, won), telling.format),
 ): readonly Figure[] {
   if (leadsAlready(won)) return [clusterFigure(telling, won.leader)];
@@ -342,12 +342,17 @@ export function outputSection(
 const maxReasons = 6;
 
 /** Explains why nodes became candidates between two leaders, and why the new leader won. */
-function whyTexts({ details, format }: Telling, from: Deed, to: Deed): readonly string[] {
+function whyTexts(
+  { details, format }: Telling,
+  from: NodeMoment,
+  to: NodeMoment,
+): readonly string[] {
   const deeds = details.elections
     .flatMap(({ candidates, leader }) => [...candidates, ...(leader === null ? [] : [leader])])
     .filter(
-      (deed) =>
-        momentSortKey(deed) > momentSortKey(from) && momentSortKey(deed) <= momentSortKey(to),
+      (nodeMoment) =>
+        momentSortKey(nodeMoment) > momentSortKey(from) &&
+        momentSortKey(nodeMoment) <= momentSortKey(to),
     )
     .toSorted((one, other) => momentSortKey(one) - momentSortKey(other));
   const shown =
@@ -459,7 +464,7 @@ export function leftOutSection(texts: readonly string[], { t }: FormatContext): 
 
 export function reportSpanOf(
   history: History,
-  { time }: Pick<Deed, "time">,
+  { time }: Pick<NodeMoment, "time">,
   until: number,
 ): PictureSpan {
   const to = history.timeAt(until);

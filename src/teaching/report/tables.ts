@@ -66,10 +66,10 @@ export function electionsTable(
     }),
   ]
     .flatMap((each) => {
-      const deed = each.leader ?? each.candidates[0];
-      return deed === undefined ? [] : [{ ...each, deed }];
+      const nodeMoment = each.leader ?? each.candidates[0];
+      return nodeMoment === undefined ? [] : [{ ...each, nodeMoment }];
     })
-    .toSorted((one, other) => momentSortKey(one.deed) - momentSortKey(other.deed));
+    .toSorted((one, other) => momentSortKey(one.nodeMoment) - momentSortKey(other.nodeMoment));
   // If there are too many elections, only those with a winner are shown.
   const won = held.filter(({ leader }) => leader !== null);
   const told = held.length <= maxRows ? held : won.slice(-maxRows);
@@ -88,7 +88,7 @@ export function electionsTable(
       ],
       rows: told.map((election) => electionRow(election, election.without, format)),
     },
-    told.map(({ deed }) => deed.part),
+    told.map(({ nodeMoment }) => nodeMoment.part),
     format,
   );
   if (told.length === held.length) return [table];

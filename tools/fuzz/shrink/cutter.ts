@@ -4,21 +4,21 @@ import { schedulesOfFewer } from "./fewer-nodes.ts";
 import { plainerWorlds } from "./plainer-worlds.ts";
 import { play } from "./play.ts";
 import { reduce } from "./reduce.ts";
-import { deedsOf } from "./schedule-of.ts";
-import type { Deed, Schedule } from "./schedule.ts";
+import { extractStimuli } from "./schedule-of.ts";
+import type { Schedule, Stimulus } from "./schedule.ts";
 
 /** How much of a schedule is left, and after how many runs. */
 export interface Progress {
   readonly nodes: number;
-  readonly deeds: number;
+  readonly stimuli: number;
   readonly plays: number;
 }
 
 /**
- * The cutter first tries to leave out all deeds of one of these kinds at once. Some kinds hardly
- * ever matter. Without others, many more deeds lose their meaning.
+ * The cutter first tries to leave out all stimuli of one of these kinds at once. Some kinds hardly
+ * ever matter. Without others, many more stimuli lose their meaning.
  */
-const kinds: readonly Deed["kind"][] = [
+const kinds: readonly Stimulus["kind"][] = [
   "wait",
   "read",
   "transfer",
@@ -32,7 +32,7 @@ const kinds: readonly Deed["kind"][] = [
 /** The cutter stops after this many simulated events, which take some ten seconds. */
 const maxEvents = 3_000_000;
 
-/** Removes from a schedule the deeds, nodes and settings that its finding does not need. */
+/** Removes from a schedule the stimuli, nodes and settings that its finding does not need. */
 export class Cutter {
   readonly #wanted: Finding;
   readonly #tell: (progress: Progress) => void;
@@ -67,40 +67,40 @@ export class Cutter {
       this.#leaveOutKinds();
       this.#plainWorld();
       this.#leaveOutNodes();
-      reduce(this.#best.deeds, (deeds) =>
-        this.#leads({ ...this.#best, deeds }) ? this.#best.deeds : null,
+      reduce(this.#best.stimuli, (stimuli) =>
+        this.#leads({ ...this.#best, stimuli }) ? this.#best.stimuli : null,
       );
     }
   }
 
   /**
-   * Plays the schedule. If it leads to the finding, keeps the deeds that had an effect as the new
+   * Plays the schedule. If it leads to the finding, keeps the stimuli that had an effect as the new
    * best.
    */
   #leads(schedule: Schedule): boolean {
     if (this.#events > maxEvents) return false;
-    const { finding, deeds, events } = play(schedule, this.#wanted);
+    const { finding, stimuli, events } = play(schedule, this.#wanted);
     this.#events += events;
     this.#plays++;
-    if (finding !== null) this.#best = { world: schedule.world, deeds };
-    const { world, deeds: left } = this.#best;
-    this.#tell({ nodes: world.size, deeds: left.length, plays: this.#plays });
+    if (finding !== null) this.#best = { world: schedule.world, stimuli };
+    const { world, stimuli: left } = this.#best;
+    this.#tell({ nodes: world.size, stimuli: left.length, plays: this.#plays });
     return finding !== null;
   }
 
   #leaveOutKinds(): void {
     for (const kind of kinds) {
-      const { world, deeds } = this.#best;
-      const left = deeds.filter((deed) => deed.kind !== kind);
-      if (left.length < deeds.length) this.#leads({ world, deeds: left });
+      const { world, stimuli } = this.#best;
+      const left = stimuli.filter((stimulus) => stimulus.kind !== kind);
+      if (left.length < stimuli.length) this.#leads({ world, stimuli: left });
     }
   }
 
   #plainWorld(): void {
     for (const plainer of plainerWorlds) {
-      const { world, deeds } = this.#best;
+      const { world, stimuli } = this.#best;
       const next = plainer(world);
-      if (JSON.stringify(next) !== JSON.stringify(world)) this.#leads({ world: next, deeds });
+      if (JSON.stringify(next) !== JSON.stringify(world)) this.#leads({ world: next, stimuli });
     }
   }
 
@@ -110,7 +110,7 @@ export class Cutter {
     if (snapshots === undefined) return false;
     const trace: TraceEvent[] = [];
     play(this.#best, this.#wanted, (event) => trace.push(event));
-    return this.#leads({ world, deeds: deedsOf(trace, true) });
+    return this.#leads({ world, stimuli: extractStimuli(trace, true) });
   }
 
   #leaveOutNodes(): void {

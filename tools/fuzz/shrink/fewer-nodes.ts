@@ -1,5 +1,5 @@
 import type { NodeId } from "../../../src/raft/index.ts";
-import type { Deed, Schedule } from "./schedule.ts";
+import type { Schedule, Stimulus } from "./schedule.ts";
 
 /** The schedules that remain without one of the first nodes, and then those without two. */
 export function* schedulesOfFewer(schedule: Schedule): Generator<Schedule> {
@@ -17,36 +17,36 @@ export function* schedulesOfFewer(schedule: Schedule): Generator<Schedule> {
 }
 
 /** Leaves out one node. Renames the nodes after it, because nodes are called n1, n2 and so on. */
-function withoutNode({ world, deeds }: Schedule, gone: number): Schedule {
+function withoutNode({ world, stimuli }: Schedule, gone: number): Schedule {
   const newName = (node: NodeId): NodeId => {
     const number = Number(node.slice(1));
     return number > gone ? `n${number - 1}` : node;
   };
-  const left = deeds.filter((deed) => !nodesOf(deed).includes(`n${gone}`));
+  const left = stimuli.filter((stimulus) => !nodesOf(stimulus).includes(`n${gone}`));
   return {
     world: { ...world, size: world.size - 1 },
-    deeds: left.map((deed) => renamed(deed, newName)),
+    stimuli: left.map((stimulus) => renamed(stimulus, newName)),
   };
 }
 
-function nodesOf(deed: Deed): readonly NodeId[] {
+function nodesOf(stimulus: Stimulus): readonly NodeId[] {
   return [
-    ...("node" in deed ? [deed.node] : []),
-    ...("from" in deed ? [deed.from] : []),
-    ...("to" in deed ? [deed.to] : []),
+    ...("node" in stimulus ? [stimulus.node] : []),
+    ...("from" in stimulus ? [stimulus.from] : []),
+    ...("to" in stimulus ? [stimulus.to] : []),
   ];
 }
 
-function renamed(deed: Deed, newName: (node: NodeId) => NodeId): Deed {
-  switch (deed.kind) {
+function renamed(stimulus: Stimulus, newName: (node: NodeId) => NodeId): Stimulus {
+  switch (stimulus.kind) {
     case "deliver":
-      return { ...deed, from: newName(deed.from), to: newName(deed.to) };
+      return { ...stimulus, from: newName(stimulus.from), to: newName(stimulus.to) };
     case "transfer":
-      return { ...deed, to: newName(deed.to) };
+      return { ...stimulus, to: newName(stimulus.to) };
     case "wait":
     case "add":
-      return deed;
+      return stimulus;
     default:
-      return { ...deed, node: newName(deed.node) };
+      return { ...stimulus, node: newName(stimulus.node) };
   }
 }

@@ -1,43 +1,47 @@
 import { unreachable } from "../../../src/raft/index.ts";
 import type { Line } from "./line.ts";
-import type { Deed } from "./schedule.ts";
+import type { Stimulus } from "./schedule.ts";
 
-/** Writes the deeds in the language of scenarios, one line for each deed. */
-export function linesOf(deeds: readonly Deed[]): readonly Line[] {
+/** Writes the stimuli in the language of scenarios, one line for each stimulus. */
+export function linesOf(stimuli: readonly Stimulus[]): readonly Line[] {
   const commands = new Map<string, string>();
   const clients = new Map<string, string>();
-  return deeds.map((deed) => lineOf(deed, commands, clients));
+  return stimuli.map((stimulus) => lineOf(stimulus, commands, clients));
 }
 
-function lineOf(deed: Deed, commands: Map<string, string>, clients: Map<string, string>): Line {
-  switch (deed.kind) {
+function lineOf(
+  stimulus: Stimulus,
+  commands: Map<string, string>,
+  clients: Map<string, string>,
+): Line {
+  switch (stimulus.kind) {
     case "wait":
-      return { verb: "other", text: `run ${deed.millis} ms` };
+      return { verb: "other", text: `run ${stimulus.millis} ms` };
     case "finish":
-      return { verb: "once", nodes: [deed.node] };
+      return { verb: "once", nodes: [stimulus.node] };
     case "deliver":
-      return { verb: "deliver", from: [deed.from], to: [deed.to], number: deed.number };
+      return { verb: "deliver", from: [stimulus.from], to: [stimulus.to], number: stimulus.number };
     case "submit": {
-      const command = named(commands, deed.command, (count) => `x=${count}`);
+      const command = named(commands, stimulus.command, (count) => `x=${count}`);
       const client =
-        deed.session && named(clients, deed.session.client, (count) => `client${count}`);
-      const as = deed.session === null ? null : `${client} ${deed.session.sequence}`;
-      return { verb: "submit", commands: [command], node: deed.node, as };
+        stimulus.session && named(clients, stimulus.session.client, (count) => `client${count}`);
+      const as = stimulus.session === null ? null : `${client} ${stimulus.session.sequence}`;
+      return { verb: "submit", commands: [command], node: stimulus.node, as };
     }
     case "read":
-      return { verb: "other", text: `read ${deed.name ?? "x"} from ${deed.node}` };
+      return { verb: "other", text: `read ${stimulus.name ?? "x"} from ${stimulus.node}` };
     case "transfer":
-      return { verb: "other", text: `transfer to ${deed.to}` };
+      return { verb: "other", text: `transfer to ${stimulus.to}` };
     case "add":
-      return { verb: "other", text: `add ${deed.as}` };
+      return { verb: "other", text: `add ${stimulus.as}` };
     case "wake":
     case "crash":
     case "restart":
     case "snapshot":
     case "remove":
-      return { verb: deed.kind, nodes: [deed.node] };
+      return { verb: stimulus.kind, nodes: [stimulus.node] };
     default:
-      return unreachable(deed);
+      return unreachable(stimulus);
   }
 }
 

@@ -4,28 +4,28 @@ import type { Finding } from "../../../src/rules/index.ts";
 import { fairWeather, Simulator, type Hand } from "../../../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../../../src/trace/index.ts";
 import { Post } from "./post.ts";
-import type { Deed, DeedId, Schedule, World } from "./schedule.ts";
+import type { Schedule, Stimulus, StimulusId, World } from "./schedule.ts";
 import { Lookout } from "./lookout.ts";
 
 /** The result of playing a schedule by hand. */
 export interface Played {
-  /** The deeds that had an effect, with the times and messages of this run. */
-  readonly deeds: readonly Deed[];
+  /** The stimuli that had an effect, with the times and messages of this run. */
+  readonly stimuli: readonly Stimulus[];
   /** Null if the wanted finding did not appear. */
   readonly finding: Finding | null;
   readonly events: number;
 }
 
 /**
- * Plays a schedule by hand until a finding like `wanted` appears. Leaves out deeds that can no
- * longer happen because earlier deeds are missing.
+ * Plays a schedule by hand until a finding like `wanted` appears. Leaves out stimuli that can no
+ * longer happen because earlier stimuli are missing.
  */
 export function play(
   schedule: Schedule,
   wanted: Finding,
   listener: (event: TraceEvent) => void = () => {},
 ): Played {
-  return new Play(schedule.world, wanted, listener).run(schedule.deeds);
+  return new Play(schedule.world, wanted, listener).run(schedule.stimuli);
 }
 
 class Play {
@@ -33,7 +33,7 @@ class Play {
   readonly #hand: Hand;
   readonly #lookout: Lookout;
   readonly #post = new Post();
-  #cause: DeedId | null = null;
+  #cause: StimulusId | null = null;
   #actions = 0;
   #isRefused = false;
 
@@ -51,74 +51,74 @@ class Play {
     });
   }
 
-  run(deeds: readonly Deed[]): Played {
+  run(stimuli: readonly Stimulus[]): Played {
     const simulator = this.#simulator;
-    const done: Deed[] = [];
+    const done: Stimulus[] = [];
     simulator.runUntil(0);
-    for (const deed of deeds) {
+    for (const stimulus of stimuli) {
       if (this.#lookout.found !== null) break;
-      this.#cause = deed.id;
+      this.#cause = stimulus.id;
       this.#isRefused = false;
       const { now, eventCount } = simulator;
-      const did = this.#do(deed);
+      const did = this.#do(stimulus);
       simulator.runUntil(simulator.now);
       if (did === null || this.#isRefused) continue;
       const isTold = simulator.eventCount > eventCount;
-      // No event records that time passes or that a snapshot begins, so these deeds are kept
+      // No event records that time passes or that a snapshot begins, so these stimuli are kept
       // without one.
       if (isTold || did.kind === "snapshot" || simulator.now > now) done.push(did);
     }
-    return { deeds: done, finding: this.#lookout.found, events: simulator.eventCount };
+    return { stimuli: done, finding: this.#lookout.found, events: simulator.eventCount };
   }
 
   /**
    * Does the stimulus, and returns it with its time and message of this run. Null if it could not
    * happen.
    */
-  #do(deed: Deed): Deed | null {
+  #do(stimulus: Stimulus): Stimulus | null {
     const { now } = this.#simulator;
-    switch (deed.kind) {
+    switch (stimulus.kind) {
       case "wait":
-        if (deed.until > now) this.#simulator.runUntil(deed.until);
-        return { ...deed, millis: deed.until - now };
+        if (stimulus.until > now) this.#simulator.runUntil(stimulus.until);
+        return { ...stimulus, millis: stimulus.until - now };
       case "wake":
-        return this.#isUp(deed.node) && this.#hand.wake(deed.node) ? deed : null;
+        return this.#isUp(stimulus.node) && this.#hand.wake(stimulus.node) ? stimulus : null;
       case "finish":
-        this.#hand.finish(deed.node, true);
-        return deed;
+        this.#hand.finish(stimulus.node, true);
+        return stimulus;
       case "deliver": {
-        const letter = this.#post.find(deed);
-        if (letter === undefined || !this.#isUp(deed.to)) return null;
+        const letter = this.#post.find(stimulus);
+        if (letter === undefined || !this.#isUp(stimulus.to)) return null;
         letter.hasArrived = true;
-        this.#hand.deliverNumber(deed.from, deed.to, letter.mail.number);
-        return { ...deed, ...letter.mail };
+        this.#hand.deliverNumber(stimulus.from, stimulus.to, letter.mail.number);
+        return { ...stimulus, ...letter.mail };
       }
       case "submit": {
-        const { node, command, session } = deed;
+        const { node, command, session } = stimulus;
         const submission = { kind: "submit", node, command } as const;
-        return this.#act(deed, session === null ? submission : { ...submission, session });
+        return this.#act(stimulus, session === null ? submission : { ...submission, session });
       }
       case "snapshot":
-        return this.#act(deed, { kind: "compact", node: deed.node });
+        return this.#act(stimulus, { kind: "compact", node: stimulus.node });
       case "remove":
-        return this.#act(deed, { kind: "removeNode", node: deed.node });
+        return this.#act(stimulus, { kind: "removeNode", node: stimulus.node });
       case "add":
-        return this.#act(deed, { kind: "addNode", as: deed.as });
+        return this.#act(stimulus, { kind: "addNode", as: stimulus.as });
       case "crash":
       case "restart":
-        return this.#act(deed, { kind: deed.kind, node: deed.node });
+        return this.#act(stimulus, { kind: stimulus.kind, node: stimulus.node });
       case "read":
-        return this.#act(deed, { kind: "read", node: deed.node, name: deed.name });
+        return this.#act(stimulus, { kind: "read", node: stimulus.node, name: stimulus.name });
       case "transfer":
-        return this.#act(deed, { kind: "transfer", to: deed.to });
+        return this.#act(stimulus, { kind: "transfer", to: stimulus.to });
       default:
-        return unreachable(deed);
+        return unreachable(stimulus);
     }
   }
 
-  #act(deed: Deed, action: Action): Deed {
+  #act(stimulus: Stimulus, action: Action): Stimulus {
     this.#simulator.act(`a${this.#actions++}`, action);
-    return deed;
+    return stimulus;
   }
 
   #isUp(node: NodeId): boolean {

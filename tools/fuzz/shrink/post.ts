@@ -1,5 +1,5 @@
 import type { Message } from "../../../src/raft/index.ts";
-import type { DeedId, Mail } from "./schedule.ts";
+import type { Mail, StimulusId } from "./schedule.ts";
 
 export interface Letter {
   readonly mail: Mail;
@@ -14,7 +14,7 @@ export class Post {
   readonly #byLink = new Map<string, Letter[]>();
   readonly #byCause = new Map<string, Letter[]>();
 
-  send({ from, to, kind: type }: Message, cause: DeedId | null): Letter {
+  send({ from, to, kind: type }: Message, cause: StimulusId | null): Letter {
     const ofLink = listAt(this.#byLink, `${from} ${to}`);
     const ofCause = listAt(this.#byCause, `${cause} ${from} ${to} ${type}`);
     const mail = { from, to, type, cause, nth: ofCause.length, number: ofLink.length + 1 };
@@ -25,7 +25,7 @@ export class Post {
   }
 
   /**
-   * Finds the same message. If it is missing, takes another one that the same deed caused, or else
+   * Finds the same message. If it is missing, takes another one that the same stimulus caused, or else
    * the newest of its type that is still on its way.
    */
   find({ from, to, type, cause, nth }: Mail): Letter | undefined {

@@ -2,7 +2,7 @@ import type { NodeId } from "../../../src/raft/index.ts";
 import type { ClientRequest, MessageId, TraceEvent } from "../../../src/trace/index.ts";
 import { Post } from "./post.ts";
 import { Remains } from "./remains.ts";
-import type { Deed, DeedId, Mail, What } from "./schedule.ts";
+import type { Mail, Stimulus, StimulusId, What } from "./schedule.ts";
 
 /**
  * Reads from a trace what was done to the nodes from outside, so that it can be done again by hand.
@@ -10,23 +10,26 @@ import type { Deed, DeedId, Mail, What } from "./schedule.ts";
  * Nodes that took snapshots by themselves will do so again. With `asksForAll` they are asked for
  * these snapshots instead.
  */
-export function deedsOf(trace: readonly TraceEvent[], asksForAll = false): readonly Deed[] {
+export function extractStimuli(
+  trace: readonly TraceEvent[],
+  asksForAll = false,
+): readonly Stimulus[] {
   const reader = new Reader(asksForAll);
   for (const event of trace) reader.take(event);
-  return reader.deeds();
+  return reader.stimuli();
 }
 
 class Reader {
   /** The stimuli so far. The position of a stimulus is its id. */
   readonly #whats: What[] = [];
-  /** Deeds that the trace shows too late, by the id of the deed before which they belong. */
-  readonly #before = new Map<DeedId, What[]>();
+  /** Stimuli that the trace shows too late, by the id of the stimulus before which they belong. */
+  readonly #before = new Map<StimulusId, What[]>();
   readonly #post = new Post();
   readonly #sent = new Map<MessageId, Mail>();
   readonly #remains = new Remains();
-  readonly #lastCrash = new Map<NodeId, DeedId>();
-  /** How many deeds there were when a node had applied an entry, by node and index. */
-  readonly #lastApplied = new Map<string, DeedId>();
+  readonly #lastCrash = new Map<NodeId, StimulusId>();
+  /** How many stimuli there were when a node had applied an entry, by node and index. */
+  readonly #lastApplied = new Map<string, StimulusId>();
   readonly #asksForAll: boolean;
   #time = 0;
 
@@ -34,7 +37,7 @@ class Reader {
     this.#asksForAll = asksForAll;
   }
 
-  deeds(): readonly Deed[] {
+  stimuli(): readonly Stimulus[] {
     let others = this.#whats.length;
     return this.#whats.flatMap((what, id) => [
       ...(this.#before.get(id) ?? []).map((earlier) => ({ ...earlier, id: others++ })),
@@ -66,7 +69,7 @@ class Reader {
     this.#remains.take(event);
   }
 
-  #did(what: What, before: DeedId): void {
+  #did(what: What, before: StimulusId): void {
     this.#before.set(before, [...(this.#before.get(before) ?? []), what]);
   }
 

@@ -8,7 +8,7 @@ import type { SimulatorOptions } from "../../../src/sources/simulator/index.ts";
  */
 export interface Schedule {
   readonly world: World;
-  readonly deeds: readonly Deed[];
+  readonly stimuli: readonly Stimulus[];
 }
 
 /**
@@ -18,10 +18,10 @@ export type World = Omit<SimulatorOptions, "weather" | "isByHand" | "extensions"
   readonly extensions: Extensions;
 };
 
-/** One thing that was done to the cluster. It keeps its id when other deeds are left out. */
-export type Deed = What & { readonly id: DeedId };
+/** One thing that was done to the cluster. It keeps its id when other stimuli are left out. */
+export type Stimulus = What & { readonly id: StimulusId };
 
-export type DeedId = number & { readonly unit?: "deedId" };
+export type StimulusId = number & { readonly unit?: "deedId" };
 
 export type What =
   /** Time passed until the moment `until`. That took `millis`. */
@@ -43,15 +43,15 @@ export type What =
   | { readonly kind: "add"; readonly as: "voter" | "learner" };
 
 /**
- * Describes a message so that it can be found again when many deeds before it are left out. The
+ * Describes a message so that it can be found again when many stimuli before it are left out. The
  * message then has other terms and indexes, and fewer messages were sent before it.
  */
 export interface Mail {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly type: Message["kind"];
-  /** The deed that caused the message; null if no deed did. */
-  readonly cause: DeedId | null;
+  /** The stimulus that caused the message; null if no stimulus did. */
+  readonly cause: StimulusId | null;
   /** Its position among the messages of its type that this stimulus caused on the same link, from 0. */
   readonly nth: number;
   /** Its position among all messages on the same link in the last run, from 1. */

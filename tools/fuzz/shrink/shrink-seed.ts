@@ -5,7 +5,7 @@ import { drawClimate, type Profile } from "../fuzz-config.ts";
 import { runSeed } from "../run-seed.ts";
 import { Cutter, type Progress } from "./cutter.ts";
 import { Lookout } from "./lookout.ts";
-import { deedsOf } from "./schedule-of.ts";
+import { extractStimuli } from "./schedule-of.ts";
 import type { World } from "./schedule.ts";
 import { writeScenario, type Written } from "./write-scenario.ts";
 
@@ -52,10 +52,10 @@ export function shrinkSeed(
   const { seed, profile } = failing;
   const { trace, finding, failures } = traceOf(failing);
   if (finding === null) return { kind: "unbroken", failures };
-  const deeds = deedsOf(trace);
+  const stimuli = extractStimuli(trace);
   const origin = `Cut down from seed ${seed}${profile === "mixed" ? "" : ` of the profile ${profile}`}.`;
   for (const world of worldsOf(failing)) {
-    const schedule = new Cutter({ world, deeds }, finding, tell).cut();
+    const schedule = new Cutter({ world, stimuli }, finding, tell).cut();
     const written = schedule && writeScenario(schedule, finding, origin, isFit);
     if (schedule === null || written === null) continue;
     return { kind: "scenario", ...written, nodes: schedule.world.size, events: trace.length };

@@ -21,7 +21,7 @@ export interface Written {
  * express.
  */
 export function writeScenario(
-  { world, deeds }: Schedule,
+  { world, stimuli }: Schedule,
   wanted: Finding,
   origin: string,
   isFit: (text: string) => boolean,
@@ -34,7 +34,7 @@ export function writeScenario(
     const text = textOf(lines);
     return shownBy(text, wanted) !== null && isFit(text);
   };
-  const plain = linesOf(deeds);
+  const plain = linesOf(stimuli);
   if (!isTrue(plain)) return null;
   const lines = tidy(plain, isTrue);
   const finding = shownBy(textOf(lines), wanted);

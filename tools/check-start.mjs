@@ -17,7 +17,7 @@ const panel = "Raft Cluster";
  * @param {string} address
  * @param {string} another the address of the other server
  */
-export async function checkDoor(address, another) {
+export async function checkTokenRequired(address, another) {
   const withoutToken = new URL(address);
   withoutToken.searchParams.delete("tkn");
   const browser = await request.newContext();

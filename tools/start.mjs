@@ -111,7 +111,7 @@ async function check() {
         dataFolder: join(folder, "another"),
       });
       try {
-        await checks.checkDoor(address, another.address());
+        await checks.checkTokenRequired(address, another.address());
       } finally {
         await another.stop();
       }

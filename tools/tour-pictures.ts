@@ -1,5 +1,5 @@
 /**
- * Takes a picture of the front door and of every beat of the tour, on a laptop and on a phone, light and dark.
+ * Takes a picture of the landing page and of every beat of the tour, on a laptop and on a phone, light and dark.
  * They go to out/pictures/newest/tour. Look at all of them after a change to the tour or to its picture.
  */
 import { mkdir, rm, writeFile } from "node:fs/promises";

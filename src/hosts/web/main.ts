@@ -4,7 +4,7 @@
 
 import { announce, Lab, sharedCommands, TourGuide } from "../../commands/index.ts";
 import { WebCourse } from "./course/course.ts";
-import { FrontDoor } from "./door/front-door.ts";
+import { LandingPage } from "./landing/landing-page.ts";
 import { followLinks } from "./link/links.ts";
 import { offerMenusAndKeys } from "./menus/menus.ts";
 import { downloadPicture } from "./pictures/download-picture.ts";
@@ -36,7 +36,7 @@ const guide = new TourGuide(panel, () => void course.guide.playedToEnd("tour"));
 host.offer(neverEmpty(sharedCommands(guide)), context);
 const scenarios = new WebScenarios(context, course.guide);
 for (const item of [tourButton(context, guide), scenarios.section, course.section]) shell.add(item);
-const door = new FrontDoor(context);
+const door = new LandingPage(context);
 addSavedRuns(context);
 offerMenusAndKeys(context);
 host.offer({ "raftLab.exportPicture": downloadPicture }, context);
@@ -48,7 +48,7 @@ followLinks(context, {
   exercise: () => course.guide.session.savedState?.exercise,
   onDidPractise: course.onDidChange,
   showTask: () => course.showTask(),
-  showDoor: () => door.open(),
+  showLandingPage: () => door.open(),
   showOwnRun: () => showOwnRun(context),
 });
 offerLicences(context);

@@ -8,7 +8,7 @@ import { linkText } from "./link.ts";
 /** What links need of the other features. */
 export interface LinkedFeatures extends Pick<
   AddressContext,
-  "guide" | "lessonOf" | "showTask" | "showDoor"
+  "guide" | "lessonOf" | "showTask" | "showLandingPage"
 > {
   /** The exercise of the practice page, unless it comes from a file. */
   readonly exercise: () =>

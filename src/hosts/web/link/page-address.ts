@@ -13,7 +13,7 @@ export interface AddressContext extends LinkContext {
   readonly showTask: () => Promise<boolean>;
   /** Where the visitor was before the page was loaded; undefined for a new visitor. */
   readonly lastLocation: Link | undefined;
-  readonly showDoor: () => Promise<unknown>;
+  readonly showLandingPage: () => Promise<unknown>;
   /** Starts the simulation that the page shows unless the visitor chooses another. */
   readonly startSimulation: () => Promise<unknown>;
   readonly isSlide: () => boolean;
@@ -121,14 +121,14 @@ export class PageAddress {
   }
 
   async #showFirst(signal: AbortSignal): Promise<void> {
-    const { showPacked, showTask, showDoor, isSlide, lastLocation, startSimulation } =
+    const { showPacked, showTask, showLandingPage, isSlide, lastLocation, startSimulation } =
       this.#context;
     // If the page has both, the run stays open behind the task.
     const hasRun = await showPacked();
     const hasTask = !isSlide() && (await showTask());
     if (hasRun || hasTask) return;
     if (isSlide()) await startSimulation();
-    else if (lastLocation === undefined) await showDoor();
+    else if (lastLocation === undefined) await showLandingPage();
     else if (namesNoRun(lastLocation) || !(await openLink(lastLocation, this.#context, { signal })))
       await startSimulation();
   }

@@ -22,7 +22,7 @@ export class Shell {
     outline: createContainer("outline"),
     practice: createContainer("practice"),
   };
-  /** These stand above and below the panel at the front door, in place of the bar. */
+  /** These stand above and below the panel at the landing page, in place of the bar. */
   readonly door = {
     head: Object.assign(document.createElement("header"), { className: "door-head" }),
     ways: Object.assign(document.createElement("nav"), { className: "door-ways" }),
@@ -72,7 +72,7 @@ export class Shell {
     this.#changed.fire();
   }
 
-  showDoor(isDoor: boolean): void {
+  showLandingPage(isDoor: boolean): void {
     document.body.classList.toggle("is-door", isDoor);
   }
 

@@ -25,7 +25,7 @@ import {
   type ClientResult,
   type KeyAndValue,
 } from "./client-request.ts";
-import type { Doors } from "./doors.ts";
+import type { RelayPorts } from "./relay-ports.ts";
 import type { ListeningPort } from "./listening-ports.ts";
 import { formOf, saysPending } from "./reply-forms.ts";
 import type { ValueWatch } from "./value-watch.ts";
@@ -44,7 +44,7 @@ export class CallsClient implements WireClient {
   readonly #areGiven: boolean;
   readonly #nodes: readonly { readonly endpoint: ListeningPort; readonly port2: number }[];
   readonly #callees: Callees;
-  readonly #doors: Doors;
+  readonly #relays: RelayPorts;
   /** The newest keys and values that we have sent. Any other text in a response may be a remark. */
   readonly #written = new Set<string>();
   /** A program may remember the numbers of an earlier run. */
@@ -54,7 +54,7 @@ export class CallsClient implements WireClient {
     calls: ClientCalls,
     nodes: readonly { readonly endpoint: ListeningPort; readonly port2: number }[],
     callees: Callees,
-    doors: Doors,
+    relays: RelayPorts,
     watch: ValueWatch,
   ) {
     this.learning = new CallsLearning(calls, {
@@ -65,7 +65,7 @@ export class CallsClient implements WireClient {
     this.#areGiven = calls.areGiven;
     this.#nodes = nodes;
     this.#callees = callees;
-    this.#doors = doors;
+    this.#relays = relays;
   }
 
   get operations(): readonly ClientOperation["kind"][] {
@@ -222,7 +222,7 @@ export class CallsClient implements WireClient {
     const { ids } = this.#callees;
     const nodes = leaderNamesIn(response).map((name) => {
       const address = name.replace(/^http:\/\//, "").split("/")[0] ?? "";
-      const endpoint = this.#doors.endpointAt(address) ?? this.#doors.endpointAt(`:${name}`);
+      const endpoint = this.#relays.endpointAt(address) ?? this.#relays.endpointAt(`:${name}`);
       return endpoint?.node ?? ids.findIndex((id) => id === name || id === `node${name}`);
     });
     return nodes.find((node) => node !== -1 && node !== asked);

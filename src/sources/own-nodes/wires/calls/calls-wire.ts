@@ -5,7 +5,7 @@ import { Callees } from "./callees.ts";
 import { CallsClient } from "./calls-client.ts";
 import { clientCallsOf, portOfCall } from "./client-calls.ts";
 import { Detours, whyNoDetour, type CodeText } from "./detours.ts";
-import { Doors } from "./doors.ts";
+import { RelayPorts } from "./relay-ports.ts";
 import { GrpcMethods } from "./grpc-methods.ts";
 import type { ProjectText } from "./likely-calls/index.ts";
 import { HeldPorts, type ListeningPort } from "./listening-ports.ts";
@@ -22,7 +22,7 @@ interface Resident {
 }
 
 /**
- * The wires `grpc` and `http`. Each node listens on a port of its own. Its calls come to our doors, because
+ * The wires `grpc` and `http`. Each node listens on a port of its own. Its calls come to our relays, because
  * it was given them as its peers' addresses, or because its environment leads there. `code` shows
  * whether a program ignores that environment, and which calls a client may make.
  */
@@ -37,9 +37,9 @@ export async function openCallsWire(
   const calls = clientCallsOf(setup, methods, code);
   const held = new HeldPorts();
   const detours = new Detours(setup.wire);
-  let doors: Doors | undefined;
+  let relays: RelayPorts | undefined;
   const closePorts = async () => {
-    await Promise.all([doors?.close(), detours.remove()]);
+    await Promise.all([relays?.close(), detours.remove()]);
   };
   try {
     const residents = await residentsOf(setup, held);
@@ -56,26 +56,26 @@ export async function openCallsWire(
       if (port !== endpoint?.port && port !== port2) await held.hold(host, port, id ?? "");
     }
     const callees = new Callees(ids, endpoints, switchboard);
-    doors = new Doors(callees, methods, switchboard);
+    relays = new RelayPorts(callees, methods, switchboard);
     const nodes: WireNode[] = [];
     for (const own of residents) {
       // Many programs use a node's address as its id. So they get the true addresses if their calls reach us anyway.
-      const getsDoors = obstacles[own.endpoint.node] !== undefined;
-      nodes.push(await wiredNode(own, residents, endpoints, doors, detours, getsDoors));
+      const getsRelays = obstacles[own.endpoint.node] !== undefined;
+      nodes.push(await wiredNode(own, residents, endpoints, relays, detours, getsRelays));
     }
     return {
       nodes,
-      client: new CallsClient(calls, residents, callees, doors, switchboard),
+      client: new CallsClient(calls, residents, callees, relays, switchboard),
       silenceAdvice: silenceAdviceFor(setup, obstacles.find(Boolean)),
       prepareRestart: (node) => callees.findTakenPorts(node),
       started(node) {
         callees.started(node);
-        void doors?.reopenTo(node);
+        void relays?.reopenTo(node);
       },
       ended(node) {
         callees.ended(node);
-        // gRPC shows a refusal as the status that our doors give, and would wait minutes before it tries again.
-        if (setup.wire === "http") doors?.shutTo(node);
+        // gRPC shows a refusal as the status that our relays give, and would wait minutes before it tries again.
+        if (setup.wire === "http") relays?.shutTo(node);
       },
       async close() {
         for (const node of ids.keys()) callees.ended(node);
@@ -129,14 +129,14 @@ async function wiredNode(
   own: Resident,
   residents: readonly Resident[],
   endpoints: readonly ListeningPort[],
-  doors: Doors,
+  relays: RelayPorts,
   detours: Detours,
-  getsDoors: boolean,
+  getsRelays: boolean,
 ): Promise<WireNode> {
   const from = own.endpoint.node;
-  const doorTo = new Map<ListeningPort, number>();
+  const relayTo = new Map<ListeningPort, number>();
   for (const endpoint of endpoints) {
-    if (endpoint.node !== from) doorTo.set(endpoint, await doors.open(from, endpoint));
+    if (endpoint.node !== from) relayTo.set(endpoint, await relays.open(from, endpoint));
   }
   const addressOf = ({ host, port }: ListeningPort) => `${host}:${port}`;
   return {
@@ -144,9 +144,11 @@ async function wiredNode(
     address: addressOf(own.endpoint),
     port2: own.port2,
     reaches: residents.map(({ endpoint }) =>
-      getsDoors && doorTo.has(endpoint) ? `127.0.0.1:${doorTo.get(endpoint)}` : addressOf(endpoint),
+      getsRelays && relayTo.has(endpoint)
+        ? `127.0.0.1:${relayTo.get(endpoint)}`
+        : addressOf(endpoint),
     ),
-    environment: await detours.environment(await doors.open(from), doorTo, own.setup.environment),
+    environment: await detours.environment(await relays.open(from), relayTo, own.setup.environment),
   };
 }
 

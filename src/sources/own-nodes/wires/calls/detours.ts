@@ -47,7 +47,7 @@ Socket.prototype.connect = function (...given) {
 `;
 
 /**
- * Why the calls of a program would go past our doors if it dials the true addresses, as a sentence. Undefined
+ * Why the calls of a program would go past our relays if it dials the true addresses, as a sentence. Undefined
  * for most programs in Python and for Node. `code` has the files of the project.
  */
 export function whyNoDetour(
@@ -78,7 +78,7 @@ export interface CodeText {
   readonly text: string;
 }
 
-/** Makes a program whose addresses are fixed call our doors: by a proxy, or by a file that runs before it. */
+/** Makes a program whose addresses are fixed call our relays: by a proxy, or by a file that runs before it. */
 export class Detours {
   readonly #schemes: readonly string[];
   #folder: string | undefined;
@@ -89,20 +89,20 @@ export class Detours {
   }
 
   /**
-   * @param doorTo The node's relay for each endpoint of the others.
+   * @param relayTo The node's relay for each endpoint of the others.
    * @param own The environment that the setup gives to the node.
    */
   async environment(
     proxyPort: number,
-    doorTo: ReadonlyMap<ListeningPort, number>,
+    relayTo: ReadonlyMap<ListeningPort, number>,
     own: Readonly<Record<string, string>>,
   ): Promise<Readonly<Record<string, string>>> {
     const folder = await this.#written();
     const proxy = `http://127.0.0.1:${proxyPort}`;
-    const doors = [...doorTo].flatMap(([{ host, port }, door]) =>
+    const relays = [...relayTo].flatMap(([{ host, port }, relay]) =>
       [bareHost(host), ...(isOwnLoopback(host) ? [] : localHosts)].map((each) => [
         `${each} ${port}`,
-        door,
+        relay,
       ]),
     );
     const after = (name: string, options: string) =>
@@ -118,7 +118,7 @@ export class Detours {
       no_grpc_proxy: "",
       no_proxy: "",
       NO_PROXY: "",
-      RAFT_LAB_DOORS: JSON.stringify(Object.fromEntries(doors)),
+      RAFT_LAB_DOORS: JSON.stringify(Object.fromEntries(relays)),
       PYTHONPATH: folder,
       NODE_OPTIONS: after("NODE_OPTIONS", `--require ${JSON.stringify(join(folder, "doors.cjs"))}`),
       JAVA_TOOL_OPTIONS: after("JAVA_TOOL_OPTIONS", `${forJava.join(" ")} -Dhttp.nonProxyHosts=`),

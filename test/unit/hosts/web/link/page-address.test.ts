@@ -83,7 +83,7 @@ test("a page with a task opens on it, also in front of a packed run, unless the 
   }
 });
 
-/** What the page shows first: the door, the task, or the first words of the link to its run. */
+/** What the page shows first: the landing page, the task, or the first words of the link to its run. */
 async function firstScreen(context: TestContext, link: string, visit: Visit): Promise<string> {
   const page = await scriptedPage(context, link, visit);
   const { state, panel, lab } = page;

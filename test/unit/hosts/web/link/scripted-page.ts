@@ -59,7 +59,7 @@ export async function scriptedPage(
       showTask: () => Promise.resolve(hasTask && ++state.tasksShown > 0),
       exercise: () => undefined,
       lastLocation,
-      showDoor: () => {
+      showLandingPage: () => {
         state.doorsShown++;
         return commandContext.run("raftLab.startSimulation", { size: 3 });
       },

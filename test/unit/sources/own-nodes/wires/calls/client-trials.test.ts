@@ -21,7 +21,7 @@ async function learned(
   const verbs = new Set<string>();
   const unsent: (() => Promise<unknown>)[] = [];
   const append = async (value: string) => {
-    const call = request({ host: "127.0.0.1", port: lab.door(0, 1), method: "POST", path: "/ae" });
+    const call = request({ host: "127.0.0.1", port: lab.relay(0, 1), method: "POST", path: "/ae" });
     await once(call.end(JSON.stringify({ entries: [value] })), "response");
     call.destroy();
   };

@@ -98,7 +98,7 @@ test("a call through the proxy is two messages with names, defaults and numbers"
 
 test("a node that is down, a lost request and a lost reply give status 14, and the channel stays", async (context) => {
   const lab = await grpcNodes(context);
-  const session = channel(context, lab.door(0, 1));
+  const session = channel(context, lab.relay(0, 1));
   let heard = 0;
   assert.deepEqual(await call(session), ["14", 0]);
   await lab.run(
@@ -121,7 +121,7 @@ test("the receiver's first metadata arrives before any message", async (context)
       stream.on("error", () => {}).respond({ "content-type": "application/grpc", node: "two" });
     }),
   );
-  const stream = begin(channel(context, lab.door(0, 1)), "Votes").on("error", () => {});
+  const stream = begin(channel(context, lab.relay(0, 1)), "Votes").on("error", () => {});
   const [headers] = await once(stream, "response");
   assert.equal(headers.node, "two");
   assert.deepEqual(lab.seen(), []);
@@ -136,12 +136,12 @@ test("a node that ends during a call gives status 14", async (context) => {
       lab.wire.ended(1);
     }),
   );
-  assert.deepEqual(await call(channel(context, lab.door(0, 1))), ["14", 0]);
+  assert.deepEqual(await call(channel(context, lab.relay(0, 1))), ["14", 0]);
 });
 
 test("the deadline and a cancel reach the receiver, and a reply after the cancel is lost", async (context) => {
   const lab = await grpcNodes(context);
-  const session = channel(context, lab.door(0, 1));
+  const session = channel(context, lab.relay(0, 1));
   const events = new EventEmitter();
   await lab.run(
     1,
@@ -176,7 +176,7 @@ test("each message of a stream is read, also a compressed one, and they keep the
     if (id === 1) held.push(message);
     else for (const each of [message, ...held.splice(0)]) each.deliver(id);
   };
-  const session = channel(context, lab.door(0, 1));
+  const session = channel(context, lab.relay(0, 1));
   assert.deepEqual(await call(session, "Votes", Buffer.concat([ballot(1), compressed])), ["0", 2]);
   assert.deepEqual(heard, [ballot(1), compressed]);
   assert.deepEqual(lab.seen().slice(1, 3), [
@@ -193,7 +193,7 @@ test("a failed handler and a huge message get a sentence, and are no messages", 
       stream.respond({ "grpc-status": "2", "grpc-message": "list%20index" }, { endStream: true });
     }),
   );
-  const session = channel(context, lab.door(0, 1));
+  const session = channel(context, lab.relay(0, 1));
   assert.deepEqual(await call(session), ["2", 0]);
   assert.deepEqual(await call(session, "Vote", Buffer.from([0, 1, 0, 0, 0])), ["8", 0]);
   assert.deepEqual(lab.warnings, [
@@ -238,7 +238,7 @@ test("names come from imports or generated Python, and files that disagree are n
   for (const [options, warning] of cases) {
     const lab = await grpcNodes(context, options);
     await lab.run(1, answering());
-    assert.deepEqual(await call(channel(context, lab.door(0, 1))), ["0", 1]);
+    assert.deepEqual(await call(channel(context, lab.relay(0, 1))), ["0", 1]);
     assert.deepEqual(
       lab.seen()[0]?.[3],
       warning ? {} : { term: 2, last_index: 0 },

@@ -57,11 +57,11 @@ function voter(heard: string[] = []) {
 
 const granted = '200 {"granted":true}';
 
-test("a request and its reply are two messages, by a door and by the proxy with any spelling", async (context) => {
+test("a request and its reply are two messages, by a relay and by the proxy with any spelling", async (context) => {
   const lab = await wiredNodes(context, {});
   const heard: string[] = [];
   await lab.run(1, voter(heard));
-  assert.equal(await post(lab.door(0, 1), "/vote", '{"term":2}'), granted);
+  assert.equal(await post(lab.relay(0, 1), "/vote", '{"term":2}'), granted);
   assert.deepEqual(heard, ['/vote {"term":2}']);
   assert.deepEqual(lab.seen(), [
     [0, 1, "/vote", { term: 2 }, undefined],
@@ -70,7 +70,7 @@ test("a request and its reply are two messages, by a door and by the proxy with 
   const addresses = ["localhost", "127.0.0.1", "0.0.0.0", "[::]", "[::1]"].map(
     (host) => `${host}:${lab.port(1)}`,
   );
-  for (const address of [...addresses, `127.0.0.1:${lab.door(0, 1)}`]) {
+  for (const address of [...addresses, `127.0.0.1:${lab.relay(0, 1)}`]) {
     assert.equal(await post(lab.proxy(2), `http://${address}/vote`), granted, address);
     assert.deepEqual(lab.seen().at(-2), [2, 1, "/vote", {}, undefined]);
   }
@@ -87,7 +87,7 @@ test("the proxy reaches nothing but the nodes that run", async (context) => {
     `localhost:${lab.proxy(1)}`,
     `elsewhere.invalid:${lab.port(1)}`,
   ];
-  for (const port of [lab.proxy(0), lab.door(0, 1)]) {
+  for (const port of [lab.proxy(0), lab.relay(0, 1)]) {
     for (const address of [...others, `localhost:${lab.port(1)}@127.0.0.1:${stranger}`]) {
       assert.match(await post(port, `http://${address}/`), /^403 /, address);
       const socket = connect(port, "127.0.0.1");
@@ -96,11 +96,11 @@ test("the proxy reaches nothing but the nodes that run", async (context) => {
     }
   }
   assert.match(await post(lab.proxy(0), "/", "", { headers: { host: others[0] } }), /^403 /);
-  assert.match(await post(lab.door(0, 1), "/", "", { headers: { origin: "null" } }), /^403 /);
+  assert.match(await post(lab.relay(0, 1), "/", "", { headers: { origin: "null" } }), /^403 /);
   assert.match(lab.warnings[0] ?? "", /^node1 called 127.0.0.1:\d+, and was refused/);
   // Another program may take the port of a node that is down.
   lab.wire.ended(1);
-  assert.equal(await post(lab.door(0, 1), "/"), "broken");
+  assert.equal(await post(lab.relay(0, 1), "/"), "broken");
   assert.equal(connections, 0);
 });
 
@@ -127,14 +127,14 @@ test("a program that takes the port of a crashed node is not called after the re
   await serve(context, other, lab.port(1));
   await lab.wire.prepareRestart?.(1);
   lab.start(1);
-  assert.equal(await post(lab.door(0, 1), "/vote"), "broken");
+  assert.equal(await post(lab.relay(0, 1), "/vote"), "broken");
   assert.deepEqual(heard, []);
   assert.match(lab.warnings.join(), /^Port \d+ of node2 is taken/);
 
   other.close();
   await lab.wire.prepareRestart?.(1);
   await lab.run(1, voter(heard));
-  await post(lab.door(0, 1), "/vote");
+  await post(lab.relay(0, 1), "/vote");
   assert.equal(heard.length, 1);
 });
 
@@ -145,7 +145,7 @@ test("a lost request never arrives, a lost reply comes after the work, and both 
   for (const loser of [0, 1]) {
     lab.router.decide = (message, id) =>
       message.from === loser ? message.lose() : message.deliver(id);
-    assert.equal(await post(lab.door(0, 1), "/vote"), "broken");
+    assert.equal(await post(lab.relay(0, 1), "/vote"), "broken");
     assert.equal(heard.length, loser);
   }
 });
@@ -155,9 +155,9 @@ test("a request to a node that does not listen yet counts as lost", async (conte
   const arrived: unknown[] = [];
   lab.router.decide = (message, id) => arrived.push(message.deliver(id));
   lab.start(1);
-  assert.equal(await post(lab.door(0, 1), "/vote"), "broken");
+  assert.equal(await post(lab.relay(0, 1), "/vote"), "broken");
   await serve(context, voter(), lab.port(1));
-  assert.equal(await post(lab.door(0, 1), "/vote"), granted);
+  assert.equal(await post(lab.relay(0, 1), "/vote"), granted);
   assert.deepEqual(arrived, [false, true, true]);
 });
 
@@ -174,7 +174,7 @@ test("a caller that gives up closes the receiver's connection", async (context) 
   );
   await Promise.all([
     once(events, "closed"),
-    post(lab.door(0, 1), "/vote", "{}", { signal: caller.signal }),
+    post(lab.relay(0, 1), "/vote", "{}", { signal: caller.signal }),
   ]);
   assert.equal(lab.seen().length, 1);
 });
@@ -184,7 +184,7 @@ async function openCall(context: TestContext, type: string) {
   const lab = await wiredNodes(context, {});
   const server = createServer();
   await lab.run(1, server);
-  const call = get({ host: "127.0.0.1", port: lab.door(0, 1), path: "/watch", agent: false });
+  const call = get({ host: "127.0.0.1", port: lab.relay(0, 1), path: "/watch", agent: false });
   const head = new Promise<IncomingMessage | "broken">((resolve) => {
     call.on("response", resolve).on("error", () => resolve("broken"));
   });
@@ -242,7 +242,7 @@ test("a program that ignores the proxy gets our ports as its peers, and the advi
   ] as const) {
     const nodes = [0, 1].map(() => ({ command: line.split(" "), environment: {} }));
     const lab = await wiredNodes(context, { wire, nodes, files: project });
-    assert.equal(lab.door(0, 1) !== lab.port(1), why !== undefined, line);
+    assert.equal(lab.relay(0, 1) !== lab.port(1), why !== undefined, line);
     assert.match(lab.wire.silenceAdvice, why ?? /^Check that .* bypass Raft Lab/);
   }
 });
@@ -263,7 +263,7 @@ test("a node that listens only on IPv6 is reached", async (context) => {
     return context.skip("this computer has no IPv6");
   const lab = await wiredNodes(context, {});
   await lab.run(1, voter(), lab.port(1), "::1");
-  return assert.equal(await post(lab.door(0, 1), "/vote"), granted);
+  return assert.equal(await post(lab.relay(0, 1), "/vote"), granted);
 });
 
 test("a huge message, garbage and a failed handler each get a sentence", async (context) => {
@@ -272,9 +272,9 @@ test("a huge message, garbage and a failed handler each get a sentence", async (
     1,
     createServer((_incoming, response) => response.writeHead(500).end("oops")),
   );
-  assert.equal(await post(lab.door(0, 1), "/append", "x".repeat(messageBytesLimit + 1)), "broken");
-  await once(connect(lab.door(0, 1), "127.0.0.1").end("vote for me\n").resume(), "close");
-  assert.equal(await post(lab.door(0, 1), "/vote"), "500 oops");
+  assert.equal(await post(lab.relay(0, 1), "/append", "x".repeat(messageBytesLimit + 1)), "broken");
+  await once(connect(lab.relay(0, 1), "127.0.0.1").end("vote for me\n").resume(), "close");
+  assert.equal(await post(lab.relay(0, 1), "/vote"), "500 oops");
   assert.deepEqual(
     lab.warnings.map((sentence) => sentence.split(". ")[0]),
     [
@@ -291,7 +291,7 @@ test("a program for Node keeps the true addresses, and its calls still come to t
   const lab = await wiredNodes(context, { nodes });
   await lab.run(1, voter());
   assert.equal(lab.nodeAt(0).id, "node0");
-  assert.equal(lab.door(0, 1), lab.port(1));
+  assert.equal(lab.relay(0, 1), lab.port(1));
   const script = `fetch("http://localhost:${lab.port(1)}/a").then(() =>
     http.get("http://127.0.0.1:${lab.port(1)}/b", () => process.exit()))`;
   await promisify(execFile)(process.execPath, ["-e", script], {
@@ -441,7 +441,7 @@ test("a write may have happened if the node called others before it refused, or 
   await lab.run(
     0,
     createServer((_incoming, response) => {
-      void post(lab.door(0, 1), "/append").then(() =>
+      void post(lab.relay(0, 1), "/append").then(() =>
         response.writeHead(400).end("not the leader"),
       );
     }),
@@ -462,7 +462,7 @@ test("a node that is down refuses connections, until it listens again", async (c
   await lab.run(1, createServer());
   const knock = () =>
     new Promise<string>((resolve) => {
-      const socket = connect(lab.door(0, 1), "127.0.0.1");
+      const socket = connect(lab.relay(0, 1), "127.0.0.1");
       socket.on("error", ({ message }) => resolve(message));
       socket.on("connect", () => resolve(socket.destroy().destroyed ? "open" : ""));
     });

@@ -62,7 +62,7 @@ export async function wiredNodes(context: TestContext, { files = {}, ...setup }:
     seen: () =>
       passed.map(({ from, to, name, values, replyTo }) => [from, to, name, values, replyTo]),
     port: (node: number) => portIn(nodeAt(node).address),
-    door: (from: number, to: number) => portIn(nodeAt(from).reaches[to]),
+    relay: (from: number, to: number) => portIn(nodeAt(from).reaches[to]),
     proxy: (node: number) => portIn(nodeAt(node).environment?.["http_proxy"]),
     /** Lets a server be the process of a node. */
     async run(

@@ -2,13 +2,13 @@ import { html, render } from "lit";
 import type { ShownRun } from "../../../commands/index.ts";
 import type { WebContext } from "../window/web-context.ts";
 import { startOpening, startSeeded } from "../window/simulation.ts";
-import { doorPicture } from "./door-picture.ts";
+import { landingPicture } from "./landing-picture.ts";
 
 /** With this seed, node1 is the only candidate. After these events, it has asked for votes. */
 const doorCluster = { size: 3, seed: 7, events: 11 };
 
 /** What a new visitor sees first: a running cluster in the simple picture, and three ways on. */
-export class FrontDoor {
+export class LandingPage {
   readonly #context: WebContext;
   #shown: ShownRun | undefined;
 
@@ -42,18 +42,18 @@ export class FrontDoor {
     const shown = lab.runs.of(panel.run);
     if (shown === undefined) return;
     this.#shown = shown;
-    const picture = () => doorPicture(shown.run, host.t);
+    const picture = () => landingPicture(shown.run, host.t);
     panel.lead(shown.run, { picture, visit: () => false, leaveRun: () => false });
-    shell.showDoor(true);
+    shell.showLandingPage(true);
   }
 
-  /** The cluster ends with the door. Otherwise it would stay in the list of runs. */
+  /** The cluster ends with the landing page. Otherwise it would stay in the list of runs. */
   #closeIfLeft(): void {
     const { lab, panel, shell } = this.#context;
     const shown = this.#shown;
     if (shown === undefined || (panel.run === shown.run && shell.front === "panel")) return;
     this.#shown = undefined;
-    shell.showDoor(false);
+    shell.showLandingPage(false);
     if (lab.front === shown.running) return lab.closeFront();
     void shown.running?.stop();
     lab.runs.remove(shown);

@@ -10,7 +10,7 @@ import { namesOf } from "../../../views/wording/sentences/index.ts";
 const behindMillis = 500;
 
 /** The simple picture of a running cluster, and one sentence that says what the visitor can do. */
-export function doorPicture(
+export function landingPicture(
   { history, members }: Pick<Run, "history" | "members">,
   t: Translate,
 ): BeatPicture {
@@ -30,7 +30,7 @@ export function doorPicture(
     at: 0,
     count: 1,
     isThere: true,
-    text: doorText(view, leader && namesOf(members)(leader.id), t),
+    text: landingText(view, leader && namesOf(members)(leader.id), t),
     paragraphs: [],
     section: "",
     focus: null,
@@ -42,7 +42,7 @@ export function doorPicture(
   };
 }
 
-function doorText(view: ClusterView, leader: string | undefined, t: Translate): string {
+function landingText(view: ClusterView, leader: string | undefined, t: Translate): string {
   const [size, down] = [view.nodes.size, downIn(view)];
   if (size - down < majorityOf(size)) {
     return t("Without a majority, Raft decides nothing. Click a crashed node to restart it.");

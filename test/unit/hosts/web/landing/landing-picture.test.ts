@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Action } from "../../../../../src/cluster/index.ts";
-import { doorPicture } from "../../../../../src/hosts/web/door/door-picture.ts";
+import { landingPicture } from "../../../../../src/hosts/web/landing/landing-picture.ts";
 import { History } from "../../../../../src/run/history/index.ts";
 import { paperTiming } from "../../../../../src/raft/index.ts";
 import { fairWeather, Simulator } from "../../../../../src/sources/simulator/index.ts";
 import { leaderIn } from "../../../../../src/trace/index.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 
-test("the sentence of the front door follows what the visitor does to the cluster", () => {
+test("the sentence of the landing page follows what the visitor does to the cluster", () => {
   const simulator = new Simulator({ seed: 7, size: 3, timing: paperTiming, weather: fairWeather });
   const history = new History();
   simulator.subscribe((event) => history.take(event));
@@ -16,7 +16,7 @@ test("the sentence of the front door follows what the visitor does to the cluste
   const seenAfter = (millis: number, action?: Action) => {
     if (action !== undefined) simulator.act(`a${history.count}`, action);
     simulator.runUntil(simulator.now + millis);
-    return doorPicture({ history, members: simulator.members }, inEnglish);
+    return landingPicture({ history, members: simulator.members }, inEnglish);
   };
   assert.match(seenAfter(0).text, /The nodes elect a leader/);
   const led = seenAfter(2000);

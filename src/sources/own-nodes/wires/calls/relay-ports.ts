@@ -30,7 +30,7 @@ const refusal = "Raft Lab forwards only to the nodes that it has started.";
  * Our ports on loopback. Each is given to one node alone, so it tells who calls. A relay leads to one endpoint,
  * or it is the node's proxy. Both kinds take gRPC and HTTP, and forward only to the nodes.
  */
-export class Doors {
+export class RelayPorts {
   readonly #callees: Callees;
   readonly #methods: GrpcMethods;
   readonly #switchboard: Switchboard;
@@ -40,9 +40,9 @@ export class Doors {
   readonly #grpc = new Map<string, Http2Server>();
   /** The relays that lead to an endpoint, as endpoints of their own: a node may name one to its proxy. */
   readonly #leadsTo = new Map<ListeningPort, ListeningPort>();
-  readonly #doorsTo: { readonly to: ListeningPort; readonly listener: NetServer; port: number }[] =
+  readonly #relaysTo: { readonly to: ListeningPort; readonly listener: NetServer; port: number }[] =
     [];
-  /** The nodes whose doors are shut. Each signal ends the wait for one process. */
+  /** The nodes whose relays are shut. Each signal ends the wait for one process. */
   readonly #shut = new Map<number, AbortController>();
 
   constructor(callees: Callees, methods: GrpcMethods, switchboard: Switchboard) {
@@ -74,35 +74,35 @@ export class Doors {
     this.#listeners.push(listener);
     const port = await listenOn(listener, "127.0.0.1", 0);
     if (to !== undefined) this.#leadsTo.set({ node: to.node, host: "127.0.0.1", port }, to);
-    if (to !== undefined) this.#doorsTo.push({ to, listener, port });
+    if (to !== undefined) this.#relaysTo.push({ to, listener, port });
     return port;
   }
 
-  /** Makes the doors to a node refuse connections, as its own port does now. Many programs expect that error. */
+  /** Makes the relays to a node refuse connections, as its own port does now. Many programs expect that error. */
   shutTo(node: number): void {
     this.#shut.get(node)?.abort();
     this.#shut.set(node, new AbortController());
-    for (const { to, listener } of this.#doorsTo) if (to.node === node) listener.close();
+    for (const { to, listener } of this.#relaysTo) if (to.node === node) listener.close();
     for (const [socket, { to }] of this.#entrances) if (to?.node === node) socket.destroy();
   }
 
-  /** Opens the shut doors to a node as soon as it listens. Never rejects. */
+  /** Opens the shut relays to a node as soon as it listens. Never rejects. */
   async reopenTo(node: number): Promise<void> {
     const signal = this.#shut.get(node)?.signal;
     if (signal === undefined) return;
-    const doors = this.#doorsTo.filter(({ to }) => to.node === node);
-    const endpoints = [...new Set(doors.map(({ to }) => to))];
-    // A connection of some program may hold a door's port for a moment, so a door may need several tries.
-    while (!signal.aborted && doors.some(({ listener }) => !listener.listening)) {
+    const relays = this.#relaysTo.filter(({ to }) => to.node === node);
+    const endpoints = [...new Set(relays.map(({ to }) => to))];
+    // A connection of some program may hold a relay's port for a moment, so a relay may need several tries.
+    while (!signal.aborted && relays.some(({ listener }) => !listener.listening)) {
       const hosts = await Promise.all(endpoints.map(listeningHost));
       const isListening = !signal.aborted && hosts.some((host) => host !== undefined);
-      for (const { listener, port } of isListening ? doors : [])
+      for (const { listener, port } of isListening ? relays : [])
         if (!listener.listening) listener.listen(port, "127.0.0.1");
       await sleep(lookAgainMillis, signal);
     }
   }
 
-  /** The endpoint that an address means: a port of a node, or a door to one. */
+  /** The endpoint that an address means: a port of a node, or a relay to one. */
   endpointAt(address: string): ListeningPort | undefined {
     const endpoint = listeningPortAt(
       [...this.#callees.endpoints, ...this.#leadsTo.keys()],

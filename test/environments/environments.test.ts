@@ -2,13 +2,13 @@ import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { suite, test } from "node:test";
-import { drawsFewer } from "../support/drawn.ts";
+import { runsFewerCases } from "../support/drawn.ts";
 import { environments } from "./environments.ts";
 
-const seeds = drawsFewer ? 3 : 100;
+const seeds = runsFewerCases ? 3 : 100;
 
 // Each environment changes Node's own modules, so it needs a process of its own.
-suite("a random student", { concurrency: drawsFewer ? 4 : 2 }, () => {
+suite("a random student", { concurrency: runsFewerCases ? 4 : 2 }, () => {
   for (const name of Object.keys(environments)) {
     test(`gets no false problem, and loses no line and no point: ${name}`, async () => {
       const parameters = [join(import.meta.dirname, "play.ts"), name, "--seeds", String(seeds)];

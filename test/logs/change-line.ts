@@ -17,7 +17,7 @@ export interface Change {
 }
 
 /** Draws a file, a line and a change. Undefined if that changes nothing. */
-export function drawChange(files: Files, random: RandomGenerator): Change | undefined {
+export function randomLineChange(files: Files, random: RandomGenerator): Change | undefined {
   const file = random.pick([...files.keys()]) ?? "";
   const kind = random.pick(changeKinds) ?? "value";
   const original = files.get(file) ?? "";

@@ -11,7 +11,7 @@ import { isError } from "../../src/sources/files/causes/cause.ts";
 import { RandomGenerator } from "../../src/sources/simulator/index.ts";
 import { kindOf, type Problem } from "../../src/sources/text/index.ts";
 import { figuresLine } from "../../tools/fuzz/figures.ts";
-import { drawChange, hasTwoWitnesses, type Change } from "./change-line.ts";
+import { hasTwoWitnesses, randomLineChange, type Change } from "./change-line.ts";
 import { firstLocationsIn } from "./first-locations.ts";
 import {
   blamesOtherFile,
@@ -67,7 +67,7 @@ for (let seed = first; seed < first + seeds; seed++) {
   const random = new RandomGenerator(seed);
   const [source = "", folders = []] = random.pick(sources) ?? [];
   const files = random.pick(folders);
-  const change = files && drawChange(files, random);
+  const change = files && randomLineChange(files, random);
   if (files === undefined || change === undefined) continue;
   figures.changes++;
   const { check, editor } = problemsOf(files, change);

@@ -23,7 +23,7 @@ export interface Torn {
  */
 const times = 4;
 const turns = 8;
-/** The length of a storm: see `drawClimate`. */
+/** The length of a storm: see `randomFuzzConfig`. */
 const stormMillis = 6000;
 
 /** Runs a seed, and writes the files that its nodes would have written. */

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
 import type { Selection } from "../../src/views/panel/index.ts";
-import { drawsFewer } from "../support/drawn.ts";
+import { runsFewerCases } from "../support/drawn.ts";
 import { loadSample, savedPageState } from "../support/sample-pictures.ts";
 import { faultsOf } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";
@@ -84,8 +84,8 @@ const colourful = new Set(["normal-live", "disturbed", "diagnosed", "tour"]);
 for (const [index, look] of looks.entries()) {
   const { sample, selection = null, isRefusal = false, showsDetails = false } = look;
   // The looks take turns, so that narrow and wide pages are both scanned.
-  const sizes = look.sizes.filter((_, at) => !drawsFewer || at === index % look.sizes.length);
-  const worn = drawsFewer && !colourful.has(sample) ? (["dark"] as const) : themes;
+  const sizes = look.sizes.filter((_, at) => !runsFewerCases || at === index % look.sizes.length);
+  const worn = runsFewerCases && !colourful.has(sample) ? (["dark"] as const) : themes;
   const selected = isRefusal ? "a refused request" : (selection?.kind ?? "nothing");
   test(`${sample}, with ${selected} selected, can be read by all: ${worn.join(", ")}`, async () => {
     const shown = await loadSample(sample, selection);

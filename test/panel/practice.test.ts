@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { levelOf, puzzleIds } from "../../src/teaching/puzzles/index.ts";
 import { decodePracticeRequest, type PracticeScreen } from "../../src/views/practice/index.ts";
-import { drawsFewer } from "../support/drawn.ts";
+import { runsFewerCases } from "../support/drawn.ts";
 import { screensOfSolution } from "../support/puzzle-screens.ts";
 import {
   sampleBoard,
@@ -225,7 +225,7 @@ test("each puzzle fits a laptop, a large window and a narrow one at every move o
     device.send("Emulation.setTouchEmulationEnabled", { enabled });
   context.after(() => setTouch(false));
   const sizes = [laptop, large, { width: 400, height: 680 }, ...phones];
-  for (const size of drawsFewer ? [laptop, ...phones.slice(0, 1)] : sizes) {
+  for (const size of runsFewerCases ? [laptop, ...phones.slice(0, 1)] : sizes) {
     const isPhone = phones.includes(size);
     await setTouch(isPhone);
     await preview.page.setViewportSize(size);

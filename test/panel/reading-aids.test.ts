@@ -3,7 +3,7 @@
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { drawsFewer } from "../support/drawn.ts";
+import { runsFewerCases } from "../support/drawn.ts";
 import { loadSample, savedPageState } from "../support/sample-pictures.ts";
 import type { Selection } from "../../src/views/panel/index.ts";
 import { actAndRespond, clickInMenu, drawn, showSample, type Preview } from "./preview.ts";
@@ -144,7 +144,7 @@ test("keys lead to the menu and through it, and its last item comes into sight i
 test("the toolbar fits at every width, whatever the run and the moment", async () => {
   const cut: string[] = [];
   const samples = ["apart-past", "normal-past", "apart", "scenario-past", "paper"];
-  for (const sample of drawsFewer ? samples.slice(0, 1) : samples) {
+  for (const sample of runsFewerCases ? samples.slice(0, 1) : samples) {
     await withPage(sample, null, 1600, async ({ page }) => {
       for (const width of [340, 380, 400, 480, 520, 560, 650, 740, 840, 980, 1100, 1200, 1340]) {
         await page.setViewportSize({ width, height: 900 });

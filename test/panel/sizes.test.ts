@@ -3,13 +3,13 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
 import type { Selection } from "../../src/views/panel/index.ts";
-import { drawsFewer, repetition } from "../support/drawn.ts";
+import { repetition, runsFewerCases } from "../support/drawn.ts";
 import { openSample, savedPageState } from "../support/sample-pictures.ts";
 import { showSample } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 /** The widths of the page. In a window of 400 px, the editor has only 340 px. */
-const widths = drawsFewer ? [340, 800, 1600] : [340, 400, 520, 640, 800, 1000, 1280, 1600];
+const widths = runsFewerCases ? [340, 800, 1600] : [340, 400, 520, 640, 800, 1000, 1280, 1600];
 /** The heights of the page. VS Code's own panel below the page takes half of the height. */
 const heights = [900, 480];
 const selections: readonly (Selection | null)[] = [null, { kind: "node", node: "n1" }];
@@ -31,7 +31,7 @@ test("all nodes of a recording are in sight, too, although its tests take room a
 });
 
 test("what is said in the place of empty logs is not cut off", async () => {
-  for (const name of drawsFewer ? ["fresh"] : ["fresh", "played"])
+  for (const name of runsFewerCases ? ["fresh"] : ["fresh", "played"])
     assert.deepEqual(await hiddenOf(name), []);
 });
 

@@ -9,7 +9,7 @@ import type { RunnableSeed } from "../../src/sources/go-tests/request/seed.ts";
 import { diagnosisIn, type TraceEvent } from "../../src/trace/index.ts";
 import { inEnglish } from "../../src/views/wording/sentences/index.ts";
 import { formatSourceLocation, relatedText } from "../../src/views/wording/index.ts";
-import { drawsFewer } from "../support/drawn.ts";
+import { runsFewerCases } from "../support/drawn.ts";
 import { changedLab, inRaft } from "./changed-lab.ts";
 
 const isRace = process.env["RAFT_LAB_RACE"] === "1";
@@ -111,7 +111,7 @@ function textsOf(location: SourceLocation): readonly string[] {
 test("the probes change neither the program nor the run, whichever faults it has", async () => {
   assert.deepEqual([seen.exitCode, seen.missing, seen.findings], [0, [], []], seen.output);
   const kinds = ["harsh", "own"] as const;
-  for (const faults of drawsFewer ? kinds.slice(0, 1) : kinds) {
+  for (const faults of runsFewerCases ? kinds.slice(0, 1) : kinds) {
     const seed = { faults, number: 2, test: "TestManyCommands2C" };
     const [awake, asleep, without] = [
       await ran("", seed),

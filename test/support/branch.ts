@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { Checker, checks } from "../../src/rules/checks/index.ts";
 import { History } from "../../src/run/history/index.ts";
-import { drawClimate, runSeed } from "../../tools/fuzz/index.ts";
+import { randomFuzzConfig, runSeed } from "../../tools/fuzz/index.ts";
 import type { Member } from "../../src/cluster/index.ts";
 import {
   fairWeather,
@@ -41,7 +41,7 @@ export function branchSeed(seed: number, moments: number): Branches {
     events.push(event);
     history.take(event);
   });
-  const { options } = drawClimate(seed, "mixed");
+  const { options } = randomFuzzConfig(seed, "mixed");
   const members = new Simulator(options).members;
   return branchRun({ events, history, members, options }, seed, moments);
 }

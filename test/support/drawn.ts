@@ -4,7 +4,7 @@ const mode = process.env["RAFT_LAB_TESTS"];
 export const isQuick = mode === "quick";
 
 /** `npm test`, `npm run test:all` and the run under Wine set the mode `fewer`: short series, and no repetitions. */
-export const drawsFewer = isQuick || mode === "fewer";
+export const runsFewerCases = isQuick || mode === "fewer";
 
 /**
  * How many seeds or random cases a test tries: `count` in `npm run test:release` and when the file runs
@@ -12,7 +12,7 @@ export const drawsFewer = isQuick || mode === "fewer";
  * long, and find almost every mistake with the first cases.
  */
 export function drawn(count: number): number {
-  return drawsFewer ? Math.ceil(count / 6) : count;
+  return runsFewerCases ? Math.ceil(count / 6) : count;
 }
 
 /**
@@ -20,5 +20,5 @@ export function drawn(count: number): number {
  * `npm run test:release`, and when its file runs alone. The other runs count it as skipped.
  */
 export function repetition(isRepeated = true): { readonly skip: string | false } {
-  return { skip: drawsFewer && isRepeated && "a repetition; the release runs it" };
+  return { skip: runsFewerCases && isRepeated && "a repetition; the release runs it" };
 }

@@ -7,7 +7,7 @@
  */
 import { access, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { drawsFewer } from "./drawn.ts";
+import { runsFewerCases } from "./drawn.ts";
 
 /**
  * `selector` is a selector of Playwright. The launcher looks for it in the workbench first, then in the
@@ -35,7 +35,7 @@ let requests = 0;
 /** Takes a picture of the window, or of one part of it: out/pictures/VERSION/NAME.png. */
 export async function screenshot(name: string, selector?: string): Promise<void> {
   // No test reads a picture, and each costs up to a second. A failed request still leaves one.
-  if (!hasWindow || drawsFewer) return;
+  if (!hasWindow || runsFewerCases) return;
   await ask({ kind: "screenshot", name, ...(selector === undefined ? {} : { selector }) });
 }
 

@@ -15,7 +15,7 @@ import {
   type RunningServer,
   type VersionName,
 } from "../../tools/vscode-server.mjs";
-import { drawsFewer } from "./drawn.ts";
+import { runsFewerCases } from "./drawn.ts";
 import { until } from "./until.ts";
 
 const root = join(import.meta.dirname, "..", "..");
@@ -31,7 +31,7 @@ const listMillis = 5000;
 /** Without a graphics card, gliding messages take half a core. So only the release runs its windows with motion. */
 const tabOptions = {
   locale: "en-US",
-  reducedMotion: drawsFewer ? "reduce" : "no-preference",
+  reducedMotion: runsFewerCases ? "reduce" : "no-preference",
 } as const;
 
 /** The names that VS Code shows to users. The ids differ between versions. */
@@ -115,7 +115,7 @@ export class Workbench {
     const page = await browser.newPage({ viewport: { width, height }, ...tabOptions });
     const workbench = new Workbench({ page, home, workspace, isNewUser, version, server, browser });
     await workbench.#go();
-    if (options.theme !== undefined && !drawsFewer) await workbench.theme(options.theme);
+    if (options.theme !== undefined && !runsFewerCases) await workbench.theme(options.theme);
     return workbench;
   }
 
@@ -354,7 +354,7 @@ export class Workbench {
 
   /** Takes a picture for people to look at: out/pictures/VERSION/NAME.png. The shorter test runs take none. */
   async picture(name: string, part?: Locator): Promise<void> {
-    if (!drawsFewer) await this.#screenshot(name, part);
+    if (!runsFewerCases) await this.#screenshot(name, part);
   }
 
   async #screenshot(name: string, part?: Locator): Promise<void> {

@@ -4,7 +4,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, suite, test } from "node:test";
 import { versionNamed } from "../../tools/vscode-server.mjs";
-import { drawsFewer } from "../support/drawn.ts";
+import { runsFewerCases } from "../support/drawn.ts";
 import { Workbench } from "../support/workbench.ts";
 import { brokenLab } from "./broken-lab.ts";
 
@@ -26,7 +26,7 @@ const bugs = [
 ] as const;
 
 const inRelease = {
-  skip: drawsFewer && "three more checks take minutes, so only a release runs them",
+  skip: runsFewerCases && "three more checks take minutes, so only a release runs them",
 };
 
 const right = await brokenLab("");

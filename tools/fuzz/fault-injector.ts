@@ -4,7 +4,7 @@ import type { RandomGenerator, Simulator } from "../../src/sources/simulator/ind
 import type { ActionId } from "../../src/trace/index.ts";
 import type { Storm } from "./fuzz-config.ts";
 import type { FaultName } from "./fault-counts.ts";
-import { drawPartition, shuffled, type Partition, type Shape } from "./partition.ts";
+import { randomPartition, shuffled, type Partition, type Shape } from "./partition.ts";
 
 /** What `FaultInjector` needs for its work. */
 export interface FaultEnvironment {
@@ -228,7 +228,7 @@ export class FaultInjector {
   #fallApart(): void {
     const { random, simulator, storm, act } = this.#around;
     const members = simulator.members.map(({ id }) => id);
-    const partition = drawPartition(members, random);
+    const partition = randomPartition(members, random);
     if (partition.links.length === 0) return;
     this.#partition = { ...partition, until: simulator.now + random.within(storm.partitionMillis) };
     this.#partitions[partition.shape]++;

@@ -67,7 +67,7 @@ const sizes = [1, 2, 2, 3, 3, 3, 3, 4, 4, 4, 5, 5, 5, 7];
  * Draws the weather and the storm from the seed. Each kind of fault is absent from a quarter of the
  * seeds, because one fault may hide a bug that another shows (swarm testing).
  */
-export function drawClimate(seed: number, profile: Profile): FuzzConfig {
+export function randomFuzzConfig(seed: number, profile: Profile): FuzzConfig {
   const random = new RandomGenerator(seed ^ 0xc11a);
   /** A random value up to `max`: usually small, and 0 in a quarter of the cases. */
   const at = (max: number): number => (random.happens(0.25) ? 0 : max * random.next() ** 2);

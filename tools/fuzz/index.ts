@@ -1,5 +1,11 @@
 export { checkClientHistory, ClientHistory } from "./client-history.ts";
-export { drawClimate, profiles, type FuzzConfig, type Profile, type Storm } from "./fuzz-config.ts";
+export {
+  profiles,
+  randomFuzzConfig,
+  type FuzzConfig,
+  type Profile,
+  type Storm,
+} from "./fuzz-config.ts";
 export { FaultCounter, faultNames, noFaults, type FaultCounts } from "./fault-counts.ts";
 export { figuresLine, type Figures } from "./figures.ts";
 export {

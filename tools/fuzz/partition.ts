@@ -23,7 +23,7 @@ export interface Partition {
 }
 
 /** Draws a partition of the members. In a very small cluster it may cut no link. */
-export function drawPartition(members: readonly NodeId[], random: RandomGenerator): Partition {
+export function randomPartition(members: readonly NodeId[], random: RandomGenerator): Partition {
   const shape = random.pick(shapes) ?? "isolated";
   const order = shuffled(members, random);
   const positions = new Map(order.map((node, i) => [node, i]));

@@ -13,7 +13,7 @@ import { fairWeather, RandomGenerator, Simulator } from "../../src/sources/simul
 import type { ActionId, TraceEvent } from "../../src/trace/index.ts";
 import type { Operation } from "../../src/rules/linearizability/index.ts";
 import { Clients } from "./clients.ts";
-import { drawClimate, type Profile, type Storm } from "./fuzz-config.ts";
+import { randomFuzzConfig, type Profile, type Storm } from "./fuzz-config.ts";
 import { FaultCounter, type FaultCounts } from "./fault-counts.ts";
 import type { Shape } from "./partition.ts";
 import { FaultInjector } from "./fault-injector.ts";
@@ -92,7 +92,7 @@ class Run {
   ) {
     this.#seed = seed;
     this.#checker = new Checker(checks);
-    const { options: drawn, storm } = drawClimate(seed, profile);
+    const { options: drawn, storm } = randomFuzzConfig(seed, profile);
     const { snapshots: _, ...fixed } = drawn;
     this.#storm = isFixed ? { ...storm, membership: 0 } : storm;
     this.#simulator = new Simulator({ ...(isFixed ? fixed : drawn), ignoring });

@@ -113,7 +113,7 @@ export class Timeline {
   /** `from` is the moment before the first event. */
   constructor(from: Moment) {
     for (const { id, commitIndex } of from.view.nodes.values()) {
-      this.#draw(id, from);
+      this.#updateLane(id, from);
       this.#born.add(id);
       this.#commitIndex = Math.max(this.#commitIndex, commitIndex);
     }
@@ -170,7 +170,7 @@ export class Timeline {
     const kind = this.#kindOf(event);
     if (kind !== undefined) this.#mark(kind, event);
     const moment = { seq: event.seq + 1, time: event.time, view: after };
-    if (event.node !== null && after !== before) this.#draw(event.node, moment);
+    if (event.node !== null && after !== before) this.#updateLane(event.node, moment);
     if (event.kind === "nodeRemoved") this.#end(event.member, event.time);
     if (event.kind === "testBegan") this.#beginTest(event);
     if (event.kind === "testEnded") this.#endTest(event);
@@ -228,7 +228,7 @@ export class Timeline {
     this.#chapters = [...this.#chapters.slice(0, -1), { ...chapter, end }];
   }
 
-  #draw(id: NodeId, moment: ViewedMoment): void {
+  #updateLane(id: NodeId, moment: ViewedMoment): void {
     const { time, view } = moment;
     const node = view.nodes.get(id);
     if (node === undefined) return;

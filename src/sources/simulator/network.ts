@@ -14,7 +14,7 @@ import {
   type Recorder,
 } from "../../trace/index.ts";
 import type { RandomGenerator, TimeRange } from "./random-generator.ts";
-import { drawDelay, messageDelay, type Weather } from "./weather.ts";
+import { messageDelay, sampleDelay, type Weather } from "./weather.ts";
 
 export interface SimulatedNetworkOptions {
   readonly weather: Weather;
@@ -190,7 +190,7 @@ export class SimulatedNetwork {
 
   #arrival(message: Message): Millis {
     const { now, random } = this.#options;
-    let arrival = now() + drawDelay(messageDelay(this.weather), random);
+    let arrival = now() + sampleDelay(messageDelay(this.weather), random);
     const linkFault = findLinkFault(this.#links, message.from, message.to);
     if (linkFault !== undefined) arrival += random.within(linkFault.delay);
     for (const slow of this.slowness) {

@@ -23,7 +23,7 @@ import type { RandomGenerator } from "./random-generator.ts";
 import { Disk, type DiskState } from "./disk.ts";
 import { NodeClock } from "./node-clock.ts";
 import { walOf, type LifeBefore, type NodePast } from "./past.ts";
-import { diskDelay, drawDelay, type Weather } from "./weather.ts";
+import { diskDelay, sampleDelay, type Weather } from "./weather.ts";
 
 /** What each node gets from its simulator. */
 export interface SimulatedNodeEnvironment {
@@ -337,7 +337,7 @@ class Life implements World {
   #begin(end: () => void): void {
     const { random, agenda, weather, now } = this.#around;
     const due = { kind: "work", node: this.#body.id } as const;
-    agenda.add(now() + drawDelay(diskDelay(weather()), random), due, end);
+    agenda.add(now() + sampleDelay(diskDelay(weather()), random), due, end);
   }
 
   apply(): void {

@@ -60,7 +60,7 @@ export function diskDelay({ disk, stall, stallDelay }: Weather): Delay {
   return { base: disk, rare: stall, more: stallDelay };
 }
 
-export function drawDelay(
+export function sampleDelay(
   { base, rare, more }: Delay,
   random: { within(range: TimeRange): Millis; happens(probability: number): boolean },
 ): Millis {

@@ -18,8 +18,8 @@ import { whyVotes } from "./why-vote.ts";
  */
 export function electionQuestion(seed: number, t: Translate): Question {
   const random = new RandomGenerator(seed);
-  const cluster = drawCluster(random);
-  const candidate = drawCandidate(random, cluster);
+  const cluster = generateCluster(random);
+  const candidate = generateCandidate(random, cluster);
   return {
     situation: situationOf(cluster, t),
     board: gameOf(cluster, t).board,
@@ -49,7 +49,7 @@ const shapes = [
   { size: 5, down: 2 },
 ] as const;
 
-function drawCluster(random: RandomGenerator): Cluster {
+function generateCluster(random: RandomGenerator): Cluster {
   const { size, down } = oneOf(random, shapes);
   const isLengthMisleading = random.happens(0.7);
   for (;;) {
@@ -65,7 +65,7 @@ function drawCluster(random: RandomGenerator): Cluster {
 }
 
 /** A candidate for which all or none vote teaches least, so it is drawn less often. */
-function drawCandidate(random: RandomGenerator, cluster: Cluster): DrawnNode {
+function generateCandidate(random: RandomGenerator, cluster: Cluster): DrawnNode {
   const weighted = cluster.running.flatMap((disk) => {
     const { length } = votersOf(cluster, disk, byRule);
     return length === 0 || length === cluster.running.length - 1 ? [disk] : [disk, disk, disk];

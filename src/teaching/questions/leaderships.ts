@@ -24,7 +24,7 @@ const maxLogLength = 5;
  *
  * Any change to the order of the draws changes the question of every seed.
  */
-export function drawLeaderships(
+export function generateLeaderships(
   random: RandomGenerator,
   size: number,
   count: number,
@@ -35,11 +35,11 @@ export function drawLeaderships(
   const leaderships: DrawnLeadership[] = [];
   while (leaderships.length < count) {
     const previous = leaderships.at(-1);
-    const leader = drawLeader(random, nodes, previous?.log ?? []);
+    const leader = generateLeader(random, nodes, previous?.log ?? []);
     if (leader.log.length === maxLogLength) break;
     // An election without a winner leaves a term without entries.
     const term = previous === undefined ? 1 : previous.term + (random.happens(0.15) ? 2 : 1);
-    const leadership = drawLeadership(random, nodes, {
+    const leadership = generateLeadership(random, nodes, {
       leader,
       term,
       isLast: leaderships.length === count - 1,
@@ -57,7 +57,7 @@ export function reachedIn({ leader, before, after }: DrawnLeadership): readonly 
   );
 }
 
-function drawLeader(
+function generateLeader(
   random: RandomGenerator,
   nodes: readonly DrawnLog[],
   newest: readonly Term[],
@@ -67,7 +67,7 @@ function drawLeader(
   return oneOf(random, behind.length > 0 && random.happens(0.85) ? behind : able);
 }
 
-function drawLeadership(
+function generateLeadership(
   random: RandomGenerator,
   before: readonly DrawnLog[],
   { leader, term, isLast }: { leader: DrawnLog; term: Term; isLast: boolean },

@@ -6,7 +6,7 @@ import { boardOfLogs } from "./board-of-logs.ts";
 import { mistakesBeside, nodeNamesOf, nodeOption, noneOption, orNone } from "./answer-options.ts";
 import type { PartWithAnswer, Question } from "./question.ts";
 import { canWin, isAsUpToDate, oneOf, type DrawnLog } from "./reachable.ts";
-import { drawLeaderships } from "./leaderships.ts";
+import { generateLeaderships } from "./leaderships.ts";
 import { FilmRecorder } from "./film-recorder.ts";
 import {
   copiesOf,
@@ -29,7 +29,7 @@ import {
  *    if no chain of leaders loses the entry. The part marks the entry in every log that has it.
  */
 export function lostQuestion(seed: number, t: Translate): Question {
-  const asked = drawCase(new RandomGenerator(seed));
+  const asked = generateCase(new RandomGenerator(seed));
   return {
     situation: t(
       "These {0} nodes have no leader, and no message is under way. Any node may start elections, crash and come back, and any message may be lost.",
@@ -80,11 +80,11 @@ const lessons = [
   isGuardedInConflict,
 ];
 
-function drawCase(random: RandomGenerator): EntryAndLogs {
+function generateCase(random: RandomGenerator): EntryAndLogs {
   const size = oneOf(random, [3, 5, 5]);
   const teaches = oneOf(random, lessons);
   for (;;) {
-    const nodes = drawLeaderships(random, size, 4 + random.below(2)).at(-1)?.after ?? [];
+    const nodes = generateLeaderships(random, size, 4 + random.below(2)).at(-1)?.after ?? [];
     const entries = nodes.flatMap(({ log }, at) =>
       prefixesOf(log).filter((entry) => nodes.findIndex((node) => holdsEntry(node, entry)) === at),
     );

@@ -5,8 +5,8 @@ import type { Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import {
   canSenderLead,
-  drawRequestNodes,
   electSender,
+  generateRequestNodes,
   maxQuestionLogLength,
   type RequestNodes,
 } from "./request-nodes.ts";
@@ -29,7 +29,7 @@ import { QuestionGame } from "./question-game.ts";
  * 2. The entries that the marked follower deletes. Ids: `n2:4` …, and `none`.
  */
 export function repairQuestion(seed: number, t: Translate): Question {
-  const nodes = drawLogs(new RandomGenerator(seed));
+  const nodes = generateLogs(new RandomGenerator(seed));
   const game = staged(nodes, t);
   const { board } = game;
   const [leader, follower] = [game.diskOf(nodes.sender.id), game.diskOf(nodes.receiver.id)];
@@ -60,7 +60,7 @@ interface Repair {
 }
 
 /** The answer is drawn first, and then logs that have it. So no answer is much more frequent than others. */
-function drawLogs(random: RandomGenerator): RequestNodes {
+function generateLogs(random: RandomGenerator): RequestNodes {
   const agreed = oneOf(random, [0, 1, 1, 2, 2, 3, 3, 4, 4, 5]);
   const deleted = oneOf(
     random,
@@ -68,7 +68,7 @@ function drawLogs(random: RandomGenerator): RequestNodes {
       (count) => agreed + count > 0 && agreed + count <= maxQuestionLogLength,
     ),
   );
-  return drawRequestNodes(
+  return generateRequestNodes(
     random,
     { maxLogLength: maxQuestionLogLength, mayMissFirst: agreed === 0 },
     (nodes) => {

@@ -8,7 +8,7 @@ import { receiverConditions, type WaitingRequest, type EntriesRequest } from "./
 import { indexOptions, mistakesBeside } from "./answer-options.ts";
 import type { PartWithAnswer, Question } from "./question.ts";
 import { agreedLength, shuffled } from "./reachable.ts";
-import { drawScript, type RequestScript } from "./request-scripts.ts";
+import { generateRequestScript, type RequestScript } from "./request-scripts.ts";
 import { deliveryOf, QuestionGame } from "./question-game.ts";
 
 /**
@@ -22,7 +22,7 @@ import { deliveryOf, QuestionGame } from "./question-game.ts";
  */
 export function replyQuestion(seed: number, t: Translate): Question {
   const random = new RandomGenerator(seed);
-  const script = drawScript(random, t);
+  const script = generateRequestScript(random, t);
   const { game, letter } = staged(script, t);
   const { board } = game;
   const exchange = exchangeOf(game, letter);

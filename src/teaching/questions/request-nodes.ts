@@ -21,7 +21,7 @@ export interface RequestNodes {
 }
 
 /** Draws states that can occur until one fits, with its nodes in any order. */
-export function drawRequestNodes(
+export function generateRequestNodes(
   random: RandomGenerator,
   history: Omit<HistoryShape, "size" | "terms">,
   fits: (nodes: RequestNodes) => boolean,

@@ -3,8 +3,8 @@ import type { RandomGenerator } from "../../sources/simulator/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import {
   canSenderLead,
-  drawRequestNodes,
   electSender,
+  generateRequestNodes,
   maxQuestionLogLength,
   type RequestNodes,
 } from "./request-nodes.ts";
@@ -22,7 +22,7 @@ export interface RequestScript {
 }
 
 /** Half of the requests are refused, each by exactly one rule of Figure 2. */
-export function drawScript(random: RandomGenerator, t: Translate): RequestScript {
+export function generateRequestScript(random: RandomGenerator, t: Translate): RequestScript {
   const votes = [
     staleVote,
     spentVote,
@@ -43,8 +43,11 @@ export function drawScript(random: RandomGenerator, t: Translate): RequestScript
 }
 
 /** All three nodes begin in the same term, so that every vote of the receiver is given in the game. */
-function drawVoters(random: RandomGenerator, fits: (nodes: RequestNodes) => boolean): RequestNodes {
-  const nodes = drawRequestNodes(
+function generateVoters(
+  random: RandomGenerator,
+  fits: (nodes: RequestNodes) => boolean,
+): RequestNodes {
+  const nodes = generateRequestNodes(
     random,
     { maxLogLength: 6 },
     (each) => hasLaterTerms(each) && fits(each),
@@ -75,7 +78,7 @@ function rivals(
 }
 
 function staleVote(random: RandomGenerator, t: Translate): RequestScript {
-  const nodes = drawVoters(random, (each) => isSenderFit(each) && !isThirdFit(each));
+  const nodes = generateVoters(random, (each) => isSenderFit(each) && !isThirdFit(each));
   return {
     ...rivals(nodes, { third: 2, sender: 1 }),
     correction: t(
@@ -85,7 +88,7 @@ function staleVote(random: RandomGenerator, t: Translate): RequestScript {
 }
 
 function spentVote(random: RandomGenerator, t: Translate): RequestScript {
-  const nodes = drawVoters(random, (each) => isSenderFit(each) && isThirdFit(each));
+  const nodes = generateVoters(random, (each) => isSenderFit(each) && isThirdFit(each));
   return {
     ...rivals(nodes, { third: 1, sender: 1 }),
     correction: t(
@@ -97,7 +100,7 @@ function spentVote(random: RandomGenerator, t: Translate): RequestScript {
 function candidateBehind(random: RandomGenerator, t: Translate): RequestScript {
   const isLonger = random.happens(0.5);
   const isNewerTerm = random.happens(0.6);
-  const nodes = drawVoters(
+  const nodes = generateVoters(
     random,
     (each) =>
       !isSenderFit(each) &&
@@ -113,7 +116,7 @@ function candidateBehind(random: RandomGenerator, t: Translate): RequestScript {
 }
 
 function voteOfOlderTerm(random: RandomGenerator, t: Translate): RequestScript {
-  const nodes = drawVoters(random, (each) => isSenderFit(each) && isThirdFit(each));
+  const nodes = generateVoters(random, (each) => isSenderFit(each) && isThirdFit(each));
   return {
     ...rivals(nodes, { third: 1, sender: 2 }),
     correction: t("A vote counts only in its term. In a newer term the node can vote again."),
@@ -121,7 +124,7 @@ function voteOfOlderTerm(random: RandomGenerator, t: Translate): RequestScript {
 }
 
 function repeatedVote(random: RandomGenerator, t: Translate): RequestScript {
-  const nodes = drawVoters(random, isSenderFit);
+  const nodes = generateVoters(random, isSenderFit);
   const { sender, receiver } = nodes;
   return {
     kind: "RequestVote",
@@ -138,7 +141,7 @@ function repeatedVote(random: RandomGenerator, t: Translate): RequestScript {
 
 function shortCandidate(random: RandomGenerator, t: Translate): RequestScript {
   const isShorter = random.happens(0.6);
-  const nodes = drawVoters(
+  const nodes = generateVoters(
     random,
     (each) => isSenderFit(each) && !isThirdFit(each) && leadOfSender(each) <= (isShorter ? -1 : 0),
   );
@@ -151,12 +154,12 @@ function shortCandidate(random: RandomGenerator, t: Translate): RequestScript {
 }
 
 /** The leader's log leaves room for its no-op and for this many commands. */
-function drawLeader(
+function generateLeader(
   random: RandomGenerator,
   fits: (nodes: RequestNodes) => boolean,
   commands = 0,
 ): RequestNodes {
-  return drawRequestNodes(random, { maxLogLength: maxQuestionLogLength }, (nodes) => {
+  return generateRequestNodes(random, { maxLogLength: maxQuestionLogLength }, (nodes) => {
     const hasRoom = nodes.sender.log.length + 1 + commands <= maxQuestionLogLength;
     return hasRoom && hasLaterTerms(nodes) && canSenderLead(nodes) && fits(nodes);
   });
@@ -179,7 +182,7 @@ function firstRequest(random: RandomGenerator, nodes: RequestNodes) {
 }
 
 function staleLeader(random: RandomGenerator, t: Translate): RequestScript {
-  const nodes = drawLeader(random, (each) => agreedIn(each) === each.sender.log.length);
+  const nodes = generateLeader(random, (each) => agreedIn(each) === each.sender.log.length);
   const first = firstRequest(random, nodes);
   return {
     ...first,
@@ -194,7 +197,7 @@ function staleLeader(random: RandomGenerator, t: Translate): RequestScript {
 }
 
 function missingEntry(random: RandomGenerator, t: Translate): RequestScript {
-  const nodes = drawLeader(random, (each) => leadOfSender(each) > 0);
+  const nodes = generateLeader(random, (each) => leadOfSender(each) > 0);
   return {
     ...firstRequest(random, nodes),
     correction: t("A log never has a hole. The follower must have the entry before the new ones."),
@@ -202,7 +205,7 @@ function missingEntry(random: RandomGenerator, t: Translate): RequestScript {
 }
 
 function conflictingEntry(random: RandomGenerator, t: Translate): RequestScript {
-  const nodes = drawLeader(
+  const nodes = generateLeader(
     random,
     (each) => leadOfSender(each) <= 0 && agreedIn(each) < each.sender.log.length,
   );
@@ -217,7 +220,7 @@ function conflictingEntry(random: RandomGenerator, t: Translate): RequestScript 
 /** The leader goes back until its request fits the receiver's log. Then it gets commands that the request lacks. */
 function fittingRequest(random: RandomGenerator, fits: (nodes: RequestNodes) => boolean) {
   const commands = random.below(3);
-  const nodes = drawLeader(random, fits, commands);
+  const nodes = generateLeader(random, fits, commands);
   const first = firstRequest(random, nodes);
   const { sender, receiver } = nodes;
   const play = (game: QuestionGame): Letter => {
@@ -256,7 +259,7 @@ function replacedEntries(random: RandomGenerator, t: Translate): RequestScript {
 
 function delayedEntries(random: RandomGenerator, t: Translate): RequestScript {
   const [replicated, unsent] = [1 + random.below(2), random.below(3)];
-  const nodes = drawLeader(random, () => true, replicated + unsent);
+  const nodes = generateLeader(random, () => true, replicated + unsent);
   const { sender, receiver } = nodes;
   const first = firstRequest(random, nodes);
   return {

@@ -7,7 +7,7 @@ import { boardOfLogs, withMatchIndexes } from "./board-of-logs.ts";
 import { mistakesBeside, noneOption, orNone } from "./answer-options.ts";
 import type { PartWithAnswer, Question } from "./question.ts";
 import { agreedLength, oneOf, type DrawnLog } from "./reachable.ts";
-import { drawLeaderships, reachedIn, type DrawnLeadership } from "./leaderships.ts";
+import { generateLeaderships, reachedIn, type DrawnLeadership } from "./leaderships.ts";
 import { FilmRecorder } from "./film-recorder.ts";
 import {
   entryNameOf,
@@ -31,7 +31,7 @@ import {
  * Ids in both parts: the leader's entries, such as `n2:4` for index 4 of the leader `n2`, and `none`.
  */
 export function safeQuestion(seed: number, t: Translate): Question {
-  const asked = drawCase(new RandomGenerator(seed));
+  const asked = generateCase(new RandomGenerator(seed));
   const { leader, term, after } = asked.leadership;
   return {
     situation: t(
@@ -97,18 +97,21 @@ const lessons = [
   isSafeUncommitted,
 ];
 
-function drawCase(random: RandomGenerator): LeaderProgress {
+function generateCase(random: RandomGenerator): LeaderProgress {
   const size = oneOf(random, [3, 5, 5]);
   const teaches = oneOf(random, lessons);
   for (;;) {
-    const leadership = drawLeaderships(random, size, 3 + random.below(3)).at(-1);
-    const asked = leadership && caseOf(leadership, drawUnheard(random, leadership));
+    const leadership = generateLeaderships(random, size, 3 + random.below(3)).at(-1);
+    const asked = leadership && caseOf(leadership, generateUnheard(random, leadership));
     if (asked !== undefined && teaches(asked)) return asked;
   }
 }
 
 /** Only followers that got several entries, so that the leader has heard of all but the last one. */
-function drawUnheard(random: RandomGenerator, leadership: DrawnLeadership): readonly DrawnLog[] {
+function generateUnheard(
+  random: RandomGenerator,
+  leadership: DrawnLeadership,
+): readonly DrawnLog[] {
   return reachedIn(leadership).filter(
     ({ id, log }) =>
       leadership.before.some(

@@ -8,7 +8,7 @@ import { mistakesBeside, nodeOption } from "./answer-options.ts";
 import type { PartWithAnswer, Question } from "./question.ts";
 import { agreedLength, oneOf, shuffled, type DrawnLog } from "./reachable.ts";
 import { refusalFilm } from "./refusal-film.ts";
-import { drawLeaderships, type DrawnLeadership } from "./leaderships.ts";
+import { generateLeaderships, type DrawnLeadership } from "./leaderships.ts";
 import { FilmRecorder } from "./film-recorder.ts";
 
 /**
@@ -27,7 +27,7 @@ export function togetherQuestion(seed: number, t: Translate): Question {
     "These 3 nodes follow every rule of Raft. Messages can be lost, and nodes can crash and come back.",
   );
   if (random.happens(0.5)) {
-    const { leaderships, nodes } = drawPossible(random);
+    const { leaderships, nodes } = generatePossible(random);
     const why = whyPossible(leaderships, t);
     return {
       situation,
@@ -37,7 +37,7 @@ export function togetherQuestion(seed: number, t: Translate): Question {
     };
   }
   const asksPosition = random.happens(0.5);
-  const { nodes, flaw } = drawImpossible(random, asksPosition);
+  const { nodes, flaw } = generateImpossible(random, asksPosition);
   return {
     situation,
     board: boardOfLogs(nodes),
@@ -51,25 +51,25 @@ export function togetherQuestion(seed: number, t: Translate): Question {
 
 const newestTerm = 5;
 
-function drawPossible(random: RandomGenerator): {
+function generatePossible(random: RandomGenerator): {
   leaderships: readonly DrawnLeadership[];
   nodes: readonly DrawnLog[];
 } {
   for (;;) {
-    const leaderships = drawLeaderships(random, 3, 3 + random.below(2));
+    const leaderships = generateLeaderships(random, 3, 3 + random.below(2));
     const { term, after: nodes } = leaderships.at(-1) ?? { term: 0, after: [] };
     if (term <= newestTerm && looksSuspicious(nodes)) return { leaderships, nodes };
   }
 }
 
 /** With `hasOnePosition`, only one log or one pair of logs breaks the rule. */
-function drawImpossible(
+function generateImpossible(
   random: RandomGenerator,
   hasOnePosition: boolean,
 ): { nodes: readonly DrawnLog[]; flaw: Flaw } {
   const rule = oneOf(random, logRules);
   for (;;) {
-    const possible = drawPossible(random).nodes;
+    const possible = generatePossible(random).nodes;
     for (let tries = 0; tries < 30; tries++) {
       const nodes = withOneChange(random, possible);
       const flaws = flawsOf(nodes);

@@ -1,7 +1,7 @@
 /** Tests the guided tour on the page. No test knows a sentence of the tour, or the number of a beat. */
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
-import { drawsFewer } from "../../support/drawn.ts";
+import { runsFewerCases } from "../../support/drawn.ts";
 import { sampleTour } from "../../support/sample-tour.ts";
 import { drawn } from "../preview.ts";
 import { beatLook, type BeatLook } from "./beat-look.ts";
@@ -68,7 +68,7 @@ test("a reader walks through the whole tour, on a laptop and on a phone", async 
     const looks = new Map<number, BeatLook>();
     for (let at = last; at >= 0; at--) {
       if (at < last) await page.keyboard.press("ArrowLeft");
-      if (drawsFewer && ![0, question, last].includes(at)) continue;
+      if (runsFewerCases && ![0, question, last].includes(at)) continue;
       await reached(tab, atBeat(at));
       // The picture learns its new size only when it is shown.
       if (looks.size <= 1) await drawn(page);

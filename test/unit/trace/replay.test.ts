@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { drawClimate } from "../../../tools/fuzz/index.ts";
+import { randomFuzzConfig } from "../../../tools/fuzz/index.ts";
 import { runSeed } from "../../../tools/fuzz/index.ts";
 import {
   compacted,
@@ -41,7 +41,7 @@ longTest("another seed gives another trace", () => {
 /** A cluster in the weather of a seed. It is disturbed a little between the moments. */
 function* moments(seed: number): Generator<{ simulator: Simulator; events: TraceEvent[] }> {
   const random = new RandomGenerator(seed ^ 0x100c);
-  const simulator = new Simulator(drawClimate(seed, "mixed").options);
+  const simulator = new Simulator(randomFuzzConfig(seed, "mixed").options);
   const events: TraceEvent[] = [];
   simulator.subscribe((event) => events.push(event));
   const nodes = simulator.members.map(({ id }) => id);

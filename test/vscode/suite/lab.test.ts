@@ -13,7 +13,7 @@ import type {
 } from "../../../src/hosts/vscode/ui/api.ts";
 import type { NodeId } from "../../../src/raft/index.ts";
 import { emptyView, leaderIn, viewAfter, type TraceEvent } from "../../../src/trace/index.ts";
-import { drawsFewer } from "../../support/drawn.ts";
+import { runsFewerCases } from "../../support/drawn.ts";
 import { hasWindow, openPalette, press, screenshot, texts } from "../../support/rig.ts";
 import { picturesInThemes } from "../../support/themes.ts";
 import { unexplainedTerms } from "../../support/unexplained-terms.ts";
@@ -185,7 +185,7 @@ suite("the lab", () => {
   ]) {
     test(`is done by commands with ${size} nodes (${preset})`, async function () {
       // The release runs the other sizes.
-      if (drawsFewer && size !== 5) this.skip();
+      if (runsFewerCases && size !== 5) this.skip();
       this.timeout(180_000);
       const watched = await Watched.extension();
       const before = resources();

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { suite, suiteTeardown, test } from "mocha";
 import * as vscode from "vscode";
 import type { Started, Stored } from "../../../src/hosts/vscode/ui/api.ts";
-import { drawsFewer } from "../../support/drawn.ts";
+import { runsFewerCases } from "../../support/drawn.ts";
 import { hasWindow } from "../../support/rig.ts";
 import { until } from "../../support/until.ts";
 
@@ -20,7 +20,7 @@ suite("the main path", () => {
 
   test("an entry arrives in logs that were open before the leader crashed, and causes no error", async function () {
     // Where tests can click, test/window/new-user.test.ts takes the same steps.
-    if (hasWindow && drawsFewer) this.skip();
+    if (hasWindow && runsFewerCases) this.skip();
     const { folder } = await executeCommand<Started>("raftLab.startCluster", {
       size: 3,
       startAnew: true,

@@ -12,7 +12,7 @@ import type {
   TestRecorded,
 } from "../../../src/hosts/vscode/ui/api.ts";
 import type { Refused } from "../../../src/hosts/vscode/ui/notifications.ts";
-import { drawsFewer } from "../../support/drawn.ts";
+import { runsFewerCases } from "../../support/drawn.ts";
 import { click, hasWindow, press, screenshot, texts, type } from "../../support/rig.ts";
 import { until } from "../../support/until.ts";
 
@@ -209,7 +209,7 @@ suite("recording a student's own Raft", () => {
 
   test("a deadlock has the same diagnosis in every view, at the line that blocks", async function () {
     // The next test looks at the same views, and test/recorder/faults.test.ts finds deadlocks.
-    if (drawsFewer) this.skip();
+    if (runsFewerCases) this.skip();
     this.timeout(120_000);
     await diagnosed("applies-under-the-lock", /sends on applyCh with the lock/, /^applyCh <-/);
   });

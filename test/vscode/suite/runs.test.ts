@@ -10,7 +10,7 @@ import type {
   Started,
   Stored,
 } from "../../../src/hosts/vscode/ui/api.ts";
-import { drawsFewer } from "../../support/drawn.ts";
+import { runsFewerCases } from "../../support/drawn.ts";
 import { click, hasWindow, nameFile, texts } from "../../support/rig.ts";
 import { until } from "../../support/until.ts";
 
@@ -215,7 +215,7 @@ suite("saved runs", () => {
 
   test("by hand, a run is saved where the dialog says", async function () {
     // test/window/runs.test.ts uses this dialog, too.
-    if (!hasWindow || drawsFewer) this.skip();
+    if (!hasWindow || runsFewerCases) this.skip();
     this.timeout(90_000);
     await save("seven.rafttrace");
     const saving = executeCommand<RunSaved>("raftLab.saveRun");

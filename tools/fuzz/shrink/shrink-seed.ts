@@ -1,7 +1,7 @@
 import { paperOnly, type RuleId } from "../../../src/raft/index.ts";
 import type { Finding } from "../../../src/rules/index.ts";
 import type { TraceEvent } from "../../../src/trace/index.ts";
-import { drawClimate, type Profile } from "../fuzz-config.ts";
+import { randomFuzzConfig, type Profile } from "../fuzz-config.ts";
 import { runSeed } from "../run-seed.ts";
 import { Cutter, type Progress } from "./cutter.ts";
 import { Lookout } from "./lookout.ts";
@@ -101,7 +101,7 @@ function traceOf({ seed, profile, ignoring, check }: Failing): Traced {
  * world has only the shortest timeout.
  */
 function worldsOf({ seed, profile, ignoring }: Failing): readonly World[] {
-  const { weather: _, extensions = paperOnly, ...drawn } = drawClimate(seed, profile).options;
+  const { weather: _, extensions = paperOnly, ...drawn } = randomFuzzConfig(seed, profile).options;
   const world = { ...drawn, extensions, ignoring };
   const { min } = world.timing.electionTimeoutMillis;
   const timing = { ...world.timing, electionTimeoutMillis: { min, max: min } };

@@ -1,6 +1,6 @@
 import { History } from "../../../../src/run/history/index.ts";
 import type { Action } from "../../../../src/cluster/index.ts";
-import { drawClimate } from "../../../../tools/fuzz/index.ts";
+import { randomFuzzConfig } from "../../../../tools/fuzz/index.ts";
 import { paperOnly, paperTiming, type Millis, type RaftState } from "../../../../src/raft/index.ts";
 import {
   fairWeather,
@@ -40,7 +40,7 @@ export interface Stop {
  */
 export function runOf(seed: number, turns = 60, meddling = false): Run {
   const random = new RandomGenerator(seed ^ 0xe49);
-  const { options } = drawClimate(seed, "mixed");
+  const { options } = randomFuzzConfig(seed, "mixed");
   const size = 3 + 2 * (seed % 2);
   const simulator = new Simulator({ ...options, size, extensions: paperOnly });
   const events: TraceEvent[] = [];

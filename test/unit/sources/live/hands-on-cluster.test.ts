@@ -3,14 +3,14 @@ import { readdir, readFile, rename, rm } from "node:fs/promises";
 import { basename } from "node:path";
 import * as fc from "fast-check";
 import * as v from "valibot";
-import { drawsFewer } from "../../../support/drawn.ts";
+import { runsFewerCases } from "../../../support/drawn.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { watchDisk } from "./disk-steps.ts";
 import { savings, withoutSyncs } from "./editors.ts";
 import { folderOf, Lab } from "./lab.ts";
 
 /** Only a release runs all cases. */
-const times = drawsFewer ? 20 : 1000;
+const times = runsFewerCases ? 20 : 1000;
 
 const hand = fc.record({
   node: fc.constantFrom("n1", "n2", "n3"),

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { changedOrBroken, undecided } from "../../../../../src/sources/files/causes/cause.ts";
 import { RandomGenerator } from "../../../../../src/sources/simulator/index.ts";
-import { drawChange, hasTwoWitnesses } from "../../../../logs/change-line.ts";
+import { hasTwoWitnesses, randomLineChange } from "../../../../logs/change-line.ts";
 import { correctFoldersIn, isAtChange, problemsOf } from "../../../../logs/check-change.ts";
 import { log, members, nodeOutput, one, three, two } from "../lab.ts";
 
@@ -156,7 +156,7 @@ test("of the noticed changes of 400 seeds, 99 % get their first problem in the c
   let [noticed, right] = [0, 0];
   for (let seed = 1; seed <= 400; seed++) {
     const files = folders[seed % 2] ?? assert.fail("a folder is not correct");
-    const change = drawChange(files, new RandomGenerator(seed));
+    const change = randomLineChange(files, new RandomGenerator(seed));
     if (change === undefined || !hasTwoWitnesses(change, files)) continue;
     const { check, editor } = problemsOf(files, change);
     if (check.length === 0) continue;

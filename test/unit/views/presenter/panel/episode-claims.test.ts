@@ -5,7 +5,7 @@ import { linkName } from "../../../../../src/trace/index.ts";
 import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
 import type { EpisodeRow, Picture } from "../../../../../src/views/panel/index.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
-import { drawsFewer } from "../../../../support/drawn.ts";
+import { runsFewerCases } from "../../../../support/drawn.ts";
 import { SampleRun } from "../../../../support/sample-pictures.ts";
 import { historyOf, runOf, type Run, type Stop } from "../../../run/history/runs.ts";
 
@@ -151,7 +151,7 @@ function checkHeadline(picture: Picture, { seq, states }: Stop, truth: Truth): v
 
 test("under random faults, the rows and the headline are true at past moments", () => {
   // With seed 37, a term is won after its vote had looked split.
-  for (const seed of drawsFewer ? [1, 2, 3, 4, 5, 6, 7, 37] : Array(100).keys()) {
+  for (const seed of runsFewerCases ? [1, 2, 3, 4, 5, 6, 7, 37] : Array(100).keys()) {
     const run = runOf(seed, 100, seed % 4 > 1);
     const [truth, sample] = [truthOf(run), new SampleRun(run.simulator.members)];
     for (const event of run.events) sample.history.take(event);

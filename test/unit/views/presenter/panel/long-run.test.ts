@@ -6,7 +6,7 @@ import { charactersOf, paperTiming, slice } from "../../../../../src/raft/index.
 import { Watch } from "../../../../../src/run/index.ts";
 import { fairWeather, Simulator } from "../../../../../src/sources/simulator/index.ts";
 import { leaderIn } from "../../../../../src/trace/index.ts";
-import { drawsFewer } from "../../../../support/drawn.ts";
+import { runsFewerCases } from "../../../../support/drawn.ts";
 import { longTest } from "../../../../support/long-test.ts";
 
 // The watchers of a running cluster forget its past, and must still find a new fault.
@@ -48,7 +48,7 @@ function watched(snapshotEntries: number, history = new History(runningRetention
 }
 
 longTest("a planted bug is caught long after the first events are forgotten", () => {
-  const events = drawsFewer ? 300_000 : 1_000_000;
+  const events = runsFewerCases ? 300_000 : 1_000_000;
   const { history, watch, submit, provoke } = watched(10_000);
   while (history.count < events) submit(String(history.count));
   assert(history.start.seq > events - 200_000);

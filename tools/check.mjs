@@ -11,7 +11,7 @@ import { cleanEnvironment, compileCache, runQuietly } from "./npm.mjs";
 
 /** @typedef {import("../test/runner/check-steps.mjs").Step} Step */
 
-// test/support/drawn.ts reads RAFT_LAB_TESTS.
+// test/support/case-count.ts reads RAFT_LAB_TESTS.
 const env = { ...cleanEnvironment(), ...compileCache, ...lessCollecting, RAFT_LAB_TESTS: "quick" };
 
 const start = performance.now();

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { suite, test } from "node:test";
-import { runsFewerCases } from "../support/drawn.ts";
+import { runsFewerCases } from "../support/case-count.ts";
 import { environments } from "./environments.ts";
 
 const seeds = runsFewerCases ? 3 : 100;

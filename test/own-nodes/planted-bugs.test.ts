@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { suite, test } from "node:test";
 import type { Message, NodeId } from "../../src/raft/index.ts";
 import type { Finding } from "../../src/rules/index.ts";
-import { repetition } from "../support/drawn.ts";
+import { repetition } from "../support/case-count.ts";
 import { runNodes, setupOf, type RunningNodes } from "./running-nodes.ts";
 import { smallRaft, testedWires, type Bug } from "./small-rafts.ts";
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
 import type { Selection } from "../../src/views/panel/index.ts";
-import { runsFewerCases } from "../support/drawn.ts";
+import { runsFewerCases } from "../support/case-count.ts";
 import { loadSample, savedPageState } from "../support/sample-pictures.ts";
 import { faultsOf } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";

@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { repetition } from "../support/drawn.ts";
+import { repetition } from "../support/case-count.ts";
 import { openSample } from "../support/sample-pictures.ts";
 import { actAndRespond, clickInMenu, showSample, type Preview } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";

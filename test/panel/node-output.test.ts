@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { repetition } from "../support/drawn.ts";
+import { repetition } from "../support/case-count.ts";
 import { sampleNodeOutput } from "../support/sample-node-output.ts";
 import { faultsOf } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { levelOf, puzzleIds } from "../../src/teaching/puzzles/index.ts";
 import { decodePracticeRequest, type PracticeScreen } from "../../src/views/practice/index.ts";
-import { runsFewerCases } from "../support/drawn.ts";
+import { runsFewerCases } from "../support/case-count.ts";
 import { screensOfSolution } from "../support/puzzle-screens.ts";
 import {
   sampleBoard,

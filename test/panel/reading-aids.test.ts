@@ -3,7 +3,7 @@
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { runsFewerCases } from "../support/drawn.ts";
+import { runsFewerCases } from "../support/case-count.ts";
 import { loadSample, savedPageState } from "../support/sample-pictures.ts";
 import type { Selection } from "../../src/views/panel/index.ts";
 import { actAndRespond, clickInMenu, drawn, showSample, type Preview } from "./preview.ts";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
 import type { Selection } from "../../src/views/panel/index.ts";
-import { repetition, runsFewerCases } from "../support/drawn.ts";
+import { repetition, runsFewerCases } from "../support/case-count.ts";
 import { openSample, savedPageState } from "../support/sample-pictures.ts";
 import { showSample } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";

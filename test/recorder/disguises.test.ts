@@ -2,12 +2,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Disguise, type Variants } from "../support/disguise.ts";
-import { drawn } from "../support/drawn.ts";
+import { caseCount } from "../support/case-count.ts";
 import { recordLabRuns, verdictOn, type LabRun } from "./disguised-runs.ts";
 
 const { right, wrong } = await recordLabRuns();
 
-const seeds = Array.from({ length: drawn(120) }, (_, at) => at + 1);
+const seeds = Array.from({ length: caseCount(120) }, (_, at) => at + 1);
 
 function runFor(seed: number, runs: readonly LabRun[]): LabRun {
   return runs[seed % runs.length] ?? assert.fail();

@@ -15,7 +15,7 @@ import {
   type RecordedTests,
 } from "../../src/sources/go-tests/index.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
-import { repetition } from "../support/drawn.ts";
+import { repetition } from "../support/case-count.ts";
 
 const lab = join(import.meta.dirname, "lab", "raft");
 

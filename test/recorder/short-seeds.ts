@@ -14,7 +14,7 @@ import { findGo, recordTests } from "../../src/sources/go-tests/index.ts";
 import { labIn } from "../../src/sources/go-tests/lab/lab.ts";
 import { scriptText } from "../../src/sources/go-tests/request/script.ts";
 import { shortSeed } from "../../src/sources/go-tests/request/seed.ts";
-import { drawnScript } from "../../src/sources/go-tests/short/drawn-script.ts";
+import { generateScript } from "../../src/sources/go-tests/short/generate-script.ts";
 import {
   maxRoundsPerProcess,
   roundPlayer,
@@ -63,7 +63,7 @@ async function* failuresOf(built: BuiltSolution): AsyncGenerator<PlayedRound, un
     const played = await roundPlayer(
       built,
       signal,
-    )(numbers.map((number) => ({ number, script: drawnScript(number, scopeOf(built)) })));
+    )(numbers.map((number) => ({ number, script: generateScript(number, scopeOf(built)) })));
     first += played.length;
     yield* played.filter(({ trace }) => trace.end !== "passed");
   }

@@ -12,7 +12,7 @@ import { scriptIn, scriptText } from "../../src/sources/go-tests/request/script.
 import { shortSeed } from "../../src/sources/go-tests/request/seed.ts";
 import type { SeedEnvironment } from "../../src/sources/go-tests/search/try-seed.ts";
 import { withMistakeAndLogs } from "../../src/sources/go-tests/short/counterexample.ts";
-import { aimedScript, drawnScript } from "../../src/sources/go-tests/short/drawn-script.ts";
+import { aimedScript, generateScript } from "../../src/sources/go-tests/short/generate-script.ts";
 import {
   roundPlayer,
   type PlayedRound,
@@ -86,7 +86,7 @@ function playerWith(bug: string, contract?: string) {
 function drawnRounds(first: number): readonly Round[] {
   return Array.from({ length: 64 }, (_, at) => ({
     number: first + at,
-    script: drawnScript(first + at, scope),
+    script: generateScript(first + at, scope),
   }));
 }
 

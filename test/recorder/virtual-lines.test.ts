@@ -9,7 +9,7 @@ import type { RunnableSeed } from "../../src/sources/go-tests/request/seed.ts";
 import { diagnosisIn, type TraceEvent } from "../../src/trace/index.ts";
 import { inEnglish } from "../../src/views/wording/sentences/index.ts";
 import { formatSourceLocation, relatedText } from "../../src/views/wording/index.ts";
-import { runsFewerCases } from "../support/drawn.ts";
+import { runsFewerCases } from "../support/case-count.ts";
 import { changedLab, inRaft } from "./changed-lab.ts";
 
 const isRace = process.env["RAFT_LAB_RACE"] === "1";

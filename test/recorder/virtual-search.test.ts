@@ -32,7 +32,7 @@ import { runSeed } from "../../src/sources/go-tests/running/virtual-program.ts";
 import { RecordingBudget } from "../../src/sources/go-tests/search/recording-budget.ts";
 import { Turns } from "../../src/sources/go-tests/search/turns.ts";
 import { openRun } from "../../src/sources/saved/index.ts";
-import { drawn } from "../support/drawn.ts";
+import { caseCount } from "../support/case-count.ts";
 import { changedLab, type Change } from "./changed-lab.ts";
 
 /** For each bug that our Raft can have: the test that shows it, and the rule if that has another name. */
@@ -159,9 +159,9 @@ const seedsOfTests = {
 
 test("the right Raft passes the seeds of each test, and the rules check them all", async () => {
   for (const [name, seeds] of Object.entries(seedsOfTests)) {
-    const { recorded, virtual } = await ran(name, "", searchOf(drawn(seeds)));
+    const { recorded, virtual } = await ran(name, "", searchOf(caseCount(seeds)));
     assert.deepEqual([virtual.seed, recorded.exitCode, recorded.missing], [null, 0, []]);
-    assert.equal(virtual.search?.judged, drawn(seeds), name);
+    assert.equal(virtual.search?.judged, caseCount(seeds), name);
   }
 });
 

@@ -77,7 +77,7 @@ const forTest = [
 
 /**
  * The stages of `npm run test:all`. Together with `npm test` they must end within 20 minutes on two cores.
- * They test each behaviour once, and leave its repetitions to the release (test/support/drawn.ts).
+ * They test each behaviour once, and leave its repetitions to the release (test/support/case-count.ts).
  *
  * @type {readonly Stage[]}
  */
@@ -281,7 +281,7 @@ function nodeTests(name, kind, parameters) {
     ...["spec", "tap"].map((reporter) => `--test-reporter=${reporter}`),
     ...["stdout", join(reports, report)].map((to) => `--test-reporter-destination=${to}`),
   ];
-  // test/support/drawn.ts reads this variable.
+  // test/support/case-count.ts reads this variable.
   const environment = { RAFT_LAB_TESTS: "fewer" };
   return { name, kind, parameters: ["--test", ...reporters, ...parameters], report, environment };
 }

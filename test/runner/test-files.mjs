@@ -35,7 +35,7 @@ export function testsWithSeries() {
   return ["test/commands", "test/unit"]
     .flatMap(testsBelow)
     .filter((file) =>
-      /^import .*\/support\/drawn\.ts";$/m.test(readFileSync(join(root, file), "utf8")),
+      /^import .*\/support\/case-count\.ts";$/m.test(readFileSync(join(root, file), "utf8")),
     );
 }
 

@@ -1,5 +1,5 @@
 import { test, type TestContext } from "node:test";
-import { isQuick } from "./drawn.ts";
+import { isQuick } from "./case-count.ts";
 
 /** Two stages share the unit tests that only compute: one gets `none` of the long ones, the other `only` them. */
 const share = process.env["RAFT_LAB_LONG_TESTS"];

@@ -7,7 +7,7 @@
  */
 import { access, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { runsFewerCases } from "./drawn.ts";
+import { runsFewerCases } from "./case-count.ts";
 
 /**
  * `selector` is a selector of Playwright. The launcher looks for it in the workbench first, then in the

@@ -15,7 +15,7 @@ import {
   type RunningServer,
   type VersionName,
 } from "../../tools/vscode-server.mjs";
-import { runsFewerCases } from "./drawn.ts";
+import { runsFewerCases } from "./case-count.ts";
 import { until } from "./until.ts";
 
 const root = join(import.meta.dirname, "..", "..");

@@ -4,7 +4,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, suite, test } from "node:test";
 import { versionNamed } from "../../tools/vscode-server.mjs";
-import { runsFewerCases } from "../support/drawn.ts";
+import { runsFewerCases } from "../support/case-count.ts";
 import { Workbench } from "../support/workbench.ts";
 import { brokenLab } from "./broken-lab.ts";
 

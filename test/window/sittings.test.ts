@@ -9,7 +9,7 @@ import { suite, test } from "node:test";
 import { listClusterHistoryFiles } from "../../src/sources/saved/index.ts";
 import { defaultTask, markSubmission } from "../../src/teaching/marking/index.ts";
 import { versionNamed } from "../../tools/vscode-server.mjs";
-import { repetition } from "../support/drawn.ts";
+import { repetition } from "../support/case-count.ts";
 import { until } from "../support/until.ts";
 import { Workbench } from "../support/workbench.ts";
 

@@ -18,7 +18,7 @@ import type { CommandContext } from "../lab/command.ts";
 import type { OpenRuns, ShownRun } from "../lab/open-runs.ts";
 import { runName } from "../lab/run-name.ts";
 import { hostSimulation } from "./host-simulation.ts";
-import { drawnSeed } from "./simulation-choices.ts";
+import { newRandomSeed } from "./simulation-choices.ts";
 
 /** The most branches that can be open at a time. Each keeps its own events in memory. */
 const maxBranches = 20;
@@ -55,7 +55,7 @@ export async function goOnFromHere(
       ),
     );
   }
-  const { event, seed = drawnSeed() } = goOnArgument(raw);
+  const { event, seed = newRandomSeed() } = goOnArgument(raw);
   const { start, count } = history;
   const seq = event ?? session.seq;
   if (seq < start.seq || seq > count) {

@@ -64,7 +64,7 @@ function choiceOf(given: SimulationArgument & { readonly size: number }): Simula
   const weather = weatherOf(preset);
   return {
     options: {
-      seed: seed ?? drawnSeed(),
+      seed: seed ?? newRandomSeed(),
       size,
       timing: preset.timing,
       extensions: paperOnly,
@@ -107,7 +107,7 @@ async function askMore(
     title,
     prompt: host.t("The same seed and the same actions reproduce the run."),
     placeholder: host.t("A whole number"),
-    value: String(drawnSeed()),
+    value: String(newRandomSeed()),
     validate: (text) => ({ isAcceptable: isSeed(numberIn(text)), message: undefined }),
     button: null,
   });
@@ -141,7 +141,7 @@ async function askMore(
 }
 
 /** A seed for a new run. It is short, so that a user can type it again. */
-export function drawnSeed(): number {
+export function newRandomSeed(): number {
   return Math.floor(Math.random() * 1000);
 }
 

@@ -22,7 +22,7 @@ import type {
 } from "./request/search.ts";
 import type { TriedSeed } from "./search/try-seed.ts";
 import {
-  drawnNumber,
+  randomSeedNumber,
   searchSeeds,
   tryEachTest,
   type SearchEnvironment,
@@ -148,7 +148,7 @@ class VirtualRun {
     const others = tests.filter((each) => !ofMemory.includes(each));
     if (others.length === 0) return this.#forMemory(ofMemory);
     if (aim.kind === "once" && tests.length === 1) {
-      const drawn = { number: drawnNumber(), faults: "own", test } as const;
+      const drawn = { number: randomSeedNumber(), faults: "own", test } as const;
       return this.#replay(wholeSeedOf(program, drawn, isRace));
     }
     const result = await this.#search({ lab, program, isRace, environment, tests: others }, aim);

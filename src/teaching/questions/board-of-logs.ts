@@ -2,11 +2,11 @@ import type { LogIndex, NodeId } from "../../raft/index.ts";
 import type { Board, BoardNode } from "../../views/practice/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
-import type { DrawnLog } from "./reachable.ts";
+import type { GeneratedLog } from "./reachable.ts";
 
 /** Only the logs. With a leader, the board also has the roles and the current terms. */
-export function boardOfLogs(drawn: readonly DrawnLog[], leader?: NodeId): Board {
-  const nodes = drawn.map(({ id, currentTerm, log }): BoardNode => {
+export function boardOfLogs(generated: readonly GeneratedLog[], leader?: NodeId): Board {
+  const nodes = generated.map(({ id, currentTerm, log }): BoardNode => {
     const role = id === leader ? "leader" : "follower";
     return {
       id,

@@ -1,7 +1,7 @@
 import type { Message, NodeId } from "../../raft/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
-import { isAsUpToDate, type DrawnNode } from "./reachable.ts";
+import { isAsUpToDate, type GeneratedNode } from "./reachable.ts";
 import { whyVotes } from "./why-vote.ts";
 
 type VoteRequest = Extract<Message, { kind: "RequestVote" }>;
@@ -10,8 +10,8 @@ export type EntriesRequest = Extract<Message, { kind: "AppendEntries" }>;
 /** A request, and the two nodes just before it arrives. */
 export interface WaitingRequest {
   readonly request: VoteRequest | EntriesRequest;
-  readonly sender: DrawnNode;
-  readonly receiver: DrawnNode;
+  readonly sender: GeneratedNode;
+  readonly receiver: GeneratedNode;
 }
 
 /** Something that the receiver of a request tests. */
@@ -87,7 +87,7 @@ function voteText({ from, to, term }: VoteRequest, vote: NodeId | null, t: Trans
 
 function entryConditions(
   { prevLogIndex, prevLogTerm }: EntriesRequest,
-  { id, log }: DrawnNode,
+  { id, log }: GeneratedNode,
   t: Translate,
 ): readonly ReceiverCondition[] {
   const name = nodeName(id);

@@ -6,7 +6,7 @@ import { nodeName } from "../../views/wording/narrator/index.ts";
 import { isSamePick } from "./outcome.ts";
 import { mistakesBeside, nodeNamesOf, nodeOption, noneOption, orNone } from "./answer-options.ts";
 import type { PartWithAnswer, Question } from "./question.ts";
-import { isAsUpToDate, oneOf, reachableStates, shuffled, type DrawnNode } from "./reachable.ts";
+import { isAsUpToDate, oneOf, reachableStates, shuffled, type GeneratedNode } from "./reachable.ts";
 import { QuestionGame } from "./question-game.ts";
 import { whyVotes } from "./why-vote.ts";
 
@@ -29,12 +29,12 @@ export function electionQuestion(seed: number, t: Translate): Question {
 }
 
 interface Cluster {
-  readonly disks: readonly DrawnNode[];
-  readonly running: readonly DrawnNode[];
+  readonly disks: readonly GeneratedNode[];
+  readonly running: readonly GeneratedNode[];
 }
 
 /** Whether a node votes for a candidate, by the rule or by a mistake. */
-type Voting = (candidate: DrawnNode, voter: DrawnNode) => boolean;
+type Voting = (candidate: GeneratedNode, voter: GeneratedNode) => boolean;
 
 const byRule: Voting = (candidate, voter) => isAsUpToDate(candidate.log, voter.log);
 
@@ -65,7 +65,7 @@ function generateCluster(random: RandomGenerator): Cluster {
 }
 
 /** A candidate for which all or none vote teaches least, so it is drawn less often. */
-function generateCandidate(random: RandomGenerator, cluster: Cluster): DrawnNode {
+function generateCandidate(random: RandomGenerator, cluster: Cluster): GeneratedNode {
   const weighted = cluster.running.flatMap((disk) => {
     const { length } = votersOf(cluster, disk, byRule);
     return length === 0 || length === cluster.running.length - 1 ? [disk] : [disk, disk, disk];
@@ -80,7 +80,11 @@ const byLastTerm: Voting = (candidate, voter) =>
 const onlyIfNewer: Voting = (candidate, voter) => !byRule(voter, candidate);
 
 /** The other running nodes that vote for the candidate. */
-function votersOf(cluster: Cluster, candidate: DrawnNode, votes: Voting): readonly DrawnNode[] {
+function votersOf(
+  cluster: Cluster,
+  candidate: GeneratedNode,
+  votes: Voting,
+): readonly GeneratedNode[] {
   return othersOf(cluster, candidate).filter((voter) => votes(candidate, voter));
 }
 
@@ -88,24 +92,24 @@ function winnersOf(
   cluster: Cluster,
   votes: Voting,
   needed = majorityOf(cluster.disks.length),
-): readonly DrawnNode[] {
+): readonly GeneratedNode[] {
   return cluster.running.filter((disk) => 1 + votersOf(cluster, disk, votes).length >= needed);
 }
 
-function idsOf(disks: readonly DrawnNode[]): readonly string[] {
+function idsOf(disks: readonly GeneratedNode[]): readonly string[] {
   return disks.map(({ id }) => id);
 }
 
-function othersOf({ running }: Cluster, candidate: DrawnNode): readonly DrawnNode[] {
+function othersOf({ running }: Cluster, candidate: GeneratedNode): readonly GeneratedNode[] {
   return running.filter((disk) => disk !== candidate);
 }
 
 /** The votes that the candidate gets by the rule, its own included. */
-function voteCountOf(cluster: Cluster, candidate: DrawnNode): number {
+function voteCountOf(cluster: Cluster, candidate: GeneratedNode): number {
   return 1 + votersOf(cluster, candidate, byRule).length;
 }
 
-function stoppedIn({ disks, running }: Cluster): readonly DrawnNode[] {
+function stoppedIn({ disks, running }: Cluster): readonly GeneratedNode[] {
   return disks.filter((disk) => !running.includes(disk));
 }
 
@@ -200,7 +204,7 @@ function voteRule(t: Translate): CitedSentence {
   return { text, section: "§5.4.1" };
 }
 
-function votersPart(cluster: Cluster, candidate: DrawnNode, t: Translate): PartWithAnswer {
+function votersPart(cluster: Cluster, candidate: GeneratedNode, t: Translate): PartWithAnswer {
   const others = othersOf(cluster, candidate);
   const pickedBy = (votes: Voting) => orNone(idsOf(votersOf(cluster, candidate, votes)));
   const right = pickedBy(byRule);
@@ -231,7 +235,7 @@ function gameOf(cluster: Cluster, t: Translate): QuestionGame {
  * A loser and then a winner stand, and the asked candidate is one of them. The other is the one that comes
  * closest to the line between them. A lost election changes no log, so the second one has the same votes.
  */
-function* proofOf(cluster: Cluster, asked: DrawnNode, t: Translate): Generator<void, Film> {
+function* proofOf(cluster: Cluster, asked: GeneratedNode, t: Translate): Generator<void, Film> {
   const winners = winnersOf(cluster, byRule);
   const ranked = cluster.running.toSorted(
     (one, other) => voteCountOf(cluster, one) - voteCountOf(cluster, other),
@@ -256,7 +260,7 @@ function* proofOf(cluster: Cluster, asked: DrawnNode, t: Translate): Generator<v
 
 function electionFrames(
   game: QuestionGame,
-  { cluster, candidate, term }: { cluster: Cluster; candidate: DrawnNode; term: Term },
+  { cluster, candidate, term }: { cluster: Cluster; candidate: GeneratedNode; term: Term },
   t: Translate,
 ): readonly BoardFrame[] {
   const { id } = candidate;

@@ -4,9 +4,9 @@ import type { CitedSentence } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { withMatchIndexes } from "./board-of-logs.ts";
 import { nodeNamesOf } from "./answer-options.ts";
-import { agreedLength, isAsUpToDate, votersFor, type DrawnLog } from "./reachable.ts";
+import { agreedLength, isAsUpToDate, votersFor, type GeneratedLog } from "./reachable.ts";
 import { QuestionGame } from "./question-game.ts";
-import { reachedIn, type DrawnLeadership } from "./leaderships.ts";
+import { reachedIn, type GeneratedLeadership } from "./leaderships.ts";
 import { copiesOf, entryNameOf, holdsEntry, type LogPrefix } from "./survival.ts";
 import { whyVotes } from "./why-vote.ts";
 
@@ -65,8 +65,8 @@ export class FilmRecorder extends QuestionGame {
    * follower is lost. Needs `isStepwise`.
    */
   *showLeadership(
-    leadership: DrawnLeadership,
-    unheard: readonly DrawnLog[] = [],
+    leadership: GeneratedLeadership,
+    unheard: readonly GeneratedLog[] = [],
   ): Generator<void, void> {
     const { term, leader, voters, log } = leadership;
     const { t } = this;

@@ -1,7 +1,7 @@
 import { unreachable, type LogIndex, type Term } from "../../raft/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
-import { agreedLength, type DrawnLog } from "./reachable.ts";
+import { agreedLength, type GeneratedLog } from "./reachable.ts";
 
 /** What is true of any logs that Raft can make. */
 export const logRules = ["falling", "matching", "start"] as const;
@@ -11,15 +11,15 @@ export type LogRule = (typeof logRules)[number];
 /** An entry that `node` can never have accepted. */
 export interface Flaw {
   readonly rule: LogRule;
-  readonly node: DrawnLog;
+  readonly node: GeneratedLog;
   readonly index: LogIndex;
   readonly term: Term;
   /** The node whose log contradicts it. If terms decrease, that is the node itself. */
-  readonly witness: DrawnLog;
+  readonly witness: GeneratedLog;
 }
 
 /** For each rule, the first flaw of each log or pair of logs. */
-export function flawsOf(nodes: readonly DrawnLog[]): readonly Flaw[] {
+export function flawsOf(nodes: readonly GeneratedLog[]): readonly Flaw[] {
   return [
     ...nodes.map(fallingFlaw),
     ...nodePairsOf(nodes).flatMap(([one, other]) => [
@@ -29,14 +29,14 @@ export function flawsOf(nodes: readonly DrawnLog[]): readonly Flaw[] {
   ].filter((flaw) => flaw !== undefined);
 }
 
-function fallingFlaw(node: DrawnLog): Flaw | undefined {
+function fallingFlaw(node: GeneratedLog): Flaw | undefined {
   const at = node.log.findIndex((term, position) => term < (node.log[position - 1] ?? 0));
   const term = node.log[at];
   if (term === undefined) return undefined;
   return { rule: "falling", node, index: at + 1, term, witness: node };
 }
 
-function matchingFlaw(node: DrawnLog, witness: DrawnLog): Flaw | undefined {
+function matchingFlaw(node: GeneratedLog, witness: GeneratedLog): Flaw | undefined {
   const agreed = agreedLength(node.log, witness.log);
   const at = node.log.findIndex(
     (term, position) => position > agreed && term === witness.log[position],
@@ -45,7 +45,7 @@ function matchingFlaw(node: DrawnLog, witness: DrawnLog): Flaw | undefined {
   return term === undefined ? undefined : { rule: "matching", node, index: at + 1, term, witness };
 }
 
-function startFlaw(one: DrawnLog, other: DrawnLog): Flaw | undefined {
+function startFlaw(one: GeneratedLog, other: GeneratedLog): Flaw | undefined {
   const term = one.log.find(
     (each) => other.log.includes(each) && one.log.indexOf(each) !== other.log.indexOf(each),
   );
@@ -56,8 +56,8 @@ function startFlaw(one: DrawnLog, other: DrawnLog): Flaw | undefined {
 }
 
 export function nodePairsOf(
-  nodes: readonly DrawnLog[],
-): readonly (readonly [DrawnLog, DrawnLog])[] {
+  nodes: readonly GeneratedLog[],
+): readonly (readonly [GeneratedLog, GeneratedLog])[] {
   return nodes.flatMap((one, at) => nodes.slice(at + 1).map((other) => [one, other] as const));
 }
 

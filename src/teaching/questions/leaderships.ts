@@ -1,18 +1,25 @@
 import { majorityOf, type NodeId, type Term } from "../../raft/index.ts";
 import type { RandomGenerator } from "../../sources/simulator/index.ts";
-import { agreedLength, canWin, oneOf, shuffled, votersFor, type DrawnLog } from "./reachable.ts";
+import {
+  agreedLength,
+  canWin,
+  oneOf,
+  shuffled,
+  votersFor,
+  type GeneratedLog,
+} from "./reachable.ts";
 import { holdsEntry } from "./survival.ts";
 
 /** The time of one leader: it is elected, appends entries, copies some of them, and crashes. */
-export interface DrawnLeadership {
+export interface GeneratedLeadership {
   readonly term: Term;
   readonly leader: NodeId;
   /** The other nodes that have voted for the leader. */
   readonly voters: readonly NodeId[];
   /** The leader's log at the end. */
   readonly log: readonly Term[];
-  readonly before: readonly DrawnLog[];
-  readonly after: readonly DrawnLog[];
+  readonly before: readonly GeneratedLog[];
+  readonly after: readonly GeneratedLog[];
 }
 
 const maxLogLength = 5;
@@ -28,11 +35,11 @@ export function generateLeaderships(
   random: RandomGenerator,
   size: number,
   count: number,
-): readonly DrawnLeadership[] {
-  let nodes: readonly DrawnLog[] = Array.from({ length: size }, (_, at) => {
+): readonly GeneratedLeadership[] {
+  let nodes: readonly GeneratedLog[] = Array.from({ length: size }, (_, at) => {
     return { id: `n${at + 1}`, currentTerm: 0, log: [] };
   });
-  const leaderships: DrawnLeadership[] = [];
+  const leaderships: GeneratedLeadership[] = [];
   while (leaderships.length < count) {
     const previous = leaderships.at(-1);
     const leader = generateLeader(random, nodes, previous?.log ?? []);
@@ -51,7 +58,7 @@ export function generateLeaderships(
 }
 
 /** The followers that get new entries from this leader, with their logs at the end. */
-export function reachedIn({ leader, before, after }: DrawnLeadership): readonly DrawnLog[] {
+export function reachedIn({ leader, before, after }: GeneratedLeadership): readonly GeneratedLog[] {
   return after.filter(
     ({ id, log }) => id !== leader && before.some((old) => old.id === id && !holdsEntry(old, log)),
   );
@@ -59,9 +66,9 @@ export function reachedIn({ leader, before, after }: DrawnLeadership): readonly 
 
 function generateLeader(
   random: RandomGenerator,
-  nodes: readonly DrawnLog[],
+  nodes: readonly GeneratedLog[],
   newest: readonly Term[],
-): DrawnLog {
+): GeneratedLog {
   const able = nodes.filter((node) => canWin(node, nodes));
   const behind = able.filter((node) => !holdsEntry(node, newest));
   return oneOf(random, behind.length > 0 && random.happens(0.85) ? behind : able);
@@ -69,9 +76,9 @@ function generateLeader(
 
 function generateLeadership(
   random: RandomGenerator,
-  before: readonly DrawnLog[],
-  { leader, term, isLast }: { leader: DrawnLog; term: Term; isLast: boolean },
-): DrawnLeadership {
+  before: readonly GeneratedLog[],
+  { leader, term, isLast }: { leader: GeneratedLog; term: Term; isLast: boolean },
+): GeneratedLeadership {
   const others = before.filter((node) => node !== leader);
   const needed = majorityOf(before.length) - 1;
   const voters = shuffled(random, votersFor(leader, others)).slice(0, needed);

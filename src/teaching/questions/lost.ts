@@ -5,7 +5,7 @@ import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { boardOfLogs } from "./board-of-logs.ts";
 import { mistakesBeside, nodeNamesOf, nodeOption, noneOption, orNone } from "./answer-options.ts";
 import type { PartWithAnswer, Question } from "./question.ts";
-import { canWin, isAsUpToDate, oneOf, type DrawnLog } from "./reachable.ts";
+import { canWin, isAsUpToDate, oneOf, type GeneratedLog } from "./reachable.ts";
 import { generateLeaderships } from "./leaderships.ts";
 import { FilmRecorder } from "./film-recorder.ts";
 import {
@@ -42,7 +42,7 @@ export function lostQuestion(seed: number, t: Translate): Question {
 }
 
 interface EntryAndLogs {
-  readonly nodes: readonly DrawnLog[];
+  readonly nodes: readonly GeneratedLog[];
   readonly entry: LogPrefix;
 }
 
@@ -93,16 +93,16 @@ function generateCase(random: RandomGenerator): EntryAndLogs {
   }
 }
 
-function lackersOf({ entry, nodes }: EntryAndLogs): readonly DrawnLog[] {
+function lackersOf({ entry, nodes }: EntryAndLogs): readonly GeneratedLog[] {
   return nodes.filter((node) => !holdsEntry(node, entry));
 }
 
 /** The nodes that lack the entry, and whose logs end in a later term. */
-function newerLackersOf(asked: EntryAndLogs): readonly DrawnLog[] {
+function newerLackersOf(asked: EntryAndLogs): readonly GeneratedLog[] {
   return lackersOf(asked).filter(({ log }) => isAsUpToDate(log, asked.entry));
 }
 
-function pickOf(nodes: readonly DrawnLog[]): readonly string[] {
+function pickOf(nodes: readonly GeneratedLog[]): readonly string[] {
   return orNone(nodes.map(({ id }) => id));
 }
 
@@ -145,7 +145,7 @@ function whyOf(asked: EntryAndLogs, t: Translate): readonly CitedSentence[] {
 function mistakesOf(asked: EntryAndLogs, t: Translate): PartWithAnswer["mistakes"] {
   const { entry, nodes } = asked;
   const lackers = lackersOf(asked);
-  const isLongEnough = ({ log }: DrawnLog): boolean =>
+  const isLongEnough = ({ log }: GeneratedLog): boolean =>
     nodes.filter((voter) => log.length >= voter.log.length).length >= majorityOf(nodes.length);
   const onMajority = { picked: pickOf([]), text: majorityCorrection(t) };
   return [

@@ -3,7 +3,7 @@ import { Game, parseScenario, type Letter } from "../../sources/scenario/index.t
 import type { Board, BoardMessage, BoardFrame, Spot } from "../../views/practice/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import { boardMessageOf, boardOf, playFrame, type FrameScript } from "../board/index.ts";
-import type { DrawnLog, DrawnNode } from "./reachable.ts";
+import type { GeneratedLog, GeneratedNode } from "./reachable.ts";
 
 interface QuestionGameOptions {
   /** A node that only helps to elect a leader. The board shows neither that node nor any vote. */
@@ -23,7 +23,7 @@ export class QuestionGame {
   #held: Letter | null = null;
 
   constructor(
-    start: readonly DrawnLog[],
+    start: readonly GeneratedLog[],
     t: Translate,
     { hidden = null, isStepwise = false }: QuestionGameOptions = {},
   ) {
@@ -66,13 +66,13 @@ export class QuestionGame {
     this.#held = held;
   }
 
-  get disks(): readonly DrawnNode[] {
+  get disks(): readonly GeneratedNode[] {
     return this.#game.nodes.map(({ id, disk: { currentTerm, votedFor, log } }) => {
       return { id, currentTerm, votedFor, log: slice(log, 1).map(({ term }) => term) };
     });
   }
 
-  diskOf(id: NodeId): DrawnNode {
+  diskOf(id: NodeId): GeneratedNode {
     const disk = this.disks.find((each) => each.id === id);
     invariant(disk !== undefined, `${id} is in the game`);
     return disk;
@@ -117,7 +117,7 @@ export class QuestionGame {
 }
 
 /** Real nodes that start with these terms and logs. `more` are further headings of the scenario. */
-function gameFrom(nodes: readonly DrawnLog[], more: readonly string[]): Game {
+function gameFrom(nodes: readonly GeneratedLog[], more: readonly string[]): Game {
   const starts = nodes
     .filter(({ currentTerm }) => currentTerm > 0)
     .map(({ id, log, currentTerm }) => {

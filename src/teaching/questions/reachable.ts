@@ -3,7 +3,7 @@ import type { RandomGenerator } from "../../sources/simulator/index.ts";
 import { compareLogEnds, isAhead, type LogComparison } from "../../trace/index.ts";
 
 /** What a node has on its disk. The log has only the terms of its entries, as in the paper's figures. */
-export interface DrawnNode {
+export interface GeneratedNode {
   readonly id: NodeId;
   readonly currentTerm: Term;
   readonly votedFor: NodeId | null;
@@ -11,7 +11,7 @@ export interface DrawnNode {
 }
 
 /** A node in a question whose answer depends on no vote of the past. */
-export type DrawnLog = Omit<DrawnNode, "votedFor">;
+export type GeneratedLog = Omit<GeneratedNode, "votedFor">;
 
 export interface HistoryShape {
   readonly size: number;
@@ -28,7 +28,7 @@ export interface ReachedState {
   readonly candidate: NodeId;
   /** Whether the candidate has won. Then it still leads, and its log ends with an entry of this term. */
   readonly isElected: boolean;
-  readonly disks: readonly DrawnNode[];
+  readonly disks: readonly GeneratedNode[];
 }
 
 /**
@@ -42,7 +42,7 @@ export function reachableStates(
   history: HistoryShape,
 ): readonly ReachedState[] {
   const { size, terms, maxLogLength } = history;
-  let disks: readonly DrawnNode[] = Array.from({ length: size }, (_, at) => {
+  let disks: readonly GeneratedNode[] = Array.from({ length: size }, (_, at) => {
     return { id: `n${at + 1}`, currentTerm: 0, votedFor: null, log: [] };
   });
   const states: ReachedState[] = [];
@@ -60,10 +60,10 @@ export function reachableStates(
 
 /** §5.4.1: whether the first log is at least as up-to-date as the second. */
 export function isAsUpToDate(log: readonly Term[], other: readonly Term[]): boolean {
-  return !isAhead(compareDrawnLogs(other, log));
+  return !isAhead(compareGeneratedLogs(other, log));
 }
 
-export function compareDrawnLogs(log: readonly Term[], other: readonly Term[]): LogComparison {
+export function compareGeneratedLogs(log: readonly Term[], other: readonly Term[]): LogComparison {
   const endOf = (terms: readonly Term[]) => ({
     lastLogIndex: terms.length,
     lastLogTerm: terms.at(-1) ?? 0,
@@ -72,12 +72,15 @@ export function compareDrawnLogs(log: readonly Term[], other: readonly Term[]): 
 }
 
 /** The nodes that would vote for the candidate in a new term. */
-export function votersFor(candidate: DrawnLog, nodes: readonly DrawnLog[]): readonly DrawnLog[] {
+export function votersFor(
+  candidate: GeneratedLog,
+  nodes: readonly GeneratedLog[],
+): readonly GeneratedLog[] {
   return nodes.filter((voter) => isAsUpToDate(candidate.log, voter.log));
 }
 
 /** Current terms do not matter: a node can start elections until its term is the newest. */
-export function canWin(candidate: DrawnLog, nodes: readonly DrawnLog[]): boolean {
+export function canWin(candidate: GeneratedLog, nodes: readonly GeneratedLog[]): boolean {
   return votersFor(candidate, nodes).length >= majorityOf(nodes.length);
 }
 
@@ -101,9 +104,9 @@ export function shuffled<T>(random: RandomGenerator, items: readonly T[]): reado
 /** The request reaches just enough voters for a win, or too few. Some nodes that refuse get it, too. */
 function afterElection(
   random: RandomGenerator,
-  disks: readonly DrawnNode[],
-  { candidate, term, isElected }: { candidate: DrawnNode; term: Term; isElected: boolean },
-): readonly DrawnNode[] {
+  disks: readonly GeneratedNode[],
+  { candidate, term, isElected }: { candidate: GeneratedNode; term: Term; isElected: boolean },
+): readonly GeneratedNode[] {
   const willing = disks.filter(
     (disk) => disk !== candidate && isAsUpToDate(candidate.log, disk.log),
   );
@@ -121,14 +124,14 @@ function afterElection(
 /** The leader appends its no-op and some commands. Each other node gets its log up to some index, or nothing. */
 function afterLeading(
   random: RandomGenerator,
-  disks: readonly DrawnNode[],
+  disks: readonly GeneratedNode[],
   {
     leader,
     term,
     maxLogLength,
     mayMissFirst = false,
-  }: HistoryShape & { leader: DrawnNode; term: Term },
-): readonly DrawnNode[] {
+  }: HistoryShape & { leader: GeneratedNode; term: Term },
+): readonly GeneratedNode[] {
   const added = Array.from({ length: oneOf(random, [1, 1, 2, 2, 3]) }, () => term);
   const log = [...leader.log, ...added].slice(0, maxLogLength);
   return disks.map((disk) => {

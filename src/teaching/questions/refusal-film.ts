@@ -3,7 +3,7 @@ import type { Film, Spot } from "../../views/practice/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { whyLogRule, type Flaw } from "./flaws.ts";
-import { agreedLength, type DrawnLog } from "./reachable.ts";
+import { agreedLength, type GeneratedLog } from "./reachable.ts";
 import { FilmRecorder } from "./film-recorder.ts";
 
 /**
@@ -11,7 +11,7 @@ import { FilmRecorder } from "./film-recorder.ts";
  * the flaw's term then sends its entries, and the node refuses them.
  */
 export function* refusalFilm(
-  nodes: readonly DrawnLog[],
+  nodes: readonly GeneratedLog[],
   flaw: Flaw,
   t: Translate,
 ): Generator<void, Film> {

@@ -18,7 +18,7 @@ import {
   orNone,
 } from "./answer-options.ts";
 import type { PartWithAnswer, Question } from "./question.ts";
-import { agreedLength, oneOf, type DrawnNode } from "./reachable.ts";
+import { agreedLength, oneOf, type GeneratedNode } from "./reachable.ts";
 import { QuestionGame } from "./question-game.ts";
 
 /**
@@ -54,8 +54,8 @@ export function repairQuestion(seed: number, t: Translate): Question {
 
 /** The two nodes before the repair, and how many of its entries the follower has kept after it. */
 interface Repair {
-  readonly leader: DrawnNode;
-  readonly follower: DrawnNode;
+  readonly leader: GeneratedNode;
+  readonly follower: GeneratedNode;
   readonly kept: LogIndex;
 }
 
@@ -201,7 +201,7 @@ function deletionPart({ leader, follower, kept }: Repair, t: Translate): PartWit
   };
 }
 
-function termOf({ log }: DrawnNode, index: LogIndex): Term {
+function termOf({ log }: GeneratedNode, index: LogIndex): Term {
   return log[index - 1] ?? 0;
 }
 

@@ -4,7 +4,7 @@ import {
   isAsUpToDate,
   oneOf,
   reachableStates,
-  type DrawnNode,
+  type GeneratedNode,
   type HistoryShape,
   type ReachedState,
 } from "./reachable.ts";
@@ -15,9 +15,9 @@ export const maxQuestionLogLength = 7;
 
 /** The three nodes of a question about requests. The sender and the third node are in the newest term. */
 export interface RequestNodes {
-  readonly sender: DrawnNode;
-  readonly receiver: DrawnNode;
-  readonly third: DrawnNode;
+  readonly sender: GeneratedNode;
+  readonly receiver: GeneratedNode;
+  readonly third: GeneratedNode;
 }
 
 /** Draws states that can occur until one fits, with its nodes in any order. */
@@ -38,7 +38,7 @@ function triosIn({ disks, term }: ReachedState): readonly RequestNodes[] {
   for (const sender of disks) {
     const [one, other] = disks.filter((disk) => disk !== sender);
     invariant(one !== undefined && other !== undefined, "there are three nodes");
-    const inTerm = (disk: DrawnNode) => ({ ...disk, currentTerm: term });
+    const inTerm = (disk: GeneratedNode) => ({ ...disk, currentTerm: term });
     trios.push(
       { sender: inTerm(sender), receiver: one, third: inTerm(other) },
       { sender: inTerm(sender), receiver: other, third: inTerm(one) },

@@ -6,8 +6,8 @@ import { nodeName } from "../../views/wording/narrator/index.ts";
 import { boardOfLogs, withMatchIndexes } from "./board-of-logs.ts";
 import { mistakesBeside, noneOption, orNone } from "./answer-options.ts";
 import type { PartWithAnswer, Question } from "./question.ts";
-import { agreedLength, oneOf, type DrawnLog } from "./reachable.ts";
-import { generateLeaderships, reachedIn, type DrawnLeadership } from "./leaderships.ts";
+import { agreedLength, oneOf, type GeneratedLog } from "./reachable.ts";
+import { generateLeaderships, reachedIn, type GeneratedLeadership } from "./leaderships.ts";
 import { FilmRecorder } from "./film-recorder.ts";
 import {
   entryNameOf,
@@ -47,9 +47,9 @@ export function safeQuestion(seed: number, t: Translate): Question {
 
 /** A leader, and up to which index its entries have each property. */
 interface LeaderProgress {
-  readonly leadership: DrawnLeadership;
+  readonly leadership: GeneratedLeadership;
   /** The followers whose last reply was lost. */
-  readonly unheard: readonly DrawnLog[];
+  readonly unheard: readonly GeneratedLog[];
   readonly matchIndexOf: (id: NodeId) => LogIndex;
   readonly onAll: LogIndex;
   readonly onMajority: LogIndex;
@@ -110,8 +110,8 @@ function generateCase(random: RandomGenerator): LeaderProgress {
 /** Only followers that got several entries, so that the leader has heard of all but the last one. */
 function generateUnheard(
   random: RandomGenerator,
-  leadership: DrawnLeadership,
-): readonly DrawnLog[] {
+  leadership: GeneratedLeadership,
+): readonly GeneratedLog[] {
   return reachedIn(leadership).filter(
     ({ id, log }) =>
       leadership.before.some(
@@ -122,8 +122,8 @@ function generateUnheard(
 
 /** Undefined for a board that teaches nothing, or whose answer is debatable or has no proof. */
 function caseOf(
-  leadership: DrawnLeadership,
-  unheard: readonly DrawnLog[],
+  leadership: GeneratedLeadership,
+  unheard: readonly GeneratedLog[],
 ): LeaderProgress | undefined {
   const { leader, log, term, after } = leadership;
   const reached = reachedIn(leadership);
@@ -145,7 +145,7 @@ function caseOf(
   return { leadership, unheard, matchIndexOf, onAll, onMajority, acknowledged, committed, safe };
 }
 
-function optionsOf({ leader, log }: DrawnLeadership, t: Translate): readonly Option[] {
+function optionsOf({ leader, log }: GeneratedLeadership, t: Translate): readonly Option[] {
   const entries = log.map((term, at): Option => {
     const index = at + 1;
     const label = t("Entry {0} of term {1}", index, term);
@@ -155,7 +155,11 @@ function optionsOf({ leader, log }: DrawnLeadership, t: Translate): readonly Opt
 }
 
 /** The ids of the leader's entries up to `last`, without the first `skipped`. */
-function upTo({ leader, log }: DrawnLeadership, last: LogIndex, skipped = 0): readonly string[] {
+function upTo(
+  { leader, log }: GeneratedLeadership,
+  last: LogIndex,
+  skipped = 0,
+): readonly string[] {
   return orNone(log.map((_, at) => `${leader}:${at + 1}`).slice(skipped, last));
 }
 
@@ -271,7 +275,7 @@ function safePart(asked: LeaderProgress, t: Translate): PartWithAnswer {
 function firstLoss({
   leadership,
   safe,
-}: LeaderProgress): { entry: LogPrefix; rival: DrawnLog } | undefined {
+}: LeaderProgress): { entry: LogPrefix; rival: GeneratedLog } | undefined {
   const entry = leadership.log.slice(0, safe + 1);
   const [rival] = rivalsOf(entry, leadership.after);
   return rival && { entry, rival };

@@ -3,7 +3,7 @@ import type { Spot } from "../../views/practice/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { nodeNamesOf } from "./answer-options.ts";
-import { agreedLength, canWin, isAsUpToDate, votersFor, type DrawnLog } from "./reachable.ts";
+import { agreedLength, canWin, isAsUpToDate, votersFor, type GeneratedLog } from "./reachable.ts";
 
 // Whether an entry survives all future leaders. There is a proof for yes and a proof for no. A few clusters
 // have neither, because only a chain of several leaders loses the entry; no question asks about these.
@@ -11,16 +11,19 @@ import { agreedLength, canWin, isAsUpToDate, votersFor, type DrawnLog } from "./
 /** An entry, given as the terms of a log that ends with it. By Log Matching (§5.3) these belong together. */
 export type LogPrefix = readonly Term[];
 
-export function holdsEntry({ log }: DrawnLog, entry: LogPrefix): boolean {
+export function holdsEntry({ log }: GeneratedLog, entry: LogPrefix): boolean {
   return agreedLength(entry, log) === entry.length;
 }
 
-export function isOnMajority(entry: LogPrefix, nodes: readonly DrawnLog[]): boolean {
+export function isOnMajority(entry: LogPrefix, nodes: readonly GeneratedLog[]): boolean {
   return nodes.filter((node) => holdsEntry(node, entry)).length >= majorityOf(nodes.length);
 }
 
 /** The nodes that lack the entry and can be the next leader. Each of them proves that it can be lost. */
-export function rivalsOf(entry: LogPrefix, nodes: readonly DrawnLog[]): readonly DrawnLog[] {
+export function rivalsOf(
+  entry: LogPrefix,
+  nodes: readonly GeneratedLog[],
+): readonly GeneratedLog[] {
   return nodes.filter((node) => !holdsEntry(node, entry) && canWin(node, nodes));
 }
 
@@ -31,7 +34,7 @@ export function rivalsOf(entry: LogPrefix, nodes: readonly DrawnLog[]): readonly
  * Both stay true for ever. Every winner needs a vote from a node with the guard, so it has the guard itself.
  * It then removes the guard from no log, and a part of its log that lacks the guard is less up-to-date.
  */
-export function guardOf(entry: LogPrefix, nodes: readonly DrawnLog[]): LogPrefix | undefined {
+export function guardOf(entry: LogPrefix, nodes: readonly GeneratedLog[]): LogPrefix | undefined {
   return nodes
     .filter((node) => holdsEntry(node, entry))
     .flatMap(({ log }) => prefixesOf(log).slice(entry.length - 1))
@@ -48,7 +51,7 @@ export function prefixesOf(log: readonly Term[]): readonly LogPrefix[] {
 }
 
 /** The entry in every log that has it. */
-export function copiesOf(entry: LogPrefix, nodes: readonly DrawnLog[]): readonly Spot[] {
+export function copiesOf(entry: LogPrefix, nodes: readonly GeneratedLog[]): readonly Spot[] {
   return nodes
     .filter((node) => holdsEntry(node, entry))
     .map(({ id }) => ({ kind: "entry", node: id, index: entry.length }));
@@ -62,7 +65,7 @@ export function entryNameOf(entry: LogPrefix, t: Translate): string {
 /** Why every future leader has the guard, and so all entries before it. */
 export function whyGuarded(
   guard: LogPrefix,
-  nodes: readonly DrawnLog[],
+  nodes: readonly GeneratedLog[],
   t: Translate,
 ): CitedSentence {
   const holders = nodes.filter((node) => holdsEntry(node, guard));
@@ -79,8 +82,8 @@ export function whyGuarded(
 
 /** It follows a sentence that names the entry. */
 export function whyRivalWins(
-  rival: DrawnLog,
-  nodes: readonly DrawnLog[],
+  rival: GeneratedLog,
+  nodes: readonly GeneratedLog[],
   t: Translate,
 ): CitedSentence {
   const voters = votersFor(rival, nodes).filter((node) => node !== rival);

@@ -6,9 +6,9 @@ import { boardOfLogs } from "./board-of-logs.ts";
 import { flawsOf, logRules, nodePairsOf, whyImpossible, type Flaw, type LogRule } from "./flaws.ts";
 import { mistakesBeside, nodeOption } from "./answer-options.ts";
 import type { PartWithAnswer, Question } from "./question.ts";
-import { agreedLength, oneOf, shuffled, type DrawnLog } from "./reachable.ts";
+import { agreedLength, oneOf, shuffled, type GeneratedLog } from "./reachable.ts";
 import { refusalFilm } from "./refusal-film.ts";
-import { generateLeaderships, type DrawnLeadership } from "./leaderships.ts";
+import { generateLeaderships, type GeneratedLeadership } from "./leaderships.ts";
 import { FilmRecorder } from "./film-recorder.ts";
 
 /**
@@ -52,8 +52,8 @@ export function togetherQuestion(seed: number, t: Translate): Question {
 const newestTerm = 5;
 
 function generatePossible(random: RandomGenerator): {
-  leaderships: readonly DrawnLeadership[];
-  nodes: readonly DrawnLog[];
+  leaderships: readonly GeneratedLeadership[];
+  nodes: readonly GeneratedLog[];
 } {
   for (;;) {
     const leaderships = generateLeaderships(random, 3, 3 + random.below(2));
@@ -66,7 +66,7 @@ function generatePossible(random: RandomGenerator): {
 function generateImpossible(
   random: RandomGenerator,
   hasOnePosition: boolean,
-): { nodes: readonly DrawnLog[]; flaw: Flaw } {
+): { nodes: readonly GeneratedLog[]; flaw: Flaw } {
   const rule = oneOf(random, logRules);
   for (;;) {
     const possible = generatePossible(random).nodes;
@@ -82,7 +82,10 @@ function generateImpossible(
 }
 
 /** One entry gets the term of another. First entries stay, because they are equal in all possible boards. */
-function withOneChange(random: RandomGenerator, nodes: readonly DrawnLog[]): readonly DrawnLog[] {
+function withOneChange(
+  random: RandomGenerator,
+  nodes: readonly GeneratedLog[],
+): readonly GeneratedLog[] {
   const changed = oneOf(random, nodes);
   const position = 1 + random.below(changed.log.length - 1);
   const term = oneOf(random, [...new Set(nodes.flatMap(({ log }) => log))]);
@@ -90,7 +93,7 @@ function withOneChange(random: RandomGenerator, nodes: readonly DrawnLog[]): rea
   return nodes.map((node) => (node === changed ? { ...node, log } : node));
 }
 
-function isInConflict([one, other]: readonly [DrawnLog, DrawnLog]): boolean {
+function isInConflict([one, other]: readonly [GeneratedLog, GeneratedLog]): boolean {
   return agreedLength(one.log, other.log) < Math.min(one.log.length, other.log.length);
 }
 
@@ -98,7 +101,7 @@ function isInConflict([one, other]: readonly [DrawnLog, DrawnLog]): boolean {
  * The looks must not tell the answer. So both answers need logs that contradict each other, and a log with
  * three entries: shorter logs can always occur.
  */
-function looksSuspicious(nodes: readonly DrawnLog[]): boolean {
+function looksSuspicious(nodes: readonly GeneratedLog[]): boolean {
   const lengths = nodes.map(({ log }) => log.length);
   return (
     Math.min(...lengths) > 1 && Math.max(...lengths) > 2 && nodePairsOf(nodes).some(isInConflict)
@@ -138,7 +141,7 @@ function possiblePart(
   };
 }
 
-function positionPart(nodes: readonly DrawnLog[], flaw: Flaw, t: Translate): PartWithAnswer {
+function positionPart(nodes: readonly GeneratedLog[], flaw: Flaw, t: Translate): PartWithAnswer {
   const right = nodes
     .filter((node) => node === flaw.node || node === flaw.witness)
     .map(({ id }) => id);
@@ -195,7 +198,7 @@ function whyNot(t: Translate): readonly CitedSentence[] {
 }
 
 function whyPossible(
-  leaderships: readonly DrawnLeadership[],
+  leaderships: readonly GeneratedLeadership[],
   t: Translate,
 ): readonly CitedSentence[] {
   const leaders = leaderships.map(({ leader, term }) =>
@@ -219,7 +222,7 @@ function whyPossible(
 }
 
 function* historyFilm(
-  leaderships: readonly DrawnLeadership[],
+  leaderships: readonly GeneratedLeadership[],
   t: Translate,
 ): Generator<void, Film> {
   const recorder = new FilmRecorder(leaderships[0]?.before ?? [], t, { isStepwise: true });

@@ -2,12 +2,12 @@ import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { logComparisons, type LogComparison } from "../../trace/index.ts";
 import { nodeNamesOf } from "./answer-options.ts";
-import { compareDrawnLogs, type DrawnLog } from "./reachable.ts";
+import { compareGeneratedLogs, type GeneratedLog } from "./reachable.ts";
 
 /** What these nodes do if they are free to vote. Voters with the same reason share a sentence. */
 export function whyVotes(
-  candidate: DrawnLog,
-  voters: readonly DrawnLog[],
+  candidate: GeneratedLog,
+  voters: readonly GeneratedLog[],
   t: Translate,
 ): readonly CitedSentence[] {
   const end = t(
@@ -17,7 +17,9 @@ export function whyVotes(
     candidate.log.at(-1) ?? 0,
   );
   const reasons = logComparisons.flatMap((comparison) => {
-    const alike = voters.filter(({ log }) => compareDrawnLogs(log, candidate.log) === comparison);
+    const alike = voters.filter(
+      ({ log }) => compareGeneratedLogs(log, candidate.log) === comparison,
+    );
     if (alike.length === 0) return [];
     const texts = (alike.length === 1 ? textsForOne : textsForSeveral)(nodeNamesOf(alike, t), t);
     return [texts[comparison]];

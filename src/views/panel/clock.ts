@@ -4,7 +4,7 @@ import type { ClockPicture } from "./protocol/protocol.ts";
  * The page draws what happened this much real time ago. Updates that arrive unevenly, but within
  * this time, then still let a message move evenly.
  */
-export const drawnBehindMillis = 60;
+export const renderDelayMillis = 60;
 
 /**
  * While a cluster rests, the host sends each message at once, but the time alone only every 250 ms. So the
@@ -58,7 +58,7 @@ export class DisplayClock {
     const told = this.#told;
     if (told === null) return 0;
     const isEven = told.runs && told.isStepped !== true;
-    const time = isEven ? this.#offset + (now - drawnBehindMillis) * told.speed : told.time;
+    const time = isEven ? this.#offset + (now - renderDelayMillis) * told.speed : told.time;
     const limit = told.time + (isAtRest ? maxAheadMillis * told.speed : 0);
     this.#drawn = Math.max(this.#drawn, Math.min(time, limit));
     return this.#drawn;

@@ -6,7 +6,7 @@ import type { FrameLocator, Page } from "playwright-core";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { fileOf, ownPuzzle } from "../../marking/practice-class.ts";
 import { faultsOf } from "../axe.ts";
-import { repetition } from "../../support/drawn.ts";
+import { repetition } from "../../support/case-count.ts";
 import { pressUntil } from "./reader.ts";
 import { addressOf, origins, siteFolder, visitor, type Tab } from "./site.ts";
 

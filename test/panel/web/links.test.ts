@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { repetition } from "../../support/drawn.ts";
+import { repetition } from "../../support/case-count.ts";
 import { addressOf, origins, visitor, type Tab } from "./site.ts";
 
 const clipboard = { permissions: ["clipboard-read", "clipboard-write"] };

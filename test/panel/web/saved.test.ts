@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { openRunIn } from "../../../src/sources/saved/index.ts";
-import { repetition } from "../../support/drawn.ts";
+import { repetition } from "../../support/case-count.ts";
 import { addressOf, origins, siteFolder, visitor, type Tab } from "./site.ts";
 
 const released = join(import.meta.dirname, "../../released");

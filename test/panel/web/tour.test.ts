@@ -1,7 +1,7 @@
 /** Tests the guided tour on the page. No test knows a sentence of the tour, or the number of a beat. */
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
-import { runsFewerCases } from "../../support/drawn.ts";
+import { runsFewerCases } from "../../support/case-count.ts";
 import { sampleTour } from "../../support/sample-tour.ts";
 import { drawn } from "../preview.ts";
 import { beatLook, type BeatLook } from "./beat-look.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as fc from "fast-check";
 import { StateMachine } from "../../../src/cluster/state-machine.ts";
-import { drawn } from "../../support/drawn.ts";
+import { caseCount } from "../../support/case-count.ts";
 import { longTest } from "../../support/long-test.ts";
 
 test("it is written as raftos writes its file", () => {
@@ -74,7 +74,7 @@ test(
   () => {
     const one = new StateMachine();
     const many = new StateMachine();
-    const count = drawn(100_000);
+    const count = caseCount(100_000);
     for (let i = 1; i <= count; i += 1) {
       one.apply(`{"data_id": ${i}}`);
       many.apply(`{"key${i}": ${i}}`);
@@ -93,7 +93,7 @@ function after(...commands: readonly string[]): string {
 
 longTest("a state is restored from its snapshot, however long, and not from what is none", () => {
   const machine = new StateMachine();
-  const count = drawn(60_000);
+  const count = caseCount(60_000);
   for (let i = 0; i < count; i++) machine.apply(`{"key${i}": ["${"x".repeat(80)}", {"y": "}"}]}`);
   const data = machine.snapshot();
   assert(data.length > 80 * count);

@@ -3,11 +3,11 @@ import { test } from "node:test";
 import { Checker, checks } from "../../../src/rules/checks/index.ts";
 import { faultNames, noFaults, runSeed } from "../../../tools/fuzz/index.ts";
 import { beginning } from "../../../src/trace/index.ts";
-import { drawn } from "../../support/drawn.ts";
+import { caseCount } from "../../support/case-count.ts";
 
 // Runs only a few seeds; `npm run seeds -- 2000` is the real search.
 const first = 1;
-const count = drawn(120);
+const count = caseCount(120);
 
 test(`seeds ${first} to ${first + count - 1} have no finding, and see every fault`, () => {
   const faults = noFaults();

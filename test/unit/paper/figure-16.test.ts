@@ -3,11 +3,11 @@ import { measureFigure16, nameOf, type Figure16 } from "../../../tools/paper/fig
 import { checkClaims } from "../../../tools/paper/check-claims.ts";
 import { measure, type Measured } from "../../../tools/paper/measure.ts";
 import { assumed } from "../../../tools/paper/variations.ts";
-import { drawn } from "../../support/drawn.ts";
+import { caseCount } from "../../support/case-count.ts";
 import { longTest } from "../../support/long-test.ts";
 
 // A fifth of the trials of `npm run trial -- paper`.
-const series = { trials: drawn(200), seed: 1 };
+const series = { trials: caseCount(200), seed: 1 };
 
 longTest("what the paper says of Figure 16 holds of this core", () => {
   assert.deepEqual(broken(measureFigure16(series, assumed)), [], "see npm run trial -- paper");

@@ -13,7 +13,7 @@ import {
   voteRequest,
 } from "./cases.ts";
 import { happen, happenings } from "./happenings.ts";
-import { drawn } from "../../support/drawn.ts";
+import { caseCount } from "../../support/case-count.ts";
 
 // A node is a function of its inputs.
 
@@ -31,7 +31,7 @@ test("a node made from another's state goes on exactly as that one does", () => 
         return effects;
       });
     }),
-    { numRuns: drawn(100) },
+    { numRuns: caseCount(100) },
   );
   assert.deepEqual([...roles].toSorted(), ["candidate", "follower", "leader"]);
 });

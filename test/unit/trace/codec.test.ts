@@ -13,7 +13,7 @@ import {
 } from "../../../src/trace/codec.ts";
 import type { TraceEvent } from "../../../src/trace/index.ts";
 import { codePoint } from "../../support/code-point.ts";
-import { drawn } from "../../support/drawn.ts";
+import { caseCount } from "../../support/case-count.ts";
 import { events, record } from "./anything.ts";
 
 const voted: TraceEvent = {
@@ -51,13 +51,13 @@ for (const [kind, arbitrary] of Object.entries<fc.Arbitrary<TraceEvent>>(events)
         assert(!line.includes("\n"));
         assert.deepEqual(decode(line), { events: [event], problems: [] });
       }),
-      { numRuns: drawn(60) },
+      { numRuns: caseCount(60) },
     );
   });
 }
 
 test("a log of any length is read back as the same persistent sequence", () => {
-  for (const length of [0, 1, 31, 32, 33, 1024, 1025, 1056, 1057, drawn(33_000)]) {
+  for (const length of [0, 1, 31, 32, 33, 1024, 1025, 1056, 1057, caseCount(33_000)]) {
     const list = Array.from({ length }, (_, i): Entry => ({ kind: "noOp", term: i + 1 }));
     const event: TraceEvent = {
       seq: 0,
@@ -132,7 +132,7 @@ test("whatever is done to a trace, what is read of it are events in order, the r
         assert(line >= 1 && line <= changed.split("\n").length);
       }
     }),
-    { numRuns: drawn(1000) },
+    { numRuns: caseCount(1000) },
   );
 });
 

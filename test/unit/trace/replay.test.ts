@@ -17,10 +17,10 @@ import {
   type ClusterView,
   type TraceEvent,
 } from "../../../src/trace/index.ts";
-import { drawn } from "../../support/drawn.ts";
+import { caseCount } from "../../support/case-count.ts";
 import { longTest } from "../../support/long-test.ts";
 
-const seeds = Array.from({ length: drawn(50) }, (_, i) => i + 1);
+const seeds = Array.from({ length: caseCount(50) }, (_, i) => i + 1);
 
 function tracedBy(seed: number): readonly TraceEvent[] {
   const events: TraceEvent[] = [];

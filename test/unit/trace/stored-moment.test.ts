@@ -9,7 +9,7 @@ import {
   type TraceEvent,
   type TraceMetadata,
 } from "../../../src/trace/index.ts";
-import { drawn } from "../../support/drawn.ts";
+import { caseCount } from "../../support/case-count.ts";
 import { longTest } from "../../support/long-test.ts";
 import { virtualRun } from "../../support/virtual-run.ts";
 import { grown, historyOf, runOf } from "../run/history/runs.ts";
@@ -45,7 +45,7 @@ function plain(moment: Moment): Moment {
 }
 
 longTest("a trace that begins with any moment of a stormy run is read back as it was", () => {
-  for (let seed = 0; seed < drawn(40); seed++) {
+  for (let seed = 0; seed < caseCount(40); seed++) {
     const { events } = runOf(seed, 30, true);
     const history = historyOf(events);
     const random = new RandomGenerator(seed);
@@ -61,7 +61,7 @@ longTest("a trace that begins with any moment of a stormy run is read back as it
 longTest("so is one of a cluster whose members change", () => {
   const { events } = grown();
   const history = historyOf(events);
-  for (let seq = 1; seq <= events.length; seq += Math.ceil(events.length / drawn(200))) {
+  for (let seq = 1; seq <= events.length; seq += Math.ceil(events.length / caseCount(200))) {
     const from = history.moment(seq);
     assert.deepEqual(read(written(from, [])).from, plain(from), `moment ${seq}`);
   }

@@ -13,7 +13,7 @@ import type {
 } from "../../../src/hosts/vscode/ui/api.ts";
 import type { NodeId } from "../../../src/raft/index.ts";
 import { emptyView, leaderIn, viewAfter, type TraceEvent } from "../../../src/trace/index.ts";
-import { runsFewerCases } from "../../support/drawn.ts";
+import { runsFewerCases } from "../../support/case-count.ts";
 import { hasWindow, openPalette, press, screenshot, texts } from "../../support/rig.ts";
 import { picturesInThemes } from "../../support/themes.ts";
 import { unexplainedTerms } from "../../support/unexplained-terms.ts";

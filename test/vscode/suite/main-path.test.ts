@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { suite, suiteTeardown, test } from "mocha";
 import * as vscode from "vscode";
 import type { Started, Stored } from "../../../src/hosts/vscode/ui/api.ts";
-import { runsFewerCases } from "../../support/drawn.ts";
+import { runsFewerCases } from "../../support/case-count.ts";
 import { hasWindow } from "../../support/rig.ts";
 import { until } from "../../support/until.ts";
 

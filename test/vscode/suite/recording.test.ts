@@ -12,7 +12,7 @@ import type {
   TestRecorded,
 } from "../../../src/hosts/vscode/ui/api.ts";
 import type { Refused } from "../../../src/hosts/vscode/ui/notifications.ts";
-import { runsFewerCases } from "../../support/drawn.ts";
+import { runsFewerCases } from "../../support/case-count.ts";
 import { click, hasWindow, press, screenshot, texts, type } from "../../support/rig.ts";
 import { until } from "../../support/until.ts";
 

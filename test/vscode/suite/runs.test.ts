@@ -10,7 +10,7 @@ import type {
   Started,
   Stored,
 } from "../../../src/hosts/vscode/ui/api.ts";
-import { runsFewerCases } from "../../support/drawn.ts";
+import { runsFewerCases } from "../../support/case-count.ts";
 import { click, hasWindow, nameFile, texts } from "../../support/rig.ts";
 import { until } from "../../support/until.ts";
 

@@ -22,7 +22,7 @@ import type { BuildProgress } from "../request/search.ts";
 import { Builds } from "../running/builds.ts";
 import { goEnvironment } from "../running/go-environment.ts";
 import { testsMatching, type VirtualBuild } from "../running/virtual-program.ts";
-import { drawnNumber } from "../search/search-seeds.ts";
+import { randomSeedNumber } from "../search/search-seeds.ts";
 import { memoryNotice, realTimeNotice } from "../search/virtual-notices.ts";
 import { memoryTestsAmong } from "../virtual/index.ts";
 import { CheckPlan } from "./check-plan.ts";
@@ -117,7 +117,7 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckEnd> {
       chosen,
       isRealTime && task.way === "own" ? "real" : task.way,
       {
-        number: drawnNumber(),
+        number: randomSeedNumber(),
         hasHarshFaults: program?.hasHarshFaults === true,
         isRealTime,
         isReplayOnly,

@@ -4,7 +4,7 @@ import type { Millis } from "../../../raft/index.ts";
 import type { LabCheck } from "../../../rules/lab-check/index.ts";
 import { digestOfLab } from "../debugging/lab-digest.ts";
 import { defaultWorkerCount, realTimeWorkerCount } from "../search/worker-count.ts";
-import { drawnNumber } from "../search/search-seeds.ts";
+import { randomSeedNumber } from "../search/search-seeds.ts";
 import { testWorkerJob, type CheckEnvironment, type TestWorkerMessage } from "./test-worker-job.ts";
 import type { CheckPlan, TestWorkerRequest } from "./check-plan.ts";
 import type { Dispatcher, WorkerConnection } from "./dispatcher.ts";
@@ -63,7 +63,13 @@ export class CheckRun {
     if (program === null || shortTests === "none") return;
     const runner = shortRunner({ ...checkEnvironment, program }, signal, () => this.#over.abort());
     const onUpdate = () => this.#showProgress();
-    this.#short = new ShortTests({ shared, runner, signal, onUpdate, firstNumber: drawnNumber() });
+    this.#short = new ShortTests({
+      shared,
+      runner,
+      signal,
+      onUpdate,
+      firstNumber: randomSeedNumber(),
+    });
   }
 
   /** `isOld` if the code has changed, which ends the check. */

@@ -13,7 +13,7 @@ import {
   type ShortRun,
 } from "../../../rules/lab-check/index.ts";
 import { seedText } from "../request/seed.ts";
-import { aimedScript, drawnScript } from "../short/drawn-script.ts";
+import { aimedScript, generateScript } from "../short/generate-script.ts";
 import { maxRoundsPerProcess, type PlayedRound, type Round } from "../short/play-rounds.ts";
 import { exampleScriptsIn, exampleScriptsToRecord } from "../short/example-scripts.ts";
 import { shrunkRound } from "../short/shrink-round.ts";
@@ -100,7 +100,7 @@ export class ShortTests {
     const played = await runner.play(
       this.#batch((number, at) => ({
         number,
-        script: examples[at % examples.length] ?? drawnScript(number, scope),
+        script: examples[at % examples.length] ?? generateScript(number, scope),
       })),
       AbortSignal.any([signal, timeout]),
     );

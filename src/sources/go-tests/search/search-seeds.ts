@@ -29,7 +29,7 @@ export async function searchSeeds(
   search: Search,
   { signal, onTried }: SearchListener,
 ): Promise<void> {
-  const { seeds, millis, first = drawnNumber(), atOnce = defaultWorkerCount() } = search;
+  const { seeds, millis, first = randomSeedNumber(), atOnce = defaultWorkerCount() } = search;
   const workerCount = Math.min(atOnce, seeds);
   const plans = Array.from({ length: workerCount }, (_, worker): SearchWorkerTask["plan"] => {
     return {
@@ -57,13 +57,13 @@ export async function tryEachTest(
   { thread, atOnce = defaultWorkerCount() }: Pick<Search, "atOnce" | "thread">,
   listener: SearchListener,
 ): Promise<void> {
-  const plan = { kind: "once", number: drawnNumber() } as const;
+  const plan = { kind: "once", number: randomSeedNumber() } as const;
   const plans = Array.from({ length: Math.min(atOnce, environment.tests.length) }, () => plan);
   await runWorkers(environment, plans, thread, listener);
 }
 
 /** Five digits are easy to type, and two searches seldom share many seeds. */
-export function drawnNumber(): number {
+export function randomSeedNumber(): number {
   return randomInt(10_000, 90_000);
 }
 

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import * as fc from "fast-check";
 import type { Diagnostic, SemanticTokens } from "vscode-languageserver";
 import { log, quiet, TestEditor, until, uriOf } from "./test-editor.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
 
 const folder = "vscode-vfs://hostile";
@@ -94,7 +94,7 @@ test("any bytes in any file of a folder are read", async (t) => {
       await editor.changedOnDisk(uriOf(file));
       await editor.connection.sendRequest("raftLab/checkFolder", { folder: uriOf(disk) });
     }),
-    { numRuns: drawn(20) },
+    { numRuns: caseCount(20) },
   );
   assert.deepEqual(editor.errors, []);
   assert.deepEqual(editor.codes(uriOf(join(disk, "127.0.0.1_2.log"))), ["term-decreases"]);
@@ -140,7 +140,7 @@ test(
         );
         for (const each of [editor, fresh]) await each.hide(uri);
       }),
-      { numRuns: drawn(15) },
+      { numRuns: caseCount(15) },
     );
     await quiet();
   },

@@ -4,7 +4,7 @@ import { Checker, checks } from "../../../../src/rules/checks/index.ts";
 import { profiles, runSeed } from "../../../../tools/fuzz/index.ts";
 import { History } from "../../../../src/run/history/index.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
 
 // A trace may begin later than with event 0. The missing events are no reason for a finding.
@@ -19,7 +19,7 @@ function checkedFrom(events: readonly TraceEvent[], seq: number): Checker {
 
 longTest("no check finds fault with the rest of a correct run, wherever it begins", () => {
   for (const profile of profiles) {
-    for (let seed = 1; seed <= drawn(18); seed++) {
+    for (let seed = 1; seed <= caseCount(18); seed++) {
       const events: TraceEvent[] = [];
       runSeed(seed, (event) => events.push(event), { profile });
       const seq = 1 + Math.floor((events.length * (seed % 5)) / 5);

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import * as fc from "fast-check";
 import { Checker, checks, findingLimit } from "../../../../src/rules/checks/index.ts";
 import { book, type Finding } from "../../../../src/rules/index.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { runSmallWorld } from "./small-world.ts";
 import { n1, n2, n3, trace, type Line } from "./traces.ts";
 
@@ -14,7 +14,7 @@ function checked(...lines: readonly Line[]): Checker {
 }
 
 test("real nodes in rough weather give no findings", () => {
-  const runs = drawn(60);
+  const runs = caseCount(60);
   let commits = 0;
   let elections = 0;
   fc.assert(

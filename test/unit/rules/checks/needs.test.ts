@@ -11,7 +11,7 @@ import {
   traceHeader,
   type TraceEvent,
 } from "../../../../src/trace/index.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 
 // A source may record only some kinds of events. The kinds that a check names in `needs` must be
 // enough for it.
@@ -38,7 +38,7 @@ function poorly(check: Check): PoorlyTold {
 
 for (const profile of profiles) {
   test(`told of no more than it needs, no check gives a false alarm (${profile})`, () => {
-    for (let seed = 1; seed <= drawn(8); seed++) {
+    for (let seed = 1; seed <= caseCount(8); seed++) {
       const all = checks.map(poorly);
       runSeed(seed, (event) => all.forEach(({ take }) => take(event)), { profile, checks: [] });
       const found = all.flatMap(({ checker }) => checker.findings);

@@ -5,7 +5,7 @@ import { checkHistory, type Operation } from "../../../../src/rules/linearizabil
 import { Allowance } from "../../../../src/rules/linearizability/allowance.ts";
 import { isLinearizable } from "../../../../src/rules/linearizability/one-key.ts";
 import { spansOf } from "../../../../src/rules/linearizability/violation.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { effectOf, faults, useSingleCopy, type Load } from "../../../support/single-copy.ts";
 import { historyOf } from "./timeline.ts";
@@ -371,7 +371,7 @@ for (const ops of kinds) {
         assert.equal(verdict.kind, hasAnyOrder(history) ? "linearizable" : "violation");
         if (verdict.kind === "violation") assertSmallest(verdict.operations, history);
       }),
-      { numRuns: drawn(4000) },
+      { numRuns: caseCount(4000) },
     );
   });
 }

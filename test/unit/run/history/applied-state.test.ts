@@ -5,7 +5,7 @@ import type { History, Moment } from "../../../../src/run/history/index.ts";
 import { AppliedState } from "../../../../src/run/history/applied-state.ts";
 import { logOf, slice, type Log } from "../../../../src/raft/index.ts";
 import { RandomGenerator } from "../../../../src/sources/simulator/index.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { historyOf, runOf } from "./runs.ts";
 
@@ -16,7 +16,7 @@ longTest(
   "a state machine holds at any moment what one would that applied the log up to there",
   () => {
     let values = 0;
-    for (let seed = 1; seed <= drawn(20); seed++) {
+    for (let seed = 1; seed <= caseCount(20); seed++) {
       const { events, simulator } = runOf(seed);
       const history = historyOf(events);
       const random = new RandomGenerator(seed);
@@ -29,7 +29,7 @@ longTest(
         }
       }
     }
-    assert(values > 50 * drawn(20), `only ${values} values`);
+    assert(values > 50 * caseCount(20), `only ${values} values`);
   },
 );
 

@@ -8,7 +8,7 @@ import {
   paperTiming,
 } from "../../../../src/raft/index.ts";
 import { Recorder, type TraceEvent } from "../../../../src/trace/index.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { historyOf, runOf } from "./runs.ts";
 
@@ -18,7 +18,7 @@ longTest(
   "a candidate's ballots are what it has received in its term, and its own once it is saved",
   () => {
     const seen = { granted: 0, refused: 0, none: 0 };
-    for (let seed = 1; seed <= drawn(25); seed++) {
+    for (let seed = 1; seed <= caseCount(25); seed++) {
       const { events } = runOf(seed);
       const history = historyOf(events);
       for (const [at, event] of events.entries()) {

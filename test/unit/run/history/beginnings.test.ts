@@ -4,13 +4,13 @@ import { History } from "../../../../src/run/history/index.ts";
 import type { Message } from "../../../../src/raft/index.ts";
 import { RandomGenerator } from "../../../../src/sources/simulator/index.ts";
 import type { MessageId, TraceEvent } from "../../../../src/trace/index.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { findingOf } from "../../../support/findings.ts";
 import { historyOf, runOf } from "./runs.ts";
 
 // A run can be explored from any of its moments on, and can go on from there in more than one way.
 
-const seeds = Array.from({ length: drawn(30) }, (_, i) => i + 1);
+const seeds = Array.from({ length: caseCount(30) }, (_, i) => i + 1);
 
 /** Everything that a history shows from the moment `from` on. */
 function told(history: History, from: number) {

@@ -2,13 +2,13 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { History } from "../../../../src/run/history/index.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { explainStep } from "../../../../src/views/wording/narrator/long/explain-step.ts";
 import { historyOf, runOf } from "./runs.ts";
 
 // Tests the explanations of events, each asked of the run to which the event belongs.
 
-const runs = Array.from({ length: drawn(16) }, (_, at) => {
+const runs = Array.from({ length: caseCount(16) }, (_, at) => {
   const { events } = runOf(at + 1, 60, at % 2 === 1);
   return { events, history: historyOf(events), where: `runOf(${at + 1})` };
 });

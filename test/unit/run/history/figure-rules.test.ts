@@ -3,14 +3,14 @@ import { test } from "node:test";
 import type { History } from "../../../../src/run/history/index.ts";
 import type { RuleId } from "../../../../src/raft/index.ts";
 import { figureRules, type FigureRule, type TraceEvent } from "../../../../src/trace/index.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { explainStep } from "../../../../src/views/wording/narrator/long/explain-step.ts";
 import { historyOf, runOf } from "./runs.ts";
 
 // Tests which rules of Figure 2 were followed at a moment, and when a rule is followed next.
 
-const histories = Array.from({ length: drawn(20) }, (_, at) => {
+const histories = Array.from({ length: caseCount(20) }, (_, at) => {
   return historyOf(runOf(at + 1).events);
 });
 
@@ -61,7 +61,7 @@ test("what an event shows was decided by the rule of Figure 2 that says so", () 
       assert(history.rulesAt(seq).includes(rule), `${rule}: ${JSON.stringify(event)}`);
     }
   }
-  assert(seen > drawn(500), `only ${seen}`);
+  assert(seen > caseCount(500), `only ${seen}`);
 });
 
 test("in some runs with faults every rule of Figure 2 is followed", () => {

@@ -5,13 +5,13 @@ import { Scene } from "../../../../src/run/history/scene.ts";
 import { InvariantViolation } from "../../../../src/raft/index.ts";
 import { RandomGenerator } from "../../../../src/sources/simulator/index.ts";
 import { emptyView, viewAfter, type TraceEvent } from "../../../../src/trace/index.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { historyOf, pick, runOf } from "./runs.ts";
 
 // Travelling in time: any moment shows the cluster as it was then, whichever way leads there.
 
-const seeds = Array.from({ length: drawn(25) }, (_, i) => i + 1);
+const seeds = Array.from({ length: caseCount(25) }, (_, i) => i + 1);
 const repeat = (seed: number) => `seed ${seed}: repeat with runOf(${seed})`;
 
 longTest("any moment is what the simulator was then, in whichever order one looks", () => {

@@ -11,7 +11,7 @@ import type { Action } from "../../../../src/cluster/index.ts";
 import { paperTiming, type Extensions, type NodeId } from "../../../../src/raft/index.ts";
 import { fairWeather, Simulator } from "../../../../src/sources/simulator/index.ts";
 import { leaderIn } from "../../../../src/trace/index.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { historyOf, runOf } from "./runs.ts";
 
@@ -198,7 +198,7 @@ test("a candidate needs the votes that are still open", () => {
 
 longTest("in rough weather, too, what is foretold of a message comes about when it arrives", () => {
   let [seen, roles] = [0, 0];
-  for (let seed = 1; seed <= drawn(20); seed++) {
+  for (let seed = 1; seed <= caseCount(20); seed++) {
     const { events } = runOf(seed);
     const history = historyOf(events);
     for (let seq = 10; seq < history.count; seq += 7) {

@@ -4,7 +4,7 @@ import * as fc from "fast-check";
 import { condensedProblems, LabFolder } from "../../../../src/sources/files/index.ts";
 import type { Position, Problem } from "../../../../src/sources/text/index.ts";
 import { codePoint } from "../../../support/code-point.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { nodeOutput, log, one, two } from "./lab.ts";
 import { longTest } from "../../../support/long-test.ts";
 
@@ -99,7 +99,7 @@ longTest("after any edits everything is as if all files had been read anew", () 
       }
       assert.deepEqual(resultsOf(folder, texts), resultsOf(folderOf(texts), texts));
     }),
-    { numRuns: drawn(400) },
+    { numRuns: caseCount(400) },
   );
 });
 
@@ -120,7 +120,7 @@ test("in steps comes to the same as at once, and what is overtaken ends", () => 
         assert.deepEqual(folder.problems(name), afresh.problems(name));
       }
     }),
-    { numRuns: drawn(100) },
+    { numRuns: caseCount(100) },
   );
 });
 
@@ -138,7 +138,7 @@ test("every problem lies within its file, is one line to read, and leads to loca
         }
       }
     }),
-    { numRuns: drawn(400) },
+    { numRuns: caseCount(400) },
   );
 });
 
@@ -158,7 +158,7 @@ test("an edit of a line leaves the lines around it as they are read", () => {
         assert.deepEqual(folder.outline(one.log), afresh.outline(one.log));
       }
     }),
-    { numRuns: drawn(400) },
+    { numRuns: caseCount(400) },
   );
 });
 

@@ -7,7 +7,7 @@ import type { RuleVerdict } from "../../../../src/rules/checks/index.ts";
 import { runSeed } from "../../../../tools/fuzz/index.ts";
 import { checksOn, LabFolder } from "../../../../src/sources/files/index.ts";
 import type { Rule } from "../../../../src/raft/index.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { WrittenCluster, type Files } from "../../../logs/written-cluster.ts";
 import { writeRun } from "../../../logs/written-runs.ts";
@@ -46,7 +46,7 @@ const checkedByFiles = [
 ];
 
 longTest("the files of a correct cluster are checked by what they tell, at any moment", () => {
-  for (let seed = 1; seed <= drawn(12); seed++) {
+  for (let seed = 1; seed <= caseCount(12); seed++) {
     const { end, middles } = writeRun(seed);
     assert(end !== null);
     for (const files of [end, ...middles]) {

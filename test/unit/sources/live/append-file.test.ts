@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { test, type TestContext } from "node:test";
 import * as fc from "fast-check";
 import { AppendFile } from "../../../../src/sources/live/append-file.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { watchDisk } from "./disk-steps.ts";
 import { methodsOfFiles, savings, type Saving } from "./editors.ts";
 import { folderFor } from "./folders.ts";
@@ -54,7 +54,7 @@ test("a node's output goes on at the real end of its file, whatever was done to 
       }
       assert.equal(await readFile(path, "utf8"), expected);
     }),
-    { numRuns: drawn(120) },
+    { numRuns: caseCount(120) },
   );
 });
 

@@ -9,7 +9,7 @@ import type { Entry } from "../../../../src/raft/index.ts";
 import { logLine } from "../../../../src/sources/live/raftos/raftos-format.ts";
 import { removePatiently } from "../../../../src/platform/node/write-atomically.ts";
 import { codePoint } from "../../../support/code-point.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { watchDisk } from "./disk-steps.ts";
 import { methodsOfFiles, save, savings, withoutSyncs, type Saving } from "./editors.ts";
 import { entries, voted, written } from "./logs.ts";
@@ -359,7 +359,7 @@ longTest(
         assert.deepEqual((await keptIn(node.folder)).toSorted(), kept.toSorted());
         await node.opened.files.close();
       }),
-      { numRuns: drawn(40) },
+      { numRuns: caseCount(40) },
     );
   },
 );
@@ -385,7 +385,7 @@ test("while people save and nodes write at the same time, no entry is missing in
       await node.assertWhole();
       await node.opened.files.close();
     }),
-    { numRuns: drawn(40) },
+    { numRuns: caseCount(40) },
   );
 });
 

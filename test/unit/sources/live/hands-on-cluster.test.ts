@@ -3,7 +3,7 @@ import { readdir, readFile, rename, rm } from "node:fs/promises";
 import { basename } from "node:path";
 import * as fc from "fast-check";
 import * as v from "valibot";
-import { runsFewerCases } from "../../../support/drawn.ts";
+import { runsFewerCases } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { watchDisk } from "./disk-steps.ts";
 import { savings, withoutSyncs } from "./editors.ts";

@@ -11,7 +11,7 @@ import { logLine } from "../../../../src/sources/live/raftos/raftos-format.ts";
 import { removeLeftovers } from "../../../../src/platform/node/write-atomically.ts";
 import { assertSame, folderOf, Lab } from "./lab.ts";
 import { entryOf, member, owner } from "./snapshot-life.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
 
 /** Runs a writer until it has acknowledged `count` commands, then kills it without a warning. */
@@ -40,7 +40,7 @@ longTest(
     const folder = await folderOf(context);
     const acknowledged: string[] = [];
     // Uses the same files again and again, so that recovered files are recovered once more.
-    for (let round = 0; round < drawn(2); round++) {
+    for (let round = 0; round < caseCount(2); round++) {
       acknowledged.push(...(await writeAndKill(folder, 100 + Math.floor(Math.random() * 300))));
     }
     const lab = await Lab.open(context, folder, { size: 3 });
@@ -68,7 +68,7 @@ longTest(
   async (context) => {
     const folder = await folderOf(context);
     const paths = pathsOf(folder, member);
-    for (let round = 0; round < drawn(4); round++) {
+    for (let round = 0; round < caseCount(4); round++) {
       const count = 20 + Math.floor(Math.random() * 120);
       const durable = await writeAndKill(folder, count, "snapshot-writer.ts");
       const [last = 0, taken = 0] = durable.at(-1)?.split(" ").map(Number) ?? [];

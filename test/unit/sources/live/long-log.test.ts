@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { monitorEventLoopDelay } from "node:perf_hooks";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { folderOf, Lab } from "./lab.ts";
 import { longTest } from "../../../support/long-test.ts";
 
@@ -10,7 +10,7 @@ longTest(
   "a long log is taken in, opened, gone on with and compared without holding anybody up",
   async (t) => {
     const folder = await folderOf(t);
-    const count = drawn(60_000);
+    const count = caseCount(60_000);
     // The first start imports the files of raftos, and the second opens the imported ones.
     const lines = Array.from(
       { length: count },

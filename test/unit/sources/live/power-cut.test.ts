@@ -6,7 +6,7 @@ import { draw, slice, type Change, type Persistent } from "../../../../src/raft/
 import { logLine } from "../../../../src/sources/live/raftos/raftos-format.ts";
 import { removeLeftovers } from "../../../../src/platform/node/write-atomically.ts";
 import { Disk } from "../../../../src/sources/simulator/disk.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { watchDisk, type DiskStep } from "./disk-steps.ts";
 import { folderFor } from "./folders.ts";
 import { voted, written } from "./logs.ts";
@@ -87,7 +87,7 @@ longTest(
         };
         look("the process killed", () => true);
         look("only what was synced", () => false);
-        for (let n = 0; n < drawn(4); n++) look(`seed ${++seed}`, createCoinFlip(seed));
+        for (let n = 0; n < caseCount(4); n++) look(`seed ${++seed}`, createCoinFlip(seed));
       },
       done: (step) => platter.done(step),
     });
@@ -191,7 +191,7 @@ longTest(
   async (t) => {
     if (process.platform === "win32") return t.skip(needsFolderSyncs);
     // Lets each call fail, with each error; quick runs use one error for each call.
-    for (let turn = 0; turn < drawn(errors.length); turn++) {
+    for (let turn = 0; turn < caseCount(errors.length); turn++) {
       let calls = 0;
       while (await failsWell(t, calls, errors[(calls + turn) % errors.length] ?? "EIO")) calls++;
       assert(calls > 30, `only ${calls} calls`);

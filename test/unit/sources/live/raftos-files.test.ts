@@ -22,7 +22,7 @@ import type { LogFileBeginning } from "../../../../src/sources/live/wal-follower
 import { wholeLogFile } from "../../../../src/sources/live/wal/wal.ts";
 import type { Notice } from "../../../../src/trace/index.ts";
 import { codePoint } from "../../../support/code-point.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { folderFor } from "./folders.ts";
 import { entries, log, voted, written } from "./logs.ts";
 import { longTest } from "../../../support/long-test.ts";
@@ -176,7 +176,7 @@ test("the log file follows any changes of the log, however they are gathered", a
       assert.equal(await content(folder, "log"), slice(expected, 1).map(logLine).join(""));
       assert.deepEqual(errors, []);
     }),
-    { numRuns: drawn(40) },
+    { numRuns: caseCount(40) },
   );
 });
 
@@ -394,7 +394,7 @@ test("a state machine is told from all that the log never came to", async (t) =>
       await rm(join(folder, `${stem}.state_machine.differs`), { force: true });
       assert.deepEqual(notices, passes ? [] : [differs("state_machine")]);
     }),
-    { numRuns: drawn(300) },
+    { numRuns: caseCount(300) },
   );
 });
 

@@ -13,7 +13,7 @@ import {
 } from "../../../../src/sources/live/wal/snapshot-file.ts";
 import { encodeJson, recordLimit } from "../../../../src/sources/live/wal/wal-record.ts";
 import { folderFor } from "./folders.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
 
 const owner = { node: "n1", cluster: "cluster-1" };
@@ -39,7 +39,7 @@ longTest("a snapshot that was written is read again, whatever its data", () => {
       const data = unit.repeat(times);
       assert.deepEqual(read(textOf(data)), { kind: "snapshot", snapshot: snapshotOf(data) });
     }),
-    { numRuns: drawn(20) },
+    { numRuns: caseCount(20) },
   );
 });
 

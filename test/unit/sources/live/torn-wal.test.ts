@@ -11,7 +11,7 @@ import {
   type Persistent,
 } from "../../../../src/raft/index.ts";
 import { encodeChanges } from "../../../../src/sources/live/wal/wal.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { voted, written } from "./logs.ts";
 import { owner, recovered, stateAfter, recoverWal, wal } from "./wal-text.ts";
@@ -101,7 +101,7 @@ function zeroed(text: string, from: number, end: number): string {
 const [sector, page] = [512, 4096];
 
 /** A hundred records; fewer if tests must be quick. The last write covers twelve sectors. */
-const hundred = historyOf([1, 1, 3, 8, 1, 2, 13, 1, 4, drawn(65)]);
+const hundred = historyOf([1, 1, 3, 8, 1, 2, 13, 1, 4, caseCount(65)]);
 
 // These tests are about a power cut. Any part of the last write may be on the disk.
 
@@ -143,7 +143,7 @@ test("whatever sectors of the last write are on the disk, the node starts with w
 });
 
 test("whatever records of the last write are on the disk, the node starts with what was synced", () => {
-  const last = Math.log2(drawn(2 ** 12));
+  const last = Math.log2(caseCount(2 ** 12));
   const history = historyOf([1, 2, 5, 1, last]);
   tryEveryChoice(history, history.ends.slice(history.synced, -1));
 });
@@ -163,7 +163,7 @@ test("whatever is on the disk of a long last write, the node starts with what wa
     }
     assertCut(history, text, firstLost);
   });
-  fc.assert(property, { numRuns: drawn(1000) });
+  fc.assert(property, { numRuns: caseCount(1000) });
 });
 
 /** The wal after the node has started from this text and has written `size` more records. */
@@ -198,10 +198,10 @@ test("what is left of a cut write is synced at the start, and damage to it found
 // These tests are about a disk that does not keep what was written.
 
 test("a flipped bit is damage before the last write, which itself is cut there", () => {
-  const history = historyOf([1, drawn(40), 3, 1, drawn(47), drawn(8)]);
+  const history = historyOf([1, caseCount(40), 3, 1, caseCount(47), caseCount(8)]);
   const { text, lastWrite } = history;
   for (let at = 0; at < text.length; at++) {
-    for (let bit = 0; bit < drawn(8); bit++) {
+    for (let bit = 0; bit < caseCount(8); bit++) {
       const flipped = String.fromCharCode(text.charCodeAt(at) ^ (1 << bit));
       const damaged = text.slice(0, at) + flipped + text.slice(at + 1);
       if (at < lastWrite) assertDamaged(damaged, lineAt(history, at));
@@ -213,7 +213,7 @@ test("a flipped bit is damage before the last write, which itself is cut there",
 test("a zeroed sector or page is damage before the last write, which itself is cut there", () => {
   const history = historyOf([1, 1, 3, 8, 1, 2, 13, 1, 20, 50]);
   const { text, lastWrite } = history;
-  const step = 16 / drawn(4);
+  const step = 16 / caseCount(4);
   for (const size of [sector, page]) {
     for (let at = 0; at < text.length; at += step) {
       const damaged = zeroed(text, at, at + size);
@@ -245,7 +245,7 @@ test("records that have changed places are damage, even within the last write", 
         : [...lines.slice(0, a), ...second, ...between, ...first, ...lines.slice(d)];
     assertDamaged(`${exchanged.join("\n")}\n`, a + 1);
   });
-  fc.assert(property, { numRuns: drawn(4000) });
+  fc.assert(property, { numRuns: caseCount(4000) });
 });
 
 test("a sector that holds what stands elsewhere in the wal is damage, wherever it is", () => {
@@ -257,7 +257,7 @@ test("a sector that holds what stands elsewhere in the wal is damage, wherever i
     const { kind } = recoverWal(text.slice(0, to) + copy + text.slice(to + sector), owner);
     assert.equal(kind, "damaged");
   });
-  fc.assert(property, { numRuns: drawn(2000) });
+  fc.assert(property, { numRuns: caseCount(2000) });
 });
 
 // In a wal of an earlier version of Raft Lab, writes cannot be told apart.

@@ -30,7 +30,7 @@ import {
   Simulator,
 } from "../../../../src/sources/simulator/index.ts";
 import { paperTiming } from "../../../../src/raft/index.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { observedRun, Observer } from "../../../support/observed-run.ts";
 import { historyOf, runOf } from "../../run/history/runs.ts";
 import { longTest } from "../../../support/long-test.ts";
@@ -448,7 +448,7 @@ longTest(
     const numbers = [...text.matchAll(/(?<=[:[,])\d+/g)];
     const random = new RandomGenerator(7);
     const ends = new Set<string>();
-    for (let i = 0; i < drawn(90); i++) {
+    for (let i = 0; i < caseCount(90); i++) {
       // Half of the changes are in the moment at the beginning of the file. It is much shorter than
       // the events, but more can go wrong in it.
       const match = numbers[random.below(i % 2 === 0 ? 400 : numbers.length)];

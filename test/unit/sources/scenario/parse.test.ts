@@ -4,7 +4,7 @@ import * as fc from "fast-check";
 import { usualLimits } from "../../../../src/raft/index.ts";
 import { parseInSteps, parseScenario } from "../../../../src/sources/scenario/index.ts";
 import { codePoint } from "../../../support/code-point.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { processorMillis } from "../../../support/processor-time.ts";
 import { problemsIn, text } from "./texts.ts";
 
@@ -520,7 +520,7 @@ test("whatever the text is, it is read or told to be wrong, each problem within 
         assert(what.length > 0 && what.length < 400);
       }
     }),
-    { numRuns: drawn(2000) },
+    { numRuns: caseCount(2000) },
   );
 });
 

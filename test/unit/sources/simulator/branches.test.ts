@@ -10,14 +10,14 @@ import {
 } from "../../../../src/sources/simulator/index.ts";
 import { clockOf, type TraceEvent } from "../../../../src/trace/index.ts";
 import { branchRun, branchSeed } from "../../../support/branch.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
 
 longTest(
   "from any moment of any run, a simulation goes on without a finding, and as one trace with it",
   () => {
     let events = 0;
-    for (let seed = 1; seed <= drawn(60); seed++) {
+    for (let seed = 1; seed <= caseCount(60); seed++) {
       const branches = branchSeed(seed, 4);
       assert.deepEqual(branches.failures, []);
       events += branches.events;

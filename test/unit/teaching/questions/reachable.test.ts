@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RandomGenerator } from "../../../../src/sources/simulator/index.ts";
 import { reachableStates } from "../../../../src/teaching/questions/reachable.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 
-const histories = Array.from({ length: drawn(120) }, (_, seed) => {
+const histories = Array.from({ length: caseCount(120) }, (_, seed) => {
   const shape = {
     size: seed % 2 === 0 ? 3 : 5,
     terms: 6,

@@ -8,7 +8,7 @@ import {
 } from "../../../../src/teaching/questions/index.ts";
 import type { Board, BoardNode, Option, Spot } from "../../../../src/views/practice/index.ts";
 import { createTranslator } from "../../../../src/views/wording/index.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { wholeProof } from "./whole-proof.ts";
 
@@ -163,7 +163,7 @@ for (const kind of kinds) {
 
 /** The frames of the first proofs, each of which starts from its question's board and is short. */
 function proofs(kind: Kind): readonly (Question & { boards: readonly Board[]; last: Board })[] {
-  return questions(kind, drawn(48)).map((question) => {
+  return questions(kind, caseCount(48)).map((question) => {
     const boards = wholeProof(question).frames.map(({ board }) => board);
     assert.deepEqual(boards[0], question.board);
     // A repair takes two frames for each request.

@@ -26,7 +26,7 @@ import { carry, continues } from "../../../../src/teaching/report/node/carry.ts"
 import { toHtml } from "../../../../src/teaching/report/to-html.ts";
 import { timeText } from "../../../../src/views/wording/index.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
-import { drawn } from "../../../support/drawn.ts";
+import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { Sittings } from "../../../support/sittings.ts";
 import { blocksOf } from "./told-run.ts";
@@ -453,7 +453,7 @@ function claimsAbout(
 longTest(
   "no sentence of a report contradicts random sittings, and list and marks agree",
   async (context) => {
-    const seeds = drawn(72);
+    const seeds = caseCount(72);
     const said = new Set<string>();
     for (let seed = 1; seed <= seeds; seed++) {
       let generator = seed;

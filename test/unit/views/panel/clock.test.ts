@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   DisplayClock,
-  drawnBehindMillis,
   maxAheadMillis,
+  renderDelayMillis,
 } from "../../../../src/views/panel/clock.ts";
 import type { ClockPicture } from "../../../../src/views/panel/protocol/protocol.ts";
 import { RandomGenerator } from "../../../../src/sources/simulator/index.ts";
@@ -22,14 +22,14 @@ const told = (time: number, more: Partial<ClockPicture> = {}): ClockPicture => (
 test("time goes on between two updates, a little behind the host", () => {
   const clock = new DisplayClock();
   clock.tell(told(1000), 0);
-  assert.equal(clock.at(10), 1010 - drawnBehindMillis);
-  assert.equal(clock.at(45), 1045 - drawnBehindMillis);
+  assert.equal(clock.at(10), 1010 - renderDelayMillis);
+  assert.equal(clock.at(45), 1045 - renderDelayMillis);
 });
 
 test("at half the speed half as much time passes", () => {
   const clock = new DisplayClock();
   clock.tell(told(1000, { speed: 0.5 }), 0);
-  assert.equal(clock.at(drawnBehindMillis - 20), 990);
+  assert.equal(clock.at(renderDelayMillis - 20), 990);
 });
 
 test("time waits where the host has told no more: a node may have crashed by then", () => {
@@ -37,13 +37,13 @@ test("time waits where the host has told no more: a node may have crashed by the
   clock.tell(told(1000), 0);
   assert.equal(clock.at(500), 1000);
   clock.tell(told(1600), 600);
-  assert.equal(clock.at(600), 1600 - drawnBehindMillis);
+  assert.equal(clock.at(600), 1600 - renderDelayMillis);
 });
 
 test("at rest, time goes on for a while without an update, and a pause shows its exact time", () => {
   const clock = new DisplayClock();
   clock.tell(told(1000), 0);
-  assert.equal(clock.at(250, true), 1250 - drawnBehindMillis);
+  assert.equal(clock.at(250, true), 1250 - renderDelayMillis);
   assert.equal(clock.at(5000, true), 1000 + maxAheadMillis);
   clock.tell(told(1100, { runs: false }), 5001);
   assert.equal(clock.at(5002), 1100);
@@ -93,7 +93,7 @@ test("what is shown stays near the host's time, however updates jitter", () => {
     for (let now = 0; now < 20_000; now += 33) {
       clock.tell(told(now - random.below(30)), now);
       const off = now - clock.at(now);
-      assert(off >= drawnBehindMillis - 31 && off < drawnBehindMillis + 60, `seed ${seed}: ${off}`);
+      assert(off >= renderDelayMillis - 31 && off < renderDelayMillis + 60, `seed ${seed}: ${off}`);
     }
   }
 });
@@ -105,7 +105,7 @@ test("a jump into the past is followed at once", () => {
   clock.tell(told(2000, { position: "past", runs: false }), 200);
   assert.equal(clock.at(210), 2000);
   clock.tell(told(9300), 300);
-  assert.equal(clock.at(300), 9300 - drawnBehindMillis);
+  assert.equal(clock.at(300), 9300 - renderDelayMillis);
 });
 
 test("played backwards to an earlier past it goes there", () => {
@@ -113,5 +113,5 @@ test("played backwards to an earlier past it goes there", () => {
   clock.tell(told(5000, { position: "past", runs: true }), 0);
   clock.at(100);
   clock.tell(told(1000, { position: "past", runs: true }), 200);
-  assert.equal(clock.at(200), 1000 - drawnBehindMillis);
+  assert.equal(clock.at(200), 1000 - renderDelayMillis);
 });

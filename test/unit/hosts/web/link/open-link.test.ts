@@ -6,7 +6,7 @@ import { setTimeout as after } from "node:timers/promises";
 import type { Action } from "../../../../../src/cluster/index.ts";
 import { linkLimits } from "../../../../../src/hosts/web/link/link.ts";
 import { RandomGenerator } from "../../../../../src/sources/simulator/index.ts";
-import { drawn } from "../../../../support/drawn.ts";
+import { caseCount } from "../../../../support/case-count.ts";
 import { until } from "../../../../support/until.ts";
 import { lessonRun, pictureText, scriptedPage, type ScriptedPage } from "./scripted-page.ts";
 
@@ -64,7 +64,7 @@ const starts = [
   "tour=4",
 ];
 
-for (let seed = 0; seed < drawn(24); seed++) {
+for (let seed = 0; seed < caseCount(24); seed++) {
   const start = starts[seed % starts.length] ?? "";
   test(`after random actions and branches in #${start}, a link gives the same run (seed ${seed})`, async (context) => {
     const random = new RandomGenerator(seed);

@@ -4,7 +4,7 @@ import * as fc from "fast-check";
 import { reformat } from "../../../../../src/cluster/index.ts";
 import { JsonScanner, type Scan } from "../../../../../src/sources/files/documents/json-scanner.ts";
 import { codePoint } from "../../../../support/code-point.ts";
-import { drawn } from "../../../../support/drawn.ts";
+import { caseCount } from "../../../../support/case-count.ts";
 import { longTest } from "../../../../support/long-test.ts";
 
 function scan(text: string): Scan {
@@ -33,7 +33,7 @@ longTest("it reads exactly what JSON.parse reads, and NaN and Infinity", () => {
     fc.property(fc.oneof(fc.string({ unit: codePoint }), almost, fc.json()), (text) => {
       assert.equal(hashOf(text) !== undefined, isJson(text), text);
     }),
-    { numRuns: drawn(5_000) },
+    { numRuns: caseCount(5_000) },
   );
   for (const odd of ["NaN", "[Infinity]", '{"a": -Infinity}']) {
     const found = scan(odd);
@@ -48,7 +48,7 @@ test("values have the same hash exactly if Python writes them the same, but for 
       const [first, second] = [JSON.stringify(one), JSON.stringify(other)];
       assert.equal(hashOf(first) === hashOf(second), canonical(one) === canonical(other));
     }),
-    { numRuns: drawn(2_000) },
+    { numRuns: caseCount(2_000) },
   );
 });
 

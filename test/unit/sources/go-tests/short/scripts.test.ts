@@ -2,13 +2,13 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { scriptIn, scriptText } from "../../../../../src/sources/go-tests/request/script.ts";
 import { seedIn, seedText } from "../../../../../src/sources/go-tests/request/seed.ts";
-import { drawnScript } from "../../../../../src/sources/go-tests/short/drawn-script.ts";
+import { generateScript } from "../../../../../src/sources/go-tests/short/generate-script.ts";
 import { sharesLocks } from "../../../../../src/sources/go-tests/short/shared-locks.ts";
 import { testerContractIn } from "../../../../../src/sources/go-tests/short/tester-contract.ts";
 
 function scriptsWith(hasCrashes: boolean, hasSnapshots: boolean) {
   return Array.from({ length: 500 }, (_, number) =>
-    drawnScript(number, { hasCrashes, hasSnapshots }),
+    generateScript(number, { hasCrashes, hasSnapshots }),
   );
 }
 

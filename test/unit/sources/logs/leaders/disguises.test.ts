@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { checkDisguise } from "../../../../logs/disguise-oracle.ts";
 import { disguisedLogs } from "../../../../logs/disguise.ts";
-import { drawn } from "../../../../support/drawn.ts";
+import { caseCount } from "../../../../support/case-count.ts";
 import { longTest } from "../../../../support/long-test.ts";
 
 // `npm run trial -- logs:disguises 1 --first SEED --write FOLDER` saves the logs of a seed that fails here.
@@ -18,7 +18,7 @@ const stillFalse = new Map([
 longTest(
   "nothing false is said about the logs of a correct cluster in which lines are missing",
   () => {
-    const count = drawn(1_000);
+    const count = caseCount(1_000);
     const seeds = Array.from({ length: count }, (_, at) => at + 1);
     let full = 0;
     for (const seed of seeds.filter((each) => !stillFalse.has(each))) {

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Disguise, type Variants } from "../../../../support/disguise.ts";
 import { disguisedWires, plantedRun, verdictOnTalk } from "../../../../support/disguised-talk.ts";
-import { drawn } from "../../../../support/drawn.ts";
+import { caseCount } from "../../../../support/case-count.ts";
 import { messageRun } from "../../../../support/message-runs.ts";
 
 const understood: readonly Partial<Variants>[] = [
@@ -18,7 +18,7 @@ const seeds = [
   20_170,
   30_036,
   30_074,
-  ...Array.from({ length: drawn(24) }, (_, at) => at + 1),
+  ...Array.from({ length: caseCount(24) }, (_, at) => at + 1),
 ];
 
 for (const wire of disguisedWires) {

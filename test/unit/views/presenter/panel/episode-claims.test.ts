@@ -5,7 +5,7 @@ import { linkName } from "../../../../../src/trace/index.ts";
 import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
 import type { EpisodeRow, Picture } from "../../../../../src/views/panel/index.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
-import { runsFewerCases } from "../../../../support/drawn.ts";
+import { runsFewerCases } from "../../../../support/case-count.ts";
 import { SampleRun } from "../../../../support/sample-pictures.ts";
 import { historyOf, runOf, type Run, type Stop } from "../../../run/history/runs.ts";
 

@@ -6,7 +6,7 @@ import { charactersOf, paperTiming, slice } from "../../../../../src/raft/index.
 import { Watch } from "../../../../../src/run/index.ts";
 import { fairWeather, Simulator } from "../../../../../src/sources/simulator/index.ts";
 import { leaderIn } from "../../../../../src/trace/index.ts";
-import { runsFewerCases } from "../../../../support/drawn.ts";
+import { runsFewerCases } from "../../../../support/case-count.ts";
 import { longTest } from "../../../../support/long-test.ts";
 
 // The watchers of a running cluster forget its past, and must still find a new fault.

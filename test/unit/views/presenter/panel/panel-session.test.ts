@@ -19,7 +19,7 @@ import {
 } from "../../../../../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../../../../../src/trace/index.ts";
 import { inEnglish, entryText } from "../../../../../src/views/wording/sentences/index.ts";
-import { drawn } from "../../../../support/drawn.ts";
+import { caseCount } from "../../../../support/case-count.ts";
 import { grown, historyOf, runOf, type Run } from "../../../run/history/runs.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
 import { findingOf } from "../../../../support/findings.ts";
@@ -93,7 +93,7 @@ function assertSame(found: Picture, expected: Picture, where: string): void {
 }
 
 longTest("changes put into the picture before give the picture after, live", () => {
-  for (let seed = 1; seed <= drawn(20); seed++) {
+  for (let seed = 1; seed <= caseCount(20); seed++) {
     const { events, simulator } = runOf(seed);
     const random = new RandomGenerator(seed);
     const history = new History();
@@ -114,7 +114,7 @@ longTest("changes put into the picture before give the picture after, live", () 
 longTest(
   "changes put into the picture before give the picture after, in a past that is played",
   () => {
-    for (let seed = 1; seed <= drawn(20); seed++) {
+    for (let seed = 1; seed <= caseCount(20); seed++) {
       const run = runOf(seed);
       const session = sessionAfter(run);
       session.seek(40);
@@ -139,7 +139,7 @@ longTest(
 
 longTest("where logs conflict, each node's row has the command of its own entry", () => {
   let conflicts = 0;
-  for (let seed = 1; seed <= drawn(30); seed++) {
+  for (let seed = 1; seed <= caseCount(30); seed++) {
     const { events, simulator } = runOf(seed);
     const history = historyOf(events);
     const session = sessionOf(history, simulator.members);

@@ -3,7 +3,7 @@ import { History } from "../../../../../src/run/history/index.ts";
 import type { ClockPicture, PanelUpdate, Source } from "../../../../../src/views/panel/index.ts";
 import { DisplayClock } from "../../../../../src/views/panel/clock.ts";
 import { RandomGenerator } from "../../../../../src/sources/simulator/index.ts";
-import { drawn } from "../../../../support/drawn.ts";
+import { caseCount } from "../../../../support/case-count.ts";
 import { runOf } from "../../../run/history/runs.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
 import { guidedSource, liveSource, pausedSource } from "../../../../support/sources.ts";
@@ -78,7 +78,7 @@ function clockIn(update: PanelUpdate | undefined): ClockPicture | undefined {
 longTest(
   "a past that is played is never drawn beyond what the nodes are known to have done, and never goes back",
   () => {
-    for (let seed = 1; seed <= drawn(12); seed++) {
+    for (let seed = 1; seed <= caseCount(12); seed++) {
       const { events, simulator } = runOf(seed, 100);
       const history = new History();
       for (const event of events) history.take(event);
@@ -104,7 +104,7 @@ longTest(
 longTest(
   "live, no time is drawn up to which the host does not know what happened, and none again",
   () => {
-    for (let seed = 1; seed <= drawn(12); seed++) {
+    for (let seed = 1; seed <= caseCount(12); seed++) {
       const { events, simulator } = runOf(seed, 100);
       const history = new History();
       const random = new RandomGenerator(seed);

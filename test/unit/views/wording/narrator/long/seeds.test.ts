@@ -15,7 +15,7 @@ import {
 import { clockOf, inputOf, observe, Replay } from "../../../../../../src/trace/index.ts";
 import { explainStep } from "../../../../../../src/views/wording/narrator/long/explain-step.ts";
 import type { Explanation } from "../../../../../../src/views/wording/narrator/long/explanation.ts";
-import { drawn } from "../../../../../support/drawn.ts";
+import { caseCount } from "../../../../../support/case-count.ts";
 import { longTest } from "../../../../../support/long-test.ts";
 
 // Compares the explanations of every step of whole runs with what the nodes did.
@@ -25,7 +25,7 @@ import { longTest } from "../../../../../support/long-test.ts";
  * votes.
  */
 const firstSeed = 13;
-const seedCount = drawn(36);
+const seedCount = caseCount(36);
 
 interface Seen {
   readonly before: RaftState;

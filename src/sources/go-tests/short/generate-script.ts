@@ -13,7 +13,7 @@ import {
  * The script of a seed. Two of three seeds vary an example script. The third is a free row of reigns: a node wins, gets
  * commands, meets faults, and is deposed.
  */
-export function drawnScript(number: number, scope: ScriptScope): FaultScript {
+export function generateScript(number: number, scope: ScriptScope): FaultScript {
   const fitting = exampleScriptsIn(scope);
   const example =
     number % 3 === 0 ? undefined : fitting[Math.floor((2 * number) / 3) % fitting.length];

@@ -11,7 +11,7 @@ export const runsFewerCases = isQuick || mode === "fewer";
  * alone, but only the first sixth of them in the other test runs. This is for tests that take
  * long, and find almost every mistake with the first cases.
  */
-export function drawn(count: number): number {
+export function caseCount(count: number): number {
   return runsFewerCases ? Math.ceil(count / 6) : count;
 }
 

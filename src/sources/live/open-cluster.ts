@@ -16,7 +16,7 @@ import {
   type ClusterFile,
 } from "./cluster-file.ts";
 import { crashedIn } from "./crash-marks.ts";
-import { moveToEarlier } from "./earlier.ts";
+import { moveToEarlier } from "./archive-cluster.ts";
 import { lockFolder, type FolderLost } from "./folder-lock/folder-lock.ts";
 import { freePorts } from "./sockets/free-ports.ts";
 import { readRaftosFolder, type RaftosNode } from "./raftos/import-raftos.ts";

@@ -18,7 +18,7 @@ export {
   reportTooLarge,
   type EmbeddedFile,
 } from "./packed/embedded-files.ts";
-export { earlierCopies } from "./node/earlier-work.ts";
+export { listRunBackups } from "./node/run-backups.ts";
 export { isReportAt, mayHoldRunAt, openRun } from "./node/open-run.ts";
 export { embedFileAsHtml, pageWith, TooLargeForPage, type PageContent } from "./node/pack.ts";
 export { RunStorage } from "./node/run-storage.ts";

@@ -43,7 +43,7 @@ interface FileInColumn extends FileLocation {
 type PanelTab = Pick<ClusterPanel, "isVisible" | "show">;
 
 /** The window before the stack was added. */
-interface Earlier {
+interface SavedLayout {
   readonly layout: EditorLayout;
   /** The user's own tabs with files of nodes. They are never closed. */
   readonly tabs: readonly string[];
@@ -56,7 +56,7 @@ interface Earlier {
  */
 class FileStack {
   readonly #shown = new EventEmitter<{ readonly isAtEnd: boolean }>();
-  #earlier: Earlier | undefined;
+  #savedLayout: SavedLayout | undefined;
   /** Settles when the last change of the layout is over. A double click must not start two at once. */
   #turn: Promise<unknown> = Promise.resolve();
   #pending = 0;
@@ -107,7 +107,7 @@ class FileStack {
 
   /** Opens one file with the focus. It never covers the panel. */
   async showFile(file: FileLocation, panel: PanelTab): Promise<void> {
-    if (!panel.isVisible && this.#earlier === undefined) return await open(file, {});
+    if (!panel.isVisible && this.#savedLayout === undefined) return await open(file, {});
     await this.#inTurn(async () => {
       const viewColumn =
         this.#groupFor(file.uri)?.viewColumn ??
@@ -135,7 +135,7 @@ class FileStack {
    */
   #groups(): readonly TabGroup[] {
     const all = allGroups();
-    if (this.#earlier !== undefined) {
+    if (this.#savedLayout !== undefined) {
       return all.filter(
         ({ tabs }) => tabs.some((tab) => this.#isOurs(tab)) && !tabs.some(isPanelTab),
       );
@@ -151,7 +151,7 @@ class FileStack {
   }
 
   #isOurs(tab: Tab): boolean {
-    return isNodeTab(tab) && this.#earlier?.tabs.includes(keyOf(tab)) !== true;
+    return isNodeTab(tab) && this.#savedLayout?.tabs.includes(keyOf(tab)) !== true;
   }
 
   /** Undefined if the file gets a new group. A node's `.storage` goes in front of its `.log`. */
@@ -169,7 +169,7 @@ class FileStack {
     const layout = await currentLayout();
     const present = this.#groups().map(({ viewColumn }) => viewColumn);
     const own = withoutLast(layout, present.length);
-    this.#earlier ??= {
+    this.#savedLayout ??= {
       layout: own,
       tabs: allTabs()
         .filter((tab) => isNodeTab(tab) && !present.includes(tab.group.viewColumn))
@@ -206,18 +206,21 @@ class FileStack {
   }
 
   async #close(): Promise<void> {
-    const earlier = this.#earlier;
+    const savedLayout = this.#savedLayout;
     const stack = this.#groups();
     const tabs = this.#tabs();
     const ownCount = allGroups().filter(
       (group) => group.tabs.length > 0 && !stack.includes(group),
     ).length;
-    this.#earlier = undefined;
-    earlier?.watching.dispose();
+    this.#savedLayout = undefined;
+    savedLayout?.watching.dispose();
     await closeSaved(tabs);
     // Groups that the user has added or closed meanwhile stay so.
-    if (earlier !== undefined && Math.max(ownCount, 1) === groupCount(earlier.layout.groups)) {
-      await setLayout(earlier.layout);
+    if (
+      savedLayout !== undefined &&
+      Math.max(ownCount, 1) === groupCount(savedLayout.layout.groups)
+    ) {
+      await setLayout(savedLayout.layout);
     }
   }
 }

@@ -4,7 +4,7 @@ import { pickOne } from "../ui/ask.ts";
 import type { Run } from "../../../run/index.ts";
 import { runMetadataOf, saveRun as write } from "../../../sources/saved/index.ts";
 import { removePatiently } from "../../../platform/node/index.ts";
-import { earlierWorkItems } from "../window/earlier-work-items.ts";
+import { runBackupItems } from "../window/run-backup-items.ts";
 import { folderOfFinishedFiles } from "../window/finished-files.ts";
 import { savedRunUris } from "../window/keep-run.ts";
 import { hasLastRun, lastRunFolder } from "../window/last-run.ts";
@@ -140,7 +140,7 @@ export async function chooseSubject(
     detail: l10n.t("Files from Raft Lab or raftos. They show less than a run does."),
     choose: () => opened({ canSelectFolders: true, canSelectFiles: false }),
   };
-  const earlier = (await earlierWorkItems({ extension, lastRun })).map(({ uri, ...texts }) => ({
+  const earlier = (await runBackupItems({ extension, lastRun })).map(({ uri, ...texts }) => ({
     ...texts,
     choose: () => Promise.resolve({ kind: "file", uri } as const),
   }));

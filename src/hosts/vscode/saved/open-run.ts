@@ -6,7 +6,7 @@ import { openRun as read } from "../../../sources/saved/index.ts";
 import type { RunOpened } from "../ui/api.ts";
 import { fileArgument } from "../ui/arguments.ts";
 import { pickOne } from "../ui/ask.ts";
-import { earlierWorkItems, type RunItem } from "../window/earlier-work-items.ts";
+import { runBackupItems, type RunItem } from "../window/run-backup-items.ts";
 import { savedRunUris } from "../window/keep-run.ts";
 import { runExtension } from "../ui/manifest.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
@@ -34,7 +34,7 @@ export async function openLastRun(
   context: WindowContext,
 ): Promise<RunOpened | Refused | undefined> {
   const { extension, lab, lastRun } = context;
-  const earlier = await earlierWorkItems({ extension, lastRun });
+  const earlier = await runBackupItems({ extension, lastRun });
   const { last, previous } = savedRunUris(extension);
   // If a cluster runs, the panel can show its run anyway, so the run before it is meant.
   const uri = lab.started.kind === "idle" ? last : previous;

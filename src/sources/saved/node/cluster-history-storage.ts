@@ -28,7 +28,7 @@ import {
   type PartName,
   type PartNote,
 } from "../cluster-history/history-files.ts";
-import { isRoutine } from "./earlier-work.ts";
+import { isRoutine } from "./run-backups.ts";
 import { clusterIn, listClusterHistoryFiles } from "./cluster-history-folder.ts";
 
 export interface ClusterHistoryStorageOptions {

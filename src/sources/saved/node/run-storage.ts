@@ -12,7 +12,7 @@ import {
 } from "../../../platform/node/index.ts";
 import { TraceEncoder } from "../../../trace/index.ts";
 import { CutPoints } from "../cut-points.ts";
-import { EarlierWork, isRoutine } from "./earlier-work.ts";
+import { isRoutine, RunBackups } from "./run-backups.ts";
 import { withStart } from "./with-start.ts";
 import {
   writtenBeginning,
@@ -66,7 +66,7 @@ export class RunStorage {
   readonly #unsubscribe: Unsubscribe;
   /** Is set while an event waits to be written. A cluster at rest needs no timer. */
   #timer: NodeJS.Timeout | undefined;
-  readonly #earlier: EarlierWork;
+  readonly #backups: RunBackups;
   #encoder = new TraceEncoder();
   #limit = 0;
   /** The size of the file; 0 before its first write. */
@@ -83,7 +83,7 @@ export class RunStorage {
 
   constructor(options: RunStorageOptions) {
     this.#options = options;
-    this.#earlier = new EarlierWork(options.path);
+    this.#backups = new RunBackups(options.path);
     this.#cutPoints = this.#noCutPoints();
     this.#unsubscribe = options.cluster.subscribe((event) => {
       if (!isRoutine(event) || this.#lacksNotes) this.#keepSoon();
@@ -98,10 +98,10 @@ export class RunStorage {
     return this.#inTurn(() => this.#write());
   }
 
-  /** Copies the work that the history has forgotten, see `EarlierWork`. Each write does this, too. */
+  /** Copies the work that the history has forgotten, see `RunBackups`. Each write does this, too. */
   keepForgotten(): Promise<void> {
     const { history } = this.#options;
-    return this.#inTurn(() => this.#earlier.keepBefore(history.start.seq, history.count));
+    return this.#inTurn(() => this.#backups.keepBefore(history.start.seq, history.count));
   }
 
   /** Resolves when nothing is being written. */
@@ -141,7 +141,7 @@ export class RunStorage {
     const { start, count } = history;
     if (count === this.#last && (count === 0 || !this.#lacksNotes)) return;
     const isFull = this.#bytes > this.#limit;
-    await this.#earlier.keepBefore(isFull ? count : start.seq, count);
+    await this.#backups.keepBefore(isFull ? count : start.seq, count);
     const canGoOn = await this.#canGoOn();
     if (canGoOn && (!isFull || (await this.#dropOlderHalf()))) await this.#append();
     else await this.#begin();
@@ -171,7 +171,7 @@ export class RunStorage {
   async #append(): Promise<void> {
     const { history, path } = this.#options;
     const events = history.events(this.#last, history.count);
-    this.#earlier.follow(events);
+    this.#backups.follow(events);
     this.#cutPoints.add({ seq: this.#last, bytes: this.#bytes });
     this.#last = history.count;
     const file = await openRegular(path, "append");
@@ -214,7 +214,7 @@ export class RunStorage {
     if (this.#bytes === 0) await this.#prepareFolder();
     const isFull = this.#bytes > this.#limit;
     this.#first = Math.max(isFull ? this.#middle : this.#first, history.start.seq);
-    this.#earlier.follow(history.events(this.#last, history.count));
+    this.#backups.follow(history.events(this.#last, history.count));
     this.#last = history.count;
     this.#bytes = 0;
     this.#encoder = new TraceEncoder();
@@ -231,7 +231,7 @@ export class RunStorage {
     const { path, previousPath } = this.#options;
     await mkdir(dirname(path), { recursive: true });
     if ((await sizeOf(path)) !== null) {
-      await this.#earlier.forgetRun(previousPath);
+      await this.#backups.forgetRun(previousPath);
       await renamePatiently(path, previousPath);
     }
     await removeLeftovers(dirname(path));

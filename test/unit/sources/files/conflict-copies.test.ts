@@ -3,7 +3,7 @@ import { cp, readdir, readFile, writeFile } from "node:fs/promises";
 import { extname, join } from "node:path";
 import { test } from "node:test";
 import { findInFolder, otherLogsIn } from "../../../../src/sources/files/node/index.ts";
-import { moveToEarlier } from "../../../../src/sources/live/earlier.ts";
+import { moveToEarlier } from "../../../../src/sources/live/archive-cluster.ts";
 import { originalName, conflictCopiesAmong } from "../../../../src/sources/text/index.ts";
 import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
 import { Sittings } from "../../../support/sittings.ts";

@@ -18,7 +18,7 @@ import { nobodyListens, setHold, FolderLost } from "../../../../src/platform/nod
 import { draw, lastIndex, slice } from "../../../../src/raft/index.ts";
 import { cite } from "../../../../src/rules/index.ts";
 import { clusterCommit, type History } from "../../../../src/run/history/index.ts";
-import { moveToEarlier } from "../../../../src/sources/live/earlier.ts";
+import { moveToEarlier } from "../../../../src/sources/live/archive-cluster.ts";
 import { listClusterHistoryFiles } from "../../../../src/sources/saved/index.ts";
 import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
 import { markSubmission } from "../../../../src/teaching/marking/index.ts";

@@ -1,6 +1,6 @@
 import { env, l10n, Uri } from "vscode";
 import type { PickItem } from "../../../commands/index.ts";
-import { earlierCopies } from "../../../sources/saved/index.ts";
+import { listRunBackups } from "../../../sources/saved/index.ts";
 import { savedRunUris } from "./keep-run.ts";
 import type { WindowContext } from "./window-context.ts";
 
@@ -9,13 +9,13 @@ export interface RunItem extends PickItem {
 }
 
 /** The parts of long runs that the panel has forgotten, as items of a list, newest first. */
-export async function earlierWorkItems({
+export async function runBackupItems({
   extension,
   lastRun,
 }: Pick<WindowContext, "extension" | "lastRun">): Promise<readonly RunItem[]> {
   await lastRun.keepForgotten();
   // A broken folder must not prevent a report on another run. The storage warns when it cannot use the folder.
-  const copies = await earlierCopies(savedRunUris(extension).folder.fsPath).catch(() => []);
+  const copies = await listRunBackups(savedRunUris(extension).folder.fsPath).catch(() => []);
   return copies.map(({ path, until }) => ({
     label: l10n.t("Work until {0}", dayAndTimeText(until)),
     detail: l10n.t("An earlier part of a long run"),

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { History } from "../../../../src/run/history/index.ts";
 import { paperTiming } from "../../../../src/raft/index.ts";
-import { earlierCopies, openRun, RunStorage } from "../../../../src/sources/saved/index.ts";
+import { listRunBackups, openRun, RunStorage } from "../../../../src/sources/saved/index.ts";
 import { fairWeather, Simulator } from "../../../../src/sources/simulator/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 
@@ -59,7 +59,7 @@ async function workIn(path: string): Promise<readonly string[]> {
 }
 
 async function copiedWork(folder: string): Promise<readonly (readonly string[])[]> {
-  return await Promise.all((await earlierCopies(folder)).map(({ path }) => workIn(path)));
+  return await Promise.all((await listRunBackups(folder)).map(({ path }) => workIn(path)));
 }
 
 longTest("work before a long rest can still be opened after more work", async (context) => {
@@ -83,7 +83,7 @@ test("at rest, work is copied on request, once, and only if it is forgotten", as
   await lab.storage.keepForgotten();
   assert.deepEqual(await copiedWork(folder), [["morning"]]);
   await lab.storage.close();
-  assert.equal((await earlierCopies(folder)).length, 1);
+  assert.equal((await listRunBackups(folder)).length, 1);
 });
 
 longTest("slow work is copied before a full file drops it", async (context) => {
@@ -116,7 +116,7 @@ longTest("a cluster under load makes no copies", async (context) => {
   const lab = labIn(folder);
   for (let at = 0; lab.history.start.seq < 1024; at++) await lab.submit(`x${at}`, 20);
   await lab.storage.close();
-  assert.deepEqual(await earlierCopies(folder), []);
+  assert.deepEqual(await listRunBackups(folder), []);
 });
 
 longTest("the copies of a run stay as long as its file", async (context) => {

@@ -14,7 +14,7 @@ const maxCopies = 8;
 const maxWorkShare = 0.25;
 
 /** A copy of the file of a run. */
-export interface EarlierCopy {
+export interface RunBackup {
   readonly path: string;
   /** When the file was last written before it was copied, in milliseconds since 1970. */
   readonly until: number;
@@ -24,7 +24,7 @@ export interface EarlierCopy {
  * Copies the file of a live run before heartbeats push the user's work out of it. Otherwise a student who
  * leaves the cluster running over lunch could no longer write a report about the morning.
  */
-export class EarlierWork {
+export class RunBackups {
   readonly #path: string;
   /** The events in the file that are work and are in no copy: the first one, and their number. */
   #uncopied: { readonly first: number; count: number } | undefined;
@@ -51,7 +51,7 @@ export class EarlierWork {
     const written = await writtenAt(this.#path);
     if (written === null) return;
     const folder = dirname(this.#path);
-    const older = await earlierCopies(folder);
+    const older = await listRunBackups(folder);
     // The clock may have been set back. The new copy must still get a new name and count as the newest.
     const until = Math.max(written, (older[0]?.until ?? 0) + 1);
     await writeAtomically(
@@ -66,13 +66,13 @@ export class EarlierWork {
   async forgetRun(path: string): Promise<void> {
     const end = await writtenAt(path);
     if (end === null) return;
-    const copies = await earlierCopies(dirname(this.#path));
+    const copies = await listRunBackups(dirname(this.#path));
     await remove(copies.filter(({ until }) => until <= end));
   }
 }
 
 /** The copies in a folder, newest first. */
-export async function earlierCopies(folder: string): Promise<readonly EarlierCopy[]> {
+export async function listRunBackups(folder: string): Promise<readonly RunBackup[]> {
   const names = await find(readdir(folder));
   if (names.kind !== "found") return [];
   const copies = names.value.flatMap((name) => {
@@ -87,7 +87,7 @@ export function isRoutine({ kind }: TraceEvent): boolean {
   return kind === "woke" || kind === "sent" || kind === "received" || kind === "printed";
 }
 
-async function remove(copies: readonly EarlierCopy[]): Promise<void> {
+async function remove(copies: readonly RunBackup[]): Promise<void> {
   // Windows cannot remove a file that is open. The run must still be saved, and we try again next time.
   await Promise.allSettled(copies.map(({ path }) => rm(path)));
 }

@@ -23,7 +23,7 @@ function nextTurn(act: () => void): void {
  */
 export class Pace {
   readonly #goesOn: () => void;
-  #end = performance.now() + firstMillis;
+  #deadline = performance.now() + firstMillis;
 
   /** `goesOn` is called after each slice. It throws if the work is no longer needed. */
   constructor(goesOn: () => void = () => {}) {
@@ -32,7 +32,7 @@ export class Pace {
 
   /** Whether this slice has lasted long enough. */
   get isOver(): boolean {
-    return performance.now() >= this.#end;
+    return performance.now() >= this.#deadline;
   }
 
   /** Lets the extension host do its other work, then begins the next slice. */
@@ -42,7 +42,7 @@ export class Pace {
     const sliceMillis = turnMillis / resting;
     resting--;
     this.#goesOn();
-    this.#end = performance.now() + sliceMillis;
+    this.#deadline = performance.now() + sliceMillis;
   }
 }
 

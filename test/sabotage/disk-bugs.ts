@@ -52,7 +52,7 @@ export const diskBugs: readonly Bug[] = [
     name: "a save counts before it is on the disk",
     id: "",
     file: "platform/node/regular-file.ts",
-    find: "writesEndOnDisk ? constants.O_DSYNC : 0",
+    find: "hasDurableWrites ? constants.O_DSYNC : 0",
     replace: "0",
     caughtBy: [
       sentence(

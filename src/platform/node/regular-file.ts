@@ -21,7 +21,7 @@ export type Access = "read" | "write" | "append" | "durable";
  * half as much as a write and then a sync. macOS and Windows may keep such bytes in the disk's own memory,
  * so there we sync.
  */
-const writesEndOnDisk = process.platform === "linux";
+const hasDurableWrites = process.platform === "linux";
 
 /**
  * Opens an existing file, but no link and no pipe. A link could lead out of the folder, and opening a pipe
@@ -50,7 +50,7 @@ const flagsOf = {
   read: constants.O_RDONLY,
   write: constants.O_RDWR,
   append: constants.O_RDWR | constants.O_APPEND,
-  durable: constants.O_RDWR | (writesEndOnDisk ? constants.O_DSYNC : 0),
+  durable: constants.O_RDWR | (hasDurableWrites ? constants.O_DSYNC : 0),
 } as const;
 
 /** Who may read a new file: everybody whom the umask allows, or only the user. */
@@ -143,7 +143,7 @@ export async function writeDurably(
   text: string,
 ): Promise<number> {
   const end = await writeAt(file, position, text);
-  if (!writesEndOnDisk) await file.datasync();
+  if (!hasDurableWrites) await file.datasync();
   return end;
 }
 

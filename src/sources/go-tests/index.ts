@@ -42,7 +42,7 @@ export {
   checkLab,
   checkMinutes,
   testsInSource,
-  type CheckEnd,
+  type CheckOutcome,
   type CheckProgressMessage,
   type CheckTask,
 } from "./check/check-lab.ts";

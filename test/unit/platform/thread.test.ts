@@ -47,7 +47,7 @@ test("a job gets a request while it works", async () => {
   assert.equal(result, 42);
 });
 
-test("a job that fails is heard to its end, and then rejects with its error", async () => {
+test("a job that fails delivers all its messages, and then rejects with its error", async () => {
   const { heard, result } = run("fail", null);
   await assert.rejects(result, /the job has failed/);
   assert.deepEqual(heard, numbers(20));

@@ -21,7 +21,7 @@ import { recordingJson, recordingText, summaryText } from "./recording-report.ts
 import type { Terminal } from "../terminal.ts";
 import { buildingLine, isToldAtOnce, seedLine, virtualText } from "./virtual-report.ts";
 
-export type VirtualEnd =
+export type VirtualRecordResult =
   | { readonly kind: "reported"; readonly recording: Recording; readonly exitCode: number | null }
   /** The tests must run in real time. `json` has the fields that the report gets besides its own. */
   | {
@@ -39,7 +39,7 @@ export async function recordVirtual(
   go: string,
   terminal: Terminal,
   signal: AbortSignal,
-): Promise<VirtualEnd> {
+): Promise<VirtualRecordResult> {
   const { folder, run, isRace, group, seed, isJson } = options;
   const progress = new ProgressLine(terminal);
   const write = (text: string): void => {

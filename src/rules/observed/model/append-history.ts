@@ -1,6 +1,6 @@
 import type { Entry, LogIndex } from "../../../raft/index.ts";
 import type { Call } from "./facts.ts";
-import { endOf, type LogStretch, type RebuiltLog } from "./rebuilt-log.ts";
+import { lastIndexOfSlice, type LogStretch, type RebuiltLog } from "./rebuilt-log.ts";
 
 /** A request that a follower has handled, and the index at which it mattered. */
 export interface Handled {
@@ -36,7 +36,7 @@ export class AppendHistory {
 
   /** `log` is the log before the request. */
   accept(call: Call, stretch: LogStretch, log: RebuiltLog): void {
-    const [first, end] = [stretch.prevLogIndex + 1, endOf(stretch)];
+    const [first, end] = [stretch.prevLogIndex + 1, lastIndexOfSlice(stretch)];
     const conflict = log.conflictIn(stretch);
     if ("hasPlaceholder" in call.request) this.withPlaceholder ??= call;
     this.mayBeEmptied = end === 0;
@@ -70,7 +70,7 @@ export class AppendHistory {
   }
 
   refuse(call: Call, stretch: LogStretch): void {
-    if (stretch.entries.length > 0) this.refused = { call, index: endOf(stretch) };
+    if (stretch.entries.length > 0) this.refused = { call, index: lastIndexOfSlice(stretch) };
   }
 
   crash(): void {

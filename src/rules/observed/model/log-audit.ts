@@ -22,7 +22,13 @@ import {
   type Suspect,
 } from "./log-mistakes.ts";
 import type { Panic } from "./program-faults.ts";
-import { endOf, isNewer, type LogEnd, type LogStretch, type RebuiltLog } from "./rebuilt-log.ts";
+import {
+  isNewer,
+  lastIndexOfSlice,
+  type LogEnd,
+  type LogStretch,
+  type RebuiltLog,
+} from "./rebuilt-log.ts";
 import { stretchIn, type RebuiltLogs } from "./rebuilt-logs.ts";
 import { faultsIn } from "./test-end.ts";
 
@@ -186,14 +192,14 @@ export class LogAudit {
     if (stretch === undefined || (fact.kind === "called" ? from : to) !== mistake.node) return;
     if (fact.kind === "answered" && reply?.isGranted !== true) return;
     if (stretch.prevLogIndex > index) this.#mistake = mistake;
-    if (endOf(stretch) > index || fact.kind === "called") this.#otherwise = undefined;
+    if (lastIndexOfSlice(stretch) > index || fact.kind === "called") this.#otherwise = undefined;
   }
 
   #checkLeader(call: Call, stretch: LogStretch): void {
     const { term, prevLogIndex, entries } = stretch;
     const at = call.requestEvent;
     if (entries.length > 0) this.#lastSent.set(call.from, at);
-    const reach = { index: endOf(stretch), term };
+    const reach = { index: lastIndexOfSlice(stretch), term };
     if (isNewer(reach, this.#reach)) this.#reach = reach;
     this.#hasSentEntries ||= entries.length > 0;
     this.#hasEmptyEntries ||= entries.some((entry) => entry.kind !== "command" && entry.term > 0);
@@ -320,7 +326,7 @@ export class LogAudit {
     const takesEntries = entries.length > 0;
     const wasHarmless = hasEntry || (!oddReply.isLoss && takesEntries);
     const neededEntryAgain =
-      oddReply.isLoss && takesEntries && endOf(stretch) >= oddReply.prevLogIndex;
+      oddReply.isLoss && takesEntries && lastIndexOfSlice(stretch) >= oddReply.prevLogIndex;
     if (wasHarmless) this.#oddReplies.delete(node);
     else if (neededEntryAgain) this.#mistake ??= oddReply.mistake;
   }

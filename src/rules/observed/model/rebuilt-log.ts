@@ -156,7 +156,8 @@ export class RebuiltLog {
     const conflict = this.conflictIn(stretch);
     if (conflict !== undefined) this.#cutAfter(conflict - 1);
     const last = entries.at(-1)?.term;
-    if (endOf(stretch) > this.#maxLastIndex && last !== this.#ownTerm) this.#ownTerm = undefined;
+    if (lastIndexOfSlice(stretch) > this.#maxLastIndex && last !== this.#ownTerm)
+      this.#ownTerm = undefined;
     this.#write(stretch);
     this.#saved = Infinity;
     // Only this leader can have sent the entries after an entry of its own term.
@@ -194,7 +195,7 @@ export class RebuiltLog {
     if (prevLogTerm !== undefined) this.#know(prevLogIndex, prevLogTerm);
     let index = prevLogIndex;
     for (const entry of entries) this.#known[++index] = entry;
-    this.#minLastIndex = Math.max(this.#minLastIndex, endOf(stretch));
+    this.#minLastIndex = Math.max(this.#minLastIndex, lastIndexOfSlice(stretch));
     this.#maxLastIndex = Math.max(this.#maxLastIndex, this.#minLastIndex);
   }
 
@@ -218,7 +219,7 @@ export class RebuiltLog {
 }
 
 /** The index of the last entry; of the previous entry if there are none. */
-export function endOf({
+export function lastIndexOfSlice({
   prevLogIndex,
   entries,
 }: Pick<LogStretch, "prevLogIndex" | "entries">): LogIndex {

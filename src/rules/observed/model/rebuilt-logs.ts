@@ -2,7 +2,7 @@ import { getOrInsert } from "../../../platform/index.ts";
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
 import { AppendHistory } from "./append-history.ts";
 import type { Call, ClusterFact, NodeNumber } from "./facts.ts";
-import { endOf, RebuiltLog, type LogEnd, type LogStretch } from "./rebuilt-log.ts";
+import { lastIndexOfSlice, RebuiltLog, type LogEnd, type LogStretch } from "./rebuilt-log.ts";
 
 /** The log of one node, and the messages that may still change it. */
 class Replica {
@@ -168,7 +168,7 @@ export class RebuiltLogs {
     const stretch = stretchIn(call);
     if (stretch === undefined || stretch.term < replica.reach.term) return;
     const before = stretch.term === replica.reach.term ? replica.reach.index : 0;
-    replica.reach = { term: stretch.term, index: Math.max(before, endOf(stretch)) };
+    replica.reach = { term: stretch.term, index: Math.max(before, lastIndexOfSlice(stretch)) };
   }
 
   #close(call: Call, isAnswered: boolean): void {
@@ -201,13 +201,13 @@ export class RebuiltLogs {
     } else if (!isAccepted) {
       history.refuse(call, stretch);
       this.#refuse(replica, call, stretch);
-    } else if (endOf(stretch) >= (replica.snapshot ?? 0)) {
+    } else if (lastIndexOfSlice(stretch) >= (replica.snapshot ?? 0)) {
       history.accept(call, stretch, log);
       if (hasEntries) {
         replica.snapshot = undefined;
         log.accept(stretch, replica.reach.term === request.term ? replica.reach.index : Infinity);
       }
-      this.#trim(log, call, endOf(stretch));
+      this.#trim(log, call, lastIndexOfSlice(stretch));
     }
   }
 

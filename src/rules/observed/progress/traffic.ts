@@ -7,7 +7,7 @@ import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { Highest } from "../model/highest.ts";
 import { complaint, withoutMessages } from "../model/needs.ts";
-import { endOf } from "../model/rebuilt-log.ts";
+import { lastIndexOfSlice } from "../model/rebuilt-log.ts";
 import { complains } from "../model/test-end.ts";
 
 /** The calls of one method that one node has made. */
@@ -64,7 +64,7 @@ export const messagesAreFew: ObservedDetector = {
           entries.sent += length;
           entries.needless += Math.min(length, Math.max(match - request.prevLogIndex, 0));
         } else if (returned?.isOk === true && reply?.isGranted === true) {
-          matched.raise(link, endOf(request));
+          matched.raise(link, lastIndexOfSlice(request));
         }
       }
       if (!complains(fact, "tooManyMessages", "tooManyBytes")) return;

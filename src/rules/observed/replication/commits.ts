@@ -6,7 +6,7 @@ import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { Highest } from "../model/highest.ts";
 import { ofHolders } from "../model/needs.ts";
 import { lastIndexOf, savedTermAt } from "../model/placed-log.ts";
-import { endOf } from "../model/rebuilt-log.ts";
+import { lastIndexOfSlice } from "../model/rebuilt-log.ts";
 import { remembered } from "../model/remembered.ts";
 import { earlyCommitText, highMatchIndex, wrongCount } from "./early-commit.ts";
 
@@ -36,7 +36,7 @@ export const observedQuorumHoldsCommitted: ObservedDetector = {
 };
 
 function noteHeld(fact: ClusterFact, held: Highest<NodeNumber>): void {
-  for (const { to, request } of acceptedIn(fact)) held.raise(to, endOf(request));
+  for (const { to, request } of acceptedIn(fact)) held.raise(to, lastIndexOfSlice(request));
   if (fact.kind === "answered") held.raise(fact.call.to, fact.call.reply?.mayHold ?? 0);
   const installed = callIn(fact, "answered", "InstallSnapshot");
   if (installed !== undefined) held.raise(installed.to, installed.request.lastIncludedIndex ?? 0);
@@ -67,7 +67,7 @@ export const observedLeaderCommitsOwnTerm: ObservedDetector = {
       const endsInOwnTerm = (entries.at(-1)?.term ?? prevLogTerm) === term;
       if (!endsInOwnTerm) return;
       const followers = getOrInsert(accepted, term, () => new Highest());
-      followers.raise(to, endOf(request));
+      followers.raise(to, lastIndexOfSlice(request));
       // The leader itself is one of the majority.
       const onMajority = followers.highestFirst()[majorityOf(cluster.members) - 2] ?? 0;
       committed = Math.max(committed, onMajority);
@@ -110,7 +110,7 @@ class Successes {
     const known = this.#leaders.get(call.from);
     if (known !== undefined && known.term > term) return;
     const accepted = known?.term === term ? known.accepted : new Highest<NodeNumber>();
-    accepted.raise(call.to, endOf(call.request));
+    accepted.raise(call.to, lastIndexOfSlice(call.request));
     this.#leaders.set(call.from, { term, accepted });
   }
 

@@ -7,7 +7,7 @@ import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
 import { ofHolders } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import { endOf } from "../model/rebuilt-log.ts";
+import { lastIndexOfSlice } from "../model/rebuilt-log.ts";
 import { stretchIn } from "../model/rebuilt-logs.ts";
 import { earlyCommitText, highMatchIndex, wrongCount } from "./early-commit.ts";
 
@@ -124,6 +124,6 @@ function whatWasCounted(
 function reachOf(call: Call): LogIndex {
   if (call.request.kind === "InstallSnapshot") return call.request.lastIncludedIndex ?? Infinity;
   const stretch = stretchIn(call);
-  if (stretch !== undefined) return endOf(stretch);
+  if (stretch !== undefined) return lastIndexOfSlice(stretch);
   return "entries" in call.request && call.request.entries.length > 0 ? Infinity : 0;
 }

@@ -7,7 +7,7 @@ import { hasCommand } from "../model/log-mistakes.ts";
 import { ofMessages } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { loggedEntryText, sentFieldText, sentPreviousText } from "../model/quotes.ts";
-import { endOf, type LogEnd } from "../model/rebuilt-log.ts";
+import { lastIndexOfSlice, type LogEnd } from "../model/rebuilt-log.ts";
 import { remembered } from "../model/remembered.ts";
 
 /** A follower applies an entry within this many requests after the one that has committed it. */
@@ -86,7 +86,7 @@ function staleCommit(
 ): ObservedFinding | undefined {
   const { from, to: node, method, request, reply } = call;
   const { prevLogIndex, prevLogTerm } = request;
-  const end = endOf(request);
+  const end = lastIndexOfSlice(request);
   const name = isHeartbeat(call) ? "a heartbeat" : method;
   const applies = `node ${node} applies its own ${loggedEntryText({ index, term })}, which its leader lacks, after ${name} from node ${from} with ${sentFieldText(call, "leaderCommit")}`;
   const finding = (advice: string): ObservedFinding => {
@@ -117,5 +117,5 @@ function staleCommit(
 }
 
 function carries({ request }: PlacedAppend, index: LogIndex): boolean {
-  return request.prevLogIndex < index && index <= endOf(request);
+  return request.prevLogIndex < index && index <= lastIndexOfSlice(request);
 }

@@ -9,7 +9,7 @@ import { ofMessages } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import type { Panic } from "../model/program-faults.ts";
 import { sentValue } from "../model/quotes.ts";
-import { endOf } from "../model/rebuilt-log.ts";
+import { lastIndexOfSlice } from "../model/rebuilt-log.ts";
 import { faultsIn } from "../model/test-end.ts";
 
 /** A success that has reached a leader, for a request of an earlier term in which it led, too. */
@@ -155,7 +155,7 @@ function followerIn({ followers }: Leadership, node: NodeNumber): Follower {
 /** A reply that we cannot read may be a success, and a request that we cannot place may reach any index. */
 function noteReply(call: Call, follower: Follower, term: Term): void {
   if (call.request.term !== term || call.reply?.isGranted === false) return;
-  const reach = isPlacedAppend(call) ? endOf(call.request) : Infinity;
+  const reach = isPlacedAppend(call) ? lastIndexOfSlice(call.request) : Infinity;
   follower.accepted = Math.max(follower.accepted, reach);
 }
 
@@ -170,7 +170,7 @@ function noteReturn(call: Call, follower: Follower, term: Term): OldSuccess | un
     follower.otherReplies++;
     return undefined;
   }
-  const old = { call, index: endOf(call.request) };
+  const old = { call, index: lastIndexOfSlice(call.request) };
   follower.oldSuccesses = [...follower.oldSuccesses.slice(1 - maxOld), old];
   return old;
 }
@@ -186,7 +186,7 @@ function movedByOld(
   const success = oldSuccesses.find((each) => each.index === index);
   if (lastRequest === undefined || success === undefined || isHeartbeat(call)) return undefined;
   const isSentAgain = tried.has(index);
-  const continuesLastRequest = index === endOf(lastRequest.request);
+  const continuesLastRequest = index === lastIndexOfSlice(lastRequest.request);
   if (isSentAgain || continuesLastRequest) return undefined;
   const before = lastRequest.request.prevLogIndex;
   // A snapshot moves nextIndex up to a committed entry.

@@ -8,7 +8,7 @@ import { hasCommand, isSameCommand } from "../model/log-mistakes.ts";
 import { ofSavedLogs } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { lastIndexOf, savedTermAt } from "../model/placed-log.ts";
-import { endOf } from "../model/rebuilt-log.ts";
+import { lastIndexOfSlice } from "../model/rebuilt-log.ts";
 import { watchStaleLogTails } from "./stale-log-tails.ts";
 
 interface AcceptedAppend {
@@ -178,7 +178,7 @@ export const entriesAreSaved: ObservedDetector = {
       if (accepted === undefined || isHeartbeat(accepted.call)) return;
       const { call, logs, last } = accepted;
       const { from, to, request } = call;
-      const index = endOf(request);
+      const index = lastIndexOfSlice(request);
       const isShortThroughout = logs.every((log) => log !== undefined && lastIndexOf(log) < index);
       // A log that was trimmed wrongly has the entry at a position that we take for another index.
       const taken = request.entries.at(-1);

@@ -39,7 +39,7 @@ export function shapeOf(lines: readonly StoredLogLine[]): LogShape {
     entries,
     firstIndex,
     isWhole:
-      entries.length === blankEndOf(lines) ||
+      entries.length === firstTrailingBlankLine(lines) ||
       (entries.length === lines.length - 1 && lines.at(-1)?.kind === "cut"),
     isPacked: lines.slice(0, 3).some(({ kind }) => kind === "messagePack"),
     lastTerm,
@@ -48,7 +48,7 @@ export function shapeOf(lines: readonly StoredLogLine[]): LogShape {
 }
 
 /** The first of the blank lines that end a log; the number of lines if the last one is not blank. */
-export function blankEndOf(lines: readonly StoredLogLine[]): number {
+export function firstTrailingBlankLine(lines: readonly StoredLogLine[]): number {
   return lines.findLastIndex(({ kind }) => kind !== "blank") + 1;
 }
 

@@ -8,7 +8,7 @@ import {
 } from "../../text/index.ts";
 import type { StoredEntryLine, StoredLogLine } from "../documents/log-line.ts";
 import type { FolderView } from "../documents/folder-view.ts";
-import { blankEndOf } from "../documents/log-shape.ts";
+import { firstTrailingBlankLine } from "../documents/log-shape.ts";
 
 const kinds = {
   malformed: { rule: "malformed-line", severity: "error" },
@@ -30,7 +30,7 @@ export function checkLogLines(document: LogDocument, view: FolderView, found: Fi
     return;
   }
   const [first] = lines.lines;
-  const blankEnd = blankEndOf(lines.lines);
+  const blankEnd = firstTrailingBlankLine(lines.lines);
   if (blankEnd > 0 && first !== undefined && first.kind !== "entry" && isNoLog(document)) {
     found.add(file, kinds.malformed, () => ({
       range: wholeLine(document, 0),

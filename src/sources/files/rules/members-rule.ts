@@ -13,7 +13,7 @@ export function checkMembersFile(view: FolderView, found: Findings): void {
   const { members, nodeOutputs, logs, storages } = view;
   if (members === undefined || nodeOutputs.length === 0 || logs.length + storages.length === 0)
     return;
-  const at = endOfJson(members);
+  const at = syntaxErrorOffset(members);
   if (at === undefined) return;
   const range = rangeIn(members.text, at, Math.min(at + 1, members.text.length));
   found.add(members.file, unreadable, () => ({
@@ -25,7 +25,7 @@ export function checkMembersFile(view: FolderView, found: Findings): void {
 }
 
 /** Where the text stops being JSON; undefined if all of it is JSON. */
-function endOfJson({ text, object }: MembersDocument): number | undefined {
+function syntaxErrorOffset({ text, object }: MembersDocument): number | undefined {
   if (object.kind === "bad") return object.at;
   if (object.kind === "empty") return 0;
   return object.kind === "cut" ? Math.max(0, text.trimEnd().length - 1) : undefined;

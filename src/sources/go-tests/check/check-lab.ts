@@ -55,7 +55,7 @@ export type CheckProgressMessage =
       readonly isRealTime: boolean;
     };
 
-export type CheckEnd =
+export type CheckOutcome =
   /** `isOld` if the code has changed during the check, which has ended it. */
   | { readonly kind: "checked"; readonly check: LabCheck; readonly isOld: boolean }
   /** `output` has the compiler's errors. The last check is kept as it was. */
@@ -69,7 +69,7 @@ export const checkMinutes = 5;
 type Link = Pick<ThreadChannel<CheckProgressMessage>, "send" | "signal">;
 
 /** Checks a lab, and keeps the result. A check of the same code adds to the last one. */
-export async function checkLab(task: CheckTask, link: Link): Promise<CheckEnd> {
+export async function checkLab(task: CheckTask, link: Link): Promise<CheckOutcome> {
   const { signal } = link;
   const { isReplayOnly = false, millis, thread } = task;
   const lab = await labIn(task.folder);

@@ -1,13 +1,18 @@
 import { runInThread, type Thread, type ThreadChannel } from "../../../platform/node/index.ts";
 import type { Millis } from "../../../raft/index.ts";
-import { checkLab, type CheckEnd, type CheckProgressMessage, type CheckTask } from "./check-lab.ts";
+import {
+  checkLab,
+  type CheckOutcome,
+  type CheckProgressMessage,
+  type CheckTask,
+} from "./check-lab.ts";
 
 type WorkerRequest = CheckTask | "stop";
 
 type WorkerMessage =
   | CheckProgressMessage
   | { readonly kind: "ready" }
-  | { readonly kind: "ended"; readonly end: CheckEnd };
+  | { readonly kind: "ended"; readonly end: CheckOutcome };
 
 /** How long a stopped check may take to end. After that, its thread is terminated. */
 const stopTimeoutMillis: Millis = 5000;
@@ -22,7 +27,7 @@ const idleTimeoutMillis: Millis = 15 * 60_000;
 export class CheckWorker {
   readonly #closing = new AbortController();
   readonly #ready: Promise<void>;
-  readonly #exited: Promise<CheckEnd>;
+  readonly #exited: Promise<CheckOutcome>;
   #send = (_request: WorkerRequest): void => {};
   #onMessage = (_message: WorkerMessage): void => {};
   #timeout: NodeJS.Timeout | undefined;
@@ -44,7 +49,7 @@ export class CheckWorker {
     task: CheckTask,
     signal: AbortSignal,
     onMessage: (message: CheckProgressMessage) => void,
-  ): Promise<CheckEnd> {
+  ): Promise<CheckOutcome> {
     clearTimeout(this.#timeout);
     const stop = (): void => {
       this.#send("stop");
@@ -53,7 +58,7 @@ export class CheckWorker {
     try {
       await Promise.race([this.#ready, this.#exited]);
       if (signal.aborted) return { kind: "stopped" };
-      const ended = new Promise<CheckEnd>((resolve) => {
+      const ended = new Promise<CheckOutcome>((resolve) => {
         this.#onMessage = (message) => {
           if (message.kind === "ended") resolve(message.end);
           else if (message.kind !== "ready") onMessage(message);
@@ -79,7 +84,7 @@ export class CheckWorker {
     this.#timeout = setTimeout(() => this.close(), millis).unref();
   }
 
-  async #runThread(thread: Thread): Promise<CheckEnd> {
+  async #runThread(thread: Thread): Promise<CheckOutcome> {
     try {
       await runInThread<WorkerMessage, never>(thread, null, {
         signal: this.#closing.signal,

@@ -4,7 +4,12 @@ import { errorText, guardFolder, makeTemporaryFolder } from "../../../platform/n
 import { DebugClient, WorkCancelled, type DapRequest } from "./debug-client.ts";
 import { buildForDebugger, type DebugProgram } from "./debug-program.ts";
 import { debugStopEvent, lastWriteRequest } from "./debug-protocol.ts";
-import type { DapMessage, DebugAdapter, DebugEnd, DebugLaunch } from "./debug-protocol.ts";
+import type {
+  DapMessage,
+  DebugAdapter,
+  DebugLaunch,
+  TerminatedEventBody,
+} from "./debug-protocol.ts";
 import type { DebugStop, SeedDifference } from "./debug-protocol.ts";
 import { ConsolePrints } from "./console-prints.ts";
 import { Inspection } from "./inspection.ts";
@@ -295,7 +300,9 @@ class SeedSession implements DebugAdapter {
   async #arrive(result: MoveResult): Promise<void> {
     if (result.kind === "ended") {
       this.#prints.flush();
-      return this.#client.event("terminated", { schedule: result.schedule } satisfies DebugEnd);
+      return this.#client.event("terminated", {
+        schedule: result.schedule,
+      } satisfies TerminatedEventBody);
     }
     const { run, halt, reason, note, warning, isAstray = false } = result;
     const stop = new Inspection(run, halt, this.#built?.program.program.statements ?? []);

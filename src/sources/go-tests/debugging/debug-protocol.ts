@@ -61,7 +61,7 @@ export interface LastWriteArguments {
 }
 
 /** The body of the event `terminated`, if the test has run to its end. */
-export interface DebugEnd {
+export interface TerminatedEventBody {
   /** The fingerprint of the run. */
   readonly schedule: string;
 }

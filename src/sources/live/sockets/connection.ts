@@ -8,7 +8,7 @@ import {
   type ResponseFrame,
   type SocketFrame,
 } from "./frames.ts";
-import { bufferLimit, closeFollows, end, sendText } from "./sockets.ts";
+import { bufferLimit, closeFollows, flushAndClose, sendText } from "./sockets.ts";
 
 /** The frames that a node accepts. */
 export type IncomingFrame = Opening | MessageFrame;
@@ -82,7 +82,7 @@ export class Connection {
     this.#ended = true;
     this.#abandoned = true;
     clearTimeout(this.#openingTimer);
-    end(this.#socket);
+    flushAndClose(this.#socket);
   }
 
   #awaitOpening(): void {

@@ -66,7 +66,7 @@ export function sendText(websocket: WebSocket, text: string): void {
 }
 
 /** Sends what `send` has gathered, and closes the connection at once. */
-export function end(websocket: WebSocket): void {
+export function flushAndClose(websocket: WebSocket): void {
   streams.get(websocket)?.uncork();
   websocket.terminate();
 }

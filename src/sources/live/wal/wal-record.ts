@@ -156,7 +156,7 @@ export function decodeJson(
 /**
  * Looks for a whole record at the end of a broken line. If there is one, only the text before it is broken.
  */
-export function decodeEnd(line: string): DecodedLine {
+export function decodeTrailingRecord(line: string): DecodedLine {
   // This is how a record begins. It cannot stand within a record, because the quotes in a
   // string are escaped.
   for (const { index } of line.matchAll(/[0-9a-f]{8} \{"kind":"/g)) {

@@ -18,8 +18,8 @@ import {
 } from "../../../raft/index.ts";
 import { isIdenticalEntry } from "../../../trace/index.ts";
 import {
-  decodeEnd,
   decodeLine,
+  decodeTrailingRecord,
   encodeRecord,
   recordLimit,
   startVersion,
@@ -291,7 +291,7 @@ export class WalReader {
     if (decoded.kind === "broken" || this.#firstBroken !== undefined) {
       this.#firstBroken ??= this.#line;
       // A whole record may stand at the end of a broken line, after zeros or after a damaged newline.
-      const after = decoded.kind === "broken" ? decodeEnd(line) : decoded;
+      const after = decoded.kind === "broken" ? decodeTrailingRecord(line) : decoded;
       if (!this.#isTorn(after)) this.#failure = { kind: "damaged", line: this.#firstBroken };
     } else if (decoded.kind === "unknown") {
       this.#failure = { kind: "unsupported", line: this.#line };

@@ -13,7 +13,7 @@ export function recordIn(line: string): LineRecord | null {
 }
 
 /** Go's zap prints the message as text, then a tab, and then the fields as JSON. */
-export function withFieldsAtEnd(message: string): string {
+export function expandTrailingJsonFields(message: string): string {
   const tab = message.indexOf('\t{"');
   const fields = tab === -1 ? [] : fieldsOfJson(message.slice(tab + 1));
   if (fields.length === 0) return message;

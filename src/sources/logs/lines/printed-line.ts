@@ -1,5 +1,5 @@
 import type { Millis, Term } from "../../../raft/index.ts";
-import { recordIn, withFieldsAtEnd } from "./line-record.ts";
+import { expandTrailingJsonFields, recordIn } from "./line-record.ts";
 import { prefixOf } from "./prefix.ts";
 import { clockAt, type ShownTime } from "./times.ts";
 
@@ -37,7 +37,7 @@ export function printedLine(line: string): PrintedLine {
     source: prefix.source,
     topic: front.topic,
     ownTerm: front.ownTerm,
-    message: withFieldsAtEnd(inside?.rest ?? front.message),
+    message: expandTrailingJsonFields(inside?.rest ?? front.message),
   };
 }
 

@@ -1,7 +1,7 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { errorText } from "../../../platform/node/index.ts";
 import type { SourceLocation } from "../../../rules/index.ts";
-import { sentenceOfExit, sentenceOfFailure, showsStartupError } from "./end-sentence.ts";
+import { sentenceOfExit, sentenceOfFailure, showsStartupError } from "./exit-message.ts";
 import { watchdogProgram } from "./watchdog.ts";
 import type { Launch } from "./launch.ts";
 import { LineSplitter } from "./line-splitter.ts";

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { rules } from "../../../../src/raft/index.ts";
 import { levelOf } from "../../../../src/teaching/puzzles/index.ts";
 import { wins } from "../../sources/scenario/puzzles.ts";
-import { attemptAfter, endOf, levelIn, solutionOf, spotsText } from "./attempts.ts";
+import { attemptAfter, firstFilmStop, levelIn, solutionOf, spotsText } from "./attempts.ts";
 
 const first = levelOf("second-vote");
 
@@ -76,7 +76,7 @@ test("a win names the node that has committed the command of the goal", () => {
 test("the film of the solution has a frame for each move, and leaves the attempt as it is", async () => {
   const attempt = attemptAfter(first, "wake n3");
   const { screen } = attempt;
-  const { moves, said } = endOf(await attempt.solutionFilm());
+  const { moves, said } = firstFilmStop(await attempt.solutionFilm());
   assert.deepEqual([moves, said], [3, ["node1 and node3 are both leaders of term 1."]]);
   assert.deepEqual(attempt.screen, screen);
 });

@@ -25,7 +25,11 @@ export function attemptAfter(level: Level, moves: string | readonly string[] = [
 }
 
 /** Where a film stops first: after how many moves, what it marks there, and what it says there and at its end. */
-export function endOf(film: Film | null): { moves: number; marked: string; said: string[] } {
+export function firstFilmStop(film: Film | null): {
+  moves: number;
+  marked: string;
+  said: string[];
+} {
   assert(film !== null);
   const moves = film.stop?.at ?? film.frames.length - 1;
   return {

@@ -8,7 +8,7 @@ import {
   puzzleIds,
   type PuzzleId,
 } from "../../../../src/teaching/puzzles/index.ts";
-import { attemptAfter, endOf, solutionOf } from "./attempts.ts";
+import { attemptAfter, firstFilmStop, solutionOf } from "./attempts.ts";
 
 /** Where the rule saves the day in our solution, and how it ends. Null for the puzzles that keep every rule. */
 const stops: Record<
@@ -140,7 +140,7 @@ for (const id of puzzleIds) {
       moves === solution.length
         ? "The rule makes the difference in your last move."
         : `The replay has stopped after ${moves} of your ${solution.length} moves, because the rule makes the difference here.`;
-    const end = endOf(film);
+    const end = firstFilmStop(film);
     const said = [where, instead, `The rule: ${rule?.says}`, ending];
     assert.deepEqual({ ...end, said: end.said.slice(0, -1) }, { moves, marked, said });
     assert.match(end.said.at(-1) ?? "", /^With this rule, your moves do not reach the goal\./);

@@ -2,12 +2,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { levelOf, type Level } from "../../../../src/teaching/puzzles/index.ts";
 import { calm, wins } from "../../sources/scenario/puzzles.ts";
-import { attemptAfter, endOf, levelIn, solutionOf } from "./attempts.ts";
+import { attemptAfter, firstFilmStop, levelIn, solutionOf } from "./attempts.ts";
 
 async function endAfter(level: Level | string, moves: string) {
   const attempt = attemptAfter(typeof level === "string" ? levelIn(level) : level, moves);
   assert(attempt.isWon);
-  return endOf(await attempt.ruleBackFilm());
+  return firstFilmStop(await attempt.ruleBackFilm());
 }
 
 const missed = "With this rule, your moves do not reach the goal.";
@@ -136,6 +136,6 @@ test("a move means the same message, although the rule has changed the numbers",
     ),
     'read x from n1; submit "x=1" to n1; deliver n1 to n2 number 3',
   );
-  const { said } = endOf(await attempt.ruleBackFilm());
+  const { said } = firstFilmStop(await attempt.ruleBackFilm());
   assert.equal(said.at(-1), "Your moves reach the goal even with the rule.");
 });

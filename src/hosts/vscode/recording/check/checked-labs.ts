@@ -10,7 +10,7 @@ import {
   digestOfLab,
   loadSavedCheck,
   updateSavedCheck,
-  type CheckEnd,
+  type CheckOutcome,
   type CheckProgressMessage,
   type CheckTask,
 } from "../../../../sources/go-tests/index.ts";
@@ -62,7 +62,7 @@ export class CheckedLabs implements Disposable {
   }
 
   /** Runs a check. One that is running for this lab ends first. */
-  async run(lab: StudentLab, request: CheckRequest, signal: AbortSignal): Promise<CheckEnd> {
+  async run(lab: StudentLab, request: CheckRequest, signal: AbortSignal): Promise<CheckOutcome> {
     this.#goPaths.set(keyOf(lab), request.go);
     if (request.isReplayOnly !== true) this.#starting.set(keyOf(lab), request);
     while (this.isRunning(lab)) await this.stop(lab);
@@ -125,7 +125,7 @@ export class CheckedLabs implements Disposable {
     void this.close();
   }
 
-  async #run(lab: StudentLab, request: CheckRequest, signal: AbortSignal): Promise<CheckEnd> {
+  async #run(lab: StudentLab, request: CheckRequest, signal: AbortSignal): Promise<CheckOutcome> {
     const isReplay = request.isReplayOnly === true;
     const first = isReplay
       ? l10n.t("Replaying the failures with your edit")

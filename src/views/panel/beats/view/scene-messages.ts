@@ -1,6 +1,6 @@
 import { nothing, svg, type TemplateResult } from "lit";
 import { termColour } from "../../drawing/view/svg.ts";
-import { deadEnd } from "../../drawing/view/shapes.ts";
+import { lostMessageBar } from "../../drawing/view/shapes.ts";
 import { cutToFit, textWidth } from "../../drawing/view/text-size.ts";
 import type { SceneMessage } from "../../protocol/protocol.ts";
 import { messagePosition } from "../../ring/message-position.ts";
@@ -60,7 +60,7 @@ function pill({ text, half, reach, along }: Route, isLost: boolean): TemplateRes
   const ahead = `translate(${along.x * (reach + 12)} ${along.y * (reach + 12)}) rotate(${degrees})`;
   return svg`<rect x=${-half} y="-17" width=${2 * half} height="34" rx="17" />
     <text y="6.5">${text}</text>
-    ${isLost ? svg`<path class="scene-loss" d=${deadEnd(14)} transform=${ahead} />` : nothing}
+    ${isLost ? svg`<path class="scene-loss" d=${lostMessageBar(14)} transform=${ahead} />` : nothing}
     ${isLost ? nothing : svg`<path d="M-5 -7l11 7l-11 7z" transform=${ahead} />`}`;
 }
 

@@ -65,7 +65,7 @@ export function cross(reach: number): string {
 }
 
 /** A bar across the way of a lost message that went to the right. A cross would look like a crash. */
-export function deadEnd(reach: number): string {
+export function lostMessageBar(reach: number): string {
   return `M0 ${-reach}V${reach}`;
 }
 

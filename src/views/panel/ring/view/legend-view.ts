@@ -7,7 +7,7 @@ import { isLostFlight, messagePosition } from "../message-position.ts";
 import { FlightMark } from "./flight-mark.ts";
 import { BallotMark } from "./node-mark.ts";
 import { html } from "../../drawing/view/html.ts";
-import { arc, circle, deadEnd, NodeSign, type NodeLook } from "../../drawing/view/shapes.ts";
+import { arc, circle, lostMessageBar, NodeSign, type NodeLook } from "../../drawing/view/shapes.ts";
 import { move, svg, termColour } from "../../drawing/view/svg.ts";
 import type { View } from "../../drawing/view/view.ts";
 
@@ -83,7 +83,7 @@ function lostSign(term: number): SVGElement {
     "g",
     {},
     svg("path", { class: "flight-shape", d: circle(3.7), transform: "translate(7 9)" }),
-    svg("path", { class: "flight-lost", d: deadEnd(7), transform: "translate(15 9)" }),
+    svg("path", { class: "flight-lost", d: lostMessageBar(7), transform: "translate(15 9)" }),
   );
   sign.style.setProperty("--term", termColour(term));
   return sign;

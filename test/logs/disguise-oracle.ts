@@ -93,14 +93,14 @@ class Truth {
   falseCounts({ leaderships, elections, isAtLeast }: LeaderHistory): readonly string[] {
     const won = this.#logs.leaderships.filter(({ term, from }) => this.#covers(term, from)).length;
     const all = [...this.#logs.elections];
-    const fewest = all.filter(([term, time]) => this.#covers(term, time)).length;
+    const min = all.filter(([term, time]) => this.#covers(term, time)).length;
     const max = all.filter(([term]) => this.#covers(term, this.#times[0])).length;
     const { length } = leaderships;
     const isShort = length > 0 && length < won && !isAtLeast.leaderships;
-    const isWrong = elections > max || (elections < fewest && !isAtLeast.elections);
+    const isWrong = elections > max || (elections < min && !isAtLeast.elections);
     return [
       ...(isShort ? [`leaderships: ${length} of ${won}`] : []),
-      ...(isWrong ? [`elections: ${elections} of ${fewest} to ${max}`] : []),
+      ...(isWrong ? [`elections: ${elections} of ${min} to ${max}`] : []),
     ];
   }
 

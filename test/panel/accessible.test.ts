@@ -74,7 +74,7 @@ const looks: readonly Look[] = [
 const minContrast = { dark: 4.5, light: 4.5, "hc-dark": 7, "hc-light": 7 };
 
 /** These pages have few texts on purpose. */
-const fewestTexts: Readonly<Record<string, number>> = { empty: 3, tour: 19 };
+const minTexts: Readonly<Record<string, number>> = { empty: 3, tour: 19 };
 
 const server = await serverOfPage("panel");
 
@@ -113,7 +113,7 @@ for (const [index, look] of looks.entries()) {
           await page.setViewportSize({ width, height });
           await drawn(page);
           const at = `${theme}, ${width} × ${height}`;
-          const faults = await faultsOn(page, theme, fewestTexts[sample] ?? 20);
+          const faults = await faultsOn(page, theme, minTexts[sample] ?? 20);
           wrong.push(...faults.map((fault) => `${at}: ${fault}`));
         }
       }
@@ -126,16 +126,12 @@ for (const [index, look] of looks.entries()) {
 }
 
 /**
- * The accessibility faults of the page. Fails if the page has no more than `fewest` texts: then it was not
+ * The accessibility faults of the page. Fails if the page has no more than `min` texts: then it was not
  * drawn.
  */
-async function faultsOn(
-  page: Page,
-  theme: PreviewTheme,
-  fewest: number,
-): Promise<readonly string[]> {
+async function faultsOn(page: Page, theme: PreviewTheme, min: number): Promise<readonly string[]> {
   const { measured, faint } = await measureContrast(page, minContrast[theme]);
-  assert(measured > fewest, `only ${measured} texts`);
+  assert(measured > min, `only ${measured} texts`);
   const overflow = await page.evaluate(
     () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
   );

@@ -18,7 +18,7 @@ import { timeText } from "./text.ts";
 import { assumed, measureJitter, measureLongest, measureVariations } from "./variations.ts";
 
 /** With fewer trials, chance alone could push a value out of its limits. */
-const fewestTrials = 200;
+const minTrials = 200;
 const pictureName = "figure-16.svg";
 
 const { series, out, json } = readArguments();
@@ -86,10 +86,10 @@ function readArguments(): Arguments {
     });
     const [trials, seed] = [Number(values.trials), Number(values.seed)];
     const areWhole = Number.isSafeInteger(trials) && Number.isSafeInteger(seed);
-    if (areWhole && trials >= fewestTrials) {
+    if (areWhole && trials >= minTrials) {
       return { series: { trials, seed }, out: values.out, json: values.json };
     }
-    console.error(`N and S are whole numbers, and N is at least ${fewestTrials}`);
+    console.error(`N and S are whole numbers, and N is at least ${minTrials}`);
   } catch (error) {
     console.error(error instanceof Error ? error.message : String(error));
   }

@@ -3,10 +3,10 @@ import { basename } from "node:path";
 import { bytesLookedAt } from "../../sources/text/index.ts";
 import { isLogOfRaft, type LabLog, type LineForm } from "../../sources/logs/index.ts";
 import {
-  fewestStatements,
   inputDoubtsIn,
   maxLabFileBytes,
   mayHoldLogs,
+  minStatementsPerLog,
   piecesOf,
   readPieces,
   smallPieceBytes,
@@ -72,7 +72,7 @@ export async function readClosedLog(
     const byteLimit = Math.min(maxLabFileBytes, room.bytes);
     const goesOn = async ({ statements, unread }: ReadSoFar): Promise<boolean> => {
       await rest();
-      const isOfRaft = statements.length >= fewestStatements || unread !== null;
+      const isOfRaft = statements.length >= minStatementsPerLog || unread !== null;
       const isTooLong =
         Math.max(size, soFar.bytes) > byteLimit || statements.length > room.statements;
       if (isOfRaft && isTooLong) soFar.end = "tooLong";

@@ -48,10 +48,10 @@ export { logsToLearnFrom, sampledLogs } from "./sampled-logs.ts";
 export { addLines, newLinesFile } from "./write-lines.ts";
 export {
   damageOf,
+  minStatementsPerLog,
+  piecesOf,
   readLabLog,
   readPieces,
-  fewestStatements,
-  piecesOf,
   smallPieceBytes,
   withFile,
   type ReadSoFar,

@@ -44,7 +44,7 @@ const maxSlicedLength = 500;
 const [maxQuotes, maxQuoteLength] = [20_000, 500];
 
 /** A log about Raft has at least this many statements. A single one may be there by chance. */
-export const fewestStatements = 2;
+export const minStatementsPerLog = 2;
 
 /**
  * Reads a log of any size in pieces, and keeps only its statements about Raft. Returns null if it says nothing
@@ -379,7 +379,7 @@ class LogReader implements ReadSoFar {
     const isOfRaft =
       unread !== null ||
       statements.length + this.#kept.healthWarnings.length > 0 ||
-      this.#counts.missed >= fewestStatements;
+      this.#counts.missed >= minStatementsPerLog;
     if (!isOfRaft && damage === null) return null;
     const document = {
       kind: "labLog",

@@ -4,7 +4,7 @@ import { listFolder } from "../../../platform/node/index.ts";
 import type { LineForm } from "../../logs/index.ts";
 import { isNamedAsLog } from "../../text/index.ts";
 import { findInFolder, findNamed, type FoundFiles } from "./find-files.ts";
-import { fewestStatements, type GoesOn } from "./lab-log-file.ts";
+import { minStatementsPerLog, type GoesOn } from "./lab-log-file.ts";
 import { Slices } from "./slices.ts";
 
 export type LogsToPlay =
@@ -40,7 +40,7 @@ export async function logsToPlay(
   let left = limit;
   const goesOn: GoesOn = async ({ statements }, length) => {
     // A long file about something else takes no memory.
-    if (statements.length >= fewestStatements) left -= length;
+    if (statements.length >= minStatementsPerLog) left -= length;
     await slices.rest();
     return left >= 0 && !signal.aborted;
   };

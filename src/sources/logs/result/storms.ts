@@ -14,7 +14,7 @@ export interface LeaderStorm {
 
 /** A leader whose heartbeats arrive leads for longer than this. */
 const shortLeadership: Millis = 2_500;
-const [fewestInStorm, fewestInFault] = [6, 10];
+const [minInStorm, minInFault] = [6, 10];
 
 /** These tests of MIT's lab neither crash a node nor cut the network. */
 const calmTests =
@@ -29,10 +29,10 @@ export function* stormsIn(cluster: LoggedCluster): Generator<void, readonly Lead
     const pause = startOf(claims[at]) - startOf(claims[at - 1]);
     if (pause >= 0 && pause < shortLeadership) continue;
     const millis = startOf(claims[at - 1]) - startOf(claims[start]);
-    if (at - start >= fewestInStorm && millis > 0) {
+    if (at - start >= minInStorm && millis > 0) {
       const series = claims.slice(start, at);
       teller ??= tellerOf(cluster);
-      const isFault = series.length >= fewestInFault && !mayBeOnPurpose(series, teller);
+      const isFault = series.length >= minInFault && !mayBeOnPurpose(series, teller);
       storms.push({ claims: series, millis, isFault });
     }
     start = at;

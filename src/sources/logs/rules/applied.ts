@@ -16,7 +16,7 @@ const outOfOrder: ProblemKind = {
 };
 
 /** A gap is reported only after the node has applied this many entries without a gap. */
-const fewestInOrder = 3;
+const minInOrder = 3;
 
 /** §5.4.3: all nodes apply the same command at an index, and each node applies the indexes in order. */
 export function* checkAppliedEntries(
@@ -44,7 +44,7 @@ export function* checkAppliedEntries(
     const before = last.get(node);
     const isNext = index === (before?.at.said.index ?? 0) + 1;
     last.set(node, { at: applied, inOrder: isNext ? (before?.inOrder ?? 0) + 1 : 0 });
-    if (before === undefined || before.inOrder < fewestInOrder) continue;
+    if (before === undefined || before.inOrder < minInOrder) continue;
     // A smaller index is right: after a restart, a node applies its log again, from the beginning or its
     // snapshot.
     if (index > before.at.said.index + 1) gaps.push(gapBetween(before.at, applied));

@@ -26,7 +26,7 @@ const noLeader: ProblemKind = { rule: "elections-without-leader", severity: "war
 const quorum: ProblemKind = { rule: "lost-majority", severity: "information" };
 
 /** A series of elections is reported if it has at least this many. */
-const fewestInSeries = 6;
+const minInSeries = 6;
 /** A finding lists at most this many elections. */
 const maxLines = 8;
 
@@ -103,7 +103,7 @@ function* electionsOf(cluster: LoggedCluster): Generator<void, readonly Election
   const unled = cluster.statements.filter(
     (at) => at.said.kind === "stands" && !led.has(termOf(at) ?? NaN),
   );
-  if (unled.length < fewestInSeries) return [];
+  if (unled.length < minInSeries) return [];
   // A gap begins and ends with a term that may have had a leader.
   for (const { terms } of successionOf(cluster).gaps) {
     if (terms !== null) led.add(terms.from).add(terms.to);
@@ -140,7 +140,7 @@ function logsThatShowWins({ statements }: LoggedCluster): ReadonlySet<LabLog> {
   return new Set(logs.filter((log) => log.statements.some(shows)));
 }
 
-/** The series of at least `fewestInSeries` elections that follow each other without a leader. */
+/** The series of at least `minInSeries` elections that follow each other without a leader. */
 function seriesIn(elections: readonly Election[]): readonly (readonly Election[])[] {
   const all: Election[][] = [[]];
   for (const each of elections) {
@@ -148,7 +148,7 @@ function seriesIn(elections: readonly Election[]): readonly (readonly Election[]
     if (each.hasLeader || pause > maxElectionPauseMillis) all.push([]);
     if (!each.hasLeader) all.at(-1)?.push(each);
   }
-  return all.filter(({ length }) => length >= fewestInSeries);
+  return all.filter(({ length }) => length >= minInSeries);
 }
 
 function tellStorm(series: LeaderStorm, found: Findings): void {

@@ -15,7 +15,7 @@ import { lineReference, locationOfLogLine, related } from "./locations.ts";
 const kind: ProblemKind = { rule: "elections-without-leader", severity: "warning" };
 
 /** A node may fail this often by chance, or while the others are restarted. */
-const fewestTries = 6;
+const minTries = 6;
 /** After a longer pause, a new series of elections begins. */
 export const maxElectionPauseMillis: Millis = 60_000;
 /** A finding lists at most this many refusals. */
@@ -87,7 +87,7 @@ export function checkFailingCandidates(
   return reported;
 }
 
-/** The series of at least `fewestTries`. */
+/** The series of at least `minTries`. */
 function seriesIn({ statements }: LoggedCluster): readonly Series[] {
   const all: Series[] = [];
   const open = new Map<string, Series>();
@@ -117,7 +117,7 @@ function seriesIn({ statements }: LoggedCluster): readonly Series[] {
     const before = last?.time ?? null;
     const isLate = before !== null && time !== null && time - before > maxElectionPauseMillis;
     if (series !== undefined && !isLate) {
-      if (series.tries.push(statement) === fewestTries) all.push(series);
+      if (series.tries.push(statement) === minTries) all.push(series);
       continue;
     }
     open.set(node, { tries: [statement], hadLeader: led.has(node), hasLeader: false });

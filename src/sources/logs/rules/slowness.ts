@@ -9,7 +9,7 @@ const slow: ProblemKind = { rule: "slow-node", severity: "information" };
 const slowWithElections: ProblemKind = { ...slow, severity: "warning" };
 
 /** A node that is slow once or twice does not matter. */
-const fewestSlow = 3;
+const minSlow = 3;
 /** An election this soon after a late heartbeat probably comes from it. */
 const soonMillis = 10_000;
 
@@ -22,7 +22,7 @@ export function checkSlowness({ statements }: LoggedCluster, found: Findings): v
   const elections = statements.filter(({ said }) => said.kind === "stands");
   for (const [node, lines] of grouped(saidSlow, (each) => each.node)) {
     const [first, last] = [lines[0], lines.at(-1)];
-    if (first === undefined || last === undefined || lines.length < fewestSlow) continue;
+    if (first === undefined || last === undefined || lines.length < minSlow) continue;
     const caused = electionsAfter(lines, elections);
     const effect =
       caused === 0

@@ -27,7 +27,7 @@ export interface Breach {
 }
 
 /** A form of line is probably misread if it breaks a rule this often, and at every third opportunity or more. */
-const fewestRepeats = 6;
+const minRepeats = 6;
 
 interface Hint {
   readonly kind: ProblemKind;
@@ -67,7 +67,7 @@ export class LogVerdicts {
     const needsBorders = mayBeError && cluster.test === null;
     const mayBeApart = yield* possibleBordersIn(needsBorders ? cluster.statements : []);
     const guessed = breaches.filter(restsOnGuess).length;
-    const isMisread = guessed >= fewestRepeats && 3 * guessed >= chances;
+    const isMisread = guessed >= minRepeats && 3 * guessed >= chances;
     for (const breach of breaches) {
       const crossesBorder = breach.others.some((other) => mayBeApart(other, breach.at));
       const mayBeMixed =

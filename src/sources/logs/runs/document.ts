@@ -106,7 +106,7 @@ export function statementsIn({
 
 const linesLookedAt = 2_000;
 /** A log about Raft has at least this many statements. A single line may look like one by chance. */
-const fewestStatements = 2;
+const minStatements = 2;
 
 /** True if the first lines of a text show that it is a log about Raft. */
 export function tellsOfRaft(text: string, forms: readonly LineForm[] = []): boolean {
@@ -119,7 +119,7 @@ export function tellsOfRaft(text: string, forms: readonly LineForm[] = []): bool
     if (statement !== null && !notOfRaft.has(statement.said.kind)) {
       // A program also starts and stops if it does not use Raft.
       isOfGroup ||= statement.group !== everyGroup;
-      if (++found >= fewestStatements && isOfGroup) return true;
+      if (++found >= minStatements && isOfGroup) return true;
     }
     at = end + 1;
   }
@@ -149,9 +149,9 @@ export function isLogOfRaft({ file, statements, healthWarnings, unread, counts }
   if (unread !== null || (healthWarnings.length > 0 && parseRotatedLogName(file).mark !== ""))
     return true;
   if (statements.every(({ statement }) => statement.group === everyGroup)) return false;
-  if (statements.length >= fewestStatements) return true;
+  if (statements.length >= minStatements) return true;
   // The log of a node may have just one line that we understand, and it may name the second leader.
-  return /\.log$/i.test(file) || (counts?.missed ?? 0) >= fewestStatements;
+  return /\.log$/i.test(file) || (counts?.missed ?? 0) >= minStatements;
 }
 
 /** The range of a line with a statement. For other lines the range is empty. */

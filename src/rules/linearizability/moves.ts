@@ -1,5 +1,5 @@
 import { grouped } from "../../platform/index.ts";
-import { firstNot, type Value } from "./values.ts";
+import { partitionPoint, type Value } from "./values.ts";
 
 /** An operation as the search sees it. */
 export interface SearchMove {
@@ -84,7 +84,7 @@ export interface Spares {
 export function isAvailable(spares: Spares, end: number, latest: number): boolean {
   const { move, calls, untils, used } = spares;
   if (move.endless === null) return (calls[used] ?? Number.POSITIVE_INFINITY) <= end;
-  const called = firstNot((at) => (calls[at] ?? 0) <= end, 0, calls.length);
+  const called = partitionPoint((at) => (calls[at] ?? 0) <= end, 0, calls.length);
   return called > 0 && (untils[called - 1] ?? latest) >= latest;
 }
 

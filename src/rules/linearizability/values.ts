@@ -72,7 +72,11 @@ export class Values {
     for (let at = start; at < end;) {
       const part = this.#partOf(at, length, length + wanted);
       if (part.length === wanted) found.push(part);
-      at = firstNot((each) => this.#partOf(each, length, length + wanted) === part, at + 1, end);
+      at = partitionPoint(
+        (each) => this.#partOf(each, length, length + wanted) === part,
+        at + 1,
+        end,
+      );
     }
     return found;
   }
@@ -82,8 +86,8 @@ export class Values {
    */
   #longer({ start, end, length }: Omit<Value, "id">, text: string): Value {
     const whole = length + text.length;
-    const first = firstNot((at) => this.#partOf(at, length, whole) < text, start, end);
-    const last = firstNot((at) => this.#partOf(at, length, whole) === text, first, end);
+    const first = partitionPoint((at) => this.#partOf(at, length, whole) < text, start, end);
+    const last = partitionPoint((at) => this.#partOf(at, length, whole) === text, first, end);
     if (first === last) return this.unseen;
     // Two values of the same length that begin the same texts are the same value.
     const key = whole * this.count + first;
@@ -104,7 +108,7 @@ export class Values {
  * The first position for which `holds` returns false, by binary search. It must return false for all
  * later positions, too.
  */
-export function firstNot(holds: (at: number) => boolean, start: number, end: number): number {
+export function partitionPoint(holds: (at: number) => boolean, start: number, end: number): number {
   let [low, high] = [start, end];
   while (low < high) {
     const middle = (low + high) >>> 1;

@@ -9,7 +9,7 @@ import { History } from "./history.ts";
  */
 export class NewestEvents {
   readonly #keep: number;
-  #first: TraceEvent[] = [];
+  #buffer: TraceEvent[] = [];
   #later: History | undefined;
 
   constructor(keep: number) {
@@ -17,21 +17,21 @@ export class NewestEvents {
   }
 
   take(event: TraceEvent): void {
-    if (this.#later === undefined && this.#first.length < this.#keep) {
-      this.#first.push(event);
+    if (this.#later === undefined && this.#buffer.length < this.#keep) {
+      this.#buffer.push(event);
       return;
     }
     if (this.#later === undefined) {
       this.#later = new History({ keep: this.#keep });
-      for (const each of this.#first) this.#later.take(each);
-      this.#first = [];
+      for (const each of this.#buffer) this.#later.take(each);
+      this.#buffer = [];
     }
     this.#later.take(event);
   }
 
   /** The events that are held. `members` are those before event 0. */
   excerpt(members: readonly Member[]): Pick<Excerpt, "events" | "members"> & Partial<Excerpt> {
-    if (this.#later === undefined) return { members, events: this.#first };
+    if (this.#later === undefined) return { members, events: this.#buffer };
     return excerptOf(this.#later, this.#later.start.seq, members);
   }
 }

@@ -1,6 +1,6 @@
 export { logHolds, type GameRequest, type Letter, type PlacedEntry } from "./game-chronicle.ts";
 export type { Feat } from "./feats.ts";
-export { firstMembers } from "./first-members.ts";
+export { initialMembers } from "./initial-members.ts";
 export { Game, gameLimits, type GameNode, type GameOptions, type GameTurn } from "./game.ts";
 export { isAllowed, lineOfMove } from "./game-move.ts";
 export { parseInSteps, parseScenario, type Parsed } from "./parse.ts";

@@ -1,6 +1,6 @@
 import type { NodeId } from "../../raft/index.ts";
 import { checks } from "../../rules/checks/index.ts";
-import { firstMembers } from "./first-members.ts";
+import { initialMembers } from "./initial-members.ts";
 import { isAllowed, lineOfMove, readClient, readCommand, readMove, readName } from "./game-move.ts";
 import { alternativesText, type Line } from "./line.ts";
 import { readExpectation } from "./read-expectation.ts";
@@ -225,7 +225,7 @@ function isShort(commands: ScenarioCommands): boolean {
 }
 
 function idsOf(context: LineContext): readonly NodeId[] {
-  return firstMembers(context).map(({ id }) => id);
+  return initialMembers(context).map(({ id }) => id);
 }
 
 function readAllowance(line: Line, all: readonly NodeId[]): OfferedMove | undefined {

@@ -3,7 +3,7 @@ import { NewestEvents } from "../../run/history/index.ts";
 import { takeAll, type RunSource } from "../../run/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import { beatsOf, beatsWithin } from "./beats-of.ts";
-import { firstMembers } from "./first-members.ts";
+import { initialMembers } from "./initial-members.ts";
 import { parseInSteps } from "./parse.ts";
 import { runScenarioInSteps, type StepStart } from "./run-scenario.ts";
 import type { ScenarioOutcome } from "./run.ts";
@@ -82,7 +82,7 @@ function* partWorthShowing(scenario: Scenario, keep: number) {
     (events) => void (firstWrong = Math.min(firstWrong, events)),
     (start) => void starts.push(start),
   );
-  const members = firstMembers(scenario);
+  const members = initialMembers(scenario);
   const part = firstWrong < Infinity ? newest.excerpt(members) : { members, events: first };
   return { outcome, starts, ...part };
 }

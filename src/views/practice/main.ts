@@ -4,7 +4,7 @@ import { createTranslator } from "../wording/index.ts";
 import { announcementOf, frameAnnouncement } from "./announcement.ts";
 import {
   answersIn,
-  firstPageState,
+  initialPageState,
   isSameExercise,
   pageStateAfter,
   playingFrom,
@@ -31,7 +31,7 @@ class Page {
   readonly #main = document.createElement("main");
   readonly #spoken = document.createElement("div");
   #update: PracticeUpdate | undefined;
-  #state = firstPageState;
+  #state = initialPageState;
   #ring = { width: 0, height: 0 };
   #hidden = { above: 0, below: 0 };
   #filmTimer: number | undefined;

@@ -16,7 +16,7 @@ export interface PageState {
   readonly isPlaying: boolean;
 }
 
-export const firstPageState: PageState = {
+export const initialPageState: PageState = {
   numbers: new Map(),
   picked: [],
   part: 0,
@@ -32,7 +32,7 @@ export function pageStateAfter(
   screen: PracticeScreen,
 ): PageState {
   const earlier = isSameExercise(before, screen) ? before : undefined;
-  const kept = earlier === undefined ? firstPageState : state;
+  const kept = earlier === undefined ? initialPageState : state;
   const film =
     screen.film === null || earlier?.film?.title === screen.film.title
       ? {}

@@ -42,7 +42,7 @@ import type { WindowContext } from "../window/window-context.ts";
 import { withProgress, withProgressIfLong } from "../ui/progress.ts";
 import { t } from "../ui/translate.ts";
 import { readSettings, type ClusterFolder } from "../ui/settings.ts";
-import { firstChoices, startsAnew } from "../ui/size-choices.ts";
+import { continueOrResetChoices, startsAnew } from "../ui/size-choices.ts";
 import { refuseUntrusted } from "../ui/trust.ts";
 
 /** VS Code keeps the size that was chosen last under this key, for all workspaces. */
@@ -223,7 +223,9 @@ async function resolveStartChoice(
   const isHeld = contents.kind === "cluster" && (await hasStoppableHolder(folder.path));
   const down =
     contents.kind === "cluster" ? (await crashedIn(folder.path)).map(({ name }) => name) : [];
-  const first = startAnew ? [] : firstChoices(contents, folder.shown, { elsewhere, isHeld, down });
+  const first = startAnew
+    ? []
+    : continueOrResetChoices(contents, folder.shown, { elsewhere, isHeld, down });
   if (first.length > 0) {
     const placeholder = isHeld
       ? l10n.t("Another window, or a tab that was closed, is still running this cluster")

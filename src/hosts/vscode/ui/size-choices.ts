@@ -5,7 +5,7 @@ import { unreachable } from "../../../raft/index.ts";
 import type { FolderContents, FoundCluster } from "../../../sources/live/index.ts";
 
 /** An answer to the question whether to continue or to start over. */
-export interface FirstChoice {
+export interface ContinueOrResetChoice {
   readonly label: string;
   readonly description: string;
   readonly detail?: string;
@@ -22,7 +22,7 @@ export interface FirstChoice {
  * are offered only if the lab's folder holds no files of nodes. `isHeld` says that another window runs the cluster,
  * and `down` names its crashed nodes.
  */
-export function firstChoices(
+export function continueOrResetChoices(
   contents: FolderContents,
   folder: string,
   {
@@ -30,7 +30,7 @@ export function firstChoices(
     isHeld = false,
     down = [],
   }: { elsewhere?: readonly FoundCluster[]; isHeld?: boolean; down?: readonly string[] } = {},
-): readonly FirstChoice[] {
+): readonly ContinueOrResetChoice[] {
   const hasFiles = contents.kind !== "nothing";
   const present = hasFiles
     ? presentChoice(contents, folder, isHeld)
@@ -69,7 +69,7 @@ function presentChoice(
   contents: FolderContents,
   folder: string,
   isHeld: boolean,
-): readonly FirstChoice[] {
+): readonly ContinueOrResetChoice[] {
   switch (contents.kind) {
     case "nothing":
     case "unusable":
@@ -87,7 +87,10 @@ function presentChoice(
   }
 }
 
-function withDown(choice: FirstChoice, down: readonly string[]): readonly FirstChoice[] {
+function withDown(
+  choice: ContinueOrResetChoice,
+  down: readonly string[],
+): readonly ContinueOrResetChoice[] {
   if (down.length === 0) return [choice];
   const names = down.join(", ");
   const all = { label: l10n.t("Start Every Node"), description: l10n.t("restarts {0}", names) };
@@ -97,12 +100,12 @@ function withDown(choice: FirstChoice, down: readonly string[]): readonly FirstC
   ];
 }
 
-function takenOver(size: number): FirstChoice {
+function takenOver(size: number): ContinueOrResetChoice {
   const description = l10n.t("continue with {0}; nothing is lost", nodesText(size, t));
   return { label: l10n.t("Stop It and Start Here"), description, size };
 }
 
-function continued(size: number, folder: string): FirstChoice {
+function continued(size: number, folder: string): ContinueOrResetChoice {
   const label = l10n.t("Continue with {0}", nodesText(size, t));
   return { label, description: l10n.t("the cluster in {0}", folder), size };
 }

@@ -3,7 +3,7 @@ import type { TraceEvent } from "../../../trace/index.ts";
 import { AppliedCommands } from "./applied-commands.ts";
 import { isHeartbeat } from "./calls.ts";
 import type { Call, ClusterFact, NodeNumber, PersistedState } from "./facts.ts";
-import { FirstEntries } from "./first-entries.ts";
+import { ShiftedEntryTracker } from "./shifted-entry-tracker.ts";
 import {
   appendedAgain,
   appliedButLost,
@@ -67,7 +67,7 @@ export class LogAudit {
   readonly #committed = new Map<NodeNumber, LogIndex>();
   /** The last index that the newest leader has sent to any node. */
   #reach: LogEnd = { index: 0, term: 0 };
-  readonly #firstEntries = new FirstEntries();
+  readonly #firstEntries = new ShiftedEntryTracker();
   readonly #applied = new AppliedCommands();
   /** A node may apply an entry before its reply shows that it has accepted the entry. */
   #unchecked: readonly Extract<ClusterFact, { readonly kind: "applied" }>[] = [];

@@ -12,7 +12,7 @@ export interface GoLayout {
   readonly goMod?: string;
 }
 
-export const firstWithOverlays = "1.16";
+export const minGoVersionForOverlays = "1.16";
 
 /**
  * The layout of the lab in `root`, whose tests are in `folder`. `module` is the part before `/labrpc` in its
@@ -23,7 +23,7 @@ export async function layoutOf(
   folder: string,
   module: string,
 ): Promise<GoLayout | undefined> {
-  const minimumGo = firstWithOverlays;
+  const minimumGo = minGoVersionForOverlays;
   const goPath = (process.env["GOPATH"] ?? "").split(delimiter).filter((path) => path !== "");
   if (goPath.length === 0) goPath.push(join(homedir(), "go"));
   if (module.startsWith("..")) {

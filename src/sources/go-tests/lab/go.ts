@@ -3,7 +3,7 @@ import { realpath } from "node:fs/promises";
 import { homedir } from "node:os";
 import { delimiter, isAbsolute, join } from "node:path";
 import { pathExists } from "../../../platform/node/index.ts";
-import { firstWithOverlays } from "./go-layout.ts";
+import { minGoVersionForOverlays } from "./go-layout.ts";
 import type { GoLab } from "./lab.ts";
 
 export interface Go {
@@ -48,7 +48,7 @@ function isEnough(version: string, minimum: string): boolean {
  */
 export function triesToBuild(version: string, minimum: string): boolean {
   if (isEnough(version, minimum)) return true;
-  const isLenient = isEnough(version, firstWithOverlays) && !isEnough(version, "1.21");
+  const isLenient = isEnough(version, minGoVersionForOverlays) && !isEnough(version, "1.21");
   return isLenient && minimum.split(".").length === 2 && !isEnough(minimum, "1.22");
 }
 

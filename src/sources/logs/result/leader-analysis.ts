@@ -12,7 +12,7 @@ import type { LoggedCluster } from "../runs/clusters.ts";
 import { placedAt } from "../runs/document.ts";
 import { unidentifiedNodesIn } from "../runs/unidentified-nodes.ts";
 import { hasOnlyWarnings, isStart, type NodeStatement } from "../runs/node-statement.ts";
-import { lastFirstTerm } from "../runs/terms-across.ts";
+import { maxInitialTerm } from "../runs/terms-across.ts";
 import { leadershipEndingOf, type Ending } from "./endings.ts";
 import {
   formatLeaderlessInterval,
@@ -269,7 +269,7 @@ function beginsInChange(
   statements: readonly NodeStatement[],
   first: LeaderClaim | undefined,
 ): boolean {
-  if (first === undefined || (first.term ?? Infinity) <= lastFirstTerm) return false;
+  if (first === undefined || (first.term ?? Infinity) <= maxInitialTerm) return false;
   const before = statements.slice(0, first.first.position);
   if (before.some(isStart)) return false;
   return first.basis === "win" || before.some(({ said }) => said.kind !== "starts");

@@ -6,10 +6,10 @@ import { isUnique, splitByMembers } from "./apart.ts";
 import { comparedClocks, corrected, type WrongClock } from "./clocks.ts";
 import {
   misreadingIn,
+  moveWinsBeforeAnnouncements,
   oldestFirst,
   withFieldsReread,
   withoutFalseSuccessors,
-  withWinsFirst,
   type Contradiction,
 } from "./contradictions.ts";
 import type { LabLog } from "./document.ts";
@@ -244,7 +244,7 @@ function* clustersOfLogs(
   }
   const ordered = withoutFalseSuccessors(yield* inContext(yield* inOrder(logs)));
   const byFile = namesByFile(ordered, files);
-  const { statements, ...early } = yield* withWinsFirst(ordered, byFile);
+  const { statements, ...early } = yield* moveWinsBeforeAnnouncements(ordered, byFile);
   // A queue may be deleted and declared again, and each shard has a replica set.
   const hasReusedName = group === replicaSet || isRabbitGroup(group);
   const areNamesUnique =

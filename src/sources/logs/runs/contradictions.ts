@@ -250,7 +250,7 @@ const [maxEarlyLines, earliestAnnouncement] = [200, 60_000];
  * So the follower's lines wait for the win. `waited` is the longest such time. More than a moment is no longer a
  * matter of order, and the times cannot be trusted. A follower may call the winner as `byFile` does.
  */
-export function* withWinsFirst(run: Statements, byFile: NewNames) {
+export function* moveWinsBeforeAnnouncements(run: Statements, byFile: NewNames) {
   if (run.every((each) => announcedLeaderIn(each) === null))
     return { statements: run, waited: 0, contradiction: undefined };
   const [read, firstTimes] = [[] as NodeStatement[], new Map<string, Millis | null>()];

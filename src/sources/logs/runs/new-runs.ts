@@ -4,7 +4,7 @@ import { moment } from "../lines/times.ts";
 import { anotherRunText } from "./doubts.ts";
 import { Leftovers, type RunStatements } from "./leftovers.ts";
 import { isStart, statementsInStep, termOf, type NodeStatement } from "./node-statement.ts";
-import { lastFirstTerm, needsLeader } from "./terms-across.ts";
+import { maxInitialTerm, needsLeader } from "./terms-across.ts";
 
 // A program that is started again appends to its log, and its nodes have the same names as before. A wrong
 // merge accuses a correct program, and a wrong split hides two leaders. So a run ends only if the terms begin
@@ -66,7 +66,7 @@ export function mayBeginAgain(statements: readonly NodeStatement[]): boolean {
 }
 
 function isFarBack(term: Term, reached: Term): boolean {
-  return term < reached && term <= Math.max(lastFirstTerm, reached / 2);
+  return term < reached && term <= Math.max(maxInitialTerm, reached / 2);
 }
 
 export function hasTermWonTwice(statements: readonly NodeStatement[]): boolean {
@@ -136,8 +136,8 @@ class RunSoFar {
         const win = { at, node: each.node, term: won };
         if (this.#isElectedAgain(win, past)) return this.#borderNear(past.stood, from);
         if (won >= (this.#highestWin?.term ?? 0)) this.#highestWin = win;
-        if (won <= lastFirstTerm) getOrInsert(this.#firstWins, won, () => win);
-        if (won > lastFirstTerm && isFarBack(won, past.term)) this.#doubt(at);
+        if (won <= maxInitialTerm) getOrInsert(this.#firstWins, won, () => win);
+        if (won > maxInitialTerm && isFarBack(won, past.term)) this.#doubt(at);
         past.sought = null;
       }
       this.#note(at, each, past);
@@ -182,7 +182,7 @@ class RunSoFar {
     const isOwnTerm = !each.isGuess || said.kind === "stands" || said.kind === "leads";
     if (term === null || !isOwnTerm) return null;
     // A log may lack the first elections of a run. But clusters that run at the same time make no pause.
-    const falls = isFarBack(term, past.term) && !(term > lastFirstTerm && silence < moment);
+    const falls = isFarBack(term, past.term) && !(term > maxInitialTerm && silence < moment);
     // Followers may print no terms. Then a new run shows only in an election that the cluster has left behind.
     const isLeftBehind = this.#firstWins.has(term) && term < (this.#highestWin?.term ?? 0);
     const isNewToNode = term > past.term || said.kind === "stands";
@@ -204,7 +204,7 @@ class RunSoFar {
       const isSameWin = win.node === old.node && win.term === old.term && !stood.has(win.node);
       if (isSameWin && !isRestart) return false;
       const beginsAgain =
-        sign === "termGoesBack" ? stood.has(win.node) || win.term === 1 : lowest <= lastFirstTerm;
+        sign === "termGoesBack" ? stood.has(win.node) || win.term === 1 : lowest <= maxInitialTerm;
       // Nodes that restart and then elect a second leader of a late term have lost their votes.
       if (!beginsAgain && sign !== "start") this.#doubt(at);
       return beginsAgain;
@@ -236,7 +236,7 @@ class RunSoFar {
       if (won != null) win = { at, node, term: won };
       if (term === null) continue;
       // A new cluster counts its terms up one by one. Some programs begin with term 2.
-      const isBeyondNewCluster = term > Math.max(reached + 1, empty.has(node) ? lastFirstTerm : 0);
+      const isBeyondNewCluster = term > Math.max(reached + 1, empty.has(node) ? maxInitialTerm : 0);
       if (term >= (before ?? Infinity) && isBeyondNewCluster) {
         if (!fell.has(node)) goOn.add(node);
         continue;

@@ -2,7 +2,7 @@ import { grouped } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { placedAt } from "./document.ts";
 import { isStart, statementsInStep, termOf, type NodeStatement } from "./node-statement.ts";
-import { lastFirstTerm } from "./terms-across.ts";
+import { maxInitialTerm } from "./terms-across.ts";
 
 /** Nobody ends a cluster and has it elect again in less time. */
 const shortestRestart: Millis = 500;
@@ -49,7 +49,7 @@ function* stretchesBetweenBorders(
   const stretches = new Map<NodeStatement, number>();
   /** A node that has printed its start would print another one. */
   const starts = new Map<string, number>();
-  let [stretch, firstTerm, hasGoneOn] = [0, lastFirstTerm, false];
+  let [stretch, firstTerm, hasGoneOn] = [0, maxInitialTerm, false];
   let opened: NodeStatement | undefined;
   for (const [position, at] of statements.entries()) {
     if (position % statementsInStep === 0) yield;

@@ -6,7 +6,7 @@ import { nodeIdentityOf } from "./spellings.ts";
 type Line = Pick<Statement, "node" | "ownTerm" | "said">;
 
 /** A new cluster has its first candidate in term 1. Its line may be lost, so term 2 counts, too. */
-export const lastFirstTerm = 2;
+export const maxInitialTerm = 2;
 
 /** Where a cluster is at the last line before a heading, or at the end of a file. */
 export interface LastState {

@@ -4,8 +4,8 @@ import { moment } from "../lines/times.ts";
 import type { LabLog } from "./document.ts";
 import {
   firstTermIn,
-  lastFirstTerm,
   lastStateOf,
+  maxInitialTerm,
   needsLeader,
   termsAcross,
 } from "./terms-across.ts";
@@ -179,9 +179,9 @@ function continuation(older: Edges, newer: Edges, isRotated: boolean): "sure" | 
     pause === null ? kind === "knowsLeader" : Math.abs(pause) > maxSilenceMillis;
   const entriesBeginAgain = firstIndex === 1 && older.firstIndex > 0;
   const mayOpenQuietly =
-    firstTerm <= lastFirstTerm && needsLeader.has(kind) && (isInterrupted || entriesBeginAgain);
+    firstTerm <= maxInitialTerm && needsLeader.has(kind) && (isInterrupted || entriesBeginAgain);
   if (terms === "beginAgain" || mayOpenQuietly) return "none";
-  if (terms === "goOn" || firstTerm > lastFirstTerm) {
+  if (terms === "goOn" || firstTerm > maxInitialTerm) {
     const termsJoin = firstTerm > 0 && firstTerm <= older.last.term + 1;
     return pause !== null || termsJoin ? "sure" : "likely";
   }

@@ -52,7 +52,7 @@ export function shortestZoom({ length }: Pick<Zoom, "length">): Millis {
 }
 
 /** At first, the lanes show about twelve heartbeats: enough for an election and what followed it. */
-export function firstZoom(heartbeatMillis: Millis): Zoom {
+export function initialZoom(heartbeatMillis: Millis): Zoom {
   const length = Math.max(500, Math.min(10_000, heartbeatMillis * 12));
   return { length, to: Number.NEGATIVE_INFINITY, isHeld: false };
 }

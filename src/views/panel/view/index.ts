@@ -9,7 +9,7 @@ export { downSignText, nodeLabel } from "../cluster/node-look.ts";
 export { maxNodesInRing } from "../ring/ring-layout.ts";
 export type { TimelineMessage } from "../timeline/message-paths.ts";
 export {
-  firstZoom,
+  initialZoom,
   lanePieces,
   roundStep,
   scaleOf,

@@ -1,7 +1,7 @@
 import {
   BallotMark,
-  firstZoom,
   hatchPatterns,
+  initialZoom,
   MessageLayer,
   messagesAround,
   momentTime,
@@ -116,7 +116,7 @@ function areKnown({ messages, clock }: Picture, { from, to }: TimeSpan): boolean
 
 /** The part of the run that the panel's lanes show at first, around the moment. */
 function defaultSpan({ timeline, timing, clock }: Picture): TimeSpan {
-  const zoom = firstZoom(timing.heartbeatMillis);
+  const zoom = initialZoom(timing.heartbeatMillis);
   const whole = { from: timeline.start, to: Number.POSITIVE_INFINITY };
   return spanOf(zoomFollowingPlayhead(zoom, clock.time, clock.position, whole));
 }

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { PuzzleScreen, PracticeScreen } from "../../../../src/views/practice/index.ts";
 import {
-  firstPageState,
+  initialPageState,
   pageStateAfter,
   type PageState,
 } from "../../../../src/views/practice/page-state.ts";
@@ -16,7 +16,7 @@ import {
 function stateAfter(...screens: readonly PracticeScreen[]): PageState {
   return screens.reduce(
     (state, screen, at) => pageStateAfter(state, screens[at - 1], screen),
-    firstPageState,
+    initialPageState,
   );
 }
 

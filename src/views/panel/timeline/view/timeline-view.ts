@@ -9,7 +9,7 @@ import { bandScale, leaderBands } from "../leader-bands.ts";
 import { momentText } from "../marks.ts";
 import {
   elapsedSpan,
-  firstZoom,
+  initialZoom,
   scaleOf,
   spanOf,
   wholeSpan,
@@ -119,7 +119,7 @@ export class TimelineView implements View {
     if (model.run !== this.#shownRun && (isLog || this.#zoom?.isUnlimited === true))
       this.#zoom = null;
     this.#shownRun = model.run;
-    const old = this.#zoom ?? (isLog ? wholeZoom : firstZoom(picture.timing.heartbeatMillis));
+    const old = this.#zoom ?? (isLog ? wholeZoom : initialZoom(picture.timing.heartbeatMillis));
     const clock = { position: picture.clock.position, time: shown };
     const before = this.#clock === null ? old : zoomReleased(old, this.#clock, clock);
     this.#clock = clock;

@@ -3,15 +3,15 @@ import { test } from "node:test";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
-const { firstChoices, startsAnew } =
+const { continueOrResetChoices, startsAnew } =
   await import("../../../../../src/hosts/vscode/ui/size-choices.ts");
 
 test("an empty folder has nothing to continue", () => {
-  assert.deepEqual(firstChoices({ kind: "nothing" }, "raft-lab"), []);
+  assert.deepEqual(continueOrResetChoices({ kind: "nothing" }, "raft-lab"), []);
 });
 
 test("a cluster that is there comes first; one Start Over moves its files and resets the list, and says both", () => {
-  assert.deepEqual(firstChoices({ kind: "cluster", size: 3 }, "raft-lab"), [
+  assert.deepEqual(continueOrResetChoices({ kind: "cluster", size: 3 }, "raft-lab"), [
     { label: "Continue with 3 nodes", description: "the cluster in raft-lab", size: 3 },
     {
       label: "Start Over…",
@@ -24,20 +24,23 @@ test("a cluster that is there comes first; one Start Over moves its files and re
 
 test("if the folder is empty, a cluster elsewhere in the workspace comes first, and nothing is moved", () => {
   const elsewhere = { path: "/lab/monday", name: "monday", size: 5 };
-  assert.deepEqual(firstChoices({ kind: "nothing" }, "raft-lab", { elsewhere: [elsewhere] }), [
-    { label: "Continue with 5 nodes", description: "the cluster in monday", size: 5, elsewhere },
-    {
-      label: "Start Over…",
-      description: "a new cluster in raft-lab",
-      detail: "The steps and points of Your Lab start over, too.",
-      size: null,
-    },
-  ]);
+  assert.deepEqual(
+    continueOrResetChoices({ kind: "nothing" }, "raft-lab", { elsewhere: [elsewhere] }),
+    [
+      { label: "Continue with 5 nodes", description: "the cluster in monday", size: 5, elsewhere },
+      {
+        label: "Start Over…",
+        description: "a new cluster in raft-lab",
+        detail: "The steps and points of Your Lab start over, too.",
+        size: null,
+      },
+    ],
+  );
 });
 
 test("who types the size of the cluster that is there goes on with it", () => {
   for (const kind of ["cluster", "raftosFiles"] as const) {
-    const found = firstChoices({ kind, size: 3 }, "raft-lab").filter(({ label }) =>
+    const found = continueOrResetChoices({ kind, size: 3 }, "raft-lab").filter(({ label }) =>
       label.includes("3"),
     );
     assert.deepEqual(
@@ -48,7 +51,7 @@ test("who types the size of the cluster that is there goes on with it", () => {
 });
 
 test("files of raftos are offered for import", () => {
-  const [first] = firstChoices({ kind: "raftosFiles", size: 3 }, "raft-lab");
+  const [first] = continueOrResetChoices({ kind: "raftosFiles", size: 3 }, "raft-lab");
   assert.deepEqual([first?.label, first?.size], ["Import 3 nodes", 3]);
 });
 

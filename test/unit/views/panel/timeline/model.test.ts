@@ -14,7 +14,7 @@ import {
   thinned,
 } from "../../../../../src/views/panel/timeline/marks.ts";
 import {
-  firstZoom,
+  initialZoom,
   lanePieces,
   roundStep,
   scaleOf,
@@ -33,7 +33,7 @@ const whole = { from: 0, to: 60_000 };
 const held = { length: 10_000, to: 20_000, isHeld: true };
 
 test("the lanes follow the moment in leaps and stand still in between", () => {
-  let zoom = firstZoom(600);
+  let zoom = initialZoom(600);
   let leaps = 0;
   for (let time = 0; time <= 60_000; time += 50) {
     const next = zoomFollowingPlayhead(zoom, time, "live", whole);
@@ -46,7 +46,7 @@ test("the lanes follow the moment in leaps and stand still in between", () => {
 });
 
 test("at the start of a run the lanes begin with it", () => {
-  assert.equal(spanOf(zoomFollowingPlayhead(firstZoom(600), 10, "live", whole)).from, 0);
+  assert.equal(spanOf(zoomFollowingPlayhead(initialZoom(600), 10, "live", whole)).from, 0);
 });
 
 test("what the user has put somewhere stays there", () => {
@@ -66,7 +66,7 @@ test("it is let go of on the way back to live, and by a journey to a moment outs
 
 test("a run of a few milliseconds fills the lanes, and stays so when one zooms in", () => {
   const short = { from: 0, to: 6 };
-  const zoom = zoomFollowingPlayhead(firstZoom(600), 3, "past", short);
+  const zoom = zoomFollowingPlayhead(initialZoom(600), 3, "past", short);
   assert.deepEqual(spanOf(zoom), short);
   const nearer = { ...zoomedBy(zoom, 0.5, 3), isHeld: true };
   assert.deepEqual(spanOf(zoomFollowingPlayhead(nearer, 3, "past", short)), short);
@@ -266,8 +266,8 @@ function clock(end: number) {
 
 test("after a run is over, the lanes show nothing beyond its end", () => {
   const short = { from: 100, to: 400 };
-  assert.deepEqual(spanOf(zoomFollowingPlayhead(firstZoom(50), 390, "past", short)), short);
-  const end = zoomFollowingPlayhead(firstZoom(50), 59_990, "past", whole);
+  assert.deepEqual(spanOf(zoomFollowingPlayhead(initialZoom(50), 390, "past", short)), short);
+  const end = zoomFollowingPlayhead(initialZoom(50), 59_990, "past", whole);
   assert.equal(spanOf(end).to, whole.to);
   assert.equal(zoomFollowingPlayhead(end, 59_995, "past", whole), end);
 });

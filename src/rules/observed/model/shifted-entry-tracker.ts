@@ -13,7 +13,7 @@ interface Started {
  * A leader's own entries are new to us, so a request that shifts all of them contradicts no other request.
  * But `Start` has said where the first entry of the term is.
  */
-export class FirstEntries {
+export class ShiftedEntryTracker {
   #term: Term = 0;
   /** The first entry of the newest term, until a request carries entries. */
   #started: Started | undefined;

@@ -144,12 +144,12 @@ export function appendConfiguration(step: Step, configuration: Configuration): v
   const { log, currentTerm } = step.state;
   const entry: Entry = { kind: "configuration", term: currentTerm, configuration };
   writeLog(step, lastIndex(log) + 1, [entry]);
-  followPeers(step);
+  syncProgressWithPeers(step);
   sendNew(step);
 }
 
 /** The leader keeps the progress of exactly those nodes that get its log. */
-function followPeers(step: Step): void {
+function syncProgressWithPeers(step: Step): void {
   const role = leaderRole(step);
   const next = lastIndex(step.state.log);
   const progress = peers(step).map(
@@ -351,7 +351,7 @@ function commitWhatAQuorumHolds(step: Step): void {
   // From this message, nodes that leave the cluster learn that they have left. After it they get no more
   // messages.
   broadcast(step);
-  followPeers(step);
+  syncProgressWithPeers(step);
 }
 
 /** Commits the entries up to `index`. Returns those that were not committed before. */

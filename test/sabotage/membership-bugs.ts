@@ -137,8 +137,8 @@ export const membershipBugs: readonly Bug[] = [
     name: "a node that has left is not told that it has",
     id: "",
     file: "raft/replication.ts",
-    find: "  broadcast(step);\n  followPeers(step);",
-    replace: "  followPeers(step);",
+    find: "  broadcast(step);\n  syncProgressWithPeers(step);",
+    replace: "  syncProgressWithPeers(step);",
     caughtBy: [membership("who leaves is told that it is committed, and then sent nothing more")],
   },
   {

@@ -34,7 +34,7 @@ export async function checkCluster(
     return { node, file, text, line: lineOf(difference), firstEntry };
   });
   for (const each of told) host.output.warn(fileText(each, format));
-  if (told.length > 0) host.output.info(whatFollows(host));
+  if (told.length > 0) host.output.info(editedFileHint(host));
   const found = findings.map(({ code, text }) => ({ check: code, text: inNames(text, format) }));
   const { severity, text, offers } = checkSummary(
     {
@@ -55,7 +55,7 @@ export async function checkCluster(
 }
 
 /** Tells when a changed file is written anew. Until then, the user can look at the change. */
-function whatFollows({ t }: Host): string {
+function editedFileHint({ t }: Host): string {
   return t(
     "If you edit a .log, .storage or .state_machine, your version stays until the node next writes to it. The node then renames your version to end in .differs, and writes the file again.",
   );

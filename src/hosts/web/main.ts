@@ -5,7 +5,7 @@
 import { announce, Lab, sharedCommands, TourGuide } from "../../commands/index.ts";
 import { WebCourse } from "./course/course.ts";
 import { LandingPage } from "./landing/landing-page.ts";
-import { followLinks } from "./link/links.ts";
+import { installDeepLinks } from "./link/links.ts";
 import { offerMenusAndKeys } from "./menus/menus.ts";
 import { downloadPicture } from "./pictures/download-picture.ts";
 import { addSavedRuns, showOwnRun } from "./saved/saved-runs.ts";
@@ -42,7 +42,7 @@ offerMenusAndKeys(context);
 host.offer({ "raftLab.exportPicture": downloadPicture }, context);
 showReady();
 
-followLinks(context, {
+installDeepLinks(context, {
   guide,
   lessonOf: (run) => scenarios.nameOf(run),
   exercise: () => course.guide.session.savedState?.exercise,

@@ -88,7 +88,7 @@ export class NodeOutput {
 
   /** The lines of one event. Every event of the node must come here, in order. */
   tell(event: NodeEvent): readonly NodeOutputLine[] {
-    this.#follow(event);
+    this.#updateState(event);
     const own = this.#sentences(event);
     const replaced = this.#replacements.take(event);
     const sentences = replaced.length === 0 ? own : [...own, ...replaced.map(replacedText)];
@@ -107,7 +107,7 @@ export class NodeOutput {
     }));
   }
 
-  #follow(event: NodeEvent): void {
+  #updateState(event: NodeEvent): void {
     if (event.kind === "started") {
       this.#term = event.saved.currentTerm;
       this.#role = "follower";

@@ -61,7 +61,7 @@ export class LinesOfRun implements Disposable {
     this.#uris = uris;
     this.#watching = Disposable.from(
       this.#marking,
-      panel.onDidChange(() => this.#follow()),
+      panel.onDidChange(() => this.#onPanelChanged()),
       window.onDidChangeVisibleTextEditors(() => this.#mark(false)),
       window.onDidChangeTextEditorSelection(({ textEditor, kind }) => {
         // Only a click or a key of the user shows another moment. Commands move the cursor, too.
@@ -77,7 +77,7 @@ export class LinesOfRun implements Disposable {
     this.#watching.dispose();
   }
 
-  #follow(): void {
+  #onPanelChanged(): void {
     if (this.#panel.run !== this.#run) return this.dispose();
     const seq = this.#panel.session?.seq ?? -1;
     if (seq === this.#seq) return;

@@ -14,10 +14,10 @@ export class LastRun implements Disposable {
   #closing = Promise.resolve();
 
   constructor({ lab, ...context }: Keeping & { readonly lab: Lab }) {
-    lab.onDidChange(() => this.#follow(lab, context));
+    lab.onDidChange(() => this.#onLabChanged(lab, context));
   }
 
-  #follow({ started }: Lab, context: Keeping): void {
+  #onLabChanged({ started }: Lab, context: Keeping): void {
     if (started.kind === "idle") this.dispose();
     if (started.kind !== "running" || this.#saved !== undefined) return;
     const { running } = started;

@@ -20,7 +20,7 @@ export interface LinkedFeatures extends Pick<
 }
 
 /** Shows what the address holds, keeps the address current, and offers to copy it. */
-export function followLinks(context: WebContext, features: LinkedFeatures): void {
+export function installDeepLinks(context: WebContext, features: LinkedFeatures): void {
   const { host, panel, shell } = context;
   let packed: Run | undefined;
   const address = new PageAddress(

@@ -8,7 +8,7 @@ import {
   type ResponseFrame,
   type SocketFrame,
 } from "./frames.ts";
-import { bufferLimit, closeFollows, flushAndClose, sendText } from "./sockets.ts";
+import { bufferLimit, flushAndClose, ignoreSocketError, sendText } from "./sockets.ts";
 
 /** The frames that a node accepts. */
 export type IncomingFrame = Opening | MessageFrame;
@@ -49,7 +49,7 @@ export class Connection {
     this.#events = events;
     socket.on("message", (data, isBinary) => this.#take(data, isBinary));
     socket.on("close", () => this.#closed());
-    socket.on("error", closeFollows);
+    socket.on("error", ignoreSocketError);
     this.#awaitOpening();
   }
 

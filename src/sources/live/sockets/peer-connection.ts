@@ -1,6 +1,6 @@
 import { WebSocket } from "ws";
 import { encodeFrame, frameLimit, type HelloFrame, type MessageFrame } from "./frames.ts";
-import { bufferLimit, closeFollows, dial } from "./sockets.ts";
+import { bufferLimit, dial, ignoreSocketError } from "./sockets.ts";
 
 export interface PeerOptions {
   /** The port of the peer; null while the peer is down. We ask for it before each attempt to connect. */
@@ -95,7 +95,7 @@ export class PeerConnection {
     const socket = dial(port, token);
     socket.on("open", () => this.#opened(socket));
     socket.on("close", () => this.#lost(socket));
-    socket.on("error", closeFollows);
+    socket.on("error", ignoreSocketError);
     this.#enter({ kind: "connecting", socket });
   }
 

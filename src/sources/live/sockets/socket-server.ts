@@ -7,8 +7,8 @@ import { hasErrorCode } from "../../../platform/node/index.ts";
 import { invariant } from "../../../raft/index.ts";
 import { Connection, type ConnectionEvents } from "./connection.ts";
 import {
-  closeFollows,
   hostOf,
+  ignoreSocketError,
   loopback,
   offeredToken,
   protocol,
@@ -124,7 +124,7 @@ class SocketServer implements NodeServer {
   }
 
   #upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
-    socket.on("error", closeFollows);
+    socket.on("error", ignoreSocketError);
     const status = this.#refusal(request);
     if (status !== undefined) return refuse(socket, status);
     this.#websockets.handleUpgrade(request, socket, head, (websocket) => {

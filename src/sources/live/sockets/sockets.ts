@@ -83,4 +83,4 @@ export function offeredToken(header: string | undefined): string | undefined {
 }
 
 /** Ignores an error of a socket. The socket closes after each error, and we react to that. */
-export function closeFollows(): void {}
+export function ignoreSocketError(): void {}

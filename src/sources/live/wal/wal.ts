@@ -296,7 +296,7 @@ export class WalReader {
     } else if (decoded.kind === "unknown") {
       this.#failure = { kind: "unsupported", line: this.#line };
     } else {
-      this.#failure = this.#follow(decoded.record);
+      this.#failure = this.#applyRecord(decoded.record);
       this.#length = end;
     }
   }
@@ -311,7 +311,7 @@ export class WalReader {
   }
 
   /** Applies the record. Returns what is wrong if that is impossible; otherwise undefined. */
-  #follow(record: WalRecord): Exclude<Recovery, RecoveredWal> | undefined {
+  #applyRecord(record: WalRecord): Exclude<Recovery, RecoveredWal> | undefined {
     const { n, write = n } = record;
     if (write === n) this.#write = { first: n, start: this.#length };
     if (n !== this.#nextNumber || write !== this.#write.first) {

@@ -4,7 +4,7 @@ import { type OutlineItem, listed, shownText } from "../../text/index.ts";
 import { clustersIn, type LoggedCluster } from "../runs/clusters.ts";
 import { lineRange, type LabLog } from "../runs/document.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
-import { follow } from "../runs/nodes.ts";
+import { visitLines } from "../runs/nodes.ts";
 import type { LeaderAnalysis } from "../result/leader-analysis.ts";
 import { historyGapText } from "../result/gap-text.ts";
 import { isGuessedRun } from "../leaders/guessed-leaders.ts";
@@ -97,7 +97,7 @@ function termsOf(
 ): readonly OutlineItem[] {
   const terms = new Map<number, { readonly first: NodeStatement; last: NodeStatement }>();
   let newest = 0;
-  follow(cluster, (statement, term) => {
+  visitLines(cluster, (statement, term) => {
     newest = Math.max(newest, term);
     const known = terms.get(newest);
     if (known !== undefined) known.last = statement;

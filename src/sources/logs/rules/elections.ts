@@ -14,7 +14,7 @@ import { successionOf } from "../leaders/leaderships.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import type { LabLog } from "../runs/document.ts";
 import { leaderNamedIn, termOf, type NodeStatement } from "../runs/node-statement.ts";
-import { followInSteps } from "../runs/nodes.ts";
+import { visitLinesInSteps } from "../runs/nodes.ts";
 import { lengthText } from "../lines/shown-time.ts";
 import type { PlacedStatement } from "../lines/statement.ts";
 import { checkFailingCandidates, maxElectionPauseMillis } from "./lonely-candidates.ts";
@@ -112,7 +112,7 @@ function* electionsOf(cluster: LoggedCluster): Generator<void, readonly Election
   const elections = new Map<Term, Election>();
   /** The term in which each node was a candidate last. */
   const tries = new Map<string, Term>();
-  yield* followInSteps(cluster, (at, term) => {
+  yield* visitLinesInSteps(cluster, (at, term) => {
     const { said, node } = at;
     if (said.kind === "stands") {
       tries.set(node, term);

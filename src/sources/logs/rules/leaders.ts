@@ -11,7 +11,7 @@ import {
   type NodeStatement,
   type NodeStatementOf,
 } from "../runs/node-statement.ts";
-import { followInSteps, type KnownNode } from "../runs/nodes.ts";
+import { visitLinesInSteps, type KnownNode } from "../runs/nodes.ts";
 import { Candidacies } from "./candidacies.ts";
 import { lineReference, related } from "./locations.ts";
 import type { Breach, LogVerdicts } from "./verdicts.ts";
@@ -42,7 +42,7 @@ export function* checkLeaders(
   /** Most terms have one leader and nothing suspicious. They are only counted, to save memory. */
   let plainTerms = 0;
   const votes = new Map<Term, NodeStatementOf<"votes">[]>();
-  yield* followInSteps(cluster, (statement, ownTerm, before) => {
+  yield* visitLinesInSteps(cluster, (statement, ownTerm, before) => {
     candidacies.take(statement, ownTerm);
     if (isStatementOf(statement, "votes")) addToGroup(votes, ownTerm, statement);
     const claim = claims.get(statement);

@@ -2,7 +2,7 @@ import type { Findings, ProblemKind } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { placedAt } from "../runs/document.ts";
 import { isStart, isStatementOf } from "../runs/node-statement.ts";
-import { followInSteps } from "../runs/nodes.ts";
+import { visitLinesInSteps } from "../runs/nodes.ts";
 import { lineReference, locationOfLogLine, related } from "./locations.ts";
 
 const lost: ProblemKind = { rule: "entries-lost", severity: "error" };
@@ -17,7 +17,7 @@ export function* checkLostEntries(cluster: LoggedCluster, found: Findings): Gene
   const lacking = new Set(
     cluster.statements.filter((each) => isStatementOf(each, "lacks")).map(({ node }) => node),
   );
-  yield* followInSteps(cluster, (statement, _term, { term, since }) => {
+  yield* visitLinesInSteps(cluster, (statement, _term, { term, since }) => {
     const { node, log } = statement;
     if (told.has(node)) return;
     if (isStatementOf(statement, "lacks")) {

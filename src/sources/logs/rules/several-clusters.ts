@@ -2,7 +2,7 @@ import { getOrInsert } from "../../../platform/index.ts";
 import { type Findings, type ProblemKind, shownText } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
-import { follow } from "../runs/nodes.ts";
+import { visitLines } from "../runs/nodes.ts";
 import { locationOfLogLine, related } from "./locations.ts";
 
 const kind: ProblemKind = { rule: "several-clusters", severity: "information" };
@@ -15,7 +15,7 @@ export function tellOfSeveralClusters(clusters: readonly LoggedCluster[], found:
   const wins = new Map<string, { readonly at: NodeStatement; readonly group: string }>();
   let isTold = false;
   for (const { group, ...cluster } of clusters.filter(({ isApart }) => isApart)) {
-    follow(cluster, (at, term) => {
+    visitLines(cluster, (at, term) => {
       if (at.said.kind !== "leads" || isTold) return;
       // Consul and Nomad run on the same hosts, but on other ports. Nobody takes them for one cluster.
       const port = /:(\d{1,5})$/.exec(at.node)?.[1] ?? "";

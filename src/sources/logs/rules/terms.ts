@@ -1,7 +1,7 @@
 import type { Term } from "../../../raft/index.ts";
 import type { ProblemKind } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
-import { followInSteps } from "../runs/nodes.ts";
+import { visitLinesInSteps } from "../runs/nodes.ts";
 import { related } from "./locations.ts";
 import type { Breach, LogVerdicts } from "./verdicts.ts";
 
@@ -15,7 +15,7 @@ export function* checkTerms(cluster: LoggedCluster, verdicts: LogVerdicts): Gene
   const falls = new Map<string, Breach>();
   /** For each node whose last line shows a fall, the term before the fall. */
   const highest = new Map<string, Term>();
-  yield* followInSteps(cluster, (at, _term, { since }) => {
+  yield* visitLinesInSteps(cluster, (at, _term, { since }) => {
     const { node, ownTerm } = at;
     const before = since?.ownTerm;
     if (ownTerm === null || since === null || before == null) return;

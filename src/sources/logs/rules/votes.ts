@@ -8,7 +8,7 @@ import {
   type NodeStatement,
   type NodeStatementOf,
 } from "../runs/node-statement.ts";
-import { followInSteps } from "../runs/nodes.ts";
+import { visitLinesInSteps } from "../runs/nodes.ts";
 import { Candidacies } from "./candidacies.ts";
 import { lineReference, related } from "./locations.ts";
 import type { Breach, LogVerdicts } from "./verdicts.ts";
@@ -25,7 +25,7 @@ export function* checkVotes(cluster: LoggedCluster, verdicts: LogVerdicts): Gene
   const candidacies = new Candidacies(cluster.statements);
   const twice: (readonly [first: Vote, second: Vote, term: Term])[] = [];
   let count = 0;
-  yield* followInSteps(cluster, (vote, term) => {
+  yield* visitLinesInSteps(cluster, (vote, term) => {
     candidacies.take(vote, term);
     if (!isStatementOf(vote, "votes") || termOf(vote) === null) return;
     count++;

@@ -23,12 +23,15 @@ interface Lines {
 }
 
 /** Calls `look` for each line of a cluster, in order. */
-export function follow(cluster: Lines, look: LineVisitor): void {
-  resultOf(followInSteps(cluster, look));
+export function visitLines(cluster: Lines, look: LineVisitor): void {
+  resultOf(visitLinesInSteps(cluster, look));
 }
 
-/** Does the same as `follow`, in steps of a few milliseconds. */
-export function* followInSteps({ statements }: Lines, look: LineVisitor): Generator<void, void> {
+/** Does the same as `visitLines`, in steps of a few milliseconds. */
+export function* visitLinesInSteps(
+  { statements }: Lines,
+  look: LineVisitor,
+): Generator<void, void> {
   const nodes = new KnownNodes();
   for (const [at, each] of statements.entries()) {
     const { term, before } = nodes.take(each);

@@ -25,7 +25,7 @@ import {
 } from "../../../../sources/files/index.ts";
 import { Crashes } from "../crashes.ts";
 import { Highlighter } from "../highlighter.ts";
-import { followDisk } from "./follow-disk.ts";
+import { syncOpenLogsWithDisk } from "./sync-with-disk.ts";
 
 /** A running language server. */
 export interface LanguageServer {
@@ -81,7 +81,7 @@ export async function startLanguageServer({
       },
     },
   );
-  const follower = followDisk(client, documents, channel);
+  const follower = syncOpenLogsWithDisk(client, documents, channel);
   const highlighter = new Highlighter(lab, async ({ uri }, intervals) => {
     if (!client.isRunning()) return null;
     const parameters: HighlightsParameters = { uri: uri.toString(), intervals };

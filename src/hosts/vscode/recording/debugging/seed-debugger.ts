@@ -24,7 +24,7 @@ import { notify } from "../../ui/notifications.ts";
 import { threadFor } from "../../ui/thread.ts";
 import type { WindowContext } from "../../window/window-context.ts";
 import { AdapterInThread } from "./adapter-in-thread.ts";
-import { followStop } from "./follow-stop.ts";
+import { showDebugStop } from "./show-debug-stop.ts";
 
 export interface SeedDebugConfig {
   readonly launch: DebugLaunch;
@@ -125,7 +125,7 @@ export class SeedDebugger {
     adapter.onDidSendMessage((message) => {
       if (!isStop(message)) return;
       this.#stops++;
-      if (shown !== undefined) followStop(message.body, this.#stops, run, shown);
+      if (shown !== undefined) showDebugStop(message.body, this.#stops, run, shown);
       panel.refresh();
       arrived();
     });

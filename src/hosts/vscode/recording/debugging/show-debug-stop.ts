@@ -6,7 +6,7 @@ import type { DebugStop } from "../../../../sources/go-tests/index.ts";
 import type { PanelSession } from "../../../../views/presenter/index.ts";
 
 /** Shows the cluster as it is at a stop of the debugger. `count` tells this stop from the one before. */
-export function followStop(
+export function showDebugStop(
   { statement, node, difference }: DebugStop,
   count: number,
   { history, members }: Pick<Run, "history" | "members">,

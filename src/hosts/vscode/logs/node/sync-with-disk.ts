@@ -11,7 +11,7 @@ import { FrontTabs, reloadIfVisible } from "./reload-tab.ts";
  * Keeps open logs in step with their files, also where VS Code gets no file events. The server polls the files.
  * It must know which documents have unsaved edits, and names the others when they lag behind.
  */
-export function followDisk(
+export function syncOpenLogsWithDisk(
   client: LanguageClient,
   documents: DocumentSelector,
   channel: LogOutputChannel,

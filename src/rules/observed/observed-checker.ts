@@ -22,7 +22,7 @@ import { formatObservedFinding, withRemark } from "./finding-parts.ts";
 import type { ObservedDetector, ObservedFinding } from "./model/detector.ts";
 import { ExerciseCounter } from "./model/exercise-counter.ts";
 import type { ClusterFact } from "./model/facts.ts";
-import { Footing } from "./model/footing.ts";
+import { AssumptionTracker } from "./model/assumption-tracker.ts";
 import type { Needs } from "./model/needs.ts";
 import { ObservedCluster, type LogOf } from "./model/observed-cluster.ts";
 import type { Coverage, Exercised, TranslationFact } from "./model/assumptions.ts";
@@ -198,7 +198,7 @@ export class ObservedChecker {
   readonly #onFinding: (finding: Finding) => void;
   readonly #logOf: LogOf;
   readonly #rules: readonly ObservedDetector[];
-  readonly #footing = new Footing();
+  readonly #assumptionTracker = new AssumptionTracker();
   #cluster: ObservedCluster;
   #exercise = new ExerciseCounter();
   #watchers;
@@ -225,7 +225,7 @@ export class ObservedChecker {
   /** What the rules have checked in all tests so far. */
   get coverage(): Coverage {
     const all = joinCoverage([this.#earlierTests, this.#coverageOfTest()]);
-    return { ...all, guesses: this.#footing.guesses };
+    return { ...all, guesses: this.#assumptionTracker.guesses };
   }
 
   /** `at` is the trace event that shows the fact. */
@@ -234,7 +234,7 @@ export class ObservedChecker {
     if (isTranslationFact(fact)) return this.state(fact);
     if (fact.kind === "variablesRead") return this.#read(fact, at);
     if (fact.kind === "testBegan") this.#beginTest();
-    this.#footing.take(fact, this.#cluster);
+    this.#assumptionTracker.take(fact, this.#cluster);
     this.#exercise.take(fact);
     this.#cluster.note(fact);
     this.#at = at;
@@ -247,7 +247,7 @@ export class ObservedChecker {
 
   /** Takes what a source says about its own work. No event shows that. */
   state(fact: TranslationFact): void {
-    this.#footing.state(fact);
+    this.#assumptionTracker.state(fact);
     this.#decide(this.#time);
   }
 
@@ -269,7 +269,7 @@ export class ObservedChecker {
   #beginTest(): void {
     this.end();
     if (this.#at !== undefined) this.#earlierTests = this.coverage;
-    this.#footing.beginTest();
+    this.#assumptionTracker.beginTest();
     this.#withheld = new Map();
     this.#reported = new Set();
     this.#explaining = [];
@@ -287,7 +287,7 @@ export class ObservedChecker {
         if (at === undefined || reported.has(seen.about) || reported.size >= maxFindings) return;
         reported.add(seen.about);
         const finding = findingOf(rule, seen, at);
-        const excuses = this.#footing.excuses(needs, seen.call);
+        const excuses = this.#assumptionTracker.excuses(needs, seen.call);
         const until = this.#time + maxWaitMillis;
         const yields = yieldsTo && { yields: { to: yieldsTo, until: this.#time + nextRequest } };
         this.#waiting = [...this.#waiting, { finding, rule: id, needs, excuses, until, ...yields }];
@@ -303,7 +303,7 @@ export class ObservedChecker {
     for (const suspicion of suspicions) {
       const { finding, rule, needs, excuses, until, yields } = suspicion;
       if (yields?.to.some((other) => this.#reported.has(keyOf(other, finding)))) continue;
-      const ruling = this.#footing.ruling(needs, excuses);
+      const ruling = this.#assumptionTracker.ruling(needs, excuses);
       if (now < (yields?.until ?? 0)) this.#waiting = [...this.#waiting, suspicion];
       else if (ruling.kind === "error") {
         if (yields === undefined) this.#reported.add(keyOf(rule, finding));
@@ -326,7 +326,7 @@ export class ObservedChecker {
       )
       .map((rule) => ({ ...noCoverage, ...this.#statusOf(rule) }));
     const exercised = { ...this.#exercise.counts };
-    return { ...joinCoverage(parts), exercised, unread: this.#footing.unread };
+    return { ...joinCoverage(parts), exercised, unread: this.#assumptionTracker.unread };
   }
 
   #statusOf(rule: ObservedDetector): Partial<Coverage> {
@@ -335,7 +335,8 @@ export class ObservedChecker {
     const isSurelyIdle =
       lacking.some((occasion) => plainOccasions.includes(occasion)) ||
       (needs.ending !== undefined && !this.#explaining.includes(rule));
-    const hindrance = (isSurelyIdle ? undefined : this.#hindranceOf(rule)) ?? this.#footing.cut;
+    const hindrance =
+      (isSurelyIdle ? undefined : this.#hindranceOf(rule)) ?? this.#assumptionTracker.cut;
     if (hindrance === undefined) {
       return isSurelyIdle || lacking.length > 0 ? { idle: [id] } : { judged: [id] };
     }
@@ -345,10 +346,13 @@ export class ObservedChecker {
   }
 
   #hindranceOf({ id, needs }: ObservedDetector): Hindrance | undefined {
-    const ruling = this.#footing.ruling(needs, this.#footing.excuses(needs, null));
+    const ruling = this.#assumptionTracker.ruling(
+      needs,
+      this.#assumptionTracker.excuses(needs, null),
+    );
     if (ruling.kind === "notJudged") return ruling.hindrance;
     const isForeign = this.#cluster.audit.isForeign && needs.assumptions.includes("entries");
-    const leftOut = this.#withheld.get(id) ?? this.#footing.leftOut(needs);
+    const leftOut = this.#withheld.get(id) ?? this.#assumptionTracker.leftOut(needs);
     return leftOut ?? (isForeign ? foreignLogs : undefined);
   }
 }

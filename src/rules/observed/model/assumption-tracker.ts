@@ -18,7 +18,7 @@ const maxNames = 8;
 const otherNames = { name: "…", text: "Messages with further names were not read." };
 
 /** What the findings can rest on: the assumptions about a program, and the gaps in the running test. */
-export class Footing {
+export class AssumptionTracker {
   readonly #assumptions = new Map<string, ClusterAssumption>();
   /** The rules have taken wrong facts in this test, and remember them until it ends. */
   readonly #revised = new Map<AssumptionName, Hindrance>();

@@ -80,12 +80,12 @@ test("a node, an entry and the cluster are told what will change them, and when"
   );
 });
 
-test("in the past one goes to the time at which something is foretold, and sees it", async () => {
+test("in the past one goes to the time at which something is predicted, and sees it", async () => {
   await withPage("normal-past", null, 1600, async ({ page }, act) => {
-    const foretold = page.locator(".outlook li", { has: page.locator("button") }).first();
-    const [, node] = /(node\d) wins term 5/.exec(await foretold.innerText()) ?? [];
-    assert(node !== undefined, await foretold.innerText());
-    await act(() => foretold.locator("button").click());
+    const predicted = page.locator(".outlook li", { has: page.locator("button") }).first();
+    const [, node] = /(node\d) wins term 5/.exec(await predicted.innerText()) ?? [];
+    assert(node !== undefined, await predicted.innerText());
+    await act(() => predicted.locator("button").click());
     assert.match(await page.locator(".say").innerText(), new RegExp(`^${node} leads`));
   });
 });

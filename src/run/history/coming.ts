@@ -1,5 +1,5 @@
 import type { LogIndex, Millis, NodeId, Term } from "../../raft/index.ts";
-import type { Arrival } from "./foretold.ts";
+import type { Arrival } from "./predict-arrivals.ts";
 import type { Missing } from "./missing.ts";
 
 /**

@@ -17,7 +17,7 @@ import {
 } from "../../raft/index.ts";
 import { isObserved, leaderIn, type Moment } from "../../trace/index.ts";
 import { ballotsOf } from "./ballots.ts";
-import { foretold, type Arrival } from "./foretold.ts";
+import { predictArrivals, type Arrival } from "./predict-arrivals.ts";
 import type { Coming } from "./coming.ts";
 import { missingOf } from "./missing.ts";
 import { outlookOfObserved, outlookOfObservedCluster } from "./outlook-observed.ts";
@@ -97,7 +97,7 @@ export function outlookOfEntry({ index, verdict }: EntryStatus, moment: Moment):
 
 function outlookOfFollower(state: RaftState, moment: Moment): readonly Coming[] {
   const { id: node, currentTerm, electionDeadline, extensions } = state;
-  const { change, renewal } = foretold(state, moment);
+  const { change, renewal } = predictArrivals(state, moment);
   const arriving = change === null ? [] : [arrives(state, change)];
   if (renewal !== null) {
     const isSame = change?.at === renewal.at;
@@ -112,7 +112,7 @@ function outlookOfFollower(state: RaftState, moment: Moment): readonly Coming[] 
 
 function outlookOfCandidate(state: RaftState, moment: Moment): readonly Coming[] {
   const { id: node, currentTerm: term, electionDeadline: at, extensions } = state;
-  const { change } = foretold(state, moment);
+  const { change } = predictArrivals(state, moment);
   if (change !== null) return [arrives(state, change)];
   const ballots = ballotsOf(moment, node);
   const configuration = newestConfiguration(state);
@@ -136,7 +136,7 @@ function outlookOfLeader(
   wanted: LogIndex = state.commitIndex + 1,
 ): readonly Coming[] {
   const { id: leader, currentTerm } = state;
-  const { change } = foretold(state, moment);
+  const { change } = predictArrivals(state, moment);
   const arriving = change === null ? [] : [arrives(state, change)];
   if (change !== null && (change.role !== "leader" || change.commitIndex >= wanted)) {
     return arriving;

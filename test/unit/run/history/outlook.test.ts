@@ -196,39 +196,42 @@ test("a candidate needs the votes that are still open", () => {
   assert.equal(trial.moment.time, wins.arrival.at);
 });
 
-longTest("in rough weather, too, what is foretold of a message comes about when it arrives", () => {
-  let [seen, roles] = [0, 0];
-  for (let seed = 1; seed <= caseCount(20); seed++) {
-    const { events } = runOf(seed);
-    const history = historyOf(events);
-    for (let seq = 10; seq < history.count; seq += 7) {
-      const moment = history.moment(seq);
-      for (const node of moment.states.keys()) {
-        const [coming] = outlookOfNode(node, moment).filter(({ kind }) => kind === "arrives");
-        if (coming?.kind !== "arrives") continue;
-        const { at, term, role, commitIndex } = coming.arrival;
-        const until = history.seqAt(at);
-        // Leaves out the cases in which something unexpected happens to the node before then. Only
-        // messages that were already in flight may reach it.
-        const meanwhile = history.events(seq, until);
-        const isDisturbed = meanwhile.some((event) => {
-          if (event.node === null) return true;
-          if (event.node !== node) return false;
-          if (event.kind === "received") return !moment.inFlight.has(event.id);
-          return ["woke", "saved", "crashed", "requested", "started", "failed"].includes(
-            event.kind,
-          );
-        });
-        if (isDisturbed || until >= history.count) continue;
-        const after = history.moment(until).states.get(node);
-        seen++;
-        if (role !== coming.was.role) roles++;
-        const where = `seed ${seed}, ${seq}, ${node}`;
-        assert.equal(after?.currentTerm, term, where);
-        assert.equal(after.role.kind, role, where);
-        assert.equal(after.commitIndex, commitIndex, where);
+longTest(
+  "in rough weather, too, what is predicted of a message comes about when it arrives",
+  () => {
+    let [seen, roles] = [0, 0];
+    for (let seed = 1; seed <= caseCount(20); seed++) {
+      const { events } = runOf(seed);
+      const history = historyOf(events);
+      for (let seq = 10; seq < history.count; seq += 7) {
+        const moment = history.moment(seq);
+        for (const node of moment.states.keys()) {
+          const [coming] = outlookOfNode(node, moment).filter(({ kind }) => kind === "arrives");
+          if (coming?.kind !== "arrives") continue;
+          const { at, term, role, commitIndex } = coming.arrival;
+          const until = history.seqAt(at);
+          // Leaves out the cases in which something unexpected happens to the node before then. Only
+          // messages that were already in flight may reach it.
+          const meanwhile = history.events(seq, until);
+          const isDisturbed = meanwhile.some((event) => {
+            if (event.node === null) return true;
+            if (event.node !== node) return false;
+            if (event.kind === "received") return !moment.inFlight.has(event.id);
+            return ["woke", "saved", "crashed", "requested", "started", "failed"].includes(
+              event.kind,
+            );
+          });
+          if (isDisturbed || until >= history.count) continue;
+          const after = history.moment(until).states.get(node);
+          seen++;
+          if (role !== coming.was.role) roles++;
+          const where = `seed ${seed}, ${seq}, ${node}`;
+          assert.equal(after?.currentTerm, term, where);
+          assert.equal(after.role.kind, role, where);
+          assert.equal(after.commitIndex, commitIndex, where);
+        }
       }
     }
-  }
-  assert(seen > 100 && roles > 3, `${seen} and ${roles}`);
-});
+    assert(seen > 100 && roles > 3, `${seen} and ${roles}`);
+  },
+);

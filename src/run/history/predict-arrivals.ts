@@ -22,7 +22,7 @@ export interface Arrival {
   readonly commitIndex: LogIndex;
 }
 
-export interface Foretold {
+export interface ArrivalForecast {
   /** The first message that changes term, role or commitIndex of the node; null if none will. */
   readonly change: Arrival | null;
   /** The first message that makes the node start its election timeout again; null if none will. */
@@ -33,7 +33,7 @@ export interface Foretold {
  * Predicts what the messages under way will do to a node if nothing else happens first. We give the
  * messages to a copy of the node, so Raft's own code decides.
  */
-export function foretold(state: RaftState, moment: Moment): Foretold {
+export function predictArrivals(state: RaftState, moment: Moment): ArrivalForecast {
   const node = RaftNode.at(state);
   let renewal: Arrival | null = null;
   for (const { message, at } of messagesTo(state.id, moment)) {

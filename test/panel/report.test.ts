@@ -7,7 +7,7 @@ import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import type { Browser } from "playwright-core";
 import { embeddedFiles, htmlOfReport } from "../../src/sources/saved/index.ts";
-import { reportFormOf } from "../../src/sources/text/index.ts";
+import { detectReportFormat } from "../../src/sources/text/index.ts";
 import { typedIn, writeReport } from "../../src/teaching/report/index.ts";
 import { chromiumPath, launchChromium } from "../../tools/chromium.mjs";
 import { countingServer, hostileReport } from "../support/sample-reports.ts";
@@ -84,7 +84,7 @@ test("a report can be read by all, at 400 px and in a dark room, and asks for no
   const { data: mhtml } = await session.send("Page.captureSnapshot");
   await page.emulateMedia({ media: "screen" });
   const copies = [saved, mhtml, await page.innerText("body")];
-  assert.deepEqual(copies.map(reportFormOf), ["html", "mhtml", "text"]);
+  assert.deepEqual(copies.map(detectReportFormat), ["html", "mhtml", "text"]);
   assert.deepEqual(typedIn(htmlOfReport(Buffer.from(mhtml))), typedIn(saved));
   await page.close();
   assert.deepEqual(wrong, []);

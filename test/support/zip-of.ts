@@ -7,7 +7,7 @@ export interface Zipped {
   readonly content: string | Buffer;
 }
 
-export interface ZipForm {
+export interface ZipOptions {
   /** Whether the zip says that its names are in UTF-8. macOS does not. */
   readonly saysUtf8?: boolean;
   readonly isEncrypted?: boolean;
@@ -16,7 +16,7 @@ export interface ZipForm {
 }
 
 /** The bytes of a zip. `form` tells how the program that makes it differs from others. */
-export function zipOf(files: readonly Zipped[], form: ZipForm = {}): Buffer {
+export function zipOf(files: readonly Zipped[], form: ZipOptions = {}): Buffer {
   const { saysUtf8 = true, isEncrypted = false, saidBytes } = form;
   const flags = (saysUtf8 ? 0x800 : 0) | (isEncrypted ? 1 : 0);
   const bodies: Buffer[] = [];

@@ -32,7 +32,7 @@ export {
   type LeaderHistory,
 } from "./leaders/leader-history.ts";
 export type { GapEvidence, HistoryGap } from "./leaders/gaps.ts";
-export type { UnreadForm } from "./lines/unread-forms.ts";
+export type { UnreadForm } from "./lines/unrecognised-lines.ts";
 export type { Leadership, ReplacedLeaderOutcome } from "./leaders/leaderships.ts";
 export { learnedLines, resultWith, type LearnedLine } from "./learning/learned-lines.ts";
 export { LogSample } from "./learning/log-sample.ts";

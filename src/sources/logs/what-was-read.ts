@@ -5,7 +5,7 @@ import type { GapEvidence } from "./leaders/gaps.ts";
 import { isGuessedRun } from "./leaders/guessed-leaders.ts";
 import { unreadFormIn } from "./leaders/leader-history.ts";
 import { successionOf } from "./leaders/leaderships.ts";
-import { commonestForm, type UnreadForm } from "./lines/unread-forms.ts";
+import { commonestForm, type UnreadForm } from "./lines/unrecognised-lines.ts";
 import type { LoggedCluster } from "./runs/clusters.ts";
 import { inputDoubtsOf, lineCountsOf, type LabLog } from "./runs/document.ts";
 import { linesOfNobody } from "./runs/mixed-lines.ts";

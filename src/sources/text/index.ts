@@ -43,5 +43,10 @@ export {
   type RelatedLocation,
   type Severity,
 } from "./problem.ts";
-export { bytesLookedAt, pageInMhtml, reportFormOf, type ReportForm } from "./report-form.ts";
+export {
+  bytesLookedAt,
+  detectReportFormat,
+  pageInMhtml,
+  type SavedReportFormat,
+} from "./report-format.ts";
 export { listed, shownJson, shownJsonText, shownText } from "./shown-text.ts";

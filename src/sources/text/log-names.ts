@@ -1,6 +1,6 @@
 import { encodingOf } from "../../cluster/index.ts";
 import { isHidden } from "./original-name.ts";
-import { bytesLookedAt, reportFormOf } from "./report-form.ts";
+import { bytesLookedAt, detectReportFormat } from "./report-format.ts";
 
 // A log may have any name, so its content decides. A name only rules out what is surely no log: source code
 // has the same words as the lines that it prints.
@@ -29,7 +29,7 @@ export function isNamedAsLog(name: string): boolean {
 
 /** True if a file that begins with these bytes may be a log: it is no report, program, script or data. */
 export function beginsAsLog(name: string, start: Uint8Array): boolean {
-  if (reportFormOf(start) !== null) return false;
+  if (detectReportFormat(start) !== null) return false;
   // A log may begin with zeros, if it was emptied while its program was writing.
   if (isNamedAsLog(name) || encodingOf(start) !== "utf-8") return true;
   if (start[0] === 0x1f && start[1] === 0x8b) return /\.gz$/i.test(name);

@@ -8,7 +8,7 @@ import type {
   TranslationFact,
 } from "../../rules/observed/index.ts";
 import { ReplyFlagInference, type Caller } from "./reply-flag-inference.ts";
-import { CallForms, type CallForm } from "./call-forms.ts";
+import { CallClassifier, type CallForm } from "./call-classifier.ts";
 import { carriesSnapshot, absentFields, hidesField, requestOf, subjectsOf } from "./calls.ts";
 import {
   adviceFor,
@@ -40,7 +40,7 @@ import { isSought, type Meaning } from "./vocabulary.ts";
 
 type Route = Pick<Call, "from" | "to" | "method">;
 
-export interface RequestInForm extends CountedRequest {
+export interface ClassifiedRequest extends CountedRequest {
   readonly form: CallForm;
 }
 
@@ -68,7 +68,7 @@ export class Conventions {
   readonly counting: IndexCounting;
   readonly #corrections: Corrections;
   readonly #assumptions = new AssumptionReporter();
-  readonly #forms = new CallForms((form) => this.#stateForm(form));
+  readonly #forms = new CallClassifier((form) => this.#stateForm(form));
   readonly #repeats = new RepeatedEntries();
   readonly #saved: SavedStates;
   readonly #flags = new Map<string, ReplyFlagInference>();
@@ -138,7 +138,7 @@ export class Conventions {
   }
 
   /** Undefined if the call is no message of the paper. `stream` is as in `Entries.list`. */
-  request(route: Route, body: Fields, stream: string): RequestInForm | undefined {
+  request(route: Route, body: Fields, stream: string): ClassifiedRequest | undefined {
     const { method } = route;
     const correction = this.#corrections.methods.get(method);
     if (correction?.is === "other") return undefined;
@@ -188,7 +188,7 @@ export class Conventions {
   }
 
   /** `asked` is what `request` has returned for this call. */
-  reply(call: Call, asked: RequestInForm, body: Fields): Reply {
+  reply(call: Call, asked: ClassifiedRequest, body: Fields): Reply {
     const { to, method, request } = call;
     const names = this.#corrections.methods.get(method)?.reply;
     const values = openedBody(body, names);

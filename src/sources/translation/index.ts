@@ -1,5 +1,5 @@
 export type { ObservedCall, ShownCall } from "./calls.ts";
-export { Conventions, type RequestInForm } from "./conventions.ts";
+export { Conventions, type ClassifiedRequest } from "./conventions.ts";
 export {
   correctionsIn,
   findCorrections,

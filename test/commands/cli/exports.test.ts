@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { gzipSync } from "node:zlib";
 import {
-  exportFormOf,
+  detectExportFormat,
   fileNoticeText,
   findInFolder,
   LineBudget,
@@ -401,7 +401,7 @@ test("the rows that a program prints itself are no export, because their other f
     JSON.stringify({ votedFor: 1, log: [{ term: 1, message: "set x" }] }, null, 2),
   ];
   for (const text of own)
-    assert.equal(await exportFormOf("out.log", Buffer.from(`${text}\n`)), null, text);
+    assert.equal(await detectExportFormat("out.log", Buffer.from(`${text}\n`)), null, text);
 });
 
 test("the lines of syslog are no export, although they begin as those of aws logs tail", async (t) => {

@@ -64,7 +64,7 @@ export const checkOptions = {
 } as const;
 
 /** `folded` is text in which long series of one finding are cut short. */
-type ReportForm = "json" | "whole" | "folded";
+type OutputFormat = "json" | "whole" | "folded";
 
 export const checkSubcommand = subcommand({
   name: "check",
@@ -129,7 +129,7 @@ async function isFolderAt(path: string): Promise<boolean | undefined> {
 
 async function checkNamed(
   paths: readonly string[],
-  form: ReportForm,
+  form: OutputFormat,
   terminal: Terminal,
 ): Promise<number> {
   const failures: string[] = [];
@@ -154,7 +154,7 @@ async function checkNamed(
 async function checkFolders(
   folder: string,
   recursive: boolean,
-  form: ReportForm,
+  form: OutputFormat,
   terminal: Terminal,
 ): Promise<number> {
   const problem = await whyNoFolder(folder);
@@ -214,7 +214,7 @@ async function checkFolders(
 function print(
   outcome: CheckReport,
   folder: string,
-  form: ReportForm,
+  form: OutputFormat,
   { out, err }: Terminal,
 ): void {
   out(form === "json" ? jsonReport(outcome) : textReport(outcome, folder, form === "whole"));

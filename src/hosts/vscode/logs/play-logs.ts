@@ -15,7 +15,7 @@ import { bytesLookedAt, isArchive, isNamedAsLog } from "../../../sources/text/in
 import { logsSource } from "../../../sources/files/index.ts";
 import { tellsOfRaft, type LabLog, type LineForm } from "../../../sources/logs/index.ts";
 import {
-  exportFormOf,
+  detectExportFormat,
   fileNoticeText,
   logsToPlay,
   maxBytesToPlay,
@@ -116,7 +116,7 @@ async function logsAt(
   const start = open?.getText(new Range(0, 0, bytesLookedAt, 0)).slice(0, bytesLookedAt) ?? "";
   const isPlain =
     !isArchive(uri.path) &&
-    (await exportFormOf(uri.path, new TextEncoder().encode(start))) === null;
+    (await detectExportFormat(uri.path, new TextEncoder().encode(start))) === null;
   if ((open !== undefined && isPlain) || uri.scheme !== "file") {
     return logsOfEditor(uri, isFolder ? await namedLogsIn(uri) : [uri], forms);
   }

@@ -44,14 +44,14 @@ export function* withOddLogLines(
   const { deviations, corrected } = yield* correct(analysis, doubtfulIn(analysis));
   if (deviations.length === 0) return yield* condenseRest(found, view);
 
-  const left = [...corrected.problems.values()].flat().filter((each) => !isAboutForm(each));
+  const left = [...corrected.problems.values()].flat().filter((each) => !isFormatProblem(each));
   const inOriginal = (problem: Problem): Problem => ({
     ...problem,
     at: originalLocation(problem.at, deviations),
     because: problem.because.map((location) => originalLocation(location, deviations)),
   });
   const remaining = new Set(left.map(inOriginal).map(problemKey));
-  const gone = found.filter((each) => !isAboutForm(each) && !remaining.has(problemKey(each)));
+  const gone = found.filter((each) => !isFormatProblem(each) && !remaining.has(problemKey(each)));
   const causes: Problem[] = [];
   for (const deviation of deviations) {
     const consequences = gone.filter((each) => followsFrom(each, deviation, deviations, view));
@@ -59,7 +59,7 @@ export function* withOddLogLines(
     yield;
   }
   const rest = yield* condenseRest(left, corrected.view);
-  return [...causes, ...found.filter(isAboutForm), ...rest.map(inOriginal)];
+  return [...causes, ...found.filter(isFormatProblem), ...rest.map(inOriginal)];
 }
 
 interface Corrected {
@@ -108,11 +108,11 @@ function isWithinNode(problem: Problem, { file, node }: LogDocument, view: Folde
 }
 
 /** These problems do not depend on other lines, and their texts have the line numbers of the real file. */
-function isAboutForm({ rule }: Problem): boolean {
-  return rulesOfForm.includes(rule);
+function isFormatProblem({ rule }: Problem): boolean {
+  return formatRules.includes(rule);
 }
 
-const rulesOfForm: readonly Problem["rule"][] = [
+const formatRules: readonly Problem["rule"][] = [
   "malformed-line",
   "torn-line",
   "blank-last-line",

@@ -10,7 +10,13 @@ import {
   readStatement,
   type Statement,
 } from "../../logs/index.ts";
-import { type FileKind, noLines, readLines, reportFormOf, type Lines } from "../../text/index.ts";
+import {
+  detectReportFormat,
+  noLines,
+  readLines,
+  type FileKind,
+  type Lines,
+} from "../../text/index.ts";
 import { shapeOf, type LogShape } from "./log-shape.ts";
 import { LogLineReader, type StoredLogLine } from "./log-line.ts";
 import { readMembers } from "./members-file.ts";
@@ -133,11 +139,11 @@ export function* readDocument(
     case "members":
       return { kind, file, text, addresses: readMembers(text), object: readObjectFile(text) };
     case "labLog": {
-      const isReport = reportFormOf(text) !== null;
+      const isReport = detectReportFormat(text) !== null;
       const isSame =
         before?.kind === "labLog" &&
         before.forms === forms &&
-        isReport === (reportFormOf(before.lines?.text ?? "") !== null);
+        isReport === (detectReportFormat(before.lines?.text ?? "") !== null);
       const earlier = (isSame ? before.lines : null) ?? noLines<Statement | null>();
       const lines = yield* readLines(
         earlier,

@@ -6,7 +6,7 @@ import { retryRead } from "../../../platform/node/index.ts";
 import { errorName } from "../../../cluster/index.ts";
 import type { LineForm } from "../../logs/index.ts";
 import { isArchive, isNamedAsLog, isPassedOver, mayBeLog } from "../../text/index.ts";
-import { mayHoldLogs } from "./exports/export-form.ts";
+import { mayHoldLogs } from "./exports/export-format.ts";
 import { inputLimits } from "./input-limits.ts";
 import { openFlags, type LeftOut } from "./lab-files.ts";
 import { piecesOf, readPieces, smallPieceBytes } from "./lab-log-file.ts";

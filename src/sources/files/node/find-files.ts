@@ -16,16 +16,16 @@ import {
   sideBySide,
 } from "../../logs/index.ts";
 import {
-  mayBePrinted,
   bytesLookedAt,
+  detectReportFormat,
   isArchive,
   isNamedAsLog,
   isPassedOver,
-  reportFormOf,
+  mayBePrinted,
 } from "../../text/index.ts";
 import { archiveLogs } from "./archive-logs.ts";
 import { readAtOneMoment } from "./at-one-moment.ts";
-import { mayHoldLogs } from "./exports/export-form.ts";
+import { mayHoldLogs } from "./exports/export-format.ts";
 import { inputDoubtsIn, withInputDoubts } from "./input-doubts.ts";
 import { LabFolder } from "../lab-folder.ts";
 import { isMembersFile, membersFileName } from "../documents/members-file.ts";
@@ -443,7 +443,7 @@ async function readNodeFile(
   options: Search,
 ): Promise<void> {
   const start = await startOf(path).catch(() => null);
-  if (start !== null && reportFormOf(start) !== null) {
+  if (start !== null && detectReportFormat(start) !== null) {
     found.notices.push({ name: shown, notice: { kind: "report" } });
     return;
   }

@@ -28,7 +28,7 @@ export { readAtOneMoment } from "./at-one-moment.ts";
 export { FileVersions, type FileVersion } from "./file-versions.ts";
 export { zipMembers, type ArchiveMember } from "./zip-members.ts";
 export { LineBudget } from "./line-budget.ts";
-export { exportFormOf, mayHoldLogs } from "./exports/export-form.ts";
+export { detectExportFormat, mayHoldLogs } from "./exports/export-format.ts";
 export { gunzipped } from "./gunzipped.ts";
 export { logsToPlay, maxBytesToPlay } from "./logs-to-play.ts";
 export { printsBelow } from "./go-files.ts";

@@ -17,10 +17,10 @@ import {
   type LineSpan,
   type PlacedStatement,
 } from "../../logs/index.ts";
-import { bytesLookedAt, reportFormOf } from "../../text/index.ts";
+import { bytesLookedAt, detectReportFormat } from "../../text/index.ts";
 import { splitConcatenatedLog } from "../documents/concatenated-logs.ts";
 import { placedInExport, wholeExport } from "./exported-logs.ts";
-import { exportFormOf, type RowsForm } from "./exports/export-form.ts";
+import { detectExportFormat, type RowsFormat } from "./exports/export-format.ts";
 import { ExportQuery } from "./exports/export-query.ts";
 import { ExportSize } from "./exports/export-size.ts";
 import { HeldRows } from "./exports/held-rows.ts";
@@ -118,7 +118,7 @@ export async function readPieces(
   const limits = withBudget(given);
   const { start, all, close } = await peeked(pieces);
   const text = new LogDecoder().decode(start).slice(0, 4 * bytesLookedAt);
-  const form = whyNoLog(text) ?? (await exportFormOf(name, start));
+  const form = whyNoLog(text) ?? (await detectExportFormat(name, start));
   if (form?.kind === "rows") {
     const excess = preview === undefined ? null : await excessIn(preview, form, limits);
     if (excess === null) return readExport({ form, start: text, pieces: all }, name, forms, limits);
@@ -145,7 +145,7 @@ function unreadLog(file: string, forms: readonly LineForm[], notice: FileNotice)
 }
 
 function whyNoLog(start: string): FileNotice | null {
-  if (reportFormOf(start) !== null) return { kind: "report" };
+  if (detectReportFormat(start) !== null) return { kind: "report" };
   const isArchive =
     start.startsWith("PK\u0003\u0004") || /^ustar(?:\0| {2}\0)/.test(start.slice(257));
   return isArchive ? { kind: "archive", why: "unnamed" } : null;
@@ -161,7 +161,7 @@ function maxRowsOf({ budget }: Budgeted): number {
 
 async function excessIn(
   pieces: AsyncIterable<Uint8Array>,
-  form: RowsForm,
+  form: RowsFormat,
   limits: Budgeted,
 ): Promise<FileNotice | null> {
   const size = new ExportSize(form, maxRowsOf(limits));
@@ -177,7 +177,7 @@ async function excessIn(
 }
 
 interface ExportInput {
-  readonly form: RowsForm;
+  readonly form: RowsFormat;
   /** The first lines, which `pieces` has, too. */
   readonly start: string;
   readonly pieces: AsyncIterable<Uint8Array>;

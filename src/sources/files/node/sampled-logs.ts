@@ -3,8 +3,13 @@ import { join, relative } from "node:path";
 import { listFolder } from "../../../platform/node/index.ts";
 import { textOfBytes } from "../../../cluster/index.ts";
 import { LogSample, type LineForm, spanAround } from "../../logs/index.ts";
-import { isPassedOver, mayBePrinted, parseRotatedLogName, reportFormOf } from "../../text/index.ts";
-import { mayHoldLogs } from "./exports/export-form.ts";
+import {
+  detectReportFormat,
+  isPassedOver,
+  mayBePrinted,
+  parseRotatedLogName,
+} from "../../text/index.ts";
+import { mayHoldLogs } from "./exports/export-format.ts";
 import { startOf } from "./find-files.ts";
 import { isOfLab, isOtherLog } from "./lab-files.ts";
 import { piecesOf, withFile } from "./lab-log-file.ts";
@@ -81,7 +86,7 @@ export async function sampledLogs(
     const read = async (pieces: AsyncIterable<Uint8Array>) => {
       let line = 0;
       for await (const text of wholeLinesIn(pieces)) {
-        if (line === 0 && reportFormOf(text) !== null) return;
+        if (line === 0 && detectReportFormat(text) !== null) return;
         for (const each of linesIn(text)) {
           if (each !== null) sample.take(name, line, each);
           if (++line > maxLines / paths.length) {

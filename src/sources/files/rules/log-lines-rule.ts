@@ -35,7 +35,7 @@ export function checkLogLines(document: LogDocument, view: FolderView, found: Fi
     found.add(file, kinds.malformed, () => ({
       range: wholeLine(document, 0),
       fact: `None of the ${lines.lines.length} lines of this file is a log entry, so it was not compared with the other logs.`,
-      explanation: `Line 1 ${first.reason}. ${entryForm}`,
+      explanation: `Line 1 ${first.reason}. ${entryFormatHint}`,
     }));
     return;
   }
@@ -85,7 +85,7 @@ function isNoLog({ lines: { lines } }: LogDocument): boolean {
   return lines.length > 2 && lines.every(({ kind }) => kind !== "entry" && kind !== "long");
 }
 
-const entryForm = 'An entry is one line: {"term": 1, "command": {"NAME": VALUE}}.';
+const entryFormatHint = 'An entry is one line: {"term": 1, "command": {"NAME": VALUE}}.';
 
 const packedTexts = {
   fact: "This log is in MessagePack, the default format of raftos, and cannot be read as text.",
@@ -173,7 +173,7 @@ function reportBrokenLine(
     case "messagePack":
       break;
   }
-  const advice = read.kind === "blank" ? blankAdvice(isOfRaftos) : entryForm;
+  const advice = read.kind === "blank" ? blankAdvice(isOfRaftos) : entryFormatHint;
   const compared = isLast || line === lines.lines.length - 1 ? "" : notCompared;
   found.add(file, kinds.malformed, () => ({
     range,

@@ -3,12 +3,12 @@ import {
   Conventions,
   isFields,
   noCorrections,
+  type ClassifiedRequest,
   type Corrections,
   type IndexCounting,
   type ObservedCall,
   type ObservedFact,
   type ObservedHappened,
-  type RequestInForm,
 } from "../../translation/index.ts";
 import { GobDecoder } from "./gob.ts";
 import { HandlerCount, unrecordedRequest } from "./handler-count.ts";
@@ -18,7 +18,7 @@ import { numberIn, Wiring } from "./wiring.ts";
 
 interface OpenCall {
   readonly call: ObservedCall;
-  readonly read: RequestInForm;
+  readonly read: ClassifiedRequest;
   /** The life of each node when the call was sent. A node begins a new life each time it starts. */
   readonly lives: { readonly from: number; readonly to: number };
 }

@@ -4,7 +4,7 @@ import { clustersIn, type LoggedCluster } from "../runs/clusters.ts";
 import { inputDoubtsOf, lineCountsOf, type LabLog } from "../runs/document.ts";
 import { termOf, type NodeStatement } from "../runs/node-statement.ts";
 import { retoldRefusal } from "../programs/refusals.ts";
-import { commonestForm, type UnreadForm } from "../lines/unread-forms.ts";
+import { commonestForm, type UnreadForm } from "../lines/unrecognised-lines.ts";
 import type { HistoryGap } from "./gaps.ts";
 import { successionOf, type Leadership } from "./leaderships.ts";
 import { wasRemoved } from "../programs/etcd-server.ts";

@@ -1,6 +1,6 @@
 import { boundsOf, type Lines } from "../../text/index.ts";
 import { isAboutProcess, type Statement } from "./statement.ts";
-import { noteUnread, seemsToWin, type UnreadLines } from "./unread-forms.ts";
+import { noteUnread, seemsToWin, type UnreadLines } from "./unrecognised-lines.ts";
 
 /** How many lines of a log are about Raft. The tester's lines do not count. */
 export interface LineCounts {

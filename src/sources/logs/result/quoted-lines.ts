@@ -1,7 +1,7 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import type { GuessedLeaders } from "../leaders/guessed-leaders.ts";
 import { successionOf } from "../leaders/leaderships.ts";
-import { seemsToWin } from "../lines/unread-forms.ts";
+import { seemsToWin } from "../lines/unrecognised-lines.ts";
 import { withoutColours } from "../lines/unwrapped.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { lineCountsOf, lineQuote, type LabLog } from "../runs/document.ts";

@@ -1,7 +1,7 @@
 import { nodeArgumentsOf, type NodeArguments } from "./node-arguments.ts";
 import type { WireName } from "../setup/index.ts";
 import type { ProgramParameters } from "./parameters.ts";
-import { sharedFormOf } from "./shared-form.ts";
+import { inferCommonTemplate } from "./common-template.ts";
 
 /**
  * The examples to follow: those that start a cluster, one for each node in their order, or else the best one
@@ -21,7 +21,7 @@ export function exampleClusterOf(
   const clusters = groups
     .filter((group) => group.length >= 3)
     .map((group) => group.toSorted(byPortOrId))
-    .filter((group) => isNamed(group[0]) || sharedFormOf(group.map(wordsOf)) !== undefined)
+    .filter((group) => isNamed(group[0]) || inferCommonTemplate(group.map(wordsOf)) !== undefined)
     .map((group) => group.map(({ example }) => example));
   const worth = ([first]: readonly ProgramParameters[]) =>
     (first?.wordCount ?? 0) + (first?.hasValues === true ? 100 : 0);

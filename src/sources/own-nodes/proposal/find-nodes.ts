@@ -9,7 +9,7 @@ import { ownPortsIn } from "./own-scripts.ts";
 import { parametersOf } from "./parameters.ts";
 import type { ProgramStart } from "./program-start.ts";
 import type { ProjectFile } from "./project-files.ts";
-import { sharedFormOf } from "./shared-form.ts";
+import { inferCommonTemplate } from "./common-template.ts";
 
 export interface NodesGuess extends FoundNodes {
   /** What the first node is told. */
@@ -48,7 +48,7 @@ export function findNodes(
     (_, node) =>
       commandLineOf([...(starts[node] ?? starts[0]).words, ...(shown[node] ?? told).words]),
   );
-  const shared = sharedFormOf(lines);
+  const shared = inferCommonTemplate(lines);
   const lacksExamples = shared === undefined && lines.length < count;
   const commands = shared === undefined ? lines.slice(0, lacksExamples ? 1 : count) : [shared];
   const usesId = JSON.stringify([commands, told.environment, told.input]).includes("{id}");

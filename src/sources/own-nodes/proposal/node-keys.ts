@@ -1,4 +1,4 @@
-import { sharedFormOf } from "./shared-form.ts";
+import { inferCommonTemplate } from "./common-template.ts";
 
 /** A key of the file, its value, and the comment above it. */
 export type ProposedKey = readonly [name: string, value: unknown, comment?: string | undefined];
@@ -24,7 +24,7 @@ export function nodeKeysOf(
   const [first = 0] = fixed?.ports ?? [];
   const isRow = fixed?.ports.every((port, index) => port === first + index) ?? true;
   const reason = fixed && `The nodes seem to listen on these ports: see ${fixed.path}.`;
-  const id = ids && (ids.length > 1 ? sharedFormOf(ids) : idFormOf(ids[0]));
+  const id = ids && (ids.length > 1 ? inferCommonTemplate(ids) : idFormOf(ids[0]));
   const hasNames = ids !== undefined && id === undefined;
   const listed = Array.from({ length: count }, (_, node) => {
     const address = isRow ? undefined : `${fixed?.host}:${fixed?.ports[node]}`;

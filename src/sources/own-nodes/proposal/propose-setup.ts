@@ -8,7 +8,7 @@ import { nodeKeysOf, type ProposedKey } from "./node-keys.ts";
 import { findNodePrograms, type NodeProgram } from "./node-programs.ts";
 import { programStartOf, type KnownProject } from "./program-start.ts";
 import { readProjectFiles } from "./project-files.ts";
-import { sharedFormOf } from "./shared-form.ts";
+import { inferCommonTemplate } from "./common-template.ts";
 
 /** A guess at how a student's nodes start. None of their code was run to make it. */
 export interface SetupProposal {
@@ -88,7 +88,8 @@ async function proposalFor(
   const nodes = findNodes(program, wire, [start, ...otherStarts], known.files);
   const { told, fixed, example, commands } = nodes;
   const [command = ""] = commands;
-  const folder = sharedFormOf([start, ...otherStarts].map((each) => each.folder)) ?? start.folder;
+  const folder =
+    inferCommonTemplate([start, ...otherStarts].map((each) => each.folder)) ?? start.folder;
   const environment = { ...start.environment, ...told.environment };
   const usesFolder = JSON.stringify([command, environment]).includes("{folder}");
   const lacksAddresses = (wire === "grpc" || wire === "http") && !told.hasPeers && !fixed;

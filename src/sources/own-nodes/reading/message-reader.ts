@@ -34,7 +34,7 @@ import type { MessageReaderContext, SeenMessage } from "./seen.ts";
 import { Senders } from "./senders.ts";
 import { ShownNodes } from "./shown-nodes.ts";
 import { MessageVerdicts } from "./verdicts.ts";
-import { VoteForms } from "./vote-forms.ts";
+import { PreVoteClassifier } from "./pre-vote-classifier.ts";
 
 /** A message with its fields. Its name includes the type in its fields, if one call serves for several jobs. */
 interface Opened extends SeenMessage {
@@ -70,7 +70,7 @@ export class MessageReader {
   readonly #exchanges: Exchanges;
   readonly #nodes: ShownNodes;
   readonly #verdicts: MessageVerdicts;
-  readonly #voteForms: VoteForms;
+  readonly #voteForms: PreVoteClassifier;
   /** The requests that are heartbeats only because a winner sends them. Their replies accuse nobody. */
   readonly #unnamedBeats = new WeakSet<Call>();
   readonly #inFlight = new Map<MessageId, InFlightMessage>();
@@ -94,7 +94,7 @@ export class MessageReader {
     this.#corrections = corrections;
     this.#nodes = new ShownNodes(run);
     this.#verdicts = new MessageVerdicts(run, this.#gaps, (node) => this.#nodes.logOf(node));
-    this.#voteForms = new VoteForms(this.#verdicts, this.#guesses);
+    this.#voteForms = new PreVoteClassifier(this.#verdicts, this.#guesses);
     const tell = this.#verdicts.take.bind(this.#verdicts);
     this.#exchanges = new Exchanges(this.#pairs, run.nodes.length, tell);
     this.#requests = new Requests(corrections, this.#gaps, (leader) => {

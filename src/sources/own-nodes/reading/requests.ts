@@ -2,7 +2,7 @@ import { unreachable, type Entry, type LogIndex, type Term } from "../../../raft
 import type { NodeNumber, Request } from "../../../rules/observed/index.ts";
 import type { Corrections } from "../../translation/index.ts";
 import { CommitCounting } from "./commit-counting.ts";
-import { EntryForms, type MessageEntry } from "./entry-forms.ts";
+import { EntryParser, type MessageEntry } from "./entry-parser.ts";
 import type { Gaps, LostEntries } from "./gaps.ts";
 import type { MessageFields } from "./message-fields.ts";
 import type { RequestKind } from "./message-kind.ts";
@@ -21,7 +21,7 @@ export const indexLimit = 100_000;
 /** Turns one program's requests into those of the paper. It learns how the program counts its entries. */
 export class Requests {
   readonly #gaps: Gaps;
-  readonly #forms: EntryForms;
+  readonly #forms: EntryParser;
   readonly #commits = new CommitCounting();
   readonly #majorityHolds: (leader: NodeNumber) => LogIndex;
   readonly #sent = new SentEntries();
@@ -44,7 +44,7 @@ export class Requests {
     majorityHolds: (leader: NodeNumber) => LogIndex,
   ) {
     this.#gaps = gaps;
-    this.#forms = new EntryForms(entry);
+    this.#forms = new EntryParser(entry);
     this.#majorityHolds = majorityHolds;
     if (firstIndex !== undefined) this.#shift = 1 - firstIndex;
   }

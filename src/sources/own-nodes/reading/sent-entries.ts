@@ -1,6 +1,6 @@
 import type { Entry, LogIndex, Term } from "../../../raft/index.ts";
 import type { NodeNumber } from "../../../rules/observed/index.ts";
-import type { MessageEntry } from "./entry-forms.ts";
+import type { MessageEntry } from "./entry-parser.ts";
 
 /** A leader in its term. */
 export interface SenderInTerm {

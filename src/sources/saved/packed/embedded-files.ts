@@ -1,5 +1,5 @@
 import { textOfBytes, textOfUserFile } from "../../../cluster/index.ts";
-import { pageInMhtml, reportFormOf } from "../../text/index.ts";
+import { detectReportFormat, pageInMhtml } from "../../text/index.ts";
 import { partNamed } from "../cluster-history/history-files.ts";
 import { CannotUnpack, unpackBytes, type PackedBytes } from "./unpack.ts";
 
@@ -59,7 +59,9 @@ export function lineEndsIn(text: Uint8Array): number {
 
 /** The HTML of a report, also if a browser has saved it as one file, or an editor in another encoding. */
 export function htmlOfReport(page: Uint8Array): string {
-  return textOfUserFile(reportFormOf(page) === "mhtml" ? pageInMhtml(textOfBytes(page)) : page);
+  return textOfUserFile(
+    detectReportFormat(page) === "mhtml" ? pageInMhtml(textOfBytes(page)) : page,
+  );
 }
 
 const version = 1;

@@ -1,4 +1,4 @@
-import { bytesLookedAt, reportFormOf } from "../../text/index.ts";
+import { bytesLookedAt, detectReportFormat } from "../../text/index.ts";
 import {
   openRunIn,
   readSavedRun,
@@ -26,7 +26,7 @@ import { CannotUnpack } from "./unpack.ts";
  */
 export async function openRunFile(file: RunFile, given: OpenRunOptions = {}): Promise<OpenedRun> {
   const options = { name: file.name, ...given };
-  const isReport = reportFormOf(await firstBytes(file, bytesLookedAt)) !== null;
+  const isReport = detectReportFormat(await firstBytes(file, bytesLookedAt)) !== null;
   if (!isReport && !isNamedAsPage(file.name)) return await readSavedRun(file, options);
   if (file.size > carryLimits.fileBytes) return refused("foreign", reportTooLarge);
   const page = await firstBytes(file, file.size);
@@ -49,7 +49,7 @@ export interface ReportedRun extends EmbeddedFile {
 
 /** The saved runs that a lab report carries; empty for any other file. `openRunFile` opens the first of them. */
 export async function runsOfReport(file: RunFile): Promise<readonly ReportedRun[]> {
-  const isReport = reportFormOf(await firstBytes(file, bytesLookedAt)) !== null;
+  const isReport = detectReportFormat(await firstBytes(file, bytesLookedAt)) !== null;
   if (!isReport || file.size > carryLimits.fileBytes) return [];
   const runs = embeddedFiles(await firstBytes(file, file.size)).filter(isEmbeddedRun);
   return runs.map((run) => ({ ...run, partId: partNamed(run.name) }));
@@ -71,7 +71,9 @@ export function isNamedAsPage(name: string): boolean {
 export async function mayHoldRun(file: RunFile): Promise<boolean> {
   if (file.name.endsWith(".rafttrace") || isNamedAsPage(file.name)) return true;
   const start = await firstBytes(file, bytesLookedAt);
-  return reportFormOf(start) !== null || new TextDecoder().decode(start).startsWith('{"rafttrace"');
+  return (
+    detectReportFormat(start) !== null || new TextDecoder().decode(start).startsWith('{"rafttrace"')
+  );
 }
 
 export async function firstBytes({ size, read }: RunFile, maxBytes: number): Promise<Uint8Array> {

@@ -1,5 +1,5 @@
 import { carryLimits, lineEndsIn } from "../../../sources/saved/index.ts";
-import type { ReportForm } from "../../../sources/text/index.ts";
+import type { SavedReportFormat } from "../../../sources/text/index.ts";
 
 /** A file of a submission that has not been read yet. */
 export interface HeldFile {
@@ -13,7 +13,7 @@ export interface HeldFile {
   /** Reads the first bytes, which count for no limit. Missing for a file inside a report. It may reject. */
   readonly readStart?: () => Promise<Uint8Array | null>;
   /** Only for a file that begins as a lab report, whatever its name is. */
-  readonly reportForm?: ReportForm;
+  readonly reportForm?: SavedReportFormat;
 }
 
 /** Why a submission or one of its files cannot be read, as a sentence for the teacher. */

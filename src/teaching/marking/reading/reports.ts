@@ -1,5 +1,5 @@
 import { CannotUnpack, embeddedFiles } from "../../../sources/saved/index.ts";
-import { reportFormOf, type ReportForm } from "../../../sources/text/index.ts";
+import { detectReportFormat, type SavedReportFormat } from "../../../sources/text/index.ts";
 import { isPage, isReportBackup } from "../file-types.ts";
 import { limits, pathIn, UnreadableSubmission, type Budget, type HeldFile } from "./held-file.ts";
 
@@ -12,11 +12,11 @@ export async function withReportForms(files: readonly HeldFile[]): Promise<HeldF
     .filter(({ path }) => !isReportBackup(path))
     .toSorted((one, other) => other.bytes - one.bytes)
     .slice(0, maxScanned);
-  const forms = new Map<HeldFile, ReportForm | null>();
+  const forms = new Map<HeldFile, SavedReportFormat | null>();
   for (const file of largest) {
     // If the file matters, reading it whole fails too, and says why.
     const start = await file.readStart?.().catch(() => null);
-    forms.set(file, start ? reportFormOf(start) : null);
+    forms.set(file, start ? detectReportFormat(start) : null);
   }
   return files.map((file) => {
     const reportForm = forms.get(file);

@@ -8,7 +8,7 @@ import {
   isReportAt,
   reportTooLarge,
 } from "../../../sources/saved/index.ts";
-import { reportFormOf } from "../../../sources/text/index.ts";
+import { detectReportFormat } from "../../../sources/text/index.ts";
 import { loadDrawing, type PictureRequest } from "../../../views/pictures/index.ts";
 import { createTranslator, type Strings, type Translate } from "../../../views/wording/index.ts";
 import { pathExists, writeAtomically } from "../../../platform/node/index.ts";
@@ -141,7 +141,7 @@ async function pageAt(source: string): Promise<string | Unreadable | null> {
     const reason =
       (await stat(source)).size > carryLimits.fileBytes
         ? reportTooLarge
-        : reportFormOf(bytes) === null
+        : detectReportFormat(bytes) === null
           ? "It is not a report that Raft Lab has written."
           : "It has only the text of a report. Use the .html file that Raft Lab wrote.";
     return { kind: "unreadable", reason };

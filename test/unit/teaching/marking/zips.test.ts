@@ -7,7 +7,7 @@ import { defaultTask, markSubmission, readFileIn } from "../../../../src/teachin
 import { Budget, limits } from "../../../../src/teaching/marking/reading/held-file.ts";
 import { openZip } from "../../../../src/teaching/marking/reading/zip-files.ts";
 import { pathInArchive } from "../../../../src/sources/files/node/archive-names.ts";
-import { zipOf, type Zipped, type ZipForm } from "../../../support/zip-of.ts";
+import { zipOf, type ZipOptions, type Zipped } from "../../../support/zip-of.ts";
 import { longTest } from "../../../support/long-test.ts";
 
 const entry = '{"term": 1, "command": {"x": 1}}\n';
@@ -19,7 +19,7 @@ async function folder(t: TestContext): Promise<string> {
 }
 
 /** The problem that is reported for a submission that is this zip. */
-async function problemOf(t: TestContext, files: readonly Zipped[], form?: ZipForm) {
+async function problemOf(t: TestContext, files: readonly Zipped[], form?: ZipOptions) {
   const path = join(await folder(t), "lab.zip");
   await writeFile(path, zipOf(files, form));
   return (await markSubmission(path, defaultTask)).problem;

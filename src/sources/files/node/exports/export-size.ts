@@ -1,6 +1,6 @@
 import { inputLimits } from "../input-limits.ts";
 import type { FileNotice } from "../notice.ts";
-import type { RowsForm } from "./export-form.ts";
+import type { RowsFormat } from "./export-format.ts";
 
 /** Counts the bytes and lines of an export. That is many times faster than parsing it. */
 export class ExportSize {
@@ -8,7 +8,7 @@ export class ExportSize {
   #bytes = 0;
   #lines = 0;
 
-  constructor({ hasFreeLayout = false }: RowsForm, maxRows: number) {
+  constructor({ hasFreeLayout = false }: RowsFormat, maxRows: number) {
     this.#maxLines = hasFreeLayout ? Infinity : maxRows;
   }
 

@@ -27,7 +27,7 @@ import {
 } from "./client-request.ts";
 import type { RelayPorts } from "./relay-ports.ts";
 import type { ListeningPort } from "./listening-ports.ts";
-import { formOf, saysPending } from "./reply-forms.ts";
+import { normalizeReply, saysPending } from "./reply-forms.ts";
 import type { ValueWatch } from "./value-watch.ts";
 
 const rememberedWrites = 50_000;
@@ -106,7 +106,7 @@ export class CallsClient implements WireClient {
     const leader = this.#leaderIn(response, node);
     const reply = formatResponseWithStatus(response);
     const { found } = this.learning;
-    const form = found && formOf(response, { key, value }, this.#callees.ids);
+    const form = found && normalizeReply(response, { key, value }, this.#callees.ids);
     const isKnownRefusal = form !== undefined && form === found?.refusal;
     const isSentAway =
       isKnownRefusal || (success !== true && (saysNotLeader(response) || leader !== undefined));

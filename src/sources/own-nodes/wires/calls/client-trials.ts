@@ -9,7 +9,7 @@ import {
 } from "./client-response.ts";
 import type { ClientCall } from "./client-calls.ts";
 import type { ClientResult, KeyAndValue } from "./client-request.ts";
-import { findValueLocation, formOf, saysPending } from "./reply-forms.ts";
+import { findValueLocation, normalizeReply, saysPending } from "./reply-forms.ts";
 import type { ValueSpread, ValueWatch } from "./value-watch.ts";
 
 /** The manual states the first two. */
@@ -243,7 +243,7 @@ export class ClientTrials {
     // A call that ignores its key returns the value here, too.
     if (response !== undefined && findValueLocation(response, newer.keyAndValue) !== undefined)
       return undefined;
-    return { call, absent: response && formOf(response, keyAndValue, this.#world.ids) };
+    return { call, absent: response && normalizeReply(response, keyAndValue, this.#world.ids) };
   }
 
   #receiptOf(writes: readonly TrialWrite[], aside: TrialWrite | undefined): Receipt | undefined {
@@ -260,7 +260,7 @@ export class ClientTrials {
   }
 
   #formOf({ response, keyAndValue }: TrialWrite): string | undefined {
-    return response && formOf(response, keyAndValue, this.#world.ids);
+    return response && normalizeReply(response, keyAndValue, this.#world.ids);
   }
 
   async #write(call: ClientCall, key: string, leader: number, node = leader): Promise<TrialWrite> {

@@ -9,7 +9,11 @@ const codeField = /^$|code|status|result|err|succe|^ok$|^ret$/i;
  * A reply without what differs from call to call: the key, the value, the ids of nodes, and words with digits.
  * Two replies with the same form say the same.
  */
-export function formOf(response: WireResponse, words: KeyAndValue, ids: readonly string[]): string {
+export function normalizeReply(
+  response: WireResponse,
+  words: KeyAndValue,
+  ids: readonly string[],
+): string {
   const varying = new Set([words.key, words.value, ...ids]);
   const parts = leavesOf(response.values).map(([path, leaf]) => {
     const text = String(leaf);

@@ -1,7 +1,7 @@
 import { encodingOf } from "../../cluster/index.ts";
 
 /** How a lab report was saved. `mhtml` is what a browser writes when it saves a page as one file. */
-export type ReportForm = "html" | "mhtml" | "markdown" | "text";
+export type SavedReportFormat = "html" | "mhtml" | "markdown" | "text";
 
 /** How many bytes at the start of a file tell what it is. */
 export const bytesLookedAt = 4096;
@@ -10,7 +10,7 @@ export const bytesLookedAt = 4096;
  * Recognises a lab report by its start, because students rename what they hand in; null for any other file. A
  * report quotes node output, so it would otherwise pass for a log.
  */
-export function reportFormOf(content: Uint8Array | string): ReportForm | null {
+export function detectReportFormat(content: Uint8Array | string): SavedReportFormat | null {
   const start = startText(content);
   if (start.includes("multipart/related")) {
     return hasAny(unquoted(start), pageSigns) ? "mhtml" : null;

@@ -2,7 +2,7 @@
  * One text for all nodes, from the text of each: `node1.py`, `node2.py` and `node3.py` give `node{number}.py`.
  * Undefined if they differ in more than the digit of their node.
  */
-export function sharedFormOf(texts: readonly string[]): string | undefined {
+export function inferCommonTemplate(texts: readonly string[]): string | undefined {
   const [first = "", second = first] = texts;
   const letters = first.split("");
   const formWith = (digit: string) =>

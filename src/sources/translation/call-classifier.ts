@@ -89,7 +89,7 @@ function tagIn(values: Fields): string {
  * Finds out which message of the paper a call is. Where its names leave a doubt, the run decides: only a leader
  * sends AppendEntries and snapshots, and the election that a winner has held last is the real one.
  */
-export class CallForms {
+export class CallClassifier {
   readonly #forms = new Map<string, CallForm>();
   readonly #onChange: (form: CallForm) => void;
   /** For each node: the forms with which it has asked for votes, in the order of their first use. */

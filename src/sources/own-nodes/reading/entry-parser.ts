@@ -22,7 +22,7 @@ const roleOf = byName((name) => ({
 }));
 
 /** Reads one program's entries: objects, bare lists, or texts such as `SET x 1 3`. */
-export class EntryForms {
+export class EntryParser {
   readonly #names: Corrections["entry"];
   /** The positions of a list or a text that may hold the term; -1 is the last one. */
   #positions: readonly number[] = [-1, 0, 1];

@@ -15,12 +15,12 @@ import { lineRowsReaderFor } from "./line-rows.ts";
 import { rowContentOf } from "./row-content.ts";
 import { readTableRows, type TableLayout } from "./table-rows.ts";
 
-export type ExportForm =
-  | RowsForm
+export type ExportFormat =
+  | RowsFormat
   /** The reason why the export cannot be read. */
   | Extract<FileNotice, { readonly kind: "unknownColumns" | "export" }>;
 
-export interface RowsForm {
+export interface RowsFormat {
   readonly kind: "rows";
   readonly read: ReadRows;
   /** True if the number of lines says nothing about the number of rows, as in a JSON list. */
@@ -34,16 +34,19 @@ const awsTextRow = /^(?:EVENTS\s{1,8}\d{13}|RESULTS\s{1,8}@)/;
 const linesLookedAt = 40;
 
 /** Parses the first bytes of a file, and says how its rows are read. Null if it is no export from a store of logs. */
-export async function exportFormOf(name: string, start: Uint8Array): Promise<ExportForm | null> {
+export async function detectExportFormat(
+  name: string,
+  start: Uint8Array,
+): Promise<ExportFormat | null> {
   const sample = new LogDecoder().decodeText(start.subarray(0, 4 * bytesLookedAt));
   const lines = sample.split("\n");
   // JSON that was copied from a ticket may have a comment or a fence above it.
   const titleLines = lines.findIndex((line) => !/^(?:$|\/\/|#|```)/.test(line.trim()));
-  if (/^[[{]/.test(lines[titleLines]?.trim() ?? "")) return formOfJson(sample, titleLines);
+  if (/^[[{]/.test(lines[titleLines]?.trim() ?? "")) return formatOfJson(sample, titleLines);
   if (lines.some((line) => awsTextRow.test(line))) return { kind: "export", why: "awsText" };
   // The last line may be cut.
   if (lines.length > 1) lines.pop();
-  const table = await formOfTable(name, lines);
+  const table = await formatOfTable(name, lines);
   if (table?.kind === "rows") return table;
   const read = lineRowsReaderFor(name, lines.slice(0, linesLookedAt));
   return read === null ? table : { kind: "rows", read };
@@ -53,11 +56,11 @@ export async function exportFormOf(name: string, start: Uint8Array): Promise<Exp
 export async function mayHoldLogs(name: string, start: Uint8Array): Promise<boolean> {
   return (
     beginsAsLog(name, start) ||
-    (/\.json$/i.test(name) && (await exportFormOf(name, start)) !== null)
+    (/\.json$/i.test(name) && (await detectExportFormat(name, start)) !== null)
   );
 }
 
-async function formOfJson(sample: string, titleLines: number): Promise<ExportForm | null> {
+async function formatOfJson(sample: string, titleLines: number): Promise<ExportFormat | null> {
   const rows: ExportRow[] = [];
   const read: ReadRows = (pieces, take, onResponse) =>
     readJsonRows(titleLines, pieces, take, onResponse);
@@ -70,9 +73,9 @@ async function formOfJson(sample: string, titleLines: number): Promise<ExportFor
   return rows.some(({ isAlone }) => isAlone === true) ? null : unknownColumnsIn(rows);
 }
 
-async function formOfTable(name: string, lines: readonly string[]): Promise<ExportForm | null> {
+async function formatOfTable(name: string, lines: readonly string[]): Promise<ExportFormat | null> {
   const isNamedAsTable = /\.[ct]sv(?:\.gz)?$/i.test(name);
-  let unknown: ExportForm | null = null;
+  let unknown: ExportFormat | null = null;
   for (const layout of possibleLayouts(lines, isNamedAsTable)) {
     const read: ReadRows = (pieces, take) => readTableRows(layout, pieces, take);
     const rows: ExportRow[] = [];
@@ -167,7 +170,7 @@ function isOfStore({ fields, isAlone = false }: ExportRow): boolean {
   return isOfGrafana || isOfInsights || hasNothingElse;
 }
 
-function unknownColumnsIn(rows: readonly ExportRow[]): ExportForm | null {
+function unknownColumnsIn(rows: readonly ExportRow[]): ExportFormat | null {
   if (!mostly(rows, ({ fields }) => holdsWholeLine(fields))) return null;
   return { kind: "unknownColumns", names: Object.keys(rows[0]?.fields ?? {}) };
 }

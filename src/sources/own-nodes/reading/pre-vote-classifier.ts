@@ -10,7 +10,7 @@ import type { SeenMessage } from "./seen.ts";
 import type { MessageVerdicts } from "./verdicts.ts";
 
 /** The requests for votes that have one name, and the same flags with the same values. */
-export interface VoteForm {
+export interface VoteRequestVariant {
   readonly key: string;
   readonly name: string;
   kind: "RequestVote" | "PreVote";
@@ -38,12 +38,12 @@ const maxKeyLength = 200;
  * form. We notice this when a voter says yes twice, and enters the term only the second time. That form stays a
  * guess, so the findings that need it are hints.
  */
-export class VoteForms {
+export class PreVoteClassifier {
   readonly #verdicts: MessageVerdicts;
   readonly #guesses: Guesses;
-  readonly #forms = new Map<string, VoteForm>();
+  readonly #forms = new Map<string, VoteRequestVariant>();
   /** For each node: the forms that it has used since it last won, each with its newest term, oldest first. */
-  readonly #used = new Map<NodeNumber, Map<VoteForm, Term>>();
+  readonly #used = new Map<NodeNumber, Map<VoteRequestVariant, Term>>();
 
   constructor(verdicts: MessageVerdicts, guesses: Guesses) {
     this.#verdicts = verdicts;
@@ -55,7 +55,7 @@ export class VoteForms {
     { name, values }: SeenMessage,
     { payload, texts }: MessageFields,
     isCorrected: boolean,
-  ): VoteForm {
+  ): VoteRequestVariant {
     const flags = Object.keys(payload).filter((field) => typeof payload[field] === "boolean");
     // One call may serve for all messages, with the type in a field or in the name of a part.
     const type = texts.get("type") ?? "";
@@ -81,15 +81,23 @@ export class VoteForms {
     );
     const kind = isGuess && hasReal ? "PreVote" : "RequestVote";
     const basis = isCorrected ? "sure" : isGuess ? "none" : "name";
-    const form: VoteForm = { key, name, kind, isGuess, basis, unbound: new Map(), held: [] };
+    const form: VoteRequestVariant = {
+      key,
+      name,
+      kind,
+      isGuess,
+      basis,
+      unbound: new Map(),
+      held: [],
+    };
     this.#forms.set(key, form);
     if (isGuess) this.#verdicts.hold(assumptionOf(form, false));
     return form;
   }
 
-  ask(form: VoteForm, from: NodeNumber, read: ReadRequest): void {
+  ask(form: VoteRequestVariant, from: NodeNumber, read: ReadRequest): void {
     if (form.isGuess && this.#verdicts.isHolding) form.held.push(read);
-    const used = this.#used.get(from) ?? new Map<VoteForm, Term>();
+    const used = this.#used.get(from) ?? new Map<VoteRequestVariant, Term>();
     const { term } = read.request;
     // A slow link may still send a trial when the real election of that term has begun.
     if (term > (used.get(form) ?? Infinity)) used.delete(form);
@@ -139,7 +147,7 @@ export class VoteForms {
 }
 
 function assumptionOf(
-  { key, name, kind, isGuess, basis }: VoteForm,
+  { key, name, kind, isGuess, basis }: VoteRequestVariant,
   isRevised: boolean,
 ): TranslationFact {
   const text = `${key} asks for a ${kind === "PreVote" ? "pre-vote, which is not binding" : "real vote, and not for a pre-vote"}.`;

@@ -26,15 +26,15 @@ export function configurationsAtStart(
  * node that started with this log. Searching a log of a million entries each time would block the extension
  * host.
  */
-const found = new WeakMap<Log, { readonly index: LogIndex; readonly placed: Placed }>();
+const cache = new WeakMap<Log, { readonly index: LogIndex; readonly placed: Placed }>();
 
 type Placed = readonly PlacedConfiguration[];
 
 function configurationsAfter(index: LogIndex, log: Log): Placed {
-  const known = found.get(log);
+  const known = cache.get(log);
   if (known?.index === index) return known.placed;
   const placed = configurationsIn(index + 1, slice(log, index + 1));
-  found.set(log, { index, placed });
+  cache.set(log, { index, placed });
   return placed;
 }
 

@@ -126,7 +126,7 @@ export class Run<Result = unknown> {
   #newWatch(): Watch {
     const from = this.#history.moment(this.#history.count);
     const recorded = this.#bringsFindings ? null : this.#description.recorded;
-    return new Watch((finding) => this.#found(finding), from, recorded);
+    return new Watch((finding) => this.#reportFinding(finding), from, recorded);
   }
 
   /** Leaves out events that are named by number and no longer kept. */
@@ -135,10 +135,10 @@ export class Run<Result = unknown> {
       typeof reference === "number" ? this.#history.eventBefore(reference + 1) : reference;
     const at = eventAt(finding.at);
     const because = finding.because.flatMap((reference) => eventAt(reference) ?? []);
-    if (at !== undefined) this.#found({ ...finding, at, because });
+    if (at !== undefined) this.#reportFinding({ ...finding, at, because });
   }
 
-  #found(finding: Finding): void {
+  #reportFinding(finding: Finding): void {
     this.#history.note(finding);
     this.#listener.onFinding?.(finding);
   }

@@ -12,12 +12,14 @@ export async function search(
   signal: AbortSignal,
 ): Promise<number | "cancelled" | undefined> {
   const awaited = new Awaited(condition, history.moment(seq));
-  const found = new Set(history.findings.map(({ at }) => at.seq));
+  const findingSeqs = new Set(history.findings.map(({ at }) => at.seq));
   const pace = new Pace();
   // The run may go on during a rest, so the next slice begins where this one has really ended.
   for (let from = seq; from < history.count;) {
     const to = Math.min(from + sliceLength, history.count);
-    const event = history.events(from, to).find((each) => awaited.take(each, found.has(each.seq)));
+    const event = history
+      .events(from, to)
+      .find((each) => awaited.take(each, findingSeqs.has(each.seq)));
     if (event !== undefined) return event.seq + 1;
     from = to;
     if (from < history.count) await pace.rest();

@@ -31,7 +31,7 @@ export interface Happened<What> {
 export class Lab {
   readonly #changed = new Emitter<void>();
   readonly #happened = new Emitter<Happened<TraceEvent>>();
-  readonly #found = new Emitter<Happened<Finding>>();
+  readonly #findingEmitter = new Emitter<Happened<Finding>>();
   readonly #closing = new AbortController();
   /** The state of the cluster that the user started, also while a simulated one is in front. */
   #started: LabState = { kind: "idle" };
@@ -46,7 +46,7 @@ export class Lab {
   readonly onDidChange = this.#changed.event;
   /** Fires for every event of every cluster, in order. */
   readonly onDidHappen = this.#happened.event;
-  readonly onDidFind = this.#found.event;
+  readonly onDidFind = this.#findingEmitter.event;
 
   /** The state of the cluster in front. */
   get state(): LabState {
@@ -109,7 +109,7 @@ export class Lab {
   follow(running: RunningCluster): void {
     running.start({
       onEvent: (what) => this.#happened.fire({ running, what }),
-      onFinding: (what) => this.#found.fire({ running, what }),
+      onFinding: (what) => this.#findingEmitter.fire({ running, what }),
     });
   }
 
@@ -178,7 +178,7 @@ export class Lab {
   }
 
   dispose(): void {
-    for (const emitter of [this.#changed, this.#happened, this.#found]) emitter.dispose();
+    for (const emitter of [this.#changed, this.#happened, this.#findingEmitter]) emitter.dispose();
   }
 
   async #open({ open, signal }: StartOptions): Promise<RunningCluster> {

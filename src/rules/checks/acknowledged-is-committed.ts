@@ -23,7 +23,7 @@ export const acknowledgedIsCommitted: Check = {
         for (const { id, command } of event.requests) requests?.set(id, { command, event });
       },
       unanswered: (event) => void open.get(event.node)?.delete(event.action),
-      answered(event, found) {
+      answered(event, report) {
         const { node, action, answer } = event;
         const request = open.get(node)?.get(action);
         open.get(node)?.delete(action);
@@ -37,7 +37,7 @@ export const acknowledgedIsCommitted: Check = {
         if (entry === undefined) {
           const last = lastIndex(seen.committed);
           const commit = seen.commitOf(last);
-          found({
+          report({
             about: index,
             text: `${node} told a client that entry ${index} is committed, but the cluster has committed only up to ${last}.`,
             because: commit === undefined ? requestEvents : [...requestEvents, commit.event],
@@ -45,7 +45,7 @@ export const acknowledgedIsCommitted: Check = {
         } else if (answer.kind === "committed" && !isThat(entry, answer.term, request)) {
           const commit = seen.commitOf(index);
           const what = request === undefined ? "a command" : quotedCommand(request.command);
-          found({
+          report({
             about: index,
             text: `${node} told a client that ${what} is committed at index ${index} in term ${answer.term}, but the entry committed there is ${quotedEntry(entry)}.`,
             because: commit === undefined ? requestEvents : [...requestEvents, commit.event],

@@ -9,10 +9,10 @@ export const appliedInOrder: Check = {
   needs: ["started", "applied", "restored"],
   watch(seen) {
     return {
-      applied({ node, first }, found) {
+      applied({ node, first }, report) {
         const { before } = seen;
         if (before === undefined || first === before.lastApplied + 1) return;
-        found({
+        report({
           about: node,
           text: `${node} applied entry ${first} right after entry ${before.lastApplied}.`,
           because: [before.appliedSince],

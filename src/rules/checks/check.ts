@@ -29,8 +29,8 @@ export const logKinds = ["started", "appended", "truncated", "compacted"] as con
 export type Handlers = { readonly [K in EventKind]?: Handler<K> };
 
 export type EventKind = TraceEvent["kind"];
-type Handler<K extends EventKind> = (event: EventOf<K>, found: Found) => void;
-export type Found = (found: CheckFinding) => void;
+type Handler<K extends EventKind> = (event: EventOf<K>, found: ReportCheckFinding) => void;
+export type ReportCheckFinding = (found: CheckFinding) => void;
 
 /** What a check reports at the current event. */
 export interface CheckFinding {
@@ -206,14 +206,14 @@ function missingIn(
 
 interface Watcher {
   readonly handlers: Handlers;
-  readonly found: Found;
+  readonly found: ReportCheckFinding;
 }
 
 type Call = (event: TraceEvent) => void;
 
 interface Listener<K extends EventKind> {
   readonly handler: Handler<K>;
-  readonly found: Found;
+  readonly found: ReportCheckFinding;
 }
 
 /** The watcher's handler for events of `kind`. Empty if it does not look at them. */

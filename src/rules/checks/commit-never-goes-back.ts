@@ -6,13 +6,13 @@ export const commitNeverGoesBack: Check = {
   needs: ["started", "committed"],
   watch(seen) {
     return {
-      committed(event, found) {
+      committed(event, report) {
         const { before } = seen;
         if (before === undefined) return;
         const { node, index } = event;
         const { commitIndex, commitSince } = before;
         if (index >= commitIndex) return;
-        found({
+        report({
           about: node,
           text: `${node} lowered its commitIndex from ${commitIndex} to ${index}.`,
           because: [commitSince],

@@ -12,7 +12,7 @@ export const commitsAgree: Check = {
   needs: [...logKinds, "committed"],
   watch(seen) {
     return {
-      committed({ node, index }, found) {
+      committed({ node, index }, report) {
         const { now, committed, newEntries } = seen;
         if (now === undefined) return;
         // The entries after this index are new to the cluster. They were taken from this node's log, so they
@@ -23,7 +23,7 @@ export const commitsAgree: Check = {
         const [ours, theirs] = [entryAt(now.log, first), entryAt(committed, first)];
         const commit = seen.commitOf(first);
         if (ours === undefined || theirs === undefined || commit === undefined) return;
-        found({
+        report({
           about: first,
           text: `${node} committed ${quotedEntry(ours)} at index ${first}, where ${commit.node} committed ${quotedEntry(theirs)}.`,
           because: [commit.event],

@@ -16,7 +16,7 @@ export const committedStays: Check = {
   needsBeginning: true,
   watch(seen) {
     return {
-      truncated(event, found) {
+      truncated(event, report) {
         const { before } = seen;
         const { node, from } = event;
         if (before === undefined) return;
@@ -25,20 +25,20 @@ export const committedStays: Check = {
           from <= before.commitIndex || before.currentTerm >= (seen.commits[0]?.term ?? 0);
         if (from <= seen.forgotten && from <= before.log.start && isSure) {
           const text = `${node} removed entry ${from}, which was committed long ago.`;
-          found({ about: `${node} ${from}`, text, because: [] });
+          report({ about: `${node} ${from}`, text, because: [] });
         }
         if (!holdsCommitted(before.log, from)) return;
         const commit = seen.commitOf(from);
         if (commit === undefined) return;
         if (isBetween(before.currentTerm, termAt(before.log, from), commit.term)) return;
-        found({
+        report({
           about: `${node} ${from}`,
           text: `${node} removed entry ${from}, which ${commit.node} had committed.`,
           because: [commit.event],
         });
       },
 
-      started(event, found) {
+      started(event, report) {
         const { before, now } = seen;
         if (before === undefined || now === undefined) return;
         const { node } = event;
@@ -56,7 +56,7 @@ export const committedStays: Check = {
         if (termsOfRemovals(before, lost).some((term) => isBetween(term, entryTerm, commit.term))) {
           return;
         }
-        found({
+        report({
           about: `${node} ${lost}`,
           text: `${node} restarted without entry ${lost}, which it had saved and ${commit.node} had committed.`,
           because: [before.durableSince, commit.event],

@@ -1,6 +1,6 @@
 import type { NodeId, Term } from "../../raft/index.ts";
 import type { EventOf } from "../../trace/index.ts";
-import type { Check, Found } from "./check.ts";
+import type { Check, ReportCheckFinding } from "./check.ts";
 import { Recent, termLimit } from "./recent.ts";
 
 /**
@@ -13,20 +13,20 @@ export const electionSafety: Check = {
   watch() {
     const leaders = new TermLeaders<Leading>(termLimit);
 
-    function leads(term: Term, event: Leading, found: Found): void {
+    function leads(term: Term, event: Leading, report: ReportCheckFinding): void {
       const first = leaders.rivalOf(event.node, term, event);
       if (first === undefined) return;
       const text = `${first.node} and ${event.node} both lead term ${term}.`;
-      found({ about: term, text, because: [first] });
+      report({ about: term, text, because: [first] });
     }
 
     return {
-      roleChanged(event, found) {
-        if (event.role === "leader") leads(event.term, event, found);
+      roleChanged(event, report) {
+        if (event.role === "leader") leads(event.term, event, report);
       },
-      sent(event, found) {
+      sent(event, report) {
         const { kind, term } = event.message;
-        if (kind === "AppendEntries") leads(term, event, found);
+        if (kind === "AppendEntries") leads(term, event, report);
       },
     };
   },

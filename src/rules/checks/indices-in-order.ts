@@ -1,6 +1,6 @@
 import { lastIndex } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import { logKinds, type Check, type Found } from "./check.ts";
+import { logKinds, type Check, type ReportCheckFinding } from "./check.ts";
 
 /**
  * Figure 2: a node applies only committed entries, and commits only entries that are in its log.
@@ -12,19 +12,19 @@ export const indicesInOrder: Check = {
   id: "indices-in-order",
   needs: [...logKinds, "committed", "applied", "restored"],
   watch(seen) {
-    function look(event: TraceEvent, found: Found): void {
+    function look(event: TraceEvent, report: ReportCheckFinding): void {
       const { now } = seen;
       if (now === undefined) return;
       const { id, lastApplied, appliedSince, commitIndex, commitSince, log, logSince } = now;
       if (lastApplied > commitIndex) {
-        found({
+        report({
           about: `${id} applied`,
           text: `${id} applied entry ${lastApplied}, but it has committed only up to ${commitIndex}.`,
           because: [appliedSince, commitSince].filter((since) => since !== event),
         });
       }
       if (commitIndex > lastIndex(log)) {
-        found({
+        report({
           about: `${id} committed`,
           text: `${id} committed up to ${commitIndex}, but its log ends at ${lastIndex(log)}.`,
           because: [commitSince, logSince].filter((since) => since !== event),

@@ -9,11 +9,11 @@ export const leaderAppendOnly: Check = {
   needs: [...logKinds, "termChanged", "roleChanged"],
   watch(seen) {
     return {
-      truncated(event, found) {
+      truncated(event, report) {
         const { now } = seen;
         if (now?.role !== "leader") return;
         const { currentTerm, roleSince } = now;
-        found({
+        report({
           about: `${event.node} ${currentTerm}`,
           text: `${event.node} removed its entries from index ${event.from} on while it was the leader of term ${currentTerm}.`,
           because: [roleSince],

@@ -12,14 +12,14 @@ export const leaderCommitsOwnTerm: Check = {
   needs: [...logKinds, "termChanged", "roleChanged", "committed"],
   watch(seen) {
     return {
-      committed(event, found) {
+      committed(event, report) {
         const { now } = seen;
         if (now?.role !== "leader") return;
         const { node, index } = event;
         const { currentTerm, log, roleSince } = now;
         const entry = entryAt(log, index);
         if (entry === undefined || entry.term === currentTerm) return;
-        found({
+        report({
           about: index,
           text: `${node}, the leader of term ${currentTerm}, committed up to entry ${index}, which is from term ${entry.term}.`,
           because: [roleSince],

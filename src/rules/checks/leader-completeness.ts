@@ -37,7 +37,7 @@ export const leaderCompleteness: Check = {
     const elections: Election[] = [];
 
     return {
-      roleChanged(event, found) {
+      roleChanged(event, report) {
         const { now } = seen;
         if (event.role !== "leader" || now === undefined) return;
         const { term, node } = event;
@@ -50,10 +50,10 @@ export const leaderCompleteness: Check = {
         if (owed === undefined || missing === undefined) return;
         const first = seen.commitOf(missing);
         const commit = first !== undefined && first.term < term ? first : owed;
-        found({ about: term, text: lacks(election, missing, commit), because: [commit.event] });
+        report({ about: term, text: lacks(election, missing, commit), because: [commit.event] });
       },
 
-      committed(_event, found) {
+      committed(_event, report) {
         const { newCommit: commit, now } = seen;
         if (commit === undefined || now?.role !== "leader") return;
         forgetOld();
@@ -62,7 +62,7 @@ export const leaderCompleteness: Check = {
           const missing = missingIn(election, commit);
           if (missing === undefined) continue;
           const text = lacks(election, missing, commit);
-          found({ about: election.term, text, because: [election.event] });
+          report({ about: election.term, text, because: [election.event] });
         }
       },
     };

@@ -38,7 +38,7 @@ export const leaderElectedByQuorum: Check = {
         if (message.kind !== "RequestVoteReply" || !message.voteGranted) return;
         votesFor(message.to, message.term).set(node, event);
       },
-      roleChanged(event, found) {
+      roleChanged(event, report) {
         const { now } = seen;
         if (event.role !== "leader" || now === undefined) return;
         const { id, configuration, durable } = now;
@@ -49,7 +49,7 @@ export const leaderElectedByQuorum: Check = {
           member === id ? !own : seen.nodes.has(member) && !given.has(member),
         );
         if (isQuorum(configuration, (member) => !silent.includes(member))) return;
-        found({
+        report({
           about: `${id} ${event.term}`,
           text: `${id} became the leader of term ${event.term} without the votes of ${silent.join(", ")}.`,
           because: [now.termSince, ...given.values()],

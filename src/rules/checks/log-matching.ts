@@ -9,7 +9,7 @@ import {
 } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import { ByIndex } from "./by-index.ts";
-import { logKinds, type Check, type Found } from "./check.ts";
+import { logKinds, type Check, type ReportCheckFinding } from "./check.ts";
 import { quotedEntry } from "./entry-text.ts";
 import { firstChangedAtStart } from "./seen-node.ts";
 
@@ -38,20 +38,24 @@ export const logMatching: Check = {
   watch(seen) {
     const entriesByIndex = new ByIndex<IndexedEntry>(seen);
 
-    function look(at: Omit<IndexedEntry, "other">, index: LogIndex, found: Found): void {
+    function look(
+      at: Omit<IndexedEntry, "other">,
+      index: LogIndex,
+      report: ReportCheckFinding,
+    ): void {
       const first = entriesByIndex.get(index);
       let known = first;
       while (known !== undefined && known.entry.term !== at.entry.term) known = known.other;
       if (known === undefined) {
         entriesByIndex.set(index, { ...at, other: first });
       } else if (!sameEntry(known.entry, at.entry)) {
-        found({
+        report({
           about: index,
           text: `Entry ${index} is ${quotedEntry(known.entry)} on ${known.node}, but ${quotedEntry(at.entry)} on ${at.node}.`,
           because: [known.event],
         });
       } else if (known.previousTerm !== at.previousTerm) {
-        found({
+        report({
           about: index,
           text: `Entry ${index} of term ${at.entry.term} follows ${predecessor(known)} on ${known.node}, but ${predecessor(at)} on ${at.node}.`,
           because: [known.event],
@@ -59,7 +63,7 @@ export const logMatching: Check = {
       }
     }
 
-    function lookFrom(first: LogIndex, event: TraceEvent, found: Found): void {
+    function lookFrom(first: LogIndex, event: TraceEvent, report: ReportCheckFinding): void {
       const { now } = seen;
       if (now === undefined) return;
       const { log, id: node } = now;
@@ -67,16 +71,16 @@ export const logMatching: Check = {
       let previousTerm = termAt(log, first - 1) ?? 0;
       let index = first;
       for (const entry of entries) {
-        look({ entry, previousTerm, node, event }, index, found);
+        look({ entry, previousTerm, node, event }, index, report);
         previousTerm = entry.term;
         index++;
       }
     }
 
     return {
-      appended: (event, found) => lookFrom(event.first, event, found),
-      started: (event, found) =>
-        lookFrom(firstChangedAtStart(seen.before, event.saved.log), event, found),
+      appended: (event, report) => lookFrom(event.first, event, report),
+      started: (event, report) =>
+        lookFrom(firstChangedAtStart(seen.before, event.saved.log), event, report),
     };
   },
 };

@@ -9,9 +9,9 @@ export const noContradiction: Check = {
   needs: ["failed"],
   watch() {
     return {
-      failed({ node, failure }, found) {
+      failed({ node, failure }, report) {
         if (failure.kind !== "invariant") return;
-        found({
+        report({
           about: failure.claim,
           text: `${node} stopped because it violated an invariant: ${failure.claim}.`,
           because: [],

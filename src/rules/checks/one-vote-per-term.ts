@@ -1,7 +1,7 @@
 import { getOrInsert } from "../../platform/index.ts";
 import type { NodeId, Term } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import type { Check, Found } from "./check.ts";
+import type { Check, ReportCheckFinding } from "./check.ts";
 import { Recent, termLimit } from "./recent.ts";
 
 interface Vote {
@@ -22,7 +22,7 @@ export const oneVotePerTerm: Check = {
   watch(seen) {
     const votes = new TermVotes<Vote>(termLimit);
 
-    function gave(node: NodeId, term: Term, vote: Vote, found: Found): void {
+    function gave(node: NodeId, term: Term, vote: Vote, report: ReportCheckFinding): void {
       const first = votes.otherVoteOf(node, term, vote.candidate, vote);
       if (first === undefined) return;
       const both = `${node} voted for ${first.candidate} and for ${vote.candidate} in term ${term}`;
@@ -30,20 +30,20 @@ export const oneVotePerTerm: Check = {
       const about = `${node} ${term}`;
       if (restart !== undefined && restart.seq > first.event.seq) {
         const text = `${both}, with a restart in between: is votedFor saved before the vote is sent?`;
-        found({ about, text, because: [first.event, restart] });
+        report({ about, text, because: [first.event, restart] });
       } else {
-        found({ about, text: `${both}.`, because: [first.event] });
+        report({ about, text: `${both}.`, because: [first.event] });
       }
     }
 
     return {
-      sent(event, found) {
+      sent(event, report) {
         const { node, message } = event;
         const { term } = message;
         if (message.kind === "RequestVote") {
-          gave(node, term, { candidate: node, event }, found);
+          gave(node, term, { candidate: node, event }, report);
         } else if (message.kind === "RequestVoteReply" && message.voteGranted) {
-          gave(node, term, { candidate: message.to, event }, found);
+          gave(node, term, { candidate: message.to, event }, report);
         }
       },
     };

@@ -8,12 +8,12 @@ export const onlyCommittedIsTold: Check = {
   needs: ["started", "committed", "sent"],
   watch(seen) {
     return {
-      sent({ node, message }, found) {
+      sent({ node, message }, report) {
         if (message.kind !== "AppendEntries") return;
         const { now } = seen;
         if (now === undefined || message.leaderCommit <= now.commitIndex) return;
         const { to, term, leaderCommit } = message;
-        found({
+        report({
           about: `${node} ${term}`,
           text: `${node} told ${to} that the commit index is ${leaderCommit}, but it has committed only up to ${now.commitIndex}.`,
           because: [now.commitSince],

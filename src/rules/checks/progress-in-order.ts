@@ -1,5 +1,5 @@
 import { lastIndex, membersIn, type LogIndex, type NodeId, type Term } from "../../raft/index.ts";
-import { logKinds, type Check, type Found } from "./check.ts";
+import { logKinds, type Check, type ReportCheckFinding } from "./check.ts";
 import type { EventOf } from "../../trace/index.ts";
 
 type Sent = EventOf<"sent">;
@@ -39,14 +39,14 @@ export const progressInOrder: Check = {
     const flights: (Sent | undefined)[] = [];
     const told = new Map<NodeId, Acknowledgements>();
 
-    function acknowledges(event: Sent, index: LogIndex, found: Found): void {
+    function acknowledges(event: Sent, index: LogIndex, report: ReportCheckFinding): void {
       flights[event.id % flightLimit] = event;
       const { node, message } = event;
       const leader = seen.nodes.get(message.to);
       if (leader?.role !== "leader" || leader.currentTerm !== message.term) return;
       const last = lastIndex(leader.log);
       if (index <= last) return;
-      found({
+      report({
         about: `${node} ${message.term}`,
         text: `${node} acknowledged entry ${index} to ${leader.id}, whose log ends at ${last}.`,
         because: [leader.logSince],
@@ -54,18 +54,18 @@ export const progressInOrder: Check = {
     }
 
     return {
-      sent(event, found) {
+      sent(event, report) {
         const { node, message } = event;
         if (message.kind === "AppendEntriesReply") {
           const { outcome } = message;
-          if (outcome.success) acknowledges(event, outcome.matchIndex, found);
+          if (outcome.success) acknowledges(event, outcome.matchIndex, report);
         }
         if (message.kind !== "AppendEntries") return;
         const { term, to, prevLogIndex } = message;
         const known = told.get(node);
         const acknowledged = known?.term === term ? known.byFollower.get(to) : undefined;
         if (acknowledged === undefined || prevLogIndex >= acknowledged.index) return;
-        found({
+        report({
           about: `${node} ${term}`,
           text: `${node} sent ${to} the entries after index ${prevLogIndex}, although ${to} had already acknowledged entry ${acknowledged.index}.`,
           because: [acknowledged.event],

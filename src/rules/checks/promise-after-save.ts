@@ -24,28 +24,28 @@ export const promiseAfterSave: Check = {
   needsBeginning: true,
   watch(seen) {
     return {
-      sent(event, found) {
+      sent(event, report) {
         const { now } = seen;
         if (now === undefined) return;
         const broken = brokenPromise(seen, now, event.message);
         if (broken === undefined) return;
         const about = `${now.id} ${event.message.term}`;
-        found({ about, text: broken, because: [now.durableSince] });
+        report({ about, text: broken, because: [now.durableSince] });
       },
       // Clients see the state after an entry is applied. So this is a promise, too.
-      applied(event, found) {
+      applied(event, report) {
         const { now } = seen;
         const last = event.first + event.entries.length - 1;
         if (now === undefined || last < now.durable.log.start) return;
         if (termAt(now.durable.log, last) === event.entries.at(-1)?.term) return;
         const text = `${now.id} applied entry ${last} before the entry was saved.`;
-        found({ about: `${now.id} applied ${last}`, text, because: [now.durableSince] });
+        report({ about: `${now.id} applied ${last}`, text, because: [now.durableSince] });
       },
-      started(event, found) {
+      started(event, report) {
         const { before } = seen;
         if (before === undefined) return;
         const finding = lostInRestart(before, event.saved);
-        if (finding !== undefined) found(finding);
+        if (finding !== undefined) report(finding);
       },
     };
   },

@@ -13,7 +13,7 @@ export const quorumHoldsCommitted: Check = {
   needsBeginning: true,
   watch(seen) {
     return {
-      committed(_event, found) {
+      committed(_event, report) {
         const { now, newCommit, committed } = seen;
         if (now === undefined || newCommit === undefined) return;
         const { index } = newCommit;
@@ -26,7 +26,7 @@ export const quorumHoldsCommitted: Check = {
           .filter(({ durable }) => entryAt(durable.log, index)?.term !== term);
         // If the trace does not contain the start of a member, this member may hold the entry.
         if (isQuorum(configuration, (voter) => lacking.every(({ id }) => id !== voter))) return;
-        found({
+        report({
           about: index,
           text: `${now.id} committed entry ${index} when ${lacking.length} of ${voters.length} members had not saved it.`,
           because: lacking.map(({ durableSince }) => durableSince),

@@ -37,7 +37,7 @@ export const readsSeeWhatWasAcknowledged: Check = {
         for (const { id } of event.reads) reads.set(id, { floor: known, event });
       },
       unanswered: (event) => void open.get(event.node)?.delete(event.action),
-      answered(event, found) {
+      answered(event, report) {
         const { node, action, answer } = event;
         const read = open.get(node)?.get(action);
         open.get(node)?.delete(action);
@@ -45,7 +45,7 @@ export const readsSeeWhatWasAcknowledged: Check = {
         const { index } = answer;
         if (answer.kind === "read" && read !== undefined && index < read.floor.index) {
           const { floor } = read;
-          found({
+          report({
             about: action,
             text: `${node} answered a read as of entry ${index}, but a client had already seen entry ${floor.index} when the read began.`,
             because: floor.event === undefined ? [read.event] : [floor.event, read.event],

@@ -27,7 +27,7 @@ export const repeatedCommandCommitsOnce: Check = {
     const clients = new Recent<string, Committed>(clientLimit);
 
     return {
-      committed(event, found) {
+      committed(event, report) {
         const { newCommit, newEntries } = seen;
         if (newCommit === undefined) return;
         let index = newCommit.index - newEntries.length;
@@ -42,7 +42,7 @@ export const repeatedCommandCommitsOnce: Check = {
             clients.set(client, { sequence, index, event });
             continue;
           }
-          found({
+          report({
             about: `${client} ${sequence}`,
             text: `Command ${sequence} of client ${client} was committed at index ${index}, although its command ${known.sequence} was already committed at index ${known.index}.`,
             because: [known.event],

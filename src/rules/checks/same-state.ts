@@ -1,6 +1,6 @@
 import type { LogIndex, Snapshot } from "../../raft/index.ts";
 import type { NodeEvent } from "../../trace/index.ts";
-import type { Check, Found } from "./check.ts";
+import type { Check, ReportCheckFinding } from "./check.ts";
 import { Recent } from "./recent.ts";
 
 /**
@@ -33,12 +33,12 @@ export const sameState: Check = {
       ({ data }) => 1 + Math.floor(data.length / charactersPerSlot),
     );
 
-    function look({ index, data }: Written, event: NodeEvent, found: Found): void {
+    function look({ index, data }: Written, event: NodeEvent, report: ReportCheckFinding): void {
       const known = states.get(index);
       if (known === undefined) {
         states.set(index, { data, event });
       } else if (known.data !== data) {
-        found({
+        report({
           about: index,
           text: `After entry ${index}, the state of ${event.node} differs from the state that ${known.event.node} had.`,
           because: [known.event],
@@ -47,15 +47,15 @@ export const sameState: Check = {
     }
 
     return {
-      snapshotTaken: (event, found) => look(event, event, found),
-      saving(event, found) {
+      snapshotTaken: (event, report) => look(event, event, report),
+      saving(event, report) {
         for (const { snapshot: change } of event.changes) {
-          if (change !== undefined) look(change.snapshot, event, found);
+          if (change !== undefined) look(change.snapshot, event, report);
         }
       },
-      started(event, found) {
+      started(event, report) {
         const { snapshot } = event.saved;
-        if (snapshot !== undefined) look(snapshot, event, found);
+        if (snapshot !== undefined) look(snapshot, event, report);
       },
     };
   },

@@ -48,7 +48,7 @@ export const snapshotHoldsMembers: Check = {
         }
       },
 
-      saving({ node, changes }, found) {
+      saving({ node, changes }, report) {
         for (const { snapshot: change } of changes) {
           if (change === undefined || change.snapshot.index > known) continue;
           const { index, configuration } = change.snapshot;
@@ -56,7 +56,7 @@ export const snapshotHoldsMembers: Check = {
           if (then === undefined || sameConfiguration(then.configuration, configuration)) continue;
           if (then === placed[0] && !namesSomebody(change.snapshot)) continue;
           const commit = then.index === 0 ? undefined : seen.commitOf(then.index);
-          found({
+          report({
             about: `${node} ${index}`,
             text: `${node} has a snapshot up to entry ${index} whose configuration is not the one at that entry.`,
             because: commit === undefined ? [] : [commit.event],

@@ -10,7 +10,7 @@ export const snapshotIsCommitted: Check = {
   needs: [...logKinds, "committed", "applied", "restored"],
   watch(seen) {
     return {
-      compacted(event, found) {
+      compacted(event, report) {
         const { node, index, term } = event;
         const { committed } = seen;
         // Entries that were committed before the trace began cannot be checked.
@@ -20,17 +20,17 @@ export const snapshotIsCommitted: Check = {
           index > lastIndex(committed)
             ? `the cluster has committed only up to ${lastIndex(committed)}`
             : `the entry committed there is from term ${termAt(committed, index) ?? 0}`;
-        found({
+        report({
           about: `${node} ${index}`,
           text: `${node} has a snapshot up to entry ${index} of term ${term}, but ${what}.`,
           because: commit === undefined ? [] : [commit.event],
         });
       },
 
-      restored(event, found) {
+      restored(event, report) {
         const { before } = seen;
         if (before === undefined || event.index > before.lastApplied) return;
-        found({
+        report({
           about: event.node,
           text: `${event.node} went back from entry ${before.lastApplied} to a snapshot up to ${event.index}.`,
           because: [before.appliedSince],

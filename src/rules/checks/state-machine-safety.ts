@@ -19,7 +19,7 @@ export const stateMachineSafety: Check = {
     const applied = new ByIndex<Applied>(seen);
 
     return {
-      applied(event, found) {
+      applied(event, report) {
         const { node, first, entries } = event;
         let index: LogIndex = first;
         for (const entry of entries) {
@@ -27,7 +27,7 @@ export const stateMachineSafety: Check = {
           if (known === undefined) {
             applied.set(index, { entry, node, event });
           } else if (!sameEntry(known.entry, entry)) {
-            found({
+            report({
               about: index,
               text: `${node} applied ${quotedEntry(entry)} at index ${index}, where ${known.node} applied ${quotedEntry(known.entry)}.`,
               because: [known.event],

@@ -1,5 +1,5 @@
 import { slice, termAt, type Entry, type LogIndex } from "../../raft/index.ts";
-import { logKinds, type Check, type Found } from "./check.ts";
+import { logKinds, type Check, type ReportCheckFinding } from "./check.ts";
 import { firstChangedAtStart } from "./seen-node.ts";
 
 /**
@@ -10,7 +10,7 @@ export const termsInOrder: Check = {
   id: "terms-in-order",
   needs: [...logKinds, "termChanged"],
   watch(seen) {
-    function look(first: LogIndex, entries: readonly Entry[], found: Found): void {
+    function look(first: LogIndex, entries: readonly Entry[], report: ReportCheckFinding): void {
       const { now } = seen;
       if (now === undefined) return;
       const { id, log, currentTerm, termSince } = now;
@@ -19,13 +19,13 @@ export const termsInOrder: Check = {
       for (const { term } of entries) {
         if (term < previous) {
           const text = `${id} has entry ${index} of term ${term} after an entry of term ${previous}.`;
-          found({ about: id, text, because: [] });
+          report({ about: id, text, because: [] });
         }
         previous = term;
         index++;
       }
       if (previous <= currentTerm) return;
-      found({
+      report({
         about: `${id} ${previous}`,
         text: `${id} has entry ${index - 1} of term ${previous}, but it is in term ${currentTerm}.`,
         because: [termSince],
@@ -33,10 +33,10 @@ export const termsInOrder: Check = {
     }
 
     return {
-      appended: ({ first, entries }, found) => look(first, entries, found),
-      started({ saved: { log } }, found) {
+      appended: ({ first, entries }, report) => look(first, entries, report),
+      started({ saved: { log } }, report) {
         const first = firstChangedAtStart(seen.before, log);
-        look(first, slice(log, first), found);
+        look(first, slice(log, first), report);
       },
     };
   },

@@ -27,20 +27,20 @@ export const termsNeverGoBack: Check = {
     return {
       sent: (event) => show(event.node, event.message.term, event),
       saved: (event) => show(event.node, event.currentTerm, event),
-      started(event, found) {
+      started(event, report) {
         const { node, saved } = event;
         const newest = shown.get(node);
         if (newest === undefined || saved.currentTerm >= newest.term) return;
-        found({
+        report({
           about: node,
           text: `${node} restarted in term ${saved.currentTerm}, but was in term ${newest.term} before: is currentTerm saved?`,
           because: [newest.event],
         });
       },
-      termChanged(event, found) {
+      termChanged(event, report) {
         const { before } = seen;
         if (before === undefined || event.term >= before.currentTerm) return;
-        found({
+        report({
           about: event.node,
           text: `${event.node} went from term ${before.currentTerm} to term ${event.term}.`,
           because: [before.termSince],

@@ -40,14 +40,14 @@ export class Awaited {
     this.#role = moment.view.nodes.get(node)?.role ?? "follower";
   }
 
-  /** True if this event makes the condition true. `isFound`: a check reported a finding about the event. */
-  take(event: TraceEvent, isFound: boolean): boolean {
+  /** True if this event makes the condition true. `hasFinding`: a check reported a finding about the event. */
+  take(event: TraceEvent, hasFinding: boolean): boolean {
     const condition = this.#condition;
     if (event.kind === "testBegan") this.#commitIndex = 0;
-    if (event.kind === "mentioned") return isMetBy(event, condition, isFound);
+    if (event.kind === "mentioned") return isMetBy(event, condition, hasFinding);
     switch (condition.kind) {
       case "finding":
-        return isFound;
+        return hasFinding;
       case "commit":
         return this.#commits(event, condition.index);
       case "crash":
@@ -98,11 +98,11 @@ export function newestTerm({ view }: Moment): Term {
 function isMetBy(
   { node, fact }: EventOf<"mentioned">,
   condition: WaitCondition,
-  isFound: boolean,
+  hasFinding: boolean,
 ): boolean {
   switch (condition.kind) {
     case "finding":
-      return isFound;
+      return hasFinding;
     case "commit":
       return fact.kind === "commitIndex" && fact.index >= (condition.index ?? 1);
     case "crash":

@@ -3,9 +3,9 @@ import type { OpenedRun } from "../../sources/saved/index.ts";
 import type { Problem } from "../../sources/text/index.ts";
 import { entriesIn } from "./evidence/entries.ts";
 import { agreementIn, rulesIn, uncountedIn } from "./evidence/findings.ts";
-import { better, untold, type RequirementEvidence } from "./evidence/found.ts";
+import { better, untold, type RequirementEvidence } from "./evidence/requirement-evidence.ts";
 import { crashIn, leaderEvidenceIn } from "./evidence/leaders.ts";
-import { foundInRuns, isRunOfOwnNodes, type RunInFile } from "./evidence/run.ts";
+import { checkRequirementsInRuns, isRunOfOwnNodes, type RunInFile } from "./evidence/run.ts";
 import type { MarkedRequirement, MarkedSubmission } from "./marked.ts";
 import type { ClusterRequirementId, Task } from "./task.ts";
 
@@ -31,10 +31,13 @@ export function checkSubmission(
   { lab, folder, run, clusterHistory = [], earlierTasks = [], edited = [] }: Evidence,
   task: Task,
 ): CheckedSubmission {
-  const ofFiles = lab === null ? undefined : foundInFiles(lab, task, edited);
+  const ofFiles = lab === null ? undefined : checkRequirementsInFiles(lab, task, edited);
   const saved = run?.opened.kind === "run" ? [{ file: run.file, opened: run.opened }] : [];
-  const [ofClusterHistory, ofRun] = [foundInRuns(clusterHistory, task), foundInRuns(saved, task)];
-  const ofTasks = earlierTasks.flatMap((each) => foundInRuns([each], task) ?? []);
+  const [ofClusterHistory, ofRun] = [
+    checkRequirementsInRuns(clusterHistory, task),
+    checkRequirementsInRuns(saved, task),
+  ];
+  const ofTasks = earlierTasks.flatMap((each) => checkRequirementsInRuns([each], task) ?? []);
   const isOfOwnFiles =
     saved.some(({ opened }) => isRunOfOwnNodes(opened)) && lab !== null && !lab.view().isOfRaftLab;
   const requirements = task.requirements.flatMap(({ id, points: most }): MarkedRequirement | [] => {
@@ -101,7 +104,7 @@ function outweighsFiles(
   return (run.share ?? 0) >= (files?.share ?? 0);
 }
 
-function foundInFiles(
+function checkRequirementsInFiles(
   lab: LabFolder,
   task: Task,
   edited: readonly string[],

@@ -5,7 +5,7 @@ import { readLabFile } from "./lab-files.ts";
 import { Slices } from "./slices.ts";
 
 /** A Go call that prints a line, and the file that contains the call. */
-export interface FoundPrint extends GoPrint {
+export interface GoPrintInFile extends GoPrint {
   readonly path: string;
 }
 
@@ -20,8 +20,8 @@ const notTheirs =
 export async function printsBelow(
   folder: string,
   signal?: AbortSignal,
-): Promise<readonly FoundPrint[]> {
-  const prints: FoundPrint[] = [];
+): Promise<readonly GoPrintInFile[]> {
+  const prints: GoPrintInFile[] = [];
   const folders = [folder];
   const slices = new Slices();
   let files = 0;

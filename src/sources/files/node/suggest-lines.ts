@@ -9,7 +9,7 @@ import {
   readWording,
 } from "../../logs/index.ts";
 import { meanings, readTemplate, requiredPlaceholder } from "../../logs/index.ts";
-import type { FoundPrint } from "./go-files.ts";
+import type { GoPrintInFile } from "./go-files.ts";
 import { templateOf } from "./go-prints.ts";
 
 /** A suggested line for `raft-lines.json`, which the user can confirm or correct. */
@@ -31,7 +31,7 @@ export interface SuggestedLine {
 
 /** Suggests forms for printed lines about Raft that Raft Lab would otherwise miss or misread. */
 export function suggestLines(
-  prints: readonly FoundPrint[],
+  prints: readonly GoPrintInFile[],
   known: readonly LineForm[],
 ): readonly SuggestedLine[] {
   const suggested = new Map<string, SuggestedLine>();
@@ -44,7 +44,7 @@ export function suggestLines(
   return [...suggested.values()];
 }
 
-function suggestionFor(written: string, print: FoundPrint): SuggestedLine | null {
+function suggestionFor(written: string, print: GoPrintInFile): SuggestedLine | null {
   const example = exampleOf(written);
   const origin = `${basename(print.path)}:${print.line + 1}`;
   // Methods such as `rf.debug` often print the node at the start of each line.

@@ -12,7 +12,7 @@ const added: ProblemKind = { rule: "entry-not-in-wal", severity: "warning" };
  *
  * The logs and the output alone prove nothing: a leader sends an entry before it has saved it, and output lags.
  */
-export function checkAddedEntries(view: FolderView, found: Findings): void {
+export function checkAddedEntries(view: FolderView, collector: Findings): void {
   for (const log of view.logs) {
     const { walEnd, shape } = log;
     if (walEnd === undefined) continue;
@@ -21,7 +21,7 @@ export function checkAddedEntries(view: FolderView, found: Findings): void {
     const continuesWal = entryOf(shape, walEnd.index)?.term === walEnd.term;
     // In a copied or synced folder, the wal may be older than the logs.
     if (!continuesWal || !isOnlyHolder(log, index, view)) continue;
-    found.add(log.file, added, () => ({
+    collector.add(log.file, added, () => ({
       range: wholeLine(log, index - shape.firstIndex),
       fact: `No other log has this entry, and the node's own .wal ends with entry ${walEnd.index}.`,
       explanation: "A node saves each entry there first. Was this line added?",

@@ -18,23 +18,23 @@ const falling: ProblemKind = { rule: "commit-never-goes-back", severity: "error"
 export function checkCommittedEntries(
   view: FolderView,
   commitment: Commitment,
-  found: Findings,
+  collector: Findings,
 ): void {
   for (const nodeOutput of view.nodeOutputs) {
-    checkTruncations(nodeOutput, found);
-    checkCommitMonotonic(nodeOutput, found);
+    checkTruncations(nodeOutput, collector);
+    checkCommitMonotonic(nodeOutput, collector);
   }
   for (const witness of commitment.witnesses) {
     for (const log of view.logs) {
-      if (log !== witness.log) checkLog(witness, log, { view, commitment }, found);
+      if (log !== witness.log) checkLog(witness, log, { view, commitment }, collector);
     }
   }
 }
 
-function checkTruncations({ file, lines, facts }: NodeOutputDocument, found: Findings): void {
+function checkTruncations({ file, lines, facts }: NodeOutputDocument, collector: Findings): void {
   for (const { line, committedLine } of facts.droppedCommitted) {
     const rangeOf = (at: number) => rangeInLine(at, 0, lines.lines[at]?.length ?? 0);
-    found.add(file, lost, () => ({
+    collector.add(file, lost, () => ({
       range: rangeOf(line),
       fact: "The node deletes committed entries, but committed entries are permanent: they may have been acknowledged and applied.",
       explanation:
@@ -47,10 +47,13 @@ function checkTruncations({ file, lines, facts }: NodeOutputDocument, found: Fin
 }
 
 /** Figure 2: the commit index never decreases while a node runs. */
-function checkCommitMonotonic({ file, lines, facts }: NodeOutputDocument, found: Findings): void {
+function checkCommitMonotonic(
+  { file, lines, facts }: NodeOutputDocument,
+  collector: Findings,
+): void {
   for (const { line, before } of facts.commitFalls) {
     const rangeOf = (at: number) => rangeInLine(at, 0, lines.lines[at]?.length ?? 0);
-    found.add(file, falling, () => ({
+    collector.add(file, falling, () => ({
       range: rangeOf(line),
       fact: `The node's commit index was ${before.index}, and is now lower.`,
       explanation:
@@ -70,7 +73,7 @@ function checkLog(
   witness: CommitEvidence,
   log: LogDocument,
   { view, commitment }: { readonly view: FolderView; readonly commitment: Commitment },
-  found: Findings,
+  collector: Findings,
 ): void {
   const index = commonEnd(log, witness.log);
   if (index > witness.index) return;
@@ -84,7 +87,7 @@ function checkLog(
     rival === undefined
       ? `The leader of term ${ours.term} was elected later, so it should have had that entry. Do nodes refuse to vote for a candidate whose log is less up to date?`
       : "This node committed its own entry too, but only one entry can be committed at an index: check when a leader counts an entry as committed.";
-  found.add(log.file, lost, () => ({
+  collector.add(log.file, lost, () => ({
     range: wholeLine(log, index - log.shape.firstIndex),
     fact: `${nodeOfFileText(view, witness.log)} committed entry ${index} from term ${theirs.term} (${howText(witness)}), but this log has an entry from term ${ours.term} there.`,
     explanation: reason,

@@ -49,9 +49,9 @@ function* checkRun(
   before: FolderAnalysis | undefined,
 ): Generator<void, FolderAnalysis> {
   const view = viewOf(documents);
-  const found = new Findings(ownersIn(view));
+  const collector = new Findings(ownersIn(view));
   for (const log of view.logs) {
-    checkLogLines(log, view, found);
+    checkLogLines(log, view, collector);
     yield;
   }
   const comparison = yield* compareLogs(view.logs);
@@ -59,20 +59,20 @@ function* checkRun(
   const commitment = commitmentOf(view, explanations);
   yield;
   const known = { explanations, commitment };
-  yield* checkLogsAgree(comparison, { view, commitment }, found);
+  yield* checkLogsAgree(comparison, { view, commitment }, collector);
   yield;
-  checkCommittedEntries(view, commitment, found);
+  checkCommittedEntries(view, commitment, collector);
   yield;
-  for (const storage of view.storages) checkStorageFile(storage, view, found);
-  for (const state of view.states) yield* checkStateMachineFile(state, view, known, found);
-  checkMembersFile(view, found);
-  checkNodeOutput(view, found);
+  for (const storage of view.storages) checkStorageFile(storage, view, collector);
+  for (const state of view.states) yield* checkStateMachineFile(state, view, known, collector);
+  checkMembersFile(view, collector);
+  checkNodeOutput(view, collector);
   yield;
-  for (const output of view.nodeOutputs) checkOutputForm(output, view, found);
-  checkAddedEntries(view, found);
+  for (const output of view.nodeOutputs) checkOutputForm(output, view, collector);
+  checkAddedEntries(view, collector);
   yield;
   const clusters = yield* clustersInSteps(view.labLogs);
-  yield* checkLabLogs(view.labLogs, clusters, found);
+  yield* checkLabLogs(view.labLogs, clusters, collector);
   return {
     view,
     labLogs: { logs: view.labLogs, clusters },
@@ -80,7 +80,7 @@ function* checkRun(
     differences: new Map(comparison.differences.map((each) => [each.index, each])),
     explanations,
     commitment,
-    problems: new Map(documents.map(({ file }) => [file, found.of(file)])),
+    problems: new Map(documents.map(({ file }) => [file, collector.of(file)])),
   };
 }
 

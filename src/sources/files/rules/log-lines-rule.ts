@@ -23,16 +23,16 @@ const kinds = {
 } as const satisfies Record<string, ProblemKind>;
 
 /** Reports what is wrong in a `.log` by itself. A log may skip terms, because elections may fail. */
-export function checkLogLines(document: LogDocument, view: FolderView, found: Findings): void {
+export function checkLogLines(document: LogDocument, view: FolderView, collector: Findings): void {
   const { file, lines, shape } = document;
   if (shape.isPacked) {
-    found.add(file, kinds.packed, () => ({ range: wholeLine(document, 0), ...packedTexts }));
+    collector.add(file, kinds.packed, () => ({ range: wholeLine(document, 0), ...packedTexts }));
     return;
   }
   const [first] = lines.lines;
   const blankEnd = firstTrailingBlankLine(lines.lines);
   if (blankEnd > 0 && first !== undefined && first.kind !== "entry" && isNoLog(document)) {
-    found.add(file, kinds.malformed, () => ({
+    collector.add(file, kinds.malformed, () => ({
       range: wholeLine(document, 0),
       fact: `None of the ${lines.lines.length} lines of this file is a log entry, so it was not compared with the other logs.`,
       explanation: `Line 1 ${first.reason}. ${entryFormatHint}`,
@@ -44,7 +44,7 @@ export function checkLogLines(document: LogDocument, view: FolderView, found: Fi
   let before: { readonly line: number; readonly entry: StoredEntryLine } | undefined;
   for (const [line, read] of lines.lines.entries()) {
     if (line === blankEnd) {
-      found.add(file, kinds.blankEnd, () => ({
+      collector.add(file, kinds.blankEnd, () => ({
         range: wholeLine(document, line),
         fact: "This log ends with a blank line.",
         explanation: blankAdvice(isOfRaftos),
@@ -52,23 +52,24 @@ export function checkLogLines(document: LogDocument, view: FolderView, found: Fi
       break;
     }
     if (read.kind !== "entry") {
-      reportBrokenLine(document, { line, read, isOfRaftos }, found);
+      reportBrokenLine(document, { line, read, isOfRaftos }, collector);
       continue;
     }
     if (!read.isStrict) {
-      found.add(file, kinds.odd, () => ({
+      collector.add(file, kinds.odd, () => ({
         range: commandRange(document, line, read),
         fact: `Line ${line + 1} contains NaN or Infinity.`,
         explanation:
           "Python writes these, but they are not valid JSON, so other programs cannot read the line. Submit an ordinary number or a string instead.",
       }));
     }
-    if (before !== undefined) checkAdjacentEntries(document, { line, entry: read, before }, found);
+    if (before !== undefined)
+      checkAdjacentEntries(document, { line, entry: read, before }, collector);
     before = { line, entry: read };
   }
   const last = lines.lines.length - 1;
   if (!lines.isEnded && lines.lines[last]?.kind === "entry") {
-    found.add(file, kinds.unended, () => ({
+    collector.add(file, kinds.unended, () => ({
       range: lineEnd(document, last),
       fact: "Add a newline after the last line.",
       explanation:
@@ -102,7 +103,7 @@ interface Pair {
 function checkAdjacentEntries(
   document: LogDocument,
   { line, entry, before }: Pair,
-  found: Findings,
+  collector: Findings,
 ): void {
   const { file } = document;
   const termFell = entry.term < before.entry.term;
@@ -111,7 +112,7 @@ function checkAdjacentEntries(
     before.entry.index !== null &&
     entry.index !== before.entry.index + (line - before.line);
   if (termFell) {
-    found.add(file, kinds.falling, () => ({
+    collector.add(file, kinds.falling, () => ({
       range: termRange(document, line, entry),
       fact: `The term decreases from ${before.entry.term} to ${entry.term}, but terms in a log never decrease: a leader appends only entries of its own term, and a node rejects leaders of earlier terms.`,
       explanation:
@@ -126,7 +127,7 @@ function checkAdjacentEntries(
     }));
   }
   if (isGap) {
-    found.add(file, kinds.gap, () => ({
+    collector.add(file, kinds.gap, () => ({
       range: wholeLine(document, line),
       fact: `Index ${entry.index} follows index ${before.entry.index}.`,
       explanation:
@@ -144,7 +145,7 @@ interface UnreadLine {
 function reportBrokenLine(
   document: LogDocument,
   { line, read, isOfRaftos }: UnreadLine,
-  found: Findings,
+  collector: Findings,
 ): void {
   const { file, lines } = document;
   const isLast = line === lines.lines.length - 1 && !lines.isEnded;
@@ -152,7 +153,7 @@ function reportBrokenLine(
   const range = rangeInLine(line, start + read.start, start + read.end);
   switch (read.kind) {
     case "long":
-      found.add(file, kinds.long, () => ({
+      collector.add(file, kinds.long, () => ({
         range: rangeInLine(line, 0, 80),
         fact: `Line ${line + 1} has ${read.length} characters, too many for Raft Lab to read.`,
         explanation: isOfRaftos ? tooLongForRaftos : "",
@@ -160,7 +161,7 @@ function reportBrokenLine(
       return;
     case "cut":
       if (isLast) {
-        found.add(file, kinds.torn, () => ({
+        collector.add(file, kinds.torn, () => ({
           range,
           fact: "The last line is incomplete: the node was stopped while writing it, or is still writing.",
           explanation: `If it stays that way, delete line ${line + 1}${isOfRaftos ? ", or raftos will not start from this log" : ""}. A leader that has the entry will send it again.`,
@@ -175,7 +176,7 @@ function reportBrokenLine(
   }
   const advice = read.kind === "blank" ? blankAdvice(isOfRaftos) : entryFormatHint;
   const compared = isLast || line === lines.lines.length - 1 ? "" : notCompared;
-  found.add(file, kinds.malformed, () => ({
+  collector.add(file, kinds.malformed, () => ({
     range,
     fact: `Line ${line + 1} ${read.reason}.`,
     explanation: `${advice}${compared}`,

@@ -26,17 +26,17 @@ interface Known {
 export function* checkLogsAgree(
   comparison: Comparison,
   known: Known,
-  found: Findings,
+  collector: Findings,
 ): Generator<void, void> {
   for (const [at, difference] of comparison.differences.entries()) {
     if (at % differencesInStep === differencesInStep - 1) yield;
     for (const version of difference.versions) {
       for (const log of version.logs) {
-        checkEntry({ difference, version, log }, known, found);
+        checkEntry({ difference, version, log }, known, collector);
       }
     }
   }
-  for (const reunion of comparison.reunions) checkReconvergence(reunion, known.view, found);
+  for (const reunion of comparison.reunions) checkReconvergence(reunion, known.view, collector);
 }
 
 const differencesInStep = 500;
@@ -47,13 +47,13 @@ interface Held {
   readonly log: LogDocument;
 }
 
-function checkEntry(held: Held, { view, commitment }: Known, found: Findings): void {
+function checkEntry(held: Held, { view, commitment }: Known, collector: Findings): void {
   const { difference, version, log } = held;
   const { index, versions } = difference;
   const sameTerm = versions.filter((each) => each !== version && each.term === version.term);
   const otherTerms = versions.filter((each) => each.term !== version.term);
   if (sameTerm.length > 0) {
-    found.add(log.file, kinds.matching, () => ({
+    collector.add(log.file, kinds.matching, () => ({
       range: rangeAt(log, index, commandRange),
       fact: `Entry ${index} of term ${version.term} has a different command on ${nodesOf(sameTerm, view)}, but a leader creates at most one entry at an index in its term and never changes it.`,
       explanation: `Look for two leaders in term ${version.term}, an edited log, or files from two different runs in this folder.`,
@@ -61,7 +61,7 @@ function checkEntry(held: Held, { view, commitment }: Known, found: Findings): v
     }));
   }
   if (otherTerms.length > 0) {
-    found.add(log.file, kinds.diverge, () => ({
+    collector.add(log.file, kinds.diverge, () => ({
       range: rangeAt(log, index, wholeLine),
       fact: `Entry ${index} has term ${version.term} here${alsoOn(held, view)}, but ${versionsText(otherTerms, view)}.`,
       explanation: meaningOf(held, commitment),
@@ -73,12 +73,12 @@ function checkEntry(held: Held, { view, commitment }: Known, found: Findings): v
 function checkReconvergence(
   { index, term, logs, differAt }: Reunion,
   view: FolderView,
-  found: Findings,
+  collector: Findings,
 ): void {
   for (const [at, log] of logs.entries()) {
     const other = logs[1 - at];
     if (other === undefined) continue;
-    found.add(log.file, kinds.matching, () => ({
+    collector.add(log.file, kinds.matching, () => ({
       range: rangeAt(log, index, termRange),
       fact: `This log and the log of ${nodeOfFileText(view, other)} both have entry ${index} of term ${term}, yet they differ at index ${differAt}.`,
       explanation:

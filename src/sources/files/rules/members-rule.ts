@@ -9,14 +9,14 @@ const unreadable: ProblemKind = { rule: "malformed-file", severity: "warning" };
  * Reports a `cluster.json` that is not JSON: without it, node outputs cannot be matched with logs and storages.
  * If the folder has nothing to match, the file may belong to another program and is not reported.
  */
-export function checkMembersFile(view: FolderView, found: Findings): void {
+export function checkMembersFile(view: FolderView, collector: Findings): void {
   const { members, nodeOutputs, logs, storages } = view;
   if (members === undefined || nodeOutputs.length === 0 || logs.length + storages.length === 0)
     return;
   const at = syntaxErrorOffset(members);
   if (at === undefined) return;
   const range = rangeIn(members.text, at, Math.min(at + 1, members.text.length));
-  found.add(members.file, unreadable, () => ({
+  collector.add(members.file, unreadable, () => ({
     range,
     fact: `This file is not valid JSON at line ${range.start.line + 1}.`,
     explanation:

@@ -25,13 +25,13 @@ const kinds = {
  * A node's output proves more than the log of another program (`sources/logs`): every line has the node's true term,
  * and every restart is told. So a falling term is an error here, unless a restart explains it.
  */
-export function checkNodeOutput(view: FolderView, found: Findings): void {
-  checkElectionSafety(view, found);
-  checkFollowedLeaders(view, found);
+export function checkNodeOutput(view: FolderView, collector: Findings): void {
+  checkElectionSafety(view, collector);
+  checkFollowedLeaders(view, collector);
   for (const nodeOutput of view.nodeOutputs) {
-    if (isUnknown(nodeOutput)) tellUnknown(nodeOutput, found);
-    checkTerms(nodeOutput, found);
-    checkVotes(nodeOutput, view, found);
+    if (isUnknown(nodeOutput)) tellUnknown(nodeOutput, collector);
+    checkTerms(nodeOutput, collector);
+    checkVotes(nodeOutput, view, collector);
   }
 }
 
@@ -42,11 +42,11 @@ export function isUnknown({ text, lines }: NodeOutputDocument): boolean {
   );
 }
 
-function tellUnknown(nodeOutput: NodeOutputDocument, found: Findings): void {
+function tellUnknown(nodeOutput: NodeOutputDocument, collector: Findings): void {
   const count = nodeOutput.lines.lines.length;
   const lines =
     count === 1 ? "The only line of this file is" : `The ${count} lines of this file are`;
-  found.add(nodeOutput.file, kinds.unknown, () => ({
+  collector.add(nodeOutput.file, kinds.unknown, () => ({
     range: outputLineRange(nodeOutput, 0),
     fact: `${lines} in a format that Raft Lab does not know, so this file was not checked.`,
     explanation: "If your own program printed them, you can teach Raft Lab their wording.",
@@ -54,15 +54,15 @@ function tellUnknown(nodeOutput: NodeOutputDocument, found: Findings): void {
 }
 
 /** §5.2: at most one node leads in a term. Reports two nodes that both say that they led in the same term. */
-function checkElectionSafety({ nodeOutputs }: FolderView, found: Findings): void {
+function checkElectionSafety({ nodeOutputs }: FolderView, collector: Findings): void {
   const leaders = new TermLeaders<readonly [nodeOutput: NodeOutputDocument, line: number]>();
   for (const nodeOutput of nodeOutputs) {
     for (const [term, line] of nodeOutput.facts.ledAt) {
       const first = leaders.rivalOf(nodeOutput.node, term, [nodeOutput, line]);
       if (first === undefined) continue;
       const [other, otherLine] = first;
-      tellLeaders(nodeOutput, line, [other, otherLine], found);
-      tellLeaders(other, otherLine, [nodeOutput, line], found);
+      tellLeaders(nodeOutput, line, [other, otherLine], collector);
+      tellLeaders(other, otherLine, [nodeOutput, line], collector);
     }
   }
 }
@@ -72,10 +72,10 @@ function tellLeaders(
   nodeOutput: NodeOutputDocument,
   line: number,
   [other, otherLine]: readonly [NodeOutputDocument, number],
-  found: Findings,
+  collector: Findings,
 ): void {
   const term = nodeOutput.lines.lines[line]?.term ?? 0;
-  found.add(nodeOutput.file, kinds.twoLeaders, () => ({
+  collector.add(nodeOutput.file, kinds.twoLeaders, () => ({
     range: outputLineRange(nodeOutput, line),
     fact: `${nodeOutput.node} and ${other.node} were both leader in term ${term}.`,
     explanation:
@@ -94,7 +94,7 @@ function tellLeaders(
  * A follower names the node that sent it AppendEntries in this term. If followers name two leaders in one
  * term, that term had two leaders (§5.2).
  */
-function checkFollowedLeaders(view: FolderView, found: Findings): void {
+function checkFollowedLeaders(view: FolderView, collector: Findings): void {
   interface Believed {
     readonly nodeOutput: NodeOutputDocument;
     readonly address: string;
@@ -105,7 +105,7 @@ function checkFollowedLeaders(view: FolderView, found: Findings): void {
     for (const { term, address, line } of nodeOutput.facts.beliefs) {
       const first = believed.rivalOf(address, term, { nodeOutput, address, line });
       if (first === undefined) continue;
-      found.add(nodeOutput.file, kinds.twoLeaders, () => ({
+      collector.add(nodeOutput.file, kinds.twoLeaders, () => ({
         range: outputLineRange(nodeOutput, line),
         fact: `In term ${term}, ${nodeOutput.node} followed ${addressText(view, address)}, but ${first.nodeOutput.node} followed ${addressText(view, first.address)}.`,
         explanation:
@@ -122,10 +122,10 @@ function checkFollowedLeaders(view: FolderView, found: Findings): void {
   }
 }
 
-function checkTerms(nodeOutput: NodeOutputDocument, found: Findings): void {
+function checkTerms(nodeOutput: NodeOutputDocument, collector: Findings): void {
   for (const { line, from } of nodeOutput.facts.termFalls) {
     const told = nodeOutput.lines.lines[line];
-    found.add(nodeOutput.file, kinds.falling, () => ({
+    collector.add(nodeOutput.file, kinds.falling, () => ({
       range: told === undefined ? outputLineRange(nodeOutput, line) : spanRange(line, told.termAt),
       fact: `The node's term falls from ${from} to ${told?.term ?? 0}, but a term never decreases.`,
       explanation:
@@ -135,12 +135,12 @@ function checkTerms(nodeOutput: NodeOutputDocument, found: Findings): void {
 }
 
 /** §5.2: a node votes for at most one candidate in a term. */
-function checkVotes(nodeOutput: NodeOutputDocument, view: FolderView, found: Findings): void {
+function checkVotes(nodeOutput: NodeOutputDocument, view: FolderView, collector: Findings): void {
   const votes = new TermVotes<Vote>();
   const lastOf = new Map<number, Vote>();
   for (const vote of nodeOutput.facts.votes) {
     const first = votes.otherVoteOf(nodeOutput.node, vote.term, vote.candidate, vote);
-    if (first !== undefined) tellVotes(nodeOutput, first, vote, found);
+    if (first !== undefined) tellVotes(nodeOutput, first, vote, collector);
     lastOf.set(vote.term, vote);
   }
   const address = view.addresses.get(nodeOutput.node);
@@ -151,14 +151,14 @@ function checkVotes(nodeOutput: NodeOutputDocument, view: FolderView, found: Fin
   if (vote === undefined || votedFor === null) return;
   const candidate = vote.candidate === "itself" ? address : view.addresses.get(vote.candidate);
   if (candidate === undefined || candidate === votedFor) return;
-  tellSaved(nodeOutput, vote, saved, view, found);
+  tellSaved(nodeOutput, vote, saved, view, collector);
 }
 
 function tellVotes(
   nodeOutput: NodeOutputDocument,
   first: Vote,
   second: Vote,
-  found: Findings,
+  collector: Findings,
 ): void {
   const { node, file } = nodeOutput;
   // A correct node saves its vote before it sends it. So a vote that a crash lost was never sent, and the
@@ -168,7 +168,7 @@ function tellVotes(
   const meaning = isSure
     ? "A node votes only once per term, or two candidates could both win: reset votedFor only when the term increases."
     : "It restarted in between: either the first vote was never sent, or it was sent before votedFor was saved.";
-  found.add(file, isSure ? kinds.twoVotes : kinds.perhapsTwoVotes, () => ({
+  collector.add(file, isSure ? kinds.twoVotes : kinds.perhapsTwoVotes, () => ({
     range: outputLineRange(nodeOutput, second.line),
     fact: both,
     explanation: meaning,
@@ -181,10 +181,10 @@ function tellSaved(
   vote: Vote,
   { file, storage }: StorageDocument,
   view: FolderView,
-  found: Findings,
+  collector: Findings,
 ): void {
   if (storage === undefined) return;
-  found.add(file, kinds.twoVotes, () => ({
+  collector.add(file, kinds.twoVotes, () => ({
     range: storage.votedForAt,
     fact: `The saved vote is for ${addressText(view, storage.votedFor ?? "nobody")} in term ${storage.term}, but in that term ${nodeOutput.node} voted for ${shownText(vote.candidate)}.`,
     explanation: "A node votes only once per term, or two candidates could both win.",

@@ -13,7 +13,7 @@ const foreign: ProblemKind = { rule: "unknown-lines", severity: "warning" };
 export function checkOutputForm(
   output: NodeOutputDocument,
   view: FolderView,
-  found: Findings,
+  collector: Findings,
 ): void {
   const { lines } = output.lines;
   const first = lines.findIndex(({ role }) => role !== null);
@@ -30,7 +30,7 @@ export function checkOutputForm(
       isSkipping = said?.kind === "stopped" && lineText(output, line).includes("| stopped: ");
     } else if (!isSkipping && said?.kind === "other" && !mayBeCutOff(lineText(output, line))) {
       isSkipping = true;
-      found.add(output.file, foreign, () => ({
+      collector.add(output.file, foreign, () => ({
         range: outputLineRange(output, line),
         fact: `Line ${line + 1} does not begin with a time, a term and a role, as the lines of ${output.node} do, so it was not checked.`,
         explanation: "Was this file changed?",

@@ -32,11 +32,11 @@ const kinds = {
 export function checkStorageFile(
   document: StorageDocument,
   view: FolderView,
-  found: Findings,
+  collector: Findings,
 ): void {
   const { file, text, object, storage } = document;
   if (object.kind === "empty") {
-    found.add(file, kinds.emptyStorage, () => ({
+    collector.add(file, kinds.emptyStorage, () => ({
       range: wholeRange(text),
       ...(view.isOfRaftLab
         ? { fact: "This file is empty, but it should contain the node's term and vote." }
@@ -48,9 +48,13 @@ export function checkStorageFile(
     }));
     return;
   }
-  checkObject(document, 'It should contain {"term": 1, "voted_for": "HOST:PORT" or null}.', found);
+  checkObject(
+    document,
+    'It should contain {"term": 1, "voted_for": "HOST:PORT" or null}.',
+    collector,
+  );
   if (object.kind === "object" && storage === undefined) {
-    found.add(file, kinds.malformed, () => ({
+    collector.add(file, kinds.malformed, () => ({
       range: wholeRange(text),
       fact: "This file has no valid term and vote.",
       explanation:
@@ -61,7 +65,7 @@ export function checkStorageFile(
   if (storage === undefined || log === undefined) return;
   const { lastTerm, lastTermLine } = log.shape;
   if (storage.term >= lastTerm) return;
-  found.add(file, kinds.behind, () => ({
+  collector.add(file, kinds.behind, () => ({
     range: storage.termAt,
     fact: `The term saved here is ${storage.term}, but this node's log has an entry of term ${lastTerm}.`,
     explanation:
@@ -109,20 +113,20 @@ export function* checkStateMachineFile(
   document: StateDocument,
   view: FolderView,
   { explanations, commitment }: Known,
-  found: Findings,
+  collector: Findings,
 ): Generator<void, void> {
   const { file, node, text, object } = document;
   const log = view.logOf.get(node);
   if (object.kind === "empty") {
-    checkEmptyState(document, view, commitment, found);
+    checkEmptyState(document, view, commitment, collector);
     return;
   }
-  checkObject(document, 'It should contain {"NAME": VALUE, …}.', found);
+  checkObject(document, 'It should contain {"NAME": VALUE, …}.', collector);
   const isCheckable = explanations.has(file) && explanations.get(file) === undefined;
   if (object.kind !== "object" || log === undefined || !isCheckable || !log.shape.isWhole) return;
 
   if (isReplay(object.members, log.shape.entries)) {
-    found.add(file, kinds.replay, () => ({
+    collector.add(file, kinds.replay, () => ({
       range: wholeRange(text),
       fact: "Applying this node's log from the start never produces this state.",
       explanation:
@@ -145,7 +149,7 @@ export function* checkStateMachineFile(
     view.logs.filter((each) => related.some(({ file: name }) => name === each.file)),
     view,
   );
-  found.add(file, kinds.notFromLog, () => ({
+  collector.add(file, kinds.notFromLog, () => ({
     range: wholeRange(text),
     fact: `Applying this node's log (${entries}) from the start never produces this state.`,
     explanation: `A node applies only entries from its log, so either the log has lost entries, or one of the two files was edited or comes from another run.${others}`,
@@ -163,7 +167,7 @@ function checkEmptyState(
   { file, node, text }: StateDocument,
   view: FolderView,
   commitment: Commitment,
-  found: Findings,
+  collector: Findings,
 ): void {
   const log = view.logOf.get(node);
   // An empty file is not always an error: a leader of raftos also leaves one if it is asked for a value
@@ -174,7 +178,7 @@ function checkEmptyState(
   const reason = view.isOfRaftLab
     ? ""
     : "Raftos empties the file before it writes to it, so a crash in between leaves it empty. ";
-  found.add(file, isSure ? kinds.empty : kinds.perhapsEmpty, () => ({
+  collector.add(file, isSure ? kinds.empty : kinds.perhapsEmpty, () => ({
     range: wholeRange(text),
     fact: `This file is empty, although this node's log has ${counted(count, "entry", "entries")}.`,
     explanation: `${reason}The node rebuilds it from the log when it starts.`,
@@ -188,11 +192,15 @@ interface ObjectDocument {
   readonly object: ObjectFile;
 }
 
-function checkObject({ file, text, object }: ObjectDocument, form: string, found: Findings): void {
+function checkObject(
+  { file, text, object }: ObjectDocument,
+  form: string,
+  collector: Findings,
+): void {
   switch (object.kind) {
     case "object":
       if (object.isStrict) return;
-      found.add(file, kinds.odd, () => ({
+      collector.add(file, kinds.odd, () => ({
         range: wholeRange(text),
         fact: "This file contains NaN or Infinity.",
         explanation:
@@ -202,7 +210,7 @@ function checkObject({ file, text, object }: ObjectDocument, form: string, found
     case "empty":
       return;
     case "messagePack":
-      found.add(file, kinds.packed, () => ({
+      collector.add(file, kinds.packed, () => ({
         range: wholeRange(text),
         fact: "This file is in MessagePack, the default format of raftos, and cannot be read as text.",
         explanation:
@@ -210,7 +218,7 @@ function checkObject({ file, text, object }: ObjectDocument, form: string, found
       }));
       return;
     case "long":
-      found.add(file, kinds.long, () => ({
+      collector.add(file, kinds.long, () => ({
         range: rangeInLine(0, 0, 80),
         fact: `This file has ${text.length} characters, too many for Raft Lab to read.`,
       }));
@@ -221,7 +229,7 @@ function checkObject({ file, text, object }: ObjectDocument, form: string, found
         rangeAtEnd(text),
         "This file is incomplete: the node was stopped while writing it, or is still writing.",
         form,
-        found,
+        collector,
       );
       return;
     case "bad":
@@ -230,11 +238,11 @@ function checkObject({ file, text, object }: ObjectDocument, form: string, found
         rangeIn(text, object.at, object.at + 1),
         "This file is not valid JSON at this point.",
         form,
-        found,
+        collector,
       );
       return;
     case "notAnObject":
-      malformed(file, wholeRange(text), "This file is not a JSON object.", form, found);
+      malformed(file, wholeRange(text), "This file is not a JSON object.", form, collector);
       return;
     default:
       unreachable(object);
@@ -246,9 +254,9 @@ function malformed(
   range: TextRange,
   fact: string,
   explanation: string,
-  found: Findings,
+  collector: Findings,
 ): void {
-  found.add(file, kinds.malformed, () => ({ range, fact, explanation }));
+  collector.add(file, kinds.malformed, () => ({ range, fact, explanation }));
 }
 
 function rangeAtEnd(text: string): TextRange {

@@ -1,1 +1,1 @@
-export { readAnswersAt, type FoundAnswers } from "./read-answers-at.ts";
+export { readAnswersAt, type AnswersFileContents } from "./read-answers-at.ts";

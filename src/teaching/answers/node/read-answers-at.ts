@@ -5,14 +5,14 @@ import { answerLimits } from "../answers.ts";
 import { readAnswers, tooLarge, unreadable, type ReadAnswers } from "../read-answers.ts";
 
 /** A file with answers, as it was found. */
-export interface FoundAnswers {
+export interface AnswersFileContents {
   readonly read: ReadAnswers;
   /** Null if not even the bytes can be read. */
   readonly text: string | null;
 }
 
 /** Null if there is no such file. It never rejects. */
-export async function readAnswersAt(path: string): Promise<FoundAnswers | null> {
+export async function readAnswersAt(path: string): Promise<AnswersFileContents | null> {
   try {
     const bytes = await readRegular(await realpath(path), answerLimits.fileBytes);
     if (bytes === undefined) return { read: tooLarge, text: null };

@@ -1,5 +1,5 @@
 import type { SubmissionLocation } from "../marked.ts";
-import { met, partly, type RequirementEvidence } from "./found.ts";
+import { met, partly, type RequirementEvidence } from "./requirement-evidence.ts";
 
 /** The nodes that lack an entry of the most up-to-date log. It is the first such entry from a client. */
 export interface LackingNodes {
@@ -20,7 +20,7 @@ const stateTexts = {
 };
 
 /** Compares the count with the task: `No submitted entry is committed on every node: node1 is still …`. */
-export function countFound(
+export function checkEntryCount(
   { count, lacking }: Counted,
   wanted: number,
   place: SubmissionLocation,

@@ -1,6 +1,6 @@
 import { type FolderView, type LogDocument } from "../../../sources/files/index.ts";
-import { countFound, type LackingNodes } from "./count.ts";
-import { partly, untold, type RequirementEvidence } from "./found.ts";
+import { checkEntryCount, type LackingNodes } from "./count.ts";
+import { partly, untold, type RequirementEvidence } from "./requirement-evidence.ts";
 
 /** The minimum numbers of nodes and entries that a task requires. */
 export interface Wanted {
@@ -28,7 +28,7 @@ export function entriesIn(view: FolderView, { nodes, entries }: Wanted): Require
   }
   const { count, areEqual } = entriesOnAll(logs);
   const state = areEqual ? "committed" : "differing";
-  return countFound({ count, lacking: lackingIn(logs, view) }, entries, place, state);
+  return checkEntryCount({ count, lacking: lackingIn(logs, view) }, entries, place, state);
 }
 
 /**

@@ -2,7 +2,7 @@ import { leaderHistoriesIn } from "../../../sources/logs/index.ts";
 import type { FolderView } from "../../../sources/files/index.ts";
 import type { Problem } from "../../../sources/text/index.ts";
 import { packedIn } from "./entries.ts";
-import { met, missed, untold, type RequirementEvidence } from "./found.ts";
+import { met, missed, untold, type RequirementEvidence } from "./requirement-evidence.ts";
 
 /** Which requirement loses its points because of a problem, and when the problem does not count. */
 interface Counting {

@@ -1,7 +1,7 @@
 import { leaderHistoriesIn, type Leadership } from "../../../sources/logs/index.ts";
 import type { NodeOutputDocument, FolderView } from "../../../sources/files/index.ts";
 import type { SubmissionLocation } from "../marked.ts";
-import { met, missed, partly, untold, type RequirementEvidence } from "./found.ts";
+import { met, missed, partly, untold, type RequirementEvidence } from "./requirement-evidence.ts";
 
 /** A node became leader, or crashed while it was leader. */
 interface Turn {

@@ -1,9 +1,9 @@
 import type { NodeId } from "../../../raft/index.ts";
 import type { Outage } from "../../../run/history/index.ts";
-import { met, missed, partly, type RequirementEvidence } from "./found.ts";
+import { met, missed, partly, type RequirementEvidence } from "./requirement-evidence.ts";
 
 /** Whether an election failed because too many nodes were down, and a leader was elected after their restart. */
-export function majorityFound(
+export function checkMajorityOutage(
   outage: Outage | undefined,
   named: (node: NodeId) => string,
 ): RequirementEvidence {

@@ -1,6 +1,6 @@
 import type { OpenedRun } from "../../../sources/saved/index.ts";
 import { isSplit, linksAfter, wholeLinks, type Links } from "../../../trace/index.ts";
-import { met, missed, partly, type RequirementEvidence } from "./found.ts";
+import { met, missed, partly, type RequirementEvidence } from "./requirement-evidence.ts";
 
 type History = Extract<OpenedRun, { readonly kind: "run" }>["history"];
 

@@ -6,10 +6,10 @@ import { outageIn } from "../../../run/history/index.ts";
 import type { OpenedRun } from "../../../sources/saved/index.ts";
 import { scriptEndAction, type NodeView } from "../../../trace/index.ts";
 import type { ClusterRequirementId } from "../task.ts";
-import { countFound, type LackingNodes } from "./count.ts";
+import { checkEntryCount, type LackingNodes } from "./count.ts";
 import type { Wanted } from "./entries.ts";
-import { met, missed, partly, untold, type RequirementEvidence } from "./found.ts";
-import { majorityFound } from "./majority.ts";
+import { met, missed, partly, untold, type RequirementEvidence } from "./requirement-evidence.ts";
+import { checkMajorityOutage } from "./majority.ts";
 import { partitionIn } from "./partition.ts";
 
 type Run = Extract<OpenedRun, { readonly kind: "run" }>;
@@ -21,7 +21,7 @@ export interface RunInFile {
 }
 
 /** Checks each requirement by the runs of one cluster, oldest first. Undefined if there are none. */
-export function foundInRuns(
+export function checkRequirementsInRuns(
   runs: readonly RunInFile[],
   wanted: Wanted,
 ): Readonly<Record<ClusterRequirementId, RequirementEvidence>> | undefined {
@@ -55,10 +55,10 @@ export function foundInRuns(
       leaders.first === null
         ? missed(noLeaderText(run), locationOf())
         : met(`${named(leaders.first)} was leader in the run.`, locationOf(leaders.ledIn)),
-    crash: crashFound(leaders, named, locationOf(leaders.crashedIn)),
-    majority: { ...majorityFound(outage, named), place: locationOf(withOutage) },
+    crash: crashEvidence(leaders, named, locationOf(leaders.crashedIn)),
+    majority: { ...checkMajorityOutage(outage, named), place: locationOf(withOutage) },
     partition: { ...partitionIn(histories), place: locationOf(parted) },
-    entries: entriesFound(run, wanted, named, locationOf()),
+    entries: entriesEvidence(run, wanted, named, locationOf()),
     agree: rule((id) => aboutLogs.has(id), unbrokenAgreement(run)),
     rules: rule((id) => !aboutLogs.has(id), unbrokenRules(run, leaders)),
   };
@@ -174,7 +174,7 @@ function leadersOf(runs: readonly RunInFile[]): Leaders {
   return found;
 }
 
-function crashFound(
+function crashEvidence(
   { first, other, crashed, next, isScriptEnd }: Leaders,
   named: (node: NodeId) => string,
   place: { readonly file: string; readonly line: null },
@@ -192,7 +192,7 @@ function crashFound(
   return partly(1 / 2, `${change}, but no node crashed while it was leader.`, place);
 }
 
-function entriesFound(
+function entriesEvidence(
   run: Run,
   { nodes: minNodes, entries }: Wanted,
   named: (node: NodeId) => string,
@@ -223,7 +223,7 @@ function entriesFound(
   }
   // The leader of another program may never commit an entry that every node holds.
   const state = isRunOfOwnNodes(run) ? "stored" : "committed";
-  return countFound({ count, lacking: lackingIn(nodes, named) }, entries, place, state);
+  return checkEntryCount({ count, lacking: lackingIn(nodes, named) }, entries, place, state);
 }
 
 function lackingIn(

@@ -35,7 +35,7 @@ import {
 } from "../../../sources/saved/index.ts";
 import { taskOfNote } from "../../../sources/text/index.ts";
 import { answersFileName, isAnswersFile, readAnswers } from "../../answers/index.ts";
-import { readAnswersAt, type FoundAnswers } from "../../answers/node/index.ts";
+import { readAnswersAt, type AnswersFileContents } from "../../answers/node/index.ts";
 import { outputWithoutPaths } from "../file-output.ts";
 import type { RunToReport } from "../report-of-run.ts";
 
@@ -52,7 +52,7 @@ export type ReportSource =
       readonly lab: LabFolder;
       readonly originals: Originals;
       /** The moves and answers of the student's practice, if the source has them. */
-      readonly answers?: FoundAnswers;
+      readonly answers?: AnswersFileContents;
       /** A line for each file that was not read whole, and for each mistake in `raft-lines.json`. */
       readonly remarks: readonly string[];
     }
@@ -261,11 +261,11 @@ function sourceOfFiles(
   return { kind: "source", run: null, lab, originals: originalsOf(files, lab, null), remarks };
 }
 
-function sourceOfAnswers(answers: FoundAnswers): ReportSource {
+function sourceOfAnswers(answers: AnswersFileContents): ReportSource {
   return withAnswers(sourceOfFiles(new LabFolder(), new Map()), answers);
 }
 
-function withAnswers(source: ReportSource, answers: FoundAnswers | null): ReportSource {
+function withAnswers(source: ReportSource, answers: AnswersFileContents | null): ReportSource {
   return source.kind === "source" && answers !== null ? { ...source, answers } : source;
 }
 

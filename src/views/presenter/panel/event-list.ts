@@ -24,7 +24,7 @@ export class EventList {
   readonly #source: () => Source;
   readonly #messageOf = (id: MessageId) => this.#history.journey(id)?.message;
   /** The findings of the checks, by the `seq` of the event that showed them. */
-  readonly #found = new Map<number, Finding>();
+  readonly #findingsBySeq = new Map<number, Finding>();
   #findingCount = 0;
   /** The panel has been told the lines up to this moment. */
   #toldTo = 0;
@@ -124,7 +124,7 @@ export class EventList {
   }
 
   #hasLine(event: TraceEvent): boolean {
-    if (this.#found.has(event.seq)) return true;
+    if (this.#findingsBySeq.has(event.seq)) return true;
     return lookOf(event, this.#messageOf) !== null && !this.#goesOn(event);
   }
 
@@ -175,7 +175,7 @@ export class EventList {
    */
   #line(event: TraceEvent): readonly EventLine[] {
     const at = { seq: event.seq + 1, time: event.time };
-    const finding = this.#found.get(event.seq);
+    const finding = this.#findingsBySeq.get(event.seq);
     if (finding !== undefined) {
       const text = inNames(finding.text, this.#format);
       return [{ ...at, icon: "finding", text, section: finding.section }];
@@ -196,7 +196,8 @@ export class EventList {
   #readFindings(): void {
     const { findings } = this.#history;
     for (const finding of findings.slice(this.#findingCount)) {
-      if (!this.#found.has(finding.at.seq)) this.#found.set(finding.at.seq, finding);
+      if (!this.#findingsBySeq.has(finding.at.seq))
+        this.#findingsBySeq.set(finding.at.seq, finding);
     }
     this.#findingCount = findings.length;
   }

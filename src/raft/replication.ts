@@ -20,7 +20,7 @@ import { followsAllRules, ignores } from "./rules.ts";
 import { beginRound, noteRound, roundForReply, roundToSend, sendInRound } from "./rounds.ts";
 import type { LeaderRole, Progress } from "./state.ts";
 import { peers, writable, writableLeader, writeLog, type SavedUpTo, type Step } from "./step.ts";
-import { handOver } from "./transfer.ts";
+import { sendTimeoutNowIfCaughtUp } from "./transfer.ts";
 import type { LogIndex, Millis, NodeId } from "./units.ts";
 
 /**
@@ -260,7 +260,7 @@ export function acknowledged(step: Step, from: NodeId, index: LogIndex): void {
   });
   commitWhatAQuorumHolds(step);
   if (nextIndex <= lastIndex(step.state.log)) sendNew(step);
-  handOver(step, from);
+  sendTimeoutNowIfCaughtUp(step, from);
 }
 
 /** How many characters are still on their way to a peer that has acknowledged all entries up to `known`. */

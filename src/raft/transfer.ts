@@ -27,14 +27,14 @@ export function transferLeadership(step: Step, to: NodeId): void {
   endTransfer(step, "replaced");
   const deadline = step.now + timing.electionTimeoutMillis.max;
   setRole(step, { ...role, transfer: { to, deadline } });
-  handOver(step, to);
+  sendTimeoutNowIfCaughtUp(step, to);
 }
 
 /**
  * Called when `from` has acknowledged more entries. If the leadership goes to this node, and it has the whole
  * log, it is asked to stand for election now.
  */
-export function handOver(step: Step, from: NodeId): void {
+export function sendTimeoutNowIfCaughtUp(step: Step, from: NodeId): void {
   const { role, log, id, currentTerm } = step.state;
   if (role.kind !== "leader" || role.transfer?.to !== from) return;
   if (progressOf(role, from)?.matchIndex !== lastIndex(log)) return;

@@ -288,7 +288,7 @@ export class LiveCluster implements Cluster {
     const asked = this.#pendingActions;
     this.#pendingActions = [];
     let batch: { readonly node: LiveNode; readonly asked: Asked[] } | undefined;
-    const handOver = (): void => {
+    const flushBatch = (): void => {
       batch?.node.driver?.request(batch.asked);
       batch = undefined;
     };
@@ -296,7 +296,7 @@ export class LiveCluster implements Cluster {
       const receiver = action.kind === "submit" ? this.#receiver(action.node) : undefined;
       // Pass several requests in a row to the same node as one input. Then the node writes to its
       // disk only once.
-      if (batch !== undefined && batch.node !== receiver) handOver();
+      if (batch !== undefined && batch.node !== receiver) flushBatch();
       const reason = refusalOf(action, this.#situation);
       if (reason !== null) {
         this.#refuse(id, reason);
@@ -307,7 +307,7 @@ export class LiveCluster implements Cluster {
         batch.asked.push(askedBy(id, action));
       }
     }
-    handOver();
+    flushBatch();
   }
 
   #receiver(node: NodeId | null): LiveNode | undefined {

@@ -1,7 +1,7 @@
 import { commandOf } from "../../cluster/index.ts";
 import { unreachable, type NodeId } from "../../raft/index.ts";
 import type { Line } from "./line.ts";
-import { readMessageNumber } from "./read-hand-step.ts";
+import { readMessageNumber } from "./read-manual-step.ts";
 import type { Client, GameClientOperation, GameMove, OfferedMove } from "./scenario.ts";
 
 // A move is one line of the scenario language that names single nodes, so that it is one click.

@@ -386,11 +386,11 @@ export class Game {
       case "restart":
         return void stage.act({ kind: move.kind, node: move.node });
       case "sync":
-        return stage.hand?.finish(move.node);
+        return stage.manualScheduler?.finish(move.node);
       case "deliver":
-        return void stage.hand?.deliverNumber(move.from, move.to, move.number ?? 0);
+        return void stage.manualScheduler?.deliverNumber(move.from, move.to, move.number ?? 0);
       case "lose":
-        return void stage.hand?.loseNumber(move.from, move.to, move.number ?? 0);
+        return void stage.manualScheduler?.loseNumber(move.from, move.to, move.number ?? 0);
       case "submit": {
         const { node, command, by } = move;
         stage.submit(node, command, by && { client: by.name, sequence: by.sequence, opened: 0 });
@@ -406,7 +406,8 @@ export class Game {
 
   #finishDisks(): void {
     for (const node of this.#ids) {
-      if (!isAllowed({ kind: "sync", node }, this.#allowed)) this.#stage.hand?.finish(node);
+      if (!isAllowed({ kind: "sync", node }, this.#allowed))
+        this.#stage.manualScheduler?.finish(node);
     }
   }
 

@@ -10,7 +10,7 @@ import {
 import { checks } from "../../rules/checks/index.ts";
 import { resultOf } from "../../cluster/index.ts";
 import { findQuestionProblems } from "./read-question.ts";
-import { handReaders } from "./read-hand-step.ts";
+import { manualStepReaders } from "./read-manual-step.ts";
 import { Line } from "./line.ts";
 import { maxScenarioNodes } from "./read-nodes.ts";
 import { PuzzleReader } from "./read-puzzle.ts";
@@ -217,7 +217,7 @@ class Parser {
     const body = readStep(line, this.#block.names);
     if (body !== undefined) line.ends();
     if (body !== undefined) this.#puzzle.noteStep(body, line, column);
-    if (first in handReaders && !this.#isByHand && !this.#puzzle.hasGoal)
+    if (first in manualStepReaders && !this.#isByHand && !this.#puzzle.hasGoal)
       line.wrong(`${first} is for scenarios with the heading: by hand`, column);
     // If the first line of a block is wrong, we still open a block. Otherwise its `end` would look wrong,
     // too.

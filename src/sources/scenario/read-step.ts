@@ -2,7 +2,7 @@ import type { Message } from "../../raft/index.ts";
 import type { Line } from "./line.ts";
 import { questionStepReaders } from "./read-question.ts";
 import { readExpectation } from "./read-expectation.ts";
-import { handReaders } from "./read-hand-step.ts";
+import { manualStepReaders } from "./read-manual-step.ts";
 import { readNodes, type KnownNodeNames } from "./read-nodes.ts";
 import { tellingReaders } from "./read-telling.ts";
 import { readCommands, readCount, readDuration, readDurations, readTime } from "./read-values.ts";
@@ -129,7 +129,7 @@ const readers = {
     return condition && { kind: "when", condition, steps: [] };
   },
   ...tellingReaders,
-  ...handReaders,
+  ...manualStepReaders,
   ...questionStepReaders,
 } as const satisfies Record<string, Read>;
 

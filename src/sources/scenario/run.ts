@@ -1,7 +1,7 @@
 import { ClientSessions, type ClientAnswer, type ClientSession } from "../../cluster/index.ts";
 import { unreachable, type Millis, type NodeId } from "../../raft/index.ts";
 import type { Finding } from "../../rules/index.ts";
-import { playByHand } from "./play-by-hand.ts";
+import { playManualStep } from "./play-manual-step.ts";
 import { claimOf } from "./expectation-check.ts";
 import { shownLog } from "./shown.ts";
 import type {
@@ -171,7 +171,7 @@ export class ScenarioRun {
       case "lose":
       case "talk":
       case "elect": {
-        const obstacle = playByHand(step, stage);
+        const obstacle = playManualStep(step, stage);
         return obstacle === undefined || this.#fail(step.line, obstacle);
       }
       default:

@@ -141,7 +141,7 @@ export const weatherNames = ["calm", "unreliable", "reordering"] as const;
 export type WeatherName = (typeof weatherNames)[number];
 
 /** The steps of a scenario that is played by hand. In such a scenario, nothing happens without a step. */
-export type HandStep =
+export type ManualStep =
   /** The deadlines of these nodes pass, one node after the other. */
   | { readonly kind: "wake"; readonly nodes: Nodes }
   /** The disks of these nodes finish all writes, or with `isOnce` only the oldest one. */
@@ -193,7 +193,7 @@ export interface Offered {
 export type ScenarioStep = StepBody & { readonly line: number };
 
 export type StepBody =
-  | HandStep
+  | ManualStep
   | QuestionStep
   | TellingStep
   /** Lets time pass. */

@@ -17,7 +17,7 @@ import {
   RandomGenerator,
   Simulator,
   type DiskState,
-  type Hand,
+  type ManualScheduler,
   type Slowness,
 } from "../simulator/index.ts";
 import type { ActionId, TraceEvent } from "../../trace/index.ts";
@@ -225,14 +225,14 @@ export class Stage {
   }
 
   /** Moves the cluster of a scenario that is played by hand. Null for all other scenarios. */
-  get hand(): Hand | null {
-    return this.#simulator.hand;
+  get manualScheduler(): ManualScheduler | null {
+    return this.#simulator.manualScheduler;
   }
 
   /** By hand: the node starts an election, or sends heartbeats if it leads. False if it has no deadline. */
   wake(node: NodeId): boolean {
     const role = this.stateOf(node)?.role.kind;
-    if (!this.#wakesAtOnce || role === "leader") return this.hand?.wake(node) ?? false;
+    if (!this.#wakesAtOnce || role === "leader") return this.manualScheduler?.wake(node) ?? false;
     if (role !== undefined) this.act({ kind: "timeOut", node });
     return role !== undefined;
   }

@@ -1,6 +1,6 @@
 export { RandomGenerator, type TimeRange } from "./random-generator.ts";
 export type { DiskState } from "./disk.ts";
-export type { Hand } from "./hand.ts";
+export type { ManualScheduler } from "./manual-scheduler.ts";
 export type { Slowness } from "./network.ts";
 export { pastOf, NodesSoFar } from "./past-of.ts";
 export { newRecipe, recipeFrom, recipeUntil, type Recipe } from "./recipe.ts";

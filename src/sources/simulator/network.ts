@@ -168,20 +168,20 @@ export class SimulatedNetwork {
     const flight: Flight = { message, arrival };
     this.#flights.set(id, flight);
     flight.appointment = agenda.add(arrival, { kind: "message", id, message }, () => {
-      if (!this.isCut(message.from, message.to)) return this.#handOver(id, flight);
+      if (!this.isCut(message.from, message.to)) return this.#deliverWhenAwake(id, flight);
       this.#flights.delete(id);
       recorder.cluster({ kind: "dropped", id, reason: "cut" });
     });
   }
 
-  #handOver(id: MessageId, flight: Flight): void {
+  #deliverWhenAwake(id: MessageId, flight: Flight): void {
     // While the receiver was frozen, a user may have dropped or delayed the message.
     if (this.#flights.get(id) !== flight) return;
     const { agenda, recorder, deliver, awakeAt, now } = this.#options;
     const { message } = flight;
     const time = awakeAt(message.to);
     if (time > now()) {
-      agenda.add(time, { kind: "other" }, () => this.#handOver(id, flight));
+      agenda.add(time, { kind: "other" }, () => this.#deliverWhenAwake(id, flight));
       return;
     }
     this.#flights.delete(id);

@@ -25,7 +25,7 @@ import { Recorder, type ActionId, type Refusal } from "../../trace/index.ts";
 import { TimedAgenda, type Agenda } from "./agenda.ts";
 import { RandomGenerator } from "./random-generator.ts";
 import type { DiskState } from "./disk.ts";
-import { Hand } from "./hand.ts";
+import { ManualScheduler } from "./manual-scheduler.ts";
 import { SimulatedNetwork, type Slowness } from "./network.ts";
 import { noPast, type Past } from "./past.ts";
 import {
@@ -44,7 +44,7 @@ export interface SimulatorOptions extends DriverSettings {
   /** If missing, the nodes do only what Figure 2 says. */
   readonly extensions?: Extensions;
   readonly weather: Weather;
-  /** If true, nothing happens unless `hand` makes it happen. */
+  /** If true, nothing happens unless `manualScheduler` makes it happen. */
   readonly isByHand?: boolean;
   /** What is on the disks of some nodes when they first start. All other disks are empty. */
   readonly saved?: ReadonlyMap<NodeId, Persistent>;
@@ -86,7 +86,7 @@ export class Simulator implements Cluster {
   readonly #known: Member[];
   readonly #network: SimulatedNetwork;
   /** Null unless the cluster is moved by hand. */
-  readonly hand: Hand | null;
+  readonly manualScheduler: ManualScheduler | null;
   readonly #situation: Situation = {
     lifeOf: (id) => {
       const node = this.#nodes.get(id);
@@ -127,8 +127,8 @@ export class Simulator implements Cluster {
     const now = () => this.#now;
     const recorder = new Recorder(now, past.seq);
     this.#recorder = recorder;
-    this.hand = options.isByHand === true ? this.#newHand() : null;
-    const agenda: Agenda = this.hand ?? this.#agenda;
+    this.manualScheduler = options.isByHand === true ? this.#newManualScheduler() : null;
+    const agenda: Agenda = this.manualScheduler ?? this.#agenda;
     this.#network = new SimulatedNetwork({
       weather,
       random,
@@ -150,7 +150,7 @@ export class Simulator implements Cluster {
       },
       random,
       agenda,
-      keeps: (pieces: number) => (this.hand === null ? random.below(pieces + 1) : 0),
+      keeps: (pieces: number) => (this.manualScheduler === null ? random.below(pieces + 1) : 0),
       recorder,
       now,
       weather: () => this.#network.weather,
@@ -171,8 +171,8 @@ export class Simulator implements Cluster {
     }
   }
 
-  #newHand(): Hand {
-    return new Hand({
+  #newManualScheduler(): ManualScheduler {
+    return new ManualScheduler({
       recorder: this.#recorder,
       moveTo: (time) => (this.#now = Math.max(this.#now, time)),
       repeat: (id, message) => this.#network.repeat(id, message),
@@ -307,7 +307,7 @@ export class Simulator implements Cluster {
   /** Lets everything happen that is due until `time`, but stops as soon as `enough` is true. */
   runUntil(time: Millis, enough: () => boolean = () => false): void {
     this.takeOver();
-    this.hand?.settle();
+    this.manualScheduler?.settle();
     this.#processPendingActions();
     while (!this.#paused && !enough()) {
       const due = this.#agenda.take(time);
@@ -409,7 +409,7 @@ export class Simulator implements Cluster {
       unsubscribe();
       if (event.kind !== "membershipEnded" || event.outcome.kind !== "done") return;
       // We do not stop the node within this event, because the event may belong to a step of that node.
-      (this.hand ?? this.#agenda).add(this.#now, { kind: "other" }, () =>
+      (this.manualScheduler ?? this.#agenda).add(this.#now, { kind: "other" }, () =>
         this.#close(action, member),
       );
     });

@@ -7,7 +7,7 @@ export type SavedReportFormat = "html" | "mhtml" | "markdown" | "text";
 export const bytesLookedAt = 4096;
 
 /**
- * Recognises a lab report by its start, because students rename what they hand in; null for any other file. A
+ * Recognises a lab report by its start, because students rename what they submit; null for any other file. A
  * report quotes node output, so it would otherwise pass for a log.
  */
 export function detectReportFormat(content: Uint8Array | string): SavedReportFormat | null {

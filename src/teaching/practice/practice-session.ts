@@ -11,7 +11,7 @@ import { Examiner } from "./examiner.ts";
 import { lessonTitle } from "./lessons.ts";
 import { mergedAnswers } from "./merged-answers.ts";
 import { itemTitle } from "./outline.ts";
-import { QuestionAtHand } from "./question-at-hand.ts";
+import { CurrentQuestion } from "./current-question.ts";
 import type { CourseStatus, PracticeSetting } from "./course-status.ts";
 
 export interface PracticeOptions {
@@ -41,7 +41,7 @@ type OpenExercise =
   | ({ readonly kind: "puzzle"; readonly id: string } & OpenPuzzle)
   /** A puzzle that no task names, such as one that a teacher is writing. Its wins are not stored. */
   | ({ readonly kind: "file"; readonly name: string } & OpenPuzzle)
-  | { readonly kind: "questions"; readonly asked: QuestionAtHand };
+  | { readonly kind: "questions"; readonly asked: CurrentQuestion };
 
 /** Takes the actions of the practice page, stores what they achieve, and makes its screens. One step runs at a time. */
 export class PracticeSession {
@@ -50,7 +50,7 @@ export class PracticeSession {
   /** The attempts in progress, by the id of the puzzle. */
   readonly #plays = new Map<string, OpenPuzzle>();
   /** The question that was last shown of each kind. It stays until the user asks for another one. */
-  readonly #asked = new Map<QuestionKind, QuestionAtHand>();
+  readonly #asked = new Map<QuestionKind, CurrentQuestion>();
   #storage: AnswerStorage;
   #latest: CourseStatus | undefined;
   #shown: OpenExercise | undefined;
@@ -215,7 +215,7 @@ export class PracticeSession {
       const last = this.#asked.get(exercise.id);
       const asked = last?.fits(answers)
         ? last
-        : QuestionAtHand.of(exercise.id, answers, this.#options.t);
+        : CurrentQuestion.of(exercise.id, answers, this.#options.t);
       this.#asked.set(exercise.id, asked);
       return { kind: "questions", asked };
     }
@@ -248,7 +248,7 @@ export class PracticeSession {
     return kind === "lesson" && id !== undefined ? { kind, id } : undefined;
   }
 
-  async #answer(action: PracticeAction, asked: QuestionAtHand): Promise<void> {
+  async #answer(action: PracticeAction, asked: CurrentQuestion): Promise<void> {
     const shown = this.#status.answers;
     if (action.kind === "answer") {
       await this.#storage.change((answers) => asked.withPicked(answers, shown, action.picked));

@@ -115,13 +115,13 @@ test("what a disk is not done with is in no file but the node output", () => {
   };
   const submit = (command: string): void => act({ kind: "submit", node: "n1", command });
   world.runUntil(0);
-  world.hand?.wake("n1");
-  world.hand?.finish("n1");
+  world.manualScheduler?.wake("n1");
+  world.manualScheduler?.finish("n1");
   submit('{"x": 0}');
   const written = (): string => cluster.files().get("127.0.0.1_8000.log") ?? "";
   assert.equal(written(), '{"term": 1, "command": {}}\n');
   assert.match(cluster.files().get("node1.log") ?? "", /stores entry 2\n/);
-  world.hand?.finish("n1");
+  world.manualScheduler?.finish("n1");
   assert.match(
     written(),
     /^\{"term": 1, "command": \{\}\}\n\{"term": 1, "command": \{"x": 0\}\}\n$/,

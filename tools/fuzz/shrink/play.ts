@@ -1,7 +1,11 @@
 import type { Action } from "../../../src/cluster/index.ts";
 import { invariant, unreachable, type NodeId } from "../../../src/raft/index.ts";
 import type { Finding } from "../../../src/rules/index.ts";
-import { fairWeather, Simulator, type Hand } from "../../../src/sources/simulator/index.ts";
+import {
+  fairWeather,
+  Simulator,
+  type ManualScheduler,
+} from "../../../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../../../src/trace/index.ts";
 import { Post } from "./post.ts";
 import type { Schedule, Stimulus, StimulusId, World } from "./schedule.ts";
@@ -30,7 +34,7 @@ export function play(
 
 class Play {
   readonly #simulator: Simulator;
-  readonly #hand: Hand;
+  readonly #hand: ManualScheduler;
   readonly #lookout: Lookout;
   readonly #post = new Post();
   #cause: StimulusId | null = null;
@@ -39,9 +43,9 @@ class Play {
 
   constructor(world: World, wanted: Finding, listener: (event: TraceEvent) => void) {
     this.#simulator = new Simulator({ ...world, weather: fairWeather, isByHand: true });
-    const { hand } = this.#simulator;
-    invariant(hand !== null, "who plays by hand has one");
-    this.#hand = hand;
+    const { manualScheduler } = this.#simulator;
+    invariant(manualScheduler !== null, "who plays by hand has one");
+    this.#hand = manualScheduler;
     this.#lookout = new Lookout(wanted.code, wanted);
     this.#simulator.subscribe((event) => {
       this.#lookout.take(event);

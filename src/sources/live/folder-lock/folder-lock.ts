@@ -124,7 +124,7 @@ export async function lockFolder(folder: string, options: LockOptions = {}): Pro
     const timeouts = { millis, stopMillis: options.stopMillis ?? stopMillis };
     await takeMark(paths, mark, { machine, signal, stopsHolder, ...timeouts });
     const identity = await identityOf(folder);
-    const { asked, unlock } = handOver(askedToStop, async () => {
+    const { asked, unlock } = deferUnlockDuringStop(askedToStop, async () => {
       try {
         await hold.end();
       } finally {
@@ -168,7 +168,7 @@ export async function hasStoppableHolder(folder: string): Promise<boolean> {
  * Puts off an unlock that comes while `stop` runs, until `stop` has settled. Otherwise the next process could
  * start while we still save the run of our cluster.
  */
-function handOver(
+function deferUnlockDuringStop(
   stop: LockOptions["askedToStop"],
   release: Unlock,
 ): { readonly asked: () => Promise<void>; readonly unlock: Unlock } {

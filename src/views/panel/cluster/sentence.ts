@@ -4,8 +4,8 @@ import { momentTime } from "./moment-time.ts";
 import { ballotTallies, isLagging, isStaleLeader, isTermKnown, nameIn } from "./node-look.ts";
 import { sidesOf, spareNodes } from "./partition.ts";
 import {
-  isPlayedByHand,
   isPlayedLog,
+  isScriptDriven,
   type NodePicture,
   type Picture,
 } from "../protocol/protocol.ts";
@@ -194,7 +194,7 @@ function electionNote(picture: Picture, t: Translate): string {
     ({ role, currentTerm }) => role === "candidate" && currentTerm === term,
   );
   if (candidates.length === 0) {
-    return isPlayedByHand(picture.source)
+    return isScriptDriven(picture.source)
       ? ""
       : t("The first node to time out becomes a candidate.");
   }

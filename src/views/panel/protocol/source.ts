@@ -125,7 +125,7 @@ export function needsDetails({ lesson, isGuided, hasControl, isObserved }: Sourc
 }
 
 /** Whether a script decides what happens next. The timers of the nodes mean nothing then. */
-export function isPlayedByHand({ lesson }: Source): boolean {
+export function isScriptDriven({ lesson }: Source): boolean {
   return lesson?.isByHand === true;
 }
 

@@ -1,7 +1,7 @@
 import { submittedCount } from "../../../cluster/index.ts";
 import { ballotsOf, type Moment } from "../../../run/history/index.ts";
 import {
-  isPlayedByHand,
+  isScriptDriven,
   type NodePicture,
   type PeerPicture,
   type Source,
@@ -44,7 +44,7 @@ export function nodePicture(
     commitIndex: seen.commitIndex,
     lastApplied: seen.lastApplied,
     submitted: areCommandsKnown(source) ? submittedIn(seen) : null,
-    ...deadlines(isPlayedByHand(source) ? undefined : state),
+    ...deadlines(isScriptDriven(source) ? undefined : state),
     ballots: ballots === null ? null : Object.fromEntries(ballots),
     peers: peersOf(state) ?? recordedPeersOf(seen),
     configuration: seen.configuration,

@@ -1,11 +1,11 @@
 import type { Member } from "../../../cluster/index.ts";
 import { entriesThatCount, type History, type Moment } from "../../../run/history/index.ts";
 import {
-  momentTime,
   decodePanelRequest,
   isOfOwnNodes,
-  isPlayedByHand,
   isPlayedLog,
+  isScriptDriven,
+  momentTime,
   virtualSeedOf,
   type BeatPicture,
   type DebuggingPicture,
@@ -522,7 +522,7 @@ export class PanelSession {
     if (this.isAsking) return { ...outlook, lines: [] };
     // A log does not show which nodes are up, or all votes that have arrived.
     if (isPlayedLog(this.#options.source())) return { ...outlook, lines: [] };
-    if (!isPlayedByHand(this.#options.source())) return outlook;
+    if (!isScriptDriven(this.#options.source())) return outlook;
     // A line with a time rests on a timer, or on a message that the script may never deliver.
     return { ...outlook, lines: outlook.lines.filter(({ at }) => at === null) };
   }

@@ -120,7 +120,7 @@ export function labShowing(shows: Shows, isVisible = true) {
  * The ways in which a user calls a command: from the palette or by a key, and by a button or a menu
  * of the panel.
  */
-export const byHand = (node: string): readonly (readonly unknown[])[] => [
+export const userInvocations = (node: string): readonly (readonly unknown[])[] => [
   [],
   [{ webviewSection: "node", node }],
   [{ scheme: "webview-panel", path: "webview-panel/webview-raftLab.panel-1" }],

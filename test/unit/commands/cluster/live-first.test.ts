@@ -4,7 +4,7 @@ import { sharedCommands } from "../../../../src/commands/commands.ts";
 import { isInvokedByUser } from "../../../../src/commands/host/arguments.ts";
 import { unreachable } from "../../../../src/raft/index.ts";
 import { ScriptedHost } from "../scripted-host.ts";
-import { byHand, follower, labShowing, members, type Shows } from "./lab-showing.ts";
+import { follower, labShowing, members, userInvocations, type Shows } from "./lab-showing.ts";
 
 const nothing = () => {};
 const guide = { start: nothing, end: nothing };
@@ -102,7 +102,7 @@ const meanings: Readonly<Record<CommandId, Meaning>> = {
 test("what is asked for while the panel shows the past is done to nothing that is not seen", async () => {
   for (const id of commandIds) {
     const meaning = meanings[id];
-    const ways = byHand(meaning.kind === "again" ? meaning.node : "n2");
+    const ways = userInvocations(meaning.kind === "again" ? meaning.node : "n2");
     for (const given of ways) {
       const { run, done, host, isLive } = showing("past");
       await run(id, ...given);

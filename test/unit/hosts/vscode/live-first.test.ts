@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { sharedCommands } from "../../../../src/commands/commands.ts";
 import type { AllCommands } from "../../../../src/hosts/vscode/commands.ts";
 import { commandIds, type CommandId } from "../../../../src/hosts/vscode/ui/manifest.ts";
-import { byHand, labShowing, type Shows } from "../../commands/cluster/lab-showing.ts";
+import { labShowing, userInvocations, type Shows } from "../../commands/cluster/lab-showing.ts";
 import { editorWindow } from "./cluster/editor-window.ts";
 import { vscodeCalls } from "./vscode-calls.ts";
 import { standInForVscode } from "./vscode-stand-in.ts";
@@ -74,7 +74,7 @@ function extension(shows: Shows) {
 
 test("the files of a node open while the panel shows the past", async () => {
   for (const id of opening) {
-    for (const given of byHand("n2")) {
+    for (const given of userInvocations("n2")) {
       const { run, lab, done, calls } = extension("past");
       const files = { ...lab.running.files, folder: import.meta.dirname };
       Object.assign(lab, { latestStarted: { ...lab.running, files } });

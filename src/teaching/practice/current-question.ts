@@ -21,19 +21,19 @@ import { mergedAnswers } from "./merged-answers.ts";
 import type { CourseStatus } from "./course-status.ts";
 
 /** One numbered question. Its picks are only in the stored answers, so the page explains nothing that is not stored. */
-export class QuestionAtHand {
+export class CurrentQuestion {
   readonly kind: QuestionKind;
   readonly question: Question;
   readonly #number: number;
   readonly #name: string;
 
   /** The question that the student has left half answered, or else the next one. */
-  static of(kind: QuestionKind, answers: PracticeAnswers, t: Translate): QuestionAtHand {
+  static of(kind: QuestionKind, answers: PracticeAnswers, t: Translate): CurrentQuestion {
     const last = answers.questions.get(kind)?.at(-1);
-    const begun = last && new QuestionAtHand(kind, last, t);
+    const begun = last && new CurrentQuestion(kind, last, t);
     if (begun !== undefined && !begun.isAnsweredIn(answers)) return begun;
     const number = nextQuestionNumber(answers, kind);
-    return new QuestionAtHand(kind, { number, name: answers.name }, t);
+    return new CurrentQuestion(kind, { number, name: answers.name }, t);
   }
 
   private constructor(

@@ -1,11 +1,11 @@
 import type { Line } from "./line.ts";
 import { readNodes, type KnownNodeNames } from "./read-nodes.ts";
-import type { HandStep, Nodes } from "./scenario.ts";
+import type { ManualStep, Nodes } from "./scenario.ts";
 
-type Read = (line: Line, names: KnownNodeNames) => HandStep | undefined;
+type Read = (line: Line, names: KnownNodeNames) => ManualStep | undefined;
 
 /** Read the steps that exist only in scenarios played by hand. Each key is the first word of the line. */
-export const handReaders = {
+export const manualStepReaders = {
   wake(line, names) {
     const nodes = readNodes(line, names);
     return nodes && { kind: "wake", nodes };

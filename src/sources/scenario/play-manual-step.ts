@@ -1,24 +1,26 @@
 import { unreachable, type NodeId } from "../../raft/index.ts";
-import type { HandStep } from "./scenario.ts";
+import type { ManualStep } from "./scenario.ts";
 import type { Stage } from "./stage.ts";
 
 /** Carries out the step. If that is impossible, it returns why. */
-export function playByHand(step: HandStep, stage: Stage): string | undefined {
-  const { hand } = stage;
-  if (hand === null) return "this scenario is not played by hand";
+export function playManualStep(step: ManualStep, stage: Stage): string | undefined {
+  const { manualScheduler } = stage;
+  if (manualScheduler === null) return "this scenario is not played by hand";
   switch (step.kind) {
     case "wake": {
       const asleep = stage.choose(step.nodes).find((node) => !stage.wake(node));
       return asleep && `${asleep} has no deadline`;
     }
     case "sync":
-      for (const node of stage.choose(step.nodes)) hand.finish(node, step.isOnce);
+      for (const node of stage.choose(step.nodes)) manualScheduler.finish(node, step.isOnce);
       return undefined;
     case "deliver": {
       const links = linksOf(stage.choose(step.from), stage.choose(step.to));
       const { number } = step;
       const count = links.filter(([from, to]) =>
-        number === null ? hand.deliver(from, to) > 0 : hand.deliverNumber(from, to, number),
+        number === null
+          ? manualScheduler.deliver(from, to) > 0
+          : manualScheduler.deliverNumber(from, to, number),
       ).length;
       return count === 0 ? "no such message is on its way" : undefined;
     }
@@ -26,10 +28,10 @@ export function playByHand(step: HandStep, stage: Stage): string | undefined {
       const links = linksOf(stage.choose(step.from), stage.choose(step.to));
       const { number } = step;
       if (number === undefined) {
-        for (const [from, to] of links) hand.lose(from, to);
+        for (const [from, to] of links) manualScheduler.lose(from, to);
         return undefined;
       }
-      const lost = links.filter(([from, to]) => hand.loseNumber(from, to, number));
+      const lost = links.filter(([from, to]) => manualScheduler.loseNumber(from, to, number));
       return lost.length === 0 ? "no such message is on its way" : undefined;
     }
     case "talk":
@@ -51,17 +53,17 @@ export function playByHand(step: HandStep, stage: Stage): string | undefined {
 const maxElections = 10;
 
 function elect(node: NodeId, voters: readonly NodeId[], stage: Stage): boolean {
-  const { hand } = stage;
+  const { manualScheduler } = stage;
   const others = voters.filter((voter) => voter !== node);
   const isLeading = (): boolean => stage.stateOf(node)?.role.kind === "leader";
   for (let i = 0; i < maxElections && !isLeading(); i++) {
     stage.wake(node);
     // With PreVote, the node asks twice: first whether it could win, and then for the votes.
     for (let question = 0; question < 2 && !isLeading(); question++) {
-      hand?.finish(node);
-      for (const voter of others) hand?.deliver(node, voter);
-      for (const voter of others) hand?.finish(voter);
-      for (const voter of others) if (!isLeading()) hand?.deliver(voter, node);
+      manualScheduler?.finish(node);
+      for (const voter of others) manualScheduler?.deliver(node, voter);
+      for (const voter of others) manualScheduler?.finish(voter);
+      for (const voter of others) if (!isLeading()) manualScheduler?.deliver(voter, node);
     }
   }
   return isLeading();
@@ -70,13 +72,13 @@ function elect(node: NodeId, voters: readonly NodeId[], stage: Stage): boolean {
 /** Nodes with a bug may never stop sending messages, so `talk` gives up after this many rounds. */
 const maxRounds = 1000;
 
-function talk(nodes: readonly NodeId[], { hand }: Stage): string | undefined {
+function talk(nodes: readonly NodeId[], { manualScheduler }: Stage): string | undefined {
   const links = linksOf(nodes, nodes);
   for (let round = 0; round < maxRounds; round++) {
-    for (const node of nodes) hand?.finish(node);
-    const open = links.filter(([from, to]) => hand?.hasInFlight(from, to) === true);
+    for (const node of nodes) manualScheduler?.finish(node);
+    const open = links.filter(([from, to]) => manualScheduler?.hasInFlight(from, to) === true);
     if (open.length === 0) return undefined;
-    for (const [from, to] of open) hand?.deliver(from, to);
+    for (const [from, to] of open) manualScheduler?.deliver(from, to);
   }
   return `the nodes are still sending messages after ${maxRounds} rounds`;
 }

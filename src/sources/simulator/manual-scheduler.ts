@@ -14,7 +14,7 @@ interface Letter {
   readonly appointment: Appointment;
 }
 
-/** What the hand needs from the world that it moves. */
+/** What the scheduler needs from the world that it moves. */
 export interface Held {
   readonly recorder: Recorder;
   /** Moves the time forward to `time`. It never moves the time back. */
@@ -29,7 +29,7 @@ export interface Held {
  *
  * Each of these steps takes at least its normal time, so that users can watch it.
  */
-export class Hand implements Agenda {
+export class ManualScheduler implements Agenda {
   readonly #held: Held;
   /** The unfinished work of each node's disk and state machine, oldest first. */
   readonly #work = new Map<NodeId, Item[]>();

@@ -51,7 +51,7 @@ export { checkJob, CheckWorker } from "./check/check-worker.ts";
 export { endedRunIn } from "./check/ended-runs.ts";
 export { loadSavedCheck, updateSavedCheck } from "./check/saved-check.ts";
 export { Builds } from "./running/builds.ts";
-export { closing, codeOnly, testHeads } from "./lab/go-source.ts";
+export { closing, codeOnly, testFunctionPattern } from "./lab/go-source.ts";
 export { findGo, goFor, goIn, type Go, type GoForLab } from "./lab/go.ts";
 export { findLab, obstacleIn, type GoLab } from "./lab/lab.ts";
 export { labFoldersAt } from "./lab/lab-folders.ts";

@@ -1,4 +1,4 @@
-import { codeOnly, testHeads } from "../../../sources/go-tests/index.ts";
+import { codeOnly, testFunctionPattern } from "../../../sources/go-tests/index.ts";
 
 /** A function in a Go file, with the location of its name. Lines and characters count from 0. */
 export interface GoFunctionName {
@@ -9,7 +9,7 @@ export interface GoFunctionName {
 
 /** The tests of a file, as `go test` finds them. */
 export function testsOfFile(text: string): readonly GoFunctionName[] {
-  return functionsIn(text, testHeads);
+  return functionsIn(text, testFunctionPattern);
 }
 
 /** The line that names the file's package, counted from 0. */

@@ -14,7 +14,7 @@ import {
 } from "../../../rules/lab-check/index.ts";
 import { digestOfLab } from "../debugging/lab-digest.ts";
 import { readPackage } from "../lab/go-package.ts";
-import { codeOnly, testHeads } from "../lab/go-source.ts";
+import { codeOnly, testFunctionPattern } from "../lab/go-source.ts";
 import { isPlainInRealTime, labIn } from "../lab/lab.ts";
 import { recordTests } from "../recording/record-tests.ts";
 import type { RecordOptions } from "../request/recording.ts";
@@ -166,7 +166,7 @@ async function buildErrorsOf(
 /** The names of the tests in a folder, without a build. */
 export async function testsInSource(folder: string): Promise<readonly string[]> {
   const code = codeOnly((await readPackage(folder)).tests);
-  return Array.from(code.matchAll(testHeads), ([, name = ""]) => name);
+  return Array.from(code.matchAll(testFunctionPattern), ([, name = ""]) => name);
 }
 
 const plainNote =

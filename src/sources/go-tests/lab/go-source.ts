@@ -142,4 +142,4 @@ export class Insertions {
 }
 
 /** Finds the name of each test in code without comments, as `go test` does. */
-export const testHeads = /^func[ \t]+(Test\w*)[ \t]*\([ \t]*\w+[ \t]+\*testing\.T\b/gm;
+export const testFunctionPattern = /^func[ \t]+(Test\w*)[ \t]*\([ \t]*\w+[ \t]+\*testing\.T\b/gm;

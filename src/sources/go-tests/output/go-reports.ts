@@ -1,4 +1,4 @@
-import { framesIn, goroutineHead, type StackFrame } from "./goroutines.ts";
+import { framesIn, parseGoroutineHeader, type StackFrame } from "./goroutines.ts";
 import { testMarkIn } from "./test-failures.ts";
 
 /** What Go's runtime has printed about a fault of the program. */
@@ -88,7 +88,7 @@ export class GoReports {
         .slice(begin.index + begin[0].length)
         .replace(/ \[recovered.{0,20}\]$/, "");
       this.#panic = { message, lines: [] };
-    } else if (goroutineHead(line)?.state === "running") open?.lines.push(line);
+    } else if (parseGoroutineHeader(line)?.state === "running") open?.lines.push(line);
   }
 
   #endPanic(): void {

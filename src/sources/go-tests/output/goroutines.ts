@@ -19,13 +19,13 @@ export interface StackFrame {
 export function goroutinesIn(stacks: string): readonly Goroutine[] {
   return stacks.split("\n\n").flatMap((stack) => {
     const [first = "", ...lines] = stack.split("\n");
-    const head = goroutineHead(first);
+    const head = parseGoroutineHeader(first);
     return head === undefined ? [] : [{ ...head, frames: framesIn(lines) }];
   });
 }
 
 /** Reads a line such as `goroutine 7 [chan send, 2 minutes]:`. */
-export function goroutineHead(line: string): Omit<Goroutine, "frames"> | undefined {
+export function parseGoroutineHeader(line: string): Omit<Goroutine, "frames"> | undefined {
   const [, id, state] = /^goroutine (\d+) [^[]*\[([^\],(]+)/.exec(line) ?? [];
   return state === undefined ? undefined : { id: Number(id), state: state.trim() };
 }

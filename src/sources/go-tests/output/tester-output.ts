@@ -1,5 +1,5 @@
 import type { TesterComplaint } from "../../../rules/observed/index.ts";
-import { goroutineHead } from "./goroutines.ts";
+import { parseGoroutineHeader } from "./goroutines.ts";
 import { standstillIn } from "./standstill.ts";
 import { TestFailures, testMarkIn } from "./test-failures.ts";
 
@@ -109,7 +109,9 @@ function panicIn(lines: readonly string[]): string | undefined {
   for (const [at, line] of lines.entries()) {
     const begin = line.search(/(?:panic|fatal error):/);
     if (begin === -1) continue;
-    const hasStack = lines.slice(at + 1, at + 4).some((next) => goroutineHead(next) !== undefined);
+    const hasStack = lines
+      .slice(at + 1, at + 4)
+      .some((next) => parseGoroutineHeader(next) !== undefined);
     if (begin === 0 || hasStack) return line.slice(begin);
   }
   return undefined;

@@ -1,7 +1,7 @@
 import { rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { runProcess } from "../lab/run-process.ts";
-import { framesIn, goroutineHead } from "../output/goroutines.ts";
+import { framesIn, parseGoroutineHeader } from "../output/goroutines.ts";
 import { standstillIn } from "../output/standstill.ts";
 import { shortTest } from "../../../rules/lab-check/index.ts";
 import { scriptText, type FaultScript } from "../request/script.ts";
@@ -99,7 +99,7 @@ function verdictOn(trace: RoundTrace, output: string, exitCode: number | null, f
     return { violation: "", mismatch: "a loop that never waits stops virtual time" };
   const mismatch = panicMismatch(trace, output);
   if (mismatch !== "") return { violation: "", mismatch };
-  const stack = printed.findIndex((line) => goroutineHead(line) !== undefined);
+  const stack = printed.findIndex((line) => parseGoroutineHeader(line) !== undefined);
   const own = framesIn(printed.slice(stack + 1)).find(
     ({ file }) => basename(dirname(file)) === basename(folder) && !file.endsWith("_test.go"),
   );

@@ -3,7 +3,7 @@ import type { Translate } from "../../wording/index.ts";
 import type { MarkedCell, Marks, MarksColumnId } from "../protocol.ts";
 
 /** The head of a requirement's column. */
-export function headOf(id: MarksColumnId, t: Translate): string {
+export function requirementHeading(id: MarksColumnId, t: Translate): string {
   switch (id) {
     case "leader":
       return t("Leader");

@@ -4,7 +4,7 @@ import { createTranslator, joined, type Translate } from "../../wording/index.ts
 import { isShown, type Filter, type MarksState } from "../filter.ts";
 import type { MarkedCell, MarkedRow, Marks, MarksUpdate } from "../protocol.ts";
 import { answersView, type AnswersTools } from "./answers-view.ts";
-import { headOf, isPartlyMet, requirementOf, verdictOf } from "./labels.ts";
+import { isPartlyMet, requirementHeading, requirementOf, verdictOf } from "./labels.ts";
 
 export interface MarksTools extends MarksState, Omit<AnswersTools, "question"> {
   readonly choose: (filter: Filter) => void;
@@ -125,7 +125,7 @@ function columnHead(
       title=${t("{0}. Click to see who does not meet this.", requirementOf(id, marks, t))}
       @click=${() => choose(isChosen ? "all" : id)}
     >
-      ${headOf(id, t)}
+      ${requirementHeading(id, t)}
     </button>
   </span>`;
 }

@@ -14,7 +14,7 @@ import {
   type LineInColumn,
 } from "../rows.ts";
 import { bareTimeText, createTranslator, timeText, type Translate } from "../../wording/index.ts";
-import { roleOf } from "./head-row.ts";
+import { roleOf } from "./header-row.ts";
 import { iconOfLine } from "./line-look.ts";
 
 interface RowContext {

@@ -5,7 +5,7 @@ import { travelKeys, type NodeOutputCommand } from "../protocol.ts";
 import { bareTimeText, createTranslator } from "../../wording/index.ts";
 import type { NodeOutputRequest } from "../decode-request.ts";
 import { listenToGridKeys, makeReachable } from "./grid-keys.ts";
-import { headRow } from "./head-row.ts";
+import { headerRow } from "./header-row.ts";
 import { lineRows } from "./line-rows.ts";
 
 export interface GridOptions {
@@ -95,7 +95,7 @@ export class NodeOutputGrid {
       metadata.prints === "unrecorded"
         ? t("In real time, your prints are in the test output. In virtual time, they appear here.")
         : t("Your nodes have printed nothing.");
-    const head = headRow(metadata, arrangement, t, {
+    const head = headerRow(metadata, arrangement, t, {
       arrange: (wanted) => this.#arrange(wanted),
       open: (node) => this.#options.send({ kind: "open", node }),
     });

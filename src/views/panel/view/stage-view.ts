@@ -37,12 +37,12 @@ export class StageView implements View {
   readonly #regions: Readonly<Record<"ring" | "logTable" | "timeline", HTMLElement>>;
   readonly #resized: ResizeObserver;
   /** The parts above the picture. The plan is made for the height that they leave. */
-  readonly #heads: readonly HTMLElement[];
+  readonly #headers: readonly HTMLElement[];
   #model: PanelModel | null = null;
   #plan: StagePlan | null = null;
   #planned = "";
   #height = 0;
-  #headHeight = { width: 0, height: 0 };
+  #headerSize = { width: 0, height: 0 };
 
   constructor(context: ViewContext, { onResize, toggleDetails }: StageHandlers) {
     this.#ring = new RingView(context);
@@ -81,15 +81,15 @@ export class StageView implements View {
     }
     const inspectorRegion = html("aside", "region inspector-region", inspector.element);
     const eventsRegion = html("section", "region events-region", events.element);
-    this.#heads = [status.element, this.#toolbar.element];
-    this.element.append(this.#heading, ...this.#heads);
+    this.#headers = [status.element, this.#toolbar.element];
+    this.element.append(this.#heading, ...this.#headers);
     const { ring, logTable, timeline } = this.#regions;
     this.element.append(ring, group.element, logTable, eventsRegion, inspectorRegion, timeline);
     this.#resized = new ResizeObserver(() => {
       this.#resize();
       onResize();
     });
-    const measured = [this.element, ...this.#heads, ...Object.values(this.#regions)];
+    const measured = [this.element, ...this.#headers, ...Object.values(this.#regions)];
     for (const region of [...measured, this.#legend.element]) this.#resized.observe(region);
   }
 
@@ -145,8 +145,8 @@ export class StageView implements View {
    */
   #arrange(): boolean {
     const picture = this.#model?.picture;
-    if (picture == null || this.#headHeight.height === 0) return false;
-    const { width, height: taken } = this.#headHeight;
+    if (picture == null || this.#headerSize.height === 0) return false;
+    const { width, height: taken } = this.#headerSize;
     const nodes = picture.members.length;
     const load = loadOf(picture);
     const room = {
@@ -191,12 +191,12 @@ export class StageView implements View {
 
   #resize(): void {
     const { clientWidth: width, clientHeight: height } = this.element;
-    const taken = this.#heads.reduce((sum, head) => sum + head.offsetHeight, 0);
-    const before = this.#headHeight;
+    const taken = this.#headers.reduce((sum, head) => sum + head.offsetHeight, 0);
+    const before = this.#headerSize;
     // The plan stays the same if the sentence above is one line shorter for a while.
     const isLineLess =
       before.width === width && taken < before.height && taken > before.height - 25;
-    this.#headHeight = { width, height: isLineLess ? before.height : taken };
+    this.#headerSize = { width, height: isLineLess ? before.height : taken };
     this.#height = height;
     this.#toolbar.resize(width);
     this.#arrange();

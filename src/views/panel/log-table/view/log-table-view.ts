@@ -12,7 +12,7 @@ import { move, Pool, set, svg } from "../../drawing/view/svg.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
 import { LogTableFrame } from "./frame.ts";
-import { ColumnHead } from "./head.ts";
+import { ColumnHeader } from "./column-header.ts";
 import { LogTableLegend } from "./legend.ts";
 import { LogTableKeys } from "./keys.ts";
 import { ReadableTable } from "./readable-table.ts";
@@ -31,7 +31,7 @@ export class LogTableView implements View {
   readonly element = html("div", "log-table");
   readonly #svg = svg("svg", { role: "group", class: "log-table-picture" });
   readonly #frame = new LogTableFrame();
-  readonly #heads: Pool<number, ColumnHead>;
+  readonly #heads: Pool<number, ColumnHeader>;
   readonly #rows: Pool<string, RowMark>;
   readonly #table = new ReadableTable();
   readonly #legend = new LogTableLegend();
@@ -47,7 +47,7 @@ export class LogTableView implements View {
 
   constructor({ send, select }: ViewContext) {
     const [heads, rows] = [svg("g"), svg("g")];
-    this.#heads = new Pool(heads, () => new ColumnHead());
+    this.#heads = new Pool(heads, () => new ColumnHeader());
     this.#rows = new Pool(rows, () => new RowMark());
     this.#svg.append(this.#frame.below, heads, rows, this.#frame.above);
     this.#scroll = new LogTableScroll(send, this.element, () => this.#drawAll());

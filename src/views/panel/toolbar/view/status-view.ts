@@ -16,7 +16,7 @@ import {
   type ClusterHeadline,
 } from "../../cluster/sentence.ts";
 import { shownDiagnosis } from "../../cluster/failure.ts";
-import { diagnosisHead } from "../../heads/view/diagnosis-head.ts";
+import { diagnosisHeader } from "../../headers/view/diagnosis-header.ts";
 import type { Diagnosis } from "../../../../rules/index.ts";
 import {
   createTranslator,
@@ -29,12 +29,12 @@ import { faultsChip } from "./faults-chip.ts";
 import { fitHeadline } from "./fit-headline.ts";
 import { actionChip, chipContent } from "./status-chip.ts";
 import { html } from "../../drawing/view/html.ts";
-import { ownNodesHead } from "../../heads/view/own-nodes-head.ts";
+import { ownNodesHeader } from "../../headers/view/own-nodes-header.ts";
 import { keepForButton } from "../../drawing/view/rove.ts";
-import { runsHead } from "../../heads/view/runs-head.ts";
-import { recordingHead, runHead } from "../../heads/view/run-head.ts";
-import { scenarioHead } from "../../heads/view/scenario-head.ts";
-import { simulationHead } from "../../heads/view/simulation-head.ts";
+import { runSwitcher } from "../../headers/view/run-switcher.ts";
+import { recordingHeader, savedRunHeader } from "../../headers/view/run-header.ts";
+import { scenarioHeader } from "../../headers/view/scenario-header.ts";
+import { simulationHeader } from "../../headers/view/simulation-header.ts";
 import { termClass } from "../../../frame/view/index.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
 
@@ -118,8 +118,8 @@ export class StatusView implements View {
     };
     const scene = { ...this.#context, picture, t };
     render(
-      template`${runsHead(runs, t, scene)}
-        ${diagnosisHead(diagnosis, { name: this.#openFold, open }, scene)} ${refusalLine(refusal)}`,
+      template`${runSwitcher(runs, t, scene)}
+        ${diagnosisHeader(diagnosis, { name: this.#openFold, open }, scene)} ${refusalLine(refusal)}`,
       this.#shown,
     );
   }
@@ -141,7 +141,7 @@ export class StatusView implements View {
     this.#drawn = key;
     const mayBreakRules = source.isObserved || source.without.length > 0;
     render(
-      template`${runsHead(runs, t, this.#context)} ${this.#head(picture, t)}
+      template`${runSwitcher(runs, t, this.#context)} ${this.#head(picture, t)}
         <div class="headline" ?data-fixed=${source.hasControl} ?data-tall=${mayBreakRules}>
           <div class="say">${titleLine(headline, t)} ${notesLine(headline, refusal, event)}</div>
           <div class="chips">${this.#chips(picture, t)}</div>
@@ -156,12 +156,12 @@ export class StatusView implements View {
   #head(picture: Picture, t: Translate): TemplateResult | null {
     const { source, runs } = picture;
     const { about, file, lesson, verdict, hasControl } = source;
-    if (file !== undefined) return runHead(source, file, t, this.#context);
-    if (about?.kind === "ownNodes") return ownNodesHead(source, about, t, this.#context);
-    if (lesson !== undefined) return scenarioHead(picture, lesson, t, this.#context);
-    if (verdict !== undefined) return recordingHead(source, verdict, t, this.#context);
+    if (file !== undefined) return savedRunHeader(source, file, t, this.#context);
+    if (about?.kind === "ownNodes") return ownNodesHeader(source, about, t, this.#context);
+    if (lesson !== undefined) return scenarioHeader(picture, lesson, t, this.#context);
+    if (verdict !== undefined) return recordingHeader(source, verdict, t, this.#context);
     const seed = hasControl ? seedOf(source.about) : null;
-    return seed === null ? null : simulationHead(source, seed, runs, t, this.#context);
+    return seed === null ? null : simulationHeader(source, seed, runs, t, this.#context);
   }
 
   #speak(text: string): void {

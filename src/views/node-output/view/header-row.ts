@@ -6,17 +6,17 @@ import type { ShownNode, NodeOutputHeading } from "../protocol.ts";
 import { roleText, type Translate } from "../../wording/index.ts";
 import { iconOfNode } from "./line-look.ts";
 
-export interface HeadActions {
+export interface HeaderActions {
   readonly arrange: (arrangement: Arrangement) => void;
   readonly open: (node: NodeId) => void;
 }
 
 /** The head of the columns, with the name and state of each node. A click opens the node's output. */
-export function headRow(
+export function headerRow(
   { nodes, hasFiles }: NodeOutputHeading,
   arrangement: Arrangement,
   t: Translate,
-  { arrange, open }: HeadActions,
+  { arrange, open }: HeaderActions,
 ): TemplateResult {
   const isMerged = arrangement === "merged";
   const other = isMerged ? t("Show the nodes side by side") : t("Merge the output by time");

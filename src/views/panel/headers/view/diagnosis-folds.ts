@@ -23,8 +23,13 @@ import {
   renderSourceLocation,
   type DiagnosisScene,
 } from "./diagnosis-links.ts";
-import { guessList, nodesFileLink, renderOwnNodesSummary, warningLines } from "./own-nodes-head.ts";
-import { renderSeed, savedText, unrecordedText } from "./run-head.ts";
+import {
+  guessList,
+  nodesFileLink,
+  renderOwnNodesSummary,
+  warningLines,
+} from "./own-nodes-header.ts";
+import { renderSeed, savedText, unrecordedText } from "./run-header.ts";
 
 /** A part of a diagnosis that is out of sight until the user opens it. */
 export interface DiagnosisFold {

@@ -12,7 +12,7 @@ import { closeButton } from "../../drawing/view/close-button.ts";
 import { canBeDebugged, hostHas, isOfOwnNodes, type Source } from "../../protocol/protocol.ts";
 import { diagnosisFolds, type DiagnosisFold } from "./diagnosis-folds.ts";
 import { momentLink, renderSourceLocation, type DiagnosisScene } from "./diagnosis-links.ts";
-import { againButton, problemLine, testTitle } from "./run-head.ts";
+import { againButton, problemLine, testTitle } from "./run-header.ts";
 
 /** The fold that the user has opened, if any, and how to open another. Undefined before the first choice. */
 export interface OpenFold {
@@ -20,8 +20,8 @@ export interface OpenFold {
   readonly open: (name: string | null) => void;
 }
 
-/** The head of a run that has failed: one sentence, its line, and one main button. All else unfolds. */
-export function diagnosisHead(
+/** The header of a run that has failed: one sentence, its line, and one main button. All else unfolds. */
+export function diagnosisHeader(
   diagnosis: Diagnosis,
   fold: OpenFold,
   scene: DiagnosisScene,

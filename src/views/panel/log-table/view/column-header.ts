@@ -5,7 +5,7 @@ import { move, setText, set, svg } from "../../drawing/view/svg.ts";
 import type { GridScene } from "./scene.ts";
 
 /** The head of a column: its index. The tooltip says whether the entry is committed. */
-export class ColumnHead {
+export class ColumnHeader {
   readonly #title = svg("title");
   readonly #area = svg("rect", { class: "head-area", y: -15, height: 14, rx: 2 });
   readonly #index = svg("text", {

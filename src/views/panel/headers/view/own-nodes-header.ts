@@ -10,7 +10,7 @@ import {
 import type { ViewContext } from "../../drawing/view/view.ts";
 
 /** Says whose nodes run, how their messages are read, what is not checked, and what went wrong. */
-export function ownNodesHead(
+export function ownNodesHeader(
   source: Source,
   { name, wire }: { readonly name: string; readonly wire: string },
   t: Translate,

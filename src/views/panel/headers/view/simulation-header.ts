@@ -2,12 +2,12 @@ import { html, type TemplateResult } from "lit";
 import type { Picture, RunPicture, Source } from "../../protocol/protocol.ts";
 import { timeText, type Translate } from "../../../wording/index.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
-import { differenceLine } from "./runs-head.ts";
-import { rulesLeftOut } from "./scenario-head.ts";
+import { differenceLine } from "./run-switcher.ts";
+import { rulesLeftOut } from "./scenario-header.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 
 /** Says that the user acts on a simulated cluster, and on which one. */
-export function simulationHead(
+export function simulationHeader(
   { without, advice, state }: Source,
   seed: number,
   runs: Picture["runs"],

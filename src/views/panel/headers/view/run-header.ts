@@ -12,15 +12,15 @@ import {
 import { closeButton } from "../../drawing/view/close-button.ts";
 import { keepForButton } from "../../drawing/view/rove.ts";
 import { splitAtLogReferences, type SentenceSegment } from "../quoted-lines.ts";
-import { renderUncheckedNotes } from "./own-nodes-head.ts";
-import { rulesLeftOut } from "./scenario-head.ts";
+import { renderUncheckedNotes } from "./own-nodes-header.ts";
+import { rulesLeftOut } from "./scenario-header.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 
 /**
- * The head of a saved run: its name, what kind of run it is, when it took place, and what is
+ * The header of a saved run: its name, what kind of run it is, when it took place, and what is
  * missing.
  */
-export function runHead(
+export function savedRunHeader(
   source: Source,
   file: FilePicture,
   t: Translate,
@@ -36,7 +36,7 @@ export function runHead(
     ${logSummary && renderLogResult(logSummary.answer, source, t, context)}
     ${renderUncheckedNotes(missing, t)} ${problemLine(file)}
   `;
-  return headOf({ label: t("Saved Run"), name, content, close: t("Close the Run") }, context);
+  return renderHeader({ label: t("Saved Run"), name, content, close: t("Close the Run") }, context);
 }
 
 /** Who led in a played log, in the words of `raft-lab leaders`. */
@@ -88,7 +88,7 @@ export function testTitle(test: string, group: string | undefined, t: Translate)
 }
 
 /** Shows the name and the result of the recorded test. */
-export function recordingHead(
+export function recordingHeader(
   source: Source,
   { outcome, complaint }: VerdictPicture,
   t: Translate,
@@ -102,17 +102,20 @@ export function recordingHead(
     ${outcome === null ? null : againButton(source, t, context)} ${told} ${remarks.map(remarkLine)}`;
   const close = t("Close the Test");
   const title = testTitle(name, group, t);
-  return headOf({ label: t("Recording"), name: title, content, close }, context);
+  return renderHeader({ label: t("Recording"), name: title, content, close }, context);
 }
 
-interface Head {
+interface Header {
   readonly label: string;
   readonly name: string;
   readonly content: TemplateResult;
   readonly close: string;
 }
 
-function headOf({ label, name, content, close }: Head, { send }: ViewContext): TemplateResult {
+function renderHeader(
+  { label, name, content, close }: Header,
+  { send }: ViewContext,
+): TemplateResult {
   return html`<section class="scenario" aria-label=${label}>
     <div class="scenario-words">
       <h2>${name}</h2>

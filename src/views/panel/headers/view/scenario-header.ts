@@ -6,7 +6,7 @@ import { closeButton } from "../../drawing/view/close-button.ts";
 import type { Send, ViewContext } from "../../drawing/view/view.ts";
 
 /** The name of the scenario that is played. A lesson with beats says at its end what it shows. */
-export function scenarioHead(
+export function scenarioHeader(
   { source, beat, clock, findings }: Picture,
   lesson: LessonPicture,
   t: Translate,

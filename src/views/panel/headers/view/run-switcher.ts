@@ -4,7 +4,7 @@ import { timeText, type Translate } from "../../../wording/index.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 
 /** The runs that can be shown, as a list of buttons; null if there is only one. */
-export function runsHead(
+export function runSwitcher(
   runs: Picture["runs"],
   t: Translate,
   context: ViewContext,

@@ -45,12 +45,12 @@ function unsavedOf(
   const vote = isVoteSaved ? null : { currentTerm, votedFor };
   const isSnapshotSaved = snapshot === null || disk.snapshot?.index === snapshot.index;
   const change = isSnapshotSaved ? undefined : { snapshot, logStart: log.start };
-  const held = change === undefined ? disk.log : logWithSnapshot(disk.log, change);
+  const diskLog = change === undefined ? disk.log : logWithSnapshot(disk.log, change);
   // Where two logs have the same term at an index, they have the same entries up to there (§5.3).
-  let from = Math.max(log.start, held.start) + 1;
-  const end = Math.min(lastIndex(log), lastIndex(held));
-  while (from <= end && termAt(log, from) === termAt(held, from)) from++;
-  const isLogSaved = from > lastIndex(log) && from > lastIndex(held);
+  let from = Math.max(log.start, diskLog.start) + 1;
+  const end = Math.min(lastIndex(log), lastIndex(diskLog));
+  while (from <= end && termAt(log, from) === termAt(diskLog, from)) from++;
+  const isLogSaved = from > lastIndex(log) && from > lastIndex(diskLog);
   if (isVoteSaved && isSnapshotSaved && isLogSaved) return null;
   return {
     ...(change === undefined ? {} : { snapshot: change }),

@@ -84,19 +84,21 @@ export function indexOfQuorum(
   { voters, outgoing }: Configuration,
   indexOf: (node: NodeId) => LogIndex,
 ): LogIndex {
-  const held = indexOfMajority(voters.map(indexOf));
-  return outgoing.length === 0 ? held : Math.min(held, indexOfMajority(outgoing.map(indexOf)));
+  const majorityIndex = indexOfMajority(voters.map(indexOf));
+  return outgoing.length === 0
+    ? majorityIndex
+    : Math.min(majorityIndex, indexOfMajority(outgoing.map(indexOf)));
 }
 
 function indexOfMajority(reached: readonly LogIndex[]): LogIndex {
-  let held = 0;
+  let majorityIndex = 0;
   for (const index of reached) {
-    if (index <= held) continue;
+    if (index <= majorityIndex) continue;
     let counted = 0;
     for (const other of reached) if (other >= index) counted++;
-    if (counted * 2 > reached.length) held = index;
+    if (counted * 2 > reached.length) majorityIndex = index;
   }
-  return held;
+  return majorityIndex;
 }
 
 export function sameConfiguration(one: Configuration, other: Configuration): boolean {

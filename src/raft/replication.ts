@@ -339,15 +339,16 @@ function commitWhatAQuorumHolds(step: Step): void {
   // The replies of the slower nodes usually come when everything is committed already.
   if (commitIndex === lastIndex(log)) return;
   const role = leaderRole(step);
-  const heldByQuorum = indexOfQuorum(newestConfiguration(step.state), (node) =>
+  const quorumIndex = indexOfQuorum(newestConfiguration(step.state), (node) =>
     node === id ? savedIndex : (progressOf(role, node)?.matchIndex ?? 0),
   );
-  const held = ignores(step.state, "majority-commits") ? savedIndex : heldByQuorum;
-  const isOwn = termAt(log, held) === currentTerm || ignores(step.state, "own-term-commits");
-  if (held <= commitIndex || !isOwn) return;
-  const committed = commitUpTo(step, held);
+  const newCommitIndex = ignores(step.state, "majority-commits") ? savedIndex : quorumIndex;
+  const isOwn =
+    termAt(log, newCommitIndex) === currentTerm || ignores(step.state, "own-term-commits");
+  if (newCommitIndex <= commitIndex || !isOwn) return;
+  const committed = commitUpTo(step, newCommitIndex);
   writableLeader(step).uncommitted -= charactersOf(committed, currentTerm);
-  if (!configurations.some(({ index }) => index > commitIndex && index <= held)) return;
+  if (!configurations.some(({ index }) => index > commitIndex && index <= newCommitIndex)) return;
   // From this message, nodes that leave the cluster learn that they have left. After it they get no more
   // messages.
   broadcast(step);

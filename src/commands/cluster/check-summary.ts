@@ -47,18 +47,18 @@ export function checkSummary(
     return { severity: "error", text, offers: [outputOffer(format)] };
   }
   const [difference] = differences;
-  const held = format.t("No rule was broken in {0} events.", events);
+  const noViolationText = format.t("No rule was broken in {0} events.", events);
   if (difference === undefined) {
     const text = format.t(
       "No rule was broken in {0} events, and the files of {1} agree.",
       events,
       nodesText(nodes, format.t),
     );
-    return { severity: "information", text: nodes === 0 ? held : text, offers: [] };
+    return { severity: "information", text: nodes === 0 ? noViolationText : text, offers: [] };
   }
   return {
     severity: differences.some(isTruth) ? "error" : "warning",
-    text: `${withMore(fileText(difference, format))} ${held}`,
+    text: `${withMore(fileText(difference, format))} ${noViolationText}`,
     offers: [...openingOf(difference, format), outputOffer(format)],
   };
 }

@@ -36,7 +36,7 @@ export interface DocumentInLab {
   readonly uriOf: (file: string) => string;
 }
 
-interface Held {
+interface LabEntry {
   readonly lab: FollowedLab;
   readonly unwatch: () => void;
   /** The URI of each open document, as the editor writes it, by file name. */
@@ -51,7 +51,7 @@ const maxCheckedFolders = 8;
 export class Labs {
   readonly #editor: Editor;
   readonly #timing: LabTiming;
-  readonly #held = new Map<string, Held>();
+  readonly #entries = new Map<string, LabEntry>();
   /** The folders that the user checked with the command, the latest last. */
   #checked: readonly string[] = [];
   /** The documents of which the editor has said that they have no unsaved edits. Any other may have some. */
@@ -82,30 +82,30 @@ export class Labs {
   hide(uri: string): void {
     this.#clean.delete(uri);
     const { folder, file } = addressOfDocument(uri);
-    const held = this.#held.get(folder);
-    if (held === undefined || !held.uris.has(file)) return;
-    held.lab.closeDocument(file);
-    held.uris.delete(file);
+    const entry = this.#entries.get(folder);
+    if (entry === undefined || !entry.uris.has(file)) return;
+    entry.lab.closeDocument(file);
+    entry.uris.delete(file);
     this.#letGo(folder);
   }
 
   changedOnDisk(uri: string): void {
     const { folder, file } = addressOfDocument(uri);
     if (file === linesFileName) {
-      for (const { lab } of this.#held.values()) lab.learnAnew();
+      for (const { lab } of this.#entries.values()) lab.learnAnew();
     }
-    this.#held.get(folder)?.lab.changedOnDisk(file);
+    this.#entries.get(folder)?.lab.changedOnDisk(file);
     if (!this.#isCheckedAbove(folder, file)) return;
     const above = addressOfDocument(folder);
-    this.#held.get(above.folder)?.lab.changedOnDisk(`${above.file}/${file}`);
+    this.#entries.get(above.folder)?.lab.changedOnDisk(`${above.file}/${file}`);
   }
 
   /** Finds an open document; undefined if the editor has not opened it. */
   find(uri: string): DocumentInLab | undefined {
     const { folder, file } = addressOfDocument(uri);
-    const held = this.#held.get(folder);
-    if (held?.uris.has(file) !== true) return undefined;
-    return { lab: held.lab, uri, file, uriOf: held.uriOf };
+    const entry = this.#entries.get(folder);
+    if (entry?.uris.has(file) !== true) return undefined;
+    return { lab: entry.lab, uri, file, uriOf: entry.uriOf };
   }
 
   /** Checks a folder now, and follows it from now on. */
@@ -130,12 +130,12 @@ export class Labs {
 
   /** Stops following all folders, because the editor ends. The editor removes the shown problems itself. */
   close(): void {
-    for (const { lab } of this.#held.values()) lab.close();
-    this.#held.clear();
+    for (const { lab } of this.#entries.values()) lab.close();
+    this.#entries.clear();
   }
 
-  #hold(folder: string): Held {
-    const known = this.#held.get(folder);
+  #hold(folder: string): LabEntry {
+    const known = this.#entries.get(folder);
     if (known !== undefined) return known;
     const uris = new Map<string, string>();
     const uriOf = (file: string): string => uris.get(file) ?? uriIn(folder, file);
@@ -157,9 +157,9 @@ export class Labs {
       failed: (error) => this.#editor.failed(error),
     });
     const unwatch = path === null ? (): void => {} : this.#editor.watch(folder);
-    const held = { lab, unwatch, uris, uriOf };
-    this.#held.set(folder, held);
-    return held;
+    const entry = { lab, unwatch, uris, uriOf };
+    this.#entries.set(folder, entry);
+    return entry;
   }
 
   /** The folders that may contain the source code of the program that wrote this log. */
@@ -179,18 +179,18 @@ export class Labs {
   }
 
   #letGo(folder: string): void {
-    const held = this.#held.get(folder);
-    if (held === undefined || held.uris.size > 0 || this.#checked.includes(folder)) return;
-    this.#held.delete(folder);
-    held.unwatch();
-    for (const file of held.lab.close()) {
-      if (!this.#isCheckedAbove(folder, file)) this.#editor.publish(held.uriOf(file), []);
+    const entry = this.#entries.get(folder);
+    if (entry === undefined || entry.uris.size > 0 || this.#checked.includes(folder)) return;
+    this.#entries.delete(folder);
+    entry.unwatch();
+    for (const file of entry.lab.close()) {
+      if (!this.#isCheckedAbove(folder, file)) this.#editor.publish(entry.uriOf(file), []);
     }
   }
 
   /** A log in the folder of its node may be checked with those of the other nodes. These problems stay shown. */
   #isCheckedAbove(folder: string, file: string): boolean {
     const { folder: above, file: name } = addressOfDocument(folder);
-    return this.#held.get(above)?.lab.folder.files.includes(`${name}/${file}`) === true;
+    return this.#entries.get(above)?.lab.folder.files.includes(`${name}/${file}`) === true;
   }
 }

@@ -65,7 +65,7 @@ export function holdOver(path: string): FolderHold | undefined {
   return holds.get(dirname(path));
 }
 
-export function isHeldHere(folder: string): boolean {
+export function hasFolderLease(folder: string): boolean {
   return holds.has(keyOf(folder));
 }
 

@@ -33,8 +33,8 @@ export { makeTemporaryFolder, NoTemporaryFolder } from "./temporary-folder.ts";
 export { errorText, hasErrorCode } from "./errors.ts";
 export {
   FolderLost,
+  hasFolderLease,
   holdOver,
-  isHeldHere,
   nobodyListens,
   reportBytesRead,
   setHold,

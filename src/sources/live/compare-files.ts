@@ -20,7 +20,7 @@ import { pathsOf, type NodePaths } from "./node-paths.ts";
 import { Pace, withLfEnds } from "../../platform/index.ts";
 import { logLine, storageText } from "./raftos/raftos-format.ts";
 import { lags } from "./raftos/raftos-storage-file.ts";
-import { lastHeld } from "./raftos/raftos-state-file.ts";
+import { findIndexMatchingState } from "./raftos/raftos-state-file.ts";
 import { readSnapshot } from "./wal/snapshot-file.ts";
 import { walWithSnapshot } from "./wal/wal-and-snapshot.ts";
 import { readWal } from "./wal/read-wal.ts";
@@ -172,7 +172,7 @@ async function compareNode(
     differs(paths.storage, storage === undefined ? { kind: "gone" } : other);
   }
   if (!isTakenSince) {
-    const held = state === undefined ? 0 : await lastHeld(state, saved, pace);
+    const held = state === undefined ? 0 : await findIndexMatchingState(state, saved, pace);
     if (held === undefined) {
       differs(paths.stateMachine, { kind: "noState" });
     } else if (held < lastCommand(saved, running?.lastApplied ?? 0)) {

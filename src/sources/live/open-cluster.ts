@@ -290,7 +290,7 @@ interface Prepared {
 async function prepare({ folder, size }: OpenOptions): Promise<Prepared> {
   const contents = await look(folder);
   if (contents.kind === "unusable") throw new OpenFailure(contents.problems);
-  const held =
+  const existingSize =
     contents.kind === "cluster"
       ? contents.file.members.length
       : contents.kind === "raftosFiles"
@@ -299,8 +299,8 @@ async function prepare({ folder, size }: OpenOptions): Promise<Prepared> {
   if (!Number.isInteger(size) || size < 1 || size > largestSize) {
     throw new RangeError(`a cluster has 1 to ${largestSize} nodes, not ${size}`);
   }
-  if (held !== size) {
-    const reason = `the folder contains a cluster of ${held} nodes, not of ${size}`;
+  if (existingSize !== size) {
+    const reason = `the folder contains a cluster of ${existingSize} nodes, not of ${size}`;
     throw new OpenFailure([{ file: folder, line: null, reason }]);
   }
   if (contents.kind === "cluster") return { file: contents.file, imported: false };

@@ -15,7 +15,7 @@ interface Letter {
 }
 
 /** What the scheduler needs from the world that it moves. */
-export interface Held {
+export interface ManualSchedulerContext {
   readonly recorder: Recorder;
   /** Moves the time forward to `time`. It never moves the time back. */
   readonly moveTo: (time: Millis) => void;
@@ -30,7 +30,7 @@ export interface Held {
  * Each of these steps takes at least its normal time, so that users can watch it.
  */
 export class ManualScheduler implements Agenda {
-  readonly #held: Held;
+  readonly #context: ManualSchedulerContext;
   /** The unfinished work of each node's disk and state machine, oldest first. */
   readonly #work = new Map<NodeId, Item[]>();
   readonly #alarms = new Map<NodeId, Item>();
@@ -40,8 +40,8 @@ export class ManualScheduler implements Agenda {
   #others: Item[] = [];
   #made = 0;
 
-  constructor(held: Held) {
-    this.#held = held;
+  constructor(context: ManualSchedulerContext) {
+    this.#context = context;
   }
 
   add(time: Millis, due: Due, act: () => void): Appointment {
@@ -79,10 +79,10 @@ export class ManualScheduler implements Agenda {
       const alarm = this.#alarms.get(node);
       if (alarm === undefined || alarm.cancelled) return rings > 0;
       this.#alarms.delete(node);
-      this.#held.moveTo(alarm.time);
-      const before = this.#held.recorder.count;
+      this.#context.moveTo(alarm.time);
+      const before = this.#context.recorder.count;
       alarm.act();
-      if (this.#held.recorder.count > before) return true;
+      if (this.#context.recorder.count > before) return true;
     }
     return true;
   }
@@ -93,11 +93,11 @@ export class ManualScheduler implements Agenda {
       const [item, ...others] = this.#work.get(node) ?? [];
       if (item === undefined) return;
       this.#work.set(node, others);
-      const before = this.#held.recorder.count;
-      this.#held.moveTo(item.time);
+      const before = this.#context.recorder.count;
+      this.#context.moveTo(item.time);
       item.act();
       // Work from before a crash has no effect any more, so it does not count.
-      if (isOnce && this.#held.recorder.count > before) return;
+      if (isOnce && this.#context.recorder.count > before) return;
     }
   }
 
@@ -120,7 +120,7 @@ export class ManualScheduler implements Agenda {
     const letter = letters[number - 1];
     if (letter === undefined) return false;
     if (letter.appointment.cancelled) {
-      this.#held.repeat(letter.id, letter.message);
+      this.#context.repeat(letter.id, letter.message);
       // The copy must not stay in the list, because it would change the numbers of later messages.
       const copy = letters.pop();
       if (copy !== undefined) this.#arrive(copy.appointment);
@@ -154,13 +154,13 @@ export class ManualScheduler implements Agenda {
   #lose({ id, appointment }: Letter): boolean {
     if (appointment.cancelled) return false;
     appointment.cancelled = true;
-    this.#held.recorder.cluster({ kind: "dropped", id, reason: "lost" });
+    this.#context.recorder.cluster({ kind: "dropped", id, reason: "lost" });
     return true;
   }
 
   #arrive(appointment: Appointment): void {
     appointment.cancelled = true;
-    this.#held.moveTo(appointment.time);
+    this.#context.moveTo(appointment.time);
     appointment.act();
   }
 }

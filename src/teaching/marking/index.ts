@@ -10,7 +10,7 @@ export { markClass, markSubmission } from "./node/mark-class.ts";
 export { lineOfPuzzle, readTask, type TaskProblem } from "./read-task.ts";
 export { pathOnDisk, pathsIn, readFileIn } from "./reading/browse.ts";
 export type { StoredSubmission } from "./reading/listing.ts";
-export { UnreadableSubmission } from "./reading/held-file.ts";
+export { UnreadableSubmission } from "./reading/submission-file.ts";
 export { markReport } from "./mark-one.ts";
 export { checkPracticeAnswers } from "./mark-practice.ts";
 export { checkSubmission } from "./check-submission.ts";

@@ -9,7 +9,7 @@ import {
   type PracticeOfSubmission,
 } from "./mark-practice.ts";
 import { type MarkedRequirement, type MarkedSubmission, isFinding } from "./marked.ts";
-import { Budget, UnreadableSubmission, type HeldFile } from "./reading/held-file.ts";
+import { Budget, UnreadableSubmission, type SubmissionFile } from "./reading/submission-file.ts";
 import { withSubmission, type Listing } from "./reading/listing.ts";
 import { withoutDiscardedClusters } from "./reading/node-folders.ts";
 import { filesOfReport, pagesAmong } from "./reading/reports.ts";
@@ -177,7 +177,7 @@ async function markCluster(
   const candidates: Candidate[] = [];
   const isEnough = (checked: CheckedSubmission) => !readsAll && checked.requirements.every(isMet);
   const needsRun = (evidence: Evidence) => !isEnough(checkSubmission(evidence, task));
-  const consider = async (page: HeldFile | null, loose = files): Promise<void> => {
+  const consider = async (page: SubmissionFile | null, loose = files): Promise<void> => {
     try {
       const held = page === null ? loose : await filesOfReport(page, budget);
       const read = await readFiles(held, { needsRun, forms, budget });
@@ -219,7 +219,7 @@ function rowOf(
   return { name, folder, uploads, most, ...nothing, problem, byHand, remarks: fewOf(remarks) };
 }
 
-function candidateOf(read: ReadFiles, page: HeldFile | null, task: Task): Candidate {
+function candidateOf(read: ReadFiles, page: SubmissionFile | null, task: Task): Candidate {
   const checked = checkSubmission(read, task);
   return {
     ...checked,

@@ -11,7 +11,11 @@ import {
 import { practiceNotShown, practiceShownBy } from "./evidence/practice.ts";
 import { isJsonName } from "./file-types.ts";
 import type { MarkedRequirement } from "./marked.ts";
-import { heldFileName, UnreadableSubmission, type HeldFile } from "./reading/held-file.ts";
+import {
+  submissionFileName,
+  UnreadableSubmission,
+  type SubmissionFile,
+} from "./reading/submission-file.ts";
 import type { Listing } from "./reading/listing.ts";
 import { filesOfReport, pagesAmong } from "./reading/reports.ts";
 
@@ -88,20 +92,20 @@ export async function hasPractice(listing: Listing): Promise<boolean> {
 export async function reportsOfPracticeIn({
   files,
   budget,
-}: Listing): Promise<readonly HeldFile[]> {
-  const reports: HeldFile[] = [];
+}: Listing): Promise<readonly SubmissionFile[]> {
+  const reports: SubmissionFile[] = [];
   for (const page of pagesAmong(files)) {
     const content = await ifReadable(page.read());
     if (content === undefined || lacksFiles(content)) continue;
     const embedded = (await ifReadable(filesOfReport(withContent(page, content), budget))) ?? [];
-    if (embedded.map(heldFileName).join() === answersFileName) reports.push(page);
+    if (embedded.map(submissionFileName).join() === answersFileName) reports.push(page);
   }
   return reports;
 }
 
 /** A report is opened only when its turn comes. Files near the top come first: earlier attempts lie deeper. */
-async function* answersFilesIn({ files, budget }: Listing): AsyncGenerator<HeldFile> {
-  const isWanted = (file: HeldFile) => isAnswersFile(heldFileName(file));
+async function* answersFilesIn({ files, budget }: Listing): AsyncGenerator<SubmissionFile> {
+  const isWanted = (file: SubmissionFile) => isAnswersFile(submissionFileName(file));
   const inOrder = files.toSorted((one, other) => one.path.length - other.path.length);
   yield* inOrder.filter(isWanted);
   for (const page of pagesAmong(files)) {
@@ -121,12 +125,12 @@ async function* answersFilesIn({ files, budget }: Listing): AsyncGenerator<HeldF
 }
 
 /** Some course sites take no `.json`, so students add `.txt`. */
-function mayBeRenamed({ path, bytes }: HeldFile): boolean {
+function mayBeRenamed({ path, bytes }: SubmissionFile): boolean {
   return bytes <= answerLimits.fileBytes && (isJsonName(path) || /\.txt$/i.test(path));
 }
 
 /** A second read would count against the limits of the submission again. */
-function withContent(file: HeldFile, content: Uint8Array): HeldFile {
+function withContent(file: SubmissionFile, content: Uint8Array): SubmissionFile {
   return { ...file, read: () => Promise.resolve(content) };
 }
 

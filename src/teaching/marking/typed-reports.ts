@@ -2,7 +2,7 @@ import { shortened } from "../../cluster/index.ts";
 import { htmlOfReport } from "../../sources/saved/index.ts";
 import { fieldsIn, isDraftReport, reportSummaryIn, type ReportField } from "../report/index.ts";
 import type { TypedReport } from "./marked.ts";
-import type { HeldFile } from "./reading/held-file.ts";
+import type { SubmissionFile } from "./reading/submission-file.ts";
 import { pagesAmong } from "./reading/reports.ts";
 
 /** The answers of a whole class are in memory together. docs/marking.md lists these limits, too. */
@@ -19,7 +19,7 @@ export const picturePlaceholder = "[A picture is in the report.]";
 
 /** What the student has typed into the largest reports. It changes no points. */
 export async function typedReportsIn(
-  files: readonly HeldFile[],
+  files: readonly SubmissionFile[],
 ): Promise<{ readonly reports: readonly TypedReport[]; readonly remarks: readonly string[] }> {
   const reports: TypedReport[] = [];
   const remarks: string[] = [];

@@ -16,7 +16,7 @@ import { tmpdir } from "node:os";
 import { join, sep } from "node:path";
 import { after, before, suite, test } from "node:test";
 import { promisify } from "node:util";
-import { Budget } from "../../../src/teaching/marking/reading/held-file.ts";
+import { Budget } from "../../../src/teaching/marking/reading/submission-file.ts";
 import { openZip } from "../../../src/teaching/marking/reading/zip-files.ts";
 import { cleanEnvironment, npmCommand } from "../../../tools/npm.mjs";
 

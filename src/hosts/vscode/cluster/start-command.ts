@@ -190,7 +190,7 @@ async function start(
     }
     if (error instanceof FolderInUse) return error;
     if (error instanceof FolderLost) return refuse(lostText(folder, error));
-    if (error instanceof FileIsHeld) return refuseHeld(error, channel);
+    if (error instanceof FileIsHeld) return refuseLockedFile(error, channel);
     return refuseAccess(folder, error, channel);
   }
 }
@@ -344,7 +344,7 @@ function problemText({ file, line, reason }: FolderProblem): string {
 }
 
 /** No file was moved: see `moveToEarlier`. */
-function refuseHeld(error: FileIsHeld, channel: LogOutputChannel): Refused {
+function refuseLockedFile(error: FileIsHeld, channel: LogOutputChannel): Refused {
   channel.error(error);
   const text = l10n.t(
     "Another program has {0} open, so it cannot be replaced. Close that program, then try again.",

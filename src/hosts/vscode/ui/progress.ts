@@ -35,11 +35,11 @@ export function withProgress<Result>(
   return Promise.resolve(
     window.withProgress(options, async (progress, token) => {
       // Messages of the first second are held back: if the task ended then, nobody could read them.
-      let held: string | undefined;
-      let tell = (message: string): void => void (held = message);
+      let pendingMessage: string | undefined;
+      let tell = (message: string): void => void (pendingMessage = message);
       const timer = setTimeout(() => {
         tell = (message) => progress.report({ message: plainText(message) });
-        if (held !== undefined) tell(held);
+        if (pendingMessage !== undefined) tell(pendingMessage);
       }, shortMillis);
       try {
         return await task(signalOf(token), (message) => tell(message));

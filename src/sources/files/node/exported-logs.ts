@@ -1,6 +1,6 @@
 import { grouped } from "../../../platform/index.ts";
 import { noLineCounts, type PlacedStatement } from "../../logs/index.ts";
-import type { ExportedLog } from "./exports/held-rows.ts";
+import type { ExportedLog } from "./exports/export-row-buffer.ts";
 import { joinedNotices, type FileNotice, type ReadLog } from "./notice.ts";
 
 /** Gives the lines of a node's log the numbers that they have in the export. */

@@ -23,7 +23,7 @@ import { placedInExport, wholeExport } from "./exported-logs.ts";
 import { detectExportFormat, type RowsFormat } from "./exports/export-format.ts";
 import { ExportQuery } from "./exports/export-query.ts";
 import { ExportSize } from "./exports/export-size.ts";
-import { HeldRows } from "./exports/held-rows.ts";
+import { ExportRowBuffer } from "./exports/export-row-buffer.ts";
 import { gunzipped } from "./gunzipped.ts";
 import { inputLimits } from "./input-limits.ts";
 import { openFlags } from "./lab-files.ts";
@@ -190,7 +190,7 @@ async function readExport(
   forms: readonly LineForm[],
   limits: Budgeted,
 ): Promise<ReadLog | null> {
-  const held = new HeldRows(maxRowsOf(limits));
+  const held = new ExportRowBuffer(maxRowsOf(limits));
   const size = new ExportSize(form, maxRowsOf(limits));
   const query = new ExportQuery();
   async function* texts(): AsyncGenerator<string> {

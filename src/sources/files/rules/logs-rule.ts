@@ -41,14 +41,18 @@ export function* checkLogsAgree(
 
 const differencesInStep = 500;
 
-interface Held {
+interface ConflictingEntry {
   readonly difference: LogDifference;
   readonly version: Version;
   readonly log: LogDocument;
 }
 
-function checkEntry(held: Held, { view, commitment }: Known, collector: Findings): void {
-  const { difference, version, log } = held;
+function checkEntry(
+  conflict: ConflictingEntry,
+  { view, commitment }: Known,
+  collector: Findings,
+): void {
+  const { difference, version, log } = conflict;
   const { index, versions } = difference;
   const sameTerm = versions.filter((each) => each !== version && each.term === version.term);
   const otherTerms = versions.filter((each) => each.term !== version.term);
@@ -63,8 +67,8 @@ function checkEntry(held: Held, { view, commitment }: Known, collector: Findings
   if (otherTerms.length > 0) {
     collector.add(log.file, kinds.diverge, () => ({
       range: rangeAt(log, index, wholeLine),
-      fact: `Entry ${index} has term ${version.term} here${alsoOn(held, view)}, but ${versionsText(otherTerms, view)}.`,
-      explanation: meaningOf(held, commitment),
+      fact: `Entry ${index} has term ${version.term} here${alsoOn(conflict, view)}, but ${versionsText(otherTerms, view)}.`,
+      explanation: meaningOf(conflict, commitment),
       because: relatedTo(otherTerms, index, view),
     }));
   }
@@ -100,7 +104,7 @@ function checkReconvergence(
 }
 
 /** Tells what will happen to an entry that differs from the entries of other nodes. */
-function meaningOf({ difference, version, log }: Held, commitment: Commitment): string {
+function meaningOf({ difference, version, log }: ConflictingEntry, commitment: Commitment): string {
   const { index, versions } = difference;
   const isCommitted = (each: LogDocument) => (commitment.known.get(each)?.index ?? 0) >= index;
   if (isCommitted(log)) {
@@ -113,7 +117,7 @@ function meaningOf({ difference, version, log }: Held, commitment: Commitment): 
   return "Uncommitted entries may differ for a while: the next leader forces every log to match its own.";
 }
 
-function alsoOn({ version, log }: Held, view: FolderView): string {
+function alsoOn({ version, log }: ConflictingEntry, view: FolderView): string {
   const others = version.logs.filter((each) => each !== log);
   return others.length === 0 ? "" : ` and on ${namesOf(others, view)}`;
 }

@@ -2,12 +2,12 @@ import { join } from "node:path";
 import timers from "node:timers/promises";
 
 import {
-  isHeldHere,
+  FolderLost,
+  hasFolderLease,
   nobodyListens,
+  removePatiently,
   setHold,
   type FolderListener,
-  FolderLost,
-  removePatiently,
 } from "../../../platform/node/index.ts";
 import { identityOf, RenewingLease } from "./renewing-lease.ts";
 import { isSameMachine, thisMachine, type Machine } from "./machine.ts";
@@ -111,7 +111,7 @@ export async function lockFolder(folder: string, options: LockOptions = {}): Pro
   } = options;
   const paths = { process: join(folder, processFile), mark: join(folder, markFile) };
   const mark = await newMark(machine, askedToStop !== undefined);
-  if (isHeldHere(folder))
+  if (hasFolderLease(folder))
     throw new FolderInUse(machine.processId, paths.process, { holder: "canBeAsked" });
   // No `await` stands between this and the check. Otherwise two callers here could both get the folder.
   setHold(folder, { confirm: () => undefined, look: () => Promise.resolve(), told });

@@ -177,7 +177,7 @@ export class RaftosLogFile {
     try {
       // Do this before we read the file. Then the next look notices an edit that comes meanwhile.
       await this.#guard.leave(this.#ends.end);
-      if ((await this.#isHeldBy(file)) && (await this.#goOnWith(file, ours.value))) {
+      if ((await this.#matchesContent(file)) && (await this.#goOnWith(file, ours.value))) {
         await this.#closeOriginal();
         return true;
       }
@@ -328,7 +328,7 @@ export class RaftosLogFile {
     this.#original = await openRegular(this.#path, "read", 0).catch(() => undefined);
   }
 
-  async #isHeldBy(file: FileHandle): Promise<boolean> {
+  async #matchesContent(file: FileHandle): Promise<boolean> {
     const { log, beginning } = this.#content;
     const { size } = await file.stat();
     const read = { path: this.#path, file, size };

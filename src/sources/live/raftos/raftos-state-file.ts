@@ -75,7 +75,8 @@ export class RaftosStateFile {
   ): Promise<OpenedStateFile> {
     const found = await find(readState(path, source));
     const pace = new Pace(() => reportBytesRead(path, 0));
-    const held = found.kind === "found" ? await lastHeld(found.value, source, pace) : undefined;
+    const held =
+      found.kind === "found" ? await findIndexMatchingState(found.value, source, pace) : undefined;
     const isWrong = found.kind !== "absent" && held === undefined;
     const notice = isWrong ? await keepAside(path) : undefined;
     const whole = new WholeFile(path, onNotice);
@@ -192,7 +193,7 @@ async function readState(path: string, source: StateSource): Promise<string | un
  * the snapshot holds the state, that is the index of the snapshot. For the empty state without a snapshot
  * it is 0. Undefined if no point in the log has this state.
  */
-export async function lastHeld(
+export async function findIndexMatchingState(
   text: string | undefined,
   { log, snapshot }: StateSource,
   pace: Pace,

@@ -2,7 +2,11 @@ import { nodeOf } from "../../../sources/text/index.ts";
 import { answersFileName, holdsAnswers, isAnswersFile } from "../../answers/index.ts";
 import { isDocument, isJsonName, isPage, isRun, isZip } from "../file-types.ts";
 import { groupSubmissions, type ClassEntry } from "../group-submissions.ts";
-import { heldFileName, UnreadableSubmission, type HeldFile } from "../reading/held-file.ts";
+import {
+  submissionFileName,
+  UnreadableSubmission,
+  type SubmissionFile,
+} from "../reading/submission-file.ts";
 import { withSubmission } from "../reading/listing.ts";
 import { submissionInputAt } from "./mark-class.ts";
 
@@ -20,7 +24,7 @@ export async function peopleInZip(path: string): Promise<readonly string[]> {
   }
 }
 
-async function peopleAmong(files: readonly HeldFile[]): Promise<readonly string[]> {
+async function peopleAmong(files: readonly SubmissionFile[]): Promise<readonly string[]> {
   const work: string[][] = [];
   for (const file of files) if (await isWork(file)) work.push(file.path.split("/"));
   // A zip often holds one folder, and everything else in there.
@@ -40,8 +44,8 @@ async function peopleAmong(files: readonly HeldFile[]): Promise<readonly string[
 /** The folder of one student's lab has these side by side. */
 const defaultNames = new Set(["lab-report.html", "lab-report.pdf", answersFileName]);
 
-async function isWork(file: HeldFile): Promise<boolean> {
-  const name = heldFileName(file);
+async function isWork(file: SubmissionFile): Promise<boolean> {
+  const name = submissionFileName(file);
   if (file.reportForm !== undefined || nodeOf(name) !== null) return true;
   if ([isPage, isRun, isDocument, isAnswersFile].some((is) => is(name))) return true;
   return isJsonName(name) && (await file.read().then(holdsAnswers, () => false));

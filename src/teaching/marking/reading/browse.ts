@@ -1,7 +1,11 @@
 import { textOfBytes } from "../../../cluster/index.ts";
 import { nodeOf } from "../../../sources/text/index.ts";
 import { isDocument } from "../file-types.ts";
-import { heldFileName, UnreadableSubmission, type HeldFile } from "./held-file.ts";
+import {
+  submissionFileName,
+  UnreadableSubmission,
+  type SubmissionFile,
+} from "./submission-file.ts";
 import { withSubmission, type Listing, type StoredSubmission } from "./listing.ts";
 import { filesOfReport, pagesAmong } from "./reports.ts";
 
@@ -15,9 +19,9 @@ export function pathsIn(stored: StoredSubmission): Promise<readonly string[]> {
   });
 }
 
-function rankOf(file: HeldFile): number {
+function rankOf(file: SubmissionFile): number {
   if (file.reportForm !== undefined) return 0;
-  return nodeOf(heldFileName(file)) === null ? 2 : 1;
+  return nodeOf(submissionFileName(file)) === null ? 2 : 1;
 }
 
 /** Where a file of a submission is on disk; null if it is inside a zip or a report, or is gone. */
@@ -45,9 +49,9 @@ export function readFileIn(stored: StoredSubmission, file: string): Promise<stri
 
 async function embeddedFilesIn(
   { files, budget }: Listing,
-  isWanted: (page: HeldFile) => boolean,
-): Promise<readonly HeldFile[]> {
-  const embedded: HeldFile[] = [];
+  isWanted: (page: SubmissionFile) => boolean,
+): Promise<readonly SubmissionFile[]> {
+  const embedded: SubmissionFile[] = [];
   for (const page of pagesAmong(files).filter(isWanted)) {
     try {
       embedded.push(...(await filesOfReport(page, budget)));

@@ -5,11 +5,11 @@ import { uploadedFiles, type PassedOver } from "./node/folder-files.ts";
 import {
   Budget,
   limits,
-  heldFileName,
+  submissionFileName,
   TooManyFiles,
   UnreadableSubmission,
-  type HeldFile,
-} from "./held-file.ts";
+  type SubmissionFile,
+} from "./submission-file.ts";
 import { withReportForms } from "./reports.ts";
 import { openZip, type OpenZip } from "./zip-files.ts";
 
@@ -23,7 +23,7 @@ export interface StoredSubmission {
 /** The files in a submission. */
 export interface Listing {
   /** All files, including those in zips. */
-  readonly files: readonly HeldFile[];
+  readonly files: readonly SubmissionFile[];
   /** A sentence for each zip or folder in the submission that cannot be opened. */
   readonly problems: readonly string[];
   readonly passedOver: readonly PassedOver[];
@@ -49,7 +49,7 @@ export async function withSubmission<Result>(
 }
 
 class OpenListing implements Listing {
-  files: HeldFile[] = [];
+  files: SubmissionFile[] = [];
   readonly problems: string[] = [];
   readonly passedOver: PassedOver[] = [];
   readonly budget = new Budget();
@@ -73,16 +73,16 @@ class OpenListing implements Listing {
    * Keeps the plain files, and returns the files in the zips among them. A file without a path is the zip
    * that is the submission.
    */
-  async #take(files: readonly HeldFile[], depth: number): Promise<readonly HeldFile[]> {
-    const zips: HeldFile[] = [];
+  async #take(files: readonly SubmissionFile[], depth: number): Promise<readonly SubmissionFile[]> {
+    const zips: SubmissionFile[] = [];
     for (const file of files) {
       const { path } = file;
       if (depth > 0 && path.split("/").some(isPassedOver)) {
         this.passedOver.push({ path, why: "name" });
-      } else if (path === "" || isZip(heldFileName(file))) zips.push(file);
+      } else if (path === "" || isZip(submissionFileName(file))) zips.push(file);
       else this.files.push(file);
     }
-    const inside: HeldFile[] = [];
+    const inside: SubmissionFile[] = [];
     for (const zip of zips) {
       if (this.#triedZips++ === limits.packs) {
         this.problems.unshift(`The submission contains more than ${limits.packs} zips.`);
@@ -102,7 +102,7 @@ class OpenListing implements Listing {
     return inside;
   }
 
-  async #open(file: HeldFile, depth: number): Promise<readonly HeldFile[]> {
+  async #open(file: SubmissionFile, depth: number): Promise<readonly SubmissionFile[]> {
     const { path, onDisk } = file;
     if (depth === limits.zips) {
       throw new UnreadableSubmission(`${path} was not opened: it is a zip in a zip in a zip.`);

@@ -9,11 +9,11 @@ import { grouped } from "../../../platform/index.ts";
 import { runFolderNumber, runFoldersName } from "../../../platform/node/index.ts";
 import { isGzippedLog, isOtherArchive } from "../file-types.ts";
 import { isOfEarlierAttempt } from "../group-submissions.ts";
-import { folderOf, heldFileName, type HeldFile } from "./held-file.ts";
+import { folderOf, submissionFileName, type SubmissionFile } from "./submission-file.ts";
 
 export interface NodeFolder {
   readonly path: string;
-  readonly files: readonly HeldFile[];
+  readonly files: readonly SubmissionFile[];
 }
 
 /**
@@ -21,10 +21,10 @@ export interface NodeFolder {
  * the latest attempt comes first, then the folder that lies less deep, then the newer run of own nodes,
  * and then the larger one.
  */
-export function foldersWithNodes(files: readonly HeldFile[]): readonly NodeFolder[] {
+export function foldersWithNodes(files: readonly SubmissionFile[]): readonly NodeFolder[] {
   const isOfNode = (name: string) => nodeOf(name) !== null;
   const found = foldersBy(files, (name) => isOfNode(name) || isMembersFile(name));
-  return found.filter((folder) => folder.files.some((file) => isOfNode(heldFileName(file))));
+  return found.filter((folder) => folder.files.some((file) => isOfNode(submissionFileName(file))));
 }
 
 /**
@@ -32,9 +32,9 @@ export function foldersWithNodes(files: readonly HeldFile[]): readonly NodeFolde
  * place of the student's current one. Otherwise undefined.
  */
 export function withoutDiscardedClusters(
-  files: readonly HeldFile[],
-): readonly HeldFile[] | undefined {
-  const isDiscarded = ({ path }: HeldFile) =>
+  files: readonly SubmissionFile[],
+): readonly SubmissionFile[] | undefined {
+  const isDiscarded = ({ path }: SubmissionFile) =>
     /(?:^|\/)earlier\/\d{4}-\d\d-\d\d [\d -]+\//.test(path);
   const [chosen] = foldersWithNodes(files);
   return chosen?.files.some(isDiscarded) ? files.filter((file) => !isDiscarded(file)) : undefined;
@@ -44,9 +44,9 @@ export function withoutDiscardedClusters(
  * The folders with files that may be logs. Students who write their own Raft program may give its logs any
  * name. A text may also hold a student's notes, so folders with a `.log` or an `.out` come first.
  */
-export function foldersWithLogs(files: readonly HeldFile[]): readonly NodeFolder[] {
+export function foldersWithLogs(files: readonly SubmissionFile[]): readonly NodeFolder[] {
   const small = files.filter(
-    (file) => file.bytes <= maxBytesWithoutLogName || isNamedAsLog(heldFileName(file)),
+    (file) => file.bytes <= maxBytesWithoutLogName || isNamedAsLog(submissionFileName(file)),
   );
   const rankOf = (folder: NodeFolder) =>
     folder.files.some(({ path }) => /\.(?:log|out)(?:\.gz)?$/i.test(path)) ? 0 : 1;
@@ -58,13 +58,13 @@ export function foldersWithLogs(files: readonly HeldFile[]): readonly NodeFolder
 }
 
 function foldersBy(
-  files: readonly HeldFile[],
+  files: readonly SubmissionFile[],
   isWanted: (name: string) => boolean,
 ): readonly NodeFolder[] {
-  const wanted = files.filter((file) => isWanted(heldFileName(file)));
+  const wanted = files.filter((file) => isWanted(submissionFileName(file)));
   const folders = grouped(wanted, folderOf);
   const countOf = (folder: NodeFolder) =>
-    folder.files.filter((file) => nodeOf(heldFileName(file)) !== null).length;
+    folder.files.filter((file) => nodeOf(submissionFileName(file)) !== null).length;
   const bytesOf = (folder: NodeFolder) => folder.files.reduce((sum, { bytes }) => sum + bytes, 0);
   const ageOf = ({ path }: NodeFolder) => (isOfEarlierAttempt(path) ? 1 : 0);
   // The top counts as deep as its subfolders, because a student may keep the final work in one of them.

@@ -1,18 +1,24 @@
 import { CannotUnpack, embeddedFiles } from "../../../sources/saved/index.ts";
 import { detectReportFormat, type SavedReportFormat } from "../../../sources/text/index.ts";
 import { isPage, isReportBackup } from "../file-types.ts";
-import { limits, pathIn, UnreadableSubmission, type Budget, type HeldFile } from "./held-file.ts";
+import {
+  limits,
+  pathIn,
+  UnreadableSubmission,
+  type Budget,
+  type SubmissionFile,
+} from "./submission-file.ts";
 
 /** Looks at the start of so many files of a submission, the largest first. docs/marking.md lists this limit, too. */
 const maxScanned = 500;
 
 /** The same files, of which each lab report has its `reportForm`. */
-export async function withReportForms(files: readonly HeldFile[]): Promise<HeldFile[]> {
+export async function withReportForms(files: readonly SubmissionFile[]): Promise<SubmissionFile[]> {
   const largest = files
     .filter(({ path }) => !isReportBackup(path))
     .toSorted((one, other) => other.bytes - one.bytes)
     .slice(0, maxScanned);
-  const forms = new Map<HeldFile, SavedReportFormat | null>();
+  const forms = new Map<SubmissionFile, SavedReportFormat | null>();
   for (const file of largest) {
     // If the file matters, reading it whole fails too, and says why.
     const start = await file.readStart?.().catch(() => null);
@@ -25,7 +31,7 @@ export async function withReportForms(files: readonly HeldFile[]): Promise<HeldF
 }
 
 /** The web pages that may be lab reports. The largest come first, because a report that carries a run is large. */
-export function pagesAmong(files: readonly HeldFile[]): readonly HeldFile[] {
+export function pagesAmong(files: readonly SubmissionFile[]): readonly SubmissionFile[] {
   return files
     .filter(({ path, reportForm: form }) => isPage(path) || form === "html" || form === "mhtml")
     .toSorted((one, other) => other.bytes - one.bytes)
@@ -37,7 +43,10 @@ export function pagesAmong(files: readonly HeldFile[]): readonly HeldFile[] {
  *
  * @throws Unreadable
  */
-export async function filesOfReport(page: HeldFile, budget: Budget): Promise<readonly HeldFile[]> {
+export async function filesOfReport(
+  page: SubmissionFile,
+  budget: Budget,
+): Promise<readonly SubmissionFile[]> {
   const embedded = embeddedFiles(await page.read());
   budget.takeFiles(page.path, embedded.length);
   return embedded.map(({ name, bytes, unpack }) => {

@@ -27,12 +27,12 @@ import { isGzippedLog, isOtherArchive, isRun } from "../file-types.ts";
 import type { Evidence } from "../check-submission.ts";
 import {
   folderOf,
-  heldFileName,
   pathIn,
+  submissionFileName,
   UnreadableSubmission,
   type Budget,
-  type HeldFile,
-} from "./held-file.ts";
+  type SubmissionFile,
+} from "./submission-file.ts";
 import { foldersWithLogs, foldersWithNodes, type NodeFolder } from "./node-folders.ts";
 import { unpackedLog } from "./unpacked-log.ts";
 import { someOf } from "./why-nothing.ts";
@@ -60,12 +60,12 @@ export interface ReadOptions {
 
 /** Reads the node files of one folder among these files, and a saved run if there is one. */
 export async function readFiles(
-  held: readonly HeldFile[],
+  held: readonly SubmissionFile[],
   { needsRun, forms, budget }: ReadOptions,
 ): Promise<ReadFiles> {
   const files = held.filter(({ reportForm }) => reportForm === undefined);
   const ofNodes = foldersWithNodes(files);
-  const context = { files, forms, budget, texts: new Map<HeldFile, string>() };
+  const context = { files, forms, budget, texts: new Map<SubmissionFile, string>() };
   const first = await readFolder(ofNodes[0] ?? { path: "", files: [] }, context);
   // Other programs use the names of our files, too.
   const isPrinted = (file: string) =>
@@ -87,7 +87,7 @@ export async function readFiles(
   const readsRuns = lab === null || hasOwnRun || needsRun(evidence);
   const clusterHistory = readsRuns ? await readSubmittedHistory(files, chosen, problems) : [];
   // The parts of another cluster's history say nothing about these node files.
-  const isSaved = (file: HeldFile) => partNamed(heldFileName(file)) === undefined;
+  const isSaved = (file: SubmissionFile) => partNamed(submissionFileName(file)) === undefined;
   return {
     ...evidence,
     clusterHistory,
@@ -103,9 +103,9 @@ export async function readFiles(
 }
 
 interface ReadContext extends Pick<ReadOptions, "forms" | "budget"> {
-  readonly files: readonly HeldFile[];
+  readonly files: readonly SubmissionFile[];
   /** The files that were read before. Each counts only once for the budget. */
-  readonly texts: Map<HeldFile, string>;
+  readonly texts: Map<SubmissionFile, string>;
 }
 
 /** The files of one folder, or of the folders of one cluster. They are named by their paths from `path`. */
@@ -148,8 +148,8 @@ async function printedLogs(context: ReadContext): Promise<readonly ReadFolder[]>
   const packed = context.files.filter(
     (file) =>
       isOtherArchive(file.path) &&
-      isNamedAsLog(heldFileName(file)) &&
-      !isGzippedLog(heldFileName(file)),
+      isNamedAsLog(submissionFileName(file)) &&
+      !isGzippedLog(submissionFileName(file)),
   );
   const unpacked =
     packed.length === 0
@@ -210,10 +210,10 @@ interface OwnLines {
 /** The forms in the nearest `raft-lines.json`: in the folder itself, or above it in the submission. */
 async function ownLinesFor(
   { path }: NodeFolder,
-  files: readonly HeldFile[],
+  files: readonly SubmissionFile[],
 ): Promise<OwnLines | undefined> {
   const [nearest] = files
-    .filter((file) => heldFileName(file) === linesFileName && isAbove(folderOf(file), path))
+    .filter((file) => submissionFileName(file) === linesFileName && isAbove(folderOf(file), path))
     .toSorted((one, other) => other.path.length - one.path.length);
   if (nearest === undefined) return undefined;
   try {
@@ -244,10 +244,10 @@ async function textsOf(
   if (files.length > maxNodeFiles) {
     problems.push(`Only ${maxNodeFiles} of the ${files.length} node files were read.`);
   }
-  const copies = copiesAmong(files.map(heldFileName));
+  const copies = copiesAmong(files.map(submissionFileName));
   const texts = new Map<string, string>();
   for (const file of files.slice(0, maxNodeFiles)) {
-    const name = heldFileName(file);
+    const name = submissionFileName(file);
     if (copies.has(name)) continue;
     try {
       if (!known.has(file)) {
@@ -278,7 +278,7 @@ function labOf(texts: ReadonlyMap<string, string>, forms: readonly LineForm[]): 
 
 /** Reads the history of the cluster whose node files are checked. Without node files, it reads the only history. */
 async function readSubmittedHistory(
-  files: readonly HeldFile[],
+  files: readonly SubmissionFile[],
   { lab, path, texts }: ReadFolder,
   problems: string[],
 ): Promise<NonNullable<Evidence["clusterHistory"]>> {
@@ -286,7 +286,7 @@ async function readSubmittedHistory(
   const beside = [path, pathIn(path, storyFolderName)];
   const candidates = files
     .filter((file) => lab === null || cluster !== undefined || beside.includes(folderOf(file)))
-    .map((file) => ({ ...file, name: heldFileName(file) }));
+    .map((file) => ({ ...file, name: submissionFileName(file) }));
   const clusterHistory = await openClusterHistory(selectClusterHistoryFiles(candidates, cluster));
   problems.push(...clusterHistory.problems);
   return clusterHistory.parts.map(({ file, opened }) => ({ file: file.path, opened }));
@@ -294,13 +294,13 @@ async function readSubmittedHistory(
 
 /** Reads the runs that a report of the raftos lab carries for its earlier tasks. */
 async function readEarlierTasks(
-  files: readonly HeldFile[],
+  files: readonly SubmissionFile[],
   { path }: ReadFolder,
   problems: string[],
 ): Promise<readonly RunInFile[]> {
   const runs: RunInFile[] = [];
   for (const file of files) {
-    if (folderOf(file) !== path || parseEmbeddedTaskNumber(heldFileName(file)) === undefined)
+    if (folderOf(file) !== path || parseEmbeddedTaskNumber(submissionFileName(file)) === undefined)
       continue;
     const { opened } = (await readRun([file], problems)) ?? {};
     if (opened?.kind === "run") runs.push({ file: file.path, opened });
@@ -309,7 +309,10 @@ async function readEarlierTasks(
 }
 
 /** Reads the largest saved run that can be read, because it usually tells the most. */
-async function readRun(files: readonly HeldFile[], problems: string[]): Promise<Evidence["run"]> {
+async function readRun(
+  files: readonly SubmissionFile[],
+  problems: string[],
+): Promise<Evidence["run"]> {
   const runs = files.filter(({ path }) => isRun(path));
   for (const file of runs.toSorted((one, other) => other.bytes - one.bytes)) {
     try {

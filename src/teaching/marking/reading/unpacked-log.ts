@@ -1,5 +1,10 @@
 import { damageOf, gunzipped, fileNoticeText } from "../../../sources/files/node/index.ts";
-import { limits, UnreadableSubmission, type Budget, type HeldFile } from "./held-file.ts";
+import {
+  limits,
+  UnreadableSubmission,
+  type Budget,
+  type SubmissionFile,
+} from "./submission-file.ts";
 
 /**
  * The text of a log that was compressed with gzip. If the file is damaged, a sentence is added to `problems`,
@@ -8,7 +13,7 @@ import { limits, UnreadableSubmission, type Budget, type HeldFile } from "./held
  * @throws Unreadable if the text exceeds a limit
  */
 export async function unpackedLog(
-  file: HeldFile,
+  file: SubmissionFile,
   budget: Budget,
   problems: string[],
 ): Promise<Uint8Array> {

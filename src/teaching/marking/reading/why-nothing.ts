@@ -1,7 +1,7 @@
 import { exampleNames, nodeOf } from "../../../sources/text/index.ts";
 import { answersFileName } from "../../answers/index.ts";
 import { isDocument, isGzippedLog, isOtherArchive, isPage, isRun, isZip } from "../file-types.ts";
-import { heldFileName, type HeldFile } from "./held-file.ts";
+import { submissionFileName, type SubmissionFile } from "./submission-file.ts";
 import type { Listing } from "./listing.ts";
 
 export interface WhyNothing {
@@ -24,7 +24,7 @@ export function whyNothing(
   const { readable, example } = wantedTexts[wanted];
   const { files, passedOver } = listing;
   const archives = files.filter(
-    (file) => isOtherArchive(file.path) && !isGzippedLog(heldFileName(file)),
+    (file) => isOtherArchive(file.path) && !isGzippedLog(submissionFileName(file)),
   );
   const causes = [...problems, ...archives.map(({ path }) => archiveText(path))];
   const documents = files.filter(isForPeople).map(({ path }) => path);
@@ -56,7 +56,7 @@ export function linkProblems({ passedOver }: Listing): readonly string[] {
   });
 }
 
-function howRunWasLost({ path, reportForm }: HeldFile): readonly string[] {
+function howRunWasLost({ path, reportForm }: SubmissionFile): readonly string[] {
   const advice = "Ask for the .html file that Raft Lab wrote.";
   if (reportForm === "mhtml") {
     return [
@@ -67,9 +67,9 @@ function howRunWasLost({ path, reportForm }: HeldFile): readonly string[] {
 }
 
 /** A report can be in Markdown. But a README may come with the teacher's template, so it is no report. */
-function isForPeople(file: HeldFile): boolean {
+function isForPeople(file: SubmissionFile): boolean {
   if (file.reportForm !== undefined) return true;
-  const name = heldFileName(file);
+  const name = submissionFileName(file);
   return isDocument(name) || isPage(name) || /^(?!readme\.).*\.md$/i.test(name);
 }
 

@@ -1,12 +1,17 @@
 import { zipMembers, type ArchiveMember } from "../../../sources/files/node/index.ts";
 import { bytesLookedAt } from "../../../sources/text/index.ts";
-import { pathIn, UnreadableSubmission, type Budget, type HeldFile } from "./held-file.ts";
+import {
+  pathIn,
+  UnreadableSubmission,
+  type Budget,
+  type SubmissionFile,
+} from "./submission-file.ts";
 
 /** The path of a zip on disk, or the bytes of a zip that lies in another zip. */
 export type ZipSource = string | Buffer;
 
 export interface OpenZip {
-  readonly files: readonly HeldFile[];
+  readonly files: readonly SubmissionFile[];
   readonly close: () => void;
 }
 
@@ -21,7 +26,7 @@ export async function openZip(source: ZipSource, path: string, budget: Budget): 
   const zip = await asked(at, () => zipMembers(source));
   try {
     budget.takeFiles(at, zip.count);
-    const files = (await asked(at, zip.list)).flatMap((member): readonly HeldFile[] => {
+    const files = (await asked(at, zip.list)).flatMap((member): readonly SubmissionFile[] => {
       if (member.path === undefined) return [];
       const full = pathIn(path, member.path);
       const read = () => unpacked(member, full, budget);

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { gzipSync } from "node:zlib";
 import { defaultTask, markClass } from "../../../../src/teaching/marking/index.ts";
-import { limits } from "../../../../src/teaching/marking/reading/held-file.ts";
+import { limits } from "../../../../src/teaching/marking/reading/submission-file.ts";
 import {
   folderWith,
   fullMarks,

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { defaultTask, markSubmission, readFileIn } from "../../../../src/teaching/marking/index.ts";
-import { Budget, limits } from "../../../../src/teaching/marking/reading/held-file.ts";
+import { Budget, limits } from "../../../../src/teaching/marking/reading/submission-file.ts";
 import { openZip } from "../../../../src/teaching/marking/reading/zip-files.ts";
 import { pathInArchive } from "../../../../src/sources/files/node/archive-names.ts";
 import { zipOf, type ZipOptions, type Zipped } from "../../../support/zip-of.ts";

@@ -8,7 +8,7 @@ import { Detours, whyNoDetour, type CodeText } from "./detours.ts";
 import { RelayPorts } from "./relay-ports.ts";
 import { GrpcMethods } from "./grpc-methods.ts";
 import type { ProjectText } from "./likely-calls/index.ts";
-import { HeldPorts, type ListeningPort } from "./listening-ports.ts";
+import { PortReservations, type ListeningPort } from "./listening-ports.ts";
 import { ValueWatch } from "./value-watch.ts";
 
 export type CallsSetup = Pick<Setup, "wire" | "nodes" | "project" | "proto" | "client">;
@@ -35,7 +35,7 @@ export async function openCallsWire(
   const switchboard = new ValueWatch(router);
   const methods = await methodsOf(setup);
   const calls = clientCallsOf(setup, methods, code);
-  const held = new HeldPorts();
+  const held = new PortReservations();
   const detours = new Detours(setup.wire);
   let relays: RelayPorts | undefined;
   const closePorts = async () => {
@@ -99,7 +99,10 @@ async function methodsOf({ wire, project, proto }: CallsSetup): Promise<GrpcMeth
   return readGrpcMethods(project, proto);
 }
 
-async function residentsOf({ nodes }: CallsSetup, held: HeldPorts): Promise<readonly Resident[]> {
+async function residentsOf(
+  { nodes }: CallsSetup,
+  held: PortReservations,
+): Promise<readonly Resident[]> {
   // The default ids count as the program does, so that its own numbers and ours agree.
   const names = nodes.flatMap(({ command, environment }) =>
     [...command, ...Object.values(environment)].flatMap(placeholdersIn),

@@ -76,7 +76,7 @@ export function stopListening(server: Server): Promise<void> {
  * Holds the nodes' ports while the wire opens its own, so that it takes none of them. It also finds a port
  * that another program has: gRPC would share that port without a word, and we would call a stranger.
  */
-export class HeldPorts {
+export class PortReservations {
   readonly #servers: Server[] = [];
 
   /** Returns the port, which is a free one if `wanted` is 0. */

@@ -6,11 +6,17 @@ import { errorName } from "../../../../cluster/index.ts";
 import { startOf } from "../../../../sources/files/node/index.ts";
 import { isPassedOver } from "../../../../sources/text/index.ts";
 import type { Upload } from "../../marked.ts";
-import { limits, pathIn, UnreadableSubmission, type Budget, type HeldFile } from "../held-file.ts";
+import {
+  limits,
+  pathIn,
+  UnreadableSubmission,
+  type Budget,
+  type SubmissionFile,
+} from "../submission-file.ts";
 
 /** The files of a submission on disk, and what was left out. */
 export interface FilesOnDisk {
-  readonly files: readonly HeldFile[];
+  readonly files: readonly SubmissionFile[];
   /** A sentence for each file or folder that could not be read. */
   readonly problems: readonly string[];
   readonly passedOver: readonly PassedOver[];
@@ -33,7 +39,7 @@ export async function uploadedFiles(
   uploads: readonly Upload[],
   budget: Budget,
 ): Promise<FilesOnDisk> {
-  const files: HeldFile[] = [];
+  const files: SubmissionFile[] = [];
   const problems: string[] = [];
   const passedOver: PassedOver[] = [];
   const visit = async (onDisk: string, path: string, depth: number): Promise<void> => {

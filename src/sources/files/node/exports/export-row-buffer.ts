@@ -42,7 +42,7 @@ const rowsInStep = 10_000;
  * Holds the rows of an export until they can be sorted by node and time. All rows are needed, because a line of
  * any kind shows that its node still ran. Their texts lie outside the heap, whose end would abort the process.
  */
-export class HeldRows {
+export class ExportRowBuffer {
   readonly #rows: Row[] = [];
   readonly #streams = new Map<string, RowLabels>();
   readonly #maxRows: number;

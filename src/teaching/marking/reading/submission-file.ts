@@ -2,7 +2,7 @@ import { carryLimits, lineEndsIn } from "../../../sources/saved/index.ts";
 import type { SavedReportFormat } from "../../../sources/text/index.ts";
 
 /** A file of a submission that has not been read yet. */
-export interface HeldFile {
+export interface SubmissionFile {
   /** The path inside the submission, with slashes. A zip or a report on the way counts as a folder. */
   readonly path: string;
   readonly bytes: number;
@@ -85,11 +85,11 @@ export class Budget {
 /** The files of a submission exceed the limit together, so it is no use to list more of them. */
 export class TooManyFiles extends UnreadableSubmission {}
 
-export function folderOf(file: HeldFile): string {
-  return file.path.slice(0, Math.max(0, file.path.length - heldFileName(file).length - 1));
+export function folderOf(file: SubmissionFile): string {
+  return file.path.slice(0, Math.max(0, file.path.length - submissionFileName(file).length - 1));
 }
 
-export function heldFileName({ path }: HeldFile): string {
+export function submissionFileName({ path }: SubmissionFile): string {
   return path.slice(path.lastIndexOf("/") + 1);
 }
 

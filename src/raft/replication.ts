@@ -258,7 +258,7 @@ export function acknowledged(step: Step, from: NodeId, index: LogIndex): void {
     installing: hasSnapshot ? null : installing,
     heard: heardNow(step, peer),
   });
-  commitWhatAQuorumHolds(step);
+  maybeCommit(step);
   if (nextIndex <= lastIndex(step.state.log)) sendNew(step);
   sendTimeoutNowIfCaughtUp(step, from);
 }
@@ -327,14 +327,14 @@ export function noteSaved(step: Step, saved: SavedUpTo): void {
   // them.
   if (termAt(log, saved.index) !== saved.term || saved.index <= savedIndex) return;
   writable(step).savedIndex = saved.index;
-  if (role.kind === "leader") commitWhatAQuorumHolds(step);
+  if (role.kind === "leader") maybeCommit(step);
 }
 
 /**
  * §5.4.2: only entries of the current term are committed by counting copies. Earlier entries are committed
  * with them.
  */
-function commitWhatAQuorumHolds(step: Step): void {
+function maybeCommit(step: Step): void {
   const { id, log, currentTerm, savedIndex, commitIndex, configurations } = step.state;
   // The replies of the slower nodes usually come when everything is committed already.
   if (commitIndex === lastIndex(log)) return;

@@ -28,7 +28,7 @@ export function compact(step: Step, { index, data, keep }: Compaction): void {
   invariant(index <= commitIndex, "only what is committed is compacted");
   invariant(term !== undefined, "a snapshot is taken of what the log holds");
   const snapshot = { index, term, configuration: configurationAt(step.state, index), data };
-  hold(step, { snapshot, logStart: Math.max(log.start, index - keep) });
+  storeSnapshot(step, { snapshot, logStart: Math.max(log.start, index - keep) });
 }
 
 /**
@@ -113,7 +113,7 @@ function install(step: Step, request: InstallSnapshotRequest, data: string): voi
   const snapshot: Snapshot = { index, term, configuration, data };
   keepReceived(step, undefined);
   const isKept = entryAt(step.state.log, index)?.term === term;
-  hold(step, { snapshot, logStart: index });
+  storeSnapshot(step, { snapshot, logStart: index });
   // The old log was dropped. So nothing is durable until the snapshot is on disk.
   if (!isKept) update(step, { savedIndex: 0 });
   update(step, { commitIndex: index });
@@ -121,7 +121,7 @@ function install(step: Step, request: InstallSnapshotRequest, data: string): voi
 }
 
 /** Stores a snapshot in the state, and drops the entries that it replaces from the log. */
-function hold(step: Step, change: SnapshotChange): void {
+function storeSnapshot(step: Step, change: SnapshotChange): void {
   const { log, configurations } = step.state;
   const { snapshot } = change;
   const after = logWithSnapshot(log, change);

@@ -144,13 +144,13 @@ export class Replacements {
   /** Null if nothing is to be said about the entry, now or later. */
   #fateOf(deleted: DeletedAtNode, view: ClusterView): CommandFate | "undecided" | null {
     const own = view.nodes.get(deleted.node)?.log;
-    if (own === undefined || holds(own, deleted)) return null;
+    if (own === undefined || containsEntry(own, deleted)) return null;
     const [committed, rival] = this.#committed;
     if (this.#keepsRules !== true || rival !== undefined) {
       // The snapshot that has replaced the node's log may well include the entry.
       if (deleted.index <= own.start) return null;
       const isCommitted = ({ log, index }: CommittedLog) =>
-        deleted.index <= index && holds(log, deleted);
+        deleted.index <= index && containsEntry(log, deleted);
       return this.#committed.some(isCommitted) ? "committed" : "unknown";
     }
     return committed === undefined ? "undecided" : fateBy(committed, deleted);
@@ -196,7 +196,7 @@ function fateBy(
   return (termAt(log, committed.index) ?? 0) > entry.term ? "neverCommitted" : "undecided";
 }
 
-function holds(log: Log, { index, entry }: DeletedCommand): boolean {
+function containsEntry(log: Log, { index, entry }: DeletedCommand): boolean {
   const held = entryAt(log, index);
   return held !== undefined && sameEntry(held, entry);
 }

@@ -65,7 +65,7 @@ export class Labs {
   /** Takes the current text of a document that the editor has opened or changed. */
   show(uri: string, text: string, kind: FileKind | undefined): void {
     const { folder, file } = addressOfDocument(uri);
-    const { lab, uris } = this.#hold(folder);
+    const { lab, uris } = this.#getOrCreateEntry(folder);
     if (uris.has(file)) return lab.change(file, text);
     uris.set(file, uri);
     lab.open(file, text, kind, !this.#clean.has(uri));
@@ -113,7 +113,7 @@ export class Labs {
     const folder = folderUri(uri);
     const others = this.#checked.filter((each) => each !== folder);
     this.#checked = [...others, folder].slice(-maxCheckedFolders);
-    const { lab } = this.#hold(folder);
+    const { lab } = this.#getOrCreateEntry(folder);
     for (const other of others) this.#letGo(other);
     await lab.check();
     const problems = [...(await lab.problems()).values()].flat();
@@ -134,7 +134,7 @@ export class Labs {
     this.#entries.clear();
   }
 
-  #hold(folder: string): LabEntry {
+  #getOrCreateEntry(folder: string): LabEntry {
     const known = this.#entries.get(folder);
     if (known !== undefined) return known;
     const uris = new Map<string, string>();

@@ -32,16 +32,16 @@ export { guardFolder, guardGroup, guardGroupOf } from "./guard-group.ts";
 export { makeTemporaryFolder, NoTemporaryFolder } from "./temporary-folder.ts";
 export { errorText, hasErrorCode } from "./errors.ts";
 export {
+  findFolderLease,
   FolderLost,
   hasFolderLease,
-  holdOver,
   nobodyListens,
   reportBytesRead,
-  setHold,
-  type FolderHold,
+  setFolderLease,
+  type FolderLease,
   type FolderListener,
   type Loss,
-} from "./folder-holds.ts";
+} from "./folder-leases.ts";
 export {
   runInThread,
   serveJobs,

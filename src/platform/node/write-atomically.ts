@@ -3,7 +3,7 @@ import { open, readdir, rename, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { heldTimeoutMillis, isHolding, retryWhileHeld } from "./held-file.ts";
 import { errorText, hasErrorCode } from "./errors.ts";
-import { holdOver } from "./folder-holds.ts";
+import { findFolderLease } from "./folder-leases.ts";
 import { createReplacement, type Readers } from "./regular-file.ts";
 
 /** The text of a file, as a whole or in pieces. It may also be given as bytes. */
@@ -67,7 +67,7 @@ export function temporaryBeside(path: string): string {
 
 async function replace(path: string, text: FileText, readers: Readers): Promise<void> {
   const temporary = temporaryBeside(path);
-  await holdOver(path)?.look();
+  await findFolderLease(path)?.look();
   try {
     const file = await createReplacement(temporary, path, readers);
     try {
@@ -79,7 +79,7 @@ async function replace(path: string, text: FileText, readers: Readers): Promise<
     } finally {
       await file.close();
     }
-    await holdOver(path)?.confirm();
+    await findFolderLease(path)?.confirm();
     await renamePatiently(temporary, path);
   } catch (error) {
     await rm(temporary, { force: true });
@@ -106,7 +106,7 @@ export class FileIsHeld extends Error {
  */
 export function renamePatiently(from: string, to: string, signal?: AbortSignal): Promise<void> {
   // Report the name that the file has in the cluster's folder, because the user knows only that one.
-  return patiently(holdOver(to) === undefined ? from : to, () => rename(from, to), signal);
+  return patiently(findFolderLease(to) === undefined ? from : to, () => rename(from, to), signal);
 }
 
 /**

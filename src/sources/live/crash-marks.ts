@@ -1,7 +1,12 @@
 import { lstat, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { Member } from "../../cluster/index.ts";
-import { find, holdOver, writeAtomically, retryWhileHeld } from "../../platform/node/index.ts";
+import {
+  find,
+  findFolderLease,
+  retryWhileHeld,
+  writeAtomically,
+} from "../../platform/node/index.ts";
 import { fileStem, readClusterFile } from "./cluster-file.ts";
 
 /** The nodes of a folder's cluster that were crashed, and have not started since. */
@@ -14,7 +19,7 @@ export async function crashedIn(folder: string): Promise<readonly Member[]> {
 
 /** Makes or removes the mark of a crash. Rejects if the folder is no longer ours. */
 export async function markCrash(path: string, isCrashed: boolean): Promise<void> {
-  await holdOver(path)?.look();
+  await findFolderLease(path)?.look();
   if (isCrashed) await writeAtomically(path, "");
   else await retryWhileHeld(path, () => rm(path, { force: true }));
 }

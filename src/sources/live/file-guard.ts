@@ -1,5 +1,5 @@
 import { lstat } from "node:fs/promises";
-import { isAbsence, holdOver } from "../../platform/node/index.ts";
+import { findFolderLease, isAbsence } from "../../platform/node/index.ts";
 
 /** What the file system tells about a file. Another file with the same name has another `id`. */
 export interface FileStamp {
@@ -19,7 +19,7 @@ export async function markOf(path: string): Promise<FileStamp | null> {
     return { id: `${dev}:${ino}`, bytes: Number(size), times: `${mtimeNs} ${ctimeNs}` };
   } catch (error) {
     if (!isAbsence(error)) throw error;
-    await holdOver(path)?.look();
+    await findFolderLease(path)?.look();
     return null;
   }
 }

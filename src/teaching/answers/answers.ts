@@ -113,7 +113,7 @@ export function withLesson(answers: PracticeAnswers, lesson: string): PracticeAn
 }
 
 /** Whether `later` has moves for each puzzle, and each answer, that `earlier` has. */
-export function holdsAllOf(later: PracticeAnswers, earlier: PracticeAnswers): boolean {
+export function includesAllAnswers(later: PracticeAnswers, earlier: PracticeAnswers): boolean {
   const keysOf = ({ puzzles, questions }: PracticeAnswers) => [
     ...puzzles.keys(),
     ...[...questions].flatMap(([kind, given]) =>

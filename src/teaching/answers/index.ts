@@ -3,7 +3,7 @@ export {
   answerLimits,
   answersFileName,
   answersToKeep,
-  holdsAllOf,
+  includesAllAnswers,
   isAnsweredRight,
   isAnswersFile,
   nextQuestionNumber,

@@ -3,8 +3,8 @@ import {
   answerLimits,
   answersFileName,
   answersText,
-  holdsAllOf,
   holdsAnswers,
+  includesAllAnswers,
   isAnswersFile,
   noAnswers,
   readAnswers,
@@ -37,7 +37,7 @@ export class AnswersFile {
       return isOurs;
     });
     addEventListener("beforeunload", (event) => {
-      if (!browser.canStore && !holdsAllOf(this.#inFile, browser.storage.answers))
+      if (!browser.canStore && !includesAllAnswers(this.#inFile, browser.storage.answers))
         event.preventDefault();
     });
   }

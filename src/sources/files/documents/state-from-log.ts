@@ -43,7 +43,7 @@ export function isReplay(state: StateValues, entries: readonly StoredEntryLine[]
     const walk = new Walk(state);
     for (const [count, entry] of entries.entries()) {
       walk.apply(entry);
-      if (count >= at && walk.holdsNames && walk.holds(late)) return true;
+      if (count >= at && walk.hasSameKeyCount && walk.containsAll(late)) return true;
     }
   }
   return false;
@@ -94,13 +94,13 @@ class Walk {
   }
 
   get isState(): boolean {
-    return this.equal === this.#state.size && this.holdsNames;
+    return this.equal === this.#state.size && this.hasSameKeyCount;
   }
 
   /**
    * True if as many names are set as the state has. If `equal` is that number, too, the result is the state.
    */
-  get holdsNames(): boolean {
+  get hasSameKeyCount(): boolean {
     return this.#values.size === this.#state.size;
   }
 
@@ -108,7 +108,7 @@ class Walk {
     return this.#values;
   }
 
-  holds(part: StateValues): boolean {
+  containsAll(part: StateValues): boolean {
     for (const [name, { valueHash }] of part) {
       if (this.#values.get(name) !== valueHash) return false;
     }

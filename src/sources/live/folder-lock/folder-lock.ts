@@ -6,7 +6,7 @@ import {
   hasFolderLease,
   nobodyListens,
   removePatiently,
-  setHold,
+  setFolderLease,
   type FolderListener,
 } from "../../../platform/node/index.ts";
 import { identityOf, RenewingLease } from "./renewing-lease.ts";
@@ -114,11 +114,11 @@ export async function lockFolder(folder: string, options: LockOptions = {}): Pro
   if (hasFolderLease(folder))
     throw new FolderInUse(machine.processId, paths.process, { holder: "canBeAsked" });
   // No `await` stands between this and the check. Otherwise two callers here could both get the folder.
-  setHold(folder, { confirm: () => undefined, look: () => Promise.resolve(), told });
+  setFolderLease(folder, { confirm: () => undefined, look: () => Promise.resolve(), told });
   ownMarks.add(mark.id);
   const release = (): void => {
     ownMarks.delete(mark.id);
-    setHold(folder, undefined);
+    setFolderLease(folder, undefined);
   };
   try {
     const timeouts = { millis, stopMillis: options.stopMillis ?? stopMillis };
@@ -126,12 +126,12 @@ export async function lockFolder(folder: string, options: LockOptions = {}): Pro
     const identity = await identityOf(folder);
     const { asked, unlock } = deferUnlockDuringStop(askedToStop, async () => {
       try {
-        await hold.end();
+        await lease.end();
       } finally {
         release();
       }
     });
-    const hold: RenewingLease = new RenewingLease({
+    const lease: RenewingLease = new RenewingLease({
       folder,
       identity,
       paths,
@@ -141,7 +141,7 @@ export async function lockFolder(folder: string, options: LockOptions = {}): Pro
       told,
       asked,
     });
-    setHold(folder, hold);
+    setFolderLease(folder, lease);
     return unlock;
   } catch (error) {
     release();

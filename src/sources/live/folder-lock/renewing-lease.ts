@@ -1,15 +1,15 @@
 import { stat, type FileHandle } from "node:fs/promises";
 import timers from "node:timers/promises";
 import {
-  isAbsence,
-  type FolderHold,
-  type FolderListener,
-  openRegular,
-  writeAt,
-  removePatiently,
   FolderLost,
   heldTimeoutMillis,
+  isAbsence,
   isHolding,
+  openRegular,
+  removePatiently,
+  writeAt,
+  type FolderLease,
+  type FolderListener,
   type Loss,
 } from "../../../platform/node/index.ts";
 import type { Machine } from "./machine.ts";
@@ -53,8 +53,8 @@ const sureMillis = 2 * lookMillis;
  */
 const renewMillis = 10_000;
 
-/** Our hold on a folder. The folder is ours as long as the mark in it is ours. */
-export class RenewingLease implements FolderHold {
+/** Our lease on a folder. The folder is ours as long as the mark in it is ours. */
+export class RenewingLease implements FolderLease {
   readonly told: FolderListener;
   readonly #options: RenewingLeaseOptions;
   readonly #timer: NodeJS.Timeout;

@@ -2,7 +2,7 @@ import { rm, type FileHandle } from "node:fs/promises";
 import { withLfEnds } from "../../../platform/index.ts";
 import {
   createReplacement,
-  holdOver,
+  findFolderLease,
   openRegular,
   readAt,
   renamePatiently,
@@ -21,7 +21,7 @@ export async function restoreLineEnds(
   path: string,
   isOurs: (file: FileHandle, size: number) => Promise<boolean>,
 ): Promise<boolean> {
-  await holdOver(path)?.look();
+  await findFolderLease(path)?.look();
   const temporary = temporaryBeside(path);
   try {
     const copy = await createReplacement(temporary, path);

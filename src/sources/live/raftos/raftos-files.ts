@@ -298,7 +298,9 @@ export class RaftosFiles implements WalFollower {
     return this.#attempt(path, async () => {
       const text = storageText(storage);
       const notice = this.#isStorageOpen ? undefined : await openStorage(path, storage);
-      await (this.#isStorageOpen ? this.#storageFile.write(text) : this.#storageFile.holds(text));
+      await (this.#isStorageOpen
+        ? this.#storageFile.write(text)
+        : this.#storageFile.recordContent(text));
       this.#isStorageOpen = true;
       this.#unwritten = undefined;
       return notice;

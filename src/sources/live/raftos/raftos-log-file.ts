@@ -20,7 +20,7 @@ import {
 import {
   createRegular,
   find,
-  holdOver,
+  findFolderLease,
   isPresence,
   isSameFile,
   openRegular,
@@ -393,7 +393,7 @@ const canReplaceOpenFiles = process.platform !== "win32";
 
 /** Creates the file. Rejects if the folder is no longer ours. */
 async function create(path: string): Promise<FileHandle> {
-  await holdOver(path)?.look();
+  await findFolderLease(path)?.look();
   return await createRegular(path, access);
 }
 

@@ -80,7 +80,7 @@ export class RaftosStateFile {
     const isWrong = found.kind !== "absent" && held === undefined;
     const notice = isWrong ? await keepAside(path) : undefined;
     const whole = new WholeFile(path, onNotice);
-    await whole.holds(found.kind === "found" && !isWrong ? found.value : undefined);
+    await whole.recordContent(found.kind === "found" && !isWrong ? found.value : undefined);
     const file = new RaftosStateFile(whole, held ?? 0);
     const { snapshot } = source;
     if (snapshot === undefined) return { file, notice };

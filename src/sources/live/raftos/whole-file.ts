@@ -32,7 +32,7 @@ export class WholeFile {
   }
 
   /** Remembers that the file holds this text, as it should. Undefined means that the file does not exist. */
-  async holds(text: string | undefined): Promise<void> {
+  async recordContent(text: string | undefined): Promise<void> {
     this.#bytes = Buffer.byteLength(text ?? "");
     this.#crc = crc32(text ?? "");
     await this.#guard.leave(text === undefined ? null : this.#bytes);
@@ -46,7 +46,7 @@ export class WholeFile {
       if (kept !== null) this.#onNotice(kept);
     }
     await putText(this.#path, text);
-    await this.holds(text);
+    await this.recordContent(text);
   }
 
   async #isSame(): Promise<boolean> {

@@ -14,8 +14,8 @@ import {
 } from "../../../raft/index.ts";
 import type { Notice } from "../../../trace/index.ts";
 import {
+  findFolderLease,
   heldTimeoutMillis,
-  holdOver,
   isAbsence,
   openRegular,
   readAt,
@@ -170,7 +170,7 @@ export class WalFile implements FollowedWal {
       file = await openRegular(path, "durable", startTimeoutMillis);
     } catch (error) {
       if (!isAbsence(error)) throw error;
-      await holdOver(path)?.look();
+      await findFolderLease(path)?.look();
       return { kind: "missing" };
     }
     try {
@@ -186,7 +186,7 @@ export class WalFile implements FollowedWal {
         return found;
       }
       const { lastWrite, length, tornBytes } = recovery;
-      await holdOver(path)?.confirm();
+      await findFolderLease(path)?.confirm();
       if (tornBytes > 0) await file.truncate(length);
       await writeAgain(file, lastWrite, length);
       await file.sync();
@@ -273,7 +273,7 @@ export class WalFile implements FollowedWal {
     this.#looks.done();
     // If this fails, the next append fails for the same reason, and its caller stops the node.
     void this.#writes.do(async () => {
-      await holdOver(this.#path)?.confirm();
+      await findFolderLease(this.#path)?.confirm();
       await this.#mend();
     });
   }
@@ -283,7 +283,7 @@ export class WalFile implements FollowedWal {
     if (changes.length === 0) return;
     // Do not await undefined: then the write would begin only after the turn, in which other nodes may
     // still have work to do.
-    const confirmed = holdOver(this.#path)?.confirm();
+    const confirmed = findFolderLease(this.#path)?.confirm();
     if (confirmed !== undefined) await confirmed;
     if (this.#looks.isDue()) await this.#mend();
     const steps = encodingChanges(changes, this.#nextNumber);
@@ -292,7 +292,7 @@ export class WalFile implements FollowedWal {
     const start = this.#length;
     this.#length = await writeDurably(this.#file, start, text);
     // Another process may have taken the folder while we slept. Then the changes do not count as saved.
-    await holdOver(this.#path)?.confirm();
+    await findFolderLease(this.#path)?.confirm();
     if (this.#isToTear) {
       await this.#file.truncate(start + tornLength(text));
       throw new TornWrite();
@@ -305,7 +305,7 @@ export class WalFile implements FollowedWal {
   /** Encodes a long write in slices. That takes time, so we then check again that the folder is ours. */
   async #encodeRest(steps: Generator<void, EncodedRecords>): Promise<EncodedRecords> {
     const encoded = await paced(steps);
-    await holdOver(this.#path)?.confirm();
+    await findFolderLease(this.#path)?.confirm();
     return encoded;
   }
 
@@ -320,7 +320,7 @@ export class WalFile implements FollowedWal {
     if (isSame && (await this.#isWhole())) return;
     const kept = found === null ? null : await keepAsideIfThere(this.#path);
     await this.#replace(this.#saved, this.#logFile);
-    holdOver(this.#path)?.told.wroteAgain(basename(this.#path), kept?.keptAs ?? null);
+    findFolderLease(this.#path)?.told.wroteAgain(basename(this.#path), kept?.keptAs ?? null);
   }
 
   /**

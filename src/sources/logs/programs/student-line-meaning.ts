@@ -1,6 +1,6 @@
 import type { Term } from "../../../raft/index.ts";
 import type { StatementContent, Statement } from "../lines/statement.ts";
-import { Clause, holds } from "../wording/clause.ts";
+import { Clause, containsAnyWord } from "../wording/clause.ts";
 import { entryEventIn } from "../wording/entries.ts";
 import { eventIn } from "../wording/grammar.ts";
 import { studentSentenceOf, type Sentence } from "../wording/sentence.ts";
@@ -46,10 +46,14 @@ function taggedRoleIn({ role, isTagged, isOfOutsider, words, terms }: Sentence):
   );
   const isOfTerms =
     terms.some(({ term }) => term !== terms[0]?.term) ||
-    (terms.length > 0 && holds(words, "change", "new"));
-  const isOfRole = holds(words, "change", "->") && holds(words, "follower", "candidate", "state");
+    (terms.length > 0 && containsAnyWord(words, "change", "new"));
+  const isOfRole =
+    containsAnyWord(words, "change", "->") &&
+    containsAnyWord(words, "follower", "candidate", "state");
   const isOfRival =
-    holds(words, "receive") && holds(words, "appendentries", "heartbeat") && !holds(words, "reply");
+    containsAnyWord(words, "receive") &&
+    containsAnyWord(words, "appendentries", "heartbeat") &&
+    !containsAnyWord(words, "reply");
   return isOfChange || isOfTerms || isOfRole || isOfRival ? null : role;
 }
 
@@ -58,13 +62,15 @@ function senderIn(sentence: Sentence): StatementContent | null {
   const { words, terms, writer, role, isOfOutsider } = sentence;
   const at = words.findIndex(({ word }) => word === "appendentries" || word === "heartbeat");
   if (at === -1 || isOfOutsider || role === "leader") return null;
-  if (holds(words, "reply", "send", "refuse", "fail", "not", "if", "timeout", "->")) return null;
+  if (containsAnyWord(words, "reply", "send", "refuse", "fail", "not", "if", "timeout", "->"))
+    return null;
   const clause = new Clause(sentence, at, at + 1);
   const isAccepted = clause.before.at(-1)?.text.startsWith("accept") === true;
   const isReceived =
     clause.before.at(-1)?.word === "receive" || clause.after[0]?.word === "receive";
   // A leader may call a response a heartbeat, too. Such a line says how the call went.
-  const isRequest = isAccepted || (isReceived && !holds(words, "success", "yes", "entry"));
+  const isRequest =
+    isAccepted || (isReceived && !containsAnyWord(words, "success", "yes", "entry"));
   const sender = words.find((token, position) => {
     const isFrom = position > at && words[position - 1]?.word === "from";
     const isRange = token.word === "NUMBER" && words[position + 1]?.word === "to";
@@ -100,13 +106,16 @@ function stateIn(sentence: Sentence): StatementContent | null {
   const tagged = writer === null ? null : taggedRoleIn(sentence);
   if (tagged === "leader") return { kind: "actsAsLeader", term: null };
   // A line that may tell of a win stays unread, so that the user is shown it.
-  if (tagged !== null && !holds(words, "leader", "leadership", "win", "elected", "majority")) {
+  if (
+    tagged !== null &&
+    !containsAnyWord(words, "leader", "leadership", "win", "elected", "majority")
+  ) {
     return { kind: tagged === "follower" ? "follows" : "stands", term: null, isByTag: true };
   }
   if (writer === null || role !== "leader" || isOfOutsider || sentence.isTagged) return null;
   const isInDoubt = words.some(({ word }) => doubts.has(word));
   // In a line about an entry, a term after the front is the entry's, unless the line says whose it is.
-  const ofNodes = holds(words, "entry")
+  const ofNodes = containsAnyWord(words, "entry")
     ? terms.filter(({ text, owner }) => owner === "other" || text.includes("cur"))
     : terms;
   const all = new Set(

@@ -29,10 +29,12 @@ export class Clause {
       ({ word }) => word === "heartbeat" || word === "timeout",
     );
     const before = this.before.slice(cause + 1);
-    if (holds(before, "not", "refuse", "fail", "might", "stop", "already")) return false;
+    if (containsAnyWord(before, "not", "refuse", "fail", "might", "stop", "already")) return false;
     // `to become leader` is a purpose.
     if (before.at(-1)?.word === "to" && this.phrase[0]?.word !== "NODE") return false;
-    return !holds(this.after, "not", "refuse", "fail") && !holds(this.later, "but");
+    return (
+      !containsAnyWord(this.after, "not", "refuse", "fail") && !containsAnyWord(this.later, "but")
+    );
   }
 
   /** The node that the clause is about, if that is not the writer. */
@@ -48,7 +50,7 @@ export class Clause {
       this.sentence.writer !== null;
     // A long number at the start of a line is a clock.
     if (this.before[at]?.word === "NUMBER" && (this.before[at]?.text.length ?? 0) > 3) return null;
-    if ((isObject && !holds(between, "who", "which")) || isCount) return null;
+    if ((isObject && !containsAnyWord(between, "who", "which")) || isCount) return null;
     const name = this.nameOf(this.before[at]);
     return this.isWriter(name) ? null : name;
   }
@@ -105,7 +107,7 @@ export class Clause {
 
   /** True if one of the words stands anywhere after the front of the line. */
   mentions(...words: readonly string[]): boolean {
-    return holds(this.sentence.words, ...words);
+    return containsAnyWord(this.sentence.words, ...words);
   }
 }
 
@@ -114,6 +116,9 @@ const beforeVerb = new Set(
 );
 const titles = new Set(["node", "candidate", "follower", "leader", "new", "current"]);
 
-export function holds(tokens: readonly WordingToken[], ...words: readonly string[]): boolean {
+export function containsAnyWord(
+  tokens: readonly WordingToken[],
+  ...words: readonly string[]
+): boolean {
   return tokens.some(({ word }) => words.includes(word));
 }

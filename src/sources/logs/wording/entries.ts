@@ -1,6 +1,6 @@
 import type { LogIndex, Term } from "../../../raft/index.ts";
 import type { StatementContent } from "../lines/statement.ts";
-import { holds } from "./clause.ts";
+import { containsAnyWord } from "./clause.ts";
 import type { Sentence } from "./sentence.ts";
 
 /**
@@ -14,15 +14,15 @@ export function entryEventIn({
   rest,
   isOfOutsider,
 }: Sentence): StatementContent | null {
-  if (isOfOutsider || holds(words, "not", "refuse", "fail", "if")) return null;
+  if (isOfOutsider || containsAnyWord(words, "not", "refuse", "fail", "if")) return null;
   // Databases and build tools commit and apply things, too.
   const isEvent = /^(?:updat|advanc|committed|applied|appended)/.test(words[0]?.text ?? "");
   if (writer === null && !(isEvent && /index|entry/i.test(rest))) return null;
   if (writer !== null && /snapshot/i.test(rest)) return { kind: "restores" };
   const verb = words.findIndex(({ text }) => /^(?:appl|commit|append|stor|accept)/.test(text));
-  if (verb === -1 || holds(words.slice(0, verb), "might", "send")) return null;
+  if (verb === -1 || containsAnyWord(words.slice(0, verb), "might", "send")) return null;
   const isStored = /\b(?:append(?:s|ed)?|stores?|stored|accepts? command)\b/i.test(rest);
-  const isMessage = holds(words, "request", "reply", "appendentries");
+  const isMessage = containsAnyWord(words, "request", "reply", "appendentries");
   const term = terms[0]?.term ?? null;
   return (
     appliedIn(rest) ?? committedIn(rest) ?? (isStored && !isMessage ? appendedIn(rest, term) : null)

@@ -1,5 +1,5 @@
 import type { StatementContent } from "../lines/statement.ts";
-import { holds, type Clause } from "./clause.ts";
+import { containsAnyWord, type Clause } from "./clause.ts";
 
 /** What a sentence says. `node` is set if the sentence is not about the node at its start. */
 export interface ReadEvent {
@@ -57,9 +57,9 @@ export function readWin(clause: Clause): ReadEvent | null {
   if (!clause.hasHappened || (isWeak && isAttribute(clause))) return null;
   const other = clause.otherSubject;
   if (other !== null) return readNamedLeader(clause, other);
-  if (holds(before, ...unnamedOthers)) return null;
+  if (containsAnyWord(before, ...unnamedOthers)) return null;
   // `leader elected: S2` and `election won by S2` name the winner after the verb.
-  const isPassive = holds(before, "leader") && holds(clause.phrase, "elected");
+  const isPassive = containsAnyWord(before, "leader") && containsAnyWord(clause.phrase, "elected");
   const named = clause.nodeAfter("by") ?? (after[0]?.word === "NODE" ? after[0].text : null);
   if (named !== null && !clause.isWriter(named)) return readNamedLeader(clause, named);
   if (isPassive) return null;
@@ -84,9 +84,9 @@ export function readIsLeader(clause: Clause): ReadEvent | null {
   if (other !== null && !clause.isWriter(other)) return readNamedLeader(clause, other);
   const { writer } = sentence;
   if (writer === null || !before.every(({ word }) => word === "NODE")) return null;
-  const isNew = holds(phrase, "new");
+  const isNew = containsAnyWord(phrase, "new");
   const isSigned = writer.isTag || before.length > 0;
-  if (sentence.isOfOutsider || (!isSigned && holds(phrase, "new", "current"))) {
+  if (sentence.isOfOutsider || (!isSigned && containsAnyWord(phrase, "new", "current"))) {
     const term = clause.term() ?? sentence.ownTerm;
     return {
       node: null,
@@ -108,7 +108,7 @@ export function readNamedLeader(clause: Clause, leader: string | null): ReadEven
 
 /** A client, a test or a node that was cut off may learn of a leader long after its win. */
 function announcementIn({ phrase, before, sentence }: Clause): { readonly isAnnouncement?: true } {
-  const isAnnouncement = holds(
+  const isAnnouncement = containsAnyWord(
     [...before, ...phrase],
     "new",
     "elected",
@@ -117,7 +117,8 @@ function announcementIn({ phrase, before, sentence }: Clause): { readonly isAnno
     "change",
     "take",
   );
-  const isLearned = sentence.isOfOutsider || holds(sentence.words, "know", "follow", "receive");
+  const isLearned =
+    sentence.isOfOutsider || containsAnyWord(sentence.words, "know", "follow", "receive");
   // After another verb, the leader is only an object: `Killing new leader 2`.
   const isPlain = before.every(({ word }) =>
     /^(?:NODE|NUMBER|leader|new|is|has|was|election)$/.test(word),
@@ -128,29 +129,31 @@ function announcementIn({ phrase, before, sentence }: Clause): { readonly isAnno
 
 /** True if the number is not a node: `leader changes: 3`, `leader elected 3 times`. */
 function isCount({ phrase, after, before }: Clause): boolean {
-  const isSum = phrase.at(-2)?.text === "changes" || holds(before, "total", "number");
+  const isSum = phrase.at(-2)?.text === "changes" || containsAnyWord(before, "total", "number");
   return (
     phrase.at(-1)?.word === "NUMBER" && (isSum || /^(?:votes|times)$/.test(after[0]?.text ?? ""))
   );
 }
 
 function isRequest({ phrase, after }: Clause): boolean {
-  return holds([...phrase, ...after].slice(0, 4), "request", "requestvote");
+  return containsAnyWord([...phrase, ...after].slice(0, 4), "request", "requestvote");
 }
 
 /** True if any part of the line says that the vote was not given, or was given before. */
 function isDenied(clause: Clause): boolean {
-  return clause.mentions("refuse", "fail", "already", "but") || holds(clause.later, "not");
+  return (
+    clause.mentions("refuse", "fail", "already", "but") || containsAnyWord(clause.later, "not")
+  );
 }
 
 export function readReceivedVote(clause: Clause): ReadEvent | null {
   if (isRequest(clause) || isDenied(clause) || !clause.hasHappened || clause.sentence.isOfOutsider)
     return null;
-  if (holds(clause.before, "request", "send")) return null;
+  if (containsAnyWord(clause.before, "request", "send")) return null;
   // `got vote reply` does not say whether the vote was given, and `got 3 votes` is a sum.
   if (clause.after[0]?.word === "reply" && !clause.mentions("yes", "grant")) return null;
   const isSum = clause.phrase.some(({ text }) => text === "votes");
-  const inPhrase = holds(clause.phrase, "<-", "NODE");
+  const inPhrase = containsAnyWord(clause.phrase, "<-", "NODE");
   const voter = clause.nodeAfter("from", "by") ?? (inPhrase ? clause.named : null);
   if (isSum && voter === null) return null;
   const said = { kind: "counts", voter, term: clause.term() } as const;
@@ -160,22 +163,22 @@ export function readReceivedVote(clause: Clause): ReadEvent | null {
 
 export function readVote(clause: Clause): ReadEvent | null {
   const { phrase, before, sentence } = clause;
-  const isResponse = holds(phrase, "requestvote");
+  const isResponse = containsAnyWord(phrase, "requestvote");
   if (isResponse && !/^(?:grant|accept)/.test(phrase[0]?.text ?? "")) return null;
   if (
     (!isResponse && isRequest(clause)) ||
     isDenied(clause) ||
-    holds(before, "send", "request", "receive", "reply", "requestvote")
+    containsAnyWord(before, "send", "request", "receive", "reply", "requestvote")
   )
     return null;
   if (
     clause.mentions("reply") &&
-    !holds(phrase, "for", "to") &&
+    !containsAnyWord(phrase, "for", "to") &&
     clause.nodeAfter("for", "to") === null
   )
     return null;
   // `votedFor=2` shows a variable, and the vote may be old.
-  if (phrase[0]?.isCode === true && holds(phrase, "for")) return null;
+  if (phrase[0]?.isCode === true && containsAnyWord(phrase, "for")) return null;
   const field = sentence.words.find(
     ({ role }, at) => role === "candidate" || sentence.words[at - 1]?.word === "->",
   );
@@ -193,7 +196,8 @@ export function readVote(clause: Clause): ReadEvent | null {
 }
 
 export function readRefusal(clause: Clause): ReadEvent | null {
-  if (clause.otherSubject !== null || holds(clause.before, "receive", "not", "might")) return null;
+  if (clause.otherSubject !== null || containsAnyWord(clause.before, "receive", "not", "might"))
+    return null;
   const isPassive = /^(?:request)?vote$/.test(clause.phrase[0]?.word ?? "");
   const [by, from] = [clause.nodeAfter("by"), clause.nodeAfter("from")];
   // `denied vote from S2` is printed by voters, and by candidates that get the response of S2.

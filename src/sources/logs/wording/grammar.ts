@@ -1,5 +1,5 @@
 import { addToGroup } from "../../../platform/index.ts";
-import { Clause, holds } from "./clause.ts";
+import { Clause, containsAnyWord } from "./clause.ts";
 import {
   isWholeSentence,
   ownEvent,
@@ -187,7 +187,7 @@ const rules: readonly Rule[] = [
     phrases: ["^ i? is candidate|follower for|in|at? $"],
     read(clause) {
       // With more words, the role is only a reason: `S1 is a candidate, so it refuses`.
-      const kind = holds(clause.phrase, "candidate") ? "stands" : "follows";
+      const kind = containsAnyWord(clause.phrase, "candidate") ? "stands" : "follows";
       return isWholeSentence(clause) ? ownEvent(clause, { kind, term: clause.term() }) : null;
     },
   },
@@ -255,7 +255,8 @@ const rules: readonly Rule[] = [
         ownTerm !== null ||
         clause.mentions("leader", "followers", "appendentries");
       const isResponse =
-        clause.mentions("reply", "receive", "not", "stop") || holds(clause.after, "leader");
+        clause.mentions("reply", "receive", "not", "stop") ||
+        containsAnyWord(clause.after, "leader");
       const isToLeader = clause.after.some((token) => token.role === "leader" && !token.isField);
       if (!isOfRaft || isResponse || isToLeader || (role ?? "leader") !== "leader") return null;
       return ownEvent(clause, { kind: "actsAsLeader", term: clause.term("other") });
@@ -268,7 +269,8 @@ const rules: readonly Rule[] = [
       "^ start up $",
     ],
     read(clause) {
-      const isOfNode = clause.sentence.writer !== null || holds(clause.phrase, "follower");
+      const isOfNode =
+        clause.sentence.writer !== null || containsAnyWord(clause.phrase, "follower");
       const isFirst = clause.sentence.words[clause.before.length] === clause.phrase[0];
       const isOfEntry = clause.mentions("entry", "election");
       if (!isOfNode || !isFirst || isOfEntry || !isWholeSentence(clause, "before")) return null;
@@ -297,8 +299,8 @@ for (const [rank, rule] of rules.entries()) {
 /** Reads what a sentence says about elections and roles; null if it says nothing, or nothing clear. */
 export function eventIn(sentence: Sentence): ReadEvent | null {
   const { words } = sentence;
-  if (holds(words, "if")) return null;
-  const isPreVote = holds(words, "prevote");
+  if (containsAnyWord(words, "if")) return null;
+  const isPreVote = containsAnyWord(words, "prevote");
   const first = words.find(({ word }) => !/^(?:NODE|->|,|event)$/.test(word));
   let best: { readonly event: ReadEvent; readonly rank: number } | null = null;
   for (const [at, token] of words.entries()) {

@@ -4,14 +4,14 @@ import * as timers from "node:timers/promises";
 import { storyFolderName, type Cluster, type Unsubscribe } from "../../../cluster/index.ts";
 import {
   find,
-  holdOver,
+  findFolderLease,
+  FolderLost,
   isPresence,
   openRegular,
   removeLeftovers,
   writeAtEnd,
   writeAtomically,
-  type FolderHold,
-  FolderLost,
+  type FolderLease,
 } from "../../../platform/node/index.ts";
 import { invariant } from "../../../raft/index.ts";
 import type { History } from "../../../run/history/index.ts";
@@ -89,7 +89,7 @@ export class ClusterHistoryStorage {
   readonly #limits: typeof defaultLimits;
   readonly #unsubscribe: Unsubscribe;
   readonly #finder: MilestoneFinder;
-  readonly #hold: FolderHold | undefined;
+  readonly #lease: FolderLease | undefined;
   /** The milestones in the parts that will not change any more, by file name. */
   readonly #milestones = new Map<string, readonly Milestone[]>();
   #name: PartName | undefined;
@@ -110,7 +110,7 @@ export class ClusterHistoryStorage {
     this.#options = options;
     this.#limits = { ...defaultLimits, ...options.limits };
     this.#finder = new MilestoneFinder(options.history);
-    this.#hold = holdOver(join(options.folder, storyFolderName));
+    this.#lease = findFolderLease(join(options.folder, storyFolderName));
     this.#unsubscribe = options.cluster.subscribe((event) => {
       if (!isWork(event)) return;
       this.#firstWork ??= event.seq;
@@ -170,7 +170,7 @@ export class ClusterHistoryStorage {
 
   /** @throws FolderLost if another process has taken the folder */
   async #mayWrite(): Promise<boolean> {
-    await this.#hold?.confirm();
+    await this.#lease?.confirm();
     return !this.#isEnded;
   }
 
@@ -300,8 +300,8 @@ export class ClusterHistoryStorage {
 
   /** A sync client may take `cluster.json` away for a moment. While we hold the folder, the cluster is the same. */
   async #clusterWithoutFile(): Promise<string | undefined> {
-    const hold = this.#hold;
-    if (hold === undefined || hold !== holdOver(join(this.#options.folder, storyFolderName)))
+    const hold = this.#lease;
+    if (hold === undefined || hold !== findFolderLease(join(this.#options.folder, storyFolderName)))
       return undefined;
     await hold.look();
     if (this.#name === undefined) throw new Error("cluster.json is missing, or names no cluster");

@@ -16,7 +16,7 @@ import {
   type OpenedPart,
 } from "../../../sources/saved/index.ts";
 import type { Translate } from "../../../views/wording/index.ts";
-import { answersFileName, holdsAllOf, readAnswers } from "../../answers/index.ts";
+import { answersFileName, includesAllAnswers, readAnswers } from "../../answers/index.ts";
 import { runWithoutPaths } from "../without-paths.ts";
 import type { EarlierTask, Originals } from "./read-source.ts";
 
@@ -175,7 +175,7 @@ export async function keepsPractice(html: string, old: string): Promise<boolean>
   const before = await practiceIn(old);
   if (before === undefined) return true;
   const now = await practiceIn(html);
-  return now !== undefined && holdsAllOf(now, before);
+  return now !== undefined && includesAllAnswers(now, before);
 }
 
 async function practiceIn(html: string) {

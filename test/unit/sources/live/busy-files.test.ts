@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { holdOver, removeLeftovers } from "../../../../src/platform/node/index.ts";
+import { findFolderLease, removeLeftovers } from "../../../../src/platform/node/index.ts";
 import { readLabFile } from "../../../../src/sources/files/node/index.ts";
 import { AppendFile } from "../../../../src/sources/live/append-file.ts";
 import { lockFolder } from "../../../../src/sources/live/folder-lock/folder-lock.ts";
@@ -143,7 +143,7 @@ test("a folder stays ours while its mark is held, and is released afterwards", a
   const unlock = await lockFolder(folder, { machine });
   const confirm = async (): Promise<void> => {
     now += 11_000;
-    await holdOver(join(folder, "a.wal"))?.confirm();
+    await findFolderLease(join(folder, "a.wal"))?.confirm();
   };
   holder.hold(".running.json", 4500);
   await confirm();

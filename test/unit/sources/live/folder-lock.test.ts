@@ -5,7 +5,7 @@ import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { nothingSaved } from "../../../../src/raft/index.ts";
-import { holdOver } from "../../../../src/platform/node/folder-holds.ts";
+import { findFolderLease } from "../../../../src/platform/node/folder-leases.ts";
 import {
   FolderInUse,
   lockFolder,
@@ -140,11 +140,11 @@ test("a folder is left alone at rest, and marked anew while it is written to", a
   now += 60_000;
   t.mock.timers.tick(60_000);
   // Waits for the look that has begun.
-  await holdOver(mark)?.confirm();
+  await findFolderLease(mark)?.confirm();
   assert.deepEqual(await files(), atStart);
 
   now += 60_000;
-  await holdOver(mark)?.confirm();
+  await findFolderLease(mark)?.confirm();
   assert.equal(JSON.parse(await readFile(mark, "utf8")).beats, 1);
   await unlock();
 });

@@ -5,7 +5,7 @@ import { test, type TestContext } from "node:test";
 import timers from "node:timers/promises";
 import { imitateOneDrive } from "../../../support/one-drive.ts";
 import { moveToEarlier } from "../../../../src/sources/live/archive-cluster.ts";
-import { nobodyListens } from "../../../../src/platform/node/folder-holds.ts";
+import { nobodyListens } from "../../../../src/platform/node/folder-leases.ts";
 import { lockFolder } from "../../../../src/sources/live/folder-lock/folder-lock.ts";
 import { writeAtomically } from "../../../../src/platform/node/write-atomically.ts";
 import { watchDisk } from "./disk-steps.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { rename } from "node:fs/promises";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { FolderLost, nobodyListens, setHold } from "../../../../src/platform/node/index.ts";
+import { FolderLost, nobodyListens, setFolderLease } from "../../../../src/platform/node/index.ts";
 import {
   listClusterHistoryFiles,
   openClusterHistory,
@@ -17,8 +17,8 @@ async function running(t: TestContext, limits = {}) {
     const error = errors.shift();
     if (error !== undefined) throw error;
   };
-  setHold(lab.folder, { confirm: look, look, told: nobodyListens });
-  t.after(() => setHold(lab.folder, undefined));
+  setFolderLease(lab.folder, { confirm: look, look, told: nobodyListens });
+  t.after(() => setFolderLease(lab.folder, undefined));
   await lab.start();
   return { lab, errors, leader: await lab.elect() };
 }

@@ -14,7 +14,7 @@ import {
 import { join } from "node:path";
 import { test } from "node:test";
 import type { Action } from "../../../../src/cluster/index.ts";
-import { nobodyListens, setHold, FolderLost } from "../../../../src/platform/node/index.ts";
+import { FolderLost, nobodyListens, setFolderLease } from "../../../../src/platform/node/index.ts";
 import { draw, lastIndex, slice } from "../../../../src/raft/index.ts";
 import { cite } from "../../../../src/rules/index.ts";
 import { clusterCommit, type History } from "../../../../src/run/history/index.ts";
@@ -215,8 +215,8 @@ test("nothing is written into a folder that another process has taken", async (c
   let isLost = false;
   const confirm = () =>
     isLost ? Promise.reject(new FolderLost({ kind: "taken", host: null })) : undefined;
-  setHold(lab.folder, { confirm, look: async () => confirm(), told: nobodyListens });
-  context.after(() => setHold(lab.folder, undefined));
+  setFolderLease(lab.folder, { confirm, look: async () => confirm(), told: nobodyListens });
+  context.after(() => setFolderLease(lab.folder, undefined));
   await lab.start();
   await lab.elect();
   const sizes = async () => (await listClusterHistoryFiles(lab.folder)).map(({ bytes }) => bytes);
@@ -232,8 +232,8 @@ test("a write that fails once loses nothing", async (context) => {
   let failures = 0;
   // The storage asks the hold before each write, so this makes a write fail.
   const confirm = () => (failures-- > 0 ? assert.fail("the file is busy") : undefined);
-  setHold(lab.folder, { confirm, look: async () => {}, told: nobodyListens });
-  context.after(() => setHold(lab.folder, undefined));
+  setFolderLease(lab.folder, { confirm, look: async () => {}, told: nobodyListens });
+  context.after(() => setFolderLease(lab.folder, undefined));
   await lab.start();
   await lab.elect();
   failures = 1;

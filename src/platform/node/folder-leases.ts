@@ -4,7 +4,7 @@ import { basename, dirname, join } from "node:path";
  * A folder that this process holds for its cluster. Code that writes in the folder asks here whether we
  * still hold it, and reports here what it finds.
  */
-export interface FolderHold {
+export interface FolderLease {
   /**
    * Checks that we still hold the folder. Once we have lost it, always rejects with `FolderLost`. Any other
    * error only means that this check has failed.
@@ -58,25 +58,25 @@ export interface FolderListener {
 export const nobodyListens: FolderListener = { waitsFor() {}, hasRead() {}, wroteAgain() {} };
 
 /** The folders that this process holds. */
-const holds = new Map<string, FolderHold>();
+const leases = new Map<string, FolderLease>();
 
-/** The hold on the folder of this file; undefined if this process does not hold that folder. */
-export function holdOver(path: string): FolderHold | undefined {
-  return holds.get(dirname(path));
+/** The lease on the folder of this file; undefined if this process does not hold that folder. */
+export function findFolderLease(path: string): FolderLease | undefined {
+  return leases.get(dirname(path));
 }
 
 export function hasFolderLease(folder: string): boolean {
-  return holds.has(keyOf(folder));
+  return leases.has(keyOf(folder));
 }
 
-export function setHold(folder: string, hold: FolderHold | undefined): void {
-  if (hold === undefined) holds.delete(keyOf(folder));
-  else holds.set(keyOf(folder), hold);
+export function setFolderLease(folder: string, lease: FolderLease | undefined): void {
+  if (lease === undefined) leases.delete(keyOf(folder));
+  else leases.set(keyOf(folder), lease);
 }
 
 /** Reports that we cannot use this file yet. */
 export function tellOfWaiting(path: string): void {
-  holdOver(path)?.told.waitsFor(basename(path));
+  findFolderLease(path)?.told.waitsFor(basename(path));
 }
 
 /**
@@ -84,7 +84,7 @@ export function tellOfWaiting(path: string): void {
  * the result is no longer needed, which ends the work.
  */
 export function reportBytesRead(path: string, bytes: number): void {
-  holdOver(path)?.told.hasRead(bytes);
+  findFolderLease(path)?.told.hasRead(bytes);
 }
 
 /** The path of the folder, written as it is in the paths of its files. */

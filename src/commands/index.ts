@@ -63,7 +63,7 @@ export { announce } from "./lab/announce.ts";
 export type { CommandContext, CommandHandler } from "./lab/command.ts";
 export { Emitter } from "./lab/emitter.ts";
 export { contextsNow } from "./lab/contexts.ts";
-export { keepOpen, runOfFile } from "./lab/keep-open.ts";
+export { addToOpenRuns, runOfFile } from "./lab/keep-open.ts";
 export { Lab, type LabState } from "./lab/lab.ts";
 export { OpenRuns, type ShownRun } from "./lab/open-runs.ts";
 export { kindOfOtherRun, type OtherRunKind } from "./lab/other-run.ts";

@@ -58,7 +58,7 @@ export function handleInstallSnapshot(step: Step, request: InstallSnapshotReques
     install(step, request, data);
     return reply(step, request, { kind: "installed" });
   }
-  keepReceived(step, { index, term: request.lastIncludedTerm, data });
+  setIncomingSnapshot(step, { index, term: request.lastIncludedTerm, data });
   reply(step, request, { kind: "wanted", offset: data.length });
 }
 
@@ -101,7 +101,7 @@ function receivedSoFar(step: Step, request: InstallSnapshotRequest): string {
   return isSame ? receiving.data : "";
 }
 
-function keepReceived(step: Step, receiving: Receiving | undefined): void {
+function setIncomingSnapshot(step: Step, receiving: Receiving | undefined): void {
   const { role } = step.state;
   if (role.kind !== "follower") return;
   const { receiving: _, ...others } = role;
@@ -111,7 +111,7 @@ function keepReceived(step: Step, receiving: Receiving | undefined): void {
 function install(step: Step, request: InstallSnapshotRequest, data: string): void {
   const { lastIncludedIndex: index, lastIncludedTerm: term, configuration } = request;
   const snapshot: Snapshot = { index, term, configuration, data };
-  keepReceived(step, undefined);
+  setIncomingSnapshot(step, undefined);
   const isKept = entryAt(step.state.log, index)?.term === term;
   storeSnapshot(step, { snapshot, logStart: index });
   // The old log was dropped. So nothing is durable until the snapshot is on disk.

@@ -72,7 +72,7 @@ interface NewerCommands {
  */
 export class Replacements {
   /** Undefined until one of our own nodes has started. */
-  #keepsRules: boolean | undefined;
+  #followsAllRules: boolean | undefined;
   /** Everything that was ever committed. There is more than one only if commits contradict each other. */
   #committed: readonly CommittedLog[] = [];
   #undecided: readonly DeletedAtNode[] = [];
@@ -80,7 +80,7 @@ export class Replacements {
   /** `from` is the moment before the first event. */
   constructor(from?: Pick<Moment, "view" | "states">) {
     const [state] = from?.states.values() ?? [];
-    this.#keepsRules = state && state.ignoring.length === 0;
+    this.#followsAllRules = state && state.ignoring.length === 0;
     for (const { log, commitIndex } of from?.view.nodes.values() ?? []) {
       this.#noteCommit(log, commitIndex);
     }
@@ -89,7 +89,7 @@ export class Replacements {
   /** A copy that continues on its own. */
   copy(): Replacements {
     const copy = new Replacements();
-    copy.#keepsRules = this.#keepsRules;
+    copy.#followsAllRules = this.#followsAllRules;
     copy.#committed = this.#committed;
     copy.#undecided = this.#undecided;
     return copy;
@@ -97,8 +97,9 @@ export class Replacements {
 
   /** The fates that this event decides. `before` and `after` are the views around the event. */
   take(event: TraceEvent, before: ClusterView, after: ClusterView): readonly Replacement[] {
-    if (event.kind === "started") this.#keepsRules = (event.ignoring ?? []).length === 0;
-    if (event.node === null || this.#keepsRules === undefined || !changesLogs(event)) return none;
+    if (event.kind === "started") this.#followsAllRules = (event.ignoring ?? []).length === 0;
+    if (event.node === null || this.#followsAllRules === undefined || !changesLogs(event))
+      return none;
     const { node } = event;
     const [old, now] = [before.nodes.get(node), after.nodes.get(node)];
     if (now === undefined) return none;
@@ -146,7 +147,7 @@ export class Replacements {
     const own = view.nodes.get(deleted.node)?.log;
     if (own === undefined || containsEntry(own, deleted)) return null;
     const [committed, rival] = this.#committed;
-    if (this.#keepsRules !== true || rival !== undefined) {
+    if (this.#followsAllRules !== true || rival !== undefined) {
       // The snapshot that has replaced the node's log may well include the entry.
       if (deleted.index <= own.start) return null;
       const isCommitted = ({ log, index }: CommittedLog) =>

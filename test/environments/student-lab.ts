@@ -136,7 +136,7 @@ export class StudentLab {
 
   /** Resolves when the files and the saved history hold everything so far. */
   async save(): Promise<void> {
-    await Promise.all([this.#started?.storage.keepNewest(), this.cluster?.settled()]);
+    await Promise.all([this.#started?.storage.saveNewest(), this.cluster?.settled()]);
   }
 
   async close(): Promise<void> {
@@ -162,7 +162,7 @@ export class StudentLab {
     if (this.#isBusy) return;
     const cluster = running ? clusterNow(running.watch.view, running.format.nameOf) : "none";
     try {
-      await Promise.all([this.cluster?.settled(), this.#started?.storage.keep()]);
+      await Promise.all([this.cluster?.settled(), this.#started?.storage.save()]);
       const progress = await checkLabProgress(this.paths);
       if (this.truth !== truth || this.#isBusy) return;
       if (this.#refresher.isAsked && needsSecondLook(progress, false)) return;

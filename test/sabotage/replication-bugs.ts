@@ -185,8 +185,8 @@ export const replicationBugs: readonly Bug[] = [
     name: "the disk forgets what it had synced",
     id: "",
     file: "sources/simulator/disk.ts",
-    find: "this.#keep(this.#unsynced.length);",
-    replace: "this.#keep(Math.max(0, this.#unsynced.length - 1));",
+    find: "this.#persistFirst(this.#unsynced.length);",
+    replace: "this.#persistFirst(Math.max(0, this.#unsynced.length - 1));",
     caughtBy: [seeds("promise-after-save")],
   },
   {

@@ -88,7 +88,7 @@ export class Sittings {
       failed,
     });
     this.#now = { simulator, storage };
-    await storage.keep();
+    await storage.save();
   }
 
   /** Lets the cluster run, after an action if there is one. The storage writes every second. */
@@ -97,7 +97,7 @@ export class Sittings {
     if (action !== undefined) simulator.act(`a${this.#actions++}`, action);
     for (let left = millis; left > 0; left -= 1000) {
       simulator.runUntil(simulator.now + Math.min(left, 1000), () => false);
-      await storage.keep();
+      await storage.save();
     }
   }
 

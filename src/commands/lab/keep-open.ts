@@ -8,7 +8,7 @@ const maxOpen = 4;
  * Adds a saved run or a recorded test to the open runs, so that the user can return to it when the panel
  * shows another one. If a run with this name is already open, the new one gets a number.
  */
-export function keepOpen(name: string, run: Run, runs: OpenRuns, file?: string): void {
+export function addToOpenRuns(name: string, run: Run, runs: OpenRuns, file?: string): void {
   const taken = new Set(runs.all.map((each) => each.name));
   let unused = name;
   for (let number = 2; taken.has(unused); number++) unused = `${name} (${number})`;

@@ -2,7 +2,7 @@ import { lstat, mkdtemp, rename, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { errorName } from "../../cluster/index.ts";
-import { createReplacement, keepOld, temporaryBeside } from "../../platform/node/index.ts";
+import { createReplacement, renameToBackup, temporaryBeside } from "../../platform/node/index.ts";
 import type { Bookmark, Run } from "../../run/index.ts";
 import { oneLine } from "../../sources/files/node/index.ts";
 import { runMetadataOf, saveRun } from "../../sources/saved/index.ts";
@@ -24,7 +24,7 @@ export async function saveOut(
     // No two runs are the same, and the old one may show a failure that is rare.
     const old = await lstat(path).catch(() => undefined);
     if (old !== undefined && !old.isDirectory()) {
-      err(`The old ${oneLine(path)} is kept as ${oneLine(await keepOld(path))}.\n`);
+      err(`The old ${oneLine(path)} is kept as ${oneLine(await renameToBackup(path))}.\n`);
     }
     await rename(temporary, path);
     return true;

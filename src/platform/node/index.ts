@@ -27,7 +27,7 @@ export { listFolder, streamFolder, type FolderEntry } from "./list-folder.ts";
 export { pathExists } from "./path-exists.ts";
 export { makeRunFolder, runFolderNumber, runFoldersIn, runFoldersName } from "./run-folders.ts";
 export { withFileLock } from "./with-file-lock.ts";
-export { keepOld } from "./keep-old.ts";
+export { renameToBackup } from "./rename-to-backup.ts";
 export { guardFolder, guardGroup, guardGroupOf } from "./guard-group.ts";
 export { makeTemporaryFolder, NoTemporaryFolder } from "./temporary-folder.ts";
 export { errorText, hasErrorCode } from "./errors.ts";

@@ -5,7 +5,7 @@ import { Builds } from "./running/builds.ts";
 import { goEnvironment } from "./running/go-environment.ts";
 import { labIn } from "./lab/lab.ts";
 import { oneRunSource, recordingDescription } from "./one-run-source.ts";
-import { keepSeedRun, loadSeedRun } from "./search/past-runs.ts";
+import { loadSeedRun, saveSeedRun } from "./search/past-runs.ts";
 import {
   hasBrokenRule,
   isWrong,
@@ -192,7 +192,7 @@ class VirtualRun {
       clearInterval(telling);
     }
     this.#count = tell();
-    for (const each of failures) await keepSeedRun(searchEnvironment.lab.folder, each.seed, each);
+    for (const each of failures) await saveSeedRun(searchEnvironment.lab.folder, each.seed, each);
     const { failure } = tally;
     const [loop] = loops.values();
     if (loop !== undefined) {
@@ -232,7 +232,7 @@ class VirtualRun {
     if (signal.aborted) return this.#ran(recorded);
     const now = { schedule, hasFailed: isWrong(recorded) };
     // A seed that passes after a change is still compared with its failure.
-    if (now.hasFailed || before?.hasFailed !== true) await keepSeedRun(options.folder, seed, now);
+    if (now.hasFailed || before?.hasFailed !== true) await saveSeedRun(options.folder, seed, now);
     const isAskedFor = this.#task.aim.kind === "seed";
     const earlier = this.#notices.length;
     const hasGivenUp = recorded.tests.some(({ outcome }) => outcome === "unfinished");

@@ -19,7 +19,7 @@ export type MovedAsideNotice = Extract<Notice, { kind: "fileDiffers" }>;
  * never delete these files, because they hold a user's text. But some programs, such as sync clients, bring
  * back the same version again and again. All these copies get one file.
  */
-export async function keepAside(path: string): Promise<MovedAsideNotice> {
+export async function moveAside(path: string): Promise<MovedAsideNotice> {
   const file = basename(path);
   const folder = dirname(path);
   const first = `${file}.differs`;
@@ -64,9 +64,9 @@ async function textOf(path: string): Promise<Buffer | undefined> {
  * Like `moveAside`, but returns null if the file does not exist. An editor may be about to put its
  * new version there.
  */
-export async function keepAsideIfThere(path: string): Promise<MovedAsideNotice | null> {
+export async function moveAsideIfExists(path: string): Promise<MovedAsideNotice | null> {
   try {
-    return await keepAside(path);
+    return await moveAside(path);
   } catch (error) {
     if (isAbsence(error)) return null;
     throw error;

@@ -127,14 +127,14 @@ export class LiveCluster implements Cluster {
     this.#nodes = new Map(
       roster.members.map((member) => [member.id, new LiveNode(member, this.#around)]),
     );
-    for (const member of roster.members) this.#keepNodeOutput(member);
+    for (const member of roster.members) this.#openNodeOutput(member);
     this.subscribe((event) => this.#writeNodeOutput(event));
     this.#changes = new MemberChanges({
       around: this.#around,
       roster,
       nodes: this.#nodes,
       leader: () => this.#receiver(null),
-      arrived: (member) => this.#keepNodeOutput(member),
+      arrived: (member) => this.#openNodeOutput(member),
       subscribe: (reader) => this.subscribe(reader),
     });
     this.subscribe((event) => this.#desk.take(event));
@@ -251,7 +251,7 @@ export class LiveCluster implements Cluster {
     }
   }
 
-  #keepNodeOutput(member: Member): void {
+  #openNodeOutput(member: Member): void {
     const nodeOutput = new NodeOutput(member.id, this.#roster.known);
     const path = pathsOf(this.folder, member).nodeOutput;
     const file = new AppendFile(path, (error) =>

@@ -71,7 +71,9 @@ export class MemberChanges {
       await WalFile.make(pathsOf(folder, member).wal, { node: id, cluster });
       await this.#lent.roster.enrol(id);
     });
-    this.#keep(started.then(() => this.#around.clock.act(() => this.#takeIn(action, id, as))));
+    this.#trackPending(
+      started.then(() => this.#around.clock.act(() => this.#takeIn(action, id, as))),
+    );
   }
 
   #takeIn(action: ActionId, id: NodeId, as: "voter" | "learner"): void {
@@ -102,7 +104,9 @@ export class MemberChanges {
     const told = this.#lent.roster.depart(id).catch((error: unknown) => {
       this.#around.fileFailed(id, clusterFileName, error);
     });
-    this.#keep(told.then(() => this.#around.clock.act(() => this.#proposeRemove(action, id))));
+    this.#trackPending(
+      told.then(() => this.#around.clock.act(() => this.#proposeRemove(action, id))),
+    );
   }
 
   #proposeRemove(action: ActionId, id: NodeId): void {
@@ -122,7 +126,7 @@ export class MemberChanges {
   /** Takes back the request to remove a node, because the leader has not removed it. */
   #stay(id: NodeId): void {
     this.#departing.delete(id);
-    this.#keep(
+    this.#trackPending(
       this.#lent.roster.stay(id).catch((error: unknown) => {
         this.#around.fileFailed(id, clusterFileName, error);
       }),
@@ -157,10 +161,10 @@ export class MemberChanges {
     if (node === undefined) return;
     this.#lent.nodes.delete(member);
     this.#departing.delete(member);
-    this.#keep(node.leave());
+    this.#trackPending(node.leave());
     const written = this.#lent.roster.remove(member);
     this.#around.recorder.cluster({ kind: "nodeRemoved", member, action });
-    this.#keep(
+    this.#trackPending(
       written.catch((error: unknown) => this.#around.fileFailed(member, clusterFileName, error)),
     );
   }
@@ -169,7 +173,7 @@ export class MemberChanges {
     this.#around.recorder.cluster({ kind: "refused", action, reason });
   }
 
-  #keep(change: Promise<void>): void {
+  #trackPending(change: Promise<void>): void {
     const kept = change.finally(() => this.#pending.delete(kept));
     this.#pending.add(kept);
   }

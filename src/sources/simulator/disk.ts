@@ -52,7 +52,7 @@ export class Disk {
 
   /** Makes everything durable that was written. */
   sync(): void {
-    this.#keep(this.#unsynced.length);
+    this.#persistFirst(this.#unsynced.length);
   }
 
   /**
@@ -60,10 +60,10 @@ export class Disk {
    * lost.
    */
   crash(keeps: (pieces: number) => number): void {
-    if (this.#unsynced.length > 0) this.#keep(keeps(this.#unsynced.length));
+    if (this.#unsynced.length > 0) this.#persistFirst(keeps(this.#unsynced.length));
   }
 
-  #keep(count: number): void {
+  #persistFirst(count: number): void {
     for (const piece of this.#unsynced.slice(0, count)) this.#saved = withPiece(this.#saved, piece);
     this.#unsynced = [];
   }

@@ -32,7 +32,7 @@ import { onPageRequest, postToPage, showPage } from "../ui/show-page.ts";
 import { threadFor } from "../ui/thread.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import { folderOfFinishedFiles } from "../window/finished-files.ts";
-import { savedRunUris } from "../window/keep-run.ts";
+import { savedRunUris } from "../window/autosave-run.ts";
 import { labReportOf } from "../window/lab-report.ts";
 import { hasLastRun, isLastRunOfOwnProgram } from "../window/last-run.ts";
 import type { WindowContext } from "../window/window-context.ts";
@@ -230,7 +230,7 @@ export class ChecklistView implements Disposable {
     try {
       await Promise.all([
         files?.settled(),
-        paths.isOwnProgram ? lastRun.keep() : lastRun.settled(),
+        paths.isOwnProgram ? lastRun.save() : lastRun.settled(),
       ]);
       const unsaved = Array.from(this.#answers.unsaved, ([question, answer]) => {
         return { question, answer: answer.trim() };

@@ -4,7 +4,7 @@ import { newestTaskRuns, runsOfLab } from "../../../sources/saved/index.ts";
 import type { LabScripts } from "../../../teaching/checklist/index.ts";
 import type { LabWorkPaths } from "../../../teaching/checklist/node/index.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
-import { savedRunUris } from "../window/keep-run.ts";
+import { savedRunUris } from "../window/autosave-run.ts";
 import { hasLastRun, isLastRunOfOwnProgram, lastRunFolder } from "../window/last-run.ts";
 import { lastSetupFile, lastSetupTask } from "../window/last-setup.ts";
 

@@ -26,7 +26,7 @@ import { threadFor } from "../ui/thread.ts";
 import { refuseUntrusted } from "../ui/trust.ts";
 import { uriOf } from "../ui/uri-of.ts";
 import { t } from "../ui/translate.ts";
-import { copyLastRunTo } from "../window/keep-run.ts";
+import { copyLastRunTo } from "../window/autosave-run.ts";
 import { lastRunFolder, rememberRunFolder } from "../window/last-run.ts";
 import { lastSetupFile, lastSetupTask, rememberSetup } from "../window/last-setup.ts";
 import type { WindowContext } from "../window/window-context.ts";

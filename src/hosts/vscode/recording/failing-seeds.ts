@@ -44,21 +44,21 @@ export class FailingSeeds {
 
   remember(failing: LabSeed): Promise<void> {
     const earlier = this.of(failing.folder, failing.test);
-    return this.#keep([failing, ...this.#seeds.filter((each) => each !== earlier)]);
+    return this.#save([failing, ...this.#seeds.filter((each) => each !== earlier)]);
   }
 
   /** Forgets a seed that has passed. Another seed of its test may still fail, and stays. */
   forget(passed: LabSeed): Promise<void> {
     const isPassed = ({ folder, seed }: LabSeed) =>
       folder === passed.folder && isSameSeed(seed, passed.seed);
-    return this.#keep(this.#seeds.filter((each) => !isPassed(each)));
+    return this.#save(this.#seeds.filter((each) => !isPassed(each)));
   }
 
   dispose(): void {
     this.#changed.dispose();
   }
 
-  async #keep(seeds: readonly LabSeed[]): Promise<void> {
+  async #save(seeds: readonly LabSeed[]): Promise<void> {
     this.#seeds = seeds.slice(0, maxRemembered);
     this.#changed.fire();
     await this.#memory.update(memoryKey, this.#seeds);

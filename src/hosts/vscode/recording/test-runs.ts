@@ -1,5 +1,5 @@
 import { l10n, TestMessage, type CancellationToken, type TestRun } from "vscode";
-import { keepOpen } from "../../../commands/index.ts";
+import { addToOpenRuns } from "../../../commands/index.ts";
 import type { Run } from "../../../run/index.ts";
 import { digestOfLab, type TestsResult, type WholeSeed } from "../../../sources/go-tests/index.ts";
 import { errorText } from "../../../platform/node/index.ts";
@@ -148,7 +148,7 @@ export class TestRuns {
       this.#recentRuns = [run, ...this.#recentRuns].slice(0, maxRecentRuns);
       const { seed } = progress;
       const name = seed && l10n.t("Seed {0}", seedName(seed));
-      keepOpen(name ?? nameOfTests(config.tests), run, this.#context.lab.runs);
+      addToOpenRuns(name ?? nameOfTests(config.tests), run, this.#context.lab.runs);
       const again = seedToRepeat(config, progress);
       if (seed && again) this.#origins.set(run, { lab, seed, again, digest });
     };

@@ -6,7 +6,7 @@ import { isDraftReport } from "../../../teaching/report/index.ts";
 import { readSettings } from "../ui/settings.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import { folderOfFinishedFiles } from "../window/finished-files.ts";
-import { savedRunUris } from "../window/keep-run.ts";
+import { savedRunUris } from "../window/autosave-run.ts";
 import { labReportOf } from "../window/lab-report.ts";
 import { isLastRunOfOwnProgram, lastRunFolder } from "../window/last-run.ts";
 import type { WindowContext } from "../window/window-context.ts";

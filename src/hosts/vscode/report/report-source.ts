@@ -6,7 +6,7 @@ import { runMetadataOf, saveRun as write } from "../../../sources/saved/index.ts
 import { removePatiently } from "../../../platform/node/index.ts";
 import { runBackupItems } from "../window/run-backup-items.ts";
 import { folderOfFinishedFiles } from "../window/finished-files.ts";
-import { savedRunUris } from "../window/keep-run.ts";
+import { savedRunUris } from "../window/autosave-run.ts";
 import { hasLastRun, lastRunFolder } from "../window/last-run.ts";
 import { runExtension, type CommandId } from "../ui/manifest.ts";
 import type { WindowContext } from "../window/window-context.ts";

@@ -1,5 +1,5 @@
 import { l10n, window, workspace, type Uri } from "vscode";
-import { keepOpen, runOfFile, showOpenedRun, whileOpening } from "../../../commands/index.ts";
+import { addToOpenRuns, runOfFile, showOpenedRun, whileOpening } from "../../../commands/index.ts";
 import { isAbsence } from "../../../platform/node/index.ts";
 import type { Run } from "../../../run/index.ts";
 import { openRun as read } from "../../../sources/saved/index.ts";
@@ -7,7 +7,7 @@ import type { RunOpened } from "../ui/api.ts";
 import { fileArgument } from "../ui/arguments.ts";
 import { pickOne } from "../ui/ask.ts";
 import { runBackupItems, type RunItem } from "../window/run-backup-items.ts";
-import { savedRunUris } from "../window/keep-run.ts";
+import { savedRunUris } from "../window/autosave-run.ts";
 import { runExtension } from "../ui/manifest.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import type { WindowContext } from "../window/window-context.ts";
@@ -114,7 +114,7 @@ async function open(
   // The user may have opened a long run a second time before it was read.
   const known = runOfFile(file, runs);
   if (known !== undefined) return known;
-  keepOpen(name, opened.run, runs, file);
+  addToOpenRuns(name, opened.run, runs, file);
   return opened.run;
 }
 

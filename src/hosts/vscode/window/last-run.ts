@@ -1,7 +1,12 @@
 import type { Disposable, ExtensionContext, Memento } from "vscode";
 import type { Lab } from "../../../commands/index.ts";
 import type { ClusterHistoryStorage } from "../../../sources/saved/index.ts";
-import { autosaveClusterHistory, keepRun, type AutosavedRun, type Keeping } from "./keep-run.ts";
+import {
+  autosaveClusterHistory,
+  autosaveRun,
+  type AutosavedRun,
+  type Keeping,
+} from "./autosave-run.ts";
 
 const rememberedRun = "raftLab.hasLastRun";
 const rememberedKind = "raftLab.isLastRunOfOwnProgram";
@@ -21,7 +26,9 @@ export class LastRun implements Disposable {
     if (started.kind === "idle") this.dispose();
     if (started.kind !== "running" || this.#saved !== undefined) return;
     const { running } = started;
-    this.#saved = keepRun(running, context, this.#closing, () => lastRunFolder(context.extension));
+    this.#saved = autosaveRun(running, context, this.#closing, () =>
+      lastRunFolder(context.extension),
+    );
     this.#clusterHistory = autosaveClusterHistory(running, context);
     void mementoOf(context.extension).update(rememberedRun, true);
     void mementoOf(context.extension).update(rememberedKind, running.isOwnProgram);
@@ -41,25 +48,25 @@ export class LastRun implements Disposable {
    */
   async settled(): Promise<void> {
     await this.#closing;
-    await Promise.all([this.#saved?.settled(), this.#clusterHistory?.keep()]);
+    await Promise.all([this.#saved?.settled(), this.#clusterHistory?.save()]);
   }
 
   /** Resolves when the history in the cluster's folder ends with the newest work. */
   async saveClusterHistory(): Promise<void> {
     await this.#closing;
-    await this.#clusterHistory?.keepNewest();
+    await this.#clusterHistory?.saveNewest();
   }
 
   /** Resolves as `settled` does, after the newest events were written, too. */
-  async keep(): Promise<void> {
+  async save(): Promise<void> {
     await this.#closing;
-    await this.#saved?.keep();
+    await this.#saved?.save();
   }
 
   /** Resolves as `settled` does, after the work that the panel has forgotten was copied to a file. */
-  async keepForgotten(): Promise<void> {
+  async saveForgotten(): Promise<void> {
     await this.#closing;
-    await this.#saved?.keepForgotten();
+    await this.#saved?.saveForgotten();
   }
 
   close(): Promise<void> {

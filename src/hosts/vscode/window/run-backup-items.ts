@@ -1,7 +1,7 @@
 import { env, l10n, Uri } from "vscode";
 import type { PickItem } from "../../../commands/index.ts";
 import { listRunBackups } from "../../../sources/saved/index.ts";
-import { savedRunUris } from "./keep-run.ts";
+import { savedRunUris } from "./autosave-run.ts";
 import type { WindowContext } from "./window-context.ts";
 
 export interface RunItem extends PickItem {
@@ -13,7 +13,7 @@ export async function runBackupItems({
   extension,
   lastRun,
 }: Pick<WindowContext, "extension" | "lastRun">): Promise<readonly RunItem[]> {
-  await lastRun.keepForgotten();
+  await lastRun.saveForgotten();
   // A broken folder must not prevent a report on another run. The storage warns when it cannot use the folder.
   const copies = await listRunBackups(savedRunUris(extension).folder.fsPath).catch(() => []);
   return copies.map(({ path, until }) => ({

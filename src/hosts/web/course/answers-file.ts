@@ -15,7 +15,7 @@ import { onDroppedFile } from "../ui/dropped-files.ts";
 import { chooseFile, download } from "../ui/files.ts";
 import type { WebHost } from "../ui/host.ts";
 import type { BrowserAnswers } from "./browser-answers.ts";
-import { keepMoves } from "./saved-moves.ts";
+import { savePuzzleMoves } from "./saved-moves.ts";
 
 /** Carries the answers out of the browser and back into it, as the file that `raft-lab mark` marks. */
 export class AnswersFile {
@@ -73,7 +73,7 @@ export class AnswersFile {
     // On a page that has just opened, this finds out which task the answers belong to.
     await this.#guide.session.refresh();
     this.#browser.remove();
-    keepMoves(null);
+    savePuzzleMoves(null);
     await this.#guide.session.startAnew();
   }
 

@@ -18,7 +18,7 @@ import type { BarItem } from "../window/bar.ts";
 import type { WebContext } from "../window/web-context.ts";
 import { AnswersFile } from "./answers-file.ts";
 import { BrowserAnswers } from "./browser-answers.ts";
-import { keepMoves, loadPuzzleMoves } from "./saved-moves.ts";
+import { loadPuzzleMoves, savePuzzleMoves } from "./saved-moves.ts";
 import { OutlineList } from "./outline-list.ts";
 
 /** The puzzles and questions in the web page: their frame, the outline beside it, and the teacher's task. */
@@ -119,7 +119,7 @@ export class WebCourse {
     this.#screen = screen;
     if (isNew) {
       this.#post();
-      keepMoves(this.guide.session.savedState);
+      savePuzzleMoves(this.guide.session.savedState);
     }
     this.#warnOfStorage();
     this.#changed.fire();

@@ -7,7 +7,7 @@ const key = `raftLab.practice.moves ${location.pathname}${location.search}`;
 const savedSchema = v.object({ id: v.string(), moves: v.array(v.string()) });
 
 /** Keeps the moves of the puzzle that is shown, for a reload. Null forgets them. */
-export function keepMoves(state: SavedPracticeState | null): void {
+export function savePuzzleMoves(state: SavedPracticeState | null): void {
   try {
     if (state?.exercise.kind !== "puzzle") sessionStorage.removeItem(key);
     else sessionStorage.setItem(key, JSON.stringify({ id: state.exercise.id, moves: state.moves }));

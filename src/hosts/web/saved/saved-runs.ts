@@ -1,5 +1,5 @@
 import {
-  keepOpen,
+  addToOpenRuns,
   proposedFileName,
   refuseNothingToSave,
   showOpenedRun,
@@ -107,7 +107,7 @@ async function show(
   const opened = await whileOpening(host, name, open);
   if (opened === undefined || "refused" in opened) return false;
   const { run } = opened;
-  keepOpen(name, run, lab.runs);
+  addToOpenRuns(name, run, lab.runs);
   showOpenedRun(run, panel);
   return true;
 }

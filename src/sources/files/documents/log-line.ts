@@ -48,7 +48,7 @@ export const logLineLimit = 1024 * 1024;
 
 /** Reads lines of a `.log`. One reader reads all lines of a file, so that its memory is used again. */
 export class LogLineReader {
-  readonly #scanner = new JsonScanner((depth, member) => this.#keep(depth, member));
+  readonly #scanner = new JsonScanner((depth, member) => this.#onMember(depth, member));
   #fields: Fields = noFields();
   /** The names and values in the object that is being read. Only its end shows whether it is the command. */
   #writes: Hash[] = [];
@@ -120,7 +120,7 @@ export class LogLineReader {
     return broken("malformed", reason, valueStart - from, valueEnd - from, to - from);
   }
 
-  #keep(depth: number, member: ScannedMember): void {
+  #onMember(depth: number, member: ScannedMember): void {
     if (depth === 2) {
       this.#writes.push(member.keyHash, member.valueHash);
       return;

@@ -102,7 +102,7 @@ export class CheckRun {
     while (!this.#signal.aborted) {
       this.#showProgress();
       await sleep(progressMillis, this.#signal);
-      await shared.keep();
+      await shared.save();
       if (checkEnvironment.program !== null && performance.now() - this.#begin >= millis) {
         this.#late.abort();
         dispatcher.endTime();

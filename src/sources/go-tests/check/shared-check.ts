@@ -35,7 +35,7 @@ export class SharedCheck {
   }
 
   /** Writes the changes, and takes those of other checks. Two calls must not overlap. */
-  async keep(): Promise<void> {
+  async save(): Promise<void> {
     if (this.#unkept.length > 0) await this.#exchange();
   }
 

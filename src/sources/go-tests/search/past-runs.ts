@@ -15,8 +15,8 @@ export interface PastRun {
 /** The older runs are forgotten. One takes 30 KB at most, unless its test runs for more than two minutes. */
 const maxRuns = 200;
 
-/** Keeps a run in the user's cache. Without a cache, a later run says that it has nothing to compare with. */
-export async function keepSeedRun(lab: string, seed: WholeSeed, run: PastRun): Promise<void> {
+/** Saves a run in the user's cache. Without a cache, a later run says that it has nothing to compare with. */
+export async function saveSeedRun(lab: string, seed: WholeSeed, run: PastRun): Promise<void> {
   try {
     const folder = await runsFolder();
     const text = `${run.hasFailed ? "failed" : "passed"}\n${run.schedule}`;

@@ -21,7 +21,7 @@ function cacheOfUser(environment: Environment): string {
 }
 
 /** Writes the patched files into the folder. Returns the entries for an overlay of the Go in `goRoot`. */
-export async function keepPatch(
+export async function savePatch(
   patched: ReadonlyMap<string, string>,
   folder: string,
   goRoot: string,

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join, sep } from "node:path";
 import { errorText, pathExists } from "../../../platform/node/index.ts";
 import type { GoLab } from "../lab/lab.ts";
-import { keepingFolder, keepPatch, linkTo } from "./patch-cache.ts";
+import { keepingFolder, linkTo, savePatch } from "./patch-cache.ts";
 import { markedText, MissingAnchor, patchLibrary } from "./library-patch.ts";
 import { outputOf } from "./output-of.ts";
 import { flawOfPatch, type VirtualGoProgress } from "./proof.ts";
@@ -88,13 +88,13 @@ async function make(config: VirtualGoConfig): Promise<VirtualGo> {
   ];
   for (const variant of variants) {
     if (!(await pathExists(variant.note))) continue;
-    const replaced = await keepPatch(await variant.patch(), folder, GOROOT);
+    const replaced = await savePatch(await variant.patch(), folder, GOROOT);
     return { kind: "ready", replaced, identity, environment };
   }
   let reason = "";
   for (const variant of variants) {
     signal?.throwIfAborted();
-    const replaced = await keepPatch(await variant.patch(), folder, GOROOT);
+    const replaced = await savePatch(await variant.patch(), folder, GOROOT);
     const proof = { go, isRace, replaced, signal, onProgress };
     const flaw = await flawOfPatch({ ...proof, environment: { ...own, ...environment } });
     if (flaw === undefined) {

@@ -12,8 +12,8 @@ import {
 import type { Notice } from "../../../trace/index.ts";
 import {
   completed,
-  keepAside,
-  keepAsideIfThere,
+  moveAside,
+  moveAsideIfExists,
   type MovedAsideNotice,
   type OnNotice,
 } from "../derived-file.ts";
@@ -100,7 +100,7 @@ export class RaftosLogFile {
     const found = await find(openRegular(path, access));
     if (found.kind !== "found") {
       if (beginning.bytes > 0) await options.lost();
-      const kept = found.kind === "absent" ? null : await keepAside(path);
+      const kept = found.kind === "absent" ? null : await moveAside(path);
       if (log.start > 0) onNotice(begins(path, log.start, kept));
       else if (kept !== null) onNotice(kept);
       return await RaftosLogFile.#createAnew(path, log);
@@ -134,7 +134,7 @@ export class RaftosLogFile {
       return await RaftosLogFile.open(path, options);
     }
     if (!isBegun) await options.lost();
-    const kept = await keepAside(path);
+    const kept = await moveAside(path);
     const isCopied = isBegun && beginning.bytes > 0;
     onNotice(isCopied || log.start === 0 ? kept : begins(path, log.start, kept));
     return isCopied
@@ -152,7 +152,7 @@ export class RaftosLogFile {
     const isEmpty = before !== undefined && before.#ends.end === 0 && (await before.isAsLeft());
     await before?.close();
     if (isEmpty) await retryWhileHeld(path, () => rm(path, { force: true }));
-    const kept = isEmpty ? null : await keepAsideIfThere(path);
+    const kept = isEmpty ? null : await moveAsideIfExists(path);
     onNotice(begins(path, after, kept));
     const handle = await create(path);
     const content = { log: logAfter(after, 0), beginning: nothingBefore(after) };
@@ -228,7 +228,7 @@ export class RaftosLogFile {
     if (!isBegun) await lost();
     const beginning = isBegun ? content.beginning : nothingBefore(log.start);
     for (;;) {
-      const kept = await keepAsideIfThere(this.#path);
+      const kept = await moveAsideIfExists(this.#path);
       onNotice(isBegun ? (kept ?? completed(this.#path)) : begins(this.#path, log.start, kept));
       try {
         const handle = await create(this.#path);

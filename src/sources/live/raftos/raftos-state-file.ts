@@ -14,7 +14,7 @@ import {
   type Snapshot,
 } from "../../../raft/index.ts";
 import type { Notice } from "../../../trace/index.ts";
-import { completed, keepAside, type OnNotice } from "../derived-file.ts";
+import { completed, moveAside, type OnNotice } from "../derived-file.ts";
 import { find, openRegular, reportBytesRead } from "../../../platform/node/index.ts";
 import { Pace, paced } from "../../../platform/index.ts";
 import { WholeFile } from "./whole-file.ts";
@@ -78,7 +78,7 @@ export class RaftosStateFile {
     const held =
       found.kind === "found" ? await findIndexMatchingState(found.value, source, pace) : undefined;
     const isWrong = found.kind !== "absent" && held === undefined;
-    const notice = isWrong ? await keepAside(path) : undefined;
+    const notice = isWrong ? await moveAside(path) : undefined;
     const whole = new WholeFile(path, onNotice);
     await whole.recordContent(found.kind === "found" && !isWrong ? found.value : undefined);
     const file = new RaftosStateFile(whole, held ?? 0);

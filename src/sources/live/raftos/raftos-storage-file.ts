@@ -1,7 +1,7 @@
 import { find, readRegular } from "../../../platform/node/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { Notice } from "../../../trace/index.ts";
-import { completed, keepAside } from "../derived-file.ts";
+import { completed, moveAside } from "../derived-file.ts";
 import { readStorageText, storageText, type RaftosStorage } from "./raftos-format.ts";
 import { putText } from "./whole-file.ts";
 
@@ -23,14 +23,14 @@ export async function openStorage(
       await putText(path, text);
       return undefined;
     case "notAFile": {
-      const notice = await keepAside(path);
+      const notice = await moveAside(path);
       await putText(path, text);
       return notice;
     }
     case "found": {
       const held = found.value?.toString("latin1");
       if (held === text) return undefined;
-      const notice = lags(held, storage) ? completed(path) : await keepAside(path);
+      const notice = lags(held, storage) ? completed(path) : await moveAside(path);
       await putText(path, text);
       return notice;
     }

@@ -1,6 +1,6 @@
 import { rename, rm } from "node:fs/promises";
 import { crc32 } from "node:zlib";
-import { completed, keepAsideIfThere, type OnNotice } from "../derived-file.ts";
+import { completed, moveAsideIfExists, type OnNotice } from "../derived-file.ts";
 import {
   find,
   createReplacement,
@@ -42,7 +42,7 @@ export class WholeFile {
     const since = await this.#guard.look();
     if (since === "gone") this.#onNotice(completed(this.#path));
     if (since === "touched" && !(await this.#isSame())) {
-      const kept = await keepAsideIfThere(this.#path);
+      const kept = await moveAsideIfExists(this.#path);
       if (kept !== null) this.#onNotice(kept);
     }
     await putText(this.#path, text);

@@ -25,7 +25,7 @@ import {
   writeAtomically,
   writeDurably,
 } from "../../../platform/node/index.ts";
-import { keepAside, keepAsideIfThere } from "../derived-file.ts";
+import { moveAside, moveAsideIfExists } from "../derived-file.ts";
 import { markOf } from "../file-guard.ts";
 import { extendLogFileBeginning, nothingBefore } from "../raftos/log-file-beginning.ts";
 import { snapshotBeside } from "../node-paths.ts";
@@ -208,7 +208,7 @@ export class WalFile implements FollowedWal {
     this.#id = (await markOf(this.#path))?.id;
     if (isRestarted) await this.#replace(saved, nothingBefore(saved.log.start));
     const isUseless = snapshot.kind !== "snapshot" && snapshot.kind !== "missing";
-    const notice = isUseless ? await keepAside(snapshotBeside(this.#path)) : undefined;
+    const notice = isUseless ? await moveAside(snapshotBeside(this.#path)) : undefined;
     const rest = { earlierLog: isRestarted ? null : earlierLog, tornBytes, notice };
     return { kind: "opened", wal: this, saved, ...rest };
   }
@@ -318,7 +318,7 @@ export class WalFile implements FollowedWal {
     const found = await markOf(this.#path);
     const isSame = found !== null && found.id === this.#id && found.bytes === this.#length;
     if (isSame && (await this.#isWhole())) return;
-    const kept = found === null ? null : await keepAsideIfThere(this.#path);
+    const kept = found === null ? null : await moveAsideIfExists(this.#path);
     await this.#replace(this.#saved, this.#logFile);
     findFolderLease(this.#path)?.told.wroteAgain(basename(this.#path), kept?.keptAs ?? null);
   }

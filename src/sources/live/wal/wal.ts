@@ -251,7 +251,7 @@ export class WalReader {
       if (this.#failure !== undefined) return;
       start = end + 1;
     }
-    this.#keep(whole.slice(start));
+    this.#bufferPartialLine(whole.slice(start));
     this.#flush();
   }
 
@@ -279,7 +279,7 @@ export class WalReader {
    * Keeps the beginning of a line. If a newline is damaged, two records stand in one line. A line that is
    * longer than two records holds none, so we drop its text.
    */
-  #keep(rest: string): void {
+  #bufferPartialLine(rest: string): void {
     this.#restIsTooLong ||= rest.length > 2 * recordLimit;
     this.#rest = this.#restIsTooLong ? "" : rest;
   }

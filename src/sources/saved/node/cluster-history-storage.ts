@@ -120,12 +120,12 @@ export class ClusterHistoryStorage {
   }
 
   /** Writes the work so far. Under load, it writes only the milestones. */
-  keep(): Promise<void> {
+  save(): Promise<void> {
     return this.#inTurn(() => this.#write(false));
   }
 
-  /** As `keep`, but the history then ends with the newest work even under load. */
-  keepNewest(): Promise<void> {
+  /** As `save`, but the history then ends with the newest work even under load. */
+  saveNewest(): Promise<void> {
     return this.#inTurn(() => this.#write(true));
   }
 
@@ -142,7 +142,7 @@ export class ClusterHistoryStorage {
   #keepSoon(): void {
     this.#timer ??= setTimeout(() => {
       this.#timer = undefined;
-      void this.keep();
+      void this.save();
     }, waitMillis).unref();
   }
 

@@ -86,20 +86,20 @@ export class RunStorage {
     this.#backups = new RunBackups(options.path);
     this.#cutPoints = this.#noCutPoints();
     this.#unsubscribe = options.cluster.subscribe((event) => {
-      if (!isRoutine(event) || this.#lacksNotes) this.#keepSoon();
+      if (!isRoutine(event) || this.#lacksNotes) this.#saveSoon();
     });
-    if (options.history.count > 0) this.#keepSoon();
+    if (options.history.count > 0) this.#saveSoon();
   }
 
   /** Writes everything that has happened so far. */
-  keep(): Promise<void> {
+  save(): Promise<void> {
     clearTimeout(this.#timer);
     this.#timer = undefined;
     return this.#inTurn(() => this.#write());
   }
 
   /** Copies the work that the history has forgotten, see `RunBackups`. Each write does this, too. */
-  keepForgotten(): Promise<void> {
+  saveForgotten(): Promise<void> {
     const { history } = this.#options;
     return this.#inTurn(() => this.#backups.keepBefore(history.start.seq, history.count));
   }
@@ -113,15 +113,15 @@ export class RunStorage {
   async close(): Promise<void> {
     this.#unsubscribe();
     this.#isClosing = true;
-    if (this.#timer !== undefined) void this.keep();
+    if (this.#timer !== undefined) void this.save();
     await this.settled();
     const isShort = this.#options.history.count - this.#last <= maxTrailingIdleEvents;
-    if (isShort || this.#lacksNotes) await this.keep();
+    if (isShort || this.#lacksNotes) await this.save();
     this.#isEnded = true;
   }
 
-  #keepSoon(): void {
-    this.#timer ??= setTimeout(() => void this.keep(), waitMillis).unref();
+  #saveSoon(): void {
+    this.#timer ??= setTimeout(() => void this.save(), waitMillis).unref();
   }
 
   /** Does the step after all earlier ones. If it fails, the storage ends. */

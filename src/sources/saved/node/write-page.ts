@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { keepOld, writeAtomically } from "../../../platform/node/index.ts";
+import { renameToBackup, writeAtomically } from "../../../platform/node/index.ts";
 import { beginsAsReport } from "./open-run.ts";
 import { pageWith, type PageContent } from "./pack.ts";
 
@@ -19,7 +19,7 @@ export async function writePage(
   path: string,
 ): Promise<{ readonly bytes: number; readonly keptAs: string | null }> {
   const page = await pageWith(await readFile(join(built, plainPageName), "utf8"), content);
-  const keptAs = (await beginsAsReport(path)) ? await keepOld(path) : null;
+  const keptAs = (await beginsAsReport(path)) ? await renameToBackup(path) : null;
   await writeAtomically(path, page);
   return { bytes: Buffer.byteLength(page), keptAs };
 }

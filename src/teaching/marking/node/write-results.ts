@@ -4,7 +4,7 @@ import { errorName } from "../../../cluster/index.ts";
 import {
   createReplacement,
   isAbsence,
-  keepOld,
+  renameToBackup,
   temporaryBeside,
 } from "../../../platform/node/index.ts";
 import { isWithin } from "../../../sources/files/node/index.ts";
@@ -43,7 +43,7 @@ export async function writeResults(
     } finally {
       await draft.close();
     }
-    const backup = old === undefined ? null : await keepOld(file);
+    const backup = old === undefined ? null : await renameToBackup(file);
     await rename(temporary, file);
     return { kind: "written", backup, wasLink };
   } catch (error) {

@@ -171,7 +171,7 @@ async function milestonesOf(files: readonly EmbeddedFile[]): Promise<readonly st
 }
 
 /** Whether a new report has all the moves and answers that an old one carries. */
-export async function keepsPractice(html: string, old: string): Promise<boolean> {
+export async function preservesPracticeAnswers(html: string, old: string): Promise<boolean> {
   const before = await practiceIn(old);
   if (before === undefined) return true;
   const now = await practiceIn(html);

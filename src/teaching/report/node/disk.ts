@@ -15,7 +15,7 @@ export async function readReportFile(path: string): Promise<Buffer | null> {
 }
 
 /** Copies a file to a free name beside it, and returns that path. Marking does not look at such a copy. */
-export async function keepBeside(path: string): Promise<string> {
+export async function createBackupCopy(path: string): Promise<string> {
   for (let number = 1; ; number++) {
     const copy = number === 1 ? `${path}.bak` : `${path}.${number}.bak`;
     try {

@@ -12,7 +12,7 @@ import {
 } from "../../../platform/node/index.ts";
 import type { Translate } from "../../../views/wording/index.ts";
 import { safePage } from "../page/safe-page.ts";
-import { keepBeside, readReportFile, whyNotWritten } from "./disk.ts";
+import { createBackupCopy, readReportFile, whyNotWritten } from "./disk.ts";
 
 export interface PrintOptions {
   /** The path of a Chrome, Edge or Chromium. */
@@ -56,7 +56,7 @@ export async function printPdf(
   try {
     const old = await readReportFile(out);
     const isPrinted = old === null || /\/Producer \(Skia\/PDF m\d+\)/.test(old.toString("latin1"));
-    const keptAs = isPrinted ? null : await keepBeside(out);
+    const keptAs = isPrinted ? null : await createBackupCopy(out);
     await writeAtomically(out, pdf);
     return { kind: "printed", keptAs };
   } catch (error) {

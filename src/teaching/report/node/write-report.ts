@@ -28,11 +28,11 @@ import { reportOfClusterHistory } from "../report-of-cluster-history.ts";
 import { toHtml } from "../to-html.ts";
 import { hasAnswers, toMarkdown } from "../to-markdown.ts";
 import { withTyped } from "../with-typed.ts";
-import { carry, continues, keepsPractice } from "./carry.ts";
+import { carry, continues, preservesPracticeAnswers } from "./carry.ts";
 import { findBrowser } from "./find-browser.ts";
 import { printPdf } from "./print-pdf.ts";
 import { readEmbeddedSource, readSource, type ReadSourceOptions } from "./read-source.ts";
-import { keepBeside, readReportFile, whyNotWritten } from "./disk.ts";
+import { createBackupCopy, readReportFile, whyNotWritten } from "./disk.ts";
 
 /** A report can be written to files with these endings. */
 export const reportExtensions = [".html", ".md", ".pdf"] as const;
@@ -240,7 +240,7 @@ async function writeHtml(
   signal?.throwIfAborted();
   if (loss !== null && keepsBetter) return { kind: "exists", path: out, loss };
   const needsCopy = old !== null && (loss !== null || (await holdsMore(old, html)));
-  const keptAs = needsCopy ? await keepBeside(out) : null;
+  const keptAs = needsCopy ? await createBackupCopy(out) : null;
   await writeAtomically(out, html);
   const asked = new Set(others.flatMap(({ kind, label }) => (kind === "answer" ? [label] : [])));
   const moved = fieldsIn(html).filter(
@@ -254,7 +254,7 @@ async function writeHtml(
  * are about. Otherwise a student who plays with a new cluster could lose the finished lab with one click.
  */
 async function holdsMore(old: string, html: string): Promise<boolean> {
-  if (!(await isAsWritten(old)) || !(await keepsPractice(html, old))) return true;
+  if (!(await isAsWritten(old)) || !(await preservesPracticeAnswers(html, old))) return true;
   const isAnswered = fieldsIn(old).some((field) => isAnswer(field) && field.text !== "");
   return isAnswered && !(await continues(html, old));
 }
@@ -263,7 +263,7 @@ async function writeMarkdown(report: Report, out: string): Promise<ReportOutcome
   const folder = picturesFolder(out);
   const { text, pictures } = toMarkdown(report, basename(folder));
   const old = textOfUserFile((await readReportFile(out)) ?? Buffer.alloc(0));
-  const keptAs = old !== text && hasAnswers(old, report) ? await keepBeside(out) : null;
+  const keptAs = old !== text && hasAnswers(old, report) ? await createBackupCopy(out) : null;
   if (!(await pathExists(folder))) await mkdir(folder);
   for (const { name, picture } of pictures) await writeAtomically(join(folder, name), picture.svg);
   // The text is written last. So if it exists, all of its pictures exist, too.

@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { live } from "lit/directives/live.js";
 import { repeat } from "lit/directives/repeat.js";
-import { keepTyping } from "../../frame/view/index.ts";
+import { isolateTextBoxKeys } from "../../frame/view/index.ts";
 import type { ListState } from "../list-state.ts";
 import type { Button, Checklist, Item, Project } from "../protocol.ts";
 
@@ -108,7 +108,7 @@ function stepView(
   return html`${hint === "" ? nothing : html`<p class="text">${hint}</p>`}
   ${text === "" ? nothing : html`<p class="text">${text}</p>`}
   ${buttonView(button && { ...button, isPrimary }, actions.press)}
-  ${!isAsked ? nothing : html`<label>${question.text}<textarea dir="auto" placeholder=${labels.answer} .value=${live(answer)} @focus=${() => actions.open(id)} @input=${typed} @keydown=${keepTyping}></textarea></label>`}
+  ${!isAsked ? nothing : html`<label>${question.text}<textarea dir="auto" placeholder=${labels.answer} .value=${live(answer)} @focus=${() => actions.open(id)} @input=${typed} @keydown=${isolateTextBoxKeys}></textarea></label>`}
   ${
     state === "done" && id !== current && button === null
       ? buttonView({ key: id, label: labels.next, isPrimary }, actions.pass)

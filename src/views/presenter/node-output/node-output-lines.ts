@@ -9,7 +9,7 @@ import { addedLinePrefix, type Moment, type TraceEvent } from "../../../trace/in
 const pieceSize = 128;
 
 /** How many lines are kept, or up to a tenth more. Older lines are only in the files. */
-const defaultKeep = 20_000;
+const defaultMaxLines = 20_000;
 
 export interface NodeOutputLinesOptions {
   readonly keep?: number;
@@ -23,7 +23,7 @@ export interface NodeOutputLinesOptions {
 export class NodeOutputLines {
   readonly #history: History;
   readonly #members: readonly Member[];
-  readonly #keep: number;
+  readonly #maxLines: number;
   readonly #hasOwnLines: boolean;
   readonly #showsEnds: boolean;
   readonly #ended = new Set<NodeId>();
@@ -38,13 +38,13 @@ export class NodeOutputLines {
   constructor(
     history: History,
     members: readonly Member[],
-    { keep = defaultKeep, hasOwnLines = false, showsEnds = false }: NodeOutputLinesOptions = {},
+    { keep = defaultMaxLines, hasOwnLines = false, showsEnds = false }: NodeOutputLinesOptions = {},
   ) {
     this.#hasOwnLines = hasOwnLines;
     this.#showsEnds = showsEnds;
     this.#history = history;
     this.#members = members;
-    this.#keep = keep;
+    this.#maxLines = keep;
     this.#begin(members);
   }
 
@@ -131,7 +131,7 @@ export class NodeOutputLines {
     if (event.node !== null) {
       const told = this.#writers.get(event.node)?.tell(event) ?? [];
       const isShown = !this.#hasOwnLines || event.kind === "printed";
-      return isShown ? this.#keepAll(told) : this.#keepEnds(told);
+      return isShown ? this.#appendLines(told) : this.#appendLifecycleLines(told);
     }
     if (event.kind !== "nodeAdded") return;
     const { member: id, name, address } = event;
@@ -141,18 +141,19 @@ export class NodeOutputLines {
     this.#writers.set(id, new NodeOutput(id, members));
   }
 
-  #keepEnds(told: readonly NodeOutputLine[]): void {
+  #appendLifecycleLines(told: readonly NodeOutputLine[]): void {
     if (!this.#showsEnds) return;
     for (const line of told) {
       const { sign, node, text } = line;
       if (sign === "down") this.#ended.add(node);
       const isRestart = sign === "started" && this.#ended.has(node);
-      if (sign === "down" || isRestart) this.#keepAll([{ ...line, text: addedLinePrefix + text }]);
+      if (sign === "down" || isRestart)
+        this.#appendLines([{ ...line, text: addedLinePrefix + text }]);
     }
   }
 
-  #keepAll(told: readonly NodeOutputLine[]): void {
+  #appendLines(told: readonly NodeOutputLine[]): void {
     for (const line of told) this.#lines.push({ ...line, at: this.#end++ });
-    if (this.#lines.length > this.#keep * 1.1) this.#lines = this.#lines.slice(-this.#keep);
+    if (this.#lines.length > this.#maxLines * 1.1) this.#lines = this.#lines.slice(-this.#maxLines);
   }
 }

@@ -421,7 +421,7 @@ export class PanelSession {
 
   #update(): PanelUpdate | undefined {
     const { history, strings = {} } = this.#options;
-    this.#playhead.keepWithin();
+    this.#playhead.clampToHistory();
     const moment = history.moment(this.seq);
     const before = this.#moment;
     const hasJumped = this.#jumps !== this.#playhead.jumps;

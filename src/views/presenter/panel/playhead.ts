@@ -230,7 +230,7 @@ export class Playhead {
   }
 
   /** If the shown moment was dropped from the run, goes to the first moment that is kept. */
-  keepWithin(): void {
+  clampToHistory(): void {
     const { start } = this.#history;
     const position = this.#position;
     if (position.kind === "live" || position.seq >= start.seq) return;

@@ -1,4 +1,4 @@
-import { keepTyping } from "../../frame/view/index.ts";
+import { isolateTextBoxKeys } from "../../frame/view/index.ts";
 import type { FieldName, ShownReport } from "../protocol.ts";
 
 interface Box {
@@ -75,7 +75,7 @@ export class ReportSheet {
       this.#unsaved.set(idOf(key), element.value);
       this.#typed(key, element.value);
     });
-    element.addEventListener("keydown", keepTyping);
+    element.addEventListener("keydown", isolateTextBoxKeys);
     return { key, element };
   }
 }

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { keepOpen } from "../../../../src/commands/lab/keep-open.ts";
+import { addToOpenRuns } from "../../../../src/commands/lab/keep-open.ts";
 import { OpenRuns } from "../../../../src/commands/lab/open-runs.ts";
 import { closeRun } from "../../../../src/commands/lab/close-run.ts";
 import type { Run } from "../../../../src/run/index.ts";
@@ -15,7 +15,7 @@ function recorded(name: string): Promise<Run> {
 async function opened(...tests: readonly string[]) {
   const runs = new OpenRuns();
   const all = await Promise.all(tests.map(recorded));
-  for (const [at, run] of all.entries()) keepOpen(tests[at] ?? "", run, runs);
+  for (const [at, run] of all.entries()) addToOpenRuns(tests[at] ?? "", run, runs);
   const panel = { otherRun: all.at(-1), explore: (other?: Run) => void (panel.otherRun = other) };
   const close = (lab: object = {}) => {
     Reflect.apply(closeRun, undefined, [{ lab: { runs, ...lab }, panel }]);

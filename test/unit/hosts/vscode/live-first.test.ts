@@ -41,7 +41,7 @@ function extension(shows: Shows) {
     lab,
     panel,
     channel: { info: nothing, show: nothing },
-    lastRun: { settled: nothing, keepForgotten: nothing, saveClusterHistory: nothing },
+    lastRun: { settled: nothing, saveForgotten: nothing, saveClusterHistory: nothing },
     extension: {
       extension: { id: "" },
       extensionUri: {},

@@ -40,7 +40,7 @@ function labIn(folder: string, { keep = 512, limit = 10_000_000 } = {}) {
     async submit(name: string, millis = 100): Promise<void> {
       simulator.act(name, { kind: "submit", node: null, command: `{"${name}": 1}` });
       simulator.runUntil(simulator.now + millis);
-      await storage.keep();
+      await storage.save();
     },
     rest(events = 1100): void {
       const end = history.count + events;
@@ -77,10 +77,10 @@ test("at rest, work is copied on request, once, and only if it is forgotten", as
   const folder = await folderOf(context);
   const lab = labIn(folder);
   await lab.submit("morning");
-  await lab.storage.keepForgotten();
+  await lab.storage.saveForgotten();
   lab.rest();
   assert.deepEqual(await copiedWork(folder), []);
-  await lab.storage.keepForgotten();
+  await lab.storage.saveForgotten();
   assert.deepEqual(await copiedWork(folder), [["morning"]]);
   await lab.storage.close();
   assert.equal((await listRunBackups(folder)).length, 1);

@@ -283,7 +283,7 @@ longTest(
     for (const event of events) {
       run.take(event);
       if (event.seq % 400 !== 7) continue;
-      await storage.keep();
+      await storage.save();
       assertSame((await opened(path)).history, run);
     }
     await storage.close();
@@ -308,7 +308,7 @@ longTest(
     for (const event of events) {
       run.take(event);
       if (event.seq % 300 !== 0) continue;
-      await storage.keep();
+      await storage.save();
       assert((await stat(path)).size < 2 * limit);
       const { history, problem } = await opened(path);
       assert.equal(problem, null);
@@ -358,7 +358,7 @@ longTest(
       if (turn > 150 && turn % 6 === 0) simulator.act(`c${turn}`, { kind: "crash", node: "n2" });
       if (turn > 150 && turn % 6 === 1) simulator.act(`r${turn}`, { kind: "restart", node: "n2" });
       simulator.runUntil(simulator.now + 20);
-      await storage.keep();
+      await storage.save();
       if (turn % 8 !== 0) continue;
       const { history, problem, verdicts } = await opened(path);
       const { seq } = history.start;
@@ -421,7 +421,7 @@ async function savedOverLongRest(context: TestContext, last: NodeHappening) {
   const run = historyOf(runOf(3, 20).events, 4096);
   const listeners = new Set<Listener>();
   const storage = storageOf(run, folder, { listeners });
-  await storage.keep();
+  await storage.save();
   const work = run.count;
   for (let count = 0; count < 20_001; count++) happen(run, listeners, { kind: "woke" });
   happen(run, listeners, last);

@@ -34,13 +34,13 @@ test("the saved run of another program has the findings and the gaps that came a
     const { missing: gaps = [] } = opened.run.description;
     return [...opened.history.findings.map(({ text }) => text), ...gaps];
   };
-  await storage.keep();
+  await storage.save();
   assert.deepEqual(await saved(), []);
 
   const at = observer.events[4] ?? assert.fail();
   const rule = cite("clients", "answers-are-linearizable");
   history.note({ ...rule, certainty: "proved", text: "An old value.", at, because: [] });
-  await storage.keep();
+  await storage.save();
   assert.deepEqual(await saved(), ["An old value."]);
   missing = ["No read was answered."];
   await storage.close();

@@ -23,7 +23,7 @@ test("a finding about own nodes reaches the list while they run, without a secon
     failed: assert.ifError,
   });
   const look = async () => {
-    await storage.keep();
+    await storage.save();
     const report = join(folder, "lab-report.html");
     const progress = await checkLabProgress({
       workspace: null,

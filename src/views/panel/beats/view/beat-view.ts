@@ -2,7 +2,7 @@ import { html, nothing, render, type TemplateResult } from "lit";
 import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
 import { html as element } from "../../drawing/view/html.ts";
-import { keepForButton, used } from "../../drawing/view/rove.ts";
+import { isolateButtonKeys, used } from "../../drawing/view/rove.ts";
 import type { Send } from "../../drawing/view/view.ts";
 import type { PanelModel } from "../../model.ts";
 import type { BeatPicture, PanelCommand, Picture } from "../../protocol/protocol.ts";
@@ -186,7 +186,7 @@ function hasHead({ of, scene, chapters }: BeatPicture): boolean {
 /** A button keeps the keys that press it, and a text that is too long keeps those that scroll it. */
 function keepOwnKeys(event: KeyboardEvent): void {
   const { target, key } = event;
-  if (target instanceof HTMLButtonElement) return keepForButton(event);
+  if (target instanceof HTMLButtonElement) return isolateButtonKeys(event);
   const scrolls = target instanceof HTMLElement && target.scrollHeight > target.clientHeight;
   if (scrolls && (key === "ArrowDown" || key === "ArrowUp")) event.stopPropagation();
 }

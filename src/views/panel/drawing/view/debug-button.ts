@@ -1,6 +1,6 @@
 import type { Translate } from "../../../wording/index.ts";
 import { codicon, html } from "./html.ts";
-import { keepForButton } from "./rove.ts";
+import { isolateButtonKeys } from "./rove.ts";
 import type { Send } from "./view.ts";
 
 /** The small button at the end of a line that opens the debugger at the line's moment. */
@@ -9,6 +9,6 @@ export function debugButton(seq: number, t: Translate, send: Send): HTMLElement 
   button.title = t("Debug This Moment");
   button.setAttribute("aria-label", button.title);
   button.addEventListener("click", () => send({ kind: "run", command: "debugMoment", seq }));
-  button.addEventListener("keydown", keepForButton);
+  button.addEventListener("keydown", isolateButtonKeys);
   return button;
 }

@@ -71,6 +71,6 @@ export function used(event: Event): void {
 }
 
 /** Keeps the keys that press a button from VS Code, which would also play or pause the run. */
-export function keepForButton(event: KeyboardEvent): void {
+export function isolateButtonKeys(event: KeyboardEvent): void {
   if (event.key === " " || event.key === "Enter") event.stopPropagation();
 }

@@ -5,7 +5,7 @@ import { leftOverText, printLocation, type ListLine } from "../print-list.ts";
 import { canBeDebugged, hostHas, type PrintLine, type Source } from "../../protocol/protocol.ts";
 import { debugButton } from "../../drawing/view/debug-button.ts";
 import { codicon, html } from "../../drawing/view/html.ts";
-import { keepForButton } from "../../drawing/view/rove.ts";
+import { isolateButtonKeys } from "../../drawing/view/rove.ts";
 import type { Send } from "../../drawing/view/view.ts";
 
 /** One line of the list of events. */
@@ -59,7 +59,7 @@ function locationLink(print: PrintLine, t: Translate, send: Send): HTMLElement {
   const link = html("button", "link-button print-place", printLocation(print));
   link.title = t("Go to Code");
   link.addEventListener("click", () => send({ kind: "run", command: "goToCode", file, line }));
-  link.addEventListener("keydown", keepForButton);
+  link.addEventListener("keydown", isolateButtonKeys);
   return link;
 }
 

@@ -9,7 +9,7 @@ import { drawEpisode, episodeButton } from "./episode-button.ts";
 import { eventRow, type EventRow } from "./event-row.ts";
 import { codicon, html } from "../../drawing/view/html.ts";
 import { PrintSwitch } from "./print-switch.ts";
-import { keepForButton, rove, used } from "../../drawing/view/rove.ts";
+import { isolateButtonKeys, rove, used } from "../../drawing/view/rove.ts";
 import type { Send, ViewContext, View } from "../../drawing/view/view.ts";
 
 /** The list counts as scrolled to its end if it is at most this many pixels away from it. */
@@ -79,7 +79,7 @@ export class EventsView implements View {
     });
     rove(this.#list, anyRow);
     this.#listenToFilter();
-    this.#all.addEventListener("keydown", keepForButton);
+    this.#all.addEventListener("keydown", isolateButtonKeys);
     this.#all.addEventListener("click", () => {
       this.#wantsAll = !this.#wantsAll;
       this.#drawn = null;

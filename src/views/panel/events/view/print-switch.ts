@@ -4,7 +4,7 @@ import type { PanelModel } from "../../model.ts";
 import { hasDiagnosis } from "../../protocol/protocol.ts";
 import { nameIn } from "../../cluster/node-look.ts";
 import { html } from "../../drawing/view/html.ts";
-import { keepForButton } from "../../drawing/view/rove.ts";
+import { isolateButtonKeys } from "../../drawing/view/rove.ts";
 import type { Send } from "../../drawing/view/view.ts";
 
 type Shown = "events" | "prints" | "node";
@@ -23,7 +23,7 @@ export class PrintSwitch {
     this.#send = send;
     this.#changed = changed;
     this.element.hidden = true;
-    this.element.addEventListener("keydown", keepForButton);
+    this.element.addEventListener("keydown", isolateButtonKeys);
   }
 
   /** Also asks the host for other prints if the choice, the selection or the filter has changed. */

@@ -10,7 +10,7 @@ import {
   type VerdictPicture,
 } from "../../protocol/protocol.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
-import { keepForButton } from "../../drawing/view/rove.ts";
+import { isolateButtonKeys } from "../../drawing/view/rove.ts";
 import { splitAtLogReferences, type SentenceSegment } from "../quoted-lines.ts";
 import { renderUncheckedNotes } from "./own-nodes-header.ts";
 import { rulesLeftOut } from "./scenario-header.ts";
@@ -57,7 +57,7 @@ function renderLogResult(
       .textContent=${text}
       @click=${open}
       @keydown=${(event: KeyboardEvent) => {
-        keepForButton(event);
+        isolateButtonKeys(event);
         if (event.key === "Enter") open();
       }}
     ></a>`;

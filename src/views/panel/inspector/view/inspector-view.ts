@@ -15,7 +15,7 @@ import { renderFindings } from "./findings.ts";
 import { renderMessageDetails } from "./message.ts";
 import type { InspectorScene } from "./widgets.ts";
 import { renderFigure2Rules } from "./rules.ts";
-import { keepForButton, used } from "../../drawing/view/rove.ts";
+import { isolateButtonKeys, used } from "../../drawing/view/rove.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
 
 /**
@@ -46,7 +46,7 @@ export class InspectorView implements View {
     });
     resized.observe(this.element);
     this.element.addEventListener("keydown", (event) => {
-      if (event.target instanceof HTMLButtonElement) keepForButton(event);
+      if (event.target instanceof HTMLButtonElement) isolateButtonKeys(event);
     });
   }
 

@@ -15,7 +15,7 @@ import {
   type VariablePast,
 } from "../../protocol/protocol.ts";
 import type { InspectorScene } from "./widgets.ts";
-import { keepForButton, used } from "../../drawing/view/rove.ts";
+import { isolateButtonKeys, used } from "../../drawing/view/rove.ts";
 
 /** The student's own variables of a node, and what the node has printed last. */
 export function renderProgramDetails(
@@ -23,7 +23,7 @@ export function renderProgramDetails(
   program: ProgramDetail,
   scene: InspectorScene,
 ): TemplateResult {
-  return html`<div class="program" @keydown=${keepForButton}>
+  return html`<div class="program" @keydown=${isolateButtonKeys}>
     ${program.variables.length === 0 ? nothing : html`<div>${variablesPart(node, program, scene)}</div>`}
     ${
       program.prints.length === 0

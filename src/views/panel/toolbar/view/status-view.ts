@@ -30,7 +30,7 @@ import { fitHeadline } from "./fit-headline.ts";
 import { actionChip, chipContent } from "./status-chip.ts";
 import { html } from "../../drawing/view/html.ts";
 import { ownNodesHeader } from "../../headers/view/own-nodes-header.ts";
-import { keepForButton } from "../../drawing/view/rove.ts";
+import { isolateButtonKeys } from "../../drawing/view/rove.ts";
 import { runSwitcher } from "../../headers/view/run-switcher.ts";
 import { recordingHeader, savedRunHeader } from "../../headers/view/run-header.ts";
 import { scenarioHeader } from "../../headers/view/scenario-header.ts";
@@ -65,7 +65,7 @@ export class StatusView implements View {
     this.#spoken.setAttribute("role", "status");
     this.#spoken.setAttribute("aria-live", "polite");
     this.element.append(this.#shown, this.#spoken);
-    this.element.addEventListener("keydown", keepForButton);
+    this.element.addEventListener("keydown", isolateButtonKeys);
     new ResizeObserver(() => this.#fit()).observe(this.element);
   }
 

@@ -1,5 +1,5 @@
 import { commandOf, commandOfObject } from "../../../../cluster/index.ts";
-import { keepTyping } from "../../../frame/view/index.ts";
+import { isolateTextBoxKeys } from "../../../frame/view/index.ts";
 import type { Translate } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
 import { set } from "../../drawing/view/svg.ts";
@@ -21,7 +21,7 @@ export class SubmitBox {
     set(this.element, { spellcheck: "false", autocapitalize: "off", autocomplete: "off" });
     this.element.addEventListener("input", () => (this.#isEdited = true));
     this.element.addEventListener("keydown", (event) => {
-      keepTyping(event);
+      isolateTextBoxKeys(event);
       if (event.isComposing) return;
       if (event.key === "Enter") this.submit();
       if (event.key === "ArrowUp" && !this.#isEdited && this.#submitted !== "") {

@@ -12,7 +12,7 @@ const { chooseSubject } = await import("../../../../../src/hosts/vscode/report/r
 const { labSubject } = await import("../../../../../src/hosts/vscode/report/lab-subject.ts");
 
 const nothing = () => Promise.resolve();
-const lastRun = { settled: nothing, keepForgotten: nothing, saveClusterHistory: nothing };
+const lastRun = { settled: nothing, saveForgotten: nothing, saveClusterHistory: nothing };
 const panelFrom = (seq: number) => ({
   run: { description: { about: null }, history: { start: { seq } } },
 });
@@ -73,7 +73,7 @@ test("a report can be about work that the panel has forgotten", async (context) 
   calls.press(1);
   const windowContext = {
     extension: { globalStorageUri: {} },
-    lastRun: { keepForgotten: () => writeFile(copy, "") },
+    lastRun: { saveForgotten: () => writeFile(copy, "") },
     panel: panelFrom(512),
   };
   const subject = await Reflect.apply(chooseSubject, undefined, [windowContext]);

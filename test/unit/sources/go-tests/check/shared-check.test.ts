@@ -36,7 +36,7 @@ async function labFor(context: TestContext) {
 /** Each run ends while the one before it is being written. */
 async function finish(shared: SharedCheck, runs: readonly EndedRun[]) {
   for (const run of runs) {
-    const keeping = shared.keep();
+    const keeping = shared.save();
     shared.change((check) => withRun(check, run));
     await keeping;
   }

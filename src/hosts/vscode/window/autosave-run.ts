@@ -15,13 +15,13 @@ export interface Keeping {
 }
 
 /** A run that is saved while it goes on. */
-export type AutosavedRun = Pick<RunStorage, "close" | "keep" | "keepForgotten" | "settled">;
+export type AutosavedRun = Pick<RunStorage, "close" | "save" | "saveForgotten" | "settled">;
 
 /**
  * Saves the run of a live cluster in the storage of the extension while it goes on. If that fails, the
  * cluster runs on, but the run is no longer saved.
  */
-export function keepRun(
+export function autosaveRun(
   { cluster, history, run }: RunningCluster,
   { extension, channel }: Keeping,
   before: Promise<void> = Promise.resolve(),
@@ -43,11 +43,11 @@ export function keepRun(
     failed: (error) => channel.warn(unsavedText(error)),
   });
   // The file of the run before must be complete before it makes room for this one.
-  void before.then(() => storage.keep());
+  void before.then(() => storage.save());
   if (about?.kind !== "ownNodes" || about.wire !== "raftos") return storage;
   return {
-    keep: () => storage.keep(),
-    keepForgotten: () => storage.keepForgotten(),
+    save: () => storage.save(),
+    saveForgotten: () => storage.saveForgotten(),
     settled: () => storage.settled(),
     // With the run beside them, the files of raftos are all that a report needs.
     async close() {

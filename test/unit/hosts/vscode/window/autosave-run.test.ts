@@ -11,7 +11,7 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
 const vscode = await import("vscode");
-const { keepRun } = await import("../../../../../src/hosts/vscode/window/keep-run.ts");
+const { autosaveRun } = await import("../../../../../src/hosts/vscode/window/autosave-run.ts");
 
 /** Keeps runs in a storage folder, and records the messages to the output. */
 async function storage(context: TestContext) {
@@ -31,8 +31,8 @@ async function storage(context: TestContext) {
   // The stand-ins have only what is used here.
   const cluster = { members: [], subscribe: () => () => {} };
   const ofRun = { description: { about: { kind: "live" } } };
-  const keep = (history: History): ReturnType<typeof keepRun> =>
-    Reflect.apply(keepRun, undefined, [{ cluster, history, run: ofRun }, windowContext]);
+  const keep = (history: History): ReturnType<typeof autosaveRun> =>
+    Reflect.apply(autosaveRun, undefined, [{ cluster, history, run: ofRun }, windowContext]);
   return { folder, told, keep };
 }
 

@@ -3,7 +3,7 @@ import { basename, dirname, extname, join } from "node:path";
 import { isPresence } from "./regular-file.ts";
 
 /** Renames `marks.csv` to the first free name of `marks.old-1.csv`, `marks.old-2.csv` and so on. */
-export async function keepOld(file: string): Promise<string> {
+export async function renameToBackup(file: string): Promise<string> {
   const ending = extname(file);
   for (let count = 1; ; count++) {
     const backup = join(dirname(file), `${basename(file, ending)}.old-${count}${ending}`);

@@ -141,7 +141,7 @@ async function changeLink(
   options: LinkChange,
 ): Result {
   const { kind, title, none, label } = options;
-  const isLeft = ({ from, to }: DirectedLink) => {
+  const needsChange = ({ from, to }: DirectedLink) => {
     return running.watch.view.cutLinks.has(linkName(from, to)) === (kind === "healLink");
   };
   const given = linkArgument(raw);
@@ -154,7 +154,7 @@ async function changeLink(
       return undefined;
     }
     const directions = linkDirections(link);
-    const left = directions.filter(isLeft);
+    const left = directions.filter(needsChange);
     // If there is nothing left to change, the cluster still gets the request. It refuses it, and the user
     // learns the reason.
     return change(
@@ -163,7 +163,7 @@ async function changeLink(
       host,
     );
   }
-  const isOpen = (link: DirectedLink) => linkDirections(link).some(isLeft);
+  const isOpen = (link: DirectedLink) => linkDirections(link).some(needsChange);
   const { members } = running.cluster;
   const hasAny = members.some((one) =>
     members.some((other) => one !== other && isOpen({ from: one.id, to: other.id })),
@@ -171,7 +171,7 @@ async function changeLink(
   if (!hasAny) return host.refuse(none);
   const link = await pickLink({ title, running, among: isOpen }, host);
   if (link === undefined || link === null) return undefined;
-  const directions = linkDirections(link).filter(isLeft);
+  const directions = linkDirections(link).filter(needsChange);
   const chosen =
     directions.length < 2 ? directions : await pickLinkDirection({ title, running, link }, host);
   return chosen && change(chosen.map(withKind(kind)), running, host);

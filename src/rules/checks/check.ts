@@ -95,7 +95,7 @@ export class Checker {
   readonly #findings: Finding[] = [];
   readonly #counts = new Map<string, number>();
   /** The rules of Raft that the nodes leave out on purpose. */
-  readonly #leftOut: Set<RuleId>;
+  readonly #omittedRules: Set<RuleId>;
   #event: TraceEvent | undefined;
 
   constructor(
@@ -108,7 +108,7 @@ export class Checker {
     this.#kept = kept;
     this.#seen = new Seen(from, kept);
     this.#first = from.seq;
-    this.#leftOut = new Set([...from.states.values()].flatMap(({ ignoring }) => ignoring));
+    this.#omittedRules = new Set([...from.states.values()].flatMap(({ ignoring }) => ignoring));
     this.#onFinding = onFinding;
     this.#missing = new Map(checks.map((check) => [check.id, missingIn(recorded, from, check)]));
     this.#activeChecks = checks.filter(({ id }) => this.#missing.get(id)?.length === 0);
@@ -150,7 +150,8 @@ export class Checker {
       this.#watchers = this.#watching();
       this.#calls.clear();
     }
-    if (event.kind === "started") for (const rule of event.ignoring ?? []) this.#leftOut.add(rule);
+    if (event.kind === "started")
+      for (const rule of event.ignoring ?? []) this.#omittedRules.add(rule);
     this.#seen.take(event);
     this.#callFor(event.kind)(event);
   }
@@ -181,7 +182,7 @@ export class Checker {
     const told = because.filter(({ seq }) => seq >= this.#first);
     const proof = [...new Set(told)].toSorted((one, other) => one.seq - other.seq);
     const cited = cite("trace", check.id);
-    const details = blame(check.id, this.#leftOut);
+    const details = blame(check.id, this.#omittedRules);
     const finding: Finding = {
       ...cited,
       certainty: "proved",

@@ -40,7 +40,7 @@ export type Since = "asLeft" | "gone" | "touched";
 export class FileGuard {
   readonly #path: string;
   /** The file as we left it; null if it did not exist. Undefined while we do not know what the file holds. */
-  #left: FileStamp | null | undefined;
+  #expectedStamp: FileStamp | null | undefined;
 
   constructor(path: string) {
     this.#path = path;
@@ -48,7 +48,7 @@ export class FileGuard {
 
   async look(): Promise<Since> {
     const found = await markOf(this.#path);
-    const left = this.#left;
+    const left = this.#expectedStamp;
     if (found === null) return left === null ? "asLeft" : "gone";
     if (left === null || left === undefined) return "touched";
     const isSame = found.id === left.id && found.bytes === left.bytes && found.times === left.times;
@@ -61,11 +61,11 @@ export class FileGuard {
   async leave(bytes: number | null): Promise<void> {
     const found = await markOf(this.#path);
     // If the length differs, another program has changed the file between our write and this look.
-    this.#left = (found?.bytes ?? null) === bytes ? found : undefined;
+    this.#expectedStamp = (found?.bytes ?? null) === bytes ? found : undefined;
   }
 
   /** Call this when we no longer know what the file holds. The next look then returns "touched". */
   doubt(): void {
-    this.#left = undefined;
+    this.#expectedStamp = undefined;
   }
 }

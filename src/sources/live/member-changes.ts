@@ -46,7 +46,7 @@ export class MemberChanges {
     this.#departing = new Map(lent.roster.departing.map((id) => [id, null]));
     lent.subscribe((event) => {
       if (event.kind !== "committed" || this.#departing.size === 0) return;
-      setImmediate(() => this.#around.clock.act(() => this.#dismissWhoHasLeft()));
+      setImmediate(() => this.#around.clock.act(() => this.#decommissionRemovedNodes()));
     });
   }
 
@@ -137,7 +137,7 @@ export class MemberChanges {
    * Stops each node that is out of the configuration by now. The request to remove it may never have
    * got a response.
    */
-  #dismissWhoHasLeft(): void {
+  #decommissionRemovedNodes(): void {
     const leader = this.#lent.leader()?.state;
     if (leader === undefined) return;
     for (const [id, action] of this.#departing) {

@@ -4,7 +4,7 @@ import type { Film, PuzzleScreen } from "../../views/practice/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { boardFrameOf, lastMoveText, offersOf, winOf } from "../board/index.ts";
 import { deadEndOf } from "./dead-end.ts";
-import { leftOutOf } from "./left-out.ts";
+import { describeIgnoredRules } from "./ignored-rules.ts";
 import type { Level } from "./level.ts";
 import { ruleBackFilm } from "./rule-back-film.ts";
 
@@ -44,7 +44,7 @@ export class Attempt {
       title,
       story: puzzle.story,
       goal: puzzle.goal,
-      without: ignoring.length === 0 ? null : leftOutOf(ignoring, t),
+      without: ignoring.length === 0 ? null : describeIgnoredRules(ignoring, t),
       frame: boardFrameOf(game, t),
       made: this.#made,
       offers: offersOf(game, t),

@@ -4,7 +4,7 @@ import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { boardFrameOf, boardOf, lastMoveText } from "../board/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { endingOf } from "./ending-of.ts";
-import { quotedRules } from "./left-out.ts";
+import { quotedRules } from "./ignored-rules.ts";
 import type { Level } from "./level.ts";
 import { decisiveDivergenceOf, rulesActingAt } from "./divergence-of.ts";
 import { isLeaderIn, repeatTurn, wasLeader } from "./same-moves.ts";

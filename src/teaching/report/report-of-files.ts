@@ -12,7 +12,7 @@ import { filesIn, nameOfNode as nameOf } from "./node-files.ts";
 import { Figures } from "./pictures.ts";
 import { questionsSection } from "./questions.ts";
 import { labelsIn, type ReportOptions, type RunToReport } from "./report-of-run.ts";
-import { filesSection, leftOutSection, paragraph } from "./run-sections.ts";
+import { filesSection, omissionsSection, paragraph } from "./run-sections.ts";
 import { entriesTable } from "./tables.ts";
 
 /** Makes a report from the node files in a folder, whether raftos or Raft Lab wrote them. */
@@ -45,7 +45,7 @@ export function reportOfFiles(lab: LabFolder, options: ReportOptions): Report {
     filesSection(filesIn(view), format),
     contradictionsSection(lab, format),
     ...(options.practice === undefined ? [] : [options.practice]),
-    leftOutSection(leftOut, format),
+    omissionsSection(leftOut, format),
   ];
   return {
     title: title ?? t("Raft lab report"),

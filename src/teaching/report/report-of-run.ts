@@ -19,7 +19,7 @@ import {
   filesSection,
   firstElectionSection,
   historySection,
-  leftOutSection,
+  omissionsSection,
   outputSection,
   successionSection,
   type Telling,
@@ -84,7 +84,7 @@ export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
     questionsSection(questions, t),
     ...told.sections,
     ...(options.practice === undefined ? [] : [options.practice]),
-    leftOutSection([...told.leftOut, ...leftOut], format),
+    omissionsSection([...told.leftOut, ...leftOut], format),
   ] satisfies readonly Section[];
   return {
     title: title ?? t("Raft lab report"),

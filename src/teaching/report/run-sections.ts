@@ -457,7 +457,7 @@ export function filesSection(files: readonly StoredNodeFiles[], format: FormatCo
   };
 }
 
-export function leftOutSection(texts: readonly string[], { t }: FormatContext): Section {
+export function omissionsSection(texts: readonly string[], { t }: FormatContext): Section {
   const blocks = texts.length === 0 ? [] : [paragraph(texts.join(" "))];
   return { heading: t("What this report leaves out"), blocks };
 }

@@ -7,7 +7,7 @@
 // - The summary of a run: `summary.ts`, from `ObservedChecker.coverage`.
 // - The result of Check My Lab: `lab-result/`.
 // - A rule, and why it matters: `rules/book.ts`, under the id `one-vote-per-term`.
-// - What a node does without that rule: `raft/rules.ts` and `teaching/puzzles/left-out.ts`, under the same id.
+// - What a node does without that rule: `raft/rules.ts` and `teaching/puzzles/ignored-rules.ts`, under the same id.
 // - A finding is written by its detector: `rules/checks/one-vote-per-term.ts` for our own nodes,
 //   `rules/observed/elections/votes.ts` for a student's program, `sources/files/rules/node-output-rule.ts` for
 //   node files and node output, and `sources/logs/rules/votes.ts` for another program's log.

@@ -25,7 +25,7 @@ import {
   withStack,
   type EditorLayout,
 } from "./editor-layout.ts";
-import { isPanelTab } from "./left-tabs.ts";
+import { isPanelTab } from "./leftover-tabs.ts";
 
 /** This many files are still readable above each other on a laptop. */
 export const defaultStackSize = 3;

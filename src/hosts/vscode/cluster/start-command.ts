@@ -28,7 +28,7 @@ import { startArgument, type StartArgument } from "../ui/arguments.ts";
 import { pickOne } from "../ui/ask.ts";
 import { folderFailureText } from "./folder-failure.ts";
 import { refuseUsed, stopForOtherWindow } from "./folder-in-use.ts";
-import { closeUnseen, leftTabs } from "./left-tabs.ts";
+import { closeUnseen, leftoverPanelTabs } from "./leftover-tabs.ts";
 import {
   notify,
   offerOutput,
@@ -109,7 +109,7 @@ async function startAndShow(
   context: WindowContext,
 ): Promise<Started | Refused | undefined> {
   const { size, startAnew, folder, tuning, wasAsked, stopsHolder = false, keepsCrashes } = plan;
-  const left = context.panel.isOpen ? [] : leftTabs();
+  const leftoverTabs = context.panel.isOpen ? [] : leftoverPanelTabs();
   const isFirst = context.lab.run === undefined;
   const started = await start(context, folder, {
     size,
@@ -138,7 +138,7 @@ async function startAndShow(
     const restart: Offer = { label, command: "raftLab.restartNode", argument: name };
     notify("information", l10n.t("{0} is still down, as you left it.", name), [restart]);
   }
-  if (context.panel.isOpen) await closeUnseen(left);
+  if (context.panel.isOpen) await closeUnseen(leftoverTabs);
   // The first time, the user learns where the tree of the nodes is. Later it would only take room again
   // that the user has given to something else.
   if (wasAsked && isFirst) await context.nodes.show();

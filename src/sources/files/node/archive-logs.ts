@@ -8,7 +8,7 @@ import type { LineForm } from "../../logs/index.ts";
 import { isArchive, isNamedAsLog, isPassedOver, mayBeLog } from "../../text/index.ts";
 import { mayHoldLogs } from "./exports/export-format.ts";
 import { inputLimits } from "./input-limits.ts";
-import { openFlags, type LeftOut } from "./lab-files.ts";
+import { openFlags, type OmittedFile } from "./lab-files.ts";
 import { piecesOf, readPieces, smallPieceBytes } from "./lab-log-file.ts";
 import type { ReadLimits } from "./lab-log-file.ts";
 import type { FileNotice, ReadLog } from "./notice.ts";
@@ -20,7 +20,7 @@ import { zipMembers, type ArchiveMember } from "./zip-members.ts";
 export interface ArchiveLogs {
   readonly logs: Map<string, ReadLog | null>;
   /** The empty name is that of the archive itself. */
-  readonly notices: LeftOut[];
+  readonly notices: OmittedFile[];
 }
 
 interface ArchiveOptions extends ReadLimits {
@@ -144,7 +144,7 @@ type ExcessAt = (bytesRead: number) => Promise<FileNotice | null>;
 /** Reads each member of one archive, or notes why it does not. */
 class ArchiveReader {
   readonly #logs = new Map<string, ReadLog | null>();
-  readonly #notices: LeftOut[] = [];
+  readonly #notices: OmittedFile[] = [];
   readonly #otherFiles: string[] = [];
   readonly #forms: readonly LineForm[];
   readonly #limits: ReadLimits;

@@ -35,7 +35,7 @@ import {
   labFilesIn,
   openFlags,
   readLabFile,
-  type LeftOut,
+  type OmittedFile,
 } from "./lab-files.ts";
 import {
   readLabLog,
@@ -61,7 +61,7 @@ export class FoundFiles {
   /** What other programs have printed. */
   logs: LabLog[] = [];
   /** The files that were not read, or only in part. */
-  readonly notices: LeftOut[] = [];
+  readonly notices: OmittedFile[] = [];
   readonly skipped: SkippedFile[] = [];
   /** The Markdown files. One may quote a log, but it is read only if the user names it. */
   readonly documents: string[] = [];

@@ -23,10 +23,10 @@ export interface LabFiles {
   /** File names without their folder, sorted. */
   readonly names: readonly string[];
   /** Files that are not read, each with the reason. */
-  readonly left: readonly LeftOut[];
+  readonly left: readonly OmittedFile[];
 }
 
-export interface LeftOut {
+export interface OmittedFile {
   readonly name: string;
   readonly notice: FileNotice;
 }

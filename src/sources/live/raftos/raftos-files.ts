@@ -402,7 +402,7 @@ export class RaftosFiles implements WalFollower {
    */
   async #renewIfChanged(content: LogFileContent): Promise<boolean> {
     const file = this.#logFile;
-    if (file === undefined || (await file.isAsLeft())) return false;
+    if (file === undefined || (await file.isUnchanged())) return false;
     this.#logFile = await file.renewed(content, this.#lost, this.#options.onNotice);
     await file.close();
     return true;

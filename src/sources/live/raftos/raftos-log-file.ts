@@ -149,7 +149,7 @@ export class RaftosLogFile {
     after: LogIndex,
     onNotice: OnNotice,
   ): Promise<RaftosLogFile> {
-    const isEmpty = before !== undefined && before.#ends.end === 0 && (await before.isAsLeft());
+    const isEmpty = before !== undefined && before.#ends.end === 0 && (await before.isUnchanged());
     await before?.close();
     if (isEmpty) await retryWhileHeld(path, () => rm(path, { force: true }));
     const kept = isEmpty ? null : await moveAsideIfExists(path);
@@ -165,7 +165,7 @@ export class RaftosLogFile {
    * Whether the file still holds what we wrote. We read it only if somebody has touched it, because an
    * editor may have saved it unchanged.
    */
-  async isAsLeft(): Promise<boolean> {
+  async isUnchanged(): Promise<boolean> {
     // Open our file first. On Windows, nobody can replace it from then on.
     const ours = await find(this.#opened());
     if (ours.kind !== "found") return false;
@@ -369,7 +369,7 @@ export class RaftosLogFile {
     await this.#rest();
     if (!isFirst) return await this.#guard.leave(this.#ends.end);
     this.#guard.doubt();
-    await this.isAsLeft();
+    await this.isUnchanged();
     await this.#rest();
   }
 

@@ -23,6 +23,6 @@ export function printLocation({ file, line }: Pick<PrintLine, "file" | "line">):
 }
 
 /** The tester cannot stop the goroutines of a node that it crashes, so they may go on printing. */
-export function leftOverText(t: Translate): string {
+export function printedAfterCrashText(t: Translate): string {
   return t("(old goroutine)");
 }

@@ -40,7 +40,7 @@ test("a log file is cut at the right line, although many entries before are gone
     whole = append(truncateFrom(whole, keep + 1), entries);
     await file.write(keep, entries, { log: compacted(whole, 2000), beginning });
     assert.equal(await readFile(path, "utf8"), slice(whole, 1).map(logLine).join(""));
-    assert(await file.isAsLeft());
+    assert(await file.isUnchanged());
   }
 });
 

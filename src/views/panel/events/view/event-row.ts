@@ -1,7 +1,7 @@
 import type { Translate } from "../../../wording/index.ts";
 import { bareMomentTime } from "../../cluster/moment-time.ts";
 import { iconOf } from "../event-filter.ts";
-import { leftOverText, printLocation, type ListLine } from "../print-list.ts";
+import { printedAfterCrashText, printLocation, type ListLine } from "../print-list.ts";
 import { canBeDebugged, hostHas, type PrintLine, type Source } from "../../protocol/protocol.ts";
 import { debugButton } from "../../drawing/view/debug-button.ts";
 import { codicon, html } from "../../drawing/view/html.ts";
@@ -47,7 +47,7 @@ function momentButton(line: ListLine, t: Translate): HTMLElement {
     return buttonOf(line, "folded", codicon("ellipsis"), t("{0} prints", line.count));
   }
   const { by, isLeftOver, text } = line;
-  const who = isLeftOver ? `${by} ${leftOverText(t)}` : by;
+  const who = isLeftOver ? `${by} ${printedAfterCrashText(t)}` : by;
   const content = who === null ? [text] : [html("span", "print-by", `${who}: `), text];
   const button = buttonOf(line, "print", codicon("quote"), ...content);
   button.title = text;

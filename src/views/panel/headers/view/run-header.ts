@@ -13,7 +13,7 @@ import { closeButton } from "../../drawing/view/close-button.ts";
 import { isolateButtonKeys } from "../../drawing/view/rove.ts";
 import { splitAtLogReferences, type SentenceSegment } from "../quoted-lines.ts";
 import { renderUncheckedNotes } from "./own-nodes-header.ts";
-import { rulesLeftOut } from "./scenario-header.ts";
+import { renderIgnoredRules } from "./scenario-header.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 
 /**
@@ -31,7 +31,7 @@ export function savedRunHeader(
   const about = savedText(of, file, t);
   const content = html`
     ${about === "" ? null : html`<p class="muted">${about}${renderSeed(of, t)}</p>`}
-    ${againButton(source, t, context)} ${rulesLeftOut(without, t)}
+    ${againButton(source, t, context)} ${renderIgnoredRules(without, t)}
     ${isObserved && logSummary === undefined ? unrecorded(t, of) : null}
     ${logSummary && renderLogResult(logSummary.answer, source, t, context)}
     ${renderUncheckedNotes(missing, t)} ${problemLine(file)}

@@ -23,7 +23,7 @@ export function scenarioHeader(
   >
     <div class="scenario-words">
       <h2>${about?.kind === "scenario" ? about.name : null}</h2>
-      ${beat === null ? html`<p>${shows}</p>` : null} ${rulesLeftOut(without, t)}
+      ${beat === null ? html`<p>${shows}</p>` : null} ${renderIgnoredRules(without, t)}
       ${
         total === null
           ? null
@@ -46,7 +46,7 @@ function practiseButton(t: Translate, send: Send): TemplateResult {
 }
 
 /** The rules of the paper that the nodes ignore. */
-export function rulesLeftOut(
+export function renderIgnoredRules(
   without: readonly CitedSentence[],
   t: Translate,
 ): readonly TemplateResult[] {

@@ -3,7 +3,7 @@ import type { Picture, RunPicture, Source } from "../../protocol/protocol.ts";
 import { timeText, type Translate } from "../../../wording/index.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
 import { differenceLine } from "./run-switcher.ts";
-import { rulesLeftOut } from "./scenario-header.ts";
+import { renderIgnoredRules } from "./scenario-header.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 
 /** Says that the user acts on a simulated cluster, and on which one. */
@@ -31,7 +31,7 @@ export function simulationHeader(
           : html`<p>${branchText(branch, runs, t)}</p>
               ${differenceLine(runs, t, context)}`
       }
-      ${rulesLeftOut(without, t)}
+      ${renderIgnoredRules(without, t)}
       ${
         advice === undefined
           ? null

@@ -2,7 +2,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import { guard } from "lit/directives/guard.js";
 import { bareTimeText, timeText } from "../../../wording/index.ts";
 import { changedPieces } from "../changed-pieces.ts";
-import { leftOverText, printLocation } from "../../events/print-list.ts";
+import { printedAfterCrashText, printLocation } from "../../events/print-list.ts";
 import { debugButton } from "../../drawing/view/debug-button.ts";
 import {
   canBeDebugged,
@@ -189,7 +189,7 @@ function printItem(print: PrintLine, scene: InspectorScene): TemplateResult {
       >
         ${timeText(time)}
       </button>
-      <span class="grow muted">${isLeftOver ? leftOverText(t) : nothing}</span>
+      <span class="grow muted">${isLeftOver ? printedAfterCrashText(t) : nothing}</span>
       ${file === "" ? nothing : lineLink(print, "", t("Go to Code"), scene)}
     </div>
     <p class="mono">${text}</p>

@@ -6,7 +6,7 @@ import { panelView } from "../ui/manifest.ts";
  * such a panel over only when the user looks at it. If a new panel opens before, there are two tabs with one
  * name.
  */
-export function leftTabs(): readonly Tab[] {
+export function leftoverPanelTabs(): readonly Tab[] {
   const tabs = window.tabGroups.all.flatMap((group) => group.tabs);
   return tabs.filter(isPanelTab);
 }

@@ -2,7 +2,7 @@ import { rules, type RuleId } from "../../raft/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 
 /** What the nodes do in place of these rules, with the rules' sections of the paper. */
-export function leftOutOf(ids: readonly RuleId[], t: Translate): CitedSentence {
+export function describeIgnoredRules(ids: readonly RuleId[], t: Translate): CitedSentence {
   return cited(ids, ({ id }) => instead[id](t));
 }
 

@@ -1,4 +1,4 @@
-import { Game, lineOfMove } from "../../src/sources/scenario/index.ts";
+import { Game, serializeMove } from "../../src/sources/scenario/index.ts";
 import { RandomGenerator } from "../../src/sources/simulator/index.ts";
 import { Attempt, deadEndOf, type Level } from "../../src/teaching/puzzles/index.ts";
 import { createTranslator } from "../../src/views/wording/index.ts";
@@ -52,7 +52,7 @@ function playOut(game: Game, { puzzle }: Level, random: RandomGenerator, lines: 
     const newest = moves.filter(({ kind }) => kind === "deliver").slice(-4);
     const move = random.pick(newest.length > 0 && random.happens(0.6) ? newest : moves);
     if (move === undefined) return;
-    const line = lineOfMove(move);
+    const line = serializeMove(move);
     lines.push(line);
     const obstacle = game.play(line);
     if (obstacle !== undefined) throw new Error(`an offered move is refused: ${obstacle.text}`);

@@ -1,6 +1,6 @@
 import {
   Game,
-  lineOfMove,
+  serializeMove,
   type GameMove,
   type Scenario,
 } from "../../src/sources/scenario/index.ts";
@@ -30,7 +30,7 @@ export function searchShortest(
     const longer: (readonly GameMove[])[] = [];
     for (const path of ways) {
       const game = gameAfter(scenario, path);
-      if (game.isWon) return { kind: "found", lines: path.map(lineOfMove), states: seen.size };
+      if (game.isWon) return { kind: "found", lines: path.map(serializeMove), states: seen.size };
       const { key } = game;
       if (seen.has(key)) continue;
       seen.add(key);

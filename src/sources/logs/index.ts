@@ -79,9 +79,9 @@ export { hasTwinAmong, mayHoldOneNode, sideBySide } from "./runs/side-by-side.ts
 export { traceOf, type LoggedTrace } from "./trace.ts";
 export {
   bothRead,
-  noLinesRead,
+  emptyReadStatistics,
+  whatWasRead,
   type TesterLines,
   type WhatWasRead,
-  whatWasRead,
 } from "./what-was-read.ts";
 export { unnamedProcessesIn } from "./runs/unnamed-processes.ts";

@@ -16,7 +16,7 @@ import { leaderSummaryLines, summarizeLeaders } from "./result/leader-summary.ts
 import { timeToWin } from "./leaders/claims.ts";
 import { isGuessedRun } from "./leaders/guessed-leaders.ts";
 import { guessedLinesOf } from "./played/guessed-lines.ts";
-import { LinesAhead } from "./played/lines-ahead.ts";
+import { StatementLookahead } from "./played/statement-lookahead.ts";
 import { LoggedNodes, type OpenTrace } from "./played/logged-nodes.ts";
 import { unknownSpansOf } from "./played/unknown-spans.ts";
 import type { LoggedCluster } from "./runs/clusters.ts";
@@ -118,7 +118,7 @@ class Writer implements OpenTrace {
       ...(statements.every(({ time }) => time === null) && { countsLines: true }),
     });
     yield;
-    const ahead = new LinesAhead();
+    const ahead = new StatementLookahead();
     // A later line of a guessed leader is a new win. It does not show that the node has led on.
     if (!this.#isGuessed) yield* ahead.read(statements);
     const unknown = unknownSpansOf(cluster, analysis, { times, shift, ahead });

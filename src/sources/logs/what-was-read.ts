@@ -51,7 +51,7 @@ export interface TesterLines {
 
 const noLines: TesterLines = { count: 0, first: null };
 
-export const noLinesRead: WhatWasRead = {
+export const emptyReadStatistics: WhatWasRead = {
   logs: 0,
   dropped: 0,
   isGuessed: false,
@@ -90,7 +90,7 @@ export function whatWasRead(
   }
   const ofLogs = logs.map((log) => readOfLog(log, used.get(log.file)));
   const parts = [...ofLogs, ...clusters.map(readOfCluster)];
-  return { ...parts.reduce(bothRead, noLinesRead), ...runsAndGroups(clusters) };
+  return { ...parts.reduce(bothRead, emptyReadStatistics), ...runsAndGroups(clusters) };
 }
 
 const ofLeaders: ReadonlySet<string> = new Set(["leads", "actsAsLeader", "knowsLeader"]);
@@ -144,7 +144,7 @@ function bothLines(one: TesterLines, other: TesterLines): TesterLines {
 /** The tester's lines are taken from the log itself, because it may begin in the middle of a test. */
 function readOfLog(log: LabLog, used: ReadonlySet<number> | undefined): WhatWasRead {
   // A finding says that this program is not read.
-  if (log.unread !== null) return noLinesRead;
+  if (log.unread !== null) return emptyReadStatistics;
   let [ofTester, failedTests, complaints] = [0, noLines, noLines];
   const at = (line: number, text: string) => ({
     count: 1,
@@ -181,7 +181,7 @@ function readOfLog(log: LabLog, used: ReadonlySet<number> | undefined): WhatWasR
   };
   const logs = Math.min(counts.understood, 1);
   const dropped = Math.min(all.understood, 1) - logs;
-  return { ...noLinesRead, ...counts, logs, dropped, ofTester, failedTests, complaints };
+  return { ...emptyReadStatistics, ...counts, logs, dropped, ofTester, failedTests, complaints };
 }
 
 function readOfCluster(cluster: LoggedCluster): WhatWasRead {
@@ -190,7 +190,7 @@ function readOfCluster(cluster: LoggedCluster): WhatWasRead {
   const { leaderships, gaps } = successionOf(cluster);
   const isGuessed = isGuessedRun(cluster);
   return {
-    ...noLinesRead,
+    ...emptyReadStatistics,
     nodes: nodes.size,
     leaderships: leaderships.length,
     isGuessed,

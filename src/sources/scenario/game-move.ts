@@ -79,7 +79,7 @@ export function readName(line: Line, what: string): string | undefined {
 const tooLong = `a command or a name in a move has at most ${maxWordLength} characters`;
 
 /** The line that `readMove` reads as this move. */
-export function lineOfMove(move: GameMove): string {
+export function serializeMove(move: GameMove): string {
   switch (move.kind) {
     case "wake":
     case "crash":

@@ -165,7 +165,7 @@ export class Game {
     return this.#stage.findings;
   }
 
-  /** The moves so far. `lineOfMove` gives their lines. */
+  /** The moves so far. `serializeMove` gives their lines. */
   get made(): readonly GameMove[] {
     return this.#made;
   }

@@ -2,7 +2,7 @@ export { logHolds, type GameRequest, type Letter, type PlacedEntry } from "./gam
 export type { Feat } from "./feats.ts";
 export { initialMembers } from "./initial-members.ts";
 export { Game, gameLimits, type GameNode, type GameOptions, type GameTurn } from "./game.ts";
-export { isAllowed, lineOfMove } from "./game-move.ts";
+export { isAllowed, serializeMove } from "./game-move.ts";
 export { parseInSteps, parseScenario, type Parsed } from "./parse.ts";
 export { runScenario } from "./run-scenario.ts";
 export type { FailedLine, ScenarioOutcome } from "./run.ts";

@@ -1,7 +1,14 @@
 import type { NodeId } from "../../raft/index.ts";
 import { checks } from "../../rules/checks/index.ts";
 import { initialMembers } from "./initial-members.ts";
-import { isAllowed, lineOfMove, readClient, readCommand, readMove, readName } from "./game-move.ts";
+import {
+  isAllowed,
+  readClient,
+  readCommand,
+  readMove,
+  readName,
+  serializeMove,
+} from "./game-move.ts";
 import { alternativesText, type Line } from "./line.ts";
 import { readExpectation } from "./read-expectation.ts";
 import type { KnownNodeNames } from "./read-nodes.ts";
@@ -204,7 +211,7 @@ export class PuzzleReader {
     if (!isOffered && this.#lines.allow > 0 && !this.#isAllowUnread) {
       return line.wrong("no line with allow offers this move to the player", column);
     }
-    this.#solution.push({ move, text: lineOfMove(move), line: line.number });
+    this.#solution.push({ move, text: serializeMove(move), line: line.number });
   }
 
   #count(kind: keyof typeof maxLines, line: Line, column: number): void {

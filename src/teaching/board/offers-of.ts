@@ -1,5 +1,10 @@
 import { unreachable } from "../../raft/index.ts";
-import { lineOfMove, type Game, type GameMove, type Letter } from "../../sources/scenario/index.ts";
+import {
+  serializeMove,
+  type Game,
+  type GameMove,
+  type Letter,
+} from "../../sources/scenario/index.ts";
 import type { MoveOffer } from "../../views/practice/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import { formatMessagePhrase, letterKey } from "./board-message.ts";
@@ -9,7 +14,7 @@ import { formatShortCommand, nodeName } from "../../views/wording/narrator/index
 export function offersOf(game: Game, t: Translate): readonly MoveOffer[] {
   const { letters, nodes, requests } = game;
   return game.moves().flatMap((move): readonly MoveOffer[] => {
-    const line = lineOfMove(move);
+    const line = serializeMove(move);
     if ("node" in move) {
       const isLeader = nodes.find(({ id }) => id === move.node)?.state?.role.kind === "leader";
       const isRetry = isRetryIn(move, requests);

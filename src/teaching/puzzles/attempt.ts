@@ -1,5 +1,5 @@
 import { paced } from "../../platform/index.ts";
-import { Game, lineOfMove } from "../../sources/scenario/index.ts";
+import { Game, serializeMove } from "../../sources/scenario/index.ts";
 import type { Film, PuzzleScreen } from "../../views/practice/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { boardFrameOf, lastMoveText, offersOf, winOf } from "../board/index.ts";
@@ -25,7 +25,7 @@ export class Attempt {
 
   /** The moves so far, as `isWonBy` and `replay` take them. */
   get lines(): readonly string[] {
-    return this.#game.made.map(lineOfMove);
+    return this.#game.made.map(serializeMove);
   }
 
   get isWon(): boolean {

@@ -59,7 +59,7 @@ export function explanationOf(explained: ExplainedMoment, t: FormatContext["t"])
     diagnosis === undefined
       ? verdictText(matter, title, format)
       : [...diagnosedText(diagnosis, matter, format), ...othersText(others, format)];
-  const head = [`# ${inLine(title)}`, ...verdict];
+  const head = [`# ${escapeInline(title)}`, ...verdict];
   const leaders = leadersText(history, matter, format);
   const messages = messagesText(history, matter, format);
   const fixed = [...head, ...leaders, ...messages].join("\n\n");
@@ -117,17 +117,18 @@ function diagnosedText(
   const time = verdict && timeText(verdict.time - (test?.from ?? 0), 100);
   const how =
     time === undefined
-      ? t("The test {0} failed.", inLine(name))
-      : t("The test {0} failed after {1}.", inLine(name), time);
-  const ending = complaint === "" ? [] : [t("The test ended with:"), `> ${inLine(complaint)}`];
+      ? t("The test {0} failed.", escapeInline(name))
+      : t("The test {0} failed after {1}.", escapeInline(name), time);
+  const ending =
+    complaint === "" ? [] : [t("The test ended with:"), `> ${escapeInline(complaint)}`];
   // Students paste this text into forums, where their course forbids code. So it names the lines only.
   const formatLocations = ({ places }: Cause) =>
     listOf(places.map((location) => formatSourceLocation(location, t)));
   const told = (label: string, mistake: Cause, paper = "") => {
     const [fact = "", ...reasons] = causeTexts(mistake, t);
     return [
-      `**${label}** ${inLine(fact + paper)}`,
-      ...reasons.map(inLine),
+      `**${label}** ${escapeInline(fact + paper)}`,
+      ...reasons.map(escapeInline),
       ...formatLocations(mistake),
     ];
   };
@@ -137,11 +138,13 @@ function diagnosedText(
     ...violationTexts(diagnosis, t),
     ...symptomTexts(diagnosis, t),
     ...serviceTexts(diagnosis),
-  ].map(inLine);
+  ].map(escapeInline);
   const evidence = [...calls, ...(facts.length === 0 ? [] : [evidenceHeading(t), ...facts])];
   if (cause === null || !hasFact(cause)) {
     const unknown = `**${causeHeading(diagnosis, t)}**`;
-    const guess = cause ? [...reasonsTexts(cause, t).map(inLine), ...formatLocations(cause)] : [];
+    const guess = cause
+      ? [...reasonsTexts(cause, t).map(escapeInline), ...formatLocations(cause)]
+      : [];
     return [how, unknown, ...ending, ...guess, ...listOf(lastEvents), ...second, ...evidence];
   }
   const label = cause.isHint ? t("A hint:") : t("What is wrong:");
@@ -161,7 +164,7 @@ function othersText(others: readonly Diagnosis[], { t }: FormatContext): readonl
 
 /** A list as one paragraph; no paragraph if the list is empty. */
 function listOf(items: readonly string[]): readonly string[] {
-  return items.length === 0 ? [] : [items.map((item) => `- ${inLine(item)}`).join("\n")];
+  return items.length === 0 ? [] : [items.map((item) => `- ${escapeInline(item)}`).join("\n")];
 }
 
 function verdictOf(test: Chapter | undefined, history: History): Matter["verdict"] {
@@ -181,8 +184,11 @@ function verdictText(
   const { t } = format;
   const paragraphs: string[] = [];
   if (verdict !== undefined) {
-    const name = inLine(test?.name ?? title);
-    const [time, said] = [timeText(verdict.time - (test?.from ?? 0), 100), inLine(verdict.text)];
+    const name = escapeInline(test?.name ?? title);
+    const [time, said] = [
+      timeText(verdict.time - (test?.from ?? 0), 100),
+      escapeInline(verdict.text),
+    ];
     const how =
       verdict.outcome === "passed"
         ? t("The test {0} passed after {1}.", name, time)
@@ -195,8 +201,8 @@ function verdictText(
     const paper = section === "" ? "" : ` (${t("Raft paper {0}", section)})`;
     const details = inNames(detailsOf(finding), format);
     const label = finding.certainty === "likely" ? t("A hint:") : t("What is wrong:");
-    paragraphs.push(`**${label}** ${inLine(text)}${paper}`);
-    if (details !== "") paragraphs.push(inLine(details));
+    paragraphs.push(`**${label}** ${escapeInline(text)}${paper}`);
+    if (details !== "") paragraphs.push(escapeInline(details));
   }
   if (paragraphs.length === 0) paragraphs.push(t("No broken rule was found in this run."));
   return paragraphs;
@@ -233,7 +239,7 @@ function eventsText(
     const text = isOfLinks(group)
       ? linksText(group, format)
       : eventLineText(newest, messageOf, format);
-    const line = `- ${timeText(newest.time)}: ${inLine(text)}`;
+    const line = `- ${timeText(newest.time)}: ${escapeInline(text)}`;
     left -= line.length + 1;
     if (left < 0 || lines.length === maxEvents) break;
     lines.push(line);
@@ -294,13 +300,13 @@ function messagesText(
     );
     const [from, to] = [format.nameOf(message.from), format.nameOf(message.to)];
     const what = `${original?.method ?? message.kind}, ${from} → ${to}, ${timeText(sent)}`;
-    return [`- ${inLine(`${what}: ${fields.join(", ")}`)}`];
+    return [`- ${escapeInline(`${what}: ${fields.join(", ")}`)}`];
   });
   if (lines.length === 0) return [];
   return [`## ${format.t("The messages that show this")}\n\n${lines.join("\n")}`];
 }
 
 /** Escapes a text of the student or the tester, so that Markdown shows it as it is, in one line. */
-function inLine(text: string): string {
+function escapeInline(text: string): string {
   return escapeMarkdown(text.replaceAll(/\s+/g, " "), "source");
 }

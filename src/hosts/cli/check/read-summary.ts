@@ -1,8 +1,8 @@
 import { counted } from "../../../cluster/index.ts";
 import {
   bothRead,
+  emptyReadStatistics,
   formatLogLocation,
-  noLinesRead,
   type TesterLines,
   type UnreadForm,
   type WhatWasRead,
@@ -16,7 +16,7 @@ export interface LogsRead {
   readonly skipped: readonly SkippedFile[];
 }
 
-export const noLogsRead: LogsRead = { read: noLinesRead, skipped: [] };
+export const noLogsRead: LogsRead = { read: emptyReadStatistics, skipped: [] };
 
 /** Adds the logs of one more folder. `pathOf` makes the path that is printed of the name of a file in it. */
 export function withLogsRead(

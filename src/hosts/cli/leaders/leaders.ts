@@ -4,8 +4,8 @@ import { errorName } from "../../../cluster/index.ts";
 import {
   analyseLeaders,
   clustersIn,
+  emptyReadStatistics,
   leaderSummaryLines,
-  noLinesRead,
   summarizeLeaders,
   whatWasRead,
   type InputDoubt,
@@ -102,7 +102,7 @@ async function leaders(
   }
   const together = named.map((log) => withInputDoubts(log, gathered.unread));
   const groups = [together, ...gathered.groups].filter((logs) => logs.length > 0);
-  let read: LogsRead = { read: noLinesRead, skipped: gathered.skipped };
+  let read: LogsRead = { read: emptyReadStatistics, skipped: gathered.skipped };
   const told = groups.flatMap((logs): readonly LogGroupAnalyses[] => {
     const clusters = clustersIn(logs);
     read = withLogsRead(read, { read: whatWasRead(logs, clusters), skipped: [] }, (file) => file);

@@ -53,7 +53,7 @@ export function recordingText(recorded: RecordedTests, chapters: readonly Report
   const hasCause = diagnoses.some(({ cause, earlier }) => Boolean(cause ?? earlier));
   const lines = [
     ...(hasCause && others.length > 0 ? ["Other findings:"] : []),
-    ...others.flatMap((each) => listedLines({ ...each, places: each.places.slice(0, 1) })),
+    ...others.flatMap((each) => formatListedFinding({ ...each, places: each.places.slice(0, 1) })),
   ];
   const parts = [lines, ...diagnoses.map((each) => diagnosisLines(each, exitCode === 0))];
   return parts.map((part) => (part.length === 0 ? "" : `\n${part.join("\n")}\n`)).join("");
@@ -165,7 +165,7 @@ export function causeLines(
   ];
 }
 
-export function listedLines(finding: Listed): readonly string[] {
+export function formatListedFinding(finding: Listed): readonly string[] {
   const { text, isHint, places } = finding;
   return [
     `${isHint ? "hint " : "error"}  ${oneLine(text)} ${notesText(finding)}`,

@@ -7,8 +7,8 @@ import type { EndedNodes } from "./own-nodes-feed.ts";
 import {
   causeLines,
   findingJson,
+  formatListedFinding,
   listedFindings,
-  listedLines,
 } from "../record/recording-report.ts";
 import {
   aligned,
@@ -132,7 +132,7 @@ function findingParts({ run, findings }: EndedNodes): readonly (readonly string[
   };
   const others = listedFindings(findings, [])
     .filter(({ check, isHint }) => check !== cause?.check || isHint !== cause.isHint)
-    .flatMap((listed) => [...listedLines(listed), ...lastLinesOf(listed)]);
+    .flatMap((listed) => [...formatListedFinding(listed), ...lastLinesOf(listed)]);
   if (diagnosis === undefined || cause === null) return [others];
   const [first = "", ...rest] = causeLines(cause, "");
   // The result above has counted it as a hint.

@@ -30,13 +30,13 @@ export function topBar(items: readonly BarItem[]): TemplateResult {
       </button>
       <div id="more" popover @click=${closeMenu}>
         ${buttons("menu")}
-        <p>${extensionLine()}</p>
+        <p>${extensionHintText()}</p>
       </div>
     </div>
   </div>`;
 }
 
-export function extensionLine(): string {
+export function extensionHintText(): string {
   return t("To run real nodes with real files, or to test your own Raft, use Raft Lab in VS Code.");
 }
 

@@ -2,7 +2,7 @@ import { html, render } from "lit";
 import { Emitter } from "../../../commands/index.ts";
 import { inEnglish as t } from "../../../views/wording/sentences/index.ts";
 import { icon } from "../ui/icon.ts";
-import { extensionLine, hideMenu, topBar, type BarItem } from "./bar.ts";
+import { extensionHintText, hideMenu, topBar, type BarItem } from "./bar.ts";
 import { magnification } from "./magnify.ts";
 
 export type Front = "panel" | "practice";
@@ -35,7 +35,7 @@ export class Shell {
     main.ariaLabel = t("Raft Lab");
     main.append(...Object.values(this.containers));
     const footer = Object.assign(document.createElement("footer"), {
-      textContent: extensionLine(),
+      textContent: extensionHintText(),
     });
     document
       .getElementById("unready")

@@ -10,7 +10,7 @@ import { commandRange, termRange, wholeLine } from "../rules/log-lines-rule.ts";
 import { entryAfter, type LineOfLog } from "./align-logs.ts";
 
 /** A sentence about a part of a line. */
-export interface FactInLine {
+export interface RangeDescription {
   readonly range: TextRange;
   readonly fact: string;
 }
@@ -20,7 +20,7 @@ export function entryDifference(
   own: LineOfLog,
   others: readonly [LineOfLog, ...LineOfLog[]],
   view: FolderView,
-): FactInLine {
+): RangeDescription {
   const { log, line } = own;
   const [other] = others;
   const [ours, theirs] = [entryAfter(own, 0), entryAfter(other, 0)];

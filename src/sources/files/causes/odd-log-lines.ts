@@ -23,7 +23,7 @@ import {
   holdersText,
   indexOfLine,
   relatedEntry,
-  type FactInLine,
+  type RangeDescription,
 } from "./entry-difference.ts";
 
 type Condense = (
@@ -197,7 +197,7 @@ function problemOf(deviation: Deviation, view: FolderView): Problem {
   };
 }
 
-function factOf(deviation: Deviation, view: FolderView): FactInLine {
+function factOf(deviation: Deviation, view: FolderView): RangeDescription {
   const { kind, log, line, own, theirs, others } = deviation;
   const range = wholeLine(log, line);
   const nodes = holdersText(others, view);

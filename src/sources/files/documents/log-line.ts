@@ -66,10 +66,10 @@ export class LogLineReader {
           return broken("blank", "is blank", 0, length, length);
         return broken("cut", "is incomplete", 0, length, length);
       case "bad":
-        return badLine(text, from, to, scan.at);
+        return syntaxError(text, from, to, scan.at);
       case "value": {
         const rest = text.slice(scan.end, to).search(notBlank);
-        if (rest !== -1) return moreOnLine(text, from, to, scan.end + rest);
+        if (rest !== -1) return trailingTextError(text, from, to, scan.end + rest);
         return this.#entry({ text, from, to, isStrict: scan.isStrict });
       }
       default:
@@ -186,7 +186,7 @@ function countIn(text: string, { valueStart, valueEnd }: ScannedMember): number 
 /** The start of a MessagePack map with `term` as its first key, after it was read as UTF-8. */
 const packedStart = /^[\u0080-\u00ff\ufffd]{1,4}term/;
 
-function badLine(text: string, from: number, to: number, at: number): BrokenLine {
+function syntaxError(text: string, from: number, to: number, at: number): BrokenLine {
   const length = to - from;
   if (packedStart.test(text.slice(from, Math.min(to, from + 8)))) {
     return broken("messagePack", "is MessagePack, not JSON", 0, length, length);
@@ -200,7 +200,7 @@ function badLine(text: string, from: number, to: number, at: number): BrokenLine
   return broken("malformed", reason, column, length, length);
 }
 
-function moreOnLine(text: string, from: number, to: number, at: number): BrokenLine {
+function trailingTextError(text: string, from: number, to: number, at: number): BrokenLine {
   const reason =
     text[at] === "{"
       ? "contains more than one record: a newline is missing between them"

@@ -12,7 +12,7 @@ import type { TestWorkerMessage, TestWorkerOutcome } from "./test-worker-job.ts"
 import type { CheckPlan, TestWorkerRequest } from "./check-plan.ts";
 import type { SharedCheck } from "./shared-check.ts";
 
-/** The dispatcher's end of the line to one worker. */
+/** The dispatcher's end of the connection to one worker. */
 export interface WorkerConnection {
   /** Stops the worker when its run is no longer needed. */
   readonly signal: AbortSignal;

@@ -51,7 +51,7 @@ interface StateBacklog {
 }
 
 /** What we have to write to the `.log`. */
-interface Lines {
+interface PendingLogWrite {
   /** If not null, we begin a new file, which starts after this entry. */
   readonly restartAfter: LogIndex | null;
   readonly keep: LogIndex;
@@ -91,7 +91,7 @@ export class RaftosFiles implements WalFollower {
   #storage: RaftosStorage | undefined;
   /** What we failed to write to the `.storage`. We try again with the next write. */
   #unwritten: RaftosStorage | undefined;
-  #log: Lines | undefined;
+  #log: PendingLogWrite | undefined;
   #applied: Applied[] = [];
   #isDue = false;
   #writing: Promise<void> | undefined;
@@ -336,7 +336,10 @@ export class RaftosFiles implements WalFollower {
     });
   }
 
-  async #writeLog({ restartAfter, keep, entries }: Lines, content: LogFileContent): Promise<void> {
+  async #writeLog(
+    { restartAfter, keep, entries }: PendingLogWrite,
+    content: LogFileContent,
+  ): Promise<void> {
     const { log } = this.#options.paths;
     await this.#changeLog(async () => {
       if (await this.#mendLog(content)) return;

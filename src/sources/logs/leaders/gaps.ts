@@ -3,7 +3,7 @@ import type { Millis, Term } from "../../../raft/index.ts";
 import { lineCountsOf, type LabLog } from "../runs/document.ts";
 import { isOfOwnRaft, termOf, type NodeStatement } from "../runs/node-statement.ts";
 import type { GapSign, LeaderClaim } from "./leader-claim.ts";
-import { TermSurvey } from "./term-lines.ts";
+import { TermSurvey } from "./unclaimed-term-finder.ts";
 
 /** A point in the history where the lines show that a leadership may be missing. */
 export interface HistoryGap {

@@ -20,7 +20,7 @@ import type { Leadership } from "../leaders/leaderships.ts";
 import { lineKey } from "../lines/log-location.ts";
 import type { PrintedState } from "../lines/statement.ts";
 import { termOf, type NodeStatement, type NodeStatementOf } from "../runs/node-statement.ts";
-import type { LinesAhead, OwnClaim } from "./lines-ahead.ts";
+import type { OwnClaim, StatementLookahead } from "./statement-lookahead.ts";
 import type { RoleDoubt } from "./unknown-spans.ts";
 
 /** The trace that is being written. */
@@ -39,7 +39,7 @@ const maxShutdownMillis: Millis = 10_000;
  */
 export class LoggedNodes {
   readonly #trace: OpenTrace;
-  readonly #ahead: LinesAhead;
+  readonly #ahead: StatementLookahead;
   /** Each leader of the history with its term, and also with the term null. */
   readonly #leaders: ReadonlySet<string>;
   /** The nodes that have printed their last line, or their last before a new start. */
@@ -52,7 +52,7 @@ export class LoggedNodes {
   /** The position of the line that is read. */
   #at = 0;
 
-  constructor(trace: OpenTrace, ahead: LinesAhead, leaderships: readonly Leadership[]) {
+  constructor(trace: OpenTrace, ahead: StatementLookahead, leaderships: readonly Leadership[]) {
     this.#trace = trace;
     this.#ahead = ahead;
     this.#wins = new Set(leaderships.map(({ file, line }) => lineKey(file, line)));

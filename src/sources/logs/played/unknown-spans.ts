@@ -6,7 +6,7 @@ import { historyGapText } from "../result/gap-text.ts";
 import { ChangeSigns } from "../result/signs.ts";
 import { successionOf } from "../leaders/leaderships.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
-import type { LinesAhead } from "./lines-ahead.ts";
+import type { StatementLookahead } from "./statement-lookahead.ts";
 
 /** From this time of the trace on, nothing shows that the node leads, or that it runs. Null is every node. */
 export interface RoleDoubt {
@@ -22,7 +22,7 @@ export interface RoleDoubt {
 export function unknownSpansOf(
   cluster: LoggedCluster,
   analysis: LeaderAnalysis | undefined,
-  { times, shift, ahead }: { times: readonly Millis[]; shift: Millis; ahead: LinesAhead },
+  { times, shift, ahead }: { times: readonly Millis[]; shift: Millis; ahead: StatementLookahead },
 ) {
   const { gaps: told = [], leaderships = [] } = analysis?.history ?? {};
   const gaps = told.map((gap): UnknownSpan => {

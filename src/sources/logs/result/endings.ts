@@ -42,7 +42,7 @@ export interface TimeWithoutLeader {
 }
 
 /** What all lines of a cluster show. */
-export interface EndingLines extends LeaderSuccession, Pick<Leaderless, "departures"> {
+export interface EndingContext extends LeaderSuccession, Pick<Leaderless, "departures"> {
   readonly signs: ChangeSigns;
   /** False at the level "warn", where a node may name its leader long after it has found it. */
   readonly showsWins: boolean;
@@ -82,7 +82,7 @@ type Found = Pick<Ending, "kind" | "latest"> & { earliest: Millis; evidence?: Li
 export function leadershipEndingOf(
   row: number,
   hasGapAfter: boolean,
-  lines: EndingLines,
+  lines: EndingContext,
 ): Ending | null {
   const { departures, claims, leaderships, signs, deciding, grain, clockError } = lines;
   const [claim, next] = [claims[row], claims[row + 1]];
@@ -153,7 +153,7 @@ function namesLeader(at: NodeStatement, witnesses: readonly string[]): boolean {
 }
 
 /** Null unless the leader says that it gives up, and says it before a follower has timed out. */
-function announcedEnd(change: Change, isTransferred: boolean, lines: EndingLines): Found | null {
+function announcedEnd(change: Change, isTransferred: boolean, lines: EndingContext): Found | null {
   const { claim, winner, own, gaveUp, left, deposed, won } = change;
   const timedOut = timeoutsOf(left)[0]?.time ?? Infinity;
   if (own?.at.said.kind === "stops" && gaveUp <= Math.min(timedOut, deposed) + lines.grain) {
@@ -181,7 +181,7 @@ function announcedEnd(change: Change, isTransferred: boolean, lines: EndingLines
 function lossOfMajority(
   { claim, gaveUp }: Change,
   kind: Ending["kind"],
-  { signs, deciding }: EndingLines,
+  { signs, deciding }: EndingContext,
 ): Found {
   const heard = gaveUp - signs.timeoutAt({ ...claim.first.at, time: gaveUp }).max - delay;
   const losses = signs
@@ -201,7 +201,7 @@ function lossOfMajority(
 }
 
 /** The end of a leader that was killed, paused or cut off. */
-function unannouncedEnd(change: Change, lines: EndingLines): Found {
+function unannouncedEnd(change: Change, lines: EndingContext): Found {
   const { claim, own, gaveUp, left, deposed, won } = change;
   const missed = left[0]?.time ?? won;
   const { signs, grain } = lines;

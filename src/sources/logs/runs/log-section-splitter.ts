@@ -1,7 +1,7 @@
 import { addToGroup } from "../../../platform/index.ts";
 import type { Term } from "../../../raft/index.ts";
 import type { LabLog, LabLogLine } from "./document.ts";
-import { EarlierLines } from "./earlier-lines.ts";
+import { PartialStatementCompleter } from "./statement-completer.ts";
 import { statementsInStep, termOf, type NodeStatement } from "./node-statement.ts";
 import type { Complaint, Statement } from "../lines/statement.ts";
 import { Processes } from "./processes.ts";
@@ -34,7 +34,7 @@ export class LogSectionSplitter {
   readonly #files: readonly LabLog[];
   readonly #years: Years;
   readonly #processes: Processes;
-  readonly #earlier = new EarlierLines();
+  readonly #earlier = new PartialStatementCompleter();
   #last: { readonly test: Test; readonly groups: Grouped } | undefined;
   /** The lines before the first test, or those of nodes that have started after the end of the last one. */
   #early: Grouped = new Map();

@@ -5,7 +5,7 @@ import { sentenceOfExit, sentenceOfFailure, showsStartupError } from "./exit-mes
 import { watchdogProgram } from "./watchdog.ts";
 import type { Launch } from "./launch.ts";
 import { LineSplitter } from "./line-splitter.ts";
-import { printedLineBytes, PrintedLines } from "./printed-lines.ts";
+import { printedLineBytes, ProcessOutputLimiter } from "./output-limiter.ts";
 import { findOwnCodeInStack } from "./stack-location.ts";
 
 export interface ProcessListener {
@@ -58,12 +58,12 @@ const lastOutputMillis = 2000;
 export class NodeProcess {
   /** Resolves when the process has ended, after its last line. Never rejects. */
   readonly ended: Promise<ProcessEnd>;
-  readonly #printed: PrintedLines;
+  readonly #printed: ProcessOutputLimiter;
   #watchdog: ChildProcess | undefined;
   #isKilled = false;
 
   constructor(launch: Launch, listener: ProcessListener) {
-    this.#printed = new PrintedLines((line) => listener.printed(line));
+    this.#printed = new ProcessOutputLimiter((line) => listener.printed(line));
     this.ended = this.#run(launch, listener).catch((error: unknown) => {
       const sentence = `The process could not start: ${errorText(error)}.`;
       return { kind: "failed", sentence, lastLines: [] };

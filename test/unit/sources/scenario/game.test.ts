@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { lastIndex, rules } from "../../../../src/raft/index.ts";
-import { Game, gameLimits, lineOfMove } from "../../../../src/sources/scenario/index.ts";
+import { Game, gameLimits, serializeMove } from "../../../../src/sources/scenario/index.ts";
 import { RandomGenerator } from "../../../../src/sources/simulator/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { calm, gameAfter, linesOf, never, puzzleText, scenarioIn, wins } from "./puzzles.ts";
 import { text } from "./texts.ts";
 
 function offered(game: Game): readonly string[] {
-  return game.moves().map(lineOfMove);
+  return game.moves().map(serializeMove);
 }
 
 for (const [name, [puzzle, moves]] of Object.entries(wins)) {
@@ -251,7 +251,7 @@ longTest(
         const waiting = moves.filter((move) => move.kind === "deliver").slice(-3);
         const move = random.pick(waiting.length > 0 && random.happens(0.7) ? waiting : moves);
         assert(move !== undefined);
-        assert.equal(game.play(lineOfMove(move)), undefined);
+        assert.equal(game.play(serializeMove(move)), undefined);
         const kinds = game.last?.events.map(({ kind }) => kind) ?? [];
         assert(
           kinds.length > 0 && !kinds.includes("failed") && !kinds.includes("refused"),

@@ -11,7 +11,7 @@ const stackLinesKept = 100;
 const tellsNothing = /^\s{0,80}$|^\s{1,8}at /;
 
 /** The lines that one process prints. It passes them on within a limit, and remembers the last ones. */
-export class PrintedLines {
+export class ProcessOutputLimiter {
   readonly #pass: (line: string) => void;
   readonly #last: string[] = [];
   readonly #tail: string[] = [];

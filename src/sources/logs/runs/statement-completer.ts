@@ -5,7 +5,7 @@ import type { PartialContent, StatementContent, Statement } from "../lines/state
  * vote, and not when the node responds. MongoDB names a candidate
  * by its position in the list of members.
  */
-export class EarlierLines {
+export class PartialStatementCompleter {
   readonly #requests = new Map<string, Extract<PartialContent, { readonly kind: "isAsked" }>>();
   /** The members that each process knows, in order. */
   readonly #members = new Map<string, readonly string[]>();

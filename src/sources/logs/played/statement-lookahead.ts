@@ -9,7 +9,7 @@ const maxPreludeMillis: Millis = 1000;
 const preludeKinds: ReadonlySet<string> = new Set(["follows", "names", "isCalled", "starts"]);
 
 /** What the later lines of a cluster will say. Lines are named by their positions among the statements. */
-export class LinesAhead {
+export class StatementLookahead {
   /** The first line of each start. */
   readonly starts = new Set<number>();
   /** The lines after which their node prints nothing more, each with the start that follows, if any. */

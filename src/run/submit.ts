@@ -72,7 +72,7 @@ export type Submitted =
   | { readonly kind: "refused"; readonly reason: Refusal };
 
 /** The pause before the next try, if the node that was asked no longer leads. */
-const lookAgainMillis = 100;
+const retryDelayMillis = 100;
 
 /**
  * Submits a command until it is committed. If its leader stops, steps down or is cut off from the others,
@@ -191,7 +191,7 @@ class Client {
       return this.#replaced ?? { ...response, node };
     if (next.kind === "end" || this.#isImpatient)
       return this.#doubt ?? this.#replaced ?? submitted(response);
-    if (next.kind === "again") await this.#patiently((signal) => sleep(lookAgainMillis, signal));
+    if (next.kind === "again") await this.#patiently((signal) => sleep(retryDelayMillis, signal));
     return undefined;
   }
 

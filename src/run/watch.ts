@@ -69,7 +69,7 @@ export class Watch {
     this.#checker?.take(event);
     this.outcomes.take(event);
     if (this.#view === before) return;
-    for (const look of this.#waiting) look();
+    for (const recheck of this.#waiting) recheck();
     const leader = leaderIn(this.#view)?.id;
     if (leader === this.#leader) return;
     this.#leader = leader;
@@ -80,7 +80,7 @@ export class Watch {
   end(): void {
     this.#isEnded = true;
     this.outcomes.end();
-    for (const look of this.#waiting) look();
+    for (const recheck of this.#waiting) recheck();
   }
 
   /**
@@ -107,17 +107,17 @@ export class Watch {
     if (this.#isEnded || signal.aborted) return Promise.resolve(false);
     return new Promise((resolve) => {
       const end = (answer: boolean) => {
-        this.#waiting.delete(look);
+        this.#waiting.delete(recheck);
         signal.removeEventListener("abort", giveUp);
         resolve(answer);
       };
-      const look = () => {
+      const recheck = () => {
         if (isSo(this.#view)) end(true);
         else if (this.#isEnded) end(false);
       };
       const giveUp = () => end(false);
       signal.addEventListener("abort", giveUp);
-      this.#waiting.add(look);
+      this.#waiting.add(recheck);
     });
   }
 }

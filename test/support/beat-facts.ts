@@ -1,6 +1,6 @@
 import { Run, type RunSource } from "../../src/run/index.ts";
 import { formatSceneNode } from "../../src/views/panel/beats/scene-labels.ts";
-import { timerOf } from "../../src/views/panel/cluster/node-look.ts";
+import { timerOf } from "../../src/views/panel/cluster/node-status.ts";
 import { sidesOf } from "../../src/views/panel/cluster/partition.ts";
 import type { Picture } from "../../src/views/panel/index.ts";
 import { messagePosition } from "../../src/views/panel/ring/message-position.ts";

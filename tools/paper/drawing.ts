@@ -5,7 +5,7 @@ import { percentText, thousands } from "./text.ts";
 export interface Plot {
   readonly title: string;
   readonly axis: Axis;
-  /** At most as many curves as there are `looks`. */
+  /** At most as many curves as there are `curveStyles`. */
   readonly curves: readonly Curve[];
 }
 
@@ -44,7 +44,7 @@ export interface Texts {
  * Colours for a light and for a dark background, and dashes for readers who cannot tell the colours
  * apart.
  */
-export const looks = [
+export const curveStyles = [
   { light: "#b3261e", dark: "#ff9088", dashes: "11 3 2 3 2 3" },
   { light: "#9a5b00", dark: "#f0ab4b", dashes: "9 3" },
   { light: "#4b7a12", dark: "#a5d15c", dashes: "2.5 2.5" },
@@ -168,14 +168,14 @@ function style(): string {
       `.ground{fill:${backgroundColours[theme]};stroke:${faint}}`,
       `text{fill:${quiet}}.title{fill:${ink}}.grid{stroke:${faint}}`,
       `.mark{fill:${backgroundColours[theme]};stroke:${quiet}}`,
-      ...looks.map((look, position) => `.look${position}{stroke:${look[theme]}}`),
+      ...curveStyles.map((look, position) => `.look${position}{stroke:${look[theme]}}`),
     ].join("");
   };
   return [
     `text{font:13px system-ui,-apple-system,"Segoe UI",sans-serif}`,
     `.title{font-size:15px;font-weight:600}`,
     `.curve{fill:none;stroke-width:2;stroke-linejoin:round}.mark{stroke-width:1.5}`,
-    ...looks.map(({ dashes }, position) => {
+    ...curveStyles.map(({ dashes }, position) => {
       return dashes === "" ? "" : `.curve.look${position}{stroke-dasharray:${dashes}}`;
     }),
     colours("light"),

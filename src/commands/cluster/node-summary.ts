@@ -7,12 +7,12 @@ export function nodeSummary(
   node: NodeView | undefined,
   view: ClusterView,
   t: Translate,
-): Look & { readonly facts: readonly string[] } {
+): NodeAppearance & { readonly facts: readonly string[] } {
   const facts = [
     ...(node === undefined ? [] : [t("term {0}", node.currentTerm)]),
     ...(node?.life.kind === "running" ? [t("commit {0}", node.commitIndex)] : []),
   ];
-  return { ...lookOf(node, view, t), facts };
+  return { ...appearanceOf(node, view, t), facts };
 }
 
 /** Whether a node still acts as the leader, though another one or too many voters are in a newer term. */
@@ -28,13 +28,13 @@ export function isStaleLeaderIn(view: ClusterView, node: NodeView): boolean {
   );
 }
 
-interface Look {
+interface NodeAppearance {
   readonly word: string;
   readonly icon: string;
   readonly colour: string;
 }
 
-function lookOf(node: NodeView | undefined, view: ClusterView, t: Translate): Look {
+function appearanceOf(node: NodeView | undefined, view: ClusterView, t: Translate): NodeAppearance {
   if (node === undefined || node.life.kind === "crashed") {
     const word = hasScriptEnded(node) ? t("script ended") : t("crashed");
     return { word, icon: "circle-slash", colour: "disabledForeground" };

@@ -42,7 +42,7 @@ export interface ClosedLogsHost {
 }
 
 /** The last look at a file. */
-interface Look {
+interface ScannedFile {
   readonly kind: "log" | "tooLong" | "notOfRaft";
   readonly bytes: number;
   readonly statements: number;
@@ -62,7 +62,7 @@ export class ClosedLogs {
   readonly #host: ClosedLogsHost;
   /** The name of the log with which the others are compared; null if there is none. */
   #compared: string | null = null;
-  readonly #looks = new Map<string, Look>();
+  readonly #scannedFiles = new Map<string, ScannedFile>();
   readonly #versions: FileVersions;
   /** The files that must be read again. */
   readonly #changed = new Set<string>();
@@ -135,16 +135,18 @@ export class ClosedLogs {
 
   /** Names the logs that are not compared; null if all are, or if the folder has no other log about Raft. */
   get notice(): FileNotice | null {
-    const looks = [...this.#looks].filter(([file]) => !this.#host.isOpen(file));
-    if (looks.every(([, { kind }]) => kind === "notOfRaft")) return null;
-    const logs = looks.flatMap(([file, { kind }]) => (kind === "tooLong" ? file : [])).toSorted();
+    const scannedFiles = [...this.#scannedFiles].filter(([file]) => !this.#host.isOpen(file));
+    if (scannedFiles.every(([, { kind }]) => kind === "notOfRaft")) return null;
+    const logs = scannedFiles
+      .flatMap(([file, { kind }]) => (kind === "tooLong" ? file : []))
+      .toSorted();
     const unseen = this.#unseen.size;
     return logs.length + unseen === 0 ? null : { kind: "notCompared", logs, unseen };
   }
 
   /** The logs that were read only in part, or were left out. Mere remarks come only if the user has asked. */
   get notices(): readonly (readonly [file: string, notice: FileNotice])[] {
-    return [...this.#looks].flatMap(([file, { notice }]) => {
+    return [...this.#scannedFiles].flatMap(([file, { notice }]) => {
       if (notice == null || this.#host.isOpen(file)) return [];
       const isHarmless = notice.kind === "utf16" || notice.kind === "earlierRun";
       return isHarmless && !this.#host.isChecked() ? [] : [[file, notice] as const];
@@ -152,8 +154,10 @@ export class ClosedLogs {
   }
 
   get skipped(): readonly string[] {
-    const looks = [...this.#looks].filter(([file]) => !this.#host.isOpen(file));
-    return looks.flatMap(([file, { isSkipped }]) => (isSkipped === true ? file : [])).toSorted();
+    const scannedFiles = [...this.#scannedFiles].filter(([file]) => !this.#host.isOpen(file));
+    return scannedFiles
+      .flatMap(([file, { isSkipped }]) => (isSkipped === true ? file : []))
+      .toSorted();
   }
 
   close(): void {
@@ -164,8 +168,8 @@ export class ClosedLogs {
   #forget(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    const gone = [...this.#looks.keys(), ...this.#changed];
-    for (const each of [this.#looks, this.#changed, this.#unseen]) each.clear();
+    const gone = [...this.#scannedFiles.keys(), ...this.#changed];
+    for (const each of [this.#scannedFiles, this.#changed, this.#unseen]) each.clear();
     this.#isListed = false;
     this.#take([], gone);
   }
@@ -195,7 +199,7 @@ export class ClosedLogs {
   }
 
   #run(): Promise<void> {
-    this.#work ??= this.#look()
+    this.#work ??= this.#refresh()
       .catch((error: unknown) => this.#host.failed(error))
       .finally(() => {
         this.#work = undefined;
@@ -207,7 +211,7 @@ export class ClosedLogs {
     return this.#work;
   }
 
-  async #look(): Promise<void> {
+  async #refresh(): Promise<void> {
     const began = process.cpuUsage();
     await this.#host.idle();
     const isWhole = !this.#isListed;
@@ -218,7 +222,7 @@ export class ClosedLogs {
     const changed = [...this.#changed];
     this.#changed.clear();
     for (const file of changed) {
-      if (this.#host.isOpen(file)) this.#looks.delete(file);
+      if (this.#host.isOpen(file)) this.#scannedFiles.delete(file);
       else {
         const document = await this.#read(file, read);
         if (document === null) gone.push(file);
@@ -235,7 +239,9 @@ export class ClosedLogs {
   async #scan(): Promise<readonly string[]> {
     const isFollowed = (file: string) => !this.#unseen.has(file) && !this.#host.isOpen(file);
     const changed = await this.#versions.scan((names) =>
-      [...this.#looks.keys(), ...this.#changed, ...names.filter(isOtherLog)].filter(isFollowed),
+      [...this.#scannedFiles.keys(), ...this.#changed, ...names.filter(isOtherLog)].filter(
+        isFollowed,
+      ),
     );
     return changed.filter(isFollowed);
   }
@@ -252,7 +258,7 @@ export class ClosedLogs {
       return isNamedAsLog(name) ? (parseRotatedLogName(name).mark === "" ? 1 : 2) : 3;
     };
     const inOrder = names.toSorted((one, other) => rank(one) - rank(other));
-    for (const file of [...inOrder, ...this.#looks.keys()]) this.#changed.add(file);
+    for (const file of [...inOrder, ...this.#scannedFiles.keys()]) this.#changed.add(file);
   }
 
   /** The logs of a cluster whose nodes each have a folder in this one, as `raft-lab check` finds them. */
@@ -287,17 +293,23 @@ export class ClosedLogs {
       this.#changed.add(file);
       return "unfinished";
     }
-    this.#looks.delete(file);
+    this.#scannedFiles.delete(file);
     if (found.kind === "missing") return null;
     const { kind, bytes } = found;
     if (kind === "notUnderstood") {
       const { notice } = found;
-      this.#looks.set(file, { kind: "notOfRaft", bytes, statements: 0, notice, isSkipped: true });
+      this.#scannedFiles.set(file, {
+        kind: "notOfRaft",
+        bytes,
+        statements: 0,
+        notice,
+        isSkipped: true,
+      });
       return null;
     }
     if (kind !== "log") {
       const isSkipped = kind === "notOfRaft" && isNamedAsLog(basename(file));
-      this.#looks.set(file, { kind, bytes, statements: 0, isSkipped });
+      this.#scannedFiles.set(file, { kind, bytes, statements: 0, isSkipped });
       return null;
     }
     const document = { ...found.document, file };
@@ -307,13 +319,18 @@ export class ClosedLogs {
       !ofEarlierRuns([...others(), ...justRead, document]).has(document);
     const statements = isOfRun ? document.statements.length : 0;
     const notice: FileNotice | null = isOfRun ? found.notice : { kind: "earlierRun" };
-    this.#looks.set(file, { kind: isOfRun ? "log" : "notOfRaft", bytes, statements, notice });
+    this.#scannedFiles.set(file, {
+      kind: isOfRun ? "log" : "notOfRaft",
+      bytes,
+      statements,
+      notice,
+    });
     return isOfRun ? document : null;
   }
 
   /** How much of a file can still be read; null if nothing. */
   #roomFor(file: string): Room | null {
-    const others = [...this.#looks].flatMap(([name, look]) => (name === file ? [] : look));
+    const others = [...this.#scannedFiles].flatMap(([name, look]) => (name === file ? [] : look));
     const bytes = others.reduce((left, look) => left - look.bytes, maxBytes);
     const statements = others.reduce((left, look) => left - look.statements, maxStatements);
     return others.length >= maxLabFiles || bytes <= 0 ? null : { bytes, statements };

@@ -116,7 +116,7 @@ export class FollowedLab {
   /** Counts the changes to `folder`, so that `ready` notices a change that comes while it works. */
   #edition = 0;
   #pollTimer: NodeJS.Timeout | undefined;
-  readonly #looks: DebouncedWork;
+  readonly #refreshTask: DebouncedWork;
   readonly #watcher: FolderWatcher | undefined;
   #reading = Promise.resolve();
   #isClosed = false;
@@ -126,7 +126,7 @@ export class FollowedLab {
     this.#timing = timing;
     this.#findLines = findLines;
     this.#listener = listener;
-    this.#looks = new DebouncedWork(() => this.#look(), timing.maxDelayMillis);
+    this.#refreshTask = new DebouncedWork(() => this.#refresh(), timing.maxDelayMillis);
     this.#closedLogs = path === null ? null : this.#closedLogsIn(path);
     this.#versions = path === null ? null : new FileVersions(path, timeResolutionMillis);
     this.#debouncer = new ProblemDebouncer(2 * timing.settleMillis);
@@ -134,7 +134,7 @@ export class FollowedLab {
     if (path !== null && timing.readsAhead === true) {
       this.#watcher = new FolderWatcher(path, () => this.#readAhead());
     }
-    this.#looks.schedule(0);
+    this.#refreshTask.schedule(0);
   }
 
   /** `kind` follows from the document's language in the editor. Undefined: the file name tells the kind. */
@@ -142,9 +142,9 @@ export class FollowedLab {
     this.#documents.set(file, new OpenDocument(text, kind, isDirty, this.#timing.settleMillis));
     this.#notices.delete(file);
     this.#changed.add(file);
-    this.#lookAtCopies(file);
+    this.#rereadCopies(file);
     this.#apply(file, text, kind);
-    this.#looks.schedule(0);
+    this.#refreshTask.schedule(0);
   }
 
   change(file: string, text: string): void {
@@ -169,7 +169,7 @@ export class FollowedLab {
     this.#documents.delete(file);
     this.#onDisk.delete(file);
     this.#readAgain(file);
-    this.#looks.schedule(this.#timing.quiet);
+    this.#refreshTask.schedule(this.#timing.quiet);
   }
 
   /** Takes a file event of the editor. It only speeds up what the next poll would find. */
@@ -181,7 +181,7 @@ export class FollowedLab {
   /** Reads `raft-lines.json` and the nodes' files again, because they may have changed. */
   learnAnew(): void {
     this.#isListed = false;
-    this.#looks.schedule(this.#timing.quiet);
+    this.#refreshTask.schedule(this.#timing.quiet);
   }
 
   /** Reads and checks all files again, and shows all their problems from now on. */
@@ -190,8 +190,8 @@ export class FollowedLab {
     this.#closedLogs?.readAnew();
     await this.#checkFiles();
     await this.#closedLogs?.ready();
-    await this.#looks.running;
-    await this.#looks.run();
+    await this.#refreshTask.running;
+    await this.#refreshTask.run();
   }
 
   /** The closed files that seem to be logs, but in which too little is understood. */
@@ -203,17 +203,17 @@ export class FollowedLab {
   async #checkFiles(): Promise<void> {
     for (let turn = 0; turn < 2; turn++) {
       this.#isListed = false;
-      await this.#looks.running;
-      await this.#looks.run();
+      await this.#refreshTask.running;
+      await this.#refreshTask.run();
       if (this.#unfinished.size === 0 && this.#waiting === 0) return;
       await setTimeout(this.#timing.settleMillis);
     }
-    await this.#looks.run();
+    await this.#refreshTask.run();
   }
 
   /** Checks the files now, without waiting for further changes. */
   checkNow(): Promise<void> {
-    return this.#looks.run();
+    return this.#refreshTask.run();
   }
 
   /** Resolves when the files that are being read have all been read. */
@@ -242,7 +242,7 @@ export class FollowedLab {
   /** Ends all reports to the listener. Returns the reported files, so that their problems can be cleared. */
   close(): ReadonlySet<string> {
     this.#isClosed = true;
-    this.#looks.close();
+    this.#refreshTask.close();
     this.#watcher?.close();
     clearTimeout(this.#pollTimer);
     this.#closedLogs?.close();
@@ -254,7 +254,7 @@ export class FollowedLab {
     if (document === undefined) return;
     this.#update(file, document, edit);
     if (document.needsReading) this.#changed.add(file);
-    this.#looks.schedule(this.#timing.quiet);
+    this.#refreshTask.schedule(this.#timing.quiet);
   }
 
   #update(file: string, document: OpenDocument, update: (document: OpenDocument) => void): void {
@@ -272,7 +272,7 @@ export class FollowedLab {
     if (this.#closedLogs?.follows(file) === true) return this.#closedLogs.changedOnDisk(file);
     if (!isOfLab(file) && !this.folder.files.includes(file)) return;
     this.#changed.add(file);
-    this.#looks.schedule(this.#timing.quiet);
+    this.#refreshTask.schedule(this.#timing.quiet);
   }
 
   #pollLater(path: string): void {
@@ -286,15 +286,15 @@ export class FollowedLab {
 
   async #poll(path: string): Promise<void> {
     await this.#closedLogs?.poll();
-    if (!this.#looks.isIdle) return;
+    if (!this.#refreshTask.isIdle) return;
     await this.#scan();
     for (const [file, notice] of this.#notices) {
       // A file does not change when the program that held it lets go.
       if (notice.kind === "unreadable" && notice.error === "EBUSY") this.#changed.add(file);
     }
     if (await this.#learn(path)) this.#isListed = false;
-    if (this.#changed.size > 0 || !this.#isListed) this.#looks.schedule(0);
-    else if (this.#looks.isIdle) this.#requestReloads();
+    if (this.#changed.size > 0 || !this.#isListed) this.#refreshTask.schedule(0);
+    else if (this.#refreshTask.isIdle) this.#requestReloads();
   }
 
   /** Notes the files of nodes that have changed on disk since the last scan. */
@@ -334,7 +334,7 @@ export class FollowedLab {
 
   /** Only the highlights follow at once. The problems wait until the files are quiet. */
   async #readAhead(): Promise<void> {
-    this.#looks.schedule(this.#timing.quiet);
+    this.#refreshTask.schedule(this.#timing.quiet);
     try {
       await this.#readChanged();
       await this.ready();
@@ -344,13 +344,13 @@ export class FollowedLab {
     }
   }
 
-  async #look(): Promise<void> {
+  async #refresh(): Promise<void> {
     try {
       await this.#readChanged();
       this.#requestReloads();
       // If no file has changed since the first scan, the texts are those of one moment.
       await this.#scan();
-      if (this.#changed.size > 0) this.#looks.schedule(this.#timing.quiet);
+      if (this.#changed.size > 0) this.#refreshTask.schedule(this.#timing.quiet);
       await this.#runChecks();
     } catch (error) {
       this.#listener.failed(error);
@@ -358,7 +358,7 @@ export class FollowedLab {
   }
 
   /** Keeps the earlier text of an unfinished file, and reads the file again after `delay` milliseconds. */
-  #lookAgain(file: string, delay: number): void {
+  #scheduleReread(file: string, delay: number): void {
     this.#unfinished.add(file);
     startTimer(() => {
       if (this.#unfinished.has(file)) this.#readAgain(file);
@@ -400,11 +400,11 @@ export class FollowedLab {
       isChecked: () => this.#isChecked,
       idle: async () => {
         await Promise.all(this.#applying.values());
-        await this.#looks.running;
+        await this.#refreshTask.running;
       },
       changed: () => {
         this.#edition++;
-        this.#looks.schedule(0);
+        this.#refreshTask.schedule(0);
       },
       failed: (error) => this.#listener.failed(error),
     });
@@ -454,7 +454,7 @@ export class FollowedLab {
       this.#hasRecentChange = true;
     }
     const left = settling.see(text, now, modified);
-    if (left > 0) this.#lookAgain(file, left);
+    if (left > 0) this.#scheduleReread(file, left);
     else this.#unfinished.delete(file);
     return left === 0;
   }
@@ -466,7 +466,7 @@ export class FollowedLab {
     const wasOpen = this.folder.files.includes(file) && text !== null;
     const settling = new Settling(wasOpen ? text : null, this.#timing.settleMillis);
     this.#onDisk.set(file, settling);
-    if (!wasOpen) this.#lookAtCopies(file);
+    if (!wasOpen) this.#rereadCopies(file);
     return settling;
   }
 
@@ -482,14 +482,14 @@ export class FollowedLab {
   }
 
   /** Reads the copies of a file again. Only one copy is read, and `file` may have changed which one. */
-  #lookAtCopies(file: string): void {
+  #rereadCopies(file: string): void {
     const known = [...this.#onDisk.keys(), ...this.#notices.keys()];
     const copies = known.filter((each) => each !== file && isSameOriginal(each, file));
     for (const copy of copies) this.#readAgain(copy);
   }
 
   #forget(file: string): void {
-    if (this.#onDisk.has(file)) this.#lookAtCopies(file);
+    if (this.#onDisk.has(file)) this.#rereadCopies(file);
     this.#edition++;
     this.#notices.delete(file);
     this.#unfinished.delete(file);
@@ -522,7 +522,7 @@ export class FollowedLab {
 
   async #runChecks(): Promise<void> {
     const waiting = this.#waiting;
-    if (waiting > 0) return this.#looks.repeatAfter(waiting);
+    if (waiting > 0) return this.#refreshTask.repeatAfter(waiting);
     await this.ready();
     if (this.#path !== null) await updateWalEnds(this.folder, this.#path);
     await this.ready();
@@ -534,7 +534,7 @@ export class FollowedLab {
     this.#hasRecentChange = false;
     const { shown, isHolding } = this.#debouncer.filter(problems, isStable);
     this.#tell(shown, view);
-    if (isHolding) this.#looks.schedule(this.#timing.quiet);
+    if (isHolding) this.#refreshTask.schedule(this.#timing.quiet);
   }
 
   #tell(problems: ProblemsByFile, view: FolderView): void {

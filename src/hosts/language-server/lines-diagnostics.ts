@@ -16,7 +16,7 @@ export class LinesDiagnostics {
     this.#publish = publish;
   }
 
-  look(uri: string, text: string): void {
+  validate(uri: string, text: string): void {
     this.#open.add(uri);
     // A new file is empty for a moment. That is no mistake.
     this.#tell(uri, text === "" ? [] : readLineForms(text).problems);

@@ -22,7 +22,7 @@ export class ScenarioDiagnostics {
     this.#publish = publish;
   }
 
-  async look(document: TextDocument): Promise<void> {
+  async validate(document: TextDocument): Promise<void> {
     const { uri } = document;
     const now = { text: document.getText() };
     this.#newest.set(uri, now);

@@ -86,9 +86,9 @@ function followDocuments(
   const scenarios = new ScenarioDiagnostics((uri, found) => editor.publish(uri, found));
   // This event also comes when a document is opened.
   documents.onDidChangeContent(({ document: { uri, languageId }, document }) => {
-    if (isLinesFile(uri)) editor.lines.look(uri, document.getText());
+    if (isLinesFile(uri)) editor.lines.validate(uri, document.getText());
     else if (languageId === scenarioLanguage) {
-      scenarios.look(document).catch((error: unknown) => editor.failed(error));
+      scenarios.validate(document).catch((error: unknown) => editor.failed(error));
     } else labs.show(uri, document.getText(), kinds[languageId]);
   });
   connection.onRequest(firstLookRequest, async (raw: unknown) => {

@@ -12,7 +12,7 @@ export const indicesInOrder: Check = {
   id: "indices-in-order",
   needs: [...logKinds, "committed", "applied", "restored"],
   watch(seen) {
-    function look(event: TraceEvent, report: ReportCheckFinding): void {
+    function checkIndices(event: TraceEvent, report: ReportCheckFinding): void {
       const { now } = seen;
       if (now === undefined) return;
       const { id, lastApplied, appliedSince, commitIndex, commitSince, log, logSince } = now;
@@ -32,6 +32,12 @@ export const indicesInOrder: Check = {
       }
     }
 
-    return { applied: look, restored: look, committed: look, truncated: look, compacted: look };
+    return {
+      applied: checkIndices,
+      restored: checkIndices,
+      committed: checkIndices,
+      truncated: checkIndices,
+      compacted: checkIndices,
+    };
   },
 };

@@ -38,7 +38,7 @@ export const logMatching: Check = {
   watch(seen) {
     const entriesByIndex = new ByIndex<IndexedEntry>(seen);
 
-    function look(
+    function checkEntry(
       at: Omit<IndexedEntry, "other">,
       index: LogIndex,
       report: ReportCheckFinding,
@@ -63,7 +63,11 @@ export const logMatching: Check = {
       }
     }
 
-    function lookFrom(first: LogIndex, event: TraceEvent, report: ReportCheckFinding): void {
+    function checkEntriesFrom(
+      first: LogIndex,
+      event: TraceEvent,
+      report: ReportCheckFinding,
+    ): void {
       const { now } = seen;
       if (now === undefined) return;
       const { log, id: node } = now;
@@ -71,16 +75,16 @@ export const logMatching: Check = {
       let previousTerm = termAt(log, first - 1) ?? 0;
       let index = first;
       for (const entry of entries) {
-        look({ entry, previousTerm, node, event }, index, report);
+        checkEntry({ entry, previousTerm, node, event }, index, report);
         previousTerm = entry.term;
         index++;
       }
     }
 
     return {
-      appended: (event, report) => lookFrom(event.first, event, report),
+      appended: (event, report) => checkEntriesFrom(event.first, event, report),
       started: (event, report) =>
-        lookFrom(firstChangedAtStart(seen.before, event.saved.log), event, report),
+        checkEntriesFrom(firstChangedAtStart(seen.before, event.saved.log), event, report),
     };
   },
 };

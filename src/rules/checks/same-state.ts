@@ -33,7 +33,11 @@ export const sameState: Check = {
       ({ data }) => 1 + Math.floor(data.length / charactersPerSlot),
     );
 
-    function look({ index, data }: Written, event: NodeEvent, report: ReportCheckFinding): void {
+    function checkSnapshot(
+      { index, data }: Written,
+      event: NodeEvent,
+      report: ReportCheckFinding,
+    ): void {
       const known = states.get(index);
       if (known === undefined) {
         states.set(index, { data, event });
@@ -47,15 +51,15 @@ export const sameState: Check = {
     }
 
     return {
-      snapshotTaken: (event, report) => look(event, event, report),
+      snapshotTaken: (event, report) => checkSnapshot(event, event, report),
       saving(event, report) {
         for (const { snapshot: change } of event.changes) {
-          if (change !== undefined) look(change.snapshot, event, report);
+          if (change !== undefined) checkSnapshot(change.snapshot, event, report);
         }
       },
       started(event, report) {
         const { snapshot } = event.saved;
-        if (snapshot !== undefined) look(snapshot, event, report);
+        if (snapshot !== undefined) checkSnapshot(snapshot, event, report);
       },
     };
   },

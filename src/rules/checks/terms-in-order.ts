@@ -10,7 +10,11 @@ export const termsInOrder: Check = {
   id: "terms-in-order",
   needs: [...logKinds, "termChanged"],
   watch(seen) {
-    function look(first: LogIndex, entries: readonly Entry[], report: ReportCheckFinding): void {
+    function checkTerms(
+      first: LogIndex,
+      entries: readonly Entry[],
+      report: ReportCheckFinding,
+    ): void {
       const { now } = seen;
       if (now === undefined) return;
       const { id, log, currentTerm, termSince } = now;
@@ -33,10 +37,10 @@ export const termsInOrder: Check = {
     }
 
     return {
-      appended: ({ first, entries }, report) => look(first, entries, report),
+      appended: ({ first, entries }, report) => checkTerms(first, entries, report),
       started({ saved: { log } }, report) {
         const first = firstChangedAtStart(seen.before, log);
-        look(first, slice(log, first), report);
+        checkTerms(first, slice(log, first), report);
       },
     };
   },

@@ -46,7 +46,7 @@ export class FileGuard {
     this.#path = path;
   }
 
-  async look(): Promise<Since> {
+  async check(): Promise<Since> {
     const found = await markOf(this.#path);
     const left = this.#expectedStamp;
     if (found === null) return left === null ? "asLeft" : "gone";

@@ -106,7 +106,7 @@ export class OpenFailure extends Error {
 
 /** Looks into a folder without changing it. Rejects only if the disk fails. */
 export async function inspectFolder(folder: string): Promise<FolderContents> {
-  const contents = await look(folder);
+  const contents = await readFolderContents(folder);
   switch (contents.kind) {
     case "cluster":
       return { kind: "cluster", size: contents.file.members.length };
@@ -240,7 +240,7 @@ type Contents =
   | { readonly kind: "raftosFiles"; readonly nodes: readonly RaftosNode[] }
   | { readonly kind: "unusable"; readonly problems: readonly FolderProblem[] };
 
-async function look(folder: string): Promise<Contents> {
+async function readFolderContents(folder: string): Promise<Contents> {
   const found = await readClusterFile(folder);
   if (found.kind === "cluster") return found;
   if (found.kind === "bad") {
@@ -288,7 +288,7 @@ interface Prepared {
 
 /** Makes sure that the folder holds a cluster of the requested size. */
 async function prepare({ folder, size }: OpenOptions): Promise<Prepared> {
-  const contents = await look(folder);
+  const contents = await readFolderContents(folder);
   if (contents.kind === "unusable") throw new OpenFailure(contents.problems);
   const existingSize =
     contents.kind === "cluster"

@@ -55,7 +55,7 @@ export function addressOf(node: string): string {
  * Classifies a file by its first lines, for files whose names tell nothing. More than half of the lines must be
  * of one kind, because other programs log JSON, too. Null if no kind has that many.
  */
-export function looksLike(text: string): "log" | "nodeOutput" | null {
+export function guessFileKindFromText(text: string): "log" | "nodeOutput" | null {
   const counts = { log: 0, nodeOutput: 0, other: 0 };
   let at = 0;
   for (let line = 0; line < linesLookedAt && at < text.length; line++) {
@@ -77,7 +77,7 @@ export function looksLike(text: string): "log" | "nodeOutput" | null {
  */
 export function mayBePrinted(fileName: string, start: string): boolean {
   const kind = kindOf(fileName);
-  if (kind === "nodeOutput") return looksLike(start) === null;
+  if (kind === "nodeOutput") return guessFileKindFromText(start) === null;
   return kind === "log" && !/"command"\s{0,9}:/.test(start.slice(0, charactersLookedAt * 10));
 }
 

@@ -2,10 +2,10 @@ export type { Fold, Hover, HoverPart, OutlineItem, Token, TokenKind } from "./ed
 export {
   addressOf,
   exampleNames,
+  guessFileKindFromText,
   hasOnlyNodeName,
   isLabTerminalText,
   kindOf,
-  looksLike,
   mayBePrinted,
   nodeOf,
   taskOfNote,

@@ -9,4 +9,4 @@ export type {
   ProjectKind,
   WindowSituation,
 } from "./progress.ts";
-export { needsSecondLook } from "./progress.ts";
+export { needsRecheck } from "./progress.ts";

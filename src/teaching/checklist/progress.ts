@@ -41,7 +41,7 @@ export interface FileError {
  * Files that were read while the nodes wrote them may seem to disagree, so a later look decides. A finding about a
  * student's own nodes is part of their run, and no later look takes it back.
  */
-export function needsSecondLook(
+export function needsRecheck(
   { requirements, fileError }: Pick<LabProgress, "requirements" | "fileError">,
   isOwnProgram: boolean,
 ): boolean {

@@ -21,19 +21,19 @@ const inherited = new Set([
 const asAttributes = ["fill", "stroke", "stroke-width"];
 
 /** How an element of a picture looks. This depends on the elements around it. */
-export class ElementLook {
+export class ComputedStyle {
   readonly values: Values;
   readonly #variables: Values;
   readonly #name: string;
   readonly #classes: ReadonlySet<string>;
-  readonly #around: ElementLook | null;
+  readonly #around: ComputedStyle | null;
   readonly #position: ChildPosition;
   /** Hundreds of cells look alike, so each look is worked out only once. */
-  readonly #within = new Map<string, ElementLook>();
+  readonly #within = new Map<string, ComputedStyle>();
 
   constructor(
     element: PageElement,
-    around: ElementLook | null = null,
+    around: ComputedStyle | null = null,
     position: ChildPosition = "middle",
   ) {
     this.#name = element.name;
@@ -67,7 +67,7 @@ export class ElementLook {
   }
 
   /** The look of an element inside this one. */
-  within(element: PageElement, position: ChildPosition): ElementLook {
+  within(element: PageElement, position: ChildPosition): ComputedStyle {
     let key = `${position} ${element.name} ${element.className}`;
     for (const name of asAttributes) key += ` ${element.getAttribute(name)}`;
     for (const [name, value] of element.style.set) {
@@ -75,7 +75,7 @@ export class ElementLook {
     }
     const known = this.#within.get(key);
     if (known !== undefined) return known;
-    const look = new ElementLook(element, this, position);
+    const look = new ComputedStyle(element, this, position);
     this.#within.set(key, look);
     return look;
   }

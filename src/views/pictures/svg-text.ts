@@ -1,7 +1,7 @@
 import { clipped, type Clip } from "./clip.ts";
 import { hatchIn, type Hatch } from "./hatch.ts";
 import type { PageElement } from "./page.ts";
-import { ElementLook } from "./styles.ts";
+import { ComputedStyle } from "./styles.ts";
 import { sans } from "./text-width.ts";
 
 /** The values that an SVG viewer uses for attributes that are missing. */
@@ -42,7 +42,7 @@ export function svgText(
   root: PageElement,
   { width, height, title, description }: SvgFrame,
 ): string {
-  const look = new ElementLook(root);
+  const look = new ComputedStyle(root);
   const writer = new Writer(root, look);
   const start = `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" font-family="${sans}">`;
   const metadata = `<title>${escaped(title)}</title><desc>${escaped(description)}</desc>`;
@@ -60,12 +60,12 @@ class Writer {
   readonly #hatches: ReadonlyMap<string, Hatch>;
   readonly #clips: ReadonlyMap<string, Clip>;
 
-  constructor(root: PageElement, look: ElementLook) {
+  constructor(root: PageElement, look: ComputedStyle) {
     this.#hatches = hatchesIn(root, look);
     this.#clips = clipsIn(root);
   }
 
-  children(element: PageElement, look: ElementLook, around: Around): string {
+  children(element: PageElement, look: ComputedStyle, around: Around): string {
     const { children } = element;
     return children
       .map((child, at) => {
@@ -75,7 +75,7 @@ class Writer {
       .join("");
   }
 
-  #element(element: PageElement, look: ElementLook, around: Around): string {
+  #element(element: PageElement, look: ComputedStyle, around: Around): string {
     const { name } = element;
     if (look.values["display"] === "none" || element.hidden) return "";
     const opacity = around.opacity * Number(look.values["opacity"] ?? 1);
@@ -104,7 +104,7 @@ function definitionsIn(root: PageElement, kind: string): readonly PageElement[] 
     .flatMap(({ children }) => children.filter(({ name }) => name === kind));
 }
 
-function hatchesIn(root: PageElement, look: ElementLook): ReadonlyMap<string, Hatch> {
+function hatchesIn(root: PageElement, look: ComputedStyle): ReadonlyMap<string, Hatch> {
   const hatches = definitionsIn(root, "pattern").flatMap((pattern) =>
     pattern.children.map((line): [string, Hatch] => {
       const { stroke = "", opacity = "1", ...values } = look.within(line, "first").values;
@@ -132,7 +132,7 @@ function referenceTo(element: PageElement): string {
   return `url(#${element.getAttribute("id")})`;
 }
 
-function shapeOf(name: string, values: ElementLook["values"], shape: string): string {
+function shapeOf(name: string, values: ComputedStyle["values"], shape: string): string {
   const isSeen = [values["fill"] ?? defaults["fill"], values["stroke"] ?? "none"].some(
     (colour) => colour !== "none" && colour !== "transparent",
   );
@@ -143,7 +143,7 @@ function shapeOf(name: string, values: ElementLook["values"], shape: string): st
  * A text with an outline is written twice: first the outline, then the letters. Otherwise some
  * viewers would draw the outline over the letters.
  */
-function textOf(element: PageElement, { values }: ElementLook, shape: string): string {
+function textOf(element: PageElement, { values }: ComputedStyle, shape: string): string {
   const font = looks(values, lettered);
   const text = escaped(element.textContent);
   const plain = `<text${shape}${font}${looks(values, ["fill"])}>${text}</text>`;
@@ -152,7 +152,7 @@ function textOf(element: PageElement, { values }: ElementLook, shape: string): s
   return `<text${shape}${font}${outline}>${text}</text>${plain}`;
 }
 
-function looks(values: ElementLook["values"], names: readonly string[]): string {
+function looks(values: ComputedStyle["values"], names: readonly string[]): string {
   const hasLine = (values["stroke"] ?? "none") !== "none";
   return names
     .map((name) => {

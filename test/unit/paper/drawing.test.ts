@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   backgroundColours,
+  curveStyles,
   draw,
-  looks,
   type Axis,
   type Point,
 } from "../../../tools/paper/drawing.ts";
@@ -36,12 +36,12 @@ test("what the axis does not reach is not drawn", () => {
 
 test("lines stand out from their background, and differ in more than their colour", () => {
   for (const theme of ["light", "dark"] as const) {
-    for (const look of looks) {
+    for (const look of curveStyles) {
       const ratio = contrast(look[theme], backgroundColours[theme]);
       assert(ratio >= 4.5, `${look[theme]} on ${backgroundColours[theme]}: ${ratio.toFixed(1)}`);
     }
   }
-  assert.equal(new Set(looks.map(({ dashes }) => dashes)).size, looks.length);
+  assert.equal(new Set(curveStyles.map(({ dashes }) => dashes)).size, curveStyles.length);
 });
 
 test("a picture has a title and a description, and its texts cannot break it", () => {

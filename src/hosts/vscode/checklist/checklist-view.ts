@@ -13,7 +13,7 @@ import { setupName } from "../../../sources/own-nodes/index.ts";
 import {
   areLogsWorthSeeing,
   checklistOf,
-  needsSecondLook,
+  needsRecheck,
   type LabChecklist,
   type LabProgress,
   type ProjectKind,
@@ -244,7 +244,7 @@ export class ChecklistView implements Disposable {
       if (
         this.#refresher.isAsked &&
         this.#shown !== undefined &&
-        needsSecondLook(progress, paths.isOwnProgram)
+        needsRecheck(progress, paths.isOwnProgram)
       )
         return;
       const answers = [...unsaved, ...progress.answers];

@@ -41,14 +41,14 @@ export class LogDetection implements Disposable {
     this.#extension = extension;
     this.#watching = [
       window.onDidChangeActiveTextEditor((editor) => {
-        if (editor !== undefined) void this.#look(editor.document);
+        if (editor !== undefined) void this.#detect(editor.document);
       }),
       workspace.onDidCloseTextDocument((document) => void this.#seeClosed(document)),
       workspace.onDidOpenTextDocument((document) => this.#release(document)),
     ];
     for (const document of workspace.textDocuments) this.#release(document);
     const { activeTextEditor } = window;
-    if (activeTextEditor !== undefined) void this.#look(activeTextEditor.document);
+    if (activeTextEditor !== undefined) void this.#detect(activeTextEditor.document);
   }
 
   dispose(): void {
@@ -68,12 +68,12 @@ export class LogDetection implements Disposable {
     if (isChosen) return;
     // It may be the output of a Raft program. The change fails if the file was closed meanwhile.
     languages.setTextDocumentLanguage(document, "log").then(
-      () => (document === window.activeTextEditor?.document ? this.#look(document) : undefined),
+      () => (document === window.activeTextEditor?.document ? this.#detect(document) : undefined),
       () => {},
     );
   }
 
-  async #look(document: TextDocument): Promise<void> {
+  async #detect(document: TextDocument): Promise<void> {
     const detection = currentDetection(document);
     if (detection === "never" || !isUnclaimed(document)) return;
     const answer = this.#answers[document.uri.toString()];

@@ -1,5 +1,10 @@
 import type { TextDocument } from "vscode";
-import { isLabTerminalText, kindOf, looksLike, originalName } from "../../../sources/text/index.ts";
+import {
+  guessFileKindFromText,
+  isLabTerminalText,
+  kindOf,
+  originalName,
+} from "../../../sources/text/index.ts";
 import { electionLinesOf, startOfDocument } from "../ui/document-start.ts";
 
 /** The language that a document's text suggests; undefined if it does not seem to be about Raft. */
@@ -8,7 +13,7 @@ export async function detectedLanguage(document: TextDocument): Promise<string |
   if (isNodeOutput(start)) return "raft-account";
   const excerpt = electionLinesOf(document);
   // Most logs have nothing to do with Raft. For them, the bundle that reads logs need not be loaded.
-  if (excerpt === "" && looksLike(start) === null) return undefined;
+  if (excerpt === "" && guessFileKindFromText(start) === null) return undefined;
   const { isLabLog, isReplicatedLog } = await import("./logs-entry.ts");
   if (isReplicatedLog(start)) return "raft-log";
   return (await isLabLog(document.uri, start, excerpt)) ? "raft-output" : undefined;
@@ -32,9 +37,9 @@ export function isLanguageCertain(document: TextDocument): boolean {
   const { path } = document.uri;
   const name = path.slice(path.lastIndexOf("/") + 1);
   const kind = kindOf(name);
-  return kind !== null && kind === looksLike(start) && originalName(name) === name;
+  return kind !== null && kind === guessFileKindFromText(start) && originalName(name) === name;
 }
 
 function isNodeOutput(start: string): boolean {
-  return isLabTerminalText(start) || looksLike(start) === "nodeOutput";
+  return isLabTerminalText(start) || guessFileKindFromText(start) === "nodeOutput";
 }

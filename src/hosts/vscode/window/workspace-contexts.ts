@@ -47,10 +47,10 @@ export class WorkspaceContexts implements Disposable {
   }
 
   #refresh(): void {
-    this.#looking = this.#looking.then(() => this.#look());
+    this.#looking = this.#looking.then(() => this.#scanWorkspace());
   }
 
-  async #look(): Promise<void> {
+  async #scanWorkspace(): Promise<void> {
     const settings = readSettings(this.#extension);
     const clusters =
       settings.kind === "bad"
@@ -76,6 +76,6 @@ export function workspaceHasOneOf(paths: readonly string[]): Promise<boolean> {
 }
 
 async function existsOneOf(files: readonly Uri[]): Promise<boolean> {
-  const looks = await Promise.allSettled(files.map((file) => workspace.fs.stat(file)));
-  return looks.some(({ status }) => status === "fulfilled");
+  const stats = await Promise.allSettled(files.map((file) => workspace.fs.stat(file)));
+  return stats.some(({ status }) => status === "fulfilled");
 }

@@ -51,12 +51,12 @@ export function* compareLogs(documents: readonly LogDocument[]): Generator<void,
       if (!allAgree(logs, index)) {
         const versions = versionsAt(logs, index);
         differences.push({ index, versions });
-        reunions.look(index);
+        reunions.checkIndex(index);
         reunions.differ(versions);
         visits += logs.length * costOfDifference;
       } else if (reunions.mayCome) {
-        reunions.look(index);
-        visits += logs.length * costOfLook;
+        reunions.checkIndex(index);
+        visits += logs.length * costOfCheck;
       }
       if (visits > visitsInStep) {
         visits = 0;
@@ -69,7 +69,7 @@ export function* compareLogs(documents: readonly LogDocument[]): Generator<void,
 
 const visitsInStep = 100_000;
 const costOfDifference = 100;
-const costOfLook = 10;
+const costOfCheck = 10;
 
 interface Stretch {
   readonly from: number;
@@ -171,7 +171,7 @@ class Reunions {
   }
 
   /** Finds logs that differed before, but hold an entry of the same term at this index. */
-  look(index: number): void {
+  checkIndex(index: number): void {
     const firsts: { readonly number: number; readonly term: number }[] = [];
     for (const [number, { shape }] of this.#logs.entries()) {
       const term = entryOf(shape, index)?.term;

@@ -13,7 +13,7 @@ import { fatalCallIn, lastLoggedIn } from "./fatal-calls.ts";
 import { GoReports, type GoAccess, type GoReport } from "../output/go-reports.ts";
 import type { StackFrame } from "../output/goroutines.ts";
 import { HangWatch, type Sight } from "./hang-watch.ts";
-import { LastLook, type Look } from "./last-look.ts";
+import { FinalStackDump, type StackDump } from "./final-stack-dump.ts";
 import { LastSteps } from "./last-steps.ts";
 import type { SeenFact } from "./seen-fact.ts";
 import { StackSource, type Loop } from "./stack-source.ts";
@@ -32,8 +32,8 @@ export class FaultFinder {
   #watch: HangWatch | undefined;
   #beginnings = new LogBeginnings();
   #steps = new LastSteps();
-  /** The stacks at the first call of `Fatal` in this test, or else those of the watchdog's last look. */
-  #look: Look | undefined;
+  /** The stacks at the first call of `Fatal` in this test, or else those of the watchdog's last dump. */
+  #dump: StackDump | undefined;
   /** What the stacks have shown at the end of this test. */
   #seen: readonly SeenFact[] = [];
   readonly #evidence = new Map<string, readonly SeenFact[]>();
@@ -73,7 +73,7 @@ export class FaultFinder {
     if (this.#watch === undefined) return;
     if (sight.kind === "made" || sight.isFatal !== true) this.#watch.see(sight);
     if (sight.kind === "made" || this.#hasFailed) return;
-    this.#look = { record: sight, lives: this.#watch.livesIn(sight.process) };
+    this.#dump = { record: sight, lives: this.#watch.livesIn(sight.process) };
   }
 
   /** The node has sent an `ApplyMsg` that is neither a command nor a snapshot. */
@@ -83,7 +83,7 @@ export class FaultFinder {
 
   /** Whether `Fatal` was called. What happens after that is only the shutdown. */
   get #hasFailed(): boolean {
-    return this.#look?.record.isFatal === true;
+    return this.#dump?.record.isFatal === true;
   }
 
   take(fact: ObservedFact): void {
@@ -91,7 +91,7 @@ export class FaultFinder {
       this.#watch = new HangWatch(this.#code);
       this.#beginnings = new LogBeginnings();
       this.#races.clear();
-      [this.#steps, this.#look] = [new LastSteps(), undefined];
+      [this.#steps, this.#dump] = [new LastSteps(), undefined];
     }
     if (fact.kind === "testEnded" && fact.hasFailed) {
       this.#evidence.set(fact.name, [...this.#seen, ...this.#steps.factsFor(fact.text)]);
@@ -109,15 +109,15 @@ export class FaultFinder {
     const loop = standstill?.kind === "endless loop" ? this.#loopIn(standstill.frames) : undefined;
     const wasEnded = this.isHopeless || standstill !== undefined;
     const hasExited = wasCutShort && !wasEnded && !reports.some(({ kind }) => kind === "panic");
-    // The watchdog's last look shows the end only if the test has stood still since.
-    const isLastLook = this.#hasFailed || this.isHopeless || standstill?.kind === "deadlock";
-    const look = isLastLook && this.#look ? new LastLook(this.#look, this.#code) : undefined;
-    const hang = clearerOf(this.#watch?.hang, look?.leftLock ?? look?.doubleLock);
-    const exit = hasExited ? this.#exitOf(look?.fatal ?? []) : undefined;
+    // The watchdog's last stack dump shows the end only if the test has stood still since.
+    const isLastDump = this.#hasFailed || this.isHopeless || standstill?.kind === "deadlock";
+    const dump = isLastDump && this.#dump ? new FinalStackDump(this.#dump, this.#code) : undefined;
+    const hang = clearerOf(this.#watch?.hang, dump?.leftLock ?? dump?.doubleLock);
+    const exit = hasExited ? this.#exitOf(dump?.fatal ?? []) : undefined;
     const requests = reports.flatMap((report) => {
       return (report.kind === "panic" && this.#requestIn(report.frames)) || [];
     });
-    this.#seen = [...requests.map(({ text }) => ({ text })), ...(look?.facts ?? [])];
+    this.#seen = [...requests.map(({ text }) => ({ text })), ...(dump?.facts ?? [])];
     const mismatch = hasExited ? replyByValueIn(this.#reports.lastLines) : undefined;
     const hidden = [...this.#reports.lowerCaseTypes].flatMap((type) => {
       return hiddenFieldsOf(type, this.#code.files) ?? [];
@@ -130,7 +130,7 @@ export class FaultFinder {
       ...(exit === undefined ? [] : [exit]),
       ...(mismatch === undefined ? [] : [mismatch]),
       ...hidden,
-      ...(look?.callWaits ?? []),
+      ...(dump?.callWaits ?? []),
     ];
   }
 

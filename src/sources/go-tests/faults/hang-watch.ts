@@ -20,29 +20,29 @@ interface PlacedLife extends RecordedLife {
 }
 
 /** A life of a node, as it was when the stacks were taken. */
-export interface LifeAtLook extends RecordedLife {
+export interface LifeAtStackDump extends RecordedLife {
   /** False, too, for a node of another group. */
   readonly isRunning: boolean;
   /** How long it had neither sent nor answered a call. */
   readonly silentFor: Millis;
 }
 
-/** A stall that several looks in a row have shown. */
+/** A stall that several stack dumps in a row have shown. */
 interface Lasting {
   readonly process: number;
   readonly stall: Stall<PlacedLife>;
-  /** The goroutines that waited at the first look. If one of them has gone on, the node does not hang. */
+  /** The goroutines that waited at the first stack dump. If one of them has gone on, the node does not hang. */
   readonly first: readonly string[];
-  readonly looks: number;
-  /** The time of the first look. */
+  readonly dumps: number;
+  /** The time of the first stack dump. */
   readonly since: Millis;
 }
 
 /**
- * How many looks in a row must show a stall; they are at least half a second apart. We count looks and not
- * seconds, because a program that gets no processor does not look either.
+ * How many stack dumps in a row must show a stall; they are at least half a second apart. We count stack dumps and not
+ * seconds, because a program that gets no CPU time dumps no stacks either.
  */
-const looksFor = {
+const dumpsFor = {
   /** To mention it, if the test fails anyway. */
   suspicion: 3,
   circle: 5,
@@ -92,7 +92,7 @@ export class HangWatch {
   get isHopeless(): boolean {
     return this.#lasting.some((each) => {
       return (
-        isCertain(each) && (each.stall.testerWaitsIn !== undefined || each.looks >= looksFor.wait)
+        isCertain(each) && (each.stall.testerWaitsIn !== undefined || each.dumps >= dumpsFor.wait)
       );
     });
   }
@@ -108,7 +108,7 @@ export class HangWatch {
   }
 
   /** The lives in a process as they are now. Later facts do not change the result. */
-  livesIn(process: number): RecordedLives<LifeAtLook> {
+  livesIn(process: number): RecordedLives<LifeAtStackDump> {
     const lives = this.#lives
       .filter((life) => life.process === process)
       .map((life) => {
@@ -150,7 +150,7 @@ export class HangWatch {
       ...this.#lasting.filter((each) => each.process !== process),
       ...stalls.map((stall) => this.#continued(process, stall)),
     ];
-    const long = worstOf(this.#lasting.filter(({ looks }) => looks >= looksFor.circle));
+    const long = worstOf(this.#lasting.filter(({ dumps }) => dumps >= dumpsFor.circle));
     if (long !== undefined) this.#latest = { stall: long.stall, time: this.#now };
   }
 
@@ -165,7 +165,7 @@ export class HangWatch {
       process,
       stall,
       first: before?.first ?? stall.waiters,
-      looks: (before?.looks ?? 0) + 1,
+      dumps: (before?.dumps ?? 0) + 1,
       since: before?.since ?? this.#now,
     };
   }
@@ -245,16 +245,16 @@ function mayBeGate({ stall, since }: Lasting): boolean {
 }
 
 function isCertain(lasting: Lasting): boolean {
-  const { stall, looks } = lasting;
+  const { stall, dumps } = lasting;
   if (stall.service !== undefined) {
     // Raft's signs of life say nothing about the service, so only time shows that its lock is no gate.
-    if (stall.isCircle && stall.blockage.kind !== "abandoned") return looks >= looksFor.circle;
-    return (stall.isCircle || stall.service === "stuck") && looks >= looksFor.wait;
+    if (stall.isCircle && stall.blockage.kind !== "abandoned") return dumps >= dumpsFor.circle;
+    return (stall.isCircle || stall.service === "stuck") && dumps >= dumpsFor.wait;
   }
   if (mayBeGate(lasting)) return false;
-  if (stall.isCircle) return looks >= looksFor.circle;
+  if (stall.isCircle) return dumps >= dumpsFor.circle;
   const isAsleep = stall.blockage.kind === "held" && stall.blockage.wait.kind === "sleep";
-  return looks >= (isAsleep || mayBeStarved(stall) ? looksFor.work : looksFor.wait);
+  return dumps >= (isAsleep || mayBeStarved(stall) ? dumpsFor.work : dumpsFor.wait);
 }
 
 /**
@@ -274,7 +274,7 @@ function worstOf(all: readonly Lasting[]): Lasting | undefined {
   };
   return all
     .filter(
-      ({ stall, looks }) => looks >= (mayBeStarved(stall) ? looksFor.wait : looksFor.suspicion),
+      ({ stall, dumps }) => dumps >= (mayBeStarved(stall) ? dumpsFor.wait : dumpsFor.suspicion),
     )
-    .toSorted((one, other) => rank(other) - rank(one) || other.looks - one.looks)[0];
+    .toSorted((one, other) => rank(other) - rank(one) || other.dumps - one.dumps)[0];
 }

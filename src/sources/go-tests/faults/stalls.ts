@@ -20,7 +20,7 @@ export interface RecordedLives<Owner> {
   readonly newest: Owner | undefined;
 }
 
-/** Goroutines of one node that wait at this moment. Only later looks show whether they hang. */
+/** Goroutines of one node that wait at this moment. Only later stack dumps show whether they hang. */
 export interface Stall<Owner extends RecordedLife> {
   /** Undefined if the stacks do not show the node. */
   readonly life: Owner | undefined;
@@ -392,7 +392,7 @@ function channelStall<Owner extends RecordedLife>(
   const tester = isTest(caller) ? caller : workers.find((each) => isOfNode(each) && isTest(each));
   const stall = {
     life,
-    // A goroutine that loops is at another line in each look.
+    // A goroutine that loops is at another line in each stack dump.
     waiters: [`${id}:${isLooping ? own.at(-1)?.name : waiter.line}`],
     testerWaitsIn: tester && testersCall(tester, code),
   };

@@ -223,7 +223,7 @@ export class RecordDecoder {
     }
   }
 
-  /** Puts back each stack that the watchdog has replaced by its position in the look before. */
+  /** Puts back each stack that the watchdog has replaced by its position in the previous dump. */
   #stacksIn(fields: Fields): string {
     const before = this.#stacks.get(fields.process) ?? [];
     const stacks = fields

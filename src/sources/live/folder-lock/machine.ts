@@ -35,11 +35,11 @@ export type FoundProcess =
 let known: Promise<Machine> | undefined;
 
 export function thisMachine(): Promise<Machine> {
-  known ??= look();
+  known ??= detectMachine();
   return known;
 }
 
-async function look(): Promise<Machine> {
+async function detectMachine(): Promise<Machine> {
   return {
     host: hostname(),
     boot: await bootOf(),

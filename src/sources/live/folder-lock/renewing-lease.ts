@@ -39,13 +39,13 @@ export interface RenewingLeaseOptions {
 }
 
 /** How often we look at our mark, and so how soon we answer another process that asks about it. */
-const lookMillis = responseTimeoutMillis / 3;
+const checkIntervalMillis = responseTimeoutMillis / 3;
 
 /**
  * After we have seen our mark, we do not look again for this time. Other processes wait longer for our response
  * before they take the folder.
  */
-const sureMillis = 2 * lookMillis;
+const sureMillis = 2 * checkIntervalMillis;
 
 /**
  * While the cluster writes, we renew our mark this often. If a sync client carries the folder to another
@@ -74,7 +74,10 @@ export class RenewingLease implements FolderLease {
     this.#sureAt = options.machine.now();
     this.#renewedAt = this.#sureAt;
     // If this look fails, that is no problem: code that writes in the folder looks again before it writes.
-    this.#timer = setInterval(() => void this.#watch().catch(() => {}), lookMillis).unref();
+    this.#timer = setInterval(
+      () => void this.#watch().catch(() => {}),
+      checkIntervalMillis,
+    ).unref();
   }
 
   confirm(): Promise<void> | undefined {
@@ -83,7 +86,7 @@ export class RenewingLease implements FolderLease {
     const age = this.#options.machine.now() - this.#sureAt;
     // After a sleep of the computer, the last look is old. A user may also have set the clock back, so
     // `age` may be negative.
-    return age >= 0 && age < sureMillis ? undefined : this.#look();
+    return age >= 0 && age < sureMillis ? undefined : this.#check();
   }
 
   /** Releases the folder, unless another process has taken it. */
@@ -102,29 +105,29 @@ export class RenewingLease implements FolderLease {
   async look(): Promise<void> {
     // The folder may have been renamed since the look that is under way began. So that one is not enough.
     await this.#looking?.catch(() => {});
-    await this.#look();
+    await this.#check();
   }
 
   async #watch(): Promise<void> {
     const { paths, mark, asked } = this.#options;
-    await this.#look();
+    await this.#check();
     if (!mark.stopsIfAsked) return;
     if ((await takeStopRequest(paths.mark, mark.id)) && !this.#isOver) await asked();
   }
 
-  #look(): Promise<void> {
-    this.#looking ??= this.#lookNow().finally(() => {
+  #check(): Promise<void> {
+    this.#looking ??= this.#checkNow().finally(() => {
       this.#looking = undefined;
     });
     return this.#looking;
   }
 
-  async #lookNow(): Promise<void> {
+  async #checkNow(): Promise<void> {
     const { machine, lost } = this.#options;
     if (this.#lost !== undefined) throw this.#lost;
     if (this.#isOver) return;
     const now = machine.now();
-    const loss = (await this.#lookAtMark(now)) ?? (await this.#otherProcess());
+    const loss = (await this.#checkMark(now)) ?? (await this.#otherProcess());
     if (loss === undefined) {
       this.#sureAt = now;
       return;
@@ -136,7 +139,7 @@ export class RenewingLease implements FolderLease {
   }
 
   /** Checks that the mark in the folder is ours, and renews it if that is needed. */
-  async #lookAtMark(now: number): Promise<Loss | undefined> {
+  async #checkMark(now: number): Promise<Loss | undefined> {
     const { folder, identity, paths, mark } = this.#options;
     const isDue = this.#isUsed && Math.abs(now - this.#renewedAt) >= renewMillis;
     const next = encodeMark({ ...mark, beats: this.#beats + 1 });

@@ -169,7 +169,7 @@ export class RaftosLogFile {
     // Open our file first. On Windows, nobody can replace it from then on.
     const ours = await find(this.#opened());
     if (ours.kind !== "found") return false;
-    const since = await this.#guard.look();
+    const since = await this.#guard.check();
     if (since !== "touched") return since === "asLeft";
     const found = await find(openRegular(this.#path, "read"));
     if (found.kind !== "found") return false;

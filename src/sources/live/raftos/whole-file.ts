@@ -39,7 +39,7 @@ export class WholeFile {
   }
 
   async write(text: string): Promise<void> {
-    const since = await this.#guard.look();
+    const since = await this.#guard.check();
     if (since === "gone") this.#onNotice(completed(this.#path));
     if (since === "touched" && !(await this.#isSame())) {
       const kept = await moveAsideIfExists(this.#path);

@@ -30,7 +30,7 @@ import { markOf } from "../file-guard.ts";
 import { extendLogFileBeginning, nothingBefore } from "../raftos/log-file-beginning.ts";
 import { snapshotBeside } from "../node-paths.ts";
 import { SerialQueue } from "./serial-queue.ts";
-import { Looks } from "./looks.ts";
+import { FileCheckTimer } from "./file-check-timer.ts";
 import { paced } from "../../../platform/index.ts";
 import { readOpen } from "./read-wal.ts";
 import { readSnapshot, writeSnapshot, type ReadSnapshot } from "./snapshot-file.ts";
@@ -103,7 +103,7 @@ export class WalFile implements FollowedWal {
   readonly #writes = new SerialQueue();
   #closed = false;
   #isToTear = false;
-  readonly #looks = new Looks(() => this.#look());
+  readonly #checkTimer = new FileCheckTimer(() => this.#enqueueFileCheck());
 
   private constructor(
     about: { readonly path: string; readonly owner: WalOwner; readonly file: FileHandle },
@@ -239,7 +239,7 @@ export class WalFile implements FollowedWal {
 
   /** Resolves when the file with this name holds all that we have appended, or when a write has failed. */
   async settled(): Promise<void> {
-    if (this.#looks.isOwed) this.#look();
+    if (this.#checkTimer.isOwed) this.#enqueueFileCheck();
     await this.#writes.ended();
   }
 
@@ -269,8 +269,8 @@ export class WalFile implements FollowedWal {
   }
 
   /** Looks at the file after the writes that are under way. */
-  #look(): void {
-    this.#looks.done();
+  #enqueueFileCheck(): void {
+    this.#checkTimer.done();
     // If this fails, the next append fails for the same reason, and its caller stops the node.
     void this.#writes.do(async () => {
       await findFolderLease(this.#path)?.confirm();
@@ -285,7 +285,7 @@ export class WalFile implements FollowedWal {
     // still have work to do.
     const confirmed = findFolderLease(this.#path)?.confirm();
     if (confirmed !== undefined) await confirmed;
-    if (this.#looks.isDue()) await this.#mend();
+    if (this.#checkTimer.isDue()) await this.#mend();
     const steps = encodingChanges(changes, this.#nextNumber);
     const first = steps.next();
     const { text, nextNumber } = first.done === true ? first.value : await this.#encodeRest(steps);

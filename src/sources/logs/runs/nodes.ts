@@ -22,20 +22,20 @@ interface Lines {
   readonly statements: readonly NodeStatement[];
 }
 
-/** Calls `look` for each line of a cluster, in order. */
-export function visitLines(cluster: Lines, look: LineVisitor): void {
-  resultOf(visitLinesInSteps(cluster, look));
+/** Calls `visit` for each line of a cluster, in order. */
+export function visitLines(cluster: Lines, visit: LineVisitor): void {
+  resultOf(visitLinesInSteps(cluster, visit));
 }
 
 /** Does the same as `visitLines`, in steps of a few milliseconds. */
 export function* visitLinesInSteps(
   { statements }: Lines,
-  look: LineVisitor,
+  visit: LineVisitor,
 ): Generator<void, void> {
   const nodes = new KnownNodes();
   for (const [at, each] of statements.entries()) {
     const { term, before } = nodes.take(each);
-    look(each, term, before);
+    visit(each, term, before);
     if (at % statementsInStep === statementsInStep - 1) yield;
   }
 }

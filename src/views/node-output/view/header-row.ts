@@ -4,7 +4,7 @@ import { termClass } from "../../frame/view/index.ts";
 import type { Arrangement } from "../model.ts";
 import type { ShownNode, NodeOutputHeading } from "../protocol.ts";
 import { roleText, type Translate } from "../../wording/index.ts";
-import { iconOfNode } from "./line-look.ts";
+import { iconOfNode } from "./icons.ts";
 
 export interface HeaderActions {
   readonly arrange: (arrangement: Arrangement) => void;

@@ -15,7 +15,7 @@ import {
 } from "../rows.ts";
 import { bareTimeText, createTranslator, timeText, type Translate } from "../../wording/index.ts";
 import { roleOf } from "./header-row.ts";
-import { iconOfLine } from "./line-look.ts";
+import { iconOfLine } from "./icons.ts";
 
 interface RowContext {
   readonly t: Translate;

@@ -1,6 +1,6 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { Translate } from "../../wording/index.ts";
-import { ballotTallies, nameIn } from "../cluster/node-look.ts";
+import { ballotTallies, nameIn } from "../cluster/node-status.ts";
 import { sidesOf } from "../cluster/partition.ts";
 import type { NodePicture, Picture, SceneClient, ScenePicture } from "../protocol/protocol.ts";
 

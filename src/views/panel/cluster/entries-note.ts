@@ -1,6 +1,6 @@
 import { namesOrCount, type Translate } from "../../wording/index.ts";
 import type { EntryTally, NodePicture, Picture } from "../protocol/protocol.ts";
-import { nameIn } from "./node-look.ts";
+import { nameIn } from "./node-status.ts";
 
 /** Says what has become of the submitted entries: `4 entries committed, 1 stuck on node1.` Empty if nothing is known. */
 export function entriesNote(

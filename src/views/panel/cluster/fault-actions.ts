@@ -1,5 +1,5 @@
 import type { Translate } from "../../wording/index.ts";
-import { linkState, type Ends } from "./link-look.ts";
+import { linkState, type Ends } from "./link-status.ts";
 import { offeredBy } from "./offered.ts";
 import type { PanelAction } from "./panel-action.ts";
 import { isLive, type FlightPicture, type Picture } from "../protocol/protocol.ts";

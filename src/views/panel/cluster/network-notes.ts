@@ -1,7 +1,7 @@
 import { isQuorum, isVoter, type NodeId } from "../../../raft/index.ts";
 import { namesOrCount, type Translate } from "../../wording/index.ts";
-import { formatLinkConditions, linkConditionsOf, linkCssClasses } from "./link-look.ts";
-import { isLagging, nameIn } from "./node-look.ts";
+import { formatLinkConditions, linkConditionsOf, linkCssClasses } from "./link-status.ts";
+import { isLagging, nameIn } from "./node-status.ts";
 import { sidesOf, spareNodes } from "./partition.ts";
 import type { NodePicture, Picture } from "../protocol/protocol.ts";
 import { configurationOf, talliesOf } from "./voting.ts";

@@ -1,7 +1,7 @@
 import { isJoint, type Term } from "../../../raft/index.ts";
 import { entriesNote } from "./entries-note.ts";
 import { momentTime } from "./moment-time.ts";
-import { ballotTallies, isLagging, isStaleLeader, isTermKnown, nameIn } from "./node-look.ts";
+import { ballotTallies, isLagging, isStaleLeader, isTermKnown, nameIn } from "./node-status.ts";
 import { sidesOf, spareNodes } from "./partition.ts";
 import {
   isPlayedLog,

@@ -1,5 +1,5 @@
 import { unreachable } from "../../../raft/index.ts";
-import { downNodeText } from "../cluster/node-look.ts";
+import { downNodeText } from "../cluster/node-status.ts";
 import { isEmpty, type CellKind, type LogTableModel, type LogTableRow } from "./model.ts";
 import { loggedIndexes, missingLogText } from "../cluster/logged-node.ts";
 import type { RecentValues } from "../protocol/protocol.ts";

@@ -7,7 +7,7 @@ import {
   type Term,
 } from "../../../raft/index.ts";
 import type { LogTablePicture, NodePicture, Picture, RecentValues } from "../protocol/protocol.ts";
-import { isSavingKnown } from "../cluster/node-look.ts";
+import { isSavingKnown } from "../cluster/node-status.ts";
 import {
   configurationOf,
   hasNewerLog,

@@ -1,6 +1,6 @@
 import type { NodeId } from "../../../raft/index.ts";
 import { linkCutFraction } from "./message-position.ts";
-import type { Ends } from "../cluster/link-look.ts";
+import type { Ends } from "../cluster/link-status.ts";
 import {
   maxNodesInRing,
   minDistance,

@@ -5,7 +5,7 @@ export { createTranslator, timeText, type Translate } from "../../wording/index.
 export { characterWidth, commandSize } from "../log-table/columns.ts";
 export { applyPanelUpdate, loading, type PanelModel } from "../model.ts";
 export { isPlayedLog, messagesAround } from "../protocol/protocol.ts";
-export { downSignText, nodeLabel } from "../cluster/node-look.ts";
+export { downSignText, nodeLabel } from "../cluster/node-status.ts";
 export { maxNodesInRing } from "../ring/ring-layout.ts";
 export type { TimelineMessage } from "../timeline/message-paths.ts";
 export {

@@ -64,8 +64,8 @@ export class NodeOutputSession {
   /** Handles the requests that concern only this page. */
   onRequest(request: NodeOutputRequest): void {
     if (request.kind === "ready") this.reset();
-    if (request.kind === "look") this.#lookAround(request.at);
-    if (request.kind === "newest") this.#lookAround(null);
+    if (request.kind === "look") this.#centreOn(request.at);
+    if (request.kind === "newest") this.#centreOn(null);
   }
 
   /** The page has lost everything, so the next update holds everything. */
@@ -95,15 +95,15 @@ export class NodeOutputSession {
   #travelled(moment: number | null): void {
     this.#moment = moment;
     if (moment === null) {
-      if (this.#around !== null) this.#lookAround(null);
+      if (this.#around !== null) this.#centreOn(null);
       return;
     }
     const now = this.#lines.after(moment) - 1;
     const isThere = this.#told !== null && now >= this.#told.from && now < this.#told.to;
-    if (!isThere && now >= this.#lines.start) this.#lookAround(now);
+    if (!isThere && now >= this.#lines.start) this.#centreOn(now);
   }
 
-  #lookAround(at: number | null): void {
+  #centreOn(at: number | null): void {
     const isNewest = at === null || at + shown.usually / 2 >= this.#lines.end;
     this.#around = isNewest ? null : at;
     this.#told = null;

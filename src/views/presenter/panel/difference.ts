@@ -28,7 +28,7 @@ export class DifferenceSearch {
   }
 
   /** Compares some more events. Undefined while no difference is found. */
-  look(): RunDifference | undefined {
+  compareNextBatch(): RunDifference | undefined {
     for (let i = 0; i < atOnce && this.#found === undefined; i++) {
       const [here, there] = [this.#here.next(), this.#there.next()];
       if (here === undefined || there === undefined) return undefined;

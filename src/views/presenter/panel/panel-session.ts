@@ -286,7 +286,7 @@ export class PanelSession {
         this.#prints.choose(request.choice);
         return undefined;
       case "lookAtLanes":
-        this.#prints.lookAt(request.from, request.to);
+        this.#prints.setLaneRange(request.from, request.to);
         return undefined;
       case "chooseVariable":
         this.#variable = request.name;

@@ -53,7 +53,7 @@ export class PrintFeed {
   }
 
   /** Names the part of the run that the lanes of the timeline show. */
-  lookAt(from: Millis, to: Millis): void {
+  setLaneRange(from: Millis, to: Millis): void {
     this.#lanes = { from, to };
   }
 

@@ -53,7 +53,7 @@ export class RunList {
       search = new DifferenceSearch(this.#shown, other.history, common);
       this.#searches.set(other.history, search);
     }
-    const found = search.look();
+    const found = search.compareNextBatch();
     if (found === undefined) return null;
     const { here, there } = found;
     return {

@@ -1,6 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { kindOf, looksLike, nodeOf, type FileKind } from "../../../../src/sources/text/index.ts";
+import {
+  guessFileKindFromText,
+  kindOf,
+  nodeOf,
+  type FileKind,
+} from "../../../../src/sources/text/index.ts";
 import { nodeOutput, lab, log, one, two } from "../files/lab.ts";
 
 for (const [name, kind, node] of [
@@ -56,22 +61,24 @@ for (const [name, kind, node] of [
 }
 
 test("a text looks like what most of its first lines look like", () => {
-  assert.equal(looksLike(log("1:1 1:2")), "log");
-  assert.equal(looksLike('{"term":1,"command":{"x":1}}\r\n{"ter'), "log");
-  assert.equal(looksLike(nodeOutput("1 leader LEADER IS NOW NODE 1")), "nodeOutput");
-  assert.equal(looksLike("LEADER => None\nLEADER => 127.0.0.1:8001\n"), "nodeOutput");
+  assert.equal(guessFileKindFromText(log("1:1 1:2")), "log");
+  assert.equal(guessFileKindFromText('{"term":1,"command":{"x":1}}\r\n{"ter'), "log");
+  assert.equal(guessFileKindFromText(nodeOutput("1 leader LEADER IS NOW NODE 1")), "nodeOutput");
+  assert.equal(guessFileKindFromText("LEADER => None\nLEADER => 127.0.0.1:8001\n"), "nodeOutput");
   assert.equal(
-    looksLike("Leader is now: None\nDone writing x\n Check the .log and .state_machine files!"),
+    guessFileKindFromText(
+      "Leader is now: None\nDone writing x\n Check the .log and .state_machine files!",
+    ),
     "nodeOutput",
   );
 });
 
 test("a text of which only some lines look like ours is of another program", () => {
-  assert.equal(looksLike(""), null);
-  assert.equal(looksLike("\n\n"), null);
-  assert.equal(looksLike('{"level": "info", "term": 1}\n'), null);
-  assert.equal(looksLike(`starting\nlistening\n${log("1:1")}`), null);
-  assert.equal(looksLike("?".repeat(10_000_000)), null);
+  assert.equal(guessFileKindFromText(""), null);
+  assert.equal(guessFileKindFromText("\n\n"), null);
+  assert.equal(guessFileKindFromText('{"level": "info", "term": 1}\n'), null);
+  assert.equal(guessFileKindFromText(`starting\nlistening\n${log("1:1")}`), null);
+  assert.equal(guessFileKindFromText("?".repeat(10_000_000)), null);
 });
 
 test("a copy beside its file counts as another node's, whichever of the two came first", () => {

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { RunStorage } from "../../../../src/sources/saved/index.ts";
-import { needsSecondLook } from "../../../../src/teaching/checklist/index.ts";
+import { needsRecheck } from "../../../../src/teaching/checklist/index.ts";
 import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
 import { elect, memoryNodes } from "../../sources/own-nodes/router/memory-nodes.ts";
 
@@ -40,7 +40,7 @@ test("a finding about own nodes reaches the list while they run, without a secon
   const after = await look();
   await storage.close();
   assert.deepEqual([before.verdict, after.verdict], ["met", "missed"]);
-  assert.equal(needsSecondLook(after.progress, true), false);
-  assert.equal(needsSecondLook(after.progress, false), true);
-  assert.equal(needsSecondLook(before.progress, false), false);
+  assert.equal(needsRecheck(after.progress, true), false);
+  assert.equal(needsRecheck(after.progress, false), true);
+  assert.equal(needsRecheck(before.progress, false), false);
 });

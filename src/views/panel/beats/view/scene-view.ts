@@ -1,6 +1,6 @@
 import { html, nothing, render, svg, type TemplateResult } from "lit";
 import { createTranslator, type Translate } from "../../../wording/index.ts";
-import { timerOf } from "../../cluster/node-look.ts";
+import { timerOf } from "../../cluster/node-status.ts";
 import { sidesOf } from "../../cluster/partition.ts";
 import { html as element } from "../../drawing/view/html.ts";
 import { figureRadius, nodeFigure } from "../../drawing/view/node-figure.ts";

@@ -2,7 +2,7 @@ import { html as template, nothing, render } from "lit";
 import { createTranslator } from "../../../wording/index.ts";
 import type { PanelModel } from "../../model.ts";
 import { hasDiagnosis } from "../../protocol/protocol.ts";
-import { nameIn } from "../../cluster/node-look.ts";
+import { nameIn } from "../../cluster/node-status.ts";
 import { html } from "../../drawing/view/html.ts";
 import { isolateButtonKeys } from "../../drawing/view/rove.ts";
 import type { Send } from "../../drawing/view/view.ts";

@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { LogIndex } from "../../../../raft/index.ts";
-import { isSavingKnown } from "../../cluster/node-look.ts";
+import { isSavingKnown } from "../../cluster/node-status.ts";
 import { isOfOwnNodes, isPlayedLog, type Detail, type EntryCopy } from "../../protocol/protocol.ts";
 import { outlookBox } from "./outlook.ts";
 import { hint, nodeLink, termChip, whyList, type InspectorScene } from "./widgets.ts";

@@ -5,7 +5,7 @@ import { inspectedNode, inspectorTabs, tabAfter, tabOf, type InspectorTab } from
 import { isReplaced } from "../../log-table/model.ts";
 import type { PanelModel } from "../../model.ts";
 import { isDebuggingLayout, type Picture } from "../../protocol/protocol.ts";
-import { nameIn } from "../../cluster/node-look.ts";
+import { nameIn } from "../../cluster/node-status.ts";
 import { createTranslator } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
 import { renderLinkDetails } from "./link.ts";

@@ -1,6 +1,6 @@
 import { html, type TemplateResult } from "lit";
 import { linkFaults } from "../../cluster/fault-actions.ts";
-import { formatLinkConditions, linkConditionsOf, type Ends } from "../../cluster/link-look.ts";
+import { formatLinkConditions, linkConditionsOf, type Ends } from "../../cluster/link-status.ts";
 import { actionButtons, factList, hint, nodeLink, type InspectorScene } from "./widgets.ts";
 
 /** A link between two nodes, and what happens to messages in each direction. */

@@ -7,7 +7,7 @@ import {
   nodeMenuContext,
   shownRoleText,
   roundedMillis,
-} from "../../cluster/node-look.ts";
+} from "../../cluster/node-status.ts";
 import { loggedValues } from "../../cluster/logged-node.ts";
 import type { LoggedNode } from "../../../../trace/index.ts";
 import type { Detail, NodePicture } from "../../protocol/protocol.ts";

@@ -1,5 +1,5 @@
 import { html, nothing, type TemplateResult } from "lit";
-import { roundedMillis } from "../../cluster/node-look.ts";
+import { roundedMillis } from "../../cluster/node-status.ts";
 import { hasDiagnosis, type OutlookPicture } from "../../protocol/protocol.ts";
 import type { Outlook } from "../../../wording/index.ts";
 import { sectionMark } from "../../drawing/view/section-mark.ts";

@@ -4,7 +4,7 @@ import { gridHeight, logTableShape, type LogTableRoom } from "../shape.ts";
 import { cellLabel } from "../labels.ts";
 import type { PanelModel } from "../../model.ts";
 import { blameOf } from "../../cluster/failure.ts";
-import { isHanging, nameIn } from "../../cluster/node-look.ts";
+import { isHanging, nameIn } from "../../cluster/node-status.ts";
 import type { Picture } from "../../protocol/protocol.ts";
 import { createTranslator } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";

@@ -1,6 +1,6 @@
 import { formatCellKind, valuesTexts } from "../labels.ts";
 import { isEmpty, type LogTableCell, type LogTableModel, type LogTableRow } from "../model.ts";
-import { isTermKnown, shownRoleText } from "../../cluster/node-look.ts";
+import { isTermKnown, shownRoleText } from "../../cluster/node-status.ts";
 import { isPlayedLog, type Picture } from "../../protocol/protocol.ts";
 import type { Translate } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";

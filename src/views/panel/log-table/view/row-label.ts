@@ -8,7 +8,7 @@ import {
   nodeLabel,
   shortTermOf,
   shownRoleText,
-} from "../../cluster/node-look.ts";
+} from "../../cluster/node-status.ts";
 import { shortNames } from "../../cluster/short-names.ts";
 import { BlameMark } from "../../drawing/view/blame-mark.ts";
 import { NodeSign } from "../../drawing/view/shapes.ts";

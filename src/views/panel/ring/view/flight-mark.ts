@@ -1,6 +1,6 @@
 import { unreachable, type Millis } from "../../../../raft/index.ts";
 import { isLostFlight, messagePosition, steppedProgress } from "../message-position.ts";
-import { nameIn } from "../../cluster/node-look.ts";
+import { nameIn } from "../../cluster/node-status.ts";
 import type { FlightPicture, Picture } from "../../protocol/protocol.ts";
 import { pointOn, type Box, type LinkLane } from "../ring-layout.ts";
 import type { Translate } from "../../../wording/index.ts";

@@ -1,4 +1,4 @@
-import { downSignText } from "../../cluster/node-look.ts";
+import { downSignText } from "../../cluster/node-status.ts";
 import type { PanelModel } from "../../model.ts";
 import type { FlightPicture, Picture } from "../../protocol/protocol.ts";
 import { isPlayedLog } from "../../protocol/source.ts";

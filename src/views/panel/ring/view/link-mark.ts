@@ -1,7 +1,7 @@
 import type { NodeId } from "../../../../raft/index.ts";
 import type { Translate } from "../../../wording/index.ts";
 import { linkCutFraction } from "../message-position.ts";
-import { linkLabel, linkState, type Ends } from "../../cluster/link-look.ts";
+import { linkLabel, linkState, type Ends } from "../../cluster/link-status.ts";
 import type { Picture } from "../../protocol/protocol.ts";
 import { pointOn, type Box, type LinkLane, type Point } from "../ring-layout.ts";
 import { move, setText, set, svg } from "../../drawing/view/svg.ts";

@@ -12,7 +12,7 @@ import {
   nameIn,
   timerOf,
   timerText,
-} from "../../cluster/node-look.ts";
+} from "../../cluster/node-status.ts";
 import { blameOf, type Blame } from "../../cluster/failure.ts";
 import { BlameMark } from "../../drawing/view/blame-mark.ts";
 import type { NodePicture, Picture } from "../../protocol/protocol.ts";

@@ -1,6 +1,6 @@
 import type { NodeId } from "../../../../raft/index.ts";
 import { canBeParted } from "../group-choice.ts";
-import { linkConditionsOf, type Ends } from "../../cluster/link-look.ts";
+import { linkConditionsOf, type Ends } from "../../cluster/link-status.ts";
 import type { PanelModel } from "../../model.ts";
 import { sidesOf } from "../../cluster/partition.ts";
 import {

@@ -1,5 +1,5 @@
 import type { UnknownSpan } from "../../../../trace/index.ts";
-import { nameIn } from "../../cluster/node-look.ts";
+import { nameIn } from "../../cluster/node-status.ts";
 import { firstThatFits } from "../../drawing/view/text-size.ts";
 import { Pool, set, setText, svg } from "../../drawing/view/svg.ts";
 import type { Scale } from "../model.ts";

@@ -1,4 +1,4 @@
-import { nameIn } from "../../cluster/node-look.ts";
+import { nameIn } from "../../cluster/node-status.ts";
 import { shownLeaderIn } from "../../cluster/voting.ts";
 import { isGoingOn, type MarkPicture, type NodePicture } from "../../protocol/protocol.ts";
 import { shortNames } from "../../cluster/short-names.ts";

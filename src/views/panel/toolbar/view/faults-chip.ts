@@ -1,6 +1,6 @@
 import type { TemplateResult } from "lit";
 import type { Translate } from "../../../wording/index.ts";
-import { faultsText } from "../../cluster/link-look.ts";
+import { faultsText } from "../../cluster/link-status.ts";
 import { isLive, type Picture } from "../../protocol/protocol.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 import { actionChip } from "./status-chip.ts";

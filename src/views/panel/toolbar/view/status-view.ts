@@ -1,7 +1,7 @@
 import { html as template, render, type TemplateResult } from "lit";
 import { seedOf } from "../../../../trace/index.ts";
 import type { PanelModel } from "../../model.ts";
-import { faultsText } from "../../cluster/link-look.ts";
+import { faultsText } from "../../cluster/link-status.ts";
 import {
   isGoingOn,
   isOfOwnNodes,

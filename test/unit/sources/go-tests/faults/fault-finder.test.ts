@@ -167,11 +167,11 @@ const circle = [tester, applying, locking(3, "Snapshot snapshot")];
 
 type Step = ObservedFact | string | readonly string[];
 
-function looks(count: number, stacks: readonly string[]): readonly Step[] {
+function dumps(count: number, stacks: readonly string[]): readonly Step[] {
   return Array.from({ length: count }, () => stacks);
 }
 
-/** A test with three nodes. A step is a fact, a piece of output, or the stacks of one look. */
+/** A test with three nodes. A step is a fact, a piece of output, or the stacks of one dump. */
 function checked(
   steps: readonly Step[],
   { source = raft, hasFailed = true, past = [] as readonly ClusterFact[] } = {},
@@ -213,7 +213,7 @@ function checked(
 const nothing = { isHopeless: false, texts: [], clues: undefined, certainty: undefined };
 
 test("a send on applyCh under the lock is a deadlock if Snapshot waits for the lock", () => {
-  assert.deepEqual(checked(looks(5, circle)), {
+  assert.deepEqual(checked(dumps(5, circle)), {
     isHopeless: true,
     texts: [
       "node 1 hangs: applier (@apply) sends on applyCh with the lock held, while Snapshot (@snapshot) waits for it",
@@ -228,21 +228,21 @@ test("a holder is only probable if not every path to its line takes the lock", (
     "for {\n\t\trf.mu.Lock()",
     "for {\n\t\tif rf.isBusy { rf.mu.Lock() }",
   );
-  assert.deepEqual(checked(looks(5, circle), { source }).texts, [
+  assert.deepEqual(checked(dumps(5, circle), { source }).texts, [
     "node 1 hangs: applier (@apply) sends on applyCh, probably with the lock held, while Snapshot (@snapshot) waits for it",
   ]);
 });
 
 test("a send on a full channel under the lock is a deadlock if its reader waits for the lock", () => {
   const stacks = [tester, stack(2, "chan send", ["ticker.func1 wake"]), locking(3, "ticker woken")];
-  assert.deepEqual(checked(looks(5, stacks)).texts, [
+  assert.deepEqual(checked(dumps(5, stacks)).texts, [
     "node 1 hangs: ticker (@wake) sends on wake with the lock held, while ticker (@woken) waits for it",
   ]);
 });
 
 test("a lock that is taken twice is named with the call that leads there", () => {
   const { texts, clues } = checked(
-    looks(5, [locking(3, "lock wrapped", "GetState state", "Snapshot again")]),
+    dumps(5, [locking(3, "lock wrapped", "GetState state", "Snapshot again")]),
   );
   assert.deepEqual(texts, [
     "node 1 hangs: Snapshot (@again) holds the lock, and its call leads to GetState (@state), which takes the lock again",
@@ -252,7 +252,7 @@ test("a lock that is taken twice is named with the call that leads there", () =>
 
 test("the lock of the service is another lock, although its field has the same name", () => {
   const stacks = [locking(1, "lock wrapped", "GetState state", "Get get"), applying];
-  assert.match(checked(looks(22, stacks)).texts.join(), /applier \(@apply\) sends on applyCh/);
+  assert.match(checked(dumps(22, stacks)).texts.join(), /applier \(@apply\) sends on applyCh/);
 });
 
 test("a lock that nobody holds is traced to the return without Unlock", () => {
@@ -262,7 +262,7 @@ test("a lock that nobody holds is traced to the return without Unlock", () => {
     stack(3, "chan send", ["deliver free", "applier deliver"]),
     stack(4, "chan send", ["applier apply"], 2),
   ];
-  const { texts, clues, isHopeless } = checked(looks(5, [tester, ...others]), { source: leaky });
+  const { texts, clues, isHopeless } = checked(dumps(5, [tester, ...others]), { source: leaky });
   assert.deepEqual(texts, [
     "node 1 hangs: AppendEntries (@append) takes the lock and returns at @leak without Unlock, so GetState (@state) waits for a lock that nobody will release",
   ]);
@@ -273,13 +273,13 @@ test("of several returns without Unlock, the list comes after the wait", () => {
   const other =
     "func (rf *Raft) Vote() {\n\trf.mu.Lock()\n\tif rf.old {\n\t\treturn\n\t}\n\trf.mu.Unlock()\n}\n";
   assert.match(
-    checked(looks(5, [tester]), { source: leaky + other }).texts[0] ?? "",
+    checked(dumps(5, [tester]), { source: leaky + other }).texts[0] ?? "",
     /^node 1 hangs: GetState \(@state\) waits for a lock that nobody will release; AppendEntries .* without Unlock, or Vote .* without Unlock$/,
   );
 });
 
 test("code that releases the lock on every path is not reported as keeping it", () => {
-  const { texts, isHopeless } = checked(looks(30, [tester]));
+  const { texts, isHopeless } = checked(dumps(30, [tester]));
   assert.match(texts.join(), /cannot tell which function has taken it$/);
   assert.equal(isHopeless, false);
 });
@@ -289,8 +289,8 @@ test("a wait under the lock ends the test only when the network can no longer be
     tester,
     stack(2, "chan receive", ["labrpc.(*ClientEnd).Call", "ticker.func1 call"]),
   ];
-  assert.deepEqual(checked(looks(20, stacks), { hasFailed: false }), nothing);
-  const { isHopeless, texts } = checked(looks(22, stacks));
+  assert.deepEqual(checked(dumps(20, stacks), { hasFailed: false }), nothing);
+  const { isHopeless, texts } = checked(dumps(22, stacks));
   assert.match(texts.join(), /ticker \(@call\) waits for the reply to a call with the lock held/);
   assert(isHopeless);
 });
@@ -300,24 +300,24 @@ test("a wait under the lock is the likely cause if the tester fails the test for
     locking(3, "Snapshot snapshot"),
     stack(2, "sleep", ["time.Sleep", "ticker.func1 sleep"]),
   ];
-  const { isHopeless, texts, certainty } = checked(looks(8, stacks));
+  const { isHopeless, texts, certainty } = checked(dumps(8, stacks));
   assert.match(
     texts.join(),
     /^node 1 does not respond for several seconds: ticker \(@sleep\) sleeps with/,
   );
   assert.deepEqual([isHopeless, certainty], [false, "likely"]);
   const endingAt = (time: number) =>
-    checked([...looks(8, stacks), [], { kind: "crashed", node: 0, time }]);
+    checked([...dumps(8, stacks), [], { kind: "crashed", node: 0, time }]);
   assert.deepEqual([endingAt(1000).texts, endingAt(9000).texts], [texts, []]);
 });
 
 test("a node that waits for the processor with the lock held is not accused", () => {
-  assert.deepEqual(checked(looks(20, [tester, stack(2, "runnable", ["applier apply"])])), nothing);
+  assert.deepEqual(checked(dumps(20, [tester, stack(2, "runnable", ["applier apply"])])), nothing);
 });
 
 test("a Make that sends on applyCh before anybody reads it hangs the node that is made", () => {
   const { isHopeless, texts } = checked(
-    looks(5, [stack(1, "chan send", ["Make make", "testing.tRunner"])]),
+    dumps(5, [stack(1, "chan send", ["Make make", "testing.tRunner"])]),
   );
   assert.match(
     texts.join(),
@@ -333,18 +333,18 @@ test("an event loop that sends on applyCh while the service waits for it hangs w
     stack(2, "chan send", ["deliver free"]),
     stack(3, "chan receive", ["CondInstallSnapshot answer"]),
   ];
-  const { isHopeless, clues } = checked(looks(22, stacks));
+  const { isHopeless, clues } = checked(dumps(22, stacks));
   assert.deepEqual([isHopeless, clues], [true, ["free", "answer"]]);
-  assert.equal(checked(looks(5, [starting])).isHopeless, false);
-  assert.deepEqual(checked(looks(22, [starting])).texts, [
+  assert.equal(checked(dumps(5, [starting])).isHopeless, false);
+  assert.deepEqual(checked(dumps(22, [starting])).texts, [
     "node 1 hangs: Start (@command) sends on commands, so the tester's call does not return",
   ]);
 });
 
 test("a call of the tester that loops for half a minute is a hang", () => {
   const looping = stack(1, "runnable", ["Start command", "testing.tRunner"]);
-  assert.equal(checked(looks(59, [looping])).isHopeless, false);
-  assert.deepEqual(checked(looks(60, [looping])).texts, [
+  assert.equal(checked(dumps(59, [looping])).isHopeless, false);
+  assert.deepEqual(checked(dumps(60, [looping])).texts, [
     "node 1 hangs: Start (@command) keeps running, so the tester's call does not return",
   ]);
 });
@@ -359,18 +359,18 @@ test("a loop that keeps the lock is placed at the loop, and not in the helper th
     ]),
     stack(7, "runnable", ["termAt index", "campaign asking"]),
   ];
-  assert.equal(checked(looks(60, stacks)).clues?.[0], "campaigning");
+  assert.equal(checked(dumps(60, stacks)).clues?.[0], "campaigning");
 });
 
-test("a node that goes on between the looks does not hang", () => {
+test("a node that goes on between the stack dumps does not hang", () => {
   const applied = { kind: "applied", node: 1, index: 1, command: "", time: 0 } as const;
-  assert.deepEqual(checked(looks(50, circle).flatMap((look) => [look, applied])), nothing);
+  assert.deepEqual(checked(dumps(50, circle).flatMap((dump) => [dump, applied])), nothing);
   const changing = Array.from({ length: 50 }, (_, id) => [
     ...circle,
     locking(10 + id, "ticker woken"),
   ]);
   assert.deepEqual(checked(changing), nothing);
-  assert.deepEqual(checked([...looks(4, circle), []]), nothing);
+  assert.deepEqual(checked([...dumps(4, circle), []]), nothing);
 });
 
 longTest("a goroutine may wait at a lock for good while its node goes on calling", () => {
@@ -386,25 +386,25 @@ longTest("a goroutine may wait at a lock for good while its node goes on calling
     values: {},
   };
   const waiting = [locking(3, "ticker woken")];
-  const steps = looks(99, waiting).flatMap((look, at) => [
-    look,
+  const steps = dumps(99, waiting).flatMap((dump, at) => [
+    dump,
     { kind: "called", call, time: at + 1 } as const,
   ]);
   assert.deepEqual(checked(steps, { source: leaky, hasFailed: false }), nothing);
   assert.equal(checked(steps, { source: leaky }).certainty, "likely");
-  assert(checked(looks(22, waiting), { source: leaky }).isHopeless);
+  assert(checked(dumps(22, waiting), { source: leaky }).isHopeless);
 });
 
 test("a node that the tester has killed is not accused, unless Kill itself hangs", () => {
   const crashed = { kind: "crashed", node: 1, time: 0 } as const;
-  assert.deepEqual(checked([crashed, ...looks(99, circle.slice(1))]), nothing);
+  assert.deepEqual(checked([crashed, ...dumps(99, circle.slice(1))]), nothing);
   const killing = [locking(1, "Kill kill", "testing.tRunner"), ...circle.slice(1)];
-  assert(checked([crashed, ...looks(5, killing)]).isHopeless);
+  assert(checked([crashed, ...dumps(5, killing)]).isHopeless);
 });
 
 test("a deadlock counts although the tester has killed its node afterwards", () => {
   const { isHopeless, certainty } = checked([
-    ...looks(5, circle.slice(1)),
+    ...dumps(5, circle.slice(1)),
     { kind: "crashed", node: 1, time: 0 },
     [],
   ]);
@@ -537,7 +537,7 @@ test("a data race is reported once for each pair of lines, and the line without 
 
 test("a save does not end a loop in a call of the tester, but a Start that returns does", () => {
   const looping = [stack(1, "runnable", ["Start command", "testing.tRunner"])];
-  const between = (fact: ObservedFact) => looks(60, looping).flatMap((look) => [look, fact]);
+  const between = (fact: ObservedFact) => dumps(60, looping).flatMap((dump) => [dump, fact]);
   const state = {
     numbers: [],
     log: [],

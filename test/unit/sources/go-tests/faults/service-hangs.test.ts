@@ -43,7 +43,7 @@ function stack(id: number, state: string, location: string, inside = "", outside
 const locking = (id: number, location: string) =>
   stack(id, "semacquire", location, "sync.(*Mutex).Lock");
 
-/** What the watch says after half a minute with these stacks. The fact happens between two looks. */
+/** What the watch says after half a minute with these stacks. The fact happens between two stack dumps. */
 function watched(
   stacks: readonly string[],
   { isForeign = false, fact = [] as readonly ObservedFact[] } = {},
@@ -52,7 +52,7 @@ function watched(
   const head = { process: 1, micros: 0 };
   const member = { life: 7, isForeign };
   watch.see({ ...head, kind: "made", node: 1, address: 0x1000, size: 64, member });
-  for (let look = 0; look < 60; look++) {
+  for (let dump = 0; dump < 60; dump++) {
     for (const each of fact) watch.take(each);
     watch.see({ ...head, kind: "stacks", text: stacks.join("\n") });
   }

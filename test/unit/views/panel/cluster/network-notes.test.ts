@@ -4,7 +4,7 @@ import {
   faultsText,
   linkLabel,
   linkState,
-} from "../../../../../src/views/panel/cluster/link-look.ts";
+} from "../../../../../src/views/panel/cluster/link-status.ts";
 import type { NodePicture, Picture } from "../../../../../src/views/panel/protocol/protocol.ts";
 import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
 import { createTranslator } from "../../../../../src/views/wording/index.ts";

@@ -6,7 +6,7 @@ import {
   roundedMillis,
   timerOf,
   timerText,
-} from "../../../../../src/views/panel/cluster/node-look.ts";
+} from "../../../../../src/views/panel/cluster/node-status.ts";
 import type { NodePicture } from "../../../../../src/views/panel/protocol/protocol.ts";
 import {
   happenedNow,

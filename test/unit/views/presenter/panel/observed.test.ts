@@ -5,7 +5,7 @@ import { momentWorthSeeing } from "../../../../../src/run/history/index.ts";
 import type { Picture, VerdictPicture } from "../../../../../src/views/panel/index.ts";
 import { NodeOutputSession } from "../../../../../src/views/presenter/node-output/node-output-session.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
-import { shownRoleText } from "../../../../../src/views/panel/cluster/node-look.ts";
+import { shownRoleText } from "../../../../../src/views/panel/cluster/node-status.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import { observedRun, Observer } from "../../../../support/observed-run.ts";

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { Run } from "../../../../../src/run/index.ts";
 import { logsSource } from "../../../../../src/sources/files/index.ts";
 import { openRun, runMetadataOf, saveRun } from "../../../../../src/sources/saved/index.ts";
-import { nodeLabel } from "../../../../../src/views/panel/cluster/node-look.ts";
+import { nodeLabel } from "../../../../../src/views/panel/cluster/node-status.ts";
 import { momentTime } from "../../../../../src/views/panel/cluster/moment-time.ts";
 import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
 import { isMajorityKnown } from "../../../../../src/views/panel/cluster/voting.ts";

@@ -7,7 +7,7 @@ import {
   simpleConfiguration,
   type Entry,
 } from "../../../../../src/raft/index.ts";
-import { timerText } from "../../../../../src/views/panel/cluster/node-look.ts";
+import { timerText } from "../../../../../src/views/panel/cluster/node-status.ts";
 import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
 import type { Picture } from "../../../../../src/views/panel/index.ts";
 import { inEnglish as t } from "../../../../../src/views/wording/sentences/index.ts";

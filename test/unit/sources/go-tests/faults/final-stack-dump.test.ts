@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { LastLook } from "../../../../../src/sources/go-tests/faults/last-look.ts";
+import { FinalStackDump } from "../../../../../src/sources/go-tests/faults/final-stack-dump.ts";
 import { StackSource } from "../../../../../src/sources/go-tests/faults/stack-source.ts";
 import { parsedFiles } from "../../../../support/parsed-go.ts";
 
@@ -79,7 +79,7 @@ function looked(
   const life = { node: 1, isRunning, silentFor };
   const record = { kind: "stacks", process: 1, micros: 0, text, locks } as const;
   const lives = { at: (address: number) => (address === 0x100 ? life : undefined), newest: life };
-  return new LastLook({ record, lives }, new StackSource(parsedFiles([[file, raft]])));
+  return new FinalStackDump({ record, lives }, new StackSource(parsedFiles([[file, raft]])));
 }
 
 const waiter = stack("semacquire", "sync.(*Mutex).Lock", "GetState state");

@@ -3,19 +3,19 @@ import type { Millis } from "../../../raft/index.ts";
 import type { CallWait, Hang, ProgramLine, Wait } from "../../../rules/observed/index.ts";
 import { goroutinesIn, type StackFrame } from "../output/goroutines.ts";
 import type { RawRecord } from "../records/records.ts";
-import type { LifeAtLook } from "./hang-watch.ts";
+import type { LifeAtStackDump } from "./hang-watch.ts";
 import { numberedNodesText, type SeenFact } from "./seen-fact.ts";
 import type { StackSource } from "./stack-source.ts";
 import { occupationsIn, stallsIn, type Occupation, type RecordedLives } from "./stalls.ts";
 
 /** The stacks of one moment, with the nodes as they were then. */
-export interface Look {
+export interface StackDump {
   readonly record: Extract<RawRecord, { readonly kind: "stacks" }>;
-  readonly lives: RecordedLives<LifeAtLook>;
+  readonly lives: RecordedLives<LifeAtStackDump>;
 }
 
 interface HeldLock {
-  readonly life: LifeAtLook;
+  readonly life: LifeAtStackDump;
   readonly heldFor: Millis;
   /** The line that has taken the lock, and the call that has led there. */
   readonly taker: StackFrame;
@@ -28,15 +28,15 @@ const maxHandOverMillis: Millis = 250;
 const maxLocations = 6;
 
 /** What the locks and the goroutines of the running nodes show at the end of a failed test. */
-export class LastLook {
-  /** The stack of the call of `Fatal` that has caused this look; empty if the watchdog has looked. */
+export class FinalStackDump {
+  /** The stack of the call of `Fatal` that has caused this dump; empty if the watchdog has looked. */
   readonly fatal: readonly StackFrame[];
   readonly #code: StackSource;
   readonly #stalls;
-  readonly #workers: readonly Occupation<LifeAtLook>[];
+  readonly #workers: readonly Occupation<LifeAtStackDump>[];
   readonly #locks: readonly HeldLock[];
 
-  constructor({ record, lives }: Look, code: StackSource) {
+  constructor({ record, lives }: StackDump, code: StackSource) {
     const goroutines = goroutinesIn(record.text);
     const frames = goroutines[0]?.frames ?? [];
     const witness = frames.findIndex(({ name }) => name.endsWith(".RaftLabFatal"));
@@ -121,14 +121,14 @@ export class LastLook {
   }
 
   /** Whether a goroutine that may be the node's is in the frame's function, and does not wait for a lock. */
-  #isBusyIn({ name }: StackFrame, node: LifeAtLook): boolean {
+  #isBusyIn({ name }: StackFrame, node: LifeAtStackDump): boolean {
     return this.#workers.some(({ life = node, own, wait }) => {
       return life === node && wait.kind !== "lock" && own.some((frame) => frame.name === name);
     });
   }
 
   /** `callers` has the code of each function that waits for a reply. */
-  #awaits({ own, wait }: Occupation<LifeAtLook>, callers: readonly string[]): boolean {
+  #awaits({ own, wait }: Occupation<LifeAtStackDump>, callers: readonly string[]): boolean {
     const [inner = 0, ...outer] = own.map((frame) => {
       return this.#code.loopsOf(frame).filter(({ head, lastLine, isCounted }) => {
         return !isCounted && head.line <= frame.line && frame.line <= lastLine;
@@ -158,7 +158,7 @@ export class LastLook {
     return { text, at: this.#code.lineOf(taker) };
   }
 
-  #waitOf(workers: readonly Occupation<LifeAtLook>[]) {
+  #waitOf(workers: readonly Occupation<LifeAtStackDump>[]) {
     const [first] = workers;
     if (first === undefined) return [];
     const { wait, own } = first;

@@ -7,15 +7,15 @@ const apartMillis = 100;
  * We look before a write, unless we have just looked. Then we look soon after the write. So within
  * `apartMillis` we notice that a write went into a deleted file.
  */
-export class Looks {
-  readonly #look: () => void;
+export class FileCheckTimer {
+  readonly #check: () => void;
   /** When we looked last, as `performance.now()` tells it. */
   #looked = Number.NEGATIVE_INFINITY;
   #later: NodeJS.Timeout | undefined;
 
-  /** `look` is called when a look is due after a write. */
-  constructor(look: () => void) {
-    this.#look = look;
+  /** `check` is called when a look is due after a write. */
+  constructor(check: () => void) {
+    this.#check = check;
   }
 
   /** Call this before each write. If it returns true, look now. */
@@ -25,7 +25,7 @@ export class Looks {
       this.done();
       return true;
     }
-    this.#later ??= setTimeout(this.#look, wait);
+    this.#later ??= setTimeout(this.#check, wait);
     return false;
   }
 

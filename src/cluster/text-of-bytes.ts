@@ -60,10 +60,10 @@ export function encodingOf(start: Uint8Array): Encoding {
   const [first, second] = start;
   if (first === 0xff && second === 0xfe) return "utf-16le";
   if (first === 0xfe && second === 0xff) return "utf-16be";
-  return unmarked(start.subarray(0, bytesLookedAt));
+  return unmarked(start.subarray(0, sampleBytes));
 }
 
-const bytesLookedAt = 512;
+const sampleBytes = 512;
 
 /**
  * Finds the encoding of text without a mark. ASCII text in UTF-16 has a zero in every second byte. Text in

@@ -1,6 +1,6 @@
 import type { FileHandle } from "node:fs/promises";
 import { basename } from "node:path";
-import { bytesLookedAt } from "../../sources/text/index.ts";
+import { formatDetectionBytes } from "../../sources/text/index.ts";
 import { isLogOfRaft, type LabLog, type LineForm } from "../../sources/logs/index.ts";
 import {
   inputDoubtsIn,
@@ -62,7 +62,12 @@ export async function readClosedLog(
 ): Promise<ClosedLog> {
   const read = await withFile(path, async (file): Promise<ClosedLog> => {
     const { size, mtimeMs } = await file.stat();
-    const { buffer, bytesRead } = await file.read(Buffer.alloc(bytesLookedAt), 0, bytesLookedAt, 0);
+    const { buffer, bytesRead } = await file.read(
+      Buffer.alloc(formatDetectionBytes),
+      0,
+      formatDetectionBytes,
+      0,
+    );
     if (!(await mayHoldLogs(basename(path), buffer.subarray(0, bytesRead))))
       return { kind: "notOfRaft", bytes: 0 };
     if (Date.now() - mtimeMs < settleMillis && !(await isFinished(file, size))) {

@@ -94,7 +94,7 @@ export class History {
    * The scene at the moment that was requested last. The next request is usually for a slightly later
    * moment, so the replay continues from here.
    */
-  #looked: Scene | undefined;
+  #replayCursor: Scene | undefined;
   #latest: Moment | undefined;
   /** The id of the message that the network copied last. */
   #copied: MessageId = 0;
@@ -230,12 +230,12 @@ export class History {
     const wanted = this.#within(seq);
     if (wanted === this.count) return (this.#latest ??= this.#newest.moment());
     const { from } = this.#chunkOf(wanted);
-    let scene = this.#looked;
+    let scene = this.#replayCursor;
     if (scene === undefined || scene.seq > wanted || scene.seq < from.seq) {
       scene = new Scene(from, this.#messageOf);
     }
     for (const event of this.events(scene.seq, wanted)) scene.take(event);
-    this.#looked = scene;
+    this.#replayCursor = scene;
     return scene.moment();
   }
 
@@ -444,7 +444,8 @@ export class History {
     this.#chunks = this.#chunks.slice(spare);
     const { from } = this.#firstChunk;
     // This scene would keep the logs of a forgotten moment in memory.
-    if (this.#looked !== undefined && this.#looked.seq < from.seq) this.#looked = undefined;
+    if (this.#replayCursor !== undefined && this.#replayCursor.seq < from.seq)
+      this.#replayCursor = undefined;
     this.#timeline.forgetBefore(from.time);
     this.#commits.forgetBefore(from.seq);
     this.#replaced.forgetBefore(from.seq);

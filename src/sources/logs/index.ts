@@ -40,7 +40,7 @@ export { objectIn } from "./lines/line-record.ts";
 export { clockAt, moment, timeInLine } from "./lines/times.ts";
 export { isAddress } from "./runs/member-names.ts";
 export { writerOf } from "./runs/document.ts";
-export { charactersLookedBack, Holes } from "./lines/holes.ts";
+export { Holes, maxLookBackCharacters } from "./lines/holes.ts";
 export { StatementCollector } from "./lines/statement-collector.ts";
 export { countLine, isOfNode, noLineCounts } from "./lines/line-counts.ts";
 export { charactersAround, linesInSpan, spanAround, type LineSpan } from "./lines/line-span.ts";

@@ -44,8 +44,8 @@ export {
   type Severity,
 } from "./problem.ts";
 export {
-  bytesLookedAt,
   detectReportFormat,
+  formatDetectionBytes,
   pageInMhtml,
   type SavedReportFormat,
 } from "./report-format.ts";

@@ -1,6 +1,6 @@
 import { encodingOf } from "../../cluster/index.ts";
 import { isHidden } from "./original-name.ts";
-import { bytesLookedAt, detectReportFormat } from "./report-format.ts";
+import { detectReportFormat, formatDetectionBytes } from "./report-format.ts";
 
 // A log may have any name, so its content decides. A name only rules out what is surely no log: source code
 // has the same words as the lines that it prints.
@@ -33,7 +33,7 @@ export function beginsAsLog(name: string, start: Uint8Array): boolean {
   // A log may begin with zeros, if it was emptied while its program was writing.
   if (isNamedAsLog(name) || encodingOf(start) !== "utf-8") return true;
   if (start[0] === 0x1f && start[1] === 0x8b) return /\.gz$/i.test(name);
-  const bytes = start.subarray(0, bytesLookedAt);
+  const bytes = start.subarray(0, formatDetectionBytes);
   if (bytes.includes(0)) return false;
   const text = new TextDecoder().decode(bytes);
   // A log in JSON has a whole object on each line.

@@ -4,7 +4,7 @@ import { encodingOf } from "../../cluster/index.ts";
 export type SavedReportFormat = "html" | "mhtml" | "markdown" | "text";
 
 /** How many bytes at the start of a file tell what it is. */
-export const bytesLookedAt = 4096;
+export const formatDetectionBytes = 4096;
 
 /**
  * Recognises a lab report by its start, because students rename what they submit; null for any other file. A
@@ -52,8 +52,8 @@ function hasAny(text: string, signs: readonly string[]): boolean {
 }
 
 function startText(content: Uint8Array | string): string {
-  if (typeof content === "string") return content.slice(0, bytesLookedAt);
-  return new TextDecoder(encodingOf(content)).decode(content.subarray(0, bytesLookedAt));
+  if (typeof content === "string") return content.slice(0, formatDetectionBytes);
+  return new TextDecoder(encodingOf(content)).decode(content.subarray(0, formatDetectionBytes));
 }
 
 /** Decodes quoted-printable (RFC 2045) to one character for each byte. */

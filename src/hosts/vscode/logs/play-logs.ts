@@ -11,7 +11,7 @@ import {
 import { textOfBytes } from "../../../cluster/index.ts";
 import { momentWorthSeeing } from "../../../run/history/index.ts";
 import { Run } from "../../../run/index.ts";
-import { bytesLookedAt, isArchive, isNamedAsLog } from "../../../sources/text/index.ts";
+import { formatDetectionBytes, isArchive, isNamedAsLog } from "../../../sources/text/index.ts";
 import { logsSource } from "../../../sources/files/index.ts";
 import { tellsOfRaft, type LabLog, type LineForm } from "../../../sources/logs/index.ts";
 import {
@@ -113,7 +113,8 @@ async function logsAt(
   const isFolder =
     open === undefined && ((await workspace.fs.stat(uri)).type & FileType.Directory) !== 0;
   // The rows of an export must be sorted by node and time, which only the reader of files does.
-  const start = open?.getText(new Range(0, 0, bytesLookedAt, 0)).slice(0, bytesLookedAt) ?? "";
+  const start =
+    open?.getText(new Range(0, 0, formatDetectionBytes, 0)).slice(0, formatDetectionBytes) ?? "";
   const isPlain =
     !isArchive(uri.path) &&
     (await detectExportFormat(uri.path, new TextEncoder().encode(start))) === null;

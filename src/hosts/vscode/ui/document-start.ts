@@ -1,12 +1,12 @@
 import { Range, type TextDocument } from "vscode";
 import { hasOnlyNodeName } from "../../../sources/text/index.ts";
 
-const linesLookedAt = 100;
-const charactersLookedAt = 20_000;
+const maxSampleLines = 100;
+const maxSampleCharacters = 20_000;
 
 /** Enough of a document to tell its kind. */
 export function startOfDocument(document: TextDocument): string {
-  return document.getText(new Range(0, 0, linesLookedAt, 0)).slice(0, charactersLookedAt);
+  return document.getText(new Range(0, 0, maxSampleLines, 0)).slice(0, maxSampleCharacters);
 }
 
 const maxSearchedLines = 10_000;
@@ -18,10 +18,10 @@ export function electionLinesOf(document: Pick<TextDocument, "lineAt" | "lineCou
   let found = "";
   let searched = 0;
   for (let line = 0; line < end && searched < maxSearchedCharacters; line++) {
-    const text = document.lineAt(line).text.slice(0, charactersLookedAt);
+    const text = document.lineAt(line).text.slice(0, maxSampleCharacters);
     searched += text.length;
     if (/\b(?:leader|candidate|election|votes?)\b/i.test(text)) found += `${text}\n`;
-    if (found.length >= charactersLookedAt) break;
+    if (found.length >= maxSampleCharacters) break;
   }
   return found;
 }

@@ -16,8 +16,8 @@ import {
   sideBySide,
 } from "../../logs/index.ts";
 import {
-  bytesLookedAt,
   detectReportFormat,
+  formatDetectionBytes,
   isArchive,
   isNamedAsLog,
   isPassedOver,
@@ -539,7 +539,12 @@ export async function startOf(path: string): Promise<Uint8Array | null> {
   if (!(await lstat(path)).isFile()) return null;
   const file = await retryRead(path, () => open(path, openFlags));
   try {
-    const { buffer, bytesRead } = await file.read(Buffer.alloc(bytesLookedAt), 0, bytesLookedAt, 0);
+    const { buffer, bytesRead } = await file.read(
+      Buffer.alloc(formatDetectionBytes),
+      0,
+      formatDetectionBytes,
+      0,
+    );
     return buffer.subarray(0, bytesRead);
   } finally {
     await file.close();

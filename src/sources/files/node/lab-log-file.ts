@@ -4,9 +4,9 @@ import { retryRead } from "../../../platform/node/index.ts";
 import { errorName } from "../../../cluster/index.ts";
 import {
   charactersAround,
-  charactersLookedBack,
   countLine,
   Holes,
+  maxLookBackCharacters,
   noLineCounts,
   prefilterKeywords,
   readStatement,
@@ -17,7 +17,7 @@ import {
   type LineSpan,
   type PlacedStatement,
 } from "../../logs/index.ts";
-import { bytesLookedAt, detectReportFormat } from "../../text/index.ts";
+import { detectReportFormat, formatDetectionBytes } from "../../text/index.ts";
 import { splitConcatenatedLog } from "../documents/concatenated-logs.ts";
 import { placedInExport, wholeExport } from "./exported-logs.ts";
 import { detectExportFormat, type RowsFormat } from "./exports/export-format.ts";
@@ -117,7 +117,7 @@ export async function readPieces(
 ): Promise<ReadLog | null> {
   const limits = withBudget(given);
   const { start, all, close } = await peeked(pieces);
-  const text = new LogDecoder().decode(start).slice(0, 4 * bytesLookedAt);
+  const text = new LogDecoder().decode(start).slice(0, 4 * formatDetectionBytes);
   const form = whyNoLog(text) ?? (await detectExportFormat(name, start));
   if (form?.kind === "rows") {
     const excess = preview === undefined ? null : await excessIn(preview, form, limits);
@@ -368,8 +368,8 @@ class LogReader implements ReadSoFar {
   }
 
   #textUpTo(text: string, done: number, end: number): string {
-    const isLong = end - done >= charactersLookedBack;
-    return ((isLong ? "" : this.#before) + text.slice(done, end)).slice(-charactersLookedBack);
+    const isLong = end - done >= maxLookBackCharacters;
+    return ((isLong ? "" : this.#before) + text.slice(done, end)).slice(-maxLookBackCharacters);
   }
 
   /** Returns null if there is nothing to check. */

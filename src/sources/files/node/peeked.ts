@@ -1,7 +1,7 @@
-import { bytesLookedAt } from "../../text/index.ts";
+import { formatDetectionBytes } from "../../text/index.ts";
 
 export interface Peeked {
-  /** The first bytes: at least `bytesLookedAt`, if there are so many. */
+  /** The first bytes: at least `formatDetectionBytes`, if there are so many. */
   readonly start: Buffer;
   /** All pieces, from the first one on. An error of the source is thrown here, where it occurred. */
   readonly all: AsyncIterable<Uint8Array>;
@@ -14,7 +14,7 @@ export async function peeked(pieces: AsyncIterable<Uint8Array>): Promise<Peeked>
   const source = pieces[Symbol.asyncIterator]();
   let start = Buffer.alloc(0);
   let next = source.next();
-  for (; start.length < bytesLookedAt; next = source.next()) {
+  for (; start.length < formatDetectionBytes; next = source.next()) {
     const step = await next.catch(() => null);
     if (step === null || step.done === true) break;
     start = Buffer.concat([start, step.value]);

@@ -29,7 +29,7 @@ const maxLocations = 6;
 
 /** What the locks and the goroutines of the running nodes show at the end of a failed test. */
 export class FinalStackDump {
-  /** The stack of the call of `Fatal` that has caused this dump; empty if the watchdog has looked. */
+  /** The stack of the call of `Fatal` that has caused this dump; empty if the watchdog has taken it. */
   readonly fatal: readonly StackFrame[];
   readonly #code: StackSource;
   readonly #stalls;

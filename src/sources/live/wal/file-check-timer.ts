@@ -10,7 +10,7 @@ const apartMillis = 100;
 export class FileCheckTimer {
   readonly #check: () => void;
   /** When we looked last, as `performance.now()` tells it. */
-  #looked = Number.NEGATIVE_INFINITY;
+  #lastCheck = Number.NEGATIVE_INFINITY;
   #later: NodeJS.Timeout | undefined;
 
   /** `check` is called when a look is due after a write. */
@@ -20,7 +20,7 @@ export class FileCheckTimer {
 
   /** Call this before each write. If it returns true, look now. */
   isDue(): boolean {
-    const wait = this.#looked + apartMillis - performance.now();
+    const wait = this.#lastCheck + apartMillis - performance.now();
     if (wait <= 0) {
       this.done();
       return true;
@@ -38,6 +38,6 @@ export class FileCheckTimer {
   done(): void {
     clearTimeout(this.#later);
     this.#later = undefined;
-    this.#looked = performance.now();
+    this.#lastCheck = performance.now();
   }
 }

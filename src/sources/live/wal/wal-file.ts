@@ -95,7 +95,7 @@ export class WalFile implements FollowedWal {
   #id: string | undefined;
   #length: number;
   /** The length of the file at our last look. */
-  #lookedLength: number;
+  #lastCheckedLength: number;
   #nextNumber: number;
   /** Everything that is durable. */
   #saved: Persistent;
@@ -115,7 +115,7 @@ export class WalFile implements FollowedWal {
     this.#file = about.file;
     this.#saved = saved;
     this.#length = length;
-    this.#lookedLength = length;
+    this.#lastCheckedLength = length;
     this.#nextNumber = nextNumber;
     this.#logFile = logFile;
   }
@@ -328,8 +328,8 @@ export class WalFile implements FollowedWal {
    * writes have made it as long as before, but with zeros in between.
    */
   async #isWhole(): Promise<boolean> {
-    const before = this.#lookedLength;
-    this.#lookedLength = this.#length;
+    const before = this.#lastCheckedLength;
+    this.#lastCheckedLength = this.#length;
     if (before === this.#length) return true;
     const end = Buffer.alloc(1);
     await readAt(this.#file, before - 1, end);
@@ -364,7 +364,7 @@ export class WalFile implements FollowedWal {
     this.#file = await openRegular(this.#path, "durable", heldTimeoutMillis.essential);
     this.#id = (await markOf(this.#path))?.id;
     this.#length = written.length;
-    this.#lookedLength = written.length;
+    this.#lastCheckedLength = written.length;
     this.#nextNumber = written.nextNumber;
     this.#saved = saved;
     this.#logFile = logFile;

@@ -16,7 +16,7 @@ export interface LogHole {
 }
 
 /** A look back reads at most this much text. */
-export const charactersLookedBack = 128 * 1024;
+export const maxLookBackCharacters = 128 * 1024;
 /** Reading the time of every line would make a large log slow. So only this many lines are read. */
 const [maxLinesPerLookBack, maxLinesPerLog] = [400, 20_000];
 const shortestHole: Millis = 500;
@@ -58,7 +58,7 @@ export class Holes {
     let end = text.lastIndexOf("\n");
     for (let line = start - 1; line >= first && end > 0; line--, this.#linesLeft--) {
       const begin = text.lastIndexOf("\n", end - 1) + 1;
-      if (begin <= text.length - charactersLookedBack) return;
+      if (begin <= text.length - maxLookBackCharacters) return;
       const printed = unwrapped(text, begin, end);
       end = begin - 1;
       const { source, time, end: own } = prefixOf(printed);

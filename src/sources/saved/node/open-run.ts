@@ -1,7 +1,7 @@
 import { realpath } from "node:fs/promises";
 import { basename } from "node:path";
 import { openRegular } from "../../../platform/node/index.ts";
-import { bytesLookedAt, detectReportFormat } from "../../text/index.ts";
+import { detectReportFormat, formatDetectionBytes } from "../../text/index.ts";
 import { firstBytes, isNamedAsPage, mayHoldRun, openRunFile } from "../packed/open-file.ts";
 import type { OpenedRun, OpenRunOptions } from "../reading/read-run.ts";
 import type { RunFile } from "../reading/saved-source.ts";
@@ -36,6 +36,6 @@ export async function isReportAt(path: string): Promise<boolean> {
 /** False for a file that cannot be read. The caller uses the file next, and says why that fails. */
 export function beginsAsReport(path: string): Promise<boolean> {
   return withFile(path, async (file) => {
-    return detectReportFormat(await firstBytes(file, bytesLookedAt)) !== null;
+    return detectReportFormat(await firstBytes(file, formatDetectionBytes)) !== null;
   }).catch(() => false);
 }

@@ -1,4 +1,4 @@
-import { bytesLookedAt, detectReportFormat } from "../../text/index.ts";
+import { detectReportFormat, formatDetectionBytes } from "../../text/index.ts";
 import {
   openRunIn,
   readSavedRun,
@@ -26,7 +26,7 @@ import { CannotUnpack } from "./unpack.ts";
  */
 export async function openRunFile(file: RunFile, given: OpenRunOptions = {}): Promise<OpenedRun> {
   const options = { name: file.name, ...given };
-  const isReport = detectReportFormat(await firstBytes(file, bytesLookedAt)) !== null;
+  const isReport = detectReportFormat(await firstBytes(file, formatDetectionBytes)) !== null;
   if (!isReport && !isNamedAsPage(file.name)) return await readSavedRun(file, options);
   if (file.size > carryLimits.fileBytes) return refused("foreign", reportTooLarge);
   const page = await firstBytes(file, file.size);
@@ -49,7 +49,7 @@ export interface ReportedRun extends EmbeddedFile {
 
 /** The saved runs that a lab report carries; empty for any other file. `openRunFile` opens the first of them. */
 export async function runsOfReport(file: RunFile): Promise<readonly ReportedRun[]> {
-  const isReport = detectReportFormat(await firstBytes(file, bytesLookedAt)) !== null;
+  const isReport = detectReportFormat(await firstBytes(file, formatDetectionBytes)) !== null;
   if (!isReport || file.size > carryLimits.fileBytes) return [];
   const runs = embeddedFiles(await firstBytes(file, file.size)).filter(isEmbeddedRun);
   return runs.map((run) => ({ ...run, partId: partNamed(run.name) }));
@@ -70,7 +70,7 @@ export function isNamedAsPage(name: string): boolean {
 /** Whether the name or the first bytes of a file say that it is a saved run, a report or a web page. */
 export async function mayHoldRun(file: RunFile): Promise<boolean> {
   if (file.name.endsWith(".rafttrace") || isNamedAsPage(file.name)) return true;
-  const start = await firstBytes(file, bytesLookedAt);
+  const start = await firstBytes(file, formatDetectionBytes);
   return (
     detectReportFormat(start) !== null || new TextDecoder().decode(start).startsWith('{"rafttrace"')
   );

@@ -1,5 +1,5 @@
 import { zipMembers, type ArchiveMember } from "../../../sources/files/node/index.ts";
-import { bytesLookedAt } from "../../../sources/text/index.ts";
+import { formatDetectionBytes } from "../../../sources/text/index.ts";
 import {
   pathIn,
   UnreadableSubmission,
@@ -58,7 +58,7 @@ async function startOfMember(member: ArchiveMember): Promise<Uint8Array> {
   let start = Buffer.alloc(0);
   for await (const piece of member.pieces()) {
     start = Buffer.concat([start, piece]);
-    if (start.length >= bytesLookedAt) break;
+    if (start.length >= formatDetectionBytes) break;
   }
   return start;
 }

@@ -1,5 +1,5 @@
 import { clockAt, timeInLine } from "../../../logs/index.ts";
-import { beginsAsLog, bytesLookedAt } from "../../../text/index.ts";
+import { beginsAsLog, formatDetectionBytes } from "../../../text/index.ts";
 import { LogDecoder } from "../log-decoder.ts";
 import type { FileNotice } from "../notice.ts";
 import { hasFields, type ExportRow, type ReadRows } from "./export-row.ts";
@@ -38,7 +38,7 @@ export async function detectExportFormat(
   name: string,
   start: Uint8Array,
 ): Promise<ExportFormat | null> {
-  const sample = new LogDecoder().decodeText(start.subarray(0, 4 * bytesLookedAt));
+  const sample = new LogDecoder().decodeText(start.subarray(0, 4 * formatDetectionBytes));
   const lines = sample.split("\n");
   // JSON that was copied from a ticket may have a comment or a fence above it.
   const titleLines = lines.findIndex((line) => !/^(?:$|\/\/|#|```)/.test(line.trim()));

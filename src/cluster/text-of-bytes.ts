@@ -20,11 +20,11 @@ export function textOfUserFile(bytes: Uint8Array): string {
   if (first !== 0 && second === 0) return new TextDecoder("utf-16le").decode(bytes);
   if (first === 0 && second !== 0) return new TextDecoder("utf-16be").decode(bytes);
   const text = textOfBytes(bytes);
-  const isUnmarked = encodingOf(bytes) === "utf-8" && !hasUtf8Mark(bytes);
+  const isUnmarked = encodingOf(bytes) === "utf-8" && !hasUtf8Bom(bytes);
   return isUnmarked && isMostlyUndecoded(text, bytes) ? textOfWindows1252(bytes) : text;
 }
 
-function hasUtf8Mark([first, second, third]: Uint8Array): boolean {
+function hasUtf8Bom([first, second, third]: Uint8Array): boolean {
   return first === 0xef && second === 0xbb && third === 0xbf;
 }
 

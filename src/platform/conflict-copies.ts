@@ -11,14 +11,14 @@ export function conflictOriginalOf(name: string, stem: RegExp): string | undefin
   if (original === undefined) return undefined;
   const dot = name.lastIndexOf(".");
   const ending = dot < original.length ? "" : name.slice(dot);
-  const mark = name.slice(original.length, name.length - ending.length);
+  const suffix = name.slice(original.length, name.length - ending.length);
   // A person or a program would write `-debug` or `-old`. Most computers have a capital in their name.
   const isComputer =
-    /^-[^.]{1,80}$/.test(mark) && (/\p{Lu}/u.test(mark) || ownEndings.test(ending));
-  return isComputer || otherMarks.test(mark) ? original + ending : undefined;
+    /^-[^.]{1,80}$/.test(suffix) && (/\p{Lu}/u.test(suffix) || ownEndings.test(ending));
+  return isComputer || otherConflictSuffixes.test(suffix) ? original + ending : undefined;
 }
 
 /** Few other programs write files with these endings. */
 const ownEndings = /^\.(?:wal|snapshot|crashed|storage|state_machine|rafttrace)$/;
 
-const otherMarks = /^(?: \d{1,3}| \([^()]{0,80}conflicted copy[^()]{0,30}\))$/;
+const otherConflictSuffixes = /^(?: \d{1,3}| \([^()]{0,80}conflicted copy[^()]{0,30}\))$/;

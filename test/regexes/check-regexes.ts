@@ -11,7 +11,7 @@
 import { parseArgs } from "node:util";
 import { allowed } from "./allowed.ts";
 import { checkPattern } from "./check-pattern.ts";
-import { markOf, readSafeHashes, writeSafeHashes } from "./known-safe.ts";
+import { patternHash, readSafeHashes, writeSafeHashes } from "./known-safe.ts";
 import { ourPatterns } from "./ours.ts";
 import type { Pattern } from "./pattern.ts";
 
@@ -25,7 +25,7 @@ const safe = new Set<string>();
 // The same pattern may stand in several places, but is checked only once.
 const bySource = new Map<string, Pattern[]>();
 for (const pattern of patterns) {
-  const mark = markOf(pattern);
+  const mark = patternHash(pattern);
   bySource.set(mark, [...(bySource.get(mark) ?? []), pattern]);
 }
 const knownSafe = values.all ? new Set() : await readSafeHashes();
@@ -54,7 +54,7 @@ async function look(same: readonly Pattern[]): Promise<void> {
   if (first === undefined) return;
   const verdict = await checkPattern(first);
   if (verdict.kind === "safe") {
-    safe.add(markOf(first));
+    safe.add(patternHash(first));
     return;
   }
   const what =

@@ -7,8 +7,8 @@ import type { Pattern } from "./pattern.ts";
 /** The hashes of the expressions that the tool has found safe. To check all of them takes minutes. */
 const path = join(import.meta.dirname, "known-safe.txt");
 
-/** The mark changes with the expression, and with the version of the tool. */
-export function markOf({ engine, flags, source }: Pattern): string {
+/** The hash changes with the expression, and with the version of the tool. */
+export function patternHash({ engine, flags, source }: Pattern): string {
   const text = JSON.stringify([recheck.version, engine, flags, source]);
   return createHash("sha256").update(text).digest("hex").slice(0, 12);
 }

@@ -58,7 +58,7 @@ export { labFoldersAt } from "./lab/lab-folders.ts";
 export { oneRunSource } from "./one-run-source.ts";
 export { recordTests } from "./recording/record-tests.ts";
 export { isWrong } from "./request/recording.ts";
-export { TestFailures, testMarkIn, type TestMark } from "./output/test-failures.ts";
+export { parseTestStatusLine, TestFailures, type TestStatusLine } from "./output/test-failures.ts";
 export type { RecordedTests, RecordOptions } from "./request/recording.ts";
 export {
   recordingSource,

@@ -10,7 +10,7 @@ import {
   writeAtEnd,
   isHolding,
 } from "../../platform/node/index.ts";
-import { markOf } from "./file-guard.ts";
+import { readFileStamp } from "./file-guard.ts";
 
 /**
  * Under load, we write only this often, because a write takes eight calls of the system, more than a commit.
@@ -120,7 +120,7 @@ export class AppendFile {
  * We close the file at once, because on Windows nobody can replace or delete an open file.
  */
 async function append(path: string, text: string): Promise<boolean> {
-  const mark = await markOf(path);
+  const mark = await readFileStamp(path);
   if (mark === null) await create(path);
   const found = await find(openRegular(path, "append"));
   if (found.kind === "notAFile") throw new NotAFile(path);
@@ -131,7 +131,7 @@ async function append(path: string, text: string): Promise<boolean> {
   } finally {
     await file.close();
   }
-  return mark !== null && (await markOf(path))?.id === mark.id;
+  return mark !== null && (await readFileStamp(path))?.id === mark.id;
 }
 
 /** Creates the file. Another program may create it at the same moment; that is no error. */

@@ -2,7 +2,7 @@ import { readdir, rename } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import type { Notice } from "../../trace/index.ts";
 import { isAbsence, readRegular, retryWhileHeld } from "../../platform/node/index.ts";
-import { markOf } from "./file-guard.ts";
+import { readFileStamp } from "./file-guard.ts";
 
 // A node writes its derived files from the wal, for people and programs that want to read them. The node
 // itself does not need these files. But it must never overwrite a user's changes in them. So it compares
@@ -40,11 +40,11 @@ const comparedBytes = 1024 * 1024;
  */
 async function sameAmong(names: Iterable<string>, path: string): Promise<string | undefined> {
   let text: Buffer | undefined;
-  const size = (await markOf(path))?.bytes ?? 0;
+  const size = (await readFileStamp(path))?.bytes ?? 0;
   if (size === 0 || size > comparedBytes) return undefined;
   for (const name of names) {
     const other = join(dirname(path), name);
-    if ((await markOf(other))?.bytes !== size) continue;
+    if ((await readFileStamp(other))?.bytes !== size) continue;
     text ??= await textOf(path);
     if (text !== undefined && (await textOf(other))?.equals(text) === true) return name;
   }

@@ -9,10 +9,10 @@ export interface FileStamp {
 }
 
 /**
- * The mark of the file; null if the file does not exist. Rejects if even the folder is no longer ours.
+ * The stamp of the file; null if the file does not exist. Rejects if even the folder is no longer ours.
  * Otherwise the next write would create the file in a new folder with the old name.
  */
-export async function markOf(path: string): Promise<FileStamp | null> {
+export async function readFileStamp(path: string): Promise<FileStamp | null> {
   try {
     // Ask for bigints: as numbers, long ids and nanoseconds would lose their last digits.
     const { dev, ino, size, mtimeNs, ctimeNs } = await lstat(path, { bigint: true });
@@ -47,7 +47,7 @@ export class FileGuard {
   }
 
   async check(): Promise<Since> {
-    const found = await markOf(this.#path);
+    const found = await readFileStamp(this.#path);
     const left = this.#expectedStamp;
     if (found === null) return left === null ? "asLeft" : "gone";
     if (left === null || left === undefined) return "touched";
@@ -59,7 +59,7 @@ export class FileGuard {
    * Call this after a write. The file should now have this many bytes; null means that it should not exist.
    */
   async leave(bytes: number | null): Promise<void> {
-    const found = await markOf(this.#path);
+    const found = await readFileStamp(this.#path);
     // If the length differs, another program has changed the file between our write and this look.
     this.#expectedStamp = (found?.bytes ?? null) === bytes ? found : undefined;
   }

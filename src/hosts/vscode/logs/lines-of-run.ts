@@ -62,7 +62,7 @@ export class LinesOfRun implements Disposable {
     this.#watching = Disposable.from(
       this.#marking,
       panel.onDidChange(() => this.#onPanelChanged()),
-      window.onDidChangeVisibleTextEditors(() => this.#mark(false)),
+      window.onDidChangeVisibleTextEditors(() => this.#highlightLine(false)),
       window.onDidChangeTextEditorSelection(({ textEditor, kind }) => {
         // Only a click or a key of the user shows another moment. Commands move the cursor, too.
         const isByHand =
@@ -82,10 +82,10 @@ export class LinesOfRun implements Disposable {
     const seq = this.#panel.session?.seq ?? -1;
     if (seq === this.#seq) return;
     this.#seq = seq;
-    this.#mark(true);
+    this.#highlightLine(true);
   }
 
-  #mark(isMoved: boolean): void {
+  #highlightLine(isMoved: boolean): void {
     const statement = this.#logged.lines.slice(0, this.#seq).findLast((each) => each !== undefined);
     for (const editor of window.visibleTextEditors) {
       const file = this.#fileIn(editor);
@@ -108,7 +108,7 @@ export class LinesOfRun implements Disposable {
     if (seq === -1 || seq + 1 === this.#seq) return;
     this.#seq = seq + 1;
     this.#panel.session?.seek(seq + 1);
-    this.#mark(false);
+    this.#highlightLine(false);
     this.#panel.refresh();
   }
 

@@ -1,6 +1,10 @@
 import { l10n, Location, Position, TestMessage, type TestRun, type Uri } from "vscode";
 import type { Diagnosis } from "../../../rules/index.ts";
-import { testMarkIn, type TestMark, type TestsResult } from "../../../sources/go-tests/index.ts";
+import {
+  parseTestStatusLine,
+  type TestsResult,
+  type TestStatusLine,
+} from "../../../sources/go-tests/index.ts";
 import { seedMessageContext } from "../ui/manifest.ts";
 import { diagnosisLines } from "./diagnosis-lines.ts";
 import { failureOf, parseFailureLocation, WholeLines } from "./go-output.ts";
@@ -13,7 +17,7 @@ import { hasSeedPassed, isVirtual } from "./virtual-result.ts";
 /** How many characters of the output are kept to find out why a test failed. */
 const maxOutputLength = 100_000;
 
-type Ending = Exclude<TestMark, { readonly kind: "running" }>;
+type Ending = Exclude<TestStatusLine, { readonly kind: "running" }>;
 
 export type KnownComplaint = (test: LabTest) => Promise<TestMessage | undefined>;
 
@@ -102,7 +106,7 @@ export class TestReport {
   }
 
   #take(line: string): void {
-    const mark = testMarkIn(line);
+    const mark = parseTestStatusLine(line);
     if (mark?.kind === "running") this.enter(mark.test);
     this.#print(line);
     if (mark === undefined || mark.kind === "running") return;

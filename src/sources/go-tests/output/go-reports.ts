@@ -1,5 +1,5 @@
 import { framesIn, parseGoroutineHeader, type StackFrame } from "./goroutines.ts";
-import { testMarkIn } from "./test-failures.ts";
+import { parseTestStatusLine } from "./test-failures.ts";
 
 /** What Go's runtime has printed about a fault of the program. */
 export type GoReport =
@@ -60,7 +60,7 @@ export class GoReports {
   }
 
   #take(line: string): void {
-    const mark = testMarkIn(line);
+    const mark = parseTestStatusLine(line);
     if (mark?.kind === "failed") for (const each of this.#found) each.test ??= mark.test;
     const type = /labgob error: lower-case field \S{1,100} of (\w{1,100}) /.exec(line)?.[1];
     if (type !== undefined && this.#lowerCase.size < maxLowerCase) this.#lowerCase.add(type);

@@ -1,5 +1,5 @@
 /** A line in which Go says that a test runs, or how it has ended. Subtests have no mark. */
-export type TestMark =
+export type TestStatusLine =
   | { readonly kind: "running"; readonly test: string }
   | {
       readonly kind: "passed" | "failed" | "skipped";
@@ -51,7 +51,7 @@ export class TestFailures {
   }
 
   #take(line: string): void {
-    const mark = testMarkIn(line);
+    const mark = parseTestStatusLine(line);
     if (mark !== undefined) return this.#takeMark(mark, line);
     const begin = this.#isVerbose ? loggedBeginIn(line) : -1;
     const continues = this.#isLogging && (this.#isVerbose ? /^ {8}/ : /^[ \t]/).test(line);
@@ -63,7 +63,7 @@ export class TestFailures {
     }
   }
 
-  #takeMark({ kind, test }: TestMark, line: string): void {
+  #takeMark({ kind, test }: TestStatusLine, line: string): void {
     this.#isVerbose ||= kind === "running";
     if (kind === "running" && !line.includes("=== RUN")) return;
     if (!this.#isVerbose) this.#logged = [];
@@ -81,7 +81,7 @@ const fatalHead = "Fatal: ";
 const outcomes = { PASS: "passed", FAIL: "failed", SKIP: "skipped" } as const;
 
 /** The mark at the end of a line. Without `-v`, Go marks only failures. */
-export function testMarkIn(line: string): TestMark | undefined {
+export function parseTestStatusLine(line: string): TestStatusLine | undefined {
   const running = /=== (?:RUN|CONT|NAME) {1,3}([^\s/]{1,300})$/.exec(line)?.[1];
   if (running !== undefined) return { kind: "running", test: running };
   const [, word, test, seconds] =

@@ -1,7 +1,7 @@
 import type { TesterComplaint } from "../../../rules/observed/index.ts";
 import { parseGoroutineHeader } from "./goroutines.ts";
 import { standstillIn } from "./standstill.ts";
-import { TestFailures, testMarkIn } from "./test-failures.ts";
+import { parseTestStatusLine, TestFailures } from "./test-failures.ts";
 
 /** We keep only the last characters of the output, at least this many. The program's last words are at the end. */
 const keptLength = 64 * 1024;
@@ -98,7 +98,7 @@ export class TesterOutput {
   get #lastLines(): readonly string[] {
     return this.#text.split("\n").filter((line) => {
       const isOfGo =
-        /^(?:exit status|FAIL|ok)\b/.test(line) || testMarkIn(line)?.kind === "running";
+        /^(?:exit status|FAIL|ok)\b/.test(line) || parseTestStatusLine(line)?.kind === "running";
       return line !== "" && !isOfGo;
     });
   }

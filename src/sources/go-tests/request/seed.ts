@@ -70,7 +70,7 @@ export function shortSeed(number: number, script: string): Omit<WholeSeed, "iden
 const letters = "23456789abcdefghjkmnpqrstuvwxyz";
 
 /** The mark in a seed for the `identity` of a Go with virtual time. */
-export function identityMark(identity: string): string {
+export function goIdentityHash(identity: string): string {
   const bytes = createHash("sha256").update(identity).digest().subarray(0, 4);
   return Array.from(bytes, (byte) => letters.charAt(byte % letters.length)).join("");
 }

@@ -12,7 +12,7 @@ import { runProcess } from "../lab/run-process.ts";
 import { newerGoIn } from "./go-environment.ts";
 import { buildFlags, runGo, type Ran, type TestConfig } from "./run-tests.ts";
 import type { VirtualNotice } from "../request/search.ts";
-import { identityMark, shortSeed, type RunnableSeed, type WholeSeed } from "../request/seed.ts";
+import { goIdentityHash, shortSeed, type RunnableSeed, type WholeSeed } from "../request/seed.ts";
 import { sharesLocks } from "../short/shared-locks.ts";
 import { shortOverlayFor } from "../short/short-overlay.ts";
 import { roundTraceFileName } from "../short/round-trace.ts";
@@ -153,7 +153,7 @@ export async function buildVirtual(
     path,
     packageName: posix.join(lab.module, ...relative(lab.root, lab.folder).split(sep)),
     // The run of a seed depends on our faults and on the pace of the clients, too.
-    identity: identityMark(found.identity + (await goFile("network/harsh.go")) + pace),
+    identity: goIdentityHash(found.identity + (await goFile("network/harsh.go")) + pace),
     hasHarshFaults: overlay.missing.length === 0,
     missing: [...ofRecorder, ...overlay.missing, ...probed.missing],
     environment: {

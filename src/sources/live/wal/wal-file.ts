@@ -26,7 +26,7 @@ import {
   writeDurably,
 } from "../../../platform/node/index.ts";
 import { moveAside, moveAsideIfExists } from "../derived-file.ts";
-import { markOf } from "../file-guard.ts";
+import { readFileStamp } from "../file-guard.ts";
 import { extendLogFileBeginning, nothingBefore } from "../raftos/log-file-beginning.ts";
 import { snapshotBeside } from "../node-paths.ts";
 import { SerialQueue } from "./serial-queue.ts";
@@ -139,7 +139,7 @@ export class WalFile implements FollowedWal {
    * Rejects if the name exists already, because that file may hold what another node has saved.
    */
   static async create(path: string, owner: WalOwner, saved: Persistent): Promise<void> {
-    if ((await markOf(path)) !== null) throw new Error(`${path} exists`);
+    if ((await readFileStamp(path)) !== null) throw new Error(`${path} exists`);
     await writeAtomically(
       path,
       walPieces(owner, saved, wholeLogFile, { length: 0, nextNumber: 0 }),
@@ -151,7 +151,7 @@ export class WalFile implements FollowedWal {
    * process ended while it was adding this node. Then the node goes on with that wal.
    */
   static async make(path: string, owner: WalOwner): Promise<void> {
-    if ((await markOf(path)) === null) await WalFile.create(path, owner, nothingSaved);
+    if ((await readFileStamp(path)) === null) await WalFile.create(path, owner, nothingSaved);
   }
 
   /**
@@ -205,7 +205,7 @@ export class WalFile implements FollowedWal {
     { saved, isRestarted }: Joined,
     snapshot: ReadSnapshot,
   ): Promise<OpenedWal> {
-    this.#id = (await markOf(this.#path))?.id;
+    this.#id = (await readFileStamp(this.#path))?.id;
     if (isRestarted) await this.#replace(saved, nothingBefore(saved.log.start));
     const isUseless = snapshot.kind !== "snapshot" && snapshot.kind !== "missing";
     const notice = isUseless ? await moveAside(snapshotBeside(this.#path)) : undefined;
@@ -315,7 +315,7 @@ export class WalFile implements FollowedWal {
    * only the next start notices it.
    */
   async #mend(): Promise<void> {
-    const found = await markOf(this.#path);
+    const found = await readFileStamp(this.#path);
     const isSame = found !== null && found.id === this.#id && found.bytes === this.#length;
     if (isSame && (await this.#isWhole())) return;
     const kept = found === null ? null : await moveAsideIfExists(this.#path);
@@ -362,7 +362,7 @@ export class WalFile implements FollowedWal {
     await this.#file.close();
     await writeAtomically(this.#path, walPieces(this.#owner, saved, logFile, written));
     this.#file = await openRegular(this.#path, "durable", heldTimeoutMillis.essential);
-    this.#id = (await markOf(this.#path))?.id;
+    this.#id = (await readFileStamp(this.#path))?.id;
     this.#length = written.length;
     this.#lastCheckedLength = written.length;
     this.#nextNumber = written.nextNumber;

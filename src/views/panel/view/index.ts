@@ -20,7 +20,7 @@ export {
   type TimeSpan,
 } from "../timeline/model.ts";
 export { hatchPatterns } from "../drawing/view/hatch.ts";
-export { CellMark } from "../log-table/view/cell.ts";
+export { LogCellView } from "../log-table/view/cell.ts";
 export { LogTableView } from "../log-table/view/log-table-view.ts";
 export { LegendView } from "../ring/view/legend-view.ts";
 export { isMotionReduced } from "../drawing/view/motion.ts";

@@ -1,5 +1,5 @@
 import { html, type TemplateResult } from "lit";
-import { CellMark, NodeSign, termColour, type NodeLook } from "../../panel/view/index.ts";
+import { LogCellView, NodeSign, termColour, type NodeLook } from "../../panel/view/index.ts";
 import type { BoardEntry, BoardNode } from "../board.ts";
 
 // The signs of the cluster panel for nodes and entries, in larger sizes.
@@ -31,7 +31,7 @@ export function entrySignView(
   { width, height, hasCommand }: EntrySize,
   tip = "",
 ): TemplateResult {
-  const mark = new CellMark();
+  const mark = new LogCellView();
   const kind = isCommitted === null ? "onDisk" : isCommitted ? "committed" : "uncommitted";
   // Puzzles are about terms, so a term without a command gets the large letters.
   const [prefix, command] = hasCommand && text !== "" ? [`t${term}`, text] : ["", String(term)];

@@ -27,7 +27,7 @@ import { LabResultPanel } from "./lab-result-panel.ts";
 import { bugProblems } from "./bug-problems.ts";
 import type { CheckedLab } from "./checked-lab.ts";
 import type { CheckedLabs, CheckRequest } from "./checked-labs.ts";
-import { markVerdicts } from "./test-verdicts.ts";
+import { reportTestVerdicts } from "./test-verdicts.ts";
 
 export type CheckMode = Omit<CheckRequest, "go">;
 
@@ -165,7 +165,7 @@ export class CheckCommands implements Disposable {
     if (result.checkResult.isReplayOnly) return controller.invalidateTestResults(items);
     const request = new TestRunRequest(items, [], undefined, false, true);
     const run = controller.createTestRun(request, l10n.t("Check My Lab"), false);
-    await markVerdicts(run, tests, result);
+    await reportTestVerdicts(run, tests, result);
     run.end();
     if (isOld) controller.invalidateTestResults(items);
   }

@@ -30,7 +30,7 @@ export async function failureMessageFor(
 }
 
 /** Gives each test that has run the verdict of the result. The others keep the one that they have. */
-export async function markVerdicts(
+export async function reportTestVerdicts(
   run: TestRun,
   tests: readonly LabTest[],
   result: LabResult,

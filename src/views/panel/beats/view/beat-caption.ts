@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { Translate } from "../../../wording/index.ts";
-import { sectionMark } from "../../drawing/view/section-mark.ts";
+import { paperSectionBadge } from "../../drawing/view/paper-section-badge.ts";
 import type { Send } from "../../drawing/view/view.ts";
 import type { BeatPicture } from "../../protocol/protocol.ts";
 
@@ -36,7 +36,7 @@ export function renderBeatCaption(
             </p>`
       }
     </div>
-    ${paragraphs.map((paragraph, index) => html`<p class="beat-more">${paragraph} ${index === paragraphs.length - 1 ? sectionMark(section) : nothing}</p>`)}
+    ${paragraphs.map((paragraph, index) => html`<p class="beat-more">${paragraph} ${index === paragraphs.length - 1 ? paperSectionBadge(section) : nothing}</p>`)}
   </div>`;
 }
 

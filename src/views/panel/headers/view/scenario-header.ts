@@ -1,7 +1,7 @@
 import { html, type TemplateResult } from "lit";
 import { hostHas, type LessonPicture, type Picture } from "../../protocol/protocol.ts";
 import type { CitedSentence, Translate } from "../../../wording/index.ts";
-import { sectionMark } from "../../drawing/view/section-mark.ts";
+import { paperSectionBadge } from "../../drawing/view/paper-section-badge.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
 import type { Send, ViewContext } from "../../drawing/view/view.ts";
 
@@ -53,7 +53,7 @@ export function renderIgnoredRules(
   return without.map(
     ({ text, section }) =>
       html`<p class="scenario-without">
-        <b>${t("Left out:")}</b> <span>${text}</span> ${sectionMark(section)}
+        <b>${t("Left out:")}</b> <span>${text}</span> ${paperSectionBadge(section)}
       </p>`,
   );
 }

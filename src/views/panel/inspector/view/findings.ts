@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { formatSourceLocation } from "../../../wording/index.ts";
 import { isOfOwnNodes, type FindingLine } from "../../protocol/protocol.ts";
-import { sectionMark } from "../../drawing/view/section-mark.ts";
+import { paperSectionBadge } from "../../drawing/view/paper-section-badge.ts";
 import { actionButtons, hint, toCode, type InspectorScene } from "./widgets.ts";
 
 /** The findings of the checks, with buttons that lead to the moments that prove them. */
@@ -41,7 +41,7 @@ function findingItem(
     </h2>
     <p class="lead">
       ${isHint ? html`<b>${t("likely, not certain")}</b>` : nothing}
-      <span class="mono">${check}</span> ${sectionMark(section)}
+      <span class="mono">${check}</span> ${paperSectionBadge(section)}
     </p>
     ${location === undefined ? nothing : html`<p>${formatSourceLocation(location, t)}</p>`}
     ${details === "" ? nothing : html`<p>${details}</p>`}

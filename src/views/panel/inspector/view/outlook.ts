@@ -2,7 +2,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import { roundedMillis } from "../../cluster/node-status.ts";
 import { hasDiagnosis, type OutlookPicture } from "../../protocol/protocol.ts";
 import type { Outlook } from "../../../wording/index.ts";
-import { sectionMark } from "../../drawing/view/section-mark.ts";
+import { paperSectionBadge } from "../../drawing/view/paper-section-badge.ts";
 import type { InspectorScene } from "./widgets.ts";
 
 /**
@@ -29,7 +29,7 @@ export function outlookBox(
 }
 
 function outlookLine(line: Outlook, scene: InspectorScene): TemplateResult {
-  return html`<li>${timeMark(line, scene)} ${line.text} ${sectionMark(line.section)}</li>`;
+  return html`<li>${timeMark(line, scene)} ${line.text} ${paperSectionBadge(line.section)}</li>`;
 }
 
 /**

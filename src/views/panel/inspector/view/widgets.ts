@@ -5,7 +5,7 @@ import type { PanelAction } from "../../cluster/panel-action.ts";
 import type { Picture, Target } from "../../protocol/protocol.ts";
 import type { CitedSentence, Translate } from "../../../wording/index.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
-import { sectionMark } from "../../drawing/view/section-mark.ts";
+import { paperSectionBadge } from "../../drawing/view/paper-section-badge.ts";
 
 /** What the parts of the inspector need to draw themselves. */
 export interface InspectorScene extends ViewContext {
@@ -30,7 +30,7 @@ export function whyList(why: readonly CitedSentence[], deciding = -1): TemplateR
       ({ text, section }, at) =>
         html`<li class=${at === deciding ? "is-deciding" : ""}>
           <span class="why-number" aria-hidden="true">${at + 1}</span>${text}
-          ${sectionMark(section)}
+          ${paperSectionBadge(section)}
         </li>`,
     )}
   </ol>`;

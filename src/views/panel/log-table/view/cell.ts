@@ -16,7 +16,7 @@ export interface CellLook extends Pick<LogTableCell, "kind" | "term" | "command"
 }
 
 /** An entry as a chip in the colour of its term: filled if it is committed, and dashed if not. */
-export class CellMark {
+export class LogCellView {
   readonly element = svg("g", { role: "button", tabindex: "-1" });
   /** The whole text of the cell, for screen readers and for the tooltip. Nothing is cut here. */
   readonly #title = svg("title");

@@ -17,7 +17,7 @@ import { LogTableLegend } from "./legend.ts";
 import { LogTableKeys } from "./keys.ts";
 import { ReadableTable } from "./readable-table.ts";
 import { labelsEnd } from "./row-label.ts";
-import { RowMark, tailWidth } from "./row.ts";
+import { LogRowView, tailWidth } from "./row.ts";
 import { gridMargin, type GridScene } from "./scene.ts";
 import { LogTableScroll } from "./scroll.ts";
 
@@ -32,7 +32,7 @@ export class LogTableView implements View {
   readonly #svg = svg("svg", { role: "group", class: "log-table-picture" });
   readonly #frame = new LogTableFrame();
   readonly #heads: Pool<number, ColumnHeader>;
-  readonly #rows: Pool<string, RowMark>;
+  readonly #rows: Pool<string, LogRowView>;
   readonly #table = new ReadableTable();
   readonly #legend = new LogTableLegend();
   readonly #scroll: LogTableScroll;
@@ -48,7 +48,7 @@ export class LogTableView implements View {
   constructor({ send, select }: ViewContext) {
     const [heads, rows] = [svg("g"), svg("g")];
     this.#heads = new Pool(heads, () => new ColumnHeader());
-    this.#rows = new Pool(rows, () => new RowMark());
+    this.#rows = new Pool(rows, () => new LogRowView());
     this.#svg.append(this.#frame.below, heads, rows, this.#frame.above);
     this.#scroll = new LogTableScroll(send, this.element, () => this.#drawAll());
     this.#keys = new LogTableKeys(this.#svg, {

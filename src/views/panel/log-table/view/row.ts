@@ -4,7 +4,7 @@ import { rowNotes, valuesTexts } from "../labels.ts";
 import type { Translate } from "../../../wording/index.ts";
 import { move, Pool, setText, set, svg, termColour } from "../../drawing/view/svg.ts";
 import { cutToFit, firstThatFits, textWidth } from "../../drawing/view/text-size.ts";
-import { CellMark } from "./cell.ts";
+import { LogCellView } from "./cell.ts";
 import { RowLabel } from "./row-label.ts";
 import { captionFont, type GridScene } from "./scene.ts";
 
@@ -20,10 +20,10 @@ const maxValuesShare = 0.24;
  * One node's log: its label, its entries, a note if it is down or behind, and its values. Details adds its
  * commitIndex, and the leader's nextIndex and matchIndex for it.
  */
-export class RowMark {
+export class LogRowView {
   readonly element = svg("g");
   readonly label = new RowLabel();
-  readonly cells: Pool<number, CellMark>;
+  readonly cells: Pool<number, LogCellView>;
   readonly #note = svg("text", { class: "row-note" });
   readonly #values = svg("text", { class: "row-values mono", "text-anchor": "end" });
   readonly #valuesTitle = svg("title");
@@ -34,7 +34,7 @@ export class RowMark {
 
   constructor() {
     const cells = svg("g");
-    this.cells = new Pool(cells, () => new CellMark());
+    this.cells = new Pool(cells, () => new LogCellView());
     const values = svg("g", {}, this.#valuesTitle, this.#values);
     this.element.append(this.label.element, cells, this.#note, values);
     this.#details.append(this.#commit, this.#match, this.#next);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  identityMark,
+  goIdentityHash,
   seedIn,
   seedText,
 } from "../../../../../src/sources/go-tests/request/seed.ts";
@@ -46,7 +46,7 @@ test("another Go or another patch has another mark", () => {
     "go1.22.4-linux-amd64-3f",
     "go1.22.5-linux-amd64-3f",
     "go1.22.4-linux-amd64-40",
-  ].map(identityMark);
+  ].map(goIdentityHash);
   assert.equal(new Set(marks).size, 3);
   for (const mark of marks) assert.equal(seedIn(`1-${mark}`)?.identity, mark);
 });

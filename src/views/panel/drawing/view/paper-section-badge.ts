@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 
 /** A section of the paper. */
-export function sectionMark(section: string): TemplateResult | typeof nothing {
+export function paperSectionBadge(section: string): TemplateResult | typeof nothing {
   return section === "" ? nothing : html`<span class="section">${section}</span>`;
 }

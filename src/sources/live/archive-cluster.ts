@@ -28,7 +28,7 @@ const ourStems = /^(?:cluster|kept-runs|node\d{1,4}|(?:127\.0\.0\.1|localhost)_\
  * We move `cluster.json` first. If the process ends in the middle, the folder then holds no cluster, and
  * not half of one. If we cannot move a file, or the signal aborts, we move all files back.
  */
-export async function moveToEarlier(folder: string, signal?: AbortSignal): Promise<void> {
+export async function archiveCluster(folder: string, signal?: AbortSignal): Promise<void> {
   const entries = await listFolder(folder);
   // Without a cluster, a name such as `node1-B.log` is the user's own.
   const hasCluster = entries.some(({ name }) => name === "cluster.json");

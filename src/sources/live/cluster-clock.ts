@@ -41,7 +41,7 @@ export class ClusterClock {
 
   /** Moves the clock to the present and returns the time. No later event has an earlier time. */
   read(): Millis {
-    if (!this.#inTurn && !this.#closed) this.#moveOn();
+    if (!this.#inTurn && !this.#closed) this.#advanceTime();
     return this.#now;
   }
 
@@ -63,7 +63,7 @@ export class ClusterClock {
   /** Calls `act` at once, even while the clock is paused. A user's actions on the cluster come this way. */
   act(act: () => void): void {
     if (this.#closed) return;
-    if (!this.#inTurn) this.#moveOn();
+    if (!this.#inTurn) this.#advanceTime();
     try {
       this.#do(act);
     } finally {
@@ -94,7 +94,7 @@ export class ClusterClock {
     this.#disarm();
   }
 
-  #moveOn(): void {
+  #advanceTime(): void {
     const real = performance.now();
     const lapsed = this.#timerDue !== undefined && real > this.#timerDue + lapseMillis;
     const until = lapsed && this.#timerDue !== undefined ? this.#timerDue : real;
@@ -142,10 +142,10 @@ export class ClusterClock {
     const next = this.#schedule.nextTime;
     if (next === undefined) return;
     if (next <= this.#now) {
-      // `#moveOn` needs this time to notice that the machine slept.
+      // `#advanceTime` needs this time to notice that the machine slept.
       this.#timerDue ??= this.#realNow;
       this.#immediate = setImmediate(() => {
-        this.#moveOn();
+        this.#advanceTime();
         this.#immediate = undefined;
         // A timer stays. Under load it would otherwise be set again several times for each commit.
         if (this.#timer === undefined) this.#timerDue = undefined;
@@ -160,7 +160,7 @@ export class ClusterClock {
     this.#timerFor = next;
     this.#timer = setTimeout(
       () => {
-        this.#moveOn();
+        this.#advanceTime();
         // Timers go off up to a millisecond early. A second one for the rest would cost as much again.
         this.#now = Math.max(this.#now, next);
         this.#realNow = Math.max(this.#realNow, due);

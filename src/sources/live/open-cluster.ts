@@ -16,7 +16,7 @@ import {
   type ClusterFile,
 } from "./cluster-file.ts";
 import { crashedIn } from "./crash-marks.ts";
-import { moveToEarlier } from "./archive-cluster.ts";
+import { archiveCluster } from "./archive-cluster.ts";
 import { lockFolder, type FolderLost } from "./folder-lock/folder-lock.ts";
 import { freePorts } from "./sockets/free-ports.ts";
 import { readRaftosFolder, type RaftosNode } from "./raftos/import-raftos.ts";
@@ -163,7 +163,7 @@ export async function openCluster(options: OpenOptions): Promise<LiveCluster> {
     await options.beforeStart?.(signal);
     signal.throwIfAborted();
     await removeLeftovers(folder);
-    if (options.startAnew) await moveToEarlier(folder, signal);
+    if (options.startAnew) await archiveCluster(folder, signal);
     const { file, imported } = await prepare(options);
     await readProgress.begin(file.members.map((member) => pathsOf(folder, member)));
     signal.throwIfAborted();

@@ -97,7 +97,7 @@ export class SimulatedCluster implements Cluster {
   /** The current time. The listeners have received every event up to this time. */
   readTime(): Millis {
     if (this.#phase !== "playing") return this.#told;
-    this.#moveOn();
+    this.#advanceTime();
     const { now, nextTime = Number.POSITIVE_INFINITY } = this.#simulator;
     this.#told = Math.max(this.#told, now, Math.min(this.#time, nextTime));
     return this.#told;
@@ -139,13 +139,13 @@ export class SimulatedCluster implements Cluster {
 
   /** Stops the time until `goOn`. The trace does not show this, but actions still take effect. */
   standStill(): void {
-    if (this.#phase === "playing") this.#moveOn();
+    if (this.#phase === "playing") this.#advanceTime();
     this.#standsStill = true;
   }
 
   goOn(): void {
     if (!this.#standsStill) return;
-    if (this.#phase === "playing") this.#moveOn();
+    if (this.#phase === "playing") this.#advanceTime();
     this.#standsStill = false;
     if (this.#phase === "playing") this.#goOnIn(0);
   }
@@ -177,7 +177,7 @@ export class SimulatedCluster implements Cluster {
     // Actions come before the time moves on. So a cluster that is paused before it starts stays at its
     // first moment.
     for (const { id, action } of this.#pendingActions.splice(0)) this.#perform(id, action);
-    this.#moveOn();
+    this.#advanceTime();
     // We stop as soon as there is a new action. So a listener can pause the run exactly at an event.
     this.#simulator.runUntil(this.#time, () => this.#pendingActions.length > 0 || isLate());
     this.#setAlarm();
@@ -190,7 +190,7 @@ export class SimulatedCluster implements Cluster {
     this.#simulator.actAt(position.time, id, action);
   }
 
-  #moveOn(): void {
+  #advanceTime(): void {
     const { isPaused, speed } = this.#simulator;
     const real = this.#realTime.now();
     if (!isPaused && !this.#standsStill)

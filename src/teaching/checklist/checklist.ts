@@ -5,18 +5,18 @@ import { isFinding, type MarkedRequirement } from "../marking/index.ts";
 import { labQuestions } from "../report/index.ts";
 import { filesStepStatus, isFindingInFiles } from "./files-step-status.ts";
 import { missingText } from "./missing-text.ts";
-import { nextMove, type Move } from "./next-move.ts";
+import { nextChecklistAction, type ChecklistAction } from "./next-action.ts";
 import type { LabProgress, WindowSituation } from "./progress.ts";
 import { offerFor } from "./projects.ts";
 import type { StepStatus } from "./step-status.ts";
 import { hintForScripts, hintOf, labStepsOf, titleOf, type LabStepId } from "./steps.ts";
-import { labelOf } from "./move-label.ts";
+import { labelOf } from "./action-label.ts";
 import { needsTrust, trustOffer } from "./trust-offer.ts";
 
 export interface LabChecklist {
   readonly checklist: Checklist;
-  /** The move of each button, by its key. */
-  readonly moves: ReadonlyMap<string, Move>;
+  /** The action of each button, by its key. */
+  readonly actions: ReadonlyMap<string, ChecklistAction>;
 }
 
 /** The side bar: what the student can do with a Raft of their own, and then the steps of the lab. */
@@ -48,32 +48,32 @@ export function checklistOf(
   const offers = kinds.map((kind) => offerFor(kind, progress, situation, t));
   // A teacher's task, or a lab with our nodes or with raftos, is what the student is working on.
   const isLabMeant = taskFile !== null || (isUnderWay && (!isOwnProgram || scripts !== undefined));
-  const nextOffered = isLabMeant ? undefined : offers.flatMap(({ moves }) => moves)[0];
+  const nextOffered = isLabMeant ? undefined : offers.flatMap(({ actions }) => actions)[0];
   const wanted = [
     nextOffered,
-    nextStep?.move,
-    ...steps.map(({ move }) => move),
-    ...offers.flatMap(({ moves }) => moves),
-  ].flatMap((move) => move ?? []);
+    nextStep?.action,
+    ...steps.map(({ action }) => action),
+    ...offers.flatMap(({ actions }) => actions),
+  ].flatMap((action) => action ?? []);
   const trust = now.isUntrusted === true ? trustOffer(wanted, t) : undefined;
-  const next = trust?.moves[0] ?? nextOffered ?? nextStep?.move;
-  const moves = new Map<string, Move>();
-  const buttonOf = (move: Move | null): Button | null => {
-    const key = JSON.stringify(move);
-    if (move !== null && trust !== undefined && needsTrust(move)) return null;
-    // Two steps often wait for the same move. Only the first offers it.
-    if (move === null || moves.has(key)) return null;
-    moves.set(key, move);
-    return { key, label: labelOf(move, t), isPrimary: key === JSON.stringify(next) };
+  const next = trust?.actions[0] ?? nextOffered ?? nextStep?.action;
+  const actions = new Map<string, ChecklistAction>();
+  const buttonOf = (action: ChecklistAction | null): Button | null => {
+    const key = JSON.stringify(action);
+    if (action !== null && trust !== undefined && needsTrust(action)) return null;
+    // Two steps often wait for the same action. Only the first offers it.
+    if (action === null || actions.has(key)) return null;
+    actions.set(key, action);
+    return { key, label: labelOf(action, t), isPrimary: key === JSON.stringify(next) };
   };
   const projects = [...(trust === undefined ? [] : [trust]), ...offers].map(
-    ({ title, text, moves: offered }): Project => {
-      return { title, text, buttons: offered.flatMap((move) => buttonOf(move) ?? []) };
+    ({ title, text, actions: offered }): Project => {
+      return { title, text, buttons: offered.flatMap((action) => buttonOf(action) ?? []) };
     },
   );
   const stateTexts = { done: t("done"), open: t("to do"), broken: t("failed") };
   const hasLogFiles = !isOwnProgram || progress.logs.length > 0;
-  const items = steps.map(({ id, state, text, move }): Item => {
+  const items = steps.map(({ id, state, text, action }): Item => {
     const title = titleOf(id, task, t);
     const hint = (scripts && hintForScripts(id, t)) ?? hintOf(id, hasLogFiles, t);
     const guide = { hint: state === "broken" ? "" : hint, question: questionOf(id, progress, t) };
@@ -83,7 +83,7 @@ export function checklistOf(
       state,
       stateText: stateTexts[state],
       text,
-      button: buttonOf(move),
+      button: buttonOf(action),
       ...guide,
     };
   });
@@ -92,7 +92,7 @@ export function checklistOf(
     now.lacksFolder === true ? storageNote(hasBegun, buttonOf, t) : noteOf(progress, buttonOf, t);
   const lead = projects.length > 0 && { lead: { projects, heading } };
   const labels = { next: t("Next"), answer: t("Your answer, for the report") };
-  return { checklist: { ...lead, note, items, current: nextStep?.id ?? "", labels }, moves };
+  return { checklist: { ...lead, note, items, current: nextStep?.id ?? "", labels }, actions };
 }
 
 /** One changed line can break several requirements, but it fails only the step with the files. */
@@ -105,7 +105,7 @@ function needsStepForRules({ requirements }: LabProgress): boolean {
 /** A folder that is opened later has a lab of its own, so it is offered only before the start. */
 function storageNote(
   hasBegun: boolean,
-  buttonOf: (move: Move) => Button | null,
+  buttonOf: (action: ChecklistAction) => Button | null,
   t: Translate,
 ): Note {
   const text = t("No folder is open, so your files and report go to VS Code's storage.");
@@ -121,7 +121,7 @@ function questionOf(id: LabStepId, { task, answers }: LabProgress, t: Translate)
 
 function noteOf(
   { taskFile, requirements }: LabProgress,
-  buttonOf: (move: Move) => Button | null,
+  buttonOf: (action: ChecklistAction) => Button | null,
   t: Translate,
 ): Note | null {
   if (taskFile === null) return null;
@@ -135,7 +135,7 @@ function noteOf(
   return { text, isProblem: true, button: buttonOf({ kind: "openTask", path }) };
 }
 
-const done: StepStatus = { state: "done", text: "", move: null };
+const done: StepStatus = { state: "done", text: "", action: null };
 
 function statusOf(
   id: LabStepId,
@@ -145,7 +145,7 @@ function statusOf(
 ): StepStatus {
   if (id === "report") return reportStatus(progress, t);
   if (id === "tour") {
-    return situation.isTourTaken ? done : { state: "open", text: "", move: { kind: "takeTour" } };
+    return situation.isTourTaken ? done : { state: "open", text: "", action: { kind: "takeTour" } };
   }
   const requirement = progress.requirements.find((each) => each.id === id);
   invariant(requirement !== undefined, "each requirement of the task is checked");
@@ -160,9 +160,9 @@ function requirementStatus(
   t: Translate,
 ): StepStatus {
   if (requirement.verdict === "met") return done;
-  const move = nextMove(requirement, task, situation);
+  const action = nextChecklistAction(requirement, task, situation);
   if (requirement.id === "practice") {
-    return { state: "open", text: practiceText(requirement, t), move };
+    return { state: "open", text: practiceText(requirement, t), action };
   }
   if (isFinding(requirement)) {
     const { reason } = requirement;
@@ -170,17 +170,17 @@ function requirementStatus(
       situation.isOwnProgram === true
         ? reason
         : t("{0} If you edited a file, undo your change.", reason);
-    return { state: "broken", text, move };
+    return { state: "broken", text, action };
   }
   // Until a leader is elected, every later step would only say that there is none.
   const waiting = requirements.find(({ id, verdict }) => id === "leader" && verdict !== "met");
   if (waiting !== undefined && requirement !== waiting)
-    return { state: "open", text: "", move: null };
-  if (requirement === waiting && move === null) {
-    return { state: "open", text: t("Waiting for the first election…"), move };
+    return { state: "open", text: "", action: null };
+  if (requirement === waiting && action === null) {
+    return { state: "open", text: t("Waiting for the first election…"), action };
   }
   const text = hasBegun ? missingText(requirement, task, situation, t) : "";
-  return { state: "open", text, move };
+  return { state: "open", text, action };
 }
 
 function practiceText({ practice, place, reason }: MarkedRequirement, t: Translate): string {
@@ -200,22 +200,22 @@ function reportStatus({ task, report, requirements }: LabProgress, t: Translate)
   const step = { state: "open" } as const;
   const [points, maxPoints] = [sumOf(requirements, "points"), sumOf(requirements, "most")];
   if (report === null)
-    return { ...step, text: "", move: points > 0 ? { kind: "writeReport" } : null };
+    return { ...step, text: "", action: points > 0 ? { kind: "writeReport" } : null };
   if (report.points < points) {
     const text = t(
       "The report is out of date: it earns {0} of {1} points.",
       report.points,
       maxPoints,
     );
-    return { ...step, text, move: { kind: "updateReport" } };
+    return { ...step, text, action: { kind: "updateReport" } };
   }
   if (requirements.some(({ id, verdict }) => verdict === "met" && !report.met.includes(id))) {
     const text = t("The report is out of date: it lacks a step that you have done.");
-    return { ...step, text, move: { kind: "updateReport" } };
+    return { ...step, text, action: { kind: "updateReport" } };
   }
   if (!report.hasQuestions) {
     const text = t("Your task has a question that is not in the report yet.");
-    return { ...step, text, move: { kind: "updateReport" } };
+    return { ...step, text, action: { kind: "updateReport" } };
   }
   const missing = [
     ...(report.hasName ? [] : [t("Your name is missing.")]),
@@ -225,13 +225,13 @@ function reportStatus({ task, report, requirements }: LabProgress, t: Translate)
       ? [t("So far the report earns {0} of {1} points.", report.points, maxPoints)]
       : []),
   ];
-  const move = { kind: "openReport" } as const;
-  if (missing.length > 0) return { ...step, text: missing.join(" "), move };
+  const action = { kind: "openReport" } as const;
+  if (missing.length > 0) return { ...step, text: missing.join(" "), action };
   const text =
     task.practice === undefined
       ? t("Hand in {0}. It earns all {1} points for the run.", report.name, maxPoints)
       : t("Hand in {0}. It earns all {1} points of this list.", report.name, maxPoints);
-  return { state: "done", text, move };
+  return { state: "done", text, action };
 }
 
 type Points = Pick<MarkedRequirement, "points" | "most">;

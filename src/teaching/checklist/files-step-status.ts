@@ -35,22 +35,22 @@ export function filesStepStatus(
     // A diagnostic of the editor has only its whole message, which is too long for the list.
     const fact = error === editorError ? firstSentence(error.text) : error.text;
     const found = t("See line {1} of {0}. {2}", file, line, fact);
-    const move = { kind: "showFault", file, line } as const;
+    const action = { kind: "showFault", file, line } as const;
     if (!isOwnProgram) {
       const text = t("{0} If you edited a file, undo your change and save.", found);
-      return { state: "broken", text, move };
+      return { state: "broken", text, action };
     }
     const costsPoints = requirements.some(isFindingInFiles);
     return {
       state: "broken",
       text: costsPoints ? found : t("{0} This costs no points.", found),
-      move,
+      action,
     };
   }
   const isAgreed = requirements.some(({ id, verdict }) => id === "agree" && verdict === "met");
   if (!isAgreed || logs.length === 0) return undefined;
-  if (!areLogsWorthSeeing(progress)) return { state: "open", text: "", move: null };
+  if (!areLogsWorthSeeing(progress)) return { state: "open", text: "", action: null };
   return seenLogs.length < Math.min(logs.length, enoughLogs)
-    ? { state: "open", text: "", move: { kind: "openLogs" } }
-    : { state: "done", text: t("The files agree."), move: null };
+    ? { state: "open", text: "", action: { kind: "openLogs" } }
+    : { state: "done", text: t("The files agree."), action: null };
 }

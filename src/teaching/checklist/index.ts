@@ -1,6 +1,6 @@
 export { checklistOf, type LabChecklist } from "./checklist.ts";
 export { areLogsWorthSeeing } from "./files-step-status.ts";
-export type { Move } from "./next-move.ts";
+export type { ChecklistAction } from "./next-action.ts";
 export type {
   ClusterNow,
   FileError,

@@ -1,12 +1,12 @@
 import type { Translate } from "../../views/wording/index.ts";
-import { moveToStart, type Move } from "./next-move.ts";
+import { startClusterAction, type ChecklistAction } from "./next-action.ts";
 import type { LabProgress, ProjectKind, WindowSituation } from "./progress.ts";
 
-/** What a student can do with a Raft of their own. The first move leads on. */
+/** What a student can do with a Raft of their own. The first action leads on. */
 export interface ProjectOffer {
   readonly title: string;
   readonly text: string;
-  readonly moves: readonly Move[];
+  readonly actions: readonly ChecklistAction[];
 }
 
 export function offerFor(
@@ -23,7 +23,7 @@ export function offerFor(
   return {
     title: t("Your Raft in Go"),
     text: t("See which parts pass, and which bugs remain."),
-    moves: [{ kind: "checkLab" }, { kind: "recordTest" }],
+    actions: [{ kind: "checkLab" }, { kind: "recordTest" }],
   };
 }
 
@@ -39,17 +39,17 @@ function scriptsOffer(
       ? t("Your raftos scripts")
       : t("Your raftos scripts, task {0}", scripts.task);
   if (!hasBegun && cluster === "none") {
-    const start = moveToStart(scripts);
-    if (!hasFinishedFiles) return { title, text: t("They run here unchanged."), moves: [start] };
+    const start = startClusterAction(scripts);
+    if (!hasFinishedFiles) return { title, text: t("They run here unchanged."), actions: [start] };
     const text = t("Run them here, or use the files of your earlier run.");
-    return { title, text, moves: [start, { kind: "reportFiles" }] };
+    return { title, text, actions: [start, { kind: "reportFiles" }] };
   }
   const text = isRaftosAtFault
     ? t("raftos itself broke a rule. That costs no points if the logs agree.")
     : "";
-  if (!hasBegun || cluster === "busy") return { title, text, moves: [] };
-  if (cluster !== "none") return { title, text, moves: [{ kind: "showOutput" }] };
-  return { title, text, moves: logs.length > 0 ? [{ kind: "showFiles" }] : [] };
+  if (!hasBegun || cluster === "busy") return { title, text, actions: [] };
+  if (cluster !== "none") return { title, text, actions: [{ kind: "showOutput" }] };
+  return { title, text, actions: logs.length > 0 ? [{ kind: "showFiles" }] : [] };
 }
 
 function ownNodesOffer(
@@ -58,11 +58,11 @@ function ownNodesOffer(
 ): Omit<ProjectOffer, "title"> {
   if (cluster === "none" || cluster === "busy") {
     const text = t("Start them, and then test them with faults.");
-    return { text, moves: cluster === "none" ? [{ kind: "startOwnNodes" }] : [] };
+    return { text, actions: cluster === "none" ? [{ kind: "startOwnNodes" }] : [] };
   }
-  if (!isOwnProgram) return { text: t("To start them, stop the cluster first."), moves: [] };
+  if (!isOwnProgram) return { text: t("To start them, stop the cluster first."), actions: [] };
   return {
     text: t("The test cuts links and crashes nodes. Then it stops them."),
-    moves: [{ kind: cluster === "hidden" ? "closeSimulation" : "testWithFaults" }],
+    actions: [{ kind: cluster === "hidden" ? "closeSimulation" : "testWithFaults" }],
   };
 }

@@ -1,7 +1,7 @@
 import type { Item } from "../../views/checklist/index.ts";
-import type { Move } from "./next-move.ts";
+import type { ChecklistAction } from "./next-action.ts";
 
-/** How far one step is, and the move that leads on. */
+/** How far one step is, and the action that leads on. */
 export interface StepStatus extends Pick<Item, "state" | "text"> {
-  readonly move: Move | null;
+  readonly action: ChecklistAction | null;
 }

@@ -1,29 +1,36 @@
 import type { Translate } from "../../views/wording/index.ts";
-import type { Move } from "./next-move.ts";
+import type { ChecklistAction } from "./next-action.ts";
 import type { ProjectOffer } from "./projects.ts";
 
-const starts: ReadonlySet<Move["kind"]> = new Set(["start", "startOwnNodes", "startTask"] as const);
+const starts: ReadonlySet<ChecklistAction["kind"]> = new Set([
+  "start",
+  "startOwnNodes",
+  "startTask",
+] as const);
 
-export function needsTrust({ kind }: Move): boolean {
+export function needsTrust({ kind }: ChecklistAction): boolean {
   return starts.has(kind) || kind === "checkLab" || kind === "recordTest";
 }
 
 /**
- * In Restricted Mode, one button takes the place of all that need trust. `moves` are those of the list, with
+ * In Restricted Mode, one button takes the place of all that need trust. `actions` are those of the list, with
  * the one that leads on first. Undefined if none needs trust.
  */
-export function trustOffer(moves: readonly Move[], t: Translate): ProjectOffer | undefined {
-  const first = moves.find(needsTrust);
+export function trustOffer(
+  actions: readonly ChecklistAction[],
+  t: Translate,
+): ProjectOffer | undefined {
+  const first = actions.find(needsTrust);
   if (first === undefined) return undefined;
   const start = starts.has(first.kind) ? first : null;
   return {
     title: t("This workspace is not trusted yet"),
     text: textFor(start, t),
-    moves: [{ kind: "manageTrust", start }, { kind: "startSimulation" }],
+    actions: [{ kind: "manageTrust", start }, { kind: "startSimulation" }],
   };
 }
 
-function textFor(start: Move | null, t: Translate): string {
+function textFor(start: ChecklistAction | null, t: Translate): string {
   if (start === null) return t("Your tests need your trust. The tour and a simulation do not.");
   return start.kind === "start"
     ? t("A cluster needs your trust. The tour and a simulation do not.")

@@ -5,7 +5,7 @@ import type { Translate } from "../../views/wording/index.ts";
 import { boardOf, isRuleBroken, stakesOf, type EntryAtStake } from "../board/index.ts";
 import { differencesOf, type RuleDifference } from "./differences.ts";
 import type { Level } from "./level.ts";
-import { repeatTurn } from "./same-moves.ts";
+import { repeatTurn } from "./repeat-turn.ts";
 
 /** A move that ends differently with the rule. 0 moves means that the scenes differ. */
 interface Divergence {

@@ -7,7 +7,7 @@ import { endingOf } from "./ending-of.ts";
 import { quotedRules } from "./ignored-rules.ts";
 import type { Level } from "./level.ts";
 import { decisiveDivergenceOf, rulesActingAt } from "./divergence-of.ts";
-import { isLeaderIn, repeatTurn, wasLeader } from "./same-moves.ts";
+import { isLeaderIn, repeatTurn, wasLeader } from "./repeat-turn.ts";
 
 /**
  * Plays winning moves with every rule of Raft. The film stops where the rule prevents the violation, and can be

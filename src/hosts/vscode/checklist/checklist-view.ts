@@ -41,7 +41,7 @@ import { workspaceHasOneOf, type WorkspaceContexts } from "../window/workspace-c
 import { AnswerSaver, type ChangeReport } from "./answer-saver.ts";
 import { clusterNow } from "./cluster-now.ts";
 import { editorErrorIn } from "./editor-error.ts";
-import { makeMove } from "./make-move.ts";
+import { runChecklistAction } from "./run-checklist-action.ts";
 import { labScripts, pathsOfOwnNodes } from "./own-lab.ts";
 import { Refresher } from "./refresher.ts";
 import { SeenLogs } from "./seen-logs.ts";
@@ -198,12 +198,12 @@ export class ChecklistView implements Disposable {
       this.#hasNewAnswers = true;
       return this.#answers.type(request.question, request.answer);
     }
-    const move = shown?.moves.get(request.key);
+    const move = shown?.actions.get(request.key);
     if (shown === undefined || move === undefined) return;
     try {
       await this.#answers.save();
       if (move.kind === "startTask") await this.#context.lab.stopStarted();
-      await makeMove(move, shown.paths);
+      await runChecklistAction(move, shown.paths);
     } finally {
       this.refresh(true);
     }

@@ -343,7 +343,7 @@ function problemText({ file, line, reason }: FolderProblem): string {
     : l10n.t("{0}, line {1}: {2}", file, line, reason);
 }
 
-/** No file was moved: see `moveToEarlier`. */
+/** No file was moved: see `archiveCluster`. */
 function refuseLockedFile(error: FileIsHeld, channel: LogOutputChannel): Refused {
   channel.error(error);
   const text = l10n.t(

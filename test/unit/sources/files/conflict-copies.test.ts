@@ -3,7 +3,7 @@ import { cp, readdir, readFile, writeFile } from "node:fs/promises";
 import { extname, join } from "node:path";
 import { test } from "node:test";
 import { findInFolder, otherLogsIn } from "../../../../src/sources/files/node/index.ts";
-import { moveToEarlier } from "../../../../src/sources/live/archive-cluster.ts";
+import { archiveCluster } from "../../../../src/sources/live/archive-cluster.ts";
 import { originalName, conflictCopiesAmong } from "../../../../src/sources/text/index.ts";
 import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
 import { Sittings } from "../../../support/sittings.ts";
@@ -46,7 +46,7 @@ for (const mark of marks) {
       await writeFile(join(runs, name), bytes.subarray(0, bytes.length >> 1));
     }
     assert.deepEqual(await results(), before);
-    await moveToEarlier(folder);
+    await archiveCluster(folder);
     assert.deepEqual(await readdir(folder), ["earlier"]);
   });
 }
@@ -67,6 +67,6 @@ test("the names of other nodes and of other logs are not taken for conflict copi
   assert.equal(conflictCopiesAmong([...names, "cluster.json"]).size, 0);
   const folder = await folderFor(t);
   for (const name of names) await writeFile(join(folder, name), "");
-  await moveToEarlier(folder);
+  await archiveCluster(folder);
   assert.deepEqual((await readdir(folder)).toSorted(), names.toSorted());
 });

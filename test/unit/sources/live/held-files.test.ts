@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import timers from "node:timers/promises";
 import { imitateOneDrive } from "../../../support/one-drive.ts";
-import { moveToEarlier } from "../../../../src/sources/live/archive-cluster.ts";
+import { archiveCluster } from "../../../../src/sources/live/archive-cluster.ts";
 import { nobodyListens } from "../../../../src/platform/node/folder-leases.ts";
 import { lockFolder } from "../../../../src/sources/live/folder-lock/folder-lock.ts";
 import { writeAtomically } from "../../../../src/platform/node/write-atomically.ts";
@@ -64,7 +64,7 @@ test("starting anew moves everything back if a file is held for longer than a mi
       moved.push(step.file);
     },
   });
-  await assert.rejects(moveToEarlier(folder), { name: "FileIsHeld", file: "127.0.0.1_8000.wal" });
+  await assert.rejects(archiveCluster(folder), { name: "FileIsHeld", file: "127.0.0.1_8000.wal" });
   assert(waited() >= 60 && waited() < 70);
   assert(moved.includes("cluster.json"));
   assert.deepEqual((await readdir(folder)).toSorted(), names);
@@ -76,7 +76,7 @@ test("starting anew moves the files that OneDrive has synced", async (t) => {
   for (const name of ["cluster.json", "node1.log"]) await writeFile(join(folder, name), name);
   await mkdir(join(folder, "kept-runs"));
   imitateOneDrive(t);
-  await moveToEarlier(folder);
+  await archiveCluster(folder);
   assert.deepEqual(await readdir(folder), ["earlier"]);
 });
 
@@ -91,7 +91,7 @@ test("starting anew can be cancelled while it waits, and leaves everything where
       throw failure("EACCES");
     },
   });
-  await assert.rejects(moveToEarlier(folder, cancelling.signal), { name: "AbortError" });
+  await assert.rejects(archiveCluster(folder, cancelling.signal), { name: "AbortError" });
   assert.deepEqual((await readdir(folder)).toSorted(), ["cluster.json", "node1.log"]);
 });
 

@@ -44,14 +44,14 @@ test("in Restricted Mode, one button asks for trust in place of all that need it
   assert.deepEqual((await one.sees(now)).lines, [...trust, "tour: [Take the Guided Tour]"]);
 
   const progress = await checkLabProgress(one.paths);
-  const movesWith = (...projects: NonNullable<WindowSituation["projects"]>) => [
-    ...checklistOf(progress, { ...now, projects }, createTranslator({})).moves.values(),
+  const actionsWith = (...projects: NonNullable<WindowSituation["projects"]>) => [
+    ...checklistOf(progress, { ...now, projects }, createTranslator({})).actions.values(),
   ];
   const others = [{ kind: "startSimulation" }, { kind: "takeTour" }];
   const after = (start: object | null) => [{ kind: "manageTrust", start }, ...others];
-  assert.deepEqual(movesWith(), after({ kind: "start", size: 3 }));
-  assert.deepEqual(movesWith("ownNodes"), after({ kind: "startOwnNodes" }));
-  assert.deepEqual(movesWith("goLab"), after(null), "this student has not asked for a cluster");
+  assert.deepEqual(actionsWith(), after({ kind: "start", size: 3 }));
+  assert.deepEqual(actionsWith("ownNodes"), after({ kind: "startOwnNodes" }));
+  assert.deepEqual(actionsWith("goLab"), after(null), "this student has not asked for a cluster");
 });
 
 test("a student who skips the tour is led on all the same", async () => {

@@ -18,7 +18,7 @@ import { FolderLost, nobodyListens, setFolderLease } from "../../../../src/platf
 import { draw, lastIndex, slice } from "../../../../src/raft/index.ts";
 import { cite } from "../../../../src/rules/index.ts";
 import { clusterCommit, type History } from "../../../../src/run/history/index.ts";
-import { moveToEarlier } from "../../../../src/sources/live/archive-cluster.ts";
+import { archiveCluster } from "../../../../src/sources/live/archive-cluster.ts";
 import { listClusterHistoryFiles } from "../../../../src/sources/saved/index.ts";
 import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
 import { markSubmission } from "../../../../src/teaching/marking/index.ts";
@@ -201,7 +201,7 @@ test("starting over takes the runs away, and those of another cluster never coun
   await copyFile(part, part.replace("simulate", "stranger"));
   await rm(part);
   assert.equal((await pointsOf(lab))["partition"], 0);
-  await moveToEarlier(lab.folder);
+  await archiveCluster(lab.folder);
   assert(!(await readdir(lab.folder)).includes("kept-runs"));
 });
 

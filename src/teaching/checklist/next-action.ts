@@ -8,7 +8,7 @@ import {
 import type { ClusterNow, LabScripts, WindowSituation } from "./progress.ts";
 
 /** What a button of the list does. */
-export type Move =
+export type ChecklistAction =
   | {
       readonly kind:
         | "takeTour"
@@ -38,17 +38,17 @@ export type Move =
   /** It stops the scripts of another task first. */
   | { readonly kind: "startTask"; readonly task: number }
   /** `start` is made once the workspace is trusted. */
-  | { readonly kind: "manageTrust"; readonly start: Move | null }
+  | { readonly kind: "manageTrust"; readonly start: ChecklistAction | null }
   | { readonly kind: "openTask"; readonly path: string }
   /** `file` is in the folder of the nodes. */
   | { readonly kind: "showFault"; readonly file: string; readonly line: number | null };
 
-/** The move that brings a requirement closer; null if the student only has to wait. */
-export function nextMove(
+/** The action that brings a requirement closer; null if the student only has to wait. */
+export function nextChecklistAction(
   requirement: MarkedRequirement,
   { nodes }: Task,
   { cluster, isOwnProgram = false, scripts }: WindowSituation,
-): Move | null {
+): ChecklistAction | null {
   const { id, place, shortfall } = requirement;
   if (id === "practice") return { kind: "practise" };
   if (isFinding(requirement)) {
@@ -62,49 +62,53 @@ export function nextMove(
   if (needsEntries && later !== undefined && cluster !== "hidden")
     return { kind: "startTask", task: later };
   if (cluster === "none") {
-    return isOwnProgram ? moveToStart(scripts) : { kind: "start", size: Math.max(nodes, 3) };
+    return isOwnProgram ? startClusterAction(scripts) : { kind: "start", size: Math.max(nodes, 3) };
   }
   if (cluster === "hidden") return { kind: "closeSimulation" };
   if (isOwnProgram) {
-    const move = moveOnOwnNodes(requirement, cluster);
-    return scripts !== undefined && move?.kind === "submit" ? null : move;
+    const action = actionOnOwnNodes(requirement, cluster);
+    return scripts !== undefined && action?.kind === "submit" ? null : action;
   }
-  return cluster.isPaused ? { kind: "resume" } : moveOnCluster(id, shortfall, cluster);
+  return cluster.isPaused ? { kind: "resume" } : actionOnCluster(id, shortfall, cluster);
 }
 
-export function moveToStart(scripts: LabScripts | undefined): Move {
+export function startClusterAction(scripts: LabScripts | undefined): ChecklistAction {
   const task = scripts?.task;
   return task === undefined ? { kind: "startOwnNodes" } : { kind: "startTask", task };
 }
 
-function moveOnOwnNodes(requirement: MarkedRequirement, cluster: ClusterNow): Move | null {
+function actionOnOwnNodes(
+  requirement: MarkedRequirement,
+  cluster: ClusterNow,
+): ChecklistAction | null {
   // While the messages show no entry, the checker does not say what is missing.
   const [node] = cluster.down;
   const likely =
     node === undefined ? ({ kind: "fewSubmitted" } as const) : ({ kind: "down", node } as const);
-  const move = moveOnCluster(requirement.id, requirement.shortfall ?? likely, cluster);
+  const action = actionOnCluster(requirement.id, requirement.shortfall ?? likely, cluster);
   // Their file gives the number of nodes.
-  return move?.kind === "addNode" ? null : move;
+  return action?.kind === "addNode" ? null : action;
 }
 
-/** As much of a shortfall as decides the move. */
+/** As much of a shortfall as decides the action. */
 type Lack =
   | { readonly kind: "fewNodes" }
   | { readonly kind: "noRecovery" }
   | { readonly kind: "fewSubmitted" }
   | { readonly kind: "down" | "behind"; readonly node: string };
 
-function moveOnCluster(
+function actionOnCluster(
   id: RequirementId,
   shortfall: Lack | undefined,
   cluster: ClusterNow,
-): Move | null {
+): ChecklistAction | null {
   const { leader, hasCutLinks, canLoseNode, hasMajority } = cluster;
   const [down] = cluster.down;
-  const restart: Move | null = down === undefined ? null : { kind: "restart", node: down };
-  const heal: Move | null = hasCutLinks ? { kind: "heal" } : null;
+  const restart: ChecklistAction | null =
+    down === undefined ? null : { kind: "restart", node: down };
+  const heal: ChecklistAction | null = hasCutLinks ? { kind: "heal" } : null;
   if (id === "majority" && shortfall?.kind !== "noRecovery") {
-    return heal ?? moveToLoseMajority(cluster, restart);
+    return heal ?? actionToLoseMajority(cluster, restart);
   }
   // Without a majority, nothing that the student does can be committed, and nobody is elected.
   if (!hasMajority) return restart;
@@ -136,7 +140,10 @@ function moveOnCluster(
 }
 
 /** Crashes one leader after the other, and then waits for an election to fail. */
-function moveToLoseMajority(cluster: ClusterNow, restart: Move | null): Move | null {
+function actionToLoseMajority(
+  cluster: ClusterNow,
+  restart: ChecklistAction | null,
+): ChecklistAction | null {
   const { leader, running } = cluster;
   // A node must be left to stand for election.
   if (leader === null) return running === 0 ? restart : null;

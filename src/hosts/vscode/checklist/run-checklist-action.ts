@@ -1,6 +1,6 @@
 import { commands, Range, Uri, ViewColumn, window } from "vscode";
 import { unreachable } from "../../../raft/index.ts";
-import type { Move } from "../../../teaching/checklist/index.ts";
+import type { ChecklistAction } from "../../../teaching/checklist/index.ts";
 import type { LabWorkPaths } from "../../../teaching/checklist/node/index.ts";
 import { reportEditor, type CommandId } from "../ui/manifest.ts";
 import { manageTrust } from "../ui/trust.ts";
@@ -9,7 +9,7 @@ import { manageTrust } from "../ui/trust.ts";
 const byHand = { webviewSection: "button" };
 
 /** Does what a button of the list offers. A command that fails tells the user itself. */
-export function makeMove(move: Move, paths: LabWorkPaths): Thenable<unknown> {
+export function runChecklistAction(move: ChecklistAction, paths: LabWorkPaths): Thenable<unknown> {
   const { folder, report } = paths;
   switch (move.kind) {
     case "takeTour":
@@ -18,7 +18,7 @@ export function makeMove(move: Move, paths: LabWorkPaths): Thenable<unknown> {
       return run("raftLab.startSimulation");
     case "manageTrust": {
       const { start } = move;
-      return manageTrust(start === null ? undefined : () => makeMove(start, paths));
+      return manageTrust(start === null ? undefined : () => runChecklistAction(start, paths));
     }
     case "practise":
       return run("raftLab.practise");

@@ -1,9 +1,9 @@
 import { unreachable } from "../../raft/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
-import type { Move } from "./next-move.ts";
+import type { ChecklistAction } from "./next-action.ts";
 
-export function labelOf(move: Move, t: Translate): string {
-  switch (move.kind) {
+export function labelOf(action: ChecklistAction, t: Translate): string {
+  switch (action.kind) {
     case "takeTour":
       return t("Take the Guided Tour");
     case "startSimulation":
@@ -21,7 +21,7 @@ export function labelOf(move: Move, t: Translate): string {
     case "startOwnNodes":
       return t("Start My Own Nodes");
     case "startTask":
-      return t("Start Task {0}", move.task);
+      return t("Start Task {0}", action.task);
     case "showOutput":
       return t("Show Node Output");
     case "showFiles":
@@ -45,11 +45,11 @@ export function labelOf(move: Move, t: Translate): string {
     case "addNode":
       return t("Add Node");
     case "crash":
-      return t("Crash {0}", move.node);
+      return t("Crash {0}", action.node);
     case "restart":
-      return t("Restart {0}", move.node);
+      return t("Restart {0}", action.node);
     case "isolate":
-      return t("Isolate {0}", move.node);
+      return t("Isolate {0}", action.node);
     case "writeReport":
       return t("Write Lab Report");
     case "updateReport":
@@ -59,8 +59,8 @@ export function labelOf(move: Move, t: Translate): string {
     case "openTask":
       return t("Open the Task");
     case "showFault":
-      return t("Open {0}", move.file);
+      return t("Open {0}", action.file);
     default:
-      return unreachable(move);
+      return unreachable(action);
   }
 }

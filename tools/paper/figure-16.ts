@@ -56,14 +56,14 @@ export function measureFigure16(series: Series, conditions: Conditions): Figure1
     // too.
     const trials = min === max ? Math.ceil(series.trials / 10) : series.trials;
     const result = measure(paper.timeouts, { ...series, trials }, conditions);
-    return { name: nameOf(paper.timeouts), paper, ...result };
+    return { name: formatTimeouts(paper.timeouts), paper, ...result };
   };
   const upper = upperLines.map(measured);
   return { upper, lower: [...lowerLines.map(measured), ...upper.slice(-1)] };
 }
 
 /** `150–155 ms`, as in the paper. */
-export function nameOf({ min, max }: Timeouts): string {
+export function formatTimeouts({ min, max }: Timeouts): string {
   return `${min}–${max} ms`;
 }
 
@@ -74,7 +74,7 @@ export function allLines({ upper, lower }: Figure16): readonly MeasuredLine[] {
 
 /** The line with these timeouts; it must be there. */
 export function lineOf(figure: Figure16, min: Millis, max: Millis): MeasuredLine {
-  const name = nameOf({ min, max });
+  const name = formatTimeouts({ min, max });
   const found = allLines(figure).find((line) => line.name === name);
   invariant(found !== undefined, `Figure 16 has a line for ${name}`);
   return found;

@@ -11,7 +11,7 @@ import { nodeNamed, pickNode, runningNodes } from "./node-choice.ts";
 import { refusedBy } from "./perform-action.ts";
 
 /** The names to choose from are taken from this many of the newest entries. */
-const entriesWithNames = 1000;
+const maxScannedEntries = 1000;
 
 /** At most this many characters of a value are shown. */
 const shownLength = 200;
@@ -72,7 +72,7 @@ async function askRead(
       ? { placeholder: host.t("Which key? Type its name."), items: [] }
       : {
           placeholder: host.t("Which key? Choose one, or type another."),
-          items: [...namesIn(running), { label: host.t("All values"), name: null }],
+          items: [...recentKeyItems(running), { label: host.t("All values"), name: null }],
         }),
     typed: (name) => ({ label: name, name }),
   });
@@ -88,12 +88,12 @@ interface NameItem extends PickItem {
 }
 
 /** The names in the newest committed entries, the newest first. */
-function namesIn({ watch }: RunningCluster): readonly NameItem[] {
+function recentKeyItems({ watch }: RunningCluster): readonly NameItem[] {
   const { nodes } = watch.view;
   const teller = leaderIn(watch.view) ?? [...nodes.values()][0];
   if (teller === undefined) return [];
   const last = Math.min(teller.commitIndex, lastIndex(teller.log));
-  const entries = slice(teller.log, Math.max(1, last - entriesWithNames + 1), last);
+  const entries = slice(teller.log, Math.max(1, last - maxScannedEntries + 1), last);
   const names = entries.flatMap((entry) =>
     entry.kind === "command" ? [...(memberTextsOf(entry.command)?.keys() ?? [])] : [],
   );

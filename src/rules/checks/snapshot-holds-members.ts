@@ -30,7 +30,7 @@ export const snapshotHoldsMembers: Check = {
         if (snapshot !== undefined && snapshot.index > known) {
           // The trace begins after this snapshot.
           known = snapshot.index;
-          if (namesSomebody(snapshot)) placed = [snapshot];
+          if (hasMembers(snapshot)) placed = [snapshot];
         } else if (placed.length === 0 && members.length > 0) {
           placed = [{ index: 0, configuration: simpleConfiguration(members) }];
         }
@@ -54,7 +54,7 @@ export const snapshotHoldsMembers: Check = {
           const { index, configuration } = change.snapshot;
           const then = placed.findLast((each) => each.index <= index);
           if (then === undefined || sameConfiguration(then.configuration, configuration)) continue;
-          if (then === placed[0] && !namesSomebody(change.snapshot)) continue;
+          if (then === placed[0] && !hasMembers(change.snapshot)) continue;
           const commit = then.index === 0 ? undefined : seen.commitOf(then.index);
           report({
             about: `${node} ${index}`,
@@ -67,6 +67,6 @@ export const snapshotHoldsMembers: Check = {
   },
 };
 
-function namesSomebody({ configuration }: Pick<PlacedConfiguration, "configuration">): boolean {
+function hasMembers({ configuration }: Pick<PlacedConfiguration, "configuration">): boolean {
   return membersIn(configuration).length > 0;
 }

@@ -2,7 +2,7 @@ import type { Term } from "../../raft/index.ts";
 import type { Call, NodeNumber, Request } from "../../rules/observed/index.ts";
 import { kindOfCall } from "./calls.ts";
 import { adviceFor, type MethodCorrection } from "./corrections.ts";
-import { fieldNameOf, type Fields } from "./figure-names.ts";
+import { fieldNameOf, type Fields } from "./field-lookup.ts";
 import type { Inquiry } from "./assumption-reporter.ts";
 import { isSought, spellingOf } from "./vocabulary.ts";
 

@@ -9,7 +9,7 @@ import {
   numberFieldOf,
   type Fields,
   type GivenFieldNames,
-} from "./figure-names.ts";
+} from "./field-lookup.ts";
 import type { FieldValue } from "./field-value.ts";
 import { hasWord, type Meaning } from "./vocabulary.ts";
 

@@ -29,7 +29,7 @@ import {
   numberFieldOf,
   type Fields,
   type GivenFieldNames,
-} from "./figure-names.ts";
+} from "./field-lookup.ts";
 import { IndexCounting, type CountedRequest } from "./index-counting.ts";
 import { openedBody } from "./opened-body.ts";
 import { RepeatedEntries } from "./repeated-entries.ts";

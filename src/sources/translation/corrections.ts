@@ -4,7 +4,7 @@ import * as v from "valibot";
 import { textOfUserFile } from "../../cluster/index.ts";
 import type { Request } from "../../rules/observed/index.ts";
 import { parseSettings, type Setting, type SettingMistake } from "../settings/index.ts";
-import type { GivenFieldNames } from "./figure-names.ts";
+import type { GivenFieldNames } from "./field-lookup.ts";
 import type { Meaning } from "./vocabulary.ts";
 
 /** What a student says about a solution, where our guesses are wrong. */

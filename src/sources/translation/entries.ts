@@ -1,6 +1,6 @@
 import { getOrInsert } from "../../platform/index.ts";
 import type { Entry, LogIndex } from "../../raft/index.ts";
-import { fieldOf, isFields, numberFieldOf, type GivenFieldNames } from "./figure-names.ts";
+import { fieldOf, isFields, numberFieldOf, type GivenFieldNames } from "./field-lookup.ts";
 import type { FieldValue } from "./field-value.ts";
 
 /** An entry of a student's log. */

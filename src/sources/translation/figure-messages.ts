@@ -8,7 +8,7 @@ import {
 } from "../../raft/index.ts";
 import type { NodeNumber, Reply } from "../../rules/observed/index.ts";
 import type { ShownCall } from "./calls.ts";
-import type { Fields } from "./figure-names.ts";
+import type { Fields } from "./field-lookup.ts";
 import type { FieldValue } from "./field-value.ts";
 
 /** Turns the request into a message of the paper. A value that the student does not send becomes 0. */

@@ -12,7 +12,7 @@ export { ReplyPredictor } from "./reply-predictor.ts";
 export type { ObservedFact, ObservedHappened, ObservedState } from "./facts.ts";
 export type { FieldValue } from "./field-value.ts";
 export { idOf, replyMessage, requestMessage, shortFields } from "./figure-messages.ts";
-export { isFields } from "./figure-names.ts";
+export { isFields } from "./field-lookup.ts";
 export type { IndexCounting } from "./index-counting.ts";
 export type { Insight } from "./insight.ts";
 export { NodeStates } from "./node-states.ts";

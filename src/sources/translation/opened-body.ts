@@ -1,5 +1,5 @@
 import type { FieldValue } from "./field-value.ts";
-import { isFields, type Fields, type GivenFieldNames } from "./figure-names.ts";
+import { isFields, type Fields, type GivenFieldNames } from "./field-lookup.ts";
 import { hasWord, isSought, namesLogPosition } from "./vocabulary.ts";
 
 /**

@@ -3,7 +3,7 @@ import type { Term } from "../../raft/index.ts";
 import type { NodeNumber } from "../../rules/observed/index.ts";
 import { adviceFor } from "./corrections.ts";
 import type { ExpectedReply, RefusalReason } from "./reply-predictor.ts";
-import { fieldNameOf, type Fields, type GivenFieldNames } from "./figure-names.ts";
+import { fieldNameOf, type Fields, type GivenFieldNames } from "./field-lookup.ts";
 import { isZero } from "./opened-body.ts";
 import type { Inquiry } from "./assumption-reporter.ts";
 import { isSought } from "./vocabulary.ts";

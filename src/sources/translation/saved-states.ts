@@ -3,7 +3,7 @@ import type { Call, NodeNumber } from "../../rules/observed/index.ts";
 import { isBlank, type Entries, type StudentEntry } from "./entries.ts";
 import type { ObservedState } from "./facts.ts";
 import type { FieldValue } from "./field-value.ts";
-import { isFields } from "./figure-names.ts";
+import { isFields } from "./field-lookup.ts";
 import type { IndexCounting } from "./index-counting.ts";
 import type { AssumptionReporter, Inquiry } from "./assumption-reporter.ts";
 

@@ -1,7 +1,7 @@
 import type { NodeNumber, Request } from "../../rules/observed/index.ts";
 import { absentFields, unknownFields } from "./calls.ts";
 import { adviceFor } from "./corrections.ts";
-import type { Fields, GivenFieldNames } from "./figure-names.ts";
+import type { Fields, GivenFieldNames } from "./field-lookup.ts";
 import type { Inquiry } from "./assumption-reporter.ts";
 import { hasWord } from "./vocabulary.ts";
 

@@ -12,7 +12,7 @@ import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { leaderIn, linkName, type ClusterView, type NodeView } from "../../trace/index.ts";
 import { timeText } from "../../views/wording/index.ts";
 import { leaderFallText } from "./fall-texts.ts";
-import { namesText } from "./names.ts";
+import { namesText } from "./node-lists.ts";
 import { type KnownCommit } from "./parts.ts";
 import { connectedComponents } from "./reach.ts";
 import type { Election, ReportDetails, Succession } from "./report-details.ts";

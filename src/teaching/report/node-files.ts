@@ -6,7 +6,7 @@ import { logLine, storageText } from "../../sources/live/index.ts";
 import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { moreLinesText } from "./node-output.ts";
 import type { FileComparison, FileRow } from "./model.ts";
-import { listedNames } from "./names.ts";
+import { listedNames } from "./node-lists.ts";
 import type { ReportDetails } from "./report-details.ts";
 
 /** The files of nodes that a report shows, in this order. */

@@ -2,7 +2,7 @@ import { ballotsOf, outageIn, type HistoryMoment } from "../../run/history/index
 import { invariant, type NodeId } from "../../raft/index.ts";
 import { leaderFallText } from "./fall-texts.ts";
 import type { Section } from "./model.ts";
-import { namesText } from "./names.ts";
+import { namesText } from "./node-lists.ts";
 import { momentSortKey, whenText, type PartMoment } from "./parts.ts";
 import { clusterFigure, paragraph, type Telling } from "./run-sections.ts";
 import { isUnbroken, type ReportDetails } from "./report-details.ts";

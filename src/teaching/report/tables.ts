@@ -5,7 +5,7 @@ import { findingLines } from "../../views/presenter/index.ts";
 import { entryText, type FormatContext } from "../../views/wording/sentences/index.ts";
 import { roleText, timeText } from "../../views/wording/index.ts";
 import type { Block, Table } from "./model.ts";
-import { namesText } from "./names.ts";
+import { namesText } from "./node-lists.ts";
 import { momentSortKey, runCell, whenText, type KnownCommit, type ToldPart } from "./parts.ts";
 import { findingsOf, type Election, type ReportDetails } from "./report-details.ts";
 

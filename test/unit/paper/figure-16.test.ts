@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { measureFigure16, nameOf, type Figure16 } from "../../../tools/paper/figure-16.ts";
+import { formatTimeouts, measureFigure16, type Figure16 } from "../../../tools/paper/figure-16.ts";
 import { checkClaims } from "../../../tools/paper/check-claims.ts";
 import { measure, type Measured } from "../../../tools/paper/measure.ts";
 import { assumed } from "../../../tools/paper/variations.ts";
@@ -33,6 +33,8 @@ function broken(figure: Figure16): readonly string[] {
 /** The figure with other results for one of its lines. */
 function withLine(figure: Figure16, min: number, max: number, measured: Measured): Figure16 {
   const replaced = (lines: Figure16["upper"]): Figure16["upper"] =>
-    lines.map((line) => (line.name === nameOf({ min, max }) ? { ...line, ...measured } : line));
+    lines.map((line) =>
+      line.name === formatTimeouts({ min, max }) ? { ...line, ...measured } : line,
+    );
   return { upper: replaced(figure.upper), lower: replaced(figure.lower) };
 }

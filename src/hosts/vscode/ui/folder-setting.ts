@@ -7,15 +7,17 @@
  * starting anew moves the files in the folder.
  */
 export function folderWithin(workspace: string, setting: string): readonly string[] | undefined {
-  const names = namesIn(setting.trim());
+  const names = pathSegments(setting.trim());
   // Settings know neither variables nor `~`. They would become folders with odd names.
   if (names.some((name) => name === ".." || /^~|\$\{/.test(name))) return undefined;
-  const path = isAbsolute(setting.trim()) ? namesBelow(namesIn(workspace), names) : names;
+  const path = isAbsolute(setting.trim())
+    ? relativeSegments(pathSegments(workspace), names)
+    : names;
   return path === undefined || path.length === 0 ? undefined : path;
 }
 
 /** The names in `path` below `root`; undefined if `path` is not within `root`. */
-function namesBelow(
+function relativeSegments(
   root: readonly string[],
   path: readonly string[],
 ): readonly string[] | undefined {
@@ -27,7 +29,7 @@ function isSame(one: string, other: string | undefined): boolean {
   return one === other || (isDrive(one) && one.toLowerCase() === other?.toLowerCase());
 }
 
-function namesIn(path: string): readonly string[] {
+function pathSegments(path: string): readonly string[] {
   return path.split(/[/\\]/).filter((name) => name !== "" && name !== ".");
 }
 

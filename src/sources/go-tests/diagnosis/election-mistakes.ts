@@ -1,5 +1,11 @@
-import { namesMethod } from "./handlers.ts";
-import { nameLineOf, ofNoLeader, ofStuckEntry, ofWrongEntry, type Mistake } from "./mistake.ts";
+import { mentionsMethod } from "./handlers.ts";
+import {
+  declarationLineOf,
+  ofNoLeader,
+  ofStuckEntry,
+  ofWrongEntry,
+  type Mistake,
+} from "./mistake.ts";
 import {
   anyMatches,
   isInBlockOf,
@@ -31,8 +37,8 @@ export const electionMistakes: readonly Mistake[] = [
         .filter(({ name, statements }) => {
           return /^(?:RequestVote|AppendEntries)$/.test(name) && statements.length === 0;
         })
-        .filter(({ name }) => goStatementsIn(code).some((each) => namesMethod(each, name)))
-        .map(nameLineOf),
+        .filter(({ name }) => goStatementsIn(code).some((each) => mentionsMethod(each, name)))
+        .map(declarationLineOf),
   },
   {
     rule: "majority-commits",

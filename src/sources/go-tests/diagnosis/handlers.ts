@@ -23,11 +23,11 @@ export function workingHandlerOf(method: string, code: StudentCode): StudentFunc
 /** The functions that name the method in a string, as in `Call("Raft.RequestVote", …)`. */
 function sendersOf(method: string, code: StudentCode): readonly StudentFunction[] {
   return code.functions.filter(({ statements }) =>
-    statements.some((each) => namesMethod(each, method)),
+    statements.some((each) => mentionsMethod(each, method)),
   );
 }
 
-export function namesMethod({ calls, strings }: GoStatement, method: string): boolean {
+export function mentionsMethod({ calls, strings }: GoStatement, method: string): boolean {
   return calls.length > 0 && strings.some((text) => `.${text}`.endsWith(`.${method}`));
 }
 

@@ -34,7 +34,7 @@ export interface Mistake {
 /** A statement, or the line that names a function. */
 export type OwnedLine = Pick<GoStatement, "owner" | "line">;
 
-export function nameLineOf(owner: StudentFunction): OwnedLine {
+export function declarationLineOf(owner: StudentFunction): OwnedLine {
   return { owner, line: owner.line };
 }
 

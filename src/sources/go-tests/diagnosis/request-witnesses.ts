@@ -1,7 +1,7 @@
 import { goStatementsIn } from "../lab/statements.ts";
 import type { GoStatement } from "../lab/student-function.ts";
 import { closestApproach } from "./closest-approach.ts";
-import { handlerNamed, namesMethod } from "./handlers.ts";
+import { handlerNamed, mentionsMethod } from "./handlers.ts";
 import type { NodeTrail } from "./node-trail.ts";
 import type { Witness } from "./witnesses.ts";
 
@@ -39,7 +39,7 @@ export function replyReader(trail: NodeTrail, method: string): Witness | undefin
 function stackOfCall(trail: NodeTrail, method: string): readonly number[] {
   const { at, acts, code } = trail;
   const calls = goStatementsIn(code)
-    .filter((each) => namesMethod(each, method))
+    .filter((each) => mentionsMethod(each, method))
     .map((each) => trail.siteOf(each));
   const sends = acts.filter(({ act, sites }) => {
     return act === "sent" && sites.some((site) => calls.includes(site));

@@ -1,6 +1,6 @@
 import { restartFlawIn } from "../faults/restart-flaws.ts";
 import {
-  nameLineOf,
+  declarationLineOf,
   ofStuckEntry,
   ofWrongEntry,
   type Mistake,
@@ -56,7 +56,9 @@ export const stateMistakes: readonly Mistake[] = [
       const isEmpty = ({ statements }: StudentFunction) =>
         statements.every(({ words }) => /^(?:if\b|return$)/.test(words)) &&
         statements.every(({ calls }) => calls.every((called) => called === "len"));
-      return code.declared.filter((each) => name.test(each.name) && isEmpty(each)).map(nameLineOf);
+      return code.declared
+        .filter((each) => name.test(each.name) && isEmpty(each))
+        .map(declarationLineOf);
     },
   },
   {
@@ -173,7 +175,7 @@ function unreadSnapshot(code: StudentCode): readonly OwnedLine[] {
   const isRestored =
     anyMatches(all, /\.readsnapshot\(/) ||
     decoding.some(({ target, words }) => target === field || words.includes(`&${field})`));
-  return isRestored ? [] : [readsState(code) ?? nameLineOf(code.make)];
+  return isRestored ? [] : [readsState(code) ?? declarationLineOf(code.make)];
 }
 
 function overwrittenIndexes(code: StudentCode): readonly GoStatement[] {

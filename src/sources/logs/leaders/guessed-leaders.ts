@@ -4,7 +4,7 @@ import { shownText } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import type { LabLog } from "../runs/document.ts";
 import { leaderNamedIn } from "../runs/node-statement.ts";
-import { isUnnamed, nodeInName } from "../runs/writers.ts";
+import { isUnnamed, nodeNumberInPath } from "../runs/writers.ts";
 import { successionInSteps, successionOf, type Leadership } from "./leaderships.ts";
 
 // Ends, lengths and counts that rest on guessed lines are too often false. So only the leaders and their terms are
@@ -135,7 +135,7 @@ function onlyOneNode(runs: readonly LoggedCluster[]): Flaw | null {
   }
   const [name = "", other] = [...names].filter((each) => !isUnnamed(each));
   const log = runs[0]?.statements[0]?.log;
-  const hasOwnFile = nodeInName(log?.ownFile ?? log?.file ?? "") !== null;
+  const hasOwnFile = nodeNumberInPath(log?.ownFile ?? log?.file ?? "") !== null;
   const mayBeBareNumber = /^node \d{1,3}$/.test(name);
   return other === undefined && mayBeBareNumber && !hasOwnFile
     ? { text: "all lines seem to be from one node" }

@@ -11,7 +11,7 @@ import type { FollowerTimeout, NodeHealthWarning, StatementContent } from "../li
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { placedAt, type LabLog } from "../runs/document.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
-import type { NewNames } from "../runs/renamed.ts";
+import type { NodeRenames } from "../runs/renamed.ts";
 
 export interface LineFact {
   /** A sentence without its full stop: `m2 loses contact with m1`. */
@@ -82,7 +82,7 @@ interface Source {
 export class ChangeSigns {
   readonly #sources: Source[] = [];
   /** The cluster's names for the ids that its lines have. */
-  readonly #names: NewNames;
+  readonly #names: NodeRenames;
   readonly #byNode: ReadonlyMap<string, readonly NodeStatement[]>;
   /** False for logs that may hold only the lines of Raft. Then a node may have been started again unseen. */
   #showsProcesses = false;

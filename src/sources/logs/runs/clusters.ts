@@ -31,7 +31,7 @@ import {
 import { inContext } from "./in-context.ts";
 import { Leftovers, type RunStatements } from "./leftovers.ts";
 import { LogSectionSplitter, type LogSection, type Test } from "./log-section-splitter.ts";
-import { aliasesIn, namesByFile, namesOfFiles, withMemberNames } from "./member-names.ts";
+import { aliasesIn, distinctFileLabels, namesByFile, withMemberNames } from "./member-names.ts";
 import { replicaSet } from "../programs/mongodb.ts";
 import { metaGroup } from "../programs/nats.ts";
 import { isRabbitGroup } from "../programs/rabbitmq.ts";
@@ -40,7 +40,7 @@ import type { NodeStatement } from "./node-statement.ts";
 import { rabbitNames } from "./own-names.ts";
 import { withPhasesJoined } from "./phases.ts";
 import { isProgram, mixPrograms } from "./processes.ts";
-import { allRenamed, type NewNames } from "./renamed.ts";
+import { allRenamed, type NodeRenames } from "./renamed.ts";
 import { logsOfNodes } from "./logs-of-nodes.ts";
 import { withOneSpelling } from "./spellings.ts";
 import { splitByRuns } from "./split-by-runs.ts";
@@ -76,7 +76,7 @@ export interface LoggedCluster {
   readonly contradiction?: Contradiction | undefined;
   readonly statements: readonly NodeStatement[];
   /** The names in `statements`, by the ids and addresses that the lines have. A log's `healthWarnings` need them. */
-  readonly names?: NewNames;
+  readonly names?: NodeRenames;
   /** The nodes whose times were corrected in `statements`. Of the nodes in one log, one is named. */
   readonly wrongClocks: readonly WrongClock[];
   /** How far the times of two nodes may still be apart, where lines show that their clocks differ. */
@@ -127,7 +127,7 @@ export function* clustersInSteps(
     ofTests.push(yield* clustersOfTests(rest, parts.writers.isOfStudent));
   }
   const isOfStudent = ([first]: Statements) => first !== undefined && ofStudents.has(first.log);
-  const files = namesOfFiles([...outside.values()]);
+  const files = distinctFileLabels([...outside.values()]);
   const ofRabbit = rabbitNames(outside);
   for (const [title, printed] of outside) {
     const aliases = isRabbitGroup(title) ? ofRabbit : aliasesIn(printed);
@@ -231,7 +231,7 @@ function* clustersOfLogs(
   group: string,
   isOfStudent: boolean,
   toldClocks: Map<LabLog | undefined, Millis>,
-  { files, aliases }: Record<"files" | "aliases", NewNames>,
+  { files, aliases }: Record<"files" | "aliases", NodeRenames>,
 ): Generator<void, readonly LoggedCluster[]> {
   const spelt = isOfStudent ? yield* withOneSpelling(printed) : printed;
   const areWhole = group === "" || group === metaGroup || group === replicaSet;

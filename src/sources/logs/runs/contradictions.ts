@@ -12,7 +12,7 @@ import {
   termOf,
   type NodeStatement,
 } from "./node-statement.ts";
-import type { NewNames } from "./renamed.ts";
+import type { NodeRenames } from "./renamed.ts";
 import { nodeIdentityOf } from "./spellings.ts";
 
 // A wrong reading often contradicts itself. Each sign of that is answered here with another reading: of the order
@@ -250,7 +250,7 @@ const [maxEarlyLines, earliestAnnouncement] = [200, 60_000];
  * So the follower's lines wait for the win. `waited` is the longest such time. More than a moment is no longer a
  * matter of order, and the times cannot be trusted. A follower may call the winner as `byFile` does.
  */
-export function* moveWinsBeforeAnnouncements(run: Statements, byFile: NewNames) {
+export function* moveWinsBeforeAnnouncements(run: Statements, byFile: NodeRenames) {
   if (run.every((each) => announcedLeaderIn(each) === null))
     return { statements: run, waited: 0, contradiction: undefined };
   const [read, firstTimes] = [[] as NodeStatement[], new Map<string, Millis | null>()];

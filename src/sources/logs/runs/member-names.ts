@@ -1,7 +1,7 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import type { NodeStatement } from "./node-statement.ts";
-import { allRenamed, type NewNames } from "./renamed.ts";
+import { allRenamed, type NodeRenames } from "./renamed.ts";
 
 type Statements = readonly NodeStatement[];
 type Pairs = (readonly [string, string])[];
@@ -13,7 +13,7 @@ const announcedWithin: Millis = 1000;
  * For each id or host name, the name that the node's own lines have. Only a line that has both names joins them,
  * or the line in which a winner announces itself. A name that seems to stand for several nodes is left alone.
  */
-export function aliasesIn(logs: readonly Statements[]): NewNames {
+export function aliasesIn(logs: readonly Statements[]): NodeRenames {
   const [ids, hosts]: [Pairs, Pairs] = [[], []];
   for (const log of logs) {
     let win: NodeStatement | null = null;
@@ -35,7 +35,7 @@ export function aliasesIn(logs: readonly Statements[]): NewNames {
 }
 
 /** The name that tells each file from the others of its Raft group: `n1` for `n1.log`, or for `n1/server.log`. */
-export function namesOfFiles(groups: readonly (readonly Statements[])[]): NewNames {
+export function distinctFileLabels(groups: readonly (readonly Statements[])[]): NodeRenames {
   const files = new Set<string>();
   for (const statements of groups.filter((logs) => logs.length > 1).flat()) {
     for (const { log } of statements) files.add(log.ownFile ?? log.file);
@@ -61,7 +61,7 @@ function nameIn(file: string, depth: number): string {
 }
 
 /** Calls each node by its file. Empty unless each has files of its own, under a name that no other node has. */
-export function namesByFile(statements: Statements, files: NewNames): NewNames {
+export function namesByFile(statements: Statements, files: NodeRenames): NodeRenames {
   const [names, owners] = [new Map<string, string>(), new Map<string, string>()];
   for (const { node, said } of statements) {
     owners.set(node, node);
@@ -81,7 +81,11 @@ export function namesByFile(statements: Statements, files: NewNames): NewNames {
  * Calls the nodes of a cluster by their files, or else the members of etcd by the names that they print. A member
  * and the one that replaces it keep their ids, too. `names` has each node that prints, and each alias.
  */
-export function* withMemberNames(statements: Statements, byFile: NewNames, aliases: NewNames) {
+export function* withMemberNames(
+  statements: Statements,
+  byFile: NodeRenames,
+  aliases: NodeRenames,
+) {
   const own = new Map<string, string>();
   for (const { node, said } of statements) {
     own.set(
@@ -98,7 +102,7 @@ export function* withMemberNames(statements: Statements, byFile: NewNames, alias
   const isExact = (name: string) => all.includes(name) || (haveAddresses && isAddress(name));
   const changed = new Map([...own].filter(([id, name]) => id !== name));
   const ofAliases = [...aliases].map(([id, node]) => [id, own.get(node) ?? node] as const);
-  const names: NewNames = new Map([...ofAliases, ...own]);
+  const names: NodeRenames = new Map([...ofAliases, ...own]);
   return { statements: yield* allRenamed(statements, changed, isExact), names };
 }
 
@@ -107,7 +111,7 @@ export function isAddress(name: string): boolean {
 }
 
 /** The second name of each pair by its first, without the first names that have several. */
-function unambiguous(pairs: Pairs): NewNames {
+function unambiguous(pairs: Pairs): NodeRenames {
   const names = new Map(pairs);
   for (const [one, other] of pairs) if (names.get(one) !== other) names.delete(one);
   return names;

@@ -1,7 +1,7 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import { isRabbitGroup } from "../programs/rabbitmq.ts";
 import type { NodeStatement } from "./node-statement.ts";
-import type { NewNames } from "./renamed.ts";
+import type { NodeRenames } from "./renamed.ts";
 
 /**
  * The own names of the nodes of RabbitMQ. Their lines name only other nodes, so a node is first called by its
@@ -10,7 +10,7 @@ import type { NewNames } from "./renamed.ts";
  */
 export function rabbitNames(
   groups: ReadonlyMap<string, readonly (readonly NodeStatement[])[]>,
-): NewNames {
+): NodeRenames {
   const possible = new Map<string, readonly string[]>();
   for (const [group, logs] of groups) {
     const statements = isRabbitGroup(group) ? logs.flat() : [];

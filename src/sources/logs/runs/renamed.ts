@@ -2,7 +2,7 @@ import { statementsInStep, type NodeStatement } from "./node-statement.ts";
 import { newerTermReason, type StatementContent } from "../lines/statement.ts";
 
 /** For names that lines have, the name that the node has instead. */
-export type NewNames = ReadonlyMap<string, string>;
+export type NodeRenames = ReadonlyMap<string, string>;
 
 /** The fields in which a line names one other node. */
 const fields = ["candidate", "voter", "leader", "handsOverTo", "other"] satisfies Field[];
@@ -19,7 +19,7 @@ export function othersIn(said: Naming): readonly string[] {
 /** Renames the nodes, in steps. A leader's name that `isExact` is no nickname: it can mean no other node. */
 export function* allRenamed(
   statements: readonly NodeStatement[],
-  names: NewNames,
+  names: NodeRenames,
   isExact: (name: string) => boolean = () => false,
 ): Generator<void, readonly NodeStatement[]> {
   if (names.size === 0) return statements;

@@ -9,7 +9,7 @@ import {
   needsLeader,
   termsAcross,
 } from "./terms-across.ts";
-import { nodeInName } from "./writers.ts";
+import { nodeNumberInPath } from "./writers.ts";
 
 /** The files that are parts of one log, the oldest part first. */
 export interface WholeLog {
@@ -115,7 +115,7 @@ function edgesOf(log: LabLog) {
     /** Null stands for the lines that name no node. */
     speakers: new Set(all.map(({ node }) => node)),
     processes: new Set(all.map(({ source }) => source).filter((source) => source !== "")),
-    named: nodeInName(log.file),
+    named: nodeNumberInPath(log.file),
   };
 }
 

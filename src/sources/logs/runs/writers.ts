@@ -115,8 +115,8 @@ export class Writers {
     const known = this.#owners.get(source);
     if (known !== undefined) return known;
     const { file } = this.#log;
-    const inSource = nodeInName(source);
-    const named = inSource ?? (this.#streams.size === 1 ? nodeInName(file) : null);
+    const inSource = nodeNumberInPath(source);
+    const named = inSource ?? (this.#streams.size === 1 ? nodeNumberInPath(file) : null);
     const other = nodeOfSource(source) || `a node of ${file}`;
     if (named === null && stream.first === null && source === "") this.isNameless = true;
     const owner =
@@ -189,7 +189,7 @@ function ownerOf({ lines, speakers, voters, winners }: Stream, named: string | n
 }
 
 /** The number of the node in a name such as `logs_node_2/dump.txt` or `raft-server2-1`; else null. */
-export function nodeInName(path: string): string | null {
+export function nodeNumberInPath(path: string): string | null {
   for (const part of path.toLowerCase().split(/[/\\]/).slice(-2).toReversed()) {
     const found =
       /(?:node|server|peer|replica|member)[ _.-]?(\d{1,5})(?!\d)/.exec(part) ??

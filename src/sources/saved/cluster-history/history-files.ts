@@ -13,14 +13,14 @@ export interface StoredFile {
 }
 
 /** Where a part belongs. Both numbers count from 1. */
-export interface PartName {
+export interface HistoryPartId {
   readonly run: number;
   readonly part: number;
   /** The beginning of the cluster's id. */
   readonly cluster: string;
 }
 
-export type ClusterHistoryFile<File extends StoredFile = StoredFile> = File & PartName;
+export type ClusterHistoryFile<File extends StoredFile = StoredFile> = File & HistoryPartId;
 
 export const clusterHistoryLimits = {
   /** The events of one part. The state of the cluster, with which a part begins, does not count. */
@@ -30,12 +30,12 @@ export const clusterHistoryLimits = {
   parts: 128,
 };
 
-export function partFileName({ run, part, cluster }: PartName): string {
+export function partFileName({ run, part, cluster }: HistoryPartId): string {
   return `run${run}-part${part}-${cluster}.rafttrace`;
 }
 
 /** A sync client's conflict copy of a part counts as that part. */
-export function partNamed(fileName: string): PartName | undefined {
+export function partNamed(fileName: string): HistoryPartId | undefined {
   const name = conflictOriginalOf(fileName, /^run\d{1,9}-part\d{1,9}-[\w-]{8}/) ?? fileName;
   const [, run, part, cluster] =
     /^run(\d{1,9})-part(\d{1,9})-([\w-]{8})\.rafttrace$/.exec(name) ?? [];

@@ -24,8 +24,8 @@ import {
   noteLine,
   partFileName,
   partsToDrop,
+  type HistoryPartId,
   type Milestone,
-  type PartName,
   type PartNote,
 } from "../cluster-history/history-files.ts";
 import { isRoutine } from "./run-backups.ts";
@@ -92,7 +92,7 @@ export class ClusterHistoryStorage {
   readonly #lease: FolderLease | undefined;
   /** The milestones in the parts that will not change any more, by file name. */
   readonly #milestones = new Map<string, readonly Milestone[]>();
-  #name: PartName | undefined;
+  #name: HistoryPartId | undefined;
   #part: OpenPart | undefined;
   /** The moments up to which the events were looked at, and were written or skipped. */
   #seen = 0;
@@ -279,7 +279,7 @@ export class ClusterHistoryStorage {
   }
 
   /** Makes room for the next part. Undefined if the folder is gone, or holds another cluster now. */
-  async #nextName(): Promise<PartName | undefined> {
+  async #nextName(): Promise<HistoryPartId | undefined> {
     const { folder } = this.#options;
     const cluster = (await clusterIn(folder)) ?? (await this.#clusterWithoutFile());
     if (cluster === undefined || cluster !== (this.#name?.cluster ?? cluster)) return undefined;

@@ -6,7 +6,7 @@ import {
   type OpenRunOptions,
 } from "../reading/read-run.ts";
 import type { RunFile, RunProblem } from "../reading/saved-source.ts";
-import { partNamed, type PartName } from "../cluster-history/history-files.ts";
+import { partNamed, type HistoryPartId } from "../cluster-history/history-files.ts";
 import {
   carryLimits,
   embeddedFiles,
@@ -44,7 +44,7 @@ export async function openRunFile(file: RunFile, given: OpenRunOptions = {}): Pr
 
 /** A saved run in a report. `partId` is undefined unless it is a part of a cluster's history. */
 export interface ReportedRun extends EmbeddedFile {
-  readonly partId: PartName | undefined;
+  readonly partId: HistoryPartId | undefined;
 }
 
 /** The saved runs that a lab report carries; empty for any other file. `openRunFile` opens the first of them. */

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { requestOf } from "../../../../src/sources/translation/calls.ts";
 import { Entries } from "../../../../src/sources/translation/entries.ts";
-import type { Fields } from "../../../../src/sources/translation/figure-names.ts";
+import type { Fields } from "../../../../src/sources/translation/field-lookup.ts";
 
 function read(method: string, values: Fields) {
   return requestOf(method, values, { entries: new Entries(), stream: "" });

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { Request } from "../../../../src/rules/observed/index.ts";
 import { Conventions } from "../../../../src/sources/translation/conventions.ts";
 import { readCorrections } from "../../../../src/sources/translation/corrections.ts";
-import type { Fields } from "../../../../src/sources/translation/figure-names.ts";
+import type { Fields } from "../../../../src/sources/translation/field-lookup.ts";
 import type { FieldValue } from "../../../../src/sources/translation/field-value.ts";
 
 /** A solution whose node 0 leads term 1. Each function returns what the rules get. */

@@ -18,7 +18,7 @@ import { execute } from "./runner/execute.mjs";
 import { countsIn, failuresIn, stageVerdict } from "./runner/stage-verdict.mjs";
 import { obstacleTo, programNames, programOf } from "./runner/needs.mjs";
 import { schedule } from "./runner/schedule.mjs";
-import { chosenStages, notCovered, reports, setNamed } from "./runner/stages.mjs";
+import { chosenStages, findStageSet, notCovered, reports } from "./runner/stages.mjs";
 import { summaryOf, timesFile } from "./runner/summary.mjs";
 
 /** @typedef {import("./runner/stages.mjs").Stage} Stage */
@@ -57,7 +57,7 @@ function readArguments() {
     if (unknown !== undefined) {
       throw new Error(`--without takes ${programNames.join(", ")}; not "${unknown}".`);
     }
-    const asked = setNamed(values.set ?? "test");
+    const asked = findStageSet(values.set ?? "test");
     return names.length > 0
       ? { set: /** @type {const} */ ("named"), stages: chosenStages(names), without: leftOut }
       : { set: asked, stages: chosenStages(asked), without: leftOut };

@@ -74,12 +74,12 @@ export class Unpacker {
   *unpack({ events, entries, isLastToName }: Pack): Iterable<TraceEvent> {
     for (const entry of entries) this.#entries.push(entry);
     for (const { event, entries: numbers } of events) {
-      yield numbers === null ? event : withEntries(event, this.#named(numbers));
+      yield numbers === null ? event : withEntries(event, this.#resolveEntries(numbers));
     }
     if (isLastToName) this.#entries.length = 0;
   }
 
-  #named(numbers: Uint32Array): readonly Entry[] {
+  #resolveEntries(numbers: Uint32Array): readonly Entry[] {
     const found: Entry[] = [];
     for (const number of numbers) {
       const entry = this.#entries[number];

@@ -209,7 +209,7 @@ export const notCovered = {
  * @param {string} name
  * @returns {SetName}
  */
-export function setNamed(name) {
+export function findStageSet(name) {
   if (name === "test" || name === "all" || name === "release") return name;
   throw new Error(`There is no set ${name}. The sets are: ${Object.keys(sets).join(", ")}.`);
 }

@@ -5,7 +5,7 @@ import type { NodeChanged, Refused } from "../host/command-results.ts";
 import { isConfirmedArgument, nodeArgument, voterStatusArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
-import { allNodes, nodeNamed, pickNode } from "./node-choice.ts";
+import { allNodes, pickNode, resolveNodeId } from "./node-choice.ts";
 import { performAction } from "./perform-action.ts";
 import { survivesCrashWithout } from "./survival.ts";
 
@@ -40,7 +40,7 @@ export async function removeNode(
   const node =
     named === null
       ? await pickNode({ title, running, among: allNodes }, host)
-      : nodeNamed(named, running);
+      : resolveNodeId(named, running);
   if (node === undefined) return undefined;
   const { cluster, format, watch } = running;
   if (cluster.members.every(({ id }) => id !== node)) {

@@ -12,7 +12,7 @@ import {
   sideArgument,
 } from "./fault-arguments.ts";
 import { linkDirections, pickLink, pickLinkDirection, type DirectedLink } from "./link-choice.ts";
-import { allNodes, nodeNamed, pickNodes } from "./node-choice.ts";
+import { allNodes, pickNodes, resolveNodeId } from "./node-choice.ts";
 import { isStillWanted, resolveOrPickNode } from "./node-commands.ts";
 import { performAll, type ClusterChange } from "./perform-action.ts";
 import { pickLinkFault } from "./link-fault-choice.ts";
@@ -25,7 +25,7 @@ type Result = Promise<NetworkStanding | Refused | undefined>;
  */
 export async function partition(raw: unknown, running: RunningCluster, host: Host): Result {
   const members = running.cluster.members.map(({ id }) => id);
-  const named = (names: readonly string[]) => names.map((name) => nodeNamed(name, running));
+  const named = (names: readonly string[]) => names.map((name) => resolveNodeId(name, running));
   const given = groupsArgument(raw)?.map(named);
   if (given !== undefined) return change([{ kind: "partition", groups: given }], running, host);
   const side = sideArgument(raw);
@@ -116,7 +116,7 @@ export async function disturbNetwork(raw: unknown, running: RunningCluster, host
   const chosen = linkFault ?? (await pickLinkFault(title, running, host));
   if (chosen === undefined) return undefined;
   const directions =
-    link === null ? [{ from: null, to: null }] : linkDirections(namedLink(link, running));
+    link === null ? [{ from: null, to: null }] : linkDirections(resolveLink(link, running));
   return change(
     directions.map((direction) => ({ kind: "disturb", ...direction, ...chosen })),
     running,
@@ -146,7 +146,7 @@ async function changeLink(
   };
   const given = linkArgument(raw);
   if (given !== null) {
-    const link = namedLink(given, running);
+    const link = resolveLink(given, running);
     if (
       hasJustReturned(raw) &&
       !(await isStillWanted(title, label(linkText(link, running)), host))
@@ -181,8 +181,8 @@ function withKind(kind: LinkChange["kind"]): (link: DirectedLink) => ClusterChan
   return ({ from, to }) => ({ kind, from, to });
 }
 
-function namedLink<Given extends DirectedLink>(link: Given, running: RunningCluster): Given {
-  return { ...link, from: nodeNamed(link.from, running), to: nodeNamed(link.to, running) };
+function resolveLink<Given extends DirectedLink>(link: Given, running: RunningCluster): Given {
+  return { ...link, from: resolveNodeId(link.from, running), to: resolveNodeId(link.to, running) };
 }
 
 function linkText(

@@ -10,7 +10,7 @@ import { nodeSummary } from "./node-summary.ts";
  * Finds the id of a node from its id, name or address. Returns an unknown text as it is, and the cluster
  * refuses it.
  */
-export function nodeNamed(called: string, { cluster }: RunningCluster): NodeId {
+export function resolveNodeId(called: string, { cluster }: RunningCluster): NodeId {
   return cluster.members.find((member) => isCalled(called, member))?.id ?? called;
 }
 

@@ -4,7 +4,7 @@ import type { NodeChanged, Refused } from "../host/command-results.ts";
 import { hasJustReturned, nodeArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
-import { crashedNodes, nodeNamed, pickNode, runningNodes } from "./node-choice.ts";
+import { crashedNodes, pickNode, resolveNodeId, runningNodes } from "./node-choice.ts";
 import { performAction } from "./perform-action.ts";
 
 export async function crashNode(
@@ -147,7 +147,7 @@ export async function resolveOrPickNode(
   if (named === null && nodes.length === 0) return host.refuse(none);
   if (label !== undefined && hasJustReturned(raw)) {
     const [only, ...others] = nodes;
-    const node = named === null ? only?.id : nodeNamed(named, running);
+    const node = named === null ? only?.id : resolveNodeId(named, running);
     // A list shows the nodes as they are now, so a choice from it is clear. If the given node cannot be
     // changed now, the cluster refuses it.
     const isClear = named === null ? others.length === 0 : nodes.some(({ id }) => id === node);
@@ -157,7 +157,7 @@ export async function resolveOrPickNode(
         : undefined;
     }
   }
-  return named === null ? pickNode({ title, running, among }, host) : nodeNamed(named, running);
+  return named === null ? pickNode({ title, running, among }, host) : resolveNodeId(named, running);
 }
 
 /**

@@ -7,7 +7,7 @@ import { readArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 import type { PickItem } from "../host/questions.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
-import { nodeNamed, pickNode, runningNodes } from "./node-choice.ts";
+import { pickNode, resolveNodeId, runningNodes } from "./node-choice.ts";
 import { refusedBy } from "./perform-action.ts";
 
 /** The names to choose from are taken from this many of the newest entries. */
@@ -59,7 +59,7 @@ async function askRead(
   host: Host,
 ): Promise<ReadRequest | undefined> {
   const argument = readArgument(raw);
-  const named = argument.node === null ? null : nodeNamed(argument.node, running);
+  const named = argument.node === null ? null : resolveNodeId(argument.node, running);
   if (argument.name !== undefined) return { name: argument.name, node: named };
   const title =
     named === null

@@ -12,7 +12,7 @@ import { nodeArgument, submitArgument } from "../host/arguments.ts";
 import type { CommandOffer, Host } from "../host/host.ts";
 import type { TextValidation } from "../host/questions.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
-import { crashedNodes, nodeNamed, pickNode, runningNodes } from "./node-choice.ts";
+import { crashedNodes, pickNode, resolveNodeId, runningNodes } from "./node-choice.ts";
 
 /** A submission waits this long for a leader. With the slowest timing, an election takes half of it. */
 const timeoutMillis = 10_000;
@@ -32,7 +32,7 @@ export async function submitEntry(
   host: Host,
 ): Promise<Stored | Confirmed | Refused | undefined> {
   const argument = submitArgument(raw);
-  const named = argument.node === null ? null : nodeNamed(argument.node, running);
+  const named = argument.node === null ? null : resolveNodeId(argument.node, running);
   if (argument.text === null && ![...running.watch.view.nodes.values()].some(runningNodes)) {
     return host.refuse(
       host.t("No node is running. Restart one first."),
@@ -120,7 +120,7 @@ export async function submitEntryToNode(
           { title: host.t("Submit Entry to Node"), running, among: runningNodes },
           host,
         )
-      : nodeNamed(named, running);
+      : resolveNodeId(named, running);
   if (node === undefined) return undefined;
   const entry = await askEntry(node, running, host);
   return entry && submitEntry(entry, running, host);

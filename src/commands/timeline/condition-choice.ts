@@ -18,7 +18,7 @@ const conditionKinds = [
 ] as const satisfies readonly WaitCondition["kind"][];
 
 /** Reads the condition that a program wants to wait for. Returns a text if something is wrong with it. */
-export function conditionNamed(
+export function parseWaitCondition(
   { until, term, index, node }: ConditionArgument,
   members: readonly Member[],
   { t }: Host,

@@ -10,7 +10,7 @@ import type { Lab } from "../lab/lab.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
 import { selectedNode } from "../lab/selected.ts";
 import { refuseWithoutRun } from "./bookmark-commands.ts";
-import { conditionNamed, conditionText, pickWaitCondition } from "./condition-choice.ts";
+import { conditionText, parseWaitCondition, pickWaitCondition } from "./condition-choice.ts";
 
 /** A moment in the past is reached by playing the run. That takes at most this much real time. */
 const maxPlayMillis = 5000;
@@ -39,7 +39,7 @@ export async function runUntil(
   const condition =
     given === null
       ? await pickWaitCondition(selectedNode(session), members, newestTerm(moment), host)
-      : conditionNamed(given, members, host);
+      : parseWaitCondition(given, members, host);
   if (condition === undefined) return undefined;
   if (typeof condition === "string") return host.refuse(condition);
   const text = conditionText(condition, members, host);

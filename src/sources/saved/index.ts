@@ -42,9 +42,9 @@ export {
   type OpenedPart,
 } from "./cluster-history/open-cluster-history.ts";
 export {
-  clusterNamedIn,
   milestonesIn,
-  partNamed,
+  parseClusterId,
+  parsePartFileName,
   partsToDrop,
   selectClusterHistoryFiles,
   type ClusterHistoryFile,

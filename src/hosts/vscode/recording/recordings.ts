@@ -21,7 +21,7 @@ import type {
 import { confirmed } from "../ui/ask.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import { Throttle } from "../ui/throttle.ts";
-import { CheckCommands, checkNamed, defaultCheckMode } from "./check/check-commands.ts";
+import { CheckCommands, defaultCheckMode, parseCheckMode } from "./check/check-commands.ts";
 import { CheckedLabs } from "./check/checked-labs.ts";
 import { CodeLenses } from "./code-lenses.ts";
 import { DebugCommands } from "./debug-commands.ts";
@@ -30,9 +30,14 @@ import { FailingSeeds } from "./failing-seeds.ts";
 import { goToCode } from "./go-to-code.ts";
 import { findLabs, obstacleText, type StudentLab } from "./labs.ts";
 import { Problems } from "./problems.ts";
-import { seedNamed } from "./search-choice.ts";
+import { parseSeedArgument } from "./search-choice.ts";
 import { showFinding } from "./show-finding.ts";
-import { folderNamed, promptForLab, promptForTests, testsNamed } from "./test-choice.ts";
+import {
+  folderFromArguments,
+  promptForLab,
+  promptForTests,
+  testsFromArguments,
+} from "./test-choice.ts";
 import { TestRuns, type RecordingContext, type TestsEnded } from "./test-runs.ts";
 import { TestTree, type LabTest } from "./test-tree.ts";
 import { offerSearch } from "./virtual-result.ts";
@@ -128,12 +133,12 @@ export class Recordings implements Disposable {
 
   /** `raftLab.checkLab`. */
   async checkLab(raw: unknown): Promise<LabChecked | Refused | undefined> {
-    const mode = checkNamed(raw);
+    const mode = parseCheckMode(raw);
     if ("refused" in mode) return mode;
     const { folder, isShown } = fieldsOf(raw);
     const obstacle = await this.#lookFor({ folder });
     if (obstacle !== undefined) return refuse(obstacle);
-    const named = testsNamed({ folder }, this.tests);
+    const named = testsFromArguments({ folder }, this.tests);
     if (named?.length === 0)
       return refuse(l10n.t("This folder contains no tests of the Raft lab."));
     const lab = await promptForLab(named ?? this.tests, l10n.t("Check My Lab"));
@@ -143,7 +148,7 @@ export class Recordings implements Disposable {
 
   /** Takes the editor of a result that VS Code has restored. */
   async adoptResult(page: WebviewPanel, state: unknown): Promise<void> {
-    const folder = folderNamed(state);
+    const folder = folderFromArguments(state);
     if (folder !== null) this.#named.set(folder.toString(), folder);
     await this.refresh();
     this.#checks.adopt(page, folder?.toString() ?? "");
@@ -223,7 +228,7 @@ export class Recordings implements Disposable {
     title: string,
     mode: Pick<TestMode, "isDebugged">,
   ): TestCommandResult {
-    const seed = seedNamed(meant);
+    const seed = parseSeedArgument(meant);
     if ("refused" in seed) return seed;
     if (this.#labs.length === 0) await this.refresh();
     const { test } = seed;
@@ -245,7 +250,7 @@ export class Recordings implements Disposable {
   ): TestCommandResult {
     const obstacle = await this.#lookFor(raw);
     if (obstacle !== undefined) return refuse(obstacle);
-    const named = testsNamed(raw, among());
+    const named = testsFromArguments(raw, among());
     const tests = named ?? (await promptForTests(this.tests, title));
     if (tests === undefined) return undefined;
     const [first, ...others] = tests;
@@ -276,10 +281,10 @@ export class Recordings implements Disposable {
 
   /** Looks for the tests that a command's arguments name. Returns why no test can run, if that is so. */
   async #lookFor(raw: unknown): Promise<string | undefined> {
-    const folder = folderNamed(raw);
+    const folder = folderFromArguments(raw);
     if (folder !== null) this.#named.set(folder.toString(), folder);
     // A test that is already known starts at once, without a new search for labs.
-    if ((testsNamed(raw, this.tests)?.length ?? 0) > 0) return undefined;
+    if ((testsFromArguments(raw, this.tests)?.length ?? 0) > 0) return undefined;
     await this.refresh();
     if (folder !== null || this.tests.length === 0) {
       const obstacle = await obstacleText(folder === null ? [] : [folder]);

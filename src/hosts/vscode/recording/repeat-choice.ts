@@ -28,7 +28,7 @@ export async function promptForRepeat(): Promise<Repeat | Refused | undefined> {
 }
 
 /** Reads `{ times, minutes, atOnce }` from a command's arguments; undefined if they are not valid. */
-export function repeatNamed(raw: unknown): Repeat | undefined {
+export function parseRepeatOptions(raw: unknown): Repeat | undefined {
   const { times, minutes, atOnce } = fieldsOf(raw);
   if (times === undefined && minutes === undefined) return undefined;
   const isGood =
@@ -57,15 +57,15 @@ interface RepeatItem {
 export function repeatItemOf(text: string): RepeatItem {
   const [, number, unit] = /^(\d{1,6})\s*(m|min|minutes?)?$/i.exec(text) ?? [];
   const amount = unit === undefined ? { times: Number(number) } : { minutes: Number(number) };
-  const repeat = number === undefined ? undefined : repeatNamed(amount);
+  const repeat = number === undefined ? undefined : parseRepeatOptions(amount);
   if (repeat === undefined) return { label: text, repeat: null };
   return unit === undefined ? timesItem(Number(number)) : minutesItem(Number(number));
 }
 
 function timesItem(times: number): RepeatItem {
-  return { label: l10n.t("{0} times", times), repeat: repeatNamed({ times }) ?? null };
+  return { label: l10n.t("{0} times", times), repeat: parseRepeatOptions({ times }) ?? null };
 }
 
 function minutesItem(minutes: number): RepeatItem {
-  return { label: l10n.t("{0} minutes", minutes), repeat: repeatNamed({ minutes }) ?? null };
+  return { label: l10n.t("{0} minutes", minutes), repeat: parseRepeatOptions({ minutes }) ?? null };
 }

@@ -9,7 +9,7 @@ export const searchMinutes = 5;
 export const defaultSearchOptions: Search = { seeds: Infinity, millis: searchMinutes * 60_000 };
 
 /** Reads `{ seeds, minutes }` from a command's arguments. */
-export function searchNamed(raw: unknown): Search | Refused {
+export function parseSearchOptions(raw: unknown): Search | Refused {
   const { seeds, minutes } = fieldsOf(raw);
   if (seeds === undefined && minutes === undefined) return defaultSearchOptions;
   if (!isLimit(seeds) || !isLimit(minutes)) {
@@ -23,7 +23,7 @@ function isLimit(value: unknown): value is number | undefined {
 }
 
 /** Reads `{ seed }`, a text or a number, from a command's arguments. */
-export function seedNamed(raw: unknown): Seed | Refused {
+export function parseSeedArgument(raw: unknown): Seed | Refused {
   const { seed } = fieldsOf(raw);
   const read =
     typeof seed === "string" || typeof seed === "number" ? seedIn(String(seed)) : undefined;

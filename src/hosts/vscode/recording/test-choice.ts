@@ -56,9 +56,12 @@ function itemsOfLab(all: readonly LabTest[]): readonly TestsItem[] {
  * `folder` is the folder of a lab; without it, we take the first lab. `test` is the name of a test, or
  * a part such as `3B`; without it, we take all tests of the lab.
  */
-export function testsNamed(raw: unknown, all: readonly LabTest[]): readonly LabTest[] | null {
+export function testsFromArguments(
+  raw: unknown,
+  all: readonly LabTest[],
+): readonly LabTest[] | null {
   const { test } = fieldsOf(raw);
-  const path = folderNamed(raw)?.fsPath ?? null;
+  const path = folderFromArguments(raw)?.fsPath ?? null;
   if (path === null && typeof test !== "string") return null;
   const [only] = all;
   return all.filter(({ lab, name }) => {
@@ -68,7 +71,7 @@ export function testsNamed(raw: unknown, all: readonly LabTest[]): readonly LabT
 }
 
 /** The folder that the arguments of a command name. */
-export function folderNamed(raw: unknown): Uri | null {
+export function folderFromArguments(raw: unknown): Uri | null {
   const location = uriArgument(fieldsOf(raw)["folder"]);
   return location === null ? null : uriOf(location);
 }

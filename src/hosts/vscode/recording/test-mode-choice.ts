@@ -3,8 +3,8 @@ import { fieldsOf } from "../../../commands/index.ts";
 import { pickOne } from "../ui/ask.ts";
 import type { GoLab, Repeat, Search, Seed } from "../../../sources/go-tests/index.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
-import { promptForRepeat, repeatNamed } from "./repeat-choice.ts";
-import { defaultSearchOptions, searchNamed } from "./search-choice.ts";
+import { parseRepeatOptions, promptForRepeat } from "./repeat-choice.ts";
+import { defaultSearchOptions, parseSearchOptions } from "./search-choice.ts";
 
 /** How to run a test: with or without the race detector; once, repeatedly, or in virtual time. */
 export interface TestMode {
@@ -113,14 +113,14 @@ export async function parseTestMode(raw: unknown): Promise<TestMode | Refused | 
   const isRace = given === true;
   if (repeat === undefined) return { isRace, repeat: null };
   if (repeat === "ask") return await askedMode(isRace);
-  const named = repeatNamed(repeat);
+  const named = parseRepeatOptions(repeat);
   if (named !== undefined) return { isRace, repeat: named };
   return refuse(l10n.t("To repeat a test, specify a whole number of times or minutes."));
 }
 
 /** Reads `{ isRace, seeds, minutes }` from the arguments of a command. */
 export function parseSearchMode(raw: unknown): TestMode | Refused {
-  const search = searchNamed(raw);
+  const search = parseSearchOptions(raw);
   if ("refused" in search) return search;
   return { isRace: fieldsOf(raw)["isRace"] === true, repeat: null, search };
 }

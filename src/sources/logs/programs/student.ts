@@ -55,7 +55,7 @@ export function frameOf(line: string): Frame {
   return { time, ownTerm, rest: message };
 }
 
-export interface NamedNode {
+export interface NodeMention {
   /** The node's name as the log writes it, so that the user can find it there. */
   readonly name: string;
   /** The term directly after the name. */
@@ -64,7 +64,7 @@ export interface NamedNode {
   readonly end: number;
 }
 
-export function nodesIn(text: string): readonly NamedNode[] {
+export function nodesIn(text: string): readonly NodeMention[] {
   return tokensOf(text).flatMap(({ word, text: name, term, start, end, isTag }, at, tokens) => {
     if (word !== "NODE") return [];
     const inTag = tokens

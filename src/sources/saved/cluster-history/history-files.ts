@@ -35,7 +35,7 @@ export function partFileName({ run, part, cluster }: HistoryPartId): string {
 }
 
 /** A sync client's conflict copy of a part counts as that part. */
-export function partNamed(fileName: string): HistoryPartId | undefined {
+export function parsePartFileName(fileName: string): HistoryPartId | undefined {
   const name = conflictOriginalOf(fileName, /^run\d{1,9}-part\d{1,9}-[\w-]{8}/) ?? fileName;
   const [, run, part, cluster] =
     /^run(\d{1,9})-part(\d{1,9})-([\w-]{8})\.rafttrace$/.exec(name) ?? [];
@@ -43,7 +43,7 @@ export function partNamed(fileName: string): HistoryPartId | undefined {
 }
 
 /** What the parts call the cluster of this `cluster.json`; undefined if the text names no cluster. */
-export function clusterNamedIn(text: string): string | undefined {
+export function parseClusterId(text: string): string | undefined {
   const json = readJson(text, text.length);
   const value = json.kind === "json" ? json.value : null;
   const id = typeof value === "object" && value !== null && "cluster" in value && value.cluster;
@@ -61,7 +61,7 @@ export function selectClusterHistoryFiles<File extends StoredFile>(
   // A part only grows. So of several copies, such as those in a backup, the largest is the newest.
   const bySize = files.toSorted((one, other) => one.bytes - other.bytes);
   const named = bySize.flatMap((file) => {
-    const part = partNamed(file.name);
+    const part = parsePartFileName(file.name);
     return part === undefined ? [] : [{ ...file, ...part, name: partFileName(part) }];
   });
   const parts = [...new Map(named.map((file) => [file.name, file])).values()];

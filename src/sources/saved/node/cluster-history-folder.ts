@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { storyFolderName, textOfBytes } from "../../../cluster/index.ts";
 import { find, readRegular } from "../../../platform/node/index.ts";
 import {
-  clusterNamedIn,
-  partNamed,
+  parseClusterId,
+  parsePartFileName,
   selectClusterHistoryFiles,
   type ClusterHistoryFile,
   type StoredFile,
@@ -22,7 +22,7 @@ export async function listClusterHistoryFiles(
   const files: StoredFile[] = [];
   for (const name of await readdir(historyFolder)) {
     const path = join(historyFolder, name);
-    const file = partNamed(name) && (await find(lstat(path)));
+    const file = parsePartFileName(name) && (await find(lstat(path)));
     if (file?.kind !== "found") continue;
     const read = async () => (await readRegular(path, carryLimits.fileBytes)) ?? new Uint8Array();
     files.push({ name, bytes: file.value.size, read });
@@ -34,5 +34,5 @@ export async function listClusterHistoryFiles(
 export async function clusterIn(folder: string): Promise<string | undefined> {
   const found = await find(readRegular(join(folder, "cluster.json"), carryLimits.fileBytes));
   const bytes = found.kind === "found" ? found.value : undefined;
-  return bytes && clusterNamedIn(textOfBytes(bytes));
+  return bytes && parseClusterId(textOfBytes(bytes));
 }

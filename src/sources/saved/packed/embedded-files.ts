@@ -1,6 +1,6 @@
 import { textOfBytes, textOfUserFile } from "../../../cluster/index.ts";
 import { detectReportFormat, pageInMhtml } from "../../text/index.ts";
-import { partNamed } from "../cluster-history/history-files.ts";
+import { parsePartFileName } from "../cluster-history/history-files.ts";
 import { CannotUnpack, unpackBytes, type PackedBytes } from "./unpack.ts";
 
 /** A file that an HTML report carries in packed form. */
@@ -131,7 +131,8 @@ function fileOf(tag: string, gzip: string, used: Used): EmbeddedFile {
     if (content === "larger") {
       throw new CannotUnpack(`The report's copy of ${name} is larger than the report declares.`);
     }
-    const kind = name === embeddedRunName || partNamed(name) !== undefined ? "runs" : "others";
+    const kind =
+      name === embeddedRunName || parsePartFileName(name) !== undefined ? "runs" : "others";
     const lines = lineEndsIn(content) + used.lines[kind];
     if (lines > carryLimits.lines) throw beyond(name, "1,000,000 lines");
     used.lines[kind] = lines;

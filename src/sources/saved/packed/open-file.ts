@@ -6,7 +6,7 @@ import {
   type OpenRunOptions,
 } from "../reading/read-run.ts";
 import type { RunFile, RunProblem } from "../reading/saved-source.ts";
-import { partNamed, type HistoryPartId } from "../cluster-history/history-files.ts";
+import { parsePartFileName, type HistoryPartId } from "../cluster-history/history-files.ts";
 import {
   carryLimits,
   embeddedFiles,
@@ -52,7 +52,7 @@ export async function runsOfReport(file: RunFile): Promise<readonly ReportedRun[
   const isReport = detectReportFormat(await firstBytes(file, formatDetectionBytes)) !== null;
   if (!isReport || file.size > carryLimits.fileBytes) return [];
   const runs = embeddedFiles(await firstBytes(file, file.size)).filter(isEmbeddedRun);
-  return runs.map((run) => ({ ...run, partId: partNamed(run.name) }));
+  return runs.map((run) => ({ ...run, partId: parsePartFileName(run.name) }));
 }
 
 /** Opens the run of the page that is shown, or one run of a report. */

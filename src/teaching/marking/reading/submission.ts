@@ -14,12 +14,12 @@ import {
   readLineForms,
 } from "../../../sources/files/node/index.ts";
 import {
-  clusterNamedIn,
   embeddedRunName,
   openClusterHistory,
   openRunIn,
+  parseClusterId,
   parseEmbeddedTaskNumber,
-  partNamed,
+  parsePartFileName,
   selectClusterHistoryFiles,
 } from "../../../sources/saved/index.ts";
 import type { RunInFile } from "../evidence/run.ts";
@@ -87,7 +87,8 @@ export async function readFiles(
   const readsRuns = lab === null || hasOwnRun || needsRun(evidence);
   const clusterHistory = readsRuns ? await readSubmittedHistory(files, chosen, problems) : [];
   // The parts of another cluster's history say nothing about these node files.
-  const isSaved = (file: SubmissionFile) => partNamed(submissionFileName(file)) === undefined;
+  const isSaved = (file: SubmissionFile) =>
+    parsePartFileName(submissionFileName(file)) === undefined;
   return {
     ...evidence,
     clusterHistory,
@@ -282,7 +283,7 @@ async function readSubmittedHistory(
   { lab, path, texts }: ReadFolder,
   problems: string[],
 ): Promise<NonNullable<Evidence["clusterHistory"]>> {
-  const cluster = clusterNamedIn(texts.get("cluster.json") ?? "");
+  const cluster = parseClusterId(texts.get("cluster.json") ?? "");
   const beside = [path, pathIn(path, storyFolderName)];
   const candidates = files
     .filter((file) => lab === null || cluster !== undefined || beside.includes(folderOf(file)))

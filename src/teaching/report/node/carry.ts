@@ -10,7 +10,7 @@ import {
   lackHtml,
   lineEndsIn,
   milestonesIn,
-  partNamed,
+  parsePartFileName,
   partsToDrop,
   type EmbeddedFile,
   type OpenedPart,
@@ -162,7 +162,7 @@ export async function continues(html: string, old: string): Promise<boolean> {
 async function milestonesOf(files: readonly EmbeddedFile[]): Promise<readonly string[]> {
   const found: string[] = [];
   for (const file of files) {
-    const cluster = partNamed(file.name)?.cluster;
+    const cluster = parsePartFileName(file.name)?.cluster;
     if (cluster === undefined) continue;
     const content = Buffer.from((await textOf(file)) ?? "");
     found.push(...milestonesIn(content).map((milestone) => `${cluster} ${milestone}`));

@@ -18,7 +18,6 @@ import {
 import {
   CannotUnpack,
   carryLimits,
-  clusterNamedIn,
   embeddedFiles,
   embeddedRunName,
   filesOfTasksWithoutRun,
@@ -26,6 +25,7 @@ import {
   listClusterHistoryFiles,
   openRun,
   openRunIn,
+  parseClusterId,
   parseEmbeddedTaskNumber,
   runsOfLab,
   selectClusterHistoryFiles,
@@ -195,7 +195,7 @@ export function readEmbeddedSource(
       const stored = parts.map((part) => ({ ...part, read: part.unpack }));
       const clusterHistory = selectClusterHistoryFiles(
         stored,
-        clusterNamedIn(files.get("cluster.json") ?? ""),
+        parseClusterId(files.get("cluster.json") ?? ""),
       );
       return withAnswers({ ...sourceOfFiles(labOf(files), files), clusterHistory }, answers);
     }

@@ -74,7 +74,7 @@ function row({ seq, time, moments }: EventGroup, text: string, section: string):
   return { seq, time, moments, text, section };
 }
 
-function named(nodes: readonly NodeId[], { nameOf, t }: FormatContext): string {
+function formatNodeNames(nodes: readonly NodeId[], { nameOf, t }: FormatContext): string {
   return namesOrCount(nodes.map(nameOf), t);
 }
 
@@ -102,7 +102,7 @@ function pendingText(
   { view, format }: EpisodeContext,
 ): string {
   const { t } = format;
-  const where = named(holders, format);
+  const where = formatNodeNames(holders, format);
   if (isStuck) return t("is stuck on {0}", where);
   const leader = leaderIn(view);
   // Copies commit only an entry of the leader's own term (§5.4.2).
@@ -138,7 +138,7 @@ function burstText(
   const gone = uncommittedIn(episode) - (pending?.count ?? 0);
   const counts = committed === 0 ? [] : [t("{0} committed", committed)];
   if (pending?.isStuck === true)
-    counts.push(t("{0} stuck on {1}", pending.count, named(pending.holders, format)));
+    counts.push(t("{0} stuck on {1}", pending.count, formatNodeNames(pending.holders, format)));
   if (pending?.isStuck === false) counts.push(t("{0} waiting", pending.count));
   if (gone > 0) counts.push(t("{0} deleted", gone));
   return t("and {0} more: {1}", last - first, counts.join(", "));
@@ -185,7 +185,7 @@ function seriesRows(
 
 /** Names the candidates, because another node may still win their term. */
 function failedText({ candidates, term }: TermElection, format: FormatContext): string {
-  const who = named(candidates, format);
+  const who = formatNodeNames(candidates, format);
   return candidates.length === 1
     ? format.t("{0} fails to win term {1}", who, term)
     : format.t("{0} fail to win term {1}", who, term);
@@ -204,7 +204,7 @@ function candidatesLeft(
 function openText(election: TermElection, view: ClusterView, format: FormatContext): string {
   const { t } = format;
   const candidates = candidatesLeft(election, view);
-  const who = named(candidates, format);
+  const who = formatNodeNames(candidates, format);
   const text =
     candidates.length === 1
       ? t("{0} asks for votes in term {1}", who, election.term)
@@ -258,14 +258,18 @@ function simpleText(
   if (event.kind === "roleChanged") return t("{0} steps down as leader", nameOf(event.node));
   if (event.kind === "partitioned" && event.groups.length === 2) {
     const [few = [], many = []] = event.groups.toSorted((one, other) => one.length - other.length);
-    return t("A partition cuts {0} off from {1}", named(few, format), named(many, format));
+    return t(
+      "A partition cuts {0} off from {1}",
+      formatNodeNames(few, format),
+      formatNodeNames(many, format),
+    );
   }
   const links = bothWayLinks([event, ...others]);
   const isCut = event.kind === "linkCut";
   if (links.length > 1)
     return isCut ? t("{0} links are cut", links.length) : t("{0} links are healed", links.length);
   if (links[0] !== undefined) {
-    const ends = named(links[0], format);
+    const ends = formatNodeNames(links[0], format);
     return isCut
       ? t("The link between {0} is cut", ends)
       : t("The link between {0} is healed", ends);

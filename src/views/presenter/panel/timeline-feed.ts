@@ -35,7 +35,7 @@ export class TimelineFeed {
       start: start.time,
       forgotten: start.seq,
       end,
-      leaders: this.#named(timeline.leaders.items),
+      leaders: this.#withLeaderNames(timeline.leaders.items),
       marks: this.#seenMarks(timeline.marks.items, apart),
       lanes: Object.fromEntries(lanes),
       ...(timeline.chapters.length === 0 ? {} : { chapters: timeline.chapters }),
@@ -45,7 +45,7 @@ export class TimelineFeed {
   /** What is new since the last call; undefined if nothing is. */
   change(): TimelineChange | undefined {
     const { timeline, start, end } = this.#history;
-    const leaders = this.#named(timeline.leaders.since(this.#leaders));
+    const leaders = this.#withLeaderNames(timeline.leaders.since(this.#leaders));
     const marks = timeline.marks.since(this.#marks);
     const { chapters } = timeline;
     const hasChapters = chapters !== this.#chapters;
@@ -68,7 +68,7 @@ export class TimelineFeed {
   }
 
   /** No span is left out, because its time would seem to belong to the leader before it. */
-  #named(spans: readonly LeaderSpan[]): readonly LeaderSpan[] {
+  #withLeaderNames(spans: readonly LeaderSpan[]): readonly LeaderSpan[] {
     const { nameOf } = this.#format;
     return spans.map((span) =>
       span.leader === null ? span : { ...span, leader: nameOf(span.leader) },

@@ -34,7 +34,7 @@ export type CheckMode = Omit<CheckRequest, "go">;
 export const defaultCheckMode: CheckMode = { way: "own", millis: checkMinutes * 60_000 };
 
 /** Reads `{ way, minutes }` from the arguments of a command. */
-export function checkNamed(raw: unknown): CheckMode | Refused {
+export function parseCheckMode(raw: unknown): CheckMode | Refused {
   const { way = "own", minutes = checkMinutes } = fieldsOf(raw);
   if (way !== "own" && way !== "race" && way !== "real")
     return refuse(l10n.t('The argument "way" must be "own", "race" or "real".'));

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
-const { repeatItemOf, repeatNamed } =
+const { repeatItemOf, parseRepeatOptions } =
   await import("../../../../../src/hosts/vscode/recording/repeat-choice.ts");
 
 test("a test is repeated for a number of runs, or for a number of minutes", () => {
@@ -13,7 +13,7 @@ test("a test is repeated for a number of runs, or for a number of minutes", () =
     [repeatItemOf("5m").label, repeatItemOf("5 minutes").label],
     ["5 minutes", "5 minutes"],
   );
-  const both = repeatNamed({ times: 500, minutes: 10, atOnce: 3 });
+  const both = parseRepeatOptions({ times: 500, minutes: 10, atOnce: 3 });
   assert.deepEqual(both, { times: 500, millis: 600_000, atOnce: 3 });
 });
 
@@ -22,6 +22,6 @@ test("a text that is neither a number of runs nor a time is refused", () => {
     assert.equal(repeatItemOf(text).repeat, null, text);
   }
   for (const raw of [undefined, {}, { times: 0 }, { times: "9" }, { times: 3, atOnce: 0 }]) {
-    assert.equal(repeatNamed(raw), undefined, JSON.stringify(raw));
+    assert.equal(parseRepeatOptions(raw), undefined, JSON.stringify(raw));
   }
 });

@@ -5,7 +5,8 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
 const vscode = await import("vscode");
-const { seedNamed } = await import("../../../../../src/hosts/vscode/recording/search-choice.ts");
+const { parseSeedArgument } =
+  await import("../../../../../src/hosts/vscode/recording/search-choice.ts");
 const { parseSearchMode, parseTestMode } =
   await import("../../../../../src/hosts/vscode/recording/test-mode-choice.ts");
 
@@ -38,8 +39,8 @@ test("a search takes five minutes at most, unless its arguments name other limit
 test("a seed is named by its text or by a plain number", () => {
   vscodeCalls(vscode);
   const plain = { number: 34, faults: "own", isRace: false, identity: null, test: null };
-  assert.deepEqual(seedNamed({ seed: 34 }), plain);
+  assert.deepEqual(parseSeedArgument({ seed: 34 }), plain);
   const whole = { ...plain, isRace: true, identity: "k3f9", test: "TestB" };
-  assert.deepEqual(seedNamed({ seed: "34r-k3f9-B" }), whole);
-  for (const seed of [-1, 0.5, "seven", ["7"]]) assert("refused" in seedNamed({ seed }));
+  assert.deepEqual(parseSeedArgument({ seed: "34r-k3f9-B" }), whole);
+  for (const seed of [-1, 0.5, "seven", ["7"]]) assert("refused" in parseSeedArgument({ seed }));
 });

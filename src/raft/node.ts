@@ -16,7 +16,7 @@ import {
   broadcast,
   handleAppendEntries,
   handleAppendEntriesReply,
-  noteSaved,
+  handleLogSaved,
   propose,
 } from "./replication.ts";
 import {
@@ -175,7 +175,7 @@ function dispatch(step: Step, input: Input): void {
     case "compact":
       return compact(step, input);
     case "saved":
-      noteSaved(step, input);
+      handleLogSaved(step, input);
       return countOwnVote(step, input.currentTerm);
     case "read":
       return requestReads(step, input.ids);

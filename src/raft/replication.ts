@@ -17,7 +17,7 @@ import { charactersOf, fitting, type Limits } from "./limits.ts";
 import { progressOf, unknownProgress } from "./progress.ts";
 import { followLeader } from "./roles.ts";
 import { followsAllRules, ignores } from "./rules.ts";
-import { beginRound, noteRound, roundForReply, roundToSend, sendInRound } from "./rounds.ts";
+import { beginRound, recordRoundReply, roundForReply, roundToSend, sendInRound } from "./rounds.ts";
 import type { LeaderRole, Progress } from "./state.ts";
 import { peers, writable, writableLeader, writeLog, type SavedUpTo, type Step } from "./step.ts";
 import { sendTimeoutNowIfCaughtUp } from "./transfer.ts";
@@ -222,7 +222,7 @@ function sendTo(step: Step, peer: Progress, isEmpty = false): Progress {
 export function handleAppendEntriesReply(step: Step, response: AppendEntriesReply): void {
   const { role, currentTerm } = step.state;
   if (role.kind !== "leader" || response.term !== currentTerm) return;
-  if (response.round !== undefined) noteRound(step, response.from, response.round);
+  if (response.round !== undefined) recordRoundReply(step, response.from, response.round);
   if (response.outcome.success) acknowledged(step, response.from, response.outcome.matchIndex);
   else backtrack(step, response.from, response.outcome);
 }
@@ -234,9 +234,9 @@ export function heardNow(step: Step, peer: Progress): Millis {
 }
 
 /** Records only that a peer has replied. */
-export function noteHeard(step: Step, peer: Progress): void {
+export function recordPeerContact(step: Step, peer: Progress): void {
   const heard = heardNow(step, peer);
-  if (heard !== peer.heard) note(step, { ...peer, heard });
+  if (heard !== peer.heard) setPeerProgress(step, { ...peer, heard });
 }
 
 /** A peer has acknowledged that it has our log up to `index` on its disk. */
@@ -249,7 +249,7 @@ export function acknowledged(step: Step, from: NodeId, index: LogIndex): void {
   const known = Math.max(peer.matchIndex, index);
   const nextIndex = Math.max(peer.nextIndex, known + 1);
   const hasSnapshot = installing !== null && known >= installing.snapshot.index;
-  note(step, {
+  setPeerProgress(step, {
     peer: from,
     nextIndex,
     matchIndex: known,
@@ -275,7 +275,7 @@ function charactersInFlight(log: Log, peer: Progress, known: LogIndex): number {
 }
 
 /** Records what the leader now knows about a peer. */
-export function note(step: Step, changed: Progress): void {
+export function setPeerProgress(step: Step, changed: Progress): void {
   const role = writableLeader(step);
   role.progress = role.progress.map((peer) => (peer.peer === changed.peer ? changed : peer));
 }
@@ -293,17 +293,17 @@ function backtrack(step: Step, from: NodeId, refusal: Refusal): void {
   const isLate = isProbing
     ? refusal.prevLogIndex !== nextIndex - 1
     : refusal.prevLogIndex <= matchIndex;
-  if (isLate || installing !== null) return noteHeard(step, peer);
+  if (isLate || installing !== null) return recordPeerContact(step, peer);
   // If a rule is ignored, a peer may refuse an entry that it has acknowledged. We cannot go back any further,
   // and sending again at once would flood the network.
   if (refusal.prevLogIndex <= matchIndex && !followsAllRules(step.state)) {
-    return noteHeard(step, peer);
+    return recordPeerContact(step, peer);
   }
 
   const hint = whereToTry(step, refusal);
   const earlier = Math.max(matchIndex + 1, Math.min(hint, refusal.prevLogIndex));
   const probed = { ...peer, nextIndex: earlier, isProbing: true, underWay: 0 };
-  note(step, sendTo(step, { ...probed, heard: heardNow(step, peer) }));
+  setPeerProgress(step, sendTo(step, { ...probed, heard: heardNow(step, peer) }));
 }
 
 /**
@@ -321,7 +321,7 @@ function whereToTry(step: Step, { conflictTerm, conflictIndex }: Refusal): LogIn
  * The driver says up to which entry our log is on disk. A leader counts its own copy like that of any other
  * node.
  */
-export function noteSaved(step: Step, saved: SavedUpTo): void {
+export function handleLogSaved(step: Step, saved: SavedUpTo): void {
   const { log, savedIndex, role } = step.state;
   // These entries may have been overwritten meanwhile. Then this says nothing about the entries that replaced
   // them.

@@ -61,7 +61,7 @@ export function sendInRound(step: Step, round: number | undefined, message: Numb
 }
 
 /** Records that a peer has answered a round. A late reply about an earlier round changes nothing. */
-export function noteRound(step: Step, from: NodeId, round: number): void {
+export function recordRoundReply(step: Step, from: NodeId, round: number): void {
   const { role } = step.state;
   if (role.kind !== "leader") return;
   const { reading } = role;

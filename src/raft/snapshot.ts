@@ -4,10 +4,16 @@ import { sendSnapshot } from "./chunks.ts";
 import { compacted, entryAt, logAfter, termAt, type Log } from "./log.ts";
 import type { InstallSnapshotReply, InstallSnapshotRequest } from "./messages.ts";
 import { progressOf } from "./progress.ts";
-import { acknowledged, heardNow, meetRival, note, noteHeard } from "./replication.ts";
+import {
+  acknowledged,
+  heardNow,
+  meetRival,
+  recordPeerContact,
+  setPeerProgress,
+} from "./replication.ts";
 import { followsAllRules, ignores } from "./rules.ts";
 import { followLeader } from "./roles.ts";
-import { noteRound, roundForReply, sendInRound } from "./rounds.ts";
+import { recordRoundReply, roundForReply, sendInRound } from "./rounds.ts";
 import type { Receiving, Snapshot } from "./state.ts";
 import { setRole, update, type Compaction, type SnapshotChange, type Step } from "./step.ts";
 
@@ -69,19 +75,19 @@ export function handleInstallSnapshotReply(step: Step, response: InstallSnapshot
   if (role.kind !== "leader" || response.term !== currentTerm) return;
   const peer = progressOf(role, from);
   if (peer === undefined) return;
-  if (response.round !== undefined) noteRound(step, from, response.round);
+  if (response.round !== undefined) recordRoundReply(step, from, response.round);
   if (outcome.kind === "installed") return acknowledged(step, from, lastIncludedIndex);
   const { installing } = peer;
   // A reply tells nothing new if it is about another snapshot, or asks for the chunk that we have already
   // sent.
   const isNew =
     installing?.snapshot.index === lastIncludedIndex && outcome.offset !== installing.offset;
-  if (!isNew) return noteHeard(step, peer);
+  if (!isNew) return recordPeerContact(step, peer);
   const heard = heardNow(step, peer);
   const wanted = { ...peer, heard, installing: { ...installing, offset: outcome.offset } };
   // If the peer needs an earlier chunk, we send it with the next heartbeat. So a late reply does not cause
   // more messages.
-  note(step, outcome.offset > installing.offset ? sendSnapshot(step, wanted) : wanted);
+  setPeerProgress(step, outcome.offset > installing.offset ? sendSnapshot(step, wanted) : wanted);
 }
 
 /**

@@ -108,7 +108,7 @@ export class Run<Result = unknown> {
         this.#watch.take(event, this.#history.view);
         this.#listener.onEvent?.(event);
       },
-      note: (finding) => this.#note(finding),
+      note: (finding) => this.#addSourceFinding(finding),
       describe: (change) => void (this.#description = { ...this.#description, ...change }),
       rest: () => (pace.isOver ? pace.rest() : undefined),
     };
@@ -130,7 +130,7 @@ export class Run<Result = unknown> {
   }
 
   /** Leaves out events that are named by number and no longer kept. */
-  #note(finding: Finding<TraceEvent | number>): void {
+  #addSourceFinding(finding: Finding<TraceEvent | number>): void {
     const eventAt = (reference: TraceEvent | number) =>
       typeof reference === "number" ? this.#history.eventBefore(reference + 1) : reference;
     const at = eventAt(finding.at);
@@ -139,7 +139,7 @@ export class Run<Result = unknown> {
   }
 
   #reportFinding(finding: Finding): void {
-    this.#history.note(finding);
+    this.#history.addFinding(finding);
     this.#listener.onFinding?.(finding);
   }
 }

@@ -82,7 +82,7 @@ export class Replacements {
     const [state] = from?.states.values() ?? [];
     this.#followsAllRules = state && state.ignoring.length === 0;
     for (const { log, commitIndex } of from?.view.nodes.values() ?? []) {
-      this.#noteCommit(log, commitIndex);
+      this.#recordCommit(log, commitIndex);
     }
   }
 
@@ -103,7 +103,7 @@ export class Replacements {
     const { node } = event;
     const [old, now] = [before.nodes.get(node), after.nodes.get(node)];
     if (now === undefined) return none;
-    if (event.kind !== "truncated") this.#noteCommit(now.log, now.commitIndex);
+    if (event.kind !== "truncated") this.#recordCommit(now.log, now.commitIndex);
     const from = old && firstDeleted(event, old.log, old.commitIndex);
     if (old !== undefined && from !== undefined) {
       this.#undecided = [...this.#undecided, ...commandsIn(old.log, from, node)];
@@ -111,7 +111,7 @@ export class Replacements {
     return this.#undecided.length === 0 ? none : this.#decide(after);
   }
 
-  #noteCommit(log: Log, commitIndex: LogIndex): void {
+  #recordCommit(log: Log, commitIndex: LogIndex): void {
     const commit = { log, index: Math.min(commitIndex, lastIndex(log)) };
     const known = this.#committed.find((other) => agree(other, commit));
     // Of two equal commits the newer log is kept. The older one may hold entries that a snapshot has freed.

@@ -84,9 +84,9 @@ export const readBugs: readonly Bug[] = [
     name: "a reply of another term confirms a round",
     id: "",
     file: "raft/replication.ts",
-    find: '  if (role.kind !== "leader" || response.term !== currentTerm) return;\n  if (response.round !== undefined) noteRound(step, response.from, response.round);\n',
+    find: '  if (role.kind !== "leader" || response.term !== currentTerm) return;\n  if (response.round !== undefined) recordRoundReply(step, response.from, response.round);\n',
     replace:
-      '  if (response.round !== undefined) noteRound(step, response.from, response.round);\n  if (role.kind !== "leader" || response.term !== currentTerm) return;\n',
+      '  if (response.round !== undefined) recordRoundReply(step, response.from, response.round);\n  if (role.kind !== "leader" || response.term !== currentTerm) return;\n',
     caughtBy: [read("a reply of another term confirms nothing")],
   },
   {

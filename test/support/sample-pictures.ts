@@ -72,7 +72,7 @@ export class SampleCluster extends SampleRun {
     const simulator = new Simulator({ seed, size, timing, weather: { ...weather, delay } });
     super(simulator.members);
     this.simulator = simulator;
-    const checker = new Checker(checks, (finding) => this.history.note(finding));
+    const checker = new Checker(checks, (finding) => this.history.addFinding(finding));
     this.simulator.subscribe((event) => {
       this.history.take(event);
       checker.take(event);
@@ -228,7 +228,7 @@ function withFinding(): SampleCluster {
   const at = events.at(-40);
   if (first === undefined || second === undefined || at === undefined)
     throw new Error("too few events");
-  cluster.history.note(
+  cluster.history.addFinding(
     findingOf(
       "leader-completeness",
       "n4 leads term 2 without entry 3 of term 1, which n2 had committed.",
@@ -333,7 +333,7 @@ function recorded(outcome: "failed" | null): SampleRun {
     ...findingOf("one-vote-per-term", "n4 votes for n0 and for n2 in term 2.", last, [first]),
     method: "RequestVote",
   };
-  if (outcome !== null) run.history.note(finding);
+  if (outcome !== null) run.history.addFinding(finding);
   return run;
 }
 

@@ -118,7 +118,7 @@ export class Checker {
   #watching(): readonly Watcher[] {
     return this.#activeChecks.map((check) => {
       const about = new Set<string | number>();
-      const found = (finding: CheckFinding) => this.#note(check, finding, about);
+      const found = (finding: CheckFinding) => this.#recordFinding(check, finding, about);
       return { handlers: check.watch(this.#seen), found };
     });
   }
@@ -171,7 +171,11 @@ export class Checker {
     return call;
   }
 
-  #note(check: Check, { about, text, because }: CheckFinding, known: Set<string | number>): void {
+  #recordFinding(
+    check: Check,
+    { about, text, because }: CheckFinding,
+    known: Set<string | number>,
+  ): void {
     const at = this.#event;
     invariant(at !== undefined, "a check speaks about an event only");
     this.#counts.set(check.id, (this.#counts.get(check.id) ?? 0) + 1);

@@ -141,7 +141,7 @@ export class History {
     const later = this.#findings.filter(({ at }) => at.seq >= from.seq);
     for (const event of this.events(from.seq, wanted)) {
       fork.take(event);
-      for (const finding of later) if (finding.at.seq === event.seq) fork.note(finding);
+      for (const finding of later) if (finding.at.seq === event.seq) fork.addFinding(finding);
     }
     return fork;
   }
@@ -217,9 +217,9 @@ export class History {
   }
 
   /** Adds a finding about an event that was taken before. */
-  note(finding: Finding): void {
+  addFinding(finding: Finding): void {
     this.#findings.push(finding);
-    this.#timeline.note(finding);
+    this.#timeline.addFinding(finding);
   }
 
   /**

@@ -33,7 +33,7 @@ export class Members {
   #members: readonly Member[] = [];
 
   constructor(changes: readonly Change[] = []) {
-    for (const change of changes) this.#note(change);
+    for (const change of changes) this.#record(change);
   }
 
   /** A recording may begin in the middle of a test. Then the members are the nodes of that moment. */
@@ -54,17 +54,17 @@ export class Members {
     const seq = event.seq + 1;
     if (event.kind === "nodeAdded") {
       const { member: id, name, address } = event;
-      this.#note({ kind: "added", seq, member: { id, name, address } });
+      this.#record({ kind: "added", seq, member: { id, name, address } });
     } else if (event.kind === "nodeRemoved") {
-      this.#note({ kind: "removed", seq, node: event.member });
+      this.#record({ kind: "removed", seq, node: event.member });
     } else if (event.kind === "testBegan") {
-      this.#note({ kind: "renewed", seq });
+      this.#record({ kind: "renewed", seq });
     } else if (event.kind === "appeared") {
       for (const id of event.members) this.#meet(id, seq, event.namedBy !== undefined);
     }
   }
 
-  #note(change: Change): void {
+  #record(change: Change): void {
     this.#changes.push(change);
     if (change.kind === "added") this.#met.add(change.member.id);
     else if (change.kind === "renewed") this.#met.clear();
@@ -74,7 +74,7 @@ export class Members {
   #meet(id: NodeId, seq: number, isOfLog: boolean): void {
     if (this.#met.has(id)) return;
     const member = { id, name: isOfLog ? id : id.replace(/^n(?=\d+$)/, "node "), address: "" };
-    this.#note({ kind: "added", seq, member });
+    this.#record({ kind: "added", seq, member });
   }
 
   /**

@@ -178,7 +178,7 @@ export class Timeline {
     if (after.nodes.size !== before.nodes.size) this.#noteLeader(moment);
   }
 
-  note(finding: Finding): void {
+  addFinding(finding: Finding): void {
     this.#mark("finding", finding.at, finding);
   }
 

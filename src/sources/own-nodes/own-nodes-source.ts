@@ -3,7 +3,7 @@ import { invariant, unreachable } from "../../raft/index.ts";
 import { NodeFileStorage } from "./node-file-storage.ts";
 import { isUnchangedSince } from "./is-unchanged-since.ts";
 import { mentionsCas } from "./mentions-cas.ts";
-import { NoteFollower } from "./note-follower.ts";
+import { OutputFileFollower } from "./output-file-follower.ts";
 import type { OwnNodesOptions, OwnNodesSource } from "./own-nodes-run.ts";
 import { NodeProcess } from "./processes/index.ts";
 import { readProjectFiles } from "./proposal/index.ts";
@@ -70,14 +70,14 @@ async function openWire(setup: Setup, switchboard: Switchboard): Promise<Wire> {
   }
 }
 
-function followersOf({ nodes }: Launches, wire: Wire): Promise<readonly NoteFollower[]> {
+function followersOf({ nodes }: Launches, wire: Wire): Promise<readonly OutputFileFollower[]> {
   const scripts = wire.isScripted === true ? nodes : [];
   return Promise.all(
     scripts.map(({ folder }, node) => {
       const isShared = nodes.some((other, at) => at !== node && other.folder === folder);
       const id = wire.nodes[node]?.id ?? "";
       const name = id.startsWith("node") ? id : `node${id}`;
-      return NoteFollower.open(folder, isShared ? name : undefined);
+      return OutputFileFollower.open(folder, isShared ? name : undefined);
     }),
   );
 }
@@ -86,7 +86,7 @@ function launcherOf(
   { nodes, scratchFolders }: Launches,
   setup: Setup,
   wire: Wire,
-  followers: readonly NoteFollower[],
+  followers: readonly OutputFileFollower[],
 ): Launcher {
   const prepared = Date.now();
   const launchOf = (node: number) => {

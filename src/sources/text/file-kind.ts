@@ -38,7 +38,7 @@ export function nodeOf(fileName: string): string | null {
 }
 
 /** The task of the raftos lab whose script wrote a file such as `task2_node1.txt`. */
-export function taskOfNote(fileName: string): number | undefined {
+export function taskNumberOfOutputFile(fileName: string): number | undefined {
   const [, digit] = /^task([1-9])_node\d{1,4}\.txt$/i.exec(fileName) ?? [];
   return digit === undefined ? undefined : Number(digit);
 }

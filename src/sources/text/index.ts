@@ -8,7 +8,7 @@ export {
   kindOf,
   mayBePrinted,
   nodeOf,
-  taskOfNote,
+  taskNumberOfOutputFile,
   type FileKind,
 } from "./file-kind.ts";
 export { Findings, type Details, type ProblemKind } from "./findings.ts";

@@ -1,6 +1,6 @@
 import { grouped } from "../../platform/index.ts";
 import type { FolderView } from "../../sources/files/index.ts";
-import { taskOfNote } from "../../sources/text/index.ts";
+import { taskNumberOfOutputFile } from "../../sources/text/index.ts";
 import { outputIn } from "./file-output.ts";
 import type { Section } from "./model.ts";
 import { paragraph, type Telling } from "./run-sections.ts";
@@ -11,7 +11,7 @@ export function scriptSections(
   { nodeOutputs, format }: Telling,
 ): readonly Section[] {
   const { t } = format;
-  const byTask = grouped(files.nodeOutputs, ({ file }) => taskOfNote(file) ?? Infinity);
+  const byTask = grouped(files.nodeOutputs, ({ file }) => taskNumberOfOutputFile(file) ?? Infinity);
   const tasks = [...byTask].toSorted(([one], [other]) => one - other);
   return tasks.flatMap(([task, ofTask]) => {
     // An earlier task may have the very same lines.

@@ -1,5 +1,5 @@
 import type { FolderView } from "../../sources/files/index.ts";
-import { taskOfNote } from "../../sources/text/index.ts";
+import { taskNumberOfOutputFile } from "../../sources/text/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import type { Section } from "./model.ts";
 
@@ -22,7 +22,7 @@ export function toldByTask<Run>(
   t: Translate,
 ): ToldRun {
   const { files, earlierTasks = [] } = last;
-  const tasks = files?.nodeOutputs.flatMap(({ file }) => taskOfNote(file) ?? []) ?? [];
+  const tasks = files?.nodeOutputs.flatMap(({ file }) => taskNumberOfOutputFile(file) ?? []) ?? [];
   if (files === null || earlierTasks.length === 0 || tasks.length === 0) return tell(last);
   const lastTask = Math.max(...tasks);
   const earlier = earlierTasks.map(({ task }) => task);
@@ -39,11 +39,11 @@ export function toldByTask<Run>(
 /** Each of the `earlier` runs gets its scripts' files, and the last run gets all others. */
 function filesOfTask(task: number, earlier: readonly number[], all: FolderView): FolderView {
   if (earlier.includes(task)) {
-    const nodeOutputs = all.nodeOutputs.filter(({ file }) => taskOfNote(file) === task);
+    const nodeOutputs = all.nodeOutputs.filter(({ file }) => taskNumberOfOutputFile(file) === task);
     return { ...all, nodeOutputs, logs: [], storages: [], states: [] };
   }
   const nodeOutputs = all.nodeOutputs.filter(
-    ({ file }) => !earlier.includes(taskOfNote(file) ?? 0),
+    ({ file }) => !earlier.includes(taskNumberOfOutputFile(file) ?? 0),
   );
   return { ...all, nodeOutputs };
 }

@@ -1,6 +1,6 @@
 import { boundsOf, type Lines } from "../../text/index.ts";
 import { isAboutProcess, type Statement } from "./statement.ts";
-import { noteUnread, seemsToWin, type UnreadLines } from "./unrecognised-lines.ts";
+import { recordUnrecognisedLine, seemsToWin, type UnreadLines } from "./unrecognised-lines.ts";
 
 /** How many lines of a log are about Raft. The tester's lines do not count. */
 export interface LineCounts {
@@ -30,7 +30,7 @@ export function countLine(
 ): void {
   if (statement === null ? raftWords.test(text) : hidesWin(statement, text)) {
     counts.missed++;
-    noteUnread(counts.unread, text, line);
+    recordUnrecognisedLine(counts.unread, text, line);
   } else if (statement !== null && isOfNode(statement) && !isAboutProcess(statement.said)) {
     const isFirst = counts.understood++ === 0;
     if (isFirst && statement.time === null && dateOrTime.test(text)) counts.unreadDate = line;

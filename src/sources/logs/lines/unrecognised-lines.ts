@@ -19,7 +19,11 @@ export interface UnreadLines {
 /** These limits keep the memory for a log small, however many lines it has. */
 const [maxForms, maxWins, maxTextLength] = [200, 10_000, 400];
 
-export function noteUnread({ forms, wins }: UnreadLines, whole: string, line: number): void {
+export function recordUnrecognisedLine(
+  { forms, wins }: UnreadLines,
+  whole: string,
+  line: number,
+): void {
   const text = whole.slice(0, maxTextLength);
   const key = text.replaceAll(numbers, "");
   const known = forms.get(key);

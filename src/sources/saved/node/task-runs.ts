@@ -8,7 +8,7 @@ import {
   listFolder,
   runFoldersName,
 } from "../../../platform/node/index.ts";
-import { taskOfNote } from "../../text/index.ts";
+import { taskNumberOfOutputFile } from "../../text/index.ts";
 import { embeddedRunName } from "../packed/embedded-files.ts";
 
 /** The paths of a run of own nodes, and of the folder with what they wrote. */
@@ -61,7 +61,9 @@ export async function newestTaskRuns(
 export async function filesOfTasksWithoutRun(runFolder: string): Promise<readonly string[]> {
   if (basename(resolve(runFolder, "..")) !== runFoldersName) return [];
   const project = resolve(runFolder, "../..");
-  const own = (await readdir(runFolder).catch(() => [])).flatMap((name) => taskOfNote(name) ?? []);
+  const own = (await readdir(runFolder).catch(() => [])).flatMap(
+    (name) => taskNumberOfOutputFile(name) ?? [],
+  );
   const withRun = new Set((await newestTaskRuns(project)).map(({ task }) => task));
   const inside = (await listFolder(project).catch(() => [])).filter((each) => each.isDirectory());
   const folders = [
@@ -75,7 +77,7 @@ export async function filesOfTasksWithoutRun(runFolder: string): Promise<readonl
   const paths: string[] = [];
   for (const folder of folders) {
     for (const entry of await listFolder(join(project, folder)).catch(() => [])) {
-      const task = entry.isFile() ? taskOfNote(entry.name) : undefined;
+      const task = entry.isFile() ? taskNumberOfOutputFile(entry.name) : undefined;
       if (task === undefined || withRun.has(task) || own.some((each) => each <= task)) continue;
       // Files of one task in two folders are from two runs.
       if (getOrInsert(folderOfTask, task, () => folder) === folder)
@@ -89,6 +91,6 @@ const maxFolders = 200;
 
 async function taskOfFolder(folder: string): Promise<number | undefined> {
   const names = await readdir(folder).catch(() => []);
-  const [task, other] = new Set(names.flatMap((name) => taskOfNote(name) ?? []));
+  const [task, other] = new Set(names.flatMap((name) => taskNumberOfOutputFile(name) ?? []));
   return other === undefined ? task : undefined;
 }

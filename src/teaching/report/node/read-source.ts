@@ -33,7 +33,7 @@ import {
   type EmbeddedFile,
   type OpenedRun,
 } from "../../../sources/saved/index.ts";
-import { taskOfNote } from "../../../sources/text/index.ts";
+import { taskNumberOfOutputFile } from "../../../sources/text/index.ts";
 import { answersFileName, isAnswersFile, readAnswers } from "../../answers/index.ts";
 import { readAnswersAt, type AnswersFileContents } from "../../answers/node/index.ts";
 import { outputWithoutPaths } from "../file-output.ts";
@@ -133,7 +133,7 @@ async function sourceOfTasks(
   for (const each of earlier) {
     const { task } = each;
     for (const [name, text] of await filesIn(each.folder)) {
-      if (taskOfNote(name) === task) files.set(name, text);
+      if (taskNumberOfOutputFile(name) === task) files.set(name, text);
     }
     tasks.push({ task, opened: await openRun(each.run, options), text: textAt(each.run) });
   }

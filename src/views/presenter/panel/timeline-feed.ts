@@ -26,7 +26,7 @@ export class TimelineFeed {
 
   whole(): TimelinePicture {
     const { timeline, start, end } = this.#history;
-    this.#note();
+    this.#recordSent();
     const apart = (end - start.time) / maxMarks;
     const lanes = [...timeline.lanes].map(
       ([id, { items }]) => [id, seenStretches(items, apart)] as const,
@@ -55,7 +55,7 @@ export class TimelineFeed {
     });
     const isSame = this.#start === start.time && this.#end === end && marks.length === 0;
     if (isSame && !hasChapters && leaders.length === 0 && lanes.length === 0) return undefined;
-    this.#note();
+    this.#recordSent();
     return {
       start: start.time,
       forgotten: start.seq,
@@ -75,7 +75,7 @@ export class TimelineFeed {
     );
   }
 
-  #note(): void {
+  #recordSent(): void {
     const { timeline, start, end } = this.#history;
     this.#leaders = timeline.leaders.end;
     this.#marks = timeline.marks.end;

@@ -79,13 +79,13 @@ test("a fork that is told the same events shows the same run", () => {
     const whole = new History();
     for (const at of events) {
       whole.take(at);
-      if (at.seq % 300 === 7) whole.note(findingOf("election-safety", "y", at));
+      if (at.seq % 300 === 7) whole.addFinding(findingOf("election-safety", "y", at));
     }
     const fork = whole.fork(cut);
     assert.equal(fork.count, cut);
     for (const at of events.slice(cut)) {
       fork.take(at);
-      if (at.seq % 300 === 7) fork.note(findingOf("election-safety", "y", at));
+      if (at.seq % 300 === 7) fork.addFinding(findingOf("election-safety", "y", at));
     }
     assert.deepEqual(told(fork, 0), told(whole, 0), `seed ${seed}, fork at ${cut}`);
     assert.deepEqual(fork.timeline.leaders.items, whole.timeline.leaders.items);

@@ -123,7 +123,7 @@ test("a finding is marked where it was shown, and found from both sides", () => 
   const history = historyOfNodes([0, "n1", started], [5, "n1", crashed], [9, "n1", started]);
   const at = history.eventBefore(1);
   assert(at);
-  history.note(findingOf("election-safety", "two leaders", at));
+  history.addFinding(findingOf("election-safety", "two leaders", at));
   assert.deepEqual(kindsOf(history.timeline.marks.items), ["crash", "restart", "finding"]);
   assert.equal(history.nextInteresting(0, 1), 1);
   assert.equal(history.nextInteresting(1, 1), 2);

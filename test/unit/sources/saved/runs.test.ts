@@ -164,8 +164,8 @@ test("what a scenario found fault with is saved, as bookmarks are, and what a ch
     at,
     because: [],
   } as const;
-  run.note(failure);
-  run.note(findingOf("log-matching", "This is no longer so.", at));
+  run.addFinding(failure);
+  run.addFinding(findingOf("log-matching", "This is no longer so.", at));
   const bookmarks = [0, 7, run.count].map((seq) => ({ seq, text: `event ${seq}` }));
   await saveRun(run, path, about, { bookmarks });
   const found = await opened(path);
@@ -474,7 +474,7 @@ test("an opened recording has the same events, findings and field names as the s
     certainty: "likely",
     text: "n1 says so.",
   } as const;
-  run.note({ ...found, method: "AppendEntries", at, because: [earlier] });
+  run.addFinding({ ...found, method: "AppendEntries", at, because: [earlier] });
   const recording = { kind: "recording", test: "TestBackup3B" } as const;
   await saveRun(run, path, { members: [], date: null, run: recording });
   const read = await opened(path);
@@ -527,7 +527,7 @@ test("a recording breaks one-vote-per-term only if the recorder has found two vo
   const at = observer.events.at(-1);
   assert(at !== undefined);
   const cited = cite("observed", "one-vote-per-term");
-  run.note({ ...cited, certainty: "proved", text: "node 2 votes twice", at, because: [] });
+  run.addFinding({ ...cited, certainty: "proved", text: "node 2 votes twice", at, because: [] });
   assert.equal(await verdict(), "broken");
 });
 

@@ -39,7 +39,7 @@ test("the saved run of another program has the findings and the gaps that came a
 
   const at = observer.events[4] ?? assert.fail();
   const rule = cite("clients", "answers-are-linearizable");
-  history.note({ ...rule, certainty: "proved", text: "An old value.", at, because: [] });
+  history.addFinding({ ...rule, certainty: "proved", text: "An old value.", at, because: [] });
   await storage.save();
   assert.deepEqual(await saved(), ["An old value."]);
   missing = ["No read was answered."];

@@ -168,7 +168,7 @@ test("a broken rule in a later part stays in the report", async (context) => {
   const running = lab.run(1000, { kind: "timeOut", node: lab.leader === "n1" ? "n2" : "n1" });
   const at = lab.history.eventBefore(lab.history.count) ?? assert.fail();
   const text = "n1 votes twice.";
-  lab.history.note({
+  lab.history.addFinding({
     ...cite("trace", "one-vote-per-term"),
     certainty: "proved",
     text,

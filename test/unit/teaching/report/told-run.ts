@@ -19,7 +19,7 @@ const timing = { electionTimeoutMillis: { min: 1200, max: 4800 }, heartbeatMilli
 export class ToldRun {
   readonly history = new History();
   readonly simulator: Simulator;
-  readonly #checker = new Checker(checks, (finding) => this.history.note(finding));
+  readonly #checker = new Checker(checks, (finding) => this.history.addFinding(finding));
   #actions = 0;
 
   constructor(size: number, seed: number) {

@@ -49,7 +49,7 @@ function recorded(elections = 0): History {
   const second = ask(2, "n0");
   const at = take({ node: "n2", kind: "voted", candidate: "n0", term });
   const text = `n2 votes for n1 and for n0 in term ${term}.`;
-  history.note(findingOf("one-vote-per-term", text, at, [first, second]));
+  history.addFinding(findingOf("one-vote-per-term", text, at, [first, second]));
   take({ node: null, kind: "testEnded", outcome: "failed", text: "expected one *leader*" });
   return history;
 }

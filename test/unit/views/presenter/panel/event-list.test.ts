@@ -33,7 +33,7 @@ test("what a check found stands in the list where it was shown", () => {
   const own = historyOf(events.slice(0, 100));
   const at = events[80];
   assert(at);
-  own.note(findingOf("election-safety", "Two leaders.", at));
+  own.addFinding(findingOf("election-safety", "Two leaders.", at));
   const { members } = simulator;
   const source = () => stoppedSource;
   const session = new PanelSession({ history: own, members, source });

@@ -21,7 +21,7 @@ function watched(snapshotEntries: number, history = new History(runningRetention
     snapshots: { entries: snapshotEntries, keep: 8 },
     ignoring: ["up-to-date-log"],
   });
-  const watch = new Watch((finding) => history.note(finding));
+  const watch = new Watch((finding) => history.addFinding(finding));
   simulator.subscribe((event) => {
     history.take(event);
     watch.take(event, history.view);

@@ -124,9 +124,9 @@ test("a recording opens at its first certain finding, else before the tester shu
   const [at, later] = [history.eventBefore(70), history.eventBefore(90)];
   assert(at !== undefined && later !== undefined);
   const finding = { ...cite("observed", "log-matching"), text: "n1 differs", because: [] };
-  history.note({ ...finding, at, certainty: "likely" });
+  history.addFinding({ ...finding, at, certainty: "likely" });
   assert.equal(momentWorthSeeing(history), rest, "a hint may be wrong");
-  history.note({ ...finding, at: later, certainty: "proved" });
+  history.addFinding({ ...finding, at: later, certainty: "proved" });
   assert.equal(momentWorthSeeing(history), 90);
 });
 
@@ -136,8 +136,8 @@ test("a node is marked from the moment at which it surely hangs until it crashes
   const at = events[crash - 1];
   assert(at !== undefined);
   const hang = { ...cite("observed", "no-deadlock"), text: "hangs", at, because: [] };
-  history.note({ ...hang, node: 4, certainty: "proved" });
-  history.note({ ...hang, node: 1, certainty: "likely" });
+  history.addFinding({ ...hang, node: 4, certainty: "proved" });
+  history.addFinding({ ...hang, node: 1, certainty: "likely" });
   const rolesAt = (seq: number) => {
     session.seek(seq);
     const picture = pictureOf(session);
@@ -158,7 +158,7 @@ test("a hang from a saved run marks its node, too", () => {
   assert(at !== undefined);
   const text = "node 4 hangs: it waits for node 1";
   const saved = { check: "no-deadlock", text, isHint: false, section: "", method: null };
-  history.note(importedFinding(saved, at, []));
+  history.addFinding(importedFinding(saved, at, []));
   session.seek(at.seq + 1);
   const picture = pictureOf(session);
   const hanging = picture.nodes.filter(

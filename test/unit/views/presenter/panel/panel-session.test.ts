@@ -97,7 +97,7 @@ longTest("changes put into the picture before give the picture after, live", () 
     const { events, simulator } = runOf(seed);
     const random = new RandomGenerator(seed);
     const history = new History();
-    const checker = new Checker(checks, (finding) => history.note(finding));
+    const checker = new Checker(checks, (finding) => history.addFinding(finding));
     const session = sessionOf(history, simulator.members);
     let picture = opened(session.nextUpdate());
     for (const event of events) {
@@ -479,7 +479,7 @@ test("what a check finds is told when it is found", () => {
   const at = history.eventBefore(30);
   const proof = history.eventBefore(20);
   assert(at && proof);
-  history.note(findingOf("election-safety", "Two leaders.", at, [proof]));
+  history.addFinding(findingOf("election-safety", "Two leaders.", at, [proof]));
   const { findings, timeline } = changeOf(session);
   assert.deepEqual(
     findings?.map(({ text, seq, because }) => [text, seq, because[0]?.seq]),

@@ -3,7 +3,7 @@ import { appendFile, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { NoteFollower } from "../../../../src/sources/own-nodes/note-follower.ts";
+import { OutputFileFollower } from "../../../../src/sources/own-nodes/output-file-follower.ts";
 
 const note = "task2_node1.txt";
 
@@ -12,7 +12,7 @@ async function following(context: TestContext, owner?: string) {
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-notes-"));
   context.after(() => rm(folder, { recursive: true }));
   await writeFile(join(folder, note), "LEADER => an old one\n");
-  const follower = await NoteFollower.open(folder, owner);
+  const follower = await OutputFileFollower.open(folder, owner);
   return async (name: string, text: string, write = appendFile) => {
     await write(join(folder, name), text);
     return await follower.newLines(false);

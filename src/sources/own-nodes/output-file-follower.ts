@@ -9,7 +9,7 @@ import type { RunningNode } from "./router/index.ts";
 const restMillis = 100;
 const limits = { files: 50, megabytes: 1 };
 
-interface Note {
+interface FollowedFile {
   readonly version: string;
   /** Undefined if the file is too large. */
   readonly text: string | undefined;
@@ -18,14 +18,14 @@ interface Note {
 }
 
 /** Follows the text files that a script of the lab writes in place of printing, such as `task2_node1.txt`. */
-export class NoteFollower {
+export class OutputFileFollower {
   readonly #folder: string;
   readonly #owner: string | undefined;
-  readonly #notes = new Map<string, Note>();
+  readonly #files = new Map<string, FollowedFile>();
 
   /** If all nodes share the folder, only the files named after `owner` count, such as those of `node1`. */
-  static async open(folder: string, owner?: string): Promise<NoteFollower> {
-    const follower = new NoteFollower(folder, owner);
+  static async open(folder: string, owner?: string): Promise<OutputFileFollower> {
+    const follower = new OutputFileFollower(folder, owner);
     // An earlier run wrote these lines.
     await follower.newLines(true);
     return follower;
@@ -53,7 +53,7 @@ export class NoteFollower {
   async newLines(isLast: boolean): Promise<readonly string[]> {
     const names = await readdir(this.#folder).catch(() => []);
     const texts: string[] = [];
-    for (const name of names.filter((each) => this.#isNote(each)).slice(0, limits.files)) {
+    for (const name of names.filter((each) => this.#isOutputFile(each)).slice(0, limits.files)) {
       // The script may have removed the file since.
       texts.push(await this.#newText(name, isLast).catch(() => ""));
     }
@@ -70,7 +70,7 @@ export class NoteFollower {
     }
   }
 
-  #isNote(name: string): boolean {
+  #isOutputFile(name: string): boolean {
     const kind = kindOf(name);
     if (this.#owner !== undefined) return kind === "nodeOutput" && nodeOf(name) === this.#owner;
     return kind === "nodeOutput" || (kind === null && name.endsWith(".txt"));
@@ -78,7 +78,7 @@ export class NoteFollower {
 
   async #newText(name: string, isLast: boolean): Promise<string> {
     const path = join(this.#folder, name);
-    const old = this.#notes.get(name) ?? { version: "", text: "", given: 0 };
+    const old = this.#files.get(name) ?? { version: "", text: "", given: 0 };
     const { mtimeMs, size } = await lstat(path);
     const version = `${mtimeMs} ${size}`;
     const isAtRest = version === old.version;
@@ -86,14 +86,14 @@ export class NoteFollower {
       ? old.text
       : (await readRegular(path, limits.megabytes * 1e6))?.toString();
     if (text === undefined) {
-      this.#notes.set(name, { version, text, given: 0 });
+      this.#files.set(name, { version, text, given: 0 });
       const notice = `${addedLinePrefix}${name} has more than ${limits.megabytes} MB. Its further lines are left out.`;
       return old.text === undefined ? "" : notice;
     }
     // The lab's scripts empty their file at each start.
     const from = text.startsWith(old.text?.slice(0, old.given) ?? "") ? old.given : 0;
     const given = isLast || isAtRest ? text.length : Math.max(from, text.lastIndexOf("\n") + 1);
-    this.#notes.set(name, { version, text, given });
+    this.#files.set(name, { version, text, given });
     return text.slice(from, given);
   }
 }

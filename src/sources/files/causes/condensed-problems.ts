@@ -5,10 +5,10 @@ import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 import { problemsOfBoth } from "../rules/two-runs.ts";
 import { isError, isSerious } from "./cause.ts";
 import { withForks } from "./forks.ts";
-import { withOddLogLines } from "./odd-log-lines.ts";
-import { withOddOutputLines } from "./odd-output-lines.ts";
-import { withOddStates } from "./odd-states.ts";
-import { withOddVotes } from "./odd-votes.ts";
+import { blameOutlierLogLines } from "./outlier-log-lines.ts";
+import { blameOutlierOutputLines } from "./outlier-output-lines.ts";
+import { blameOutlierStates } from "./outlier-states.ts";
+import { blameOutlierVotes } from "./outlier-votes.ts";
 
 export type ProblemsByFile = ReadonlyMap<string, readonly Problem[]>;
 
@@ -46,9 +46,9 @@ function* condenseRun(analysis: FolderAnalysis): Generator<void, ProblemsByFile>
   const found = files.flatMap((file) => analysis.problems.get(file) ?? []);
   if (!found.some(isSerious)) return analysis.problems;
 
-  const condensed = yield* withOddLogLines(found, analysis, function* (left, view) {
-    const ofLogs = withOddStates(yield* withForks(left, view), view);
-    return withOddVotes(yield* withOddOutputLines(ofLogs, view), view);
+  const condensed = yield* blameOutlierLogLines(found, analysis, function* (left, view) {
+    const ofLogs = blameOutlierStates(yield* withForks(left, view), view);
+    return blameOutlierVotes(yield* blameOutlierOutputLines(ofLogs, view), view);
   });
   const inOrder = condensed.toSorted((one, other) => byStart(one.at.range, other.at.range));
   const byFile = new Map(analysis.problems);

@@ -38,7 +38,9 @@ export function* withForks(
   const condensed: Problem[] = [];
   for (const [index, ofFork] of forks) {
     const sides = sidesAt(index, ofFork, view);
-    const ofTerm = [...rest].filter((each) => sides.some((side) => isOfOddTerm(each, side, sides)));
+    const ofTerm = [...rest].filter((each) =>
+      sides.some((side) => isAboutOutlierTerm(each, side, sides)),
+    );
     for (const each of ofTerm) rest.delete(each);
     const shown = problemsAt(sides, [...ofFork, ...ofTerm], view);
     condensed.push(...shown);
@@ -79,7 +81,7 @@ function sidesAt(index: number, problems: readonly Problem[], view: FolderView):
 }
 
 /** True if the problem is about the term of an entry that one log has alone, and others have with another term. */
-function isOfOddTerm(problem: Problem, side: Side, sides: readonly Side[]): boolean {
+function isAboutOutlierTerm(problem: Problem, side: Side, sides: readonly Side[]): boolean {
   const [own] = side;
   const isAboutTerm = problem.rule === "terms-in-order" || problem.rule === "storage-behind-log";
   if (!isAboutTerm || side.length > 1) return false;

@@ -33,7 +33,7 @@ const maxTried = 40;
  * Finds the lines of node output that contradict all others: without such a line, its errors go away. If a node
  * really broke a rule, many lines usually show it, and its errors stay as they are.
  */
-export function* withOddOutputLines(
+export function* blameOutlierOutputLines(
   problems: readonly Problem[],
   view: FolderView,
 ): Generator<void, readonly Problem[]> {
@@ -58,7 +58,9 @@ export function* withOddOutputLines(
     );
     for (const each of explained) condensed.delete(each);
     const shown =
-      rivals.length === 0 ? [oddLine(first, suspect, view)] : contradictions(suspect, rivals);
+      rivals.length === 0
+        ? [outlierLineProblem(first, suspect, view)]
+        : contradictions(suspect, rivals);
     for (const each of shown) condensed.add(each);
   }
   return [...condensed];
@@ -118,7 +120,7 @@ function locationOf({ output, line }: OutputLine): TextLocation {
   return { file: output.file, range: outputLineRange(output, line) };
 }
 
-function oddLine(first: Problem, suspect: Suspect, view: FolderView): Problem {
+function outlierLineProblem(first: Problem, suspect: Suspect, view: FolderView): Problem {
   const { explained } = suspect;
   const main = explained.find(({ rule }) => rule === "terms-never-go-back") ?? first;
   const at = locationOf(suspect);

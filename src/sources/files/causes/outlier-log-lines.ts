@@ -35,7 +35,7 @@ type Condense = (
  * Gives one error to each line in which a log stands alone. To find its consequences, it corrects these lines in a
  * copy and checks the copy. A problem that remains has another cause, and goes to `condenseRest`.
  */
-export function* withOddLogLines(
+export function* blameOutlierLogLines(
   found: readonly Problem[],
   analysis: FolderAnalysis,
   condenseRest: Condense,

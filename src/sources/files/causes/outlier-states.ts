@@ -9,7 +9,10 @@ import { wholeLine } from "../rules/log-lines-rule.ts";
 import { changedOrBroken, isError, undecided, withConsequences, withOwner } from "./cause.ts";
 
 /** If a `.state_machine` or a `.storage` does not fit its node's log, asks the other logs which file stands alone. */
-export function withOddStates(problems: readonly Problem[], view: FolderView): readonly Problem[] {
+export function blameOutlierStates(
+  problems: readonly Problem[],
+  view: FolderView,
+): readonly Problem[] {
   const condensed = new Set(problems);
   for (const problem of problems.filter(isMismatch)) {
     const file = [...view.states, ...view.storages].find((each) => each.file === problem.at.file);
@@ -29,7 +32,7 @@ export function withOddStates(problems: readonly Problem[], view: FolderView): r
       const torn = problems.find(({ rule, at }) => rule === "torn-line" && at.file === log.file);
       if (torn !== undefined) condensed.delete(torn);
       condensed.add(withConsequences(torn ?? shortLog(problem, log, view), [problem]));
-    } else condensed.add(oddValue(problem, { state: file, log, meaning }, view));
+    } else condensed.add(outlierValueProblem(problem, { state: file, log, meaning }, view));
   }
   return [...condensed];
 }
@@ -55,7 +58,11 @@ interface Mismatch {
 }
 
 /** Narrows the problem to a value, if this is the only one that no entry writes. */
-function oddValue(problem: Problem, { state, log, meaning }: Mismatch, view: FolderView): Problem {
+function outlierValueProblem(
+  problem: Problem,
+  { state, log, meaning }: Mismatch,
+  view: FolderView,
+): Problem {
   const { file, text, object } = state;
   const unwritten = new Map(object.kind === "object" ? object.members : []);
   for (const { writes } of log.shape.entries) {

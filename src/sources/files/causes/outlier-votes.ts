@@ -7,15 +7,18 @@ import { changedOrBroken, startLineOf, undecided, withConsequences } from "./cau
  * A `.storage` and the node's output may name different votes. The other nodes decide between them if only one of the
  * two was a candidate in that term. The cause may also be a wrong address in `cluster.json`.
  */
-export function withOddVotes(problems: readonly Problem[], view: FolderView): readonly Problem[] {
+export function blameOutlierVotes(
+  problems: readonly Problem[],
+  view: FolderView,
+): readonly Problem[] {
   const conflicts = problems.flatMap((problem) => conflictIn(problem, view) ?? []);
   const condensed = new Set(problems);
   for (const { problem } of conflicts) condensed.delete(problem);
   for (const name of new Set(conflicts.map(({ printed }) => printed))) {
     const ofName = conflicts.filter(({ printed }) => printed === name);
-    const address = oddAddress(ofName, view);
+    const address = outlierAddressProblem(ofName, view);
     if (address !== undefined) condensed.add(address);
-    else for (const conflict of ofName) condensed.add(oddVote(conflict, view));
+    else for (const conflict of ofName) condensed.add(outlierVoteProblem(conflict, view));
   }
   return [...condensed];
 }
@@ -41,7 +44,10 @@ function conflictIn(problem: Problem, view: FolderView): Conflict | undefined {
 }
 
 /** The problem of a `cluster.json` that lacks the saved address, although a node has files under that address. */
-function oddAddress(conflicts: readonly Conflict[], view: FolderView): Problem | undefined {
+function outlierAddressProblem(
+  conflicts: readonly Conflict[],
+  view: FolderView,
+): Problem | undefined {
   const { members, storages, names, addresses } = view;
   const [first] = conflicts;
   if (first === undefined || members === undefined) return undefined;
@@ -62,7 +68,10 @@ function oddAddress(conflicts: readonly Conflict[], view: FolderView): Problem |
   return withConsequences(cause, [problem]);
 }
 
-function oddVote({ problem, term, saved, printed }: Conflict, view: FolderView): Problem {
+function outlierVoteProblem(
+  { problem, term, saved, printed }: Conflict,
+  view: FolderView,
+): Problem {
   const ofSaved = wasCandidate(view.names.get(saved), term, view);
   const ofPrinted = wasCandidate(printed, term, view);
   const isDecided = ofSaved !== undefined && ofPrinted !== undefined && ofSaved !== ofPrinted;

@@ -12,7 +12,7 @@ import { testsBelow, unitTests } from "../test/runner/test-files.mjs";
 import { root } from "./npm.mjs";
 import { isTapComplete, testsInTap } from "./tap.mjs";
 import { impossible, unable } from "./wine-limits.mjs";
-import { openWindows } from "./wine.mjs";
+import { startWine } from "./wine.mjs";
 
 /** A process that takes longer is ended. */
 const timeoutMillis = 600_000;
@@ -26,7 +26,7 @@ const printed = join(root, "out", "windows");
 await mkdir(printed, { recursive: true });
 
 const start = performance.now();
-const opened = await openWindows();
+const opened = await startWine();
 if (typeof opened === "string") {
   console.error(`The tests cannot run on Windows here. ${opened}`);
   await report({ passed: [], failed: [], skipped: [], obstacle: opened });

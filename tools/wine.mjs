@@ -35,7 +35,7 @@ const release = {
  *
  * @returns {Promise<Windows | string>} or the reason why this machine cannot run Wine
  */
-export async function openWindows() {
+export async function startWine() {
   const obstacle = whyMissing("wine");
   if (obstacle !== undefined) return obstacle;
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-wine-"));

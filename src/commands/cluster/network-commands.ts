@@ -163,13 +163,13 @@ async function changeLink(
       host,
     );
   }
-  const isOpen = (link: DirectedLink) => linkDirections(link).some(needsChange);
+  const isChangeable = (link: DirectedLink) => linkDirections(link).some(needsChange);
   const { members } = running.cluster;
   const hasAny = members.some((one) =>
-    members.some((other) => one !== other && isOpen({ from: one.id, to: other.id })),
+    members.some((other) => one !== other && isChangeable({ from: one.id, to: other.id })),
   );
   if (!hasAny) return host.refuse(none);
-  const link = await pickLink({ title, running, among: isOpen }, host);
+  const link = await pickLink({ title, running, among: isChangeable }, host);
   if (link === undefined || link === null) return undefined;
   const directions = linkDirections(link).filter(needsChange);
   const chosen =

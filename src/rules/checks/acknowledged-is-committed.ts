@@ -14,19 +14,19 @@ export const acknowledgedIsCommitted: Check = {
   needs: [...logKinds, "committed", "requested", "answered"],
   watch(seen) {
     /** For each node, the requests that it has not answered yet. */
-    const open = new Map<NodeId, Map<ActionId, Request>>();
+    const pending = new Map<NodeId, Map<ActionId, Request>>();
 
     return {
-      started: (event) => void open.set(event.node, new Map()),
+      started: (event) => void pending.set(event.node, new Map()),
       requested(event) {
-        const requests = open.get(event.node);
+        const requests = pending.get(event.node);
         for (const { id, command } of event.requests) requests?.set(id, { command, event });
       },
-      unanswered: (event) => void open.get(event.node)?.delete(event.action),
+      unanswered: (event) => void pending.get(event.node)?.delete(event.action),
       answered(event, report) {
         const { node, action, answer } = event;
-        const request = open.get(node)?.get(action);
-        open.get(node)?.delete(action);
+        const request = pending.get(node)?.get(action);
+        pending.get(node)?.delete(action);
         if (answer.kind !== "committed" && answer.kind !== "superseded") return;
         if (seen.now === undefined) return;
 

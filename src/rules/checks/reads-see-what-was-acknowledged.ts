@@ -28,19 +28,19 @@ export const readsSeeWhatWasAcknowledged: Check = {
   watch() {
     let known: Known = { index: 0, event: undefined };
     /** For each node, the reads that it has not answered yet. */
-    const open = new Map<NodeId, Map<ActionId, Read>>();
+    const pending = new Map<NodeId, Map<ActionId, Read>>();
 
     return {
-      started: (event) => void open.set(event.node, new Map()),
+      started: (event) => void pending.set(event.node, new Map()),
       readRequested(event) {
-        const reads = getOrInsert(open, event.node, () => new Map());
+        const reads = getOrInsert(pending, event.node, () => new Map());
         for (const { id } of event.reads) reads.set(id, { floor: known, event });
       },
-      unanswered: (event) => void open.get(event.node)?.delete(event.action),
+      unanswered: (event) => void pending.get(event.node)?.delete(event.action),
       answered(event, report) {
         const { node, action, answer } = event;
-        const read = open.get(node)?.get(action);
-        open.get(node)?.delete(action);
+        const read = pending.get(node)?.get(action);
+        pending.get(node)?.delete(action);
         if (answer.kind !== "committed" && answer.kind !== "read") return;
         const { index } = answer;
         if (answer.kind === "read" && read !== undefined && index < read.floor.index) {

@@ -97,7 +97,7 @@ function passedRunsFor({ tests, failure, isEarlier }: PastBug, check: LabCheck):
 }
 
 /** The earlier bugs of the course's tests that more runs may still show, or rule out. */
-export function openPastBugs(check: LabCheck): readonly PastBug[] {
+export function unresolvedPastBugs(check: LabCheck): readonly PastBug[] {
   return (check.before ?? []).filter((past) => {
     const { kind } = courseVerdict(past, check);
     return kind === "unsure" || kind === "failsInAnotherWay";

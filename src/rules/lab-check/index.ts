@@ -3,10 +3,10 @@ export {
   gradedCountOf,
   isLabSound,
   labResultOf,
-  openTestsOf,
   passedRunsIn,
   restrictedTo,
   sumOfCounts,
+  testsWithoutResult,
   type LabCheckResult,
   type LabPartResult,
   type LabTestResult,
@@ -14,7 +14,12 @@ export {
   type ShortTestResult,
 } from "./lab-check-result.ts";
 export { bugKeyOf, causeKeyOf, isSameFailure } from "./causes.ts";
-export { failuresToReplay, openPastBugs, requiredPasses, type FixVerdict } from "./fix-verdicts.ts";
+export {
+  failuresToReplay,
+  requiredPasses,
+  unresolvedPastBugs,
+  type FixVerdict,
+} from "./fix-verdicts.ts";
 export {
   emptyCheck,
   partOf,

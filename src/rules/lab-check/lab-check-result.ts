@@ -133,7 +133,9 @@ export function areTestsSound(
 }
 
 /** The tests that could run, but have no result. */
-export function openTestsOf({ parts }: Pick<LabCheckResult, "parts">): readonly LabTestResult[] {
+export function testsWithoutResult({
+  parts,
+}: Pick<LabCheckResult, "parts">): readonly LabTestResult[] {
   return parts
     .filter(({ unwritten }) => unwritten === null)
     .flatMap(({ tests }) => tests.filter(({ hasResult }) => !hasResult));

@@ -17,7 +17,7 @@ import { timeToWin } from "./leaders/claims.ts";
 import { isGuessedRun } from "./leaders/guessed-leaders.ts";
 import { guessedLinesOf } from "./played/guessed-lines.ts";
 import { StatementLookahead } from "./played/statement-lookahead.ts";
-import { LoggedNodes, type OpenTrace } from "./played/logged-nodes.ts";
+import { LoggedNodes, type TraceInProgress } from "./played/logged-nodes.ts";
 import { unknownSpansOf } from "./played/unknown-spans.ts";
 import type { LoggedCluster } from "./runs/clusters.ts";
 import { isAddress } from "./runs/member-names.ts";
@@ -71,7 +71,7 @@ export function* traceOf(
 const guessedPictureText =
   'Shown: only leaders and errors, in their order. For votes, entries and times, run "Describe My Log Format…".';
 
-class Writer implements OpenTrace {
+class Writer implements TraceInProgress {
   readonly events: TraceEvent[] = [];
   readonly lines: (NodeStatement | undefined)[] = [];
   readonly gaps: UnknownSpan[] = [];

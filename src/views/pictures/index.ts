@@ -1,5 +1,5 @@
 import type { Drawing } from "./drawing.ts";
-import { openPage } from "./page.ts";
+import { installFakeDom } from "./page.ts";
 
 export { messagesAround } from "../panel/index.ts";
 export type * from "./drawing.ts";
@@ -11,7 +11,7 @@ export type * from "./drawing.ts";
  */
 export async function loadDrawing(): Promise<Drawing> {
   // The views of the panel need a `document` as soon as they are loaded.
-  openPage();
+  installFakeDom();
   const { drawPicture } = await import("./view/entry.js");
   return { draw: drawPicture };
 }

@@ -184,7 +184,7 @@ function inCss(name: string): string {
  * Puts the stand-in where code expects the page of a browser. It stays there as long as this thread
  * runs.
  */
-export function openPage(): void {
+export function installFakeDom(): void {
   const matchMedia = () => ({ matches: false });
   const document = {
     activeElement: null,

@@ -2,10 +2,10 @@ import {
   areTestsSound,
   isLabSound,
   labResultOf,
-  openTestsOf,
   partOf,
   restrictedTo,
   serviceOfBug,
+  testsWithoutResult,
   violationOfBug,
   type LabCheck,
   type LabCheckResult,
@@ -55,7 +55,7 @@ export function labResultText(check: LabCheck, folder: string, call: CheckCall =
   const flags = nextFlags(result);
   const advice = seed
     ? [`To see a seed's whole run: ${command("--virtual", "--seed", seed)}`]
-    : call.chosen !== undefined && openTestsOf(result).length === 0
+    : call.chosen !== undefined && testsWithoutResult(result).length === 0
       ? []
       : [flags === undefined ? last : `${last} Next: ${command("--check", ...flags)}`];
   const table = [...parts.flatMap(partLines), ...(short === null ? [] : [rowLine(short)])];
@@ -103,7 +103,7 @@ function verdictLines({ verdicts }: Pick<FormattedLabResult, "verdicts">): reado
 
 /** The flags of the check that the result's last sentence asks for. */
 function nextFlags(result: LabCheckResult): readonly string[] | undefined {
-  const [open, ...others] = openTestsOf(result);
+  const [open, ...others] = testsWithoutResult(result);
   if (others.length > 0) return [];
   if (open !== undefined) return ["--run", `^${open.name}$`];
   const [mode] = result.lastSteps;

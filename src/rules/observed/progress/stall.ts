@@ -124,7 +124,7 @@ export function awaitedIn(
 }
 
 /** A call to a node that cannot answer, for which its sender may have waited all the time from `from` to `until`. */
-export function openCallOf(
+export function findPendingCall(
   node: NodeNumber,
   from: Millis,
   until: Millis,

@@ -17,8 +17,8 @@ import {
   callsByTerm,
   durationText,
   endOfTerm,
+  findPendingCall,
   observedNodesText,
-  openCallOf,
   stallDetector,
   waitsForReply,
   type CallsInTerm,
@@ -150,7 +150,7 @@ export const refusalKeepsTimer = stallDetector(
       const isLong = duration >= Math.max(progressTimeoutMillis, (calm.until - calm.from) / 3);
       if (terms.size < minRefusals || !isLong) return [];
       const from = refused[0]?.sent ?? 0;
-      const open = openCallOf(node, from, from + duration, cluster);
+      const open = findPendingCall(node, from, from + duration, cluster);
       return [{ node, refused, duration, open }];
     });
     const first = passive.find(
@@ -222,7 +222,9 @@ export const timeoutStartsElection = stallDetector(
     const long = durationText(silence);
     /** A node that waits for a call does not look at its timer, however right the timer is. */
     const whySilent = (nodes: readonly NodeNumber[]) => {
-      const open = nodes.map((node) => openCallOf(node, calm.until - silence, calm.until, cluster));
+      const open = nodes.map((node) =>
+        findPendingCall(node, calm.until - silence, calm.until, cluster),
+      );
       const [first] = open;
       if (first === undefined || open.includes(undefined)) return {};
       return {

@@ -110,7 +110,7 @@ export class JsonScanner {
 
   #value(): boolean {
     for (;;) {
-      const opened = this.#open();
+      const opened = this.#beginValue();
       if (opened === "bad") return false;
       if (opened === "inside") continue;
       for (;;) {
@@ -123,7 +123,7 @@ export class JsonScanner {
   }
 
   /** At the start of a value: reads a string, number or word to its end, or enters an object or array. */
-  #open(): "bad" | "inside" | "whole" {
+  #beginValue(): "bad" | "inside" | "whole" {
     const unit = this.#skip();
     this.#start = this.#at;
     switch (unit) {

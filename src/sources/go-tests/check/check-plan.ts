@@ -1,7 +1,7 @@
 import type { Millis } from "../../../raft/index.ts";
 import {
-  openPastBugs,
   runsIn,
+  unresolvedPastBugs,
   unwrittenFor,
   type LabCheck,
   type RunMode,
@@ -64,7 +64,7 @@ export class CheckPlan {
     [this.#mode, this.#number, this.#hasHarshFaults] = [mode, number, hasHarshFaults];
     this.#isReplayOnly = isReplayOnly;
     const tests = chosen.filter((test) => unwrittenFor(test, check) === undefined);
-    const past = openPastBugs(check);
+    const past = unresolvedPastBugs(check);
     const seeds = past.flatMap(({ failure: { test, way: ofSeed, seed } }): readonly Planned[] => {
       const fits = tests.includes(test) && (ofSeed === "harsh" ? "own" : ofSeed) === mode;
       const read = fits && !isRealTime && seed !== null ? seedIn(seed) : undefined;
@@ -112,7 +112,7 @@ export class CheckPlan {
   }
 
   #nextReplay(check: LabCheck): Planned | undefined {
-    const open = openPastBugs(check)
+    const open = unresolvedPastBugs(check)
       .flatMap(({ tests, failure: { way } }) => tests.map((test) => ({ test, way })))
       .filter(
         ({ test, way }) => (way === "own" || way === "harsh") && !hasToldEnough(test, way, check),
@@ -122,7 +122,7 @@ export class CheckPlan {
   }
 
   #mostTelling(check: LabCheck): Planned | undefined {
-    const suspects = openPastBugs(check).flatMap(({ tests }) => tests);
+    const suspects = unresolvedPastBugs(check).flatMap(({ tests }) => tests);
     const turn = this.#turns.neediest((test) => {
       if (hasToldEnough(test, this.#mode, check)) return 0;
       return (searching.test(test) ? 3 : 1) * (suspects.includes(test) ? 4 : 1);

@@ -18,7 +18,7 @@ import type { NodePaths } from "../node-paths.ts";
 import { storageText, type RaftosStorage } from "./raftos-format.ts";
 import { RaftosLogFile, type LogFileContent } from "./raftos-log-file.ts";
 import { RaftosStateFile, type Applied, type StateSource } from "./raftos-state-file.ts";
-import { openStorage } from "./raftos-storage-file.ts";
+import { reconcileStorageFile } from "./raftos-storage-file.ts";
 import type { FollowedWal, WalFollower } from "../wal-follower.ts";
 import { WholeFile } from "./whole-file.ts";
 
@@ -297,7 +297,7 @@ export class RaftosFiles implements WalFollower {
     this.#unwritten = storage;
     return this.#attempt(path, async () => {
       const text = storageText(storage);
-      const notice = this.#isStorageOpen ? undefined : await openStorage(path, storage);
+      const notice = this.#isStorageOpen ? undefined : await reconcileStorageFile(path, storage);
       await (this.#isStorageOpen
         ? this.#storageFile.write(text)
         : this.#storageFile.recordContent(text));

@@ -12,7 +12,7 @@ const storageLimit = 1024;
  * Makes a node's `.storage` agree with its term and vote. A file that does not just lag behind is kept
  * under another name.
  */
-export async function openStorage(
+export async function reconcileStorageFile(
   path: string,
   storage: RaftosStorage,
 ): Promise<Notice | undefined> {

@@ -4,7 +4,7 @@ import type { ActionId, TraceEvent } from "../../../trace/index.ts";
 import type { Connection } from "./connection.ts";
 import type { ClientFrame } from "./frames.ts";
 
-interface Open {
+interface PendingRequest {
   readonly connection: Connection;
   /** The id that the client gave to its request. */
   readonly id: ActionId;
@@ -14,7 +14,7 @@ interface Open {
 export class ClientDesk {
   readonly #act: (id: ActionId, action: Action) => void;
   readonly #portOf: (node: NodeId) => number | null;
-  readonly #open = new Map<ActionId, Open>();
+  readonly #pendingRequests = new Map<ActionId, PendingRequest>();
   #count = 0;
 
   constructor(
@@ -29,7 +29,7 @@ export class ClientDesk {
   readonly requested = (node: NodeId, connection: Connection, request: ClientFrame): void => {
     // Two clients may use the same id, so each request gets a new one here.
     const action = `client-${++this.#count}`;
-    this.#open.set(action, { connection, id: request.id });
+    this.#pendingRequests.set(action, { connection, id: request.id });
     if (request.kind === "read") {
       return this.#act(action, { kind: "read", node, name: request.name });
     }
@@ -53,9 +53,9 @@ export class ClientDesk {
   }
 
   #respond(action: ActionId, answer: ClientAnswer): void {
-    const open = this.#open.get(action);
+    const open = this.#pendingRequests.get(action);
     if (open === undefined) return;
-    this.#open.delete(action);
+    this.#pendingRequests.delete(action);
     const leaderPort = "leaderId" in answer ? this.#portOf(answer.leaderId ?? "") : null;
     const told = { kind: "answer", id: open.id, answer } as const;
     open.connection.send(leaderPort === null ? told : { ...told, leaderPort });

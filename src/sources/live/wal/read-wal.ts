@@ -21,7 +21,7 @@ export async function readWal(
     throw error;
   }
   try {
-    return await readOpen(file, owner, hasRead);
+    return await readWalFromHandle(file, owner, hasRead);
   } finally {
     await file.close();
   }
@@ -31,7 +31,7 @@ export async function readWal(
 const pieceBytes = 64 * 1024;
 
 /** Reads the whole wal from an open file. */
-export async function readOpen(
+export async function readWalFromHandle(
   file: FileHandle,
   owner: WalOwner,
   hasRead: (bytes: number) => void,

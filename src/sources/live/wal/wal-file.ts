@@ -32,7 +32,7 @@ import { snapshotBeside } from "../node-paths.ts";
 import { SerialQueue } from "./serial-queue.ts";
 import { FileCheckTimer } from "./file-check-timer.ts";
 import { paced } from "../../../platform/index.ts";
-import { readOpen } from "./read-wal.ts";
+import { readWalFromHandle } from "./read-wal.ts";
 import { readSnapshot, writeSnapshot, type ReadSnapshot } from "./snapshot-file.ts";
 import { walWithSnapshot, type Joined, type UnusableSnapshot } from "./wal-and-snapshot.ts";
 import {
@@ -174,7 +174,12 @@ export class WalFile implements FollowedWal {
       return { kind: "missing" };
     }
     try {
-      const recovery = await readOpen(file, owner, (bytes) => reportBytesRead(path, bytes), known);
+      const recovery = await readWalFromHandle(
+        file,
+        owner,
+        (bytes) => reportBytesRead(path, bytes),
+        known,
+      );
       if (recovery.kind !== "recovered") {
         await file.close();
         return recovery;
@@ -192,7 +197,7 @@ export class WalFile implements FollowedWal {
       await file.sync();
       await syncFolder(dirname(path));
       const wal = new WalFile({ path, owner, file }, found.saved, recovery);
-      return await wal.#open(recovery, found, snapshot);
+      return await wal.#finishRecovery(recovery, found, snapshot);
     } catch (error) {
       await file.close();
       throw error;
@@ -200,7 +205,7 @@ export class WalFile implements FollowedWal {
   }
 
   /** Finishes what a crash has interrupted, so that the wal and the snapshot agree. */
-  async #open(
+  async #finishRecovery(
     { earlierLog, tornBytes }: RecoveredWal,
     { saved, isRestarted }: Joined,
     snapshot: ReadSnapshot,

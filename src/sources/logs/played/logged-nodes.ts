@@ -24,7 +24,7 @@ import type { OwnClaim, StatementLookahead } from "./statement-lookahead.ts";
 import type { RoleDoubt } from "./unknown-spans.ts";
 
 /** The trace that is being written. */
-export interface OpenTrace {
+export interface TraceInProgress {
   /** The cluster after the events so far. */
   readonly view: ClusterView;
   add(node: NodeId, happening: NodeHappening): void;
@@ -38,7 +38,7 @@ const maxShutdownMillis: Millis = 10_000;
  * event such as `roleChanged`; all else is `mentioned`. The last event of a line is the one that it is about.
  */
 export class LoggedNodes {
-  readonly #trace: OpenTrace;
+  readonly #trace: TraceInProgress;
   readonly #ahead: StatementLookahead;
   /** Each leader of the history with its term, and also with the term null. */
   readonly #leaders: ReadonlySet<string>;
@@ -52,7 +52,11 @@ export class LoggedNodes {
   /** The position of the line that is read. */
   #at = 0;
 
-  constructor(trace: OpenTrace, ahead: StatementLookahead, leaderships: readonly Leadership[]) {
+  constructor(
+    trace: TraceInProgress,
+    ahead: StatementLookahead,
+    leaderships: readonly Leadership[],
+  ) {
     this.#trace = trace;
     this.#ahead = ahead;
     this.#wins = new Set(leaderships.map(({ file, line }) => lineKey(file, line)));

@@ -1,9 +1,9 @@
 import { unreachable } from "../../../raft/index.ts";
 import {
   gradedCountOf,
-  openTestsOf,
   passedRunsIn,
   sumOfCounts,
+  testsWithoutResult,
   type LabCheckResult,
   type LabPartResult,
   type LabTestResult,
@@ -87,7 +87,7 @@ function summaryOf({ parts, short, unjudged }: LabCheckResult, t: Translate): st
 }
 
 function partText(part: LabPartResult, t: Translate): string {
-  const open = openTestsOf({ parts: [part] }).length;
+  const open = testsWithoutResult({ parts: [part] }).length;
   const isPartlyOpen = open > 0 && (part.state !== "notTried" || open < part.tests.length);
   const openText = open === 1 ? t("1 test has no result") : t("{0} tests have no result", open);
   return [
@@ -183,7 +183,7 @@ function excusedTexts({ doubtful }: RunCounts, t: Translate): readonly string[] 
 
 function lastText({ parts, lastSteps, isReplayOnly }: LabCheckResult, t: Translate): string {
   if (isReplayOnly) return t("Only the earlier failures were replayed with this code.");
-  const [open, ...others] = openTestsOf({ parts });
+  const [open, ...others] = testsWithoutResult({ parts });
   if (open !== undefined) {
     return others.length === 0
       ? t("{0} has no result yet. Run more seeds, or run it in real time.", open.name)

@@ -10,7 +10,7 @@ import {
   type WebviewPanel,
 } from "vscode";
 import { fieldsOf } from "../../../../commands/index.ts";
-import { isLabSound, openTestsOf } from "../../../../rules/lab-check/index.ts";
+import { isLabSound, testsWithoutResult } from "../../../../rules/lab-check/index.ts";
 import { checkMinutes } from "../../../../sources/go-tests/index.ts";
 import type { LabResultRequest } from "../../../../views/lab-result/index.ts";
 import type { LabChecked } from "../../ui/api.ts";
@@ -176,7 +176,8 @@ export class CheckCommands implements Disposable {
   ): Promise<void> {
     if (request.kind === "press") {
       const { action } = request;
-      const open = result === null ? [] : openTestsOf(result.checkResult).map(({ name }) => name);
+      const open =
+        result === null ? [] : testsWithoutResult(result.checkResult).map(({ name }) => name);
       // Real time is slow, so it is spent on the tests without a result, if there are any.
       const only = action === "real" && open.length > 0 ? open : undefined;
       if (action === "stop") await this.#checked.stop(lab);

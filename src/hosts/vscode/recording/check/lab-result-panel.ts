@@ -1,5 +1,5 @@
 import { l10n, ViewColumn, window, workspace, type Disposable, type WebviewPanel } from "vscode";
-import { openTestsOf } from "../../../../rules/lab-check/index.ts";
+import { testsWithoutResult } from "../../../../rules/lab-check/index.ts";
 import {
   decodeLabResultRequest,
   type LabResultRequest,
@@ -139,7 +139,7 @@ function buttonsOf({ result, isOld, progress }: CheckedLab): LabResultUpdate["bu
     return [{ action: "own", label: l10n.t("Check Again"), isPrimary: true }];
   const labels = { race: l10n.t("Check with -race"), real: l10n.t("Run in Real Time") };
   const more = { action: "own", label: l10n.t("Run More Seeds") } as const;
-  if (openTestsOf(result.checkResult).length > 0) {
+  if (testsWithoutResult(result.checkResult).length > 0) {
     return [
       { ...more, isPrimary: result.checkResult.bugs.length === 0 },
       { action: "real", label: labels.real, isPrimary: false },

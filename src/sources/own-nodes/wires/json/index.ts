@@ -1,2 +1,2 @@
 export { quotedStartOf, jsonObjectOf, tooDeepText, type JsonObject } from "./json-object.ts";
-export { OpenQuestions } from "./open-questions.ts";
+export { PendingClientRequests } from "./pending-client-requests.ts";

@@ -1,12 +1,12 @@
 import { unreachable } from "../../../../raft/index.ts";
 import type { ClientOperation, ClientOutcome, OperationName, WireClient } from "../../wire.ts";
-import { quotedStartOf, OpenQuestions, type JsonObject } from "../json/index.ts";
+import { PendingClientRequests, quotedStartOf, type JsonObject } from "../json/index.ts";
 import type { Envelope } from "./envelopes.ts";
 
 /** The clients of Maelstrom's workload `lin-kv`. They are called c1, c2 and so on. */
 export class MaelstromClient implements WireClient {
   readonly operations: readonly OperationName[];
-  readonly #questions = new OpenQuestions<{ id: number; kind: OperationName }>();
+  readonly #questions = new PendingClientRequests<{ id: number; kind: OperationName }>();
   readonly #send: (node: number, client: string, body: JsonObject) => boolean;
   #requests = 0;
 

@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import type { ClientOperation, ClientOutcome, WireClient } from "../../wire.ts";
-import { quotedStartOf, OpenQuestions } from "../json/index.ts";
+import { PendingClientRequests, quotedStartOf } from "../json/index.ts";
 import { everybody, fourDigitId, type Datagram } from "./datagram.ts";
 
 interface Question {
@@ -24,7 +24,7 @@ const requestBytesLimit = 9216;
 /** The clients of the course: they send `get` and `put`, and get `ok`, `fail` or `redirect`. */
 export class UdpClient implements WireClient {
   readonly operations = ["write", "read"] as const;
-  readonly #questions = new OpenQuestions<Question>();
+  readonly #questions = new PendingClientRequests<Question>();
   /** The nodes that have named themselves as the leader, and no other node since. */
   readonly #leaders = new Set<number>();
   readonly #ids: readonly string[];

@@ -6,7 +6,7 @@ import type { ClientOutcome } from "../../wire.ts";
  * A client asks one thing at a time, because a program may remember only the newest request of each
  * client. For the same reason a client whose last outcome is unknown never asks again.
  */
-export class OpenQuestions<Question> {
+export class PendingClientRequests<Question> {
   readonly #open = new Map<number, { question: Question; end(outcome: ClientOutcome): void }>();
   readonly #idle: number[] = [];
   #clients = 0;

@@ -11,7 +11,7 @@ import {
   type SearchMove,
   type Spares,
 } from "./moves.ts";
-import { Outlooks } from "./outlooks.ts";
+import { ValueUsageTracker } from "./value-usage-tracker.ts";
 import type { Value, Values } from "./values.ts";
 
 /**
@@ -53,7 +53,7 @@ interface Fork {
 class OrderSearch {
   readonly #values: Values;
   readonly #allowance: Allowance;
-  readonly #outlooks: Outlooks;
+  readonly #usages: ValueUsageTracker;
   /** The marker before the first and after the last waiting move. */
   readonly #ends: Waiting;
   readonly #byReturn: readonly Waiting[];
@@ -88,7 +88,7 @@ class OrderSearch {
     this.#values = values;
     this.#value = values.none;
     this.#allowance = allowance;
-    this.#outlooks = new Outlooks(moves, values);
+    this.#usages = new ValueUsageTracker(moves, values);
     const byCall = moves.toSorted((one, other) => one.call - other.call);
     const waiting = byCall.filter(isAnswered).map((move, id) => new Waiting(move, id));
     for (const { move } of waiting) this.#count(move, 1);
@@ -133,7 +133,7 @@ class OrderSearch {
       }
       this.#goBack(fork);
       this.#take(choice);
-      if (!this.#outlooks.isGivenUp(fork.value, this.#value)) return true;
+      if (!this.#usages.isGivenUp(fork.value, this.#value)) return true;
     }
     return false;
   }
@@ -206,13 +206,13 @@ class OrderSearch {
   #isSafe({ needs, sets }: SearchMove, end: number): boolean {
     if (this.#values.grow || this.#canBeLate || this.#avoiding > 0) return false;
     if (sets === null || needs !== null) return false;
-    return !this.#outlooks.isNeeded(this.#value) && this.#outlooks.isReadBy(sets, end);
+    return !this.#usages.isNeeded(this.#value) && this.#usages.isReadBy(sets, end);
   }
 
   /** Whether another move would notice if this move of unknown outcome took effect now. */
   #isNoticed(move: SearchMove): boolean {
     const after = this.#after(move);
-    return after !== this.#value && (this.#avoiding > 0 || this.#outlooks.isPromising(after));
+    return after !== this.#value && (this.#avoiding > 0 || this.#usages.isPromising(after));
   }
 
   /**
@@ -276,7 +276,7 @@ class OrderSearch {
       this.#used |= 1n << BigInt(choice.firstBit + choice.used);
       choice.used++;
     }
-    if (move.endless === null) this.#outlooks.add(move, -1);
+    if (move.endless === null) this.#usages.add(move, -1);
   }
 
   /** Puts back the moves that were taken since the fork, the last one first. */
@@ -290,7 +290,7 @@ class OrderSearch {
       } else {
         choice.used--;
       }
-      this.#outlooks.add(choice.move, 1);
+      this.#usages.add(choice.move, 1);
     }
     this.#value = value;
     this.#used = used;

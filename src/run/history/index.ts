@@ -23,7 +23,7 @@ export type { Journey, JourneyEnd } from "./journeys.ts";
 export type { Missing } from "./missing.ts";
 export type { Moment } from "../../trace/index.ts";
 export { OutageFinder, outageIn, type HistoryMoment, type Outage } from "./outage-finder.ts";
-export { outlookOfCluster, outlookOfEntry, outlookOfNode } from "./outlook.ts";
+export { forecastCluster, forecastEntry, forecastNode } from "./forecast.ts";
 export { printedBy, type Print } from "./prints.ts";
 export {
   clusterCommit,

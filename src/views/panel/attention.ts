@@ -50,5 +50,5 @@ const routineParts: ReadonlySet<string> = new Set<keyof PictureChange>([
   "landed",
   "timeline",
   "rules",
-  "outlook",
+  "forecast",
 ]);

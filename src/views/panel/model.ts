@@ -136,12 +136,12 @@ export function choiceBy(selection: Selection | null, { picture }: PanelModel): 
 export function applyPictureChange(picture: Picture, change: PictureChange): Picture {
   const { source, members, clock, nodes, cutLinks, disturbances, logTable, timeline } = change;
   const { events, episodes, entryTally, event, reason, findings, detail, beat, runs } = change;
-  const { bookmarks, rules, outlook, replaced, prints, printMarks } = change;
+  const { bookmarks, rules, forecast, replaced, prints, printMarks } = change;
   return {
     ...picture,
     ...(bookmarks === undefined ? {} : { bookmarks }),
     ...(rules === undefined ? {} : { rules }),
-    ...(outlook === undefined ? {} : { outlook }),
+    ...(forecast === undefined ? {} : { forecast }),
     ...(replaced === undefined ? {} : { replaced }),
     ...(source === undefined ? {} : { source }),
     ...(clock === undefined ? {} : { clock }),

@@ -7,7 +7,7 @@ export interface CitedSentence {
 }
 
 /** A sentence about what comes next. */
-export interface Outlook extends CitedSentence {
+export interface ForecastSentence extends CitedSentence {
   /** When it happens if nothing else happens first; null if unknown. */
   readonly at: Millis | null;
 }

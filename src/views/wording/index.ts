@@ -21,7 +21,7 @@ export { logLengthText } from "./log-length-text.ts";
 export { joined, namesOrCount } from "./joined.ts";
 export { escapeMarkdown, fenceAround } from "./markdown.ts";
 export { unseenText } from "./unseen-text.ts";
-export type { CitedSentence, Outlook } from "./cited-sentence.ts";
+export type { CitedSentence, ForecastSentence } from "./cited-sentence.ts";
 export {
   causeHeading,
   causeText,

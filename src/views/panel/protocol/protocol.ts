@@ -11,7 +11,7 @@ import type {
 import type { SourceLocation } from "../../../rules/index.ts";
 import type { Ballot, Chapter, MarkKind, Stretch, LeaderSpan } from "../../../run/history/index.ts";
 import type { Member } from "../../../cluster/index.ts";
-import type { Strings, CitedSentence, Outlook } from "../../wording/index.ts";
+import type { CitedSentence, ForecastSentence, Strings } from "../../wording/index.ts";
 import type { Disturbance, FigureRule, LoggedNode, OriginalMessage } from "../../../trace/index.ts";
 import type { BeatPicture } from "./beat-picture.ts";
 import type { HostLimits } from "./commands.ts";
@@ -483,7 +483,7 @@ export interface ReadingAids {
   /** In the order of the run. */
   readonly bookmarks: readonly BookmarkPicture[];
   readonly rules: RulesPicture;
-  readonly outlook: OutlookPicture;
+  readonly forecast: ForecastPicture;
   /** What became of the commands that have just vanished from a log, in sentences; empty if none has. */
   readonly replaced: string;
 }
@@ -511,7 +511,7 @@ export interface RulesPicture {
 }
 
 /** What must happen, from the moment shown on, before something changes. */
-export interface OutlookPicture {
+export interface ForecastPicture {
   readonly about: "cluster" | "node" | "entry";
-  readonly lines: readonly Outlook[];
+  readonly lines: readonly ForecastSentence[];
 }

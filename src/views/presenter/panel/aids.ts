@@ -1,15 +1,15 @@
 import {
-  outlookOfCluster,
-  outlookOfEntry,
-  outlookOfNode,
+  forecastCluster,
+  forecastEntry,
+  forecastNode,
   type Coming,
   type History,
   type Moment,
 } from "../../../run/history/index.ts";
-import type { OutlookPicture, ReadingAids, Selection } from "../../panel/index.ts";
+import type { ForecastPicture, ReadingAids, Selection } from "../../panel/index.ts";
 import type { Bookmarks } from "./bookmarks.ts";
 import {
-  outlookTexts,
+  forecastTexts,
   replacementText,
   type FormatContext,
 } from "../../wording/sentences/index.ts";
@@ -28,15 +28,15 @@ export interface AidsOptions {
   readonly format: FormatContext;
 }
 
-/** The reading aids of one panel: bookmarks, rules, outlook and replaced commands. */
+/** The reading aids of one panel: bookmarks, rules, forecast and replaced commands. */
 export class Aids {
   readonly #options: AidsOptions;
   /**
-   * The moment and the selection of the last outlook. It is costly, so it is worked out again only
+   * The moment and the selection of the last forecast. It is costly, so it is worked out again only
    * if these change.
    */
-  #outlookOf: { readonly moment: Moment; readonly selection: Selection | null } | null = null;
-  #outlook: OutlookPicture = { about: "cluster", lines: [] };
+  #forecastKey: { readonly moment: Moment; readonly selection: Selection | null } | null = null;
+  #forecast: ForecastPicture = { about: "cluster", lines: [] };
 
   constructor(options: AidsOptions) {
     this.#options = options;
@@ -46,7 +46,7 @@ export class Aids {
     return {
       bookmarks: this.#bookmarks(),
       rules: this.#rules(),
-      outlook: this.#outlookAt(moment, selection),
+      forecast: this.#forecastAt(moment, selection),
       replaced: this.#replaced(moment),
     };
   }
@@ -82,25 +82,25 @@ export class Aids {
     return { followed, counts: Object.fromEntries(history.ruleCounts) };
   }
 
-  #outlookAt(moment: Moment, selection: Selection | null): OutlookPicture {
-    const before = this.#outlookOf;
-    if (before?.moment === moment && before.selection === selection) return this.#outlook;
-    this.#outlookOf = { moment, selection };
+  #forecastAt(moment: Moment, selection: Selection | null): ForecastPicture {
+    const before = this.#forecastKey;
+    if (before?.moment === moment && before.selection === selection) return this.#forecast;
+    this.#forecastKey = { moment, selection };
     const { about, coming } = this.#comingTo(moment, selection);
-    return (this.#outlook = { about, lines: outlookTexts(coming, this.#options.format) });
+    return (this.#forecast = { about, lines: forecastTexts(coming, this.#options.format) });
   }
 
   #comingTo(
     moment: Moment,
     selection: Selection | null,
-  ): { readonly about: OutlookPicture["about"]; readonly coming: readonly Coming[] } {
+  ): { readonly about: ForecastPicture["about"]; readonly coming: readonly Coming[] } {
     if (selection?.kind === "node") {
-      return { about: "node", coming: outlookOfNode(selection.node, moment) };
+      return { about: "node", coming: forecastNode(selection.node, moment) };
     }
     if (selection?.kind === "entry") {
       const status = this.#options.history.entryStatus(selection.index, moment);
-      return { about: "entry", coming: outlookOfEntry(status, moment) };
+      return { about: "entry", coming: forecastEntry(status, moment) };
     }
-    return { about: "cluster", coming: outlookOfCluster(moment) };
+    return { about: "cluster", coming: forecastCluster(moment) };
   }
 }

@@ -500,7 +500,7 @@ export class PanelSession {
     const aids = this.#aids.at(moment, this.#selection);
     return {
       ...aids,
-      outlook: this.#outlook(aids.outlook),
+      forecast: this.#forecast(aids.forecast),
       source: { ...source(), ...(this.#debugging && { debugging: this.#debugging }) },
       members,
       clock: this.#playhead.clock(moment),
@@ -517,14 +517,14 @@ export class PanelSession {
     };
   }
 
-  #outlook(outlook: Picture["outlook"]): Picture["outlook"] {
-    // The outlook would answer the question.
-    if (this.isAsking) return { ...outlook, lines: [] };
+  #forecast(forecast: Picture["forecast"]): Picture["forecast"] {
+    // The forecast would answer the question.
+    if (this.isAsking) return { ...forecast, lines: [] };
     // A log does not show which nodes are up, or all votes that have arrived.
-    if (isPlayedLog(this.#options.source())) return { ...outlook, lines: [] };
-    if (!isScriptDriven(this.#options.source())) return outlook;
+    if (isPlayedLog(this.#options.source())) return { ...forecast, lines: [] };
+    if (!isScriptDriven(this.#options.source())) return forecast;
     // A line with a time rests on a timer, or on a message that the script may never deliver.
-    return { ...outlook, lines: outlook.lines.filter(({ at }) => at === null) };
+    return { ...forecast, lines: forecast.lines.filter(({ at }) => at === null) };
   }
 
   /** Only for a past that stands still. The list lacks routine events, so the panel gets this one apart. */

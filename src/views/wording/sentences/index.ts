@@ -3,7 +3,7 @@ export { commandText, configurationText, entryText } from "./entry-text.ts";
 export { eventLevelOf, eventText, isGranted, type EventLevel } from "./event-text.ts";
 export { failureText, ownerText } from "./failure-text.ts";
 export { dropText, messageFields, messageLabel } from "./message-text.ts";
-export { outlookTexts } from "./outlook-texts.ts";
+export { forecastTexts } from "./forecast-texts.ts";
 export { refusalText } from "./refusal-text.ts";
 export { replacementText } from "./replacement-text.ts";
 export { whyTexts } from "./why.ts";

@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   ballotsOf,
+  forecastCluster,
+  forecastEntry,
+  forecastNode,
   History,
-  outlookOfCluster,
-  outlookOfEntry,
-  outlookOfNode,
 } from "../../../../src/run/history/index.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
 import { observedRun, Observer } from "../../../support/observed-run.ts";
@@ -35,13 +35,13 @@ test("a recording answers every question at every moment", () => {
     assert.equal(moment.states.size, 0);
     assert.equal(history.stepBehind(seq), undefined);
     assert.deepEqual(history.rulesAt(seq), []);
-    outlookOfCluster(moment);
+    forecastCluster(moment);
     for (const node of moment.view.nodes.keys()) {
-      outlookOfNode(node, moment);
+      forecastNode(node, moment);
       ballotsOf(moment, node);
       assert.equal(history.stateMachine(node, moment).size, 0);
     }
-    for (const index of [1, 2, 3]) outlookOfEntry(history.entryStatus(index, moment), moment);
+    for (const index of [1, 2, 3]) forecastEntry(history.entryStatus(index, moment), moment);
   }
   assert.equal(history.ruleCounts.size, 0);
 });
@@ -58,17 +58,17 @@ test("a candidate has the votes that arrived, and its own", () => {
   });
   assert.equal(ballotsOf(moment, "n0"), null);
   // n3 is down and n0 is cut off, so no node is left that could give the third vote.
-  assert.deepEqual(outlookOfNode("n2", moment), [{ kind: "cannotWin", node: "n2", term: 2 }]);
+  assert.deepEqual(forecastNode("n2", moment), [{ kind: "cannotWin", node: "n2", term: 2 }]);
 });
 
-test("the outlook of a recorded node follows from its view, the links and the votes alone", () => {
+test("the forecast of a recorded node follows from its view, the links and the votes alone", () => {
   const history = run();
   const end = history.moment(history.count);
-  assert.deepEqual(outlookOfNode("n3", end), [{ kind: "down", node: "n3" }]);
-  assert.deepEqual(outlookOfNode("n1", end), []);
-  assert.deepEqual(outlookOfNode("n0", end), [{ kind: "outdated", leader: "n0", term: 2 }]);
+  assert.deepEqual(forecastNode("n3", end), [{ kind: "down", node: "n3" }]);
+  assert.deepEqual(forecastNode("n1", end), []);
+  assert.deepEqual(forecastNode("n0", end), [{ kind: "outdated", leader: "n0", term: 2 }]);
   const cut = history.moment(after(({ kind }) => kind === "linkCut") + 1);
-  assert.deepEqual(outlookOfNode("n0", cut), [
+  assert.deepEqual(forecastNode("n0", cut), [
     { kind: "cutOff", leader: "n0", by: "links", stepsDown: false },
   ]);
 });

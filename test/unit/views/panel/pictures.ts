@@ -90,7 +90,7 @@ export function picture(nodes: readonly NodePicture[], more: Partial<Picture> = 
     runs: [],
     bookmarks: [],
     rules: { followed: [], counts: {} },
-    outlook: { about: "cluster", lines: [] },
+    forecast: { about: "cluster", lines: [] },
     replaced: "",
     ...more,
   };

@@ -2,7 +2,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import type { LogIndex } from "../../../../raft/index.ts";
 import { isSavingKnown } from "../../cluster/node-status.ts";
 import { isOfOwnNodes, isPlayedLog, type Detail, type EntryCopy } from "../../protocol/protocol.ts";
-import { outlookBox } from "./outlook.ts";
+import { forecastBox } from "./forecast.ts";
 import { hint, nodeLink, termChip, whyList, type InspectorScene } from "./widgets.ts";
 
 type EntryDetail = Extract<Detail, { readonly kind: "entry" }>;
@@ -37,7 +37,7 @@ export function renderEntryDetails(
             <span class="mono">${shown.entry.text}</span> ${termChip(shown.entry.term)}
           </p>`
     }
-    ${isLog ? nothing : whyList(why, deciding)} ${outlookBox("entry", scene)}
+    ${isLog ? nothing : whyList(why, deciding)} ${forecastBox("entry", scene)}
     <h3>${t("Copies")}</h3>
     <table class="grid">
       <thead>

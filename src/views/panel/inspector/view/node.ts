@@ -12,7 +12,7 @@ import { loggedValues } from "../../cluster/logged-node.ts";
 import type { LoggedNode } from "../../../../trace/index.ts";
 import type { Detail, NodePicture } from "../../protocol/protocol.ts";
 import { isMajorityKnown } from "../../cluster/voting.ts";
-import { outlookBox } from "./outlook.ts";
+import { forecastBox } from "./forecast.ts";
 import {
   actionButtons,
   factList,
@@ -49,7 +49,7 @@ export function renderNodeDetails(
     ${node.failure === null ? nothing : html`<p class="failure">${node.failure}</p>`}
     ${actionButtons(nodeActions(node, picture, t), { node: node.id }, scene, menuButton(node, scene))}
     ${detail?.program === undefined ? nothing : renderProgramDetails(node, detail.program, scene)}
-    ${outlookBox(isChosen ? "node" : "cluster", scene)}
+    ${forecastBox(isChosen ? "node" : "cluster", scene)}
     <h3>${isUp ? t("Persistent state") : t("Persistent state, on disk")}</h3>
     ${factList([
       { name: "currentTerm", value: termChip(node.currentTerm) },

@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { ruleGroups, type FormattedRule } from "../figure-2-rules.ts";
 import { hint, type InspectorScene } from "./widgets.ts";
-import { outlookBox } from "./outlook.ts";
+import { forecastBox } from "./forecast.ts";
 
 /** The rules of Figure 2. The rules that were followed at this moment stand out. */
 export function renderFigure2Rules(scene: InspectorScene): TemplateResult {
@@ -21,7 +21,7 @@ export function renderFigure2Rules(scene: InspectorScene): TemplateResult {
             ),
           )
     }
-    ${outlookBox("cluster", scene)}
+    ${forecastBox("cluster", scene)}
     ${ruleGroups(t).map(
       ({ title, rules }) =>
         html`<h3>${title}</h3>

@@ -91,7 +91,7 @@ longTest("by hand, the panel shows no timer, and says nothing that rests on one"
     return [
       nodes.some(({ electionDeadline }) => electionDeadline !== null),
       nodes.some(({ heartbeatDeadline }) => heartbeatDeadline !== null),
-      pictures.some(({ outlook }) => outlook.lines.some(({ at }) => at !== null)),
+      pictures.some(({ forecast }) => forecast.lines.some(({ at }) => at !== null)),
       pictures.some((each) =>
         /time out/.test(sentenceText(sentenceOf(each, inEnglish), inEnglish)),
       ),

@@ -70,7 +70,7 @@ function textsOf(run: Run): readonly string[] {
       sentenceIn(picture),
       ...labelsIn(picture),
       ...picture.events.map(({ text }) => text),
-      ...picture.outlook.lines.map(({ text }) => text),
+      ...picture.forecast.lines.map(({ text }) => text),
       `majority: ${isMajorityKnown(picture) ? majorityOf(logTableModel(picture).count) : "unknown"}`,
     ].join("\n"),
   );

@@ -125,10 +125,10 @@ test("until the guess, the page knows nothing of what follows the question; then
   assert(!later().includes(true));
   session.request({ kind: "seekTime", time: time + 500 });
   assert(session.isAsking && !later().includes(true));
-  assert.deepEqual([page().outlook.lines, page().reason], [[], null]);
+  assert.deepEqual([page().forecast.lines, page().reason], [[], null]);
   predict(0);
   assert(!later().includes(false));
-  assert(page().outlook.lines.length > 0);
+  assert(page().forecast.lines.length > 0);
 });
 
 test("until the guess, the node output ends at the question, and no entry is explained", async () => {

@@ -7,10 +7,10 @@ import { missingOf } from "./missing.ts";
 import { canRoundTrip, hasVoters, isUp, reachesQuorum } from "./reach.ts";
 
 // A recording of a student's program has no timers, and often no nextIndex or matchIndex. So this
-// outlook uses only the nodes that are up, the links that are whole, and the votes that have arrived.
+// forecast uses only the nodes that are up, the links that are whole, and the votes that have arrived.
 
 /** What comes next for a node that is up. */
-export function outlookOfObserved(node: NodeId, moment: Moment): readonly Coming[] {
+export function forecastObservedNode(node: NodeId, moment: Moment): readonly Coming[] {
   const seen = moment.view.nodes.get(node);
   if (seen === undefined) return [];
   const { currentTerm: term, configuration, role } = seen;
@@ -36,14 +36,14 @@ export function outlookOfObserved(node: NodeId, moment: Moment): readonly Coming
 }
 
 /**
- * What comes next for a recorded cluster: the outlook of its leader, or else of its candidate with the newest
+ * What comes next for a recorded cluster: the forecast of its leader, or else of its candidate with the newest
  * term.
  */
-export function outlookOfObservedCluster(moment: Moment): readonly Coming[] {
+export function forecastObservedCluster(moment: Moment): readonly Coming[] {
   const { view } = moment;
   const candidates = [...view.nodes.values()]
     .filter(({ id, role }) => role === "candidate" && isUp(moment, id))
     .toSorted((one, other) => other.currentTerm - one.currentTerm);
   const shown = leaderIn(view) ?? candidates[0];
-  return shown === undefined ? [] : outlookOfObserved(shown.id, moment);
+  return shown === undefined ? [] : forecastObservedNode(shown.id, moment);
 }

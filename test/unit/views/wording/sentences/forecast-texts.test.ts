@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Coming } from "../../../../../src/run/history/index.ts";
-import { outlookTexts } from "../../../../../src/views/wording/sentences/outlook-texts.ts";
+import { forecastTexts } from "../../../../../src/views/wording/sentences/forecast-texts.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/format-context.ts";
 
 // Tests the sentences about what must happen next.
@@ -141,7 +141,7 @@ const cases: readonly (readonly [Coming, ...string[]])[] = [
 
 for (const [coming, ...expected] of cases) {
   test(expected.join(" "), () => {
-    const lines = outlookTexts([coming], format);
+    const lines = forecastTexts([coming], format);
     const told = lines.map(({ at, text }) => (at === null ? text : `${at}: ${text}`));
     assert.deepEqual(told, expected);
     for (const { section } of lines) assert.match(section, /^(?:dissertation )?§/);

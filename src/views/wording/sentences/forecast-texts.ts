@@ -1,14 +1,17 @@
 import type { Coming, Missing } from "../../../run/history/index.ts";
 import { unreachable, type NodeId } from "../../../raft/index.ts";
-import { joined, type Outlook } from "../index.ts";
+import { joined, type ForecastSentence } from "../index.ts";
 import type { FormatContext } from "./format-context.ts";
 
 /** What must happen next, as sentences. `at` is the time, if it is already known. */
-export function outlookTexts(coming: readonly Coming[], format: FormatContext): readonly Outlook[] {
+export function forecastTexts(
+  coming: readonly Coming[],
+  format: FormatContext,
+): readonly ForecastSentence[] {
   return coming.flatMap((each) => textsOf(each, format));
 }
 
-function textsOf(coming: Coming, format: FormatContext): readonly Outlook[] {
+function textsOf(coming: Coming, format: FormatContext): readonly ForecastSentence[] {
   const { t, nameOf } = format;
   switch (coming.kind) {
     case "down":
@@ -93,7 +96,7 @@ function textsOf(coming: Coming, format: FormatContext): readonly Outlook[] {
 function arrivalText(
   { node, was, arrival }: Extract<Coming, { readonly kind: "arrives" }>,
   { t, nameOf }: FormatContext,
-): Outlook {
+): ForecastSentence {
   const [name, from] = [nameOf(node), nameOf(arrival.from)];
   const { at, role, term, commitIndex } = arrival;
   if (role === "leader" && was.role !== "leader") {
@@ -132,7 +135,7 @@ function votesText(node: NodeId, { count, of }: Missing, format: FormatContext):
 function copiesTexts(
   { leader, first, index, missing }: Extract<Coming, { readonly kind: "needsCopies" }>,
   format: FormatContext,
-): readonly Outlook[] {
+): readonly ForecastSentence[] {
   const copies = line("§5.3", copiesText(index, format.nameOf(leader), missing, format));
   if (first === index) return [copies];
   const text = format.t("This also commits the earlier entries, starting at entry {0}.", first);
@@ -182,7 +185,7 @@ function copiesText(
 function cutOffTexts(
   { leader, by, stepsDown }: Extract<Coming, { readonly kind: "cutOff" }>,
   { t, nameOf }: FormatContext,
-): readonly Outlook[] {
+): readonly ForecastSentence[] {
   const name = nameOf(leader);
   const text =
     by === "links"
@@ -219,7 +222,7 @@ function finalTexts(
   index: number,
   unaware: readonly NodeId[],
   format: FormatContext,
-): readonly Outlook[] {
+): readonly ForecastSentence[] {
   const { t } = format;
   const stays = line("§5.4.1", t("Nothing: entry {0} is committed, so it is permanent.", index));
   if (unaware.length === 0) return [stays];
@@ -234,6 +237,6 @@ function listed(nodes: readonly NodeId[], { nameOf, t }: FormatContext): string 
   return joined(nodes.map(nameOf), t);
 }
 
-function line(section: string, text: string, at: number | null = null): Outlook {
+function line(section: string, text: string, at: number | null = null): ForecastSentence {
   return { text, section, at };
 }

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
+  forecastCluster,
+  forecastEntry,
+  forecastNode,
   History,
-  outlookOfCluster,
-  outlookOfEntry,
-  outlookOfNode,
   type Coming,
 } from "../../../../src/run/history/index.ts";
 import type { Action } from "../../../../src/cluster/index.ts";
@@ -63,11 +63,11 @@ class Trial {
   }
 
   cluster(): readonly Coming[] {
-    return outlookOfCluster(this.moment);
+    return forecastCluster(this.moment);
   }
 
   entry(index: number): readonly Coming[] {
-    return outlookOfEntry(this.history.entryStatus(index, this.moment), this.moment);
+    return forecastEntry(this.history.entryStatus(index, this.moment), this.moment);
   }
 }
 
@@ -139,8 +139,8 @@ test("without a majority of nodes that are up nothing happens", () => {
   trial.act(...down.map((node) => ({ kind: "crash", node }) as const));
   const count = { up: 2, of: 5, needed: 3 };
   assert.deepEqual(trial.cluster(), [{ kind: "needsNodes", count }]);
-  assert.deepEqual(outlookOfNode(down[0] ?? "", trial.moment), [{ kind: "down", node: down[0] }]);
-  const [alone] = outlookOfNode(trial.leader, trial.moment).slice(-1);
+  assert.deepEqual(forecastNode(down[0] ?? "", trial.moment), [{ kind: "down", node: down[0] }]);
+  const [alone] = forecastNode(trial.leader, trial.moment).slice(-1);
   assert.deepEqual(alone, { kind: "cutOff", leader: trial.leader, by: "nodes", stepsDown: false });
 });
 
@@ -161,7 +161,7 @@ test("an old leader in the minority commits nothing, and the majority elects ano
   assert.deepEqual(stranded, { kind: "cutOff", leader, by: "links", stepsDown: false });
   assert(next?.kind === "stands" && others.includes(next.node));
   trial.until(() => trial.leader !== leader);
-  const [last] = outlookOfNode(leader, trial.moment).slice(-1);
+  const [last] = forecastNode(leader, trial.moment).slice(-1);
   assert.deepEqual(last, {
     kind: "outdated",
     leader,
@@ -183,14 +183,14 @@ test("a candidate needs the votes that are still open", () => {
     [...trial.moment.states.values()].find(({ role }) => role.kind === "candidate")?.id;
   trial.until(() => candidate() !== undefined);
   const node = candidate() ?? "";
-  const [coming, later] = outlookOfNode(node, trial.moment);
+  const [coming, later] = forecastNode(node, trial.moment);
   assert(coming?.kind === "needsVotes");
   // The candidate's own vote counts once it is saved.
   assert.deepEqual(coming.missing.count, 3);
   assert(!coming.missing.of.includes(old) && coming.missing.of.length === 4);
   assert(later?.kind === "stands" && later.node === node);
-  trial.until(() => outlookOfNode(node, trial.moment)[0]?.kind === "arrives");
-  const [wins] = outlookOfNode(node, trial.moment);
+  trial.until(() => forecastNode(node, trial.moment)[0]?.kind === "arrives");
+  const [wins] = forecastNode(node, trial.moment);
   assert(wins?.kind === "arrives" && wins.arrival.role === "leader");
   trial.until(() => leaderIn(trial.moment.view)?.id === node);
   assert.equal(trial.moment.time, wins.arrival.at);
@@ -206,7 +206,7 @@ longTest(
       for (let seq = 10; seq < history.count; seq += 7) {
         const moment = history.moment(seq);
         for (const node of moment.states.keys()) {
-          const [coming] = outlookOfNode(node, moment).filter(({ kind }) => kind === "arrives");
+          const [coming] = forecastNode(node, moment).filter(({ kind }) => kind === "arrives");
           if (coming?.kind !== "arrives") continue;
           const { at, term, role, commitIndex } = coming.arrival;
           const until = history.seqAt(at);

@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { roundedMillis } from "../../cluster/node-status.ts";
-import { hasDiagnosis, type OutlookPicture } from "../../protocol/protocol.ts";
-import type { Outlook } from "../../../wording/index.ts";
+import { hasDiagnosis, type ForecastPicture } from "../../protocol/protocol.ts";
+import type { ForecastSentence } from "../../../wording/index.ts";
 import { paperSectionBadge } from "../../drawing/view/paper-section-badge.ts";
 import type { InspectorScene } from "./widgets.ts";
 
@@ -9,26 +9,26 @@ import type { InspectorScene } from "./widgets.ts";
  * What must happen before something changes. Empty while the host's response is still about another
  * selection.
  */
-export function outlookBox(
-  about: OutlookPicture["about"],
+export function forecastBox(
+  about: ForecastPicture["about"],
   scene: InspectorScene,
 ): TemplateResult | typeof nothing {
   const { picture, t } = scene;
-  const { outlook } = picture;
+  const { forecast } = picture;
   // Beside a diagnosis, a forecast would read like a second one.
   if (hasDiagnosis(picture.source)) return nothing;
-  if (outlook.about !== about || outlook.lines.length === 0) return nothing;
+  if (forecast.about !== about || forecast.lines.length === 0) return nothing;
   const title =
     about === "cluster" ? t("What happens next in the cluster") : t("What happens next");
   return html`<section class="outlook" aria-label=${title}>
     <h3>${title}</h3>
     <ul>
-      ${outlook.lines.map((line) => outlookLine(line, scene))}
+      ${forecast.lines.map((line) => forecastLine(line, scene))}
     </ul>
   </section>`;
 }
 
-function outlookLine(line: Outlook, scene: InspectorScene): TemplateResult {
+function forecastLine(line: ForecastSentence, scene: InspectorScene): TemplateResult {
   return html`<li>${timeMark(line, scene)} ${line.text} ${paperSectionBadge(line.section)}</li>`;
 }
 
@@ -37,7 +37,7 @@ function outlookLine(line: Outlook, scene: InspectorScene): TemplateResult {
  * whether it happened.
  */
 function timeMark(
-  { at }: Outlook,
+  { at }: ForecastSentence,
   { picture, time, t, send }: InspectorScene,
 ): TemplateResult | typeof nothing {
   if (at === null) return nothing;

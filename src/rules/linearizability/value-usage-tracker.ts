@@ -3,7 +3,7 @@ import { isAnswered, type SearchMove } from "./moves.ts";
 import type { Value, Values } from "./values.ts";
 
 /** How the moves of a history use one of the values that occur in responses. */
-interface Outlook {
+interface ValueUsage {
   /** How many waiting moves need exactly this value. */
   needing: number;
   /** How many remaining moves set the value to this text, or to the beginning of this text. */
@@ -15,8 +15,8 @@ interface Outlook {
 }
 
 /** Tells which values are still needed, while moves take effect and are taken back. */
-export class Outlooks {
-  readonly #byNumber: readonly Outlook[];
+export class ValueUsageTracker {
+  readonly #byNumber: readonly ValueUsage[];
 
   constructor(moves: readonly SearchMove[], values: Values) {
     this.#byNumber = Array.from({ length: values.count }, () => {
@@ -25,9 +25,9 @@ export class Outlooks {
     for (const move of moves) {
       this.add(move, move.endless === null ? 1 : Number.POSITIVE_INFINITY);
       if (move.needs === null) continue;
-      const outlook = this.#of(move.needs);
-      if (move.sets !== null) outlook.changing++;
-      else outlook.lastRead = Math.max(outlook.lastRead, move.call);
+      const usage = this.#of(move.needs);
+      if (move.sets !== null) usage.changing++;
+      else usage.lastRead = Math.max(usage.lastRead, move.call);
     }
   }
 
@@ -38,8 +38,8 @@ export class Outlooks {
     if (move.needs !== null && isAnswered(move)) this.#of(move.needs).needing += count;
     if (move.sets === null) return;
     for (let at = move.sets.start; at < move.sets.end; at++) {
-      const outlook = this.#byNumber[at];
-      if (outlook !== undefined) outlook.leading += count;
+      const usage = this.#byNumber[at];
+      if (usage !== undefined) usage.leading += count;
     }
   }
 
@@ -68,23 +68,23 @@ export class Outlooks {
    * needs.
    */
   isGivenUp(value: Value, next: Value): boolean {
-    const isLost = ({ needing, leading }: Outlook): boolean => needing > 0 && leading === 0;
+    const isLost = ({ needing, leading }: ValueUsage): boolean => needing > 0 && leading === 0;
     return (
       this.#some(value.start, Math.min(value.end, next.start), isLost) ||
       this.#some(Math.max(value.start, next.end), value.end, isLost)
     );
   }
 
-  #of({ start }: Value): Outlook {
-    const outlook = this.#byNumber[start];
-    invariant(outlook !== undefined, "every value has a number");
-    return outlook;
+  #of({ start }: Value): ValueUsage {
+    const usage = this.#byNumber[start];
+    invariant(usage !== undefined, "every value has a number");
+    return usage;
   }
 
-  #some(start: number, end: number, holds: (outlook: Outlook) => boolean): boolean {
+  #some(start: number, end: number, holds: (usage: ValueUsage) => boolean): boolean {
     for (let at = start; at < end; at++) {
-      const outlook = this.#byNumber[at];
-      if (outlook !== undefined && holds(outlook)) return true;
+      const usage = this.#byNumber[at];
+      if (usage !== undefined && holds(usage)) return true;
     }
     return false;
   }

@@ -20,35 +20,35 @@ import { ballotsOf } from "./ballots.ts";
 import { predictArrivals, type Arrival } from "./predict-arrivals.ts";
 import type { Coming } from "./coming.ts";
 import { missingOf } from "./missing.ts";
-import { outlookOfObserved, outlookOfObservedCluster } from "./outlook-observed.ts";
+import { forecastObservedCluster, forecastObservedNode } from "./forecast-observed.ts";
 import { canRoundTrip, hasVoters, isUp, reachesQuorum } from "./reach.ts";
 import { configurationIn, type EntryStatus } from "./entry-status.ts";
 
 /** What must happen next before the state of one node changes. */
-export function outlookOfNode(node: NodeId, moment: Moment): readonly Coming[] {
+export function forecastNode(node: NodeId, moment: Moment): readonly Coming[] {
   const state = moment.states.get(node);
   if (state === undefined) {
-    return isUp(moment, node) ? outlookOfObserved(node, moment) : [{ kind: "down", node }];
+    return isUp(moment, node) ? forecastObservedNode(node, moment) : [{ kind: "down", node }];
   }
   const { role } = state;
   switch (role.kind) {
     case "follower":
-      return outlookOfFollower(state, moment);
+      return forecastFollower(state, moment);
     case "candidate":
-      return outlookOfCandidate(state, moment);
+      return forecastCandidate(state, moment);
     case "leader":
-      return outlookOfLeader(state, moment);
+      return forecastLeader(state, moment);
     default:
       return unreachable(role);
   }
 }
 
 /** What must happen next before the cluster has a leader, or before the leader commits an entry. */
-export function outlookOfCluster(moment: Moment): readonly Coming[] {
+export function forecastCluster(moment: Moment): readonly Coming[] {
   const { view, states } = moment;
   if (view.nodes.size === 0) return [];
   if (isObserved(moment) && ![...view.nodes.values()].some(hasVoters)) {
-    return outlookOfObservedCluster(moment);
+    return forecastObservedCluster(moment);
   }
   const configuration = configurationIn(moment);
   if (!isQuorum(configuration, (node) => isUp(moment, node))) {
@@ -57,20 +57,20 @@ export function outlookOfCluster(moment: Moment): readonly Coming[] {
   if (![...view.nodes.keys()].some((node) => reachesQuorum(moment, node))) {
     return [{ kind: "apart" }];
   }
-  if (isObserved(moment)) return outlookOfObservedCluster(moment);
+  if (isObserved(moment)) return forecastObservedCluster(moment);
   const able = [...states.values()].filter(({ id }) => reachesQuorum(moment, id));
   const leader = leaderIn(view);
   const leading = able.find(({ id }) => id === leader?.id);
-  if (leading !== undefined) return outlookOfLeader(leading, moment);
+  if (leading !== undefined) return forecastLeader(leading, moment);
   const strandedLeader = leader && states.get(leader.id);
   const stranded: readonly Coming[] =
     strandedLeader === undefined ? [] : [cutOff(strandedLeader, moment)];
   const next = nextToLead(able);
-  return next === undefined ? stranded : [...stranded, ...outlookOfNode(next.id, moment)];
+  return next === undefined ? stranded : [...stranded, ...forecastNode(next.id, moment)];
 }
 
 /** What comes next for one entry: what it still needs to be committed, or what will replace it. */
-export function outlookOfEntry({ index, verdict }: EntryStatus, moment: Moment): readonly Coming[] {
+export function forecastEntry({ index, verdict }: EntryStatus, moment: Moment): readonly Coming[] {
   if (isObserved(moment)) return [];
   switch (verdict.kind) {
     case "committed": {
@@ -83,19 +83,19 @@ export function outlookOfEntry({ index, verdict }: EntryStatus, moment: Moment):
     case "leaderLacks":
       return [{ kind: "replaced", leader: verdict.leader, index }];
     case "noLeader":
-      return outlookOfCluster(moment);
+      return forecastCluster(moment);
     case "spreading":
     case "uncounted":
     case "olderTerm": {
       const leader = moment.states.get(verdict.leader);
-      return leader === undefined ? [] : outlookOfLeader(leader, moment, index);
+      return leader === undefined ? [] : forecastLeader(leader, moment, index);
     }
     default:
       return unreachable(verdict);
   }
 }
 
-function outlookOfFollower(state: RaftState, moment: Moment): readonly Coming[] {
+function forecastFollower(state: RaftState, moment: Moment): readonly Coming[] {
   const { id: node, currentTerm, electionDeadline, extensions } = state;
   const { change, renewal } = predictArrivals(state, moment);
   const arriving = change === null ? [] : [arrives(state, change)];
@@ -110,7 +110,7 @@ function outlookOfFollower(state: RaftState, moment: Moment): readonly Coming[] 
   return [...arriving, { kind: "stands", node, term, at: electionDeadline, asks }];
 }
 
-function outlookOfCandidate(state: RaftState, moment: Moment): readonly Coming[] {
+function forecastCandidate(state: RaftState, moment: Moment): readonly Coming[] {
   const { id: node, currentTerm: term, electionDeadline: at, extensions } = state;
   const { change } = predictArrivals(state, moment);
   if (change !== null) return [arrives(state, change)];
@@ -130,7 +130,7 @@ function outlookOfCandidate(state: RaftState, moment: Moment): readonly Coming[]
 }
 
 /** What must happen next before the leader commits the entry at `wanted`. */
-function outlookOfLeader(
+function forecastLeader(
   state: RaftState,
   moment: Moment,
   wanted: LogIndex = state.commitIndex + 1,

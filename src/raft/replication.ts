@@ -343,9 +343,9 @@ function maybeCommit(step: Step): void {
     node === id ? savedIndex : (progressOf(role, node)?.matchIndex ?? 0),
   );
   const newCommitIndex = ignores(step.state, "majority-commits") ? savedIndex : quorumIndex;
-  const isOwn =
+  const isCurrentTerm =
     termAt(log, newCommitIndex) === currentTerm || ignores(step.state, "own-term-commits");
-  if (newCommitIndex <= commitIndex || !isOwn) return;
+  if (newCommitIndex <= commitIndex || !isCurrentTerm) return;
   const committed = commitUpTo(step, newCommitIndex);
   writableLeader(step).uncommitted -= charactersOf(committed, currentTerm);
   if (!configurations.some(({ index }) => index > commitIndex && index <= newCommitIndex)) return;

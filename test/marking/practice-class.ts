@@ -15,14 +15,14 @@ import { questionOf } from "../../src/teaching/questions/index.ts";
 import { createTranslator } from "../../src/views/wording/index.ts";
 
 /** A teacher's puzzle. The player may wake nodes and deliver messages, and nothing else. */
-export const ownPuzzle = `title A first leader
+export const customPuzzle = `title A first leader
 goal Make n1 the leader.
 nodes 3
 allow wake deliver
 win when role leader on n1
 `;
 
-export const ownMoves = ["wake n1", "deliver n1 to n2", "deliver n2 to n1"];
+export const customMoves = ["wake n1", "deliver n1 to n2", "deliver n2 to n1"];
 
 const parsed = parseScenario(
   await readFile(join(import.meta.dirname, "../../scenarios/puzzles/two-leaders.raft"), "utf8"),
@@ -43,7 +43,7 @@ const practice = {
 export function practiceTask(points?: object): Readonly<Record<string, string>> {
   return {
     "lab.jsonc": JSON.stringify({ points, practice }, undefined, 2),
-    "puzzles/own.raft": ownPuzzle,
+    "puzzles/own.raft": customPuzzle,
   };
 }
 
@@ -73,7 +73,7 @@ export interface Done {
 
 /** What a student has who has done everything, except for what `done` says. */
 export function answersOf(name: string, done: Done = {}): PracticeAnswers {
-  const { ours = ourMoves, own = ownMoves, results = "+++" } = done;
+  const { ours = ourMoves, own = customMoves, results = "+++" } = done;
   let answers = withStudentName(noAnswers, name);
   if (ours.length > 0) answers = withSolution(answers, "two-leaders", ours);
   if (own.length > 0) answers = withSolution(answers, "./puzzles/own.raft", own);

@@ -8,7 +8,7 @@ import { LandingPage } from "./landing/landing-page.ts";
 import { installDeepLinks } from "./link/links.ts";
 import { offerMenusAndKeys } from "./menus/menus.ts";
 import { downloadPicture } from "./pictures/download-picture.ts";
-import { addSavedRuns, showOwnRun } from "./saved/saved-runs.ts";
+import { addSavedRuns, showEmbeddedRun } from "./saved/saved-runs.ts";
 import { WebScenarios } from "./scenarios/scenarios.ts";
 import { tourButton } from "./scenarios/tour-button.ts";
 import { acceptDroppedFiles } from "./ui/dropped-files.ts";
@@ -49,6 +49,6 @@ installDeepLinks(context, {
   onDidPractise: course.onDidChange,
   showTask: () => course.showTask(),
   showLandingPage: () => door.open(),
-  showOwnRun: () => showOwnRun(context),
+  showOwnRun: () => showEmbeddedRun(context),
 });
 offerLicences(context);

@@ -20,7 +20,7 @@ import {
   type NodeEvent,
 } from "../../trace/index.ts";
 import { writtenLine, type NodeOutputLine, type LineSign } from "./line.ts";
-import { OwnReplacements } from "./own-replacements.ts";
+import { NodeReplacementTracker } from "./node-replacement-tracker.ts";
 import {
   outputFailureText,
   logStartText,
@@ -53,7 +53,7 @@ export class NodeOutput {
   readonly #reads = new Map<string, string>();
   /** The last entry that was sent to each peer. If an entry is sent again, it gets no second line. */
   readonly #toldUpTo = new Map<NodeId, LogIndex>();
-  readonly #replacements: OwnReplacements;
+  readonly #replacements: NodeReplacementTracker;
   #term: Term;
   #role: Role["kind"];
 
@@ -64,7 +64,7 @@ export class NodeOutput {
     { term, role, moment }: OutputStart = { term: 0, role: "follower" },
   ) {
     this.#self = self;
-    this.#replacements = new OwnReplacements(self, moment);
+    this.#replacements = new NodeReplacementTracker(self, moment);
     this.#term = term;
     this.#role = role;
     this.#members = new Map(members.map((member) => [member.id, member]));

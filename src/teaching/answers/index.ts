@@ -18,8 +18,8 @@ export {
 export { isGarbledName, nameKey, questionSeed, wordsOfName } from "./names.ts";
 export { playedAgain } from "./played-again.ts";
 export {
-  isOwnPuzzle,
-  ownPuzzleId,
+  customPuzzleId,
+  isCustomPuzzle,
   type AssignedPuzzle,
   type PracticeTask,
 } from "./practice-task.ts";

@@ -14,12 +14,12 @@ export interface AssignedPuzzle {
   readonly text?: string;
 }
 
-export function isOwnPuzzle(id: string): boolean {
+export function isCustomPuzzle(id: string): boolean {
   return id.startsWith("./");
 }
 
 /** The id of a teacher's puzzle, from its path relative to the folder of the task. */
-export function ownPuzzleId(path: string): string {
+export function customPuzzleId(path: string): string {
   const steps = path.normalize("NFC").split(/[\\/]/);
   return `./${steps.filter((step) => step !== "" && step !== ".").join("/")}`;
 }

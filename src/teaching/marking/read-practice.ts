@@ -1,5 +1,5 @@
 import { wholeNumber, type Setting } from "../../sources/settings/index.ts";
-import { isOwnPuzzle, ownPuzzleId, type PracticeTask } from "../answers/index.ts";
+import { customPuzzleId, isCustomPuzzle, type PracticeTask } from "../answers/index.ts";
 import { isPuzzleId, puzzleIds } from "../puzzles/index.ts";
 import { questionKinds } from "../questions/index.ts";
 
@@ -44,11 +44,11 @@ function puzzlesIn(setting: Setting): PracticeTask["puzzles"] {
 
 /** The id for a name in the task. A teacher may leave out the `./` before a file. */
 function puzzleIdOf(name: string): string {
-  return isOwnPuzzle(name) || name.endsWith(".raft") ? ownPuzzleId(name) : name;
+  return isCustomPuzzle(name) || name.endsWith(".raft") ? customPuzzleId(name) : name;
 }
 
 function mistakeInId(id: string): string | undefined {
-  if (!isOwnPuzzle(id)) {
+  if (!isCustomPuzzle(id)) {
     if (isPuzzleId(id)) return undefined;
     return `"${id}" is not a puzzle. The puzzles are ${quotedIds(puzzleIds)}. Name your own by its path, such as "./own.raft".`;
   }

@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { parseSettings, wholeNumber, type Setting } from "../../sources/settings/index.ts";
-import { ownPuzzleId } from "../answers/index.ts";
+import { customPuzzleId } from "../answers/index.ts";
 import { itemsOf } from "./evidence/practice.ts";
 import { pointsIn, practiceIn, quotedIds } from "./read-practice.ts";
 import { defaultTask, requirementIds, type Requirement, type Task } from "./task.ts";
@@ -39,7 +39,7 @@ export function readTask(text: string): ReadTask {
 /** The line in which a task without mistakes names one of the teacher's own puzzles. */
 export function lineOfPuzzle(text: string, id: string): number {
   const puzzles = parseSettings(text).root.member("practice").member("puzzles");
-  return puzzles.members.find(({ key }) => ownPuzzleId(key) === id)?.line ?? 1;
+  return puzzles.members.find(({ key }) => customPuzzleId(key) === id)?.line ?? 1;
 }
 
 function problemsOf(mistakes: readonly { line: number; sentence: string }[]): ReadTask {

@@ -17,7 +17,7 @@ export interface PracticeSetting {
 /** What the answers reach. */
 export interface PracticeScore {
   /** The teacher's own puzzles, by their ids. */
-  readonly ownLevels: ReadonlyMap<string, Level>;
+  readonly customLevels: ReadonlyMap<string, Level>;
   /** The puzzles whose stored moves win. */
   readonly won: ReadonlySet<string>;
   /** The right answers of each kind, up to the number that is needed. */
@@ -100,7 +100,7 @@ export class CourseStatus {
 
   /** Undefined if neither we nor the task have such a puzzle. */
   level(id: string): Level | undefined {
-    return isPuzzleId(id) ? levelOf(id) : this.#reached.ownLevels.get(id);
+    return isPuzzleId(id) ? levelOf(id) : this.#reached.customLevels.get(id);
   }
 
   progressIn(kind: QuestionKind): { readonly earned: number; readonly needed: number } {

@@ -31,10 +31,10 @@ export class Examiner {
       verdicts.set(key, verdict);
       return verdict;
     };
-    const ownLevels = await this.#ownLevels(setting.task, pace);
+    const customLevels = await this.#customLevels(setting.task, pace);
     const won = new Set<string>();
     for (const [id, moves] of answers.puzzles) {
-      const level = isPuzzleId(id) ? levelOf(id) : ownLevels.get(id);
+      const level = isPuzzleId(id) ? levelOf(id) : customLevels.get(id);
       const text = setting.task?.puzzles.find((each) => each.id === id)?.text;
       if (level && (await holds([id, text, moves], () => isWonBy(level, moves, pace)))) won.add(id);
     }
@@ -53,10 +53,10 @@ export class Examiner {
       right.set(kind, Math.min(count, needed));
     }
     this.#verdicts = verdicts;
-    return new CourseStatus(setting, answers, { ownLevels, won, right });
+    return new CourseStatus(setting, answers, { customLevels, won, right });
   }
 
-  async #ownLevels(task: PracticeTask | null, pace: Pace): Promise<ReadonlyMap<string, Level>> {
+  async #customLevels(task: PracticeTask | null, pace: Pace): Promise<ReadonlyMap<string, Level>> {
     const [byId, byText] = [new Map<string, Level>(), new Map<string, Level>()];
     for (const { id, text } of task?.puzzles ?? []) {
       if (pace.isOver) await pace.rest();

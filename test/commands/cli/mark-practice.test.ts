@@ -18,10 +18,10 @@ import {
 import {
   answering,
   answersOf,
+  customMoves,
+  customPuzzle,
   fileOf,
   ourMoves,
-  ownMoves,
-  ownPuzzle,
   practiceTask,
 } from "../../marking/practice-class.ts";
 import { encodings } from "../../support/encodings.ts";
@@ -104,8 +104,8 @@ test("a class with right, wrong, edited and damaged files gets what its moves an
         .replace('"puzzles": {}', '"won": true, "points": 8, "puzzles": { "two-leaders": [] }')
         .replaceAll('"picks"', '"right": true, "picks"'),
       "Finn Jung": fileOf("Finn Jung", { ours: ourMoves.slice(0, -1) }),
-      "Gus Klein": fileOf("Gus Klein", { ours: ownMoves, own: ['submit "x=1" to n1'] }),
-      "Hana Lind": fileOf("Hana Lind", { own: ["wake n1", "crash n3", ...ownMoves.slice(1)] }),
+      "Gus Klein": fileOf("Gus Klein", { ours: customMoves, own: ['submit "x=1" to n1'] }),
+      "Hana Lind": fileOf("Hana Lind", { own: ["wake n1", "crash n3", ...customMoves.slice(1)] }),
       "Ida Moser": fileOf("Anna Berg").replace("Anna Berg", "Ida Moser"),
       "Jon Novak": fileOf("Pia Voss"),
       "Kai Oster": fileOf("Kai Oster", { results: "+" }).replace(/\{ "number".*/, "$&, $&, $&"),
@@ -114,7 +114,7 @@ test("a class with right, wrong, edited and damaged files gets what its moves an
       "Sven Adler": answersText(withStudentName(answersOf("Tom Bauer"), "Sven Adler")),
       "Nils Sand": fileOf("Nils Sand").replace('"version": 1', '"version": 2'),
     }),
-    "Lea Pohl/puzzles/own.raft": ownPuzzle.replace("role leader", "role candidate"),
+    "Lea Pohl/puzzles/own.raft": customPuzzle.replace("role leader", "role candidate"),
     "Lea Pohl/lab.jsonc": '{ "practice": { "puzzles": { "./puzzles/own.raft": 8 } } }',
     "Ole Thal/notes.txt": "I forgot.",
     "Pia Voss.zip": zipWith({ [`lab/${file}`]: fileOf("Pia Voss") }),
@@ -278,12 +278,12 @@ test("a teacher's puzzle that is missing or has a mistake stops the marking with
   const folder = await folderWith(t, { ...practiceTask(), [`Anna/${file}`]: fileOf("Anna") });
   const path = join(folder, "puzzles/own.raft");
   for (const [text, why] of [
-    [ownPuzzle.replace("allow", "alow"), /has a mistake .*in line 4 \(/],
+    [customPuzzle.replace("allow", "alow"), /has a mistake .*in line 4 \(/],
     [
       "title A lesson\nshows Nothing.\nnodes 3\nrun 1 s\nexpect role follower on n1\n",
       /has no goal/,
     ],
-    [ownPuzzle.replace("role leader", "role follower"), /line 5 \(.*won before the first move/],
+    [customPuzzle.replace("role leader", "role follower"), /line 5 \(.*won before the first move/],
     [null, /is missing/],
   ] as const) {
     await (text === null ? rm(path) : writeFile(path, text));

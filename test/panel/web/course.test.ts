@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { test } from "node:test";
 import type { FrameLocator, Page } from "playwright-core";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
-import { fileOf, ownPuzzle } from "../../marking/practice-class.ts";
+import { customPuzzle, fileOf } from "../../marking/practice-class.ts";
 import { faultsOf } from "../axe.ts";
 import { repetition } from "../../support/case-count.ts";
 import { pressUntil } from "./reader.ts";
@@ -30,7 +30,7 @@ async function publish(name: string, puzzle: string): Promise<string> {
   return task;
 }
 
-const task = await publish("lab", ownPuzzle);
+const task = await publish("lab", customPuzzle);
 
 /** A page with a task opens on it by itself. */
 async function practising(opening: Tab | Promise<Tab>): Promise<Tab> {
@@ -167,11 +167,11 @@ test("two tabs add to each other's answers, a loaded file adds to both, and a wr
 test("another course has its own answers, a corrected task keeps them, and damaged ones are not written over", async (context) => {
   const open = await visitor(context);
   const opened = (name: string) => practising(open(addressOf("disk", `${name}.html`)));
-  await publish("second", `story It has a typpo.\n${ownPuzzle}`);
+  await publish("second", `story It has a typpo.\n${customPuzzle}`);
   await win(await opened("second"));
   const tab = await opened("lab");
   await hasPoints(tab, 0);
-  await publish("second", `story It has no typo.\n${ownPuzzle}`);
+  await publish("second", `story It has no typo.\n${customPuzzle}`);
   await hasPoints(await opened("second"), 3);
 
   const key = await tab.page.evaluate(() => {
@@ -309,8 +309,8 @@ test("a lesson and the tour count at their ends, and a dropped scenario plays, o
   await drop(tab, "short.raft", "title Short\nshows It is short.\nnodes 3\nrun 1 s\n");
   await panel.getByRole("heading", { name: "Short" }).waitFor();
   await page.getByText("Running long.raft").waitFor({ state: "hidden" });
-  await drop(tab, "bad.raft", `${ownPuzzle}dance\n`);
+  await drop(tab, "bad.raft", `${customPuzzle}dance\n`);
   await page.getByText("bad.raft cannot be played. Line 6").waitFor();
-  await drop(tab, "own.raft", ownPuzzle);
+  await drop(tab, "own.raft", customPuzzle);
   await practice.getByRole("heading", { name: "A first leader" }).waitFor();
 });

@@ -13,7 +13,7 @@ import {
   type Setup,
 } from "../../../sources/own-nodes/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
-import type { OwnNodesAsked } from "./run-arguments.ts";
+import type { RunArguments } from "./run-arguments.ts";
 
 /** A run of `raft-lab run` whose nodes have ended. */
 export interface EndedNodes {
@@ -50,7 +50,7 @@ export interface NodesProgress {
 /** Starts the nodes, runs the series, and ends the nodes. */
 export async function feedOwnNodes(
   setup: Setup,
-  asked: Pick<OwnNodesAsked, "seconds" | "hasFaults"> & {
+  asked: Pick<RunArguments, "seconds" | "hasFaults"> & {
     seed: number;
     name: string;
     out?: string | undefined;

@@ -2,7 +2,7 @@ import { maxOwnNodes, wireNames, type SetupFlags } from "../../../sources/own-no
 import { UsageError } from "../failure.ts";
 import { isJsonFormat, runFileIn, type ParsedArguments } from "../subcommand.ts";
 
-export interface OwnNodesAsked {
+export interface RunArguments {
   readonly flags: SetupFlags;
   readonly seconds: number | undefined;
   readonly hasFaults: boolean;
@@ -29,7 +29,7 @@ export const runOptions = {
   format: { type: "string" },
 } as const;
 
-export function readRunArguments(parsed: ParsedArguments<typeof runOptions>): OwnNodesAsked {
+export function readRunArguments(parsed: ParsedArguments<typeof runOptions>): RunArguments {
   const { args, values, positionals } = parsed;
   const command = args.includes("--") ? args.slice(args.indexOf("--") + 1) : undefined;
   if (positionals.length > (command?.length ?? 0)) {

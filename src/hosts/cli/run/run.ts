@@ -19,7 +19,7 @@ import { embeddedRunName } from "../../../sources/saved/index.ts";
 import { shownJsonText } from "../../../sources/text/index.ts";
 import { UsageError, wrongExitCode } from "../failure.ts";
 import { subcommand } from "../subcommand.ts";
-import { readRunArguments, runOptions, type OwnNodesAsked } from "./run-arguments.ts";
+import { readRunArguments, runOptions, type RunArguments } from "./run-arguments.ts";
 import { feedOwnNodes } from "./own-nodes-feed.ts";
 import { isBroken, isRunUnchecked, ownNodesJson, ownNodesText } from "./own-nodes-report.ts";
 import { refuseUnwritable } from "../out-file.ts";
@@ -73,7 +73,7 @@ export const runSubcommand = subcommand({
   run: (parsed, terminal) => runOwnNodes(readRunArguments(parsed), terminal),
 });
 
-async function runOwnNodes(asked: OwnNodesAsked, terminal: Terminal): Promise<number> {
+async function runOwnNodes(asked: RunArguments, terminal: Terminal): Promise<number> {
   const setup = await setupFor(asked.flags, asked.isJson, terminal);
   if (typeof setup === "number") return setup;
   await refuseUnwritable(asked.out);

@@ -2,7 +2,7 @@ import { l10n, Uri, workspace } from "vscode";
 import { textOfUserFile } from "../../../cluster/index.ts";
 import {
   answersFileName,
-  isOwnPuzzle,
+  isCustomPuzzle,
   type PracticeTask,
 } from "../../../teaching/answers/index.ts";
 import { isTaskFile, lineOfPuzzle, readTask } from "../../../teaching/marking/index.ts";
@@ -66,7 +66,7 @@ async function withOwnPuzzles(
   let mistake: TaskMistake | null = null;
   for (const puzzle of task.puzzles) {
     const { id } = puzzle;
-    if (!isOwnPuzzle(id)) {
+    if (!isCustomPuzzle(id)) {
       puzzles.push(puzzle);
       continue;
     }

@@ -35,7 +35,7 @@ export async function labSubject(context: WindowContext): Promise<ReportSubject 
   const withFiles = folder ?? (await folderOfFinishedFiles());
   if (withFiles !== undefined) return { kind: "file", uri: withFiles };
   if (lab.front !== undefined) return { kind: "run", run: lab.front.run };
-  const answers = ownAnswers();
+  const answers = practiceAnswersUri();
   if (answers === undefined || !(await isThere(answers))) return undefined;
   // The student may have brought a report from another computer. It keeps its run then.
   const report = labReportOf(extension);
@@ -44,7 +44,7 @@ export async function labSubject(context: WindowContext): Promise<ReportSubject 
 }
 
 /** Where the user's moves and answers are, if they are in a file. */
-export function ownAnswers(): Uri | undefined {
+export function practiceAnswersUri(): Uri | undefined {
   const folder = workspaceOnDisk();
   return folder && Uri.joinPath(folder, answersFileName);
 }

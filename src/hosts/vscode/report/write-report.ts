@@ -13,7 +13,7 @@ import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import { labReportOf } from "../window/lab-report.ts";
 import type { WindowContext } from "../window/window-context.ts";
 import { tellOfCopy } from "./export-report.ts";
-import { isThere, labSubject, ownAnswers } from "./lab-subject.ts";
+import { isThere, labSubject, practiceAnswersUri } from "./lab-subject.ts";
 import type { ReportEditors } from "./report-editors.ts";
 import { reportInThread } from "./report-in-thread.ts";
 import type { ReportResult, ReportTask } from "./report-job.ts";
@@ -78,7 +78,7 @@ async function writeOfLab(subject: ReportSubject | undefined, context: Writing):
 }
 
 async function writeByHand(context: Writing): Promise<Result> {
-  const answers = ownAnswers();
+  const answers = practiceAnswersUri();
   const hasPractised = answers !== undefined && (await isThere(answers));
   const subject = await chooseSubject(context, hasPractised, await labSubject(context));
   const out = subject && (await chosenFile());
@@ -138,7 +138,7 @@ async function confirmLoss(loss: ReportLoss, out: Uri, { editors }: Writing): Pr
 
 /** What a report shows beside its subject, if that is the user's own work. */
 function ownWork(): Pick<Wanted, "answers"> {
-  const answers = ownAnswers();
+  const answers = practiceAnswersUri();
   return answers ? { answers: answers.fsPath } : {};
 }
 

@@ -12,7 +12,7 @@ import {
   type PracticeScreen,
   type PracticeUpdate,
 } from "../../../views/practice/index.ts";
-import { ownData } from "../ui/own-data.ts";
+import { readEmbeddedPageData } from "../ui/embedded-page-data.ts";
 import { PageFrame } from "../ui/page-frame.ts";
 import type { BarItem } from "../window/bar.ts";
 import type { WebContext } from "../window/web-context.ts";
@@ -105,7 +105,7 @@ export class WebCourse {
       "The task in this page cannot be read. Get the page again from your teacher.",
     );
     try {
-      const files = await (await ownData()).course?.();
+      const files = await (await readEmbeddedPageData()).course?.();
       return files && (taskOfFiles(files) ?? damaged);
     } catch (error) {
       if (error instanceof CannotUnpack) return `${error.message} ${damaged}`;

@@ -20,7 +20,7 @@ import { runMetadataOf, watchedText, wholeRun } from "../../../sources/saved/wri
 import { onDroppedFile } from "../ui/dropped-files.ts";
 import { chooseFile, download } from "../ui/files.ts";
 import { showNotice } from "../ui/notices.ts";
-import { ownData } from "../ui/own-data.ts";
+import { readEmbeddedPageData } from "../ui/embedded-page-data.ts";
 import type { WebContext } from "../window/web-context.ts";
 
 /** Lets the user open a run from a file, and save the run on the panel as a download. */
@@ -40,9 +40,9 @@ export function addSavedRuns(context: WebContext): void {
 }
 
 /** Shows the run that was put into this page. Returns false if there is none, or if it was not opened. */
-export async function showOwnRun(context: WebContext): Promise<boolean> {
+export async function showEmbeddedRun(context: WebContext): Promise<boolean> {
   try {
-    const { run } = await ownData();
+    const { run } = await readEmbeddedPageData();
     if (run === undefined) return false;
     return await show(run.name, (options) => openPackedRun(run, options), context);
   } catch (error) {

@@ -93,7 +93,9 @@ function candidates(hint: string | undefined): readonly string[] {
 export const compilerEnvironment = { GOGC: "400" };
 
 /** The variables that make the program `go` work with its own compiler and library. */
-export async function ownToolchainOf(go: string): Promise<Readonly<Record<string, string>>> {
+export async function toolchainEnvironmentOf(
+  go: string,
+): Promise<Readonly<Record<string, string>>> {
   // Without this, Go would download the version that a go.mod or a go.work asks for.
   const local = { GOTOOLCHAIN: "local" };
   if ((process.env["GOROOT"] ?? "") === "") return local;
@@ -104,7 +106,7 @@ export async function ownToolchainOf(go: string): Promise<Readonly<Record<string
 }
 
 async function versionOf(path: string): Promise<string | undefined> {
-  const env = { ...process.env, ...(await ownToolchainOf(path)) };
+  const env = { ...process.env, ...(await toolchainEnvironmentOf(path)) };
   return await new Promise((done) => {
     execFile(path, ["version"], { env, cwd: homedir(), timeout: 10_000 }, (error, text) => {
       done(error === null ? /\bgo(\d+(?:\.\d+)*)/.exec(text)?.[1] : undefined);

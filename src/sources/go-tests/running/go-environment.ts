@@ -1,7 +1,7 @@
 import { isAbsolute } from "node:path";
 import { pathExists } from "../../../platform/node/index.ts";
 import type { RecordOptions } from "../request/recording.ts";
-import { ownToolchainOf } from "../lab/go.ts";
+import { toolchainEnvironmentOf } from "../lab/go.ts";
 import { runProcess } from "../lab/run-process.ts";
 
 export interface GoEnvironment {
@@ -12,7 +12,7 @@ export interface GoEnvironment {
 
 /** The environment variables with which Go builds and runs the tests. */
 export async function goEnvironment(options: RecordOptions): Promise<GoEnvironment> {
-  const local = { ...options.environment, ...(await ownToolchainOf(options.go)) };
+  const local = { ...options.environment, ...(await toolchainEnvironmentOf(options.go)) };
   const { flags, GOTMPDIR } = await settingsOf({ ...options, environment: local });
   const environment = { ...local, ...(GOTMPDIR !== undefined && { GOTMPDIR }) };
   const kept = flags.filter((flag) => !/^--?cover(?:$|=[1tT]|mode|pkg|profile)/.test(flag));

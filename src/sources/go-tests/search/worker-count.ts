@@ -15,7 +15,7 @@ const electronMegabytes = 3072;
 
 /** How many seeds run at the same time: one on each processor, as long as they fit into half of the memory. */
 export function defaultWorkerCount(
-  { processors, memoryMegabytes, isElectron } = ownRoom(),
+  { processors, memoryMegabytes, isElectron } = currentResources(),
 ): number {
   const megabytes = Math.min(memoryMegabytes / 2, isElectron ? electronMegabytes : Infinity);
   const fitting = Math.floor(megabytes / workerMegabytes);
@@ -23,11 +23,11 @@ export function defaultWorkerCount(
 }
 
 /** The tests measure time, so in real time they fail if they use all processors. */
-export function realTimeWorkerCount(room = ownRoom()): number {
+export function realTimeWorkerCount(room = currentResources()): number {
   return defaultWorkerCount({ ...room, processors: Math.floor(room.processors / 2) });
 }
 
-function ownRoom(): MachineResources {
+function currentResources(): MachineResources {
   // A container may have less memory than its computer. Without a limit, Node returns 0 or a huge number.
   const bytes = Math.min(totalmem(), process.constrainedMemory() || Infinity);
   return {

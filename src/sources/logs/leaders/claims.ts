@@ -10,7 +10,12 @@ import {
 } from "../runs/node-statement.ts";
 import { twinsIn } from "../runs/twins.ts";
 import type { FormerLeader, Takeover } from "../lines/statement.ts";
-import type { GapSign, LeaderClaim, NumberedStatement, OwnEnd } from "./leader-claim.ts";
+import type {
+  GapSign,
+  LeaderClaim,
+  NumberedStatement,
+  SelfReportedEndKind,
+} from "./leader-claim.ts";
 
 export interface WeighedClaims {
   /** The leaderships, in the order of their first lines. */
@@ -390,7 +395,7 @@ export function millisBetween(one: NumberedStatement, other: NumberedStatement):
 }
 
 /** Names each field, because an object that begins with a spread takes several times the memory. */
-function endAt({ at, position }: NumberedStatement, how: OwnEnd): LeaderClaim["end"] {
+function endAt({ at, position }: NumberedStatement, how: SelfReportedEndKind): LeaderClaim["end"] {
   return { at, position, how };
 }
 
@@ -418,7 +423,7 @@ function noteEnd(claim: LeaderClaim, step: NumberedStatement, previous?: Numbere
 }
 
 /** How a line of a leader ends its leadership of the term `led`; null if it does not. */
-function endIn(at: NodeStatement, led: Term | null): OwnEnd | null {
+function endIn(at: NodeStatement, led: Term | null): SelfReportedEndKind | null {
   const { said } = at;
   if (said.kind === "starts") return "restarted";
   if (said.kind === "stops") return "stopped";

@@ -1,7 +1,7 @@
 import { addToGroup, countWhile, grouped } from "../../../platform/index.ts";
 import type { Millis, Term } from "../../../raft/index.ts";
 import { lineCountsOf, type LabLog } from "../runs/document.ts";
-import { isOfOwnRaft, termOf, type NodeStatement } from "../runs/node-statement.ts";
+import { isGuessedOrTaught, termOf, type NodeStatement } from "../runs/node-statement.ts";
 import type { GapSign, LeaderClaim } from "./leader-claim.ts";
 import { TermSurvey } from "./unclaimed-term-finder.ts";
 
@@ -97,7 +97,7 @@ function showsOnlyTaughtWins(
   claims: readonly LeaderClaim[],
 ): boolean {
   const isTaughtWin = ({ basis, first: { at } }: LeaderClaim) =>
-    basis === "win" && !at.isGuess && isOfOwnRaft(at);
+    basis === "win" && !at.isGuess && isGuessedOrTaught(at);
   return (
     claims.length > 0 &&
     claims.every(isTaughtWin) &&

@@ -22,7 +22,7 @@ export interface LeaderClaim {
   /** True if another node has won since this election began. Late votes may have made a leader of an old term. */
   mayBeOlder?: boolean;
   /** The leader's own line that shows that it leads no more; null if there is none. */
-  end: (NumberedStatement & { readonly how: OwnEnd }) | null;
+  end: (NumberedStatement & { readonly how: SelfReportedEndKind }) | null;
   /** True if the node acts as leader after that line, without a new election. */
   actsAfterEnd?: boolean;
   /** Why the leader gave up, if its line says so. */
@@ -38,7 +38,12 @@ export interface LeaderClaim {
 }
 
 /** `movedOn`: the node is in a later term, and no line says when it gave up. */
-export type OwnEnd = "steppedDown" | "lostMajority" | "stopped" | "restarted" | "movedOn";
+export type SelfReportedEndKind =
+  | "steppedDown"
+  | "lostMajority"
+  | "stopped"
+  | "restarted"
+  | "movedOn";
 
 /** A statement, and its position among the statements of its cluster. */
 export interface NumberedStatement {

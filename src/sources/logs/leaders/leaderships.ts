@@ -1,13 +1,13 @@
 import type { Millis, Term } from "../../../raft/index.ts";
 import { resultOf } from "../../../cluster/index.ts";
 import { millisBetween, weighedClaimsIn } from "./claims.ts";
-import type { LeaderClaim, OwnEnd, NumberedStatement } from "./leader-claim.ts";
+import type { LeaderClaim, NumberedStatement, SelfReportedEndKind } from "./leader-claim.ts";
 import { gapsIn, type HistoryGap, type PlacedGap } from "./gaps.ts";
 import { moment } from "../lines/times.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { lineCountsOf, type LabLog } from "../runs/document.ts";
 import {
-  isOfOwnRaft,
+  isGuessedOrTaught,
   leaderNamedIn,
   termNamedIn,
   termOf,
@@ -40,7 +40,7 @@ export interface Leadership {
 /** Each time is null if the line that shows it has none. */
 export type LeadershipEnd =
   /** The leader's own line shows the end. For `restarted`, `time` is that of the new start. */
-  | { readonly kind: OwnEnd; readonly time: Millis | null }
+  | { readonly kind: SelfReportedEndKind; readonly time: Millis | null }
   /** A leader of a higher term came first. */
   | {
       readonly kind: "replaced";
@@ -63,7 +63,7 @@ export type LeadershipEnd =
 
 /** What a leader did after it was replaced. */
 export interface ReplacedLeaderOutcome {
-  readonly kind: Exclude<OwnEnd, "movedOn"> | "ledOn";
+  readonly kind: Exclude<SelfReportedEndKind, "movedOn"> | "ledOn";
   readonly time: Millis | null;
 }
 
@@ -293,7 +293,7 @@ function successorsOf(
 export function clearEndOf({ end, actsAfterEnd }: LeaderClaim): LeaderClaim["end"] {
   if (end?.how === "steppedDown" && end.at.log.hidesStarts === true) return null;
   // The user may have described a line that a leader prints, too.
-  if (end?.how === "steppedDown" && actsAfterEnd === true && isOfOwnRaft(end.at)) return null;
+  if (end?.how === "steppedDown" && actsAfterEnd === true && isGuessedOrTaught(end.at)) return null;
   if (end?.at.isGuess !== true) return end;
   return end.how === "movedOn" || actsAfterEnd === true ? null : end;
 }

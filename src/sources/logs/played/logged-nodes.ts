@@ -20,7 +20,7 @@ import type { Leadership } from "../leaders/leaderships.ts";
 import { lineKey } from "../lines/log-location.ts";
 import type { PrintedState } from "../lines/statement.ts";
 import { termOf, type NodeStatement, type NodeStatementOf } from "../runs/node-statement.ts";
-import type { OwnClaim, StatementLookahead } from "./statement-lookahead.ts";
+import type { ElectionClaimKind, StatementLookahead } from "./statement-lookahead.ts";
 import type { RoleDoubt } from "./unknown-spans.ts";
 
 /** The trace that is being written. */
@@ -235,7 +235,7 @@ export class LoggedNodes {
   }
 
   /** True if a line of another node tells more about this node than its own lines do. */
-  #isNewClaim(id: NodeId, claim: OwnClaim, term: Term | null): boolean {
+  #isNewClaim(id: NodeId, claim: ElectionClaimKind, term: Term | null): boolean {
     if (!this.#isMember(id)) return false;
     const { logged, currentTerm, life } = this.#node(id);
     if (term === null) return logged.isHearsay;

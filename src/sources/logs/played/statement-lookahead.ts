@@ -2,7 +2,7 @@ import type { Millis, NodeId, Term } from "../../../raft/index.ts";
 import { statementsInStep, termOf, type NodeStatement } from "../runs/node-statement.ts";
 
 /** What a node may say of itself in a term. */
-export type OwnClaim = "stands" | "votes" | "leads";
+export type ElectionClaimKind = "stands" | "votes" | "leads";
 
 /** etcd prints its members and its role before the line of its start, and at most this long before it. */
 const maxPreludeMillis: Millis = 1000;
@@ -35,7 +35,7 @@ export class StatementLookahead {
   }
 
   /** True if a line of the node after the position `at` makes this claim. Term 0 stands for no term. */
-  willSay(node: NodeId, claim: OwnClaim, term: Term, at: number): boolean {
+  willSay(node: NodeId, claim: ElectionClaimKind, term: Term, at: number): boolean {
     return (this.#lastClaims.get(`${claim} ${term} ${node}`) ?? -1) > at;
   }
 

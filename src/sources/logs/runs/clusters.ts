@@ -37,7 +37,7 @@ import { metaGroup } from "../programs/nats.ts";
 import { isRabbitGroup } from "../programs/rabbitmq.ts";
 import { hasTermWonTwice, mayBeginAgain, splitByNewRuns } from "./new-runs.ts";
 import type { NodeStatement } from "./node-statement.ts";
-import { rabbitNames } from "./own-names.ts";
+import { rabbitNames } from "./rabbitmq-node-names.ts";
 import { withPhasesJoined } from "./phases.ts";
 import { isProgram, mixPrograms } from "./processes.ts";
 import { allRenamed, type NodeRenames } from "./renamed.ts";

@@ -6,7 +6,7 @@ import { moment } from "../lines/times.ts";
 import { lineCountsOf, type LabLogLine } from "./document.ts";
 import { withoutIdleTimers } from "./idle-timers.ts";
 import {
-  isOfOwnRaft,
+  isGuessedOrTaught,
   leaderNamedIn,
   statementsInStep,
   termOf,
@@ -46,7 +46,7 @@ export function* withFieldsReread(printed: readonly Statements[]) {
 
 /** The first sign that a run is still misread, after the other readings were tried. */
 export function* misreadingIn(run: Statements): Generator<void, Contradiction | undefined> {
-  const ofGuesses = run.some(isOfOwnRaft) ? [secondWin, ...ofFields, unseenLeader] : [];
+  const ofGuesses = run.some(isGuessedOrTaught) ? [secondWin, ...ofFields, unseenLeader] : [];
   for (const check of [
     fallingTerm,
     refusalWithoutTry,
@@ -68,7 +68,7 @@ export function oldestFirst(log: Statements): Statements {
     secondOf(0) > secondOf(-1) && log.every((_, at) => at < 1 || secondOf(at) <= secondOf(at - 1));
   // A student's terms also fall from one run to the next. Only an export, which has dates, is turned round.
   const mayBeExport = (at?: NodeStatement) =>
-    at?.time === null && (!isOfOwnRaft(at) || lineCountsOf(at.log).unreadDate !== undefined);
+    at?.time === null && (!isGuessedOrTaught(at) || lineCountsOf(at.log).unreadDate !== undefined);
   const isTurned = timesFall || (mayBeExport(log[0]) && steadyRises(log.toReversed()) > 1);
   return isTurned ? log.toReversed() : log;
 }
@@ -301,7 +301,8 @@ function winBelowCandidacy(logs: readonly Statements[]): Doubt | undefined {
       if (said.kind === "stands") stood.set(node, [termOf(at) ?? 0, ...terms.slice(0, 9)]);
       if (said.kind === "starts" || said.kind === "leads") stood.delete(node);
       const [last = 0] = terms;
-      if (said.kind !== "leads" || said.term === null || !isOfOwnRaft(at) || last === 0) continue;
+      if (said.kind !== "leads" || said.term === null || !isGuessedOrTaught(at) || last === 0)
+        continue;
       printed.push(said.term);
       // A program with a bug may count the late votes of an earlier candidacy.
       if (said.term >= last || terms.includes(said.term)) continue;

@@ -66,7 +66,7 @@ export function leaderNamedIn({ node, said }: NodeStatement): string | null {
 }
 
 /** True if the meaning of the line is guessed or taught. Unlike that of a known program, it may be wrong. */
-export function isOfOwnRaft({ isGuess, log, line }: NodeStatement): boolean {
+export function isGuessedOrTaught({ isGuess, log, line }: NodeStatement): boolean {
   return isGuess || (log.forms.length > 0 && placedAt(log, line)?.statement.isOfStudent === true);
 }
 

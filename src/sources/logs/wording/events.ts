@@ -8,7 +8,7 @@ export interface ReadEvent {
 }
 
 /** An event of the writer. What a line says about other nodes in this way is left unread. */
-export function ownEvent(clause: Clause, said: StatementContent): ReadEvent | null {
+export function eventOfWriter(clause: Clause, said: StatementContent): ReadEvent | null {
   const { sentence, before, otherSubject } = clause;
   if (sentence.isOfOutsider || !clause.hasHappened) return null;
   if (otherSubject !== null) {
@@ -158,7 +158,7 @@ export function readReceivedVote(clause: Clause): ReadEvent | null {
   if (isSum && voter === null) return null;
   const said = { kind: "counts", voter, term: clause.term() } as const;
   const candidate = clause.phrase.at(-1)?.word === "by" ? clause.named : null;
-  return candidate === null ? ownEvent(clause, said) : { said, node: candidate };
+  return candidate === null ? eventOfWriter(clause, said) : { said, node: candidate };
 }
 
 export function readVote(clause: Clause): ReadEvent | null {
@@ -192,7 +192,7 @@ export function readVote(clause: Clause): ReadEvent | null {
     const isForWriter = clause.isWriter(candidate) && clause.hasHappened;
     return isForWriter ? { said: { kind: "counts", voter, term } } : null;
   }
-  return candidate === null ? null : ownEvent(clause, { kind: "votes", candidate, term });
+  return candidate === null ? null : eventOfWriter(clause, { kind: "votes", candidate, term });
 }
 
 export function readRefusal(clause: Clause): ReadEvent | null {

@@ -1,10 +1,10 @@
 import { addToGroup } from "../../../platform/index.ts";
 import { Clause, containsAnyWord } from "./clause.ts";
 import {
+  eventOfWriter,
   isWholeSentence,
-  ownEvent,
-  readNamedLeader,
   readIsLeader,
+  readNamedLeader,
   readReceivedVote,
   readRefusal,
   readVote,
@@ -41,13 +41,14 @@ function changesTo(role: string, from: string): readonly string[] {
 
 const node = "NODE|NUMBER";
 
-const readCandidacy = (clause: Clause) => ownEvent(clause, { kind: "stands", term: clause.term() });
+const readCandidacy = (clause: Clause) =>
+  eventOfWriter(clause, { kind: "stands", term: clause.term() });
 
 /** The first rule that reads a line counts. So a line with a vote and a win is read as the win. */
 const rules: readonly Rule[] = [
   {
     phrases: ["start|started|become|change to? new? prevote"],
-    read: (clause) => ownEvent(clause, { kind: "asks", term: clause.term() }),
+    read: (clause) => eventOfWriter(clause, { kind: "asks", term: clause.term() }),
   },
   {
     phrases: [
@@ -86,7 +87,7 @@ const rules: readonly Rule[] = [
       const { words, terms, isOfOutsider } = clause.sentence;
       const isBare = words.every(({ word }) => /^(?:leader|elected|for|in|at|,)$/.test(word));
       return isBare && terms.length === 1 && !isOfOutsider
-        ? ownEvent(clause, { kind: "leads", term: clause.term() })
+        ? eventOfWriter(clause, { kind: "leads", term: clause.term() })
         : null;
     },
   },
@@ -181,14 +182,14 @@ const rules: readonly Rule[] = [
       "^ fail|relinquishes|relinquished|relinquishing leadership $",
       "^ grant up leadership $",
     ],
-    read: (clause) => ownEvent(clause, { kind: "follows", term: clause.highestTerm }),
+    read: (clause) => eventOfWriter(clause, { kind: "follows", term: clause.highestTerm }),
   },
   {
     phrases: ["^ i? is candidate|follower for|in|at? $"],
     read(clause) {
       // With more words, the role is only a reason: `S1 is a candidate, so it refuses`.
       const kind = containsAnyWord(clause.phrase, "candidate") ? "stands" : "follows";
-      return isWholeSentence(clause) ? ownEvent(clause, { kind, term: clause.term() }) : null;
+      return isWholeSentence(clause) ? eventOfWriter(clause, { kind, term: clause.term() }) : null;
     },
   },
   {
@@ -259,7 +260,7 @@ const rules: readonly Rule[] = [
         containsAnyWord(clause.after, "leader");
       const isToLeader = clause.after.some((token) => token.role === "leader" && !token.isField);
       if (!isOfRaft || isResponse || isToLeader || (role ?? "leader") !== "leader") return null;
-      return ownEvent(clause, { kind: "actsAsLeader", term: clause.term("other") });
+      return eventOfWriter(clause, { kind: "actsAsLeader", term: clause.term("other") });
     },
   },
   {
@@ -274,14 +275,14 @@ const rules: readonly Rule[] = [
       const isFirst = clause.sentence.words[clause.before.length] === clause.phrase[0];
       const isOfEntry = clause.mentions("entry", "election");
       if (!isOfNode || !isFirst || isOfEntry || !isWholeSentence(clause, "before")) return null;
-      return ownEvent(clause, { kind: "starts", term: clause.term() });
+      return eventOfWriter(clause, { kind: "starts", term: clause.term() });
     },
   },
   {
     phrases: ["^ was? killed $", "^ shut down $"],
     read: (clause) =>
       clause.sentence.writer !== null && isWholeSentence(clause)
-        ? ownEvent(clause, { kind: "stops" })
+        ? eventOfWriter(clause, { kind: "stops" })
         : null,
   },
 ];

@@ -5,7 +5,7 @@ import { findFixedNodes, type FixedNodes } from "./fixed-nodes.ts";
 import { nodeArgumentsOf, type NodeArguments } from "./node-arguments.ts";
 import type { FoundNodes } from "./node-keys.ts";
 import type { NodeProgram } from "./node-programs.ts";
-import { ownPortsIn } from "./own-scripts.ts";
+import { findPerScriptPorts } from "./per-node-scripts.ts";
 import { parametersOf } from "./parameters.ts";
 import type { ProgramStart } from "./program-start.ts";
 import type { ProjectFile } from "./project-files.ts";
@@ -57,7 +57,7 @@ export function findNodes(
 }
 
 function portsOfScripts({ main, scripts }: NodeProgram): FoundNodes["fixed"] {
-  const ports = ownPortsIn(scripts);
+  const ports = findPerScriptPorts(scripts);
   const host = main.text.includes("localhost") ? "localhost" : "127.0.0.1";
   return ports && { host, ports, path: main.path };
 }

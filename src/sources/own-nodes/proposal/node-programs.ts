@@ -1,7 +1,7 @@
 import { posix } from "node:path";
 import type { Pace } from "../../../platform/index.ts";
 import type { WireName } from "../setup/index.ts";
-import { ownScriptsOf } from "./own-scripts.ts";
+import { findPerNodeScripts } from "./per-node-scripts.ts";
 import { isCode, shortLinesOf, type CodeKind, type ProjectFile } from "./project-files.ts";
 
 /** A file with which a node may be started. */
@@ -70,7 +70,7 @@ export async function findNodePrograms(
   const mains = code.filter(({ kind, text }) => mainSigns[kind].test(text)).slice(0, maxPrograms);
   for (const main of mains) {
     if (pace.isOver) await pace.rest();
-    const scripts = ownScriptsOf(main, mains);
+    const scripts = findPerNodeScripts(main, mains);
     if (scripts[0] !== main) continue;
     const reached = new Set<ProjectFile>([main]);
     for (const file of reached) for (const other of imports.get(file) ?? []) reached.add(other);

@@ -4,7 +4,7 @@ import type { Thread } from "../../../platform/node/index.ts";
 import { invariant } from "../../../raft/index.ts";
 import type { LineForm } from "../../../sources/logs/index.ts";
 import { findLines, taughtLines } from "../../../sources/files/node/index.ts";
-import { isOwnPuzzle } from "../../answers/index.ts";
+import { isCustomPuzzle } from "../../answers/index.ts";
 import { isZip } from "../file-types.ts";
 import { commonRunNotes, likenessesIn, type Traits } from "../likeness.ts";
 import {
@@ -47,7 +47,7 @@ export async function markClass(
   const handout = task.handout.map((path) => resolve(taskFolder ?? folder, path));
   const own = [
     ...handout,
-    ...ownPuzzlesOf(task, taskFolder ?? folder),
+    ...customPuzzlesOf(task, taskFolder ?? folder),
     ...ownFiles.map((path) => resolve(path)),
   ];
   const { inputs, notes } = await readClassFolder(folder, own);
@@ -96,8 +96,8 @@ export async function markSubmission(
 }
 
 /** The teacher's puzzles beside the task, and the folders there that hold some. They are no submissions. */
-function ownPuzzlesOf({ practice }: Task, taskFolder: string): readonly string[] {
-  const own = practice?.puzzles.filter(({ id }) => isOwnPuzzle(id)) ?? [];
+function customPuzzlesOf({ practice }: Task, taskFolder: string): readonly string[] {
+  const own = practice?.puzzles.filter(({ id }) => isCustomPuzzle(id)) ?? [];
   return own.map(({ id }) => resolve(taskFolder, id.split("/")[1] ?? id));
 }
 

@@ -2,7 +2,7 @@ import { realpath } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { errorName, textOfUserFile } from "../../../cluster/index.ts";
 import { isAbsence, NotAFile, readRegular } from "../../../platform/node/index.ts";
-import { isOwnPuzzle } from "../../answers/index.ts";
+import { isCustomPuzzle } from "../../answers/index.ts";
 import { readLevel } from "../../puzzles/index.ts";
 import { lineOfPuzzle, readTask, type ReadTask, type TaskProblem } from "../read-task.ts";
 import type { TaskFile } from "./find-task.ts";
@@ -22,7 +22,7 @@ export async function openTask({ path, text }: Omit<TaskFile, "problem">): Promi
   const puzzles = [];
   for (const puzzle of practice.puzzles) {
     const { id } = puzzle;
-    const own = isOwnPuzzle(id) ? await puzzleAt(join(dirname(path), id)) : undefined;
+    const own = isCustomPuzzle(id) ? await puzzleAt(join(dirname(path), id)) : undefined;
     if (typeof own !== "string") puzzles.push({ ...puzzle, ...own });
     else problems.push({ line: lineOfPuzzle(text, id), text: `The puzzle ${id} ${own}` });
   }

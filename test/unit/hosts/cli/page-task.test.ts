@@ -7,7 +7,7 @@ import { pageDataIn } from "../../../../src/sources/saved/packed/page-data.ts";
 import { taskOfFiles } from "../../../../src/teaching/practice/index.ts";
 import { isWonBy, readLevel } from "../../../../src/teaching/puzzles/index.ts";
 import { folderWith } from "../../../marking/class-with.ts";
-import { ownMoves, ownPuzzle, practiceTask } from "../../../marking/practice-class.ts";
+import { customMoves, customPuzzle, practiceTask } from "../../../marking/practice-class.ts";
 
 const plain = { "raft-lab.html": "<body></body>" };
 
@@ -31,11 +31,11 @@ async function packedIn(folder: string) {
 }
 
 test("the page has the puzzles and questions, and neither solutions nor comments nor the rest of the task", async (t) => {
-  const told = `# secret\nstory Seat #4 is free.\n${ownPuzzle.replace("nodes 3", "nodes 3 # secret")}`;
+  const told = `# secret\nstory Seat #4 is free.\n${customPuzzle.replace("nodes 3", "nodes 3 # secret")}`;
   const folder = await folderWith(t, {
     ...plain,
     "lab.jsonc": `// secret\n${practiceTask({ leader: 2 })["lab.jsonc"]?.replace("{", '{ "questions": ["secret"],')}`,
-    "puzzles/own.raft": `${told}solution # secret\n${ownMoves.join("\n")}\n`.replaceAll(
+    "puzzles/own.raft": `${told}solution # secret\n${customMoves.join("\n")}\n`.replaceAll(
       "\n",
       "\r\n",
     ),
@@ -45,7 +45,7 @@ test("the page has the puzzles and questions, and neither solutions nor comments
   assert.match(out, /^The page contains only the task's puzzles and questions/);
   const files = await packedIn(folder);
   assert.doesNotMatch(JSON.stringify([...files]), /secret|solution|deliver n1|"leader"/);
-  const text = `story Seat #4 is free.\n${ownPuzzle.trim()}`;
+  const text = `story Seat #4 is free.\n${customPuzzle.trim()}`;
   assert.deepEqual(taskOfFiles(files)?.task, {
     puzzles: [
       { id: "two-leaders", points: 2 },
@@ -54,14 +54,18 @@ test("the page has the puzzles and questions, and neither solutions nor comments
     questions: [{ kind: "election", count: 3 }],
   });
   const read = readLevel(text);
-  assert(read.kind === "level" && (await isWonBy(read.level, ownMoves)));
+  assert(read.kind === "level" && (await isWonBy(read.level, customMoves)));
   for (const name of files.keys())
     assert.equal(taskOfFiles(new Map([...files, [name, "{"]])), undefined);
 });
 
 test("a task keeps its id if only a comment changes, and gets another one with another puzzle", async (t) => {
   const ids: (string | undefined)[] = [];
-  for (const text of [ownPuzzle, `# new\n${ownPuzzle}`, ownPuzzle.replace("nodes 3", "nodes 5")]) {
+  for (const text of [
+    customPuzzle,
+    `# new\n${customPuzzle}`,
+    customPuzzle.replace("nodes 3", "nodes 5"),
+  ]) {
     const folder = await folderWith(t, { ...plain, ...practiceTask(), "puzzles/own.raft": text });
     await page(folder);
     ids.push(taskOfFiles(await packedIn(folder))?.id);
@@ -76,7 +80,7 @@ test("a bad task gets the messages of mark, and no page is written", async (t) =
   for (const bad of [
     { "lab.jsonc": '{ "practice": { "puzzles": { "three-leaders": 1 } } }' },
     { "lab.jsonc": '{ "practice": ' },
-    { ...practiceTask(), "puzzles/own.raft": `${ownPuzzle}dance\n` },
+    { ...practiceTask(), "puzzles/own.raft": `${customPuzzle}dance\n` },
     { "lab.jsonc": practiceTask()["lab.jsonc"] ?? "" },
     {},
   ]) {

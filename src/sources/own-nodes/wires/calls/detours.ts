@@ -2,7 +2,7 @@ import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { makeTemporaryFolder } from "../../../../platform/node/index.ts";
 import type { WireName } from "../../setup/index.ts";
-import { bareHost, isOwnLoopback, localHosts, type ListeningPort } from "./listening-ports.ts";
+import { bareHost, isDistinctLoopback, localHosts, type ListeningPort } from "./listening-ports.ts";
 
 /** Python runs a module of this name at its start. Its `http.client`, `xmlrpc` and aiohttp use no proxy. */
 const forPython = `# Raft Lab routes this node's connections to the other nodes through its router.
@@ -100,7 +100,7 @@ export class Detours {
     const folder = await this.#written();
     const proxy = `http://127.0.0.1:${proxyPort}`;
     const relays = [...relayTo].flatMap(([{ host, port }, relay]) =>
-      [bareHost(host), ...(isOwnLoopback(host) ? [] : localHosts)].map((each) => [
+      [bareHost(host), ...(isDistinctLoopback(host) ? [] : localHosts)].map((each) => [
         `${each} ${port}`,
         relay,
       ]),

@@ -21,7 +21,7 @@ export function bareHost(host: string): string {
 }
 
 /** True for 127.0.0.2 and the like. Such a host is no other spelling of localhost. */
-export function isOwnLoopback(host: string): boolean {
+export function isDistinctLoopback(host: string): boolean {
   return host !== "127.0.0.1" && /^127\.\d{1,3}\.\d{1,3}\.\d{1,3}$/.test(host);
 }
 
@@ -36,13 +36,13 @@ export function listeningPortAt(
   const onPort = endpoints.filter(({ port }) => String(port) === address.slice(colon + 1));
   return (
     onPort.find((endpoint) => bareHost(endpoint.host) === host) ??
-    onPort.find((endpoint) => localHosts.includes(host) && !isOwnLoopback(endpoint.host))
+    onPort.find((endpoint) => localHosts.includes(host) && !isDistinctLoopback(endpoint.host))
   );
 }
 
 /** The addresses of loopback on which a node with this host may listen, the likelier one first. */
 function loopbacksOf(host: string): readonly string[] {
-  if (isOwnLoopback(host)) return [host];
+  if (isDistinctLoopback(host)) return [host];
   return host.includes(":") ? ["::1", "127.0.0.1"] : ["127.0.0.1", "::1"];
 }
 

@@ -11,7 +11,7 @@ import {
 } from "../../trace/index.ts";
 
 /** The fate of the commands that one node has deleted, as far as the node's own events show it. */
-export class OwnReplacements {
+export class NodeReplacementTracker {
   readonly #replacements: Replacements;
   #view: ClusterView;
 

@@ -8,7 +8,7 @@ const portDigits = /\b\d{4,5}\b/g;
 const stage = /(?:(?<![a-z])v|version|lab|part|step|phase|stage|task|week)[-_ ]?\d/i;
 
 /** The script of each node, if each has its own. Otherwise only `main`. */
-export function ownScriptsOf<File extends ProjectFile>(
+export function findPerNodeScripts<File extends ProjectFile>(
   main: File,
   mains: readonly File[],
 ): readonly File[] {
@@ -52,7 +52,7 @@ function copiesOf<File extends ProjectFile>(main: File, mains: readonly File[]):
       Math.abs(text.length - main.text.length) < 100,
   );
   const copies = alike.length < 3 ? [] : alike.filter((each) => shapeOf(each) === shapeOf(main));
-  return ownPortsIn(copies) === undefined ? [] : copies;
+  return findPerScriptPorts(copies) === undefined ? [] : copies;
 }
 
 /** The code without its ports, its single digits and what stands in quotes. */
@@ -64,7 +64,7 @@ function shapeOf({ text }: ProjectFile): string {
 }
 
 /** The port of each script: a number that differs at the same position in all, and that another script has, too. */
-export function ownPortsIn(scripts: readonly ProjectFile[]): readonly number[] | undefined {
+export function findPerScriptPorts(scripts: readonly ProjectFile[]): readonly number[] | undefined {
   const numbers = scripts.map(({ text }) =>
     (text.match(portDigits) ?? []).slice(0, 100).map(Number),
   );

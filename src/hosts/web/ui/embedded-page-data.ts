@@ -5,7 +5,7 @@ import { pageDataId, pageDataOf, type PageData } from "../../../sources/saved/pa
  *
  * @throws CannotUnpack
  */
-export async function ownData(): Promise<PageData> {
+export async function readEmbeddedPageData(): Promise<PageData> {
   // The data stands after the script.
   if (document.readyState === "loading") {
     await new Promise((resolve) => document.addEventListener("DOMContentLoaded", resolve));

@@ -4,8 +4,8 @@ import { History } from "../../src/run/history/index.ts";
 import { randomFuzzConfig, runSeed } from "../../tools/fuzz/index.ts";
 import type { Member } from "../../src/cluster/index.ts";
 import {
+  computeBranchPoint,
   fairWeather,
-  pastOf,
   RandomGenerator,
   recipeFrom,
   Simulator,
@@ -86,7 +86,7 @@ class Branch {
     const newcomers = before.flatMap((event) => {
       return event.kind === "nodeAdded" ? (history.newcomer(event.member) ?? []) : [];
     });
-    const past = pastOf(history, at, { members, known: [...first, ...newcomers] });
+    const past = computeBranchPoint(history, at, { members, known: [...first, ...newcomers] });
     this.#simulator = new Simulator(recipeFrom(past, { ...options, seed: random.seed() }).options);
     this.#next = at;
     for (const event of before) this.#check(event);

@@ -3,11 +3,11 @@ import type { History, Journey } from "../../run/history/index.ts";
 import type { Run } from "../../run/index.ts";
 import { paperTiming } from "../../raft/index.ts";
 import {
+  computeBranchPoint,
   fairWeather,
-  pastOf,
+  NodesSoFar,
   recipeFrom,
   recipeUntil,
-  NodesSoFar,
   type Recipe,
   type Weather,
 } from "../../sources/simulator/index.ts";
@@ -120,7 +120,12 @@ export async function recipeAt(
     await new Promise((goOn) => setTimeout(goOn, 0));
   }
   const known = history.knownMembers(members);
-  const past = pastOf(history, seq, { members: history.membersAt(seq, members), known }, told);
+  const past = computeBranchPoint(
+    history,
+    seq,
+    { members: history.membersAt(seq, members), known },
+    told,
+  );
   const timing = history.moment(seq).timing ?? paperTiming;
   return recipeFrom(past, { seed, timing, weather: weatherAt(history, seq) });
 }

@@ -26,7 +26,7 @@ export function unreadText(path: string, error: string): string {
 }
 
 /** Ends the output if a refused export or archive has left no result. */
-export const pastLimitText = "there is no result, because the input exceeds a limit";
+export const limitExceededText = "there is no result, because the input exceeds a limit";
 
 /** Ends the output if the logs have exceeded their `LineBudget`. A notice before it names the limit. */
 export const tooManyLinesText =

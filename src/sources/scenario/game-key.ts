@@ -40,7 +40,7 @@ export function requestKey({ node, operation, answer, mustSee }: GameRequest): s
 }
 
 /** The part of the past on which the condition depends, beyond what nodes and clients still know. */
-export function pastKey(condition: WinCondition, chronicle: GameChronicle): string {
+export function historyKey(condition: WinCondition, chronicle: GameChronicle): string {
   switch (condition.kind) {
     case "majorityOverwritten":
       return chronicle.onMajority

@@ -22,7 +22,7 @@ import {
   type NodeInput,
 } from "./game-chronicle.ts";
 import { featOf, type Feat } from "./feats.ts";
-import { messageKey, pastKey, requestKey, savedKey, stateKey } from "./game-key.ts";
+import { historyKey, messageKey, requestKey, savedKey, stateKey } from "./game-key.ts";
 import { isAllowed, isSameOperation, readMove } from "./game-move.ts";
 import { Line, alternativesText } from "./line.ts";
 import { sceneSteps } from "./read-puzzle.ts";
@@ -274,7 +274,7 @@ export class Game {
     });
     const letters = this.letters.map(({ message, fate }) => `${fate} ${messageKey(message)}`);
     const past = this.#conditions.map((condition, at) => {
-      return `${this.#feats[at] !== undefined} ${pastKey(condition, this.#chronicle)}`;
+      return `${this.#feats[at] !== undefined} ${historyKey(condition, this.#chronicle)}`;
     });
     const requests = this.requests.map(requestKey);
     return [...nodes, ...letters.toSorted(), ...requests.toSorted(), ...past].join("\n");

@@ -2,7 +2,7 @@ export { RandomGenerator, type TimeRange } from "./random-generator.ts";
 export type { DiskState } from "./disk.ts";
 export type { ManualScheduler } from "./manual-scheduler.ts";
 export type { Slowness } from "./network.ts";
-export { pastOf, NodesSoFar } from "./past-of.ts";
+export { computeBranchPoint, NodesSoFar } from "./compute-branch-point.ts";
 export { newRecipe, recipeFrom, recipeUntil, type Recipe } from "./recipe.ts";
 export { recipeOfScript, type Script, type ScriptLimits, type TimedAction } from "./script.ts";
 export { SimulatedCluster, type RealTime } from "./simulated-cluster.ts";

@@ -55,7 +55,7 @@ export class SimulatedNetwork {
   readonly #options: SimulatedNetworkOptions;
   readonly #flights = new Map<MessageId, Flight>();
   #links: Links = wholeLinks;
-  readonly #past: { readonly id: MessageId; readonly message: Message }[] = [];
+  readonly #replayBuffer: { readonly id: MessageId; readonly message: Message }[] = [];
   #made = 0;
 
   constructor(options: SimulatedNetworkOptions) {
@@ -90,11 +90,11 @@ export class SimulatedNetwork {
       this.#copy(id, message, this.#arrival(message), { replay: false });
     }
     if (random.happens(replay)) {
-      const old = random.pick(this.#past);
+      const old = random.pick(this.#replayBuffer);
       const late = this.#options.now() + random.within(replayDelay);
       if (old !== undefined) this.#copy(old.id, old.message, late, { replay: true });
     }
-    this.#past[id % remembered] = { id, message };
+    this.#replayBuffer[id % remembered] = { id, message };
   }
 
   /** Sends a copy of an earlier message. */
@@ -159,7 +159,7 @@ export class SimulatedNetwork {
   ): void {
     const copy = this.#made++;
     this.#options.recorder.cluster({ kind: "duplicated", id, copy, arrival, ...how });
-    this.#past[copy % remembered] = { id: copy, message };
+    this.#replayBuffer[copy % remembered] = { id: copy, message };
     this.#carry(copy, message, arrival);
   }
 

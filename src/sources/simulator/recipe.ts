@@ -1,6 +1,6 @@
 import type { Action } from "../../cluster/index.ts";
 import type { ActionId } from "../../trace/index.ts";
-import type { Past } from "./past.ts";
+import type { BranchPoint } from "./branch-point.ts";
 import type { RunPosition, Simulator, SimulatorOptions } from "./simulator.ts";
 
 /** An action, and the position in the run at which it took effect. */
@@ -26,7 +26,10 @@ export function newRecipe(options: SimulatorOptions): Recipe {
 }
 
 /** The recipe of a simulation that continues another run, of any kind. */
-export function recipeFrom(past: Past, options: Omit<SimulatorOptions, "size" | "past">): Recipe {
+export function recipeFrom(
+  past: BranchPoint,
+  options: Omit<SimulatorOptions, "size" | "past">,
+): Recipe {
   return newRecipe({ ...options, ...past.settings, size: past.members.length, past });
 }
 

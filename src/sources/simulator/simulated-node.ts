@@ -22,7 +22,7 @@ import type { Agenda } from "./agenda.ts";
 import type { RandomGenerator } from "./random-generator.ts";
 import { Disk, type DiskState } from "./disk.ts";
 import { NodeClock } from "./node-clock.ts";
-import { walOf, type LifeBefore, type NodePast } from "./past.ts";
+import { walOf, type LifeBefore, type NodeAtBranchPoint } from "./branch-point.ts";
 import { diskDelay, sampleDelay, type Weather } from "./weather.ts";
 
 /** What each node gets from its simulator. */
@@ -80,7 +80,11 @@ export class SimulatedNode {
    * `past` has the disk of the node and the error of its clock, if the simulation continues another run.
    * It also says why the node cannot start, if it cannot.
    */
-  constructor(id: NodeId, around: SimulatedNodeEnvironment, past?: Omit<NodePast, "life">) {
+  constructor(
+    id: NodeId,
+    around: SimulatedNodeEnvironment,
+    past?: Omit<NodeAtBranchPoint, "life">,
+  ) {
     this.#id = id;
     this.#around = around;
     this.#disk = new Disk(past?.disk);

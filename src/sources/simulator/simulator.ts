@@ -27,7 +27,7 @@ import { RandomGenerator } from "./random-generator.ts";
 import type { DiskState } from "./disk.ts";
 import { ManualScheduler } from "./manual-scheduler.ts";
 import { SimulatedNetwork, type Slowness } from "./network.ts";
-import { noPast, type Past } from "./past.ts";
+import { emptyBranchPoint, type BranchPoint } from "./branch-point.ts";
 import {
   SimulatedNode,
   type DriverSettings,
@@ -49,7 +49,7 @@ export interface SimulatorOptions extends DriverSettings {
   /** What is on the disks of some nodes when they first start. All other disks are empty. */
   readonly saved?: ReadonlyMap<NodeId, Persistent>;
   /** The moment of another run from which the simulation continues. If missing, a new run begins. */
-  readonly past?: Past;
+  readonly past?: BranchPoint;
   /** The timing of the nodes that have another timing than the rest. */
   readonly timings?: ReadonlyMap<NodeId, Timing>;
 }
@@ -104,7 +104,7 @@ export class Simulator implements Cluster {
    * The run that this one continues, until `takeOver` has finished with it. `#lives` starts the nodes
    * that were up.
    */
-  #past: Past | undefined;
+  #branchPoint: BranchPoint | undefined;
   readonly #lives: (() => void)[] = [];
   #now: Millis;
   #paused: boolean;
@@ -116,10 +116,16 @@ export class Simulator implements Cluster {
   /** The nodes start at the first `runUntil`. So a listener that subscribes before that sees them start. */
   constructor(options: SimulatorOptions) {
     const { seed, size, timing, extensions = paperOnly, weather, saved, timings } = options;
-    const { snapshots, limits, sessionMillis, ignoring, past = noPast(size, saved) } = options;
+    const {
+      snapshots,
+      limits,
+      sessionMillis,
+      ignoring,
+      past = emptyBranchPoint(size, saved),
+    } = options;
     const random = new RandomGenerator(seed);
     const { moment, members, founders } = past;
-    this.#past = past;
+    this.#branchPoint = past;
     this.#known = [...past.known];
     this.#now = moment.time;
     this.#paused = moment.view.paused;
@@ -276,9 +282,9 @@ export class Simulator implements Cluster {
    * is true before the last node, this stops and returns false. The next call goes on.
    */
   takeOver(enough: () => boolean = () => false): boolean {
-    const past = this.#past;
+    const past = this.#branchPoint;
     if (past !== undefined) {
-      this.#past = undefined;
+      this.#branchPoint = undefined;
       for (const { node, time, clock = time, seq: _, ...happening } of past.rest) {
         this.#recorder.node(node, happening, clock);
       }

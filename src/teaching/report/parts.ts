@@ -67,7 +67,7 @@ export function toldParts(
 }
 
 /** Whether the nodes of a run start with a term or entries, so that their cluster has run before. */
-export function startsWithPast(history: History): boolean {
+export function startsWithSavedState(history: History): boolean {
   const started = new Set<string>();
   // The nodes start together, long before the first election.
   for (const event of history.events(0, 1024)) {

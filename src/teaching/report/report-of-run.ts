@@ -10,7 +10,7 @@ import { catchUpSection } from "./catch-up.ts";
 import type { Labels, Report, Section } from "./model.ts";
 import { filesIn, filesOfRun } from "./node-files.ts";
 import { outageSection } from "./outage-section.ts";
-import { startsWithPast, whenText, type RunPart, type ToldPart } from "./parts.ts";
+import { startsWithSavedState, whenText, type RunPart, type ToldPart } from "./parts.ts";
 import { Figures, type Draw } from "./pictures.ts";
 import { questionsSection } from "./questions.ts";
 import {
@@ -147,7 +147,8 @@ function namesIn({ parts }: ReportDetails): FormatContext["nameOf"] {
 function partsToTell({ history, members, about, saved }: RunToReport): readonly RunPart[] {
   const [first = { history, members, run: 1, isAfterGap: false }, ...later] = saved?.parts ?? [];
   const hasPast =
-    about?.run?.kind === "live" && (first.history.start.seq > 0 || startsWithPast(first.history));
+    about?.run?.kind === "live" &&
+    (first.history.start.seq > 0 || startsWithSavedState(first.history));
   return [{ ...first, isAfterGap: first.isAfterGap || hasPast }, ...later];
 }
 

@@ -6,14 +6,14 @@ import {
   findInFolders,
   findNamed,
   folderWithFiles,
-  isPastLimit,
+  isLimitExceededNotice,
   LineBudget,
-  standardInput,
   oneLine,
+  standardInput,
 } from "../../../sources/files/node/index.ts";
 import type { LeaderAnalysis } from "../../../sources/logs/index.ts";
 import { exampleNames } from "../../../sources/text/index.ts";
-import { fail, pastLimitText, tooManyLinesText, unreadText, UsageError } from "../failure.ts";
+import { fail, limitExceededText, tooManyLinesText, unreadText, UsageError } from "../failure.ts";
 import { foldersFrom, labFoldersBelow } from "../folders.ts";
 import { isJsonFormat, onlyPath, subcommand } from "../subcommand.ts";
 import type { Terminal } from "../terminal.ts";
@@ -146,8 +146,8 @@ async function checkNamed(
   const checked = { ...found, analyses: form === "json" ? [] : found.analysesIn("") };
   print(checked, "", form, terminal);
   if (budget.isExceeded) return fail(terminal, tooManyLinesText);
-  const isRefused = named.notices.some(({ notice }) => isPastLimit(notice));
-  if (isRefused && checked.files === 0) return fail(terminal, pastLimitText);
+  const isRefused = named.notices.some(({ notice }) => isLimitExceededNotice(notice));
+  if (isRefused && checked.files === 0) return fail(terminal, limitExceededText);
   return exitCodeOf(checked, [], terminal);
 }
 
@@ -184,7 +184,7 @@ async function checkFolders(
   let [files, logs] = [0, noLogsRead];
   let isRefused = false;
   for await (const found of all) {
-    isRefused ||= found.notices.some(({ notice }) => isPastLimit(notice));
+    isRefused ||= found.notices.some(({ notice }) => isLimitExceededNotice(notice));
     const checked = checkFound(found);
     files += checked.files;
     causes.push(checked.causes.map((each) => moved(each, found.below)));
@@ -196,7 +196,7 @@ async function checkFolders(
   }
   for (const each of unreadable) failed(each.folder, each.error);
   if (budget.isExceeded) failures.push(tooManyLinesText);
-  else if (isRefused && files === 0) failures.push(pastLimitText);
+  else if (isRefused && files === 0) failures.push(limitExceededText);
   const outcome = {
     ...logs,
     analyses: analyses.flat(),

@@ -15,13 +15,13 @@ import {
   findInArchives,
   findInFolders,
   findNamed,
-  isHarmlessNotice,
-  isPastLimit,
   inputDoubtsIn,
-  withInputDoubts,
+  isHarmlessNotice,
+  isLimitExceededNotice,
   LineBudget,
-  standardInput,
   oneLine,
+  standardInput,
+  withInputDoubts,
   type FileNotice,
   type FoundFiles,
   type SkippedFile,
@@ -34,7 +34,7 @@ import { leadersJson } from "./leaders-json.ts";
 import { formatReadSummary, withLogsRead, type LogsRead } from "../check/read-summary.ts";
 import { findingsText } from "../check/check-report.ts";
 import type { Terminal } from "../terminal.ts";
-import { fail, pastLimitText, tooManyLinesText, unreadText, UsageError } from "../failure.ts";
+import { fail, limitExceededText, tooManyLinesText, unreadText, UsageError } from "../failure.ts";
 import { isJsonFormat, subcommand } from "../subcommand.ts";
 
 const help = `Usage: raft-lab leaders FILE_OR_FOLDER… [--all] [--format text|json]
@@ -123,7 +123,7 @@ async function leaders(
     return 0;
   }
   terminal.err(remarks);
-  if (gathered.notices.some(isPastLimit)) return fail(terminal, pastLimitText);
+  if (gathered.notices.some(isLimitExceededNotice)) return fail(terminal, limitExceededText);
   const location = paths.length === 1 ? oneLine(first) : "these files";
   const unread = groups.flat().find((log) => log.unread !== null)?.unread;
   const why = unread == null ? "" : ` Raft Lab does not read the logs of ${unread}.`;

@@ -5,7 +5,7 @@ import { Highest } from "./highest.ts";
 import { LogAudit } from "./log-audit.ts";
 import { NodeVariables } from "./node-variables.ts";
 import { RebuiltLogs } from "./rebuilt-logs.ts";
-import { RecentPast } from "./recent-past.ts";
+import { RecentCalls } from "./recent-calls.ts";
 import { Services } from "./services.ts";
 
 /** A time in which some handler of a node is always running. In a flood, thousands wait for the lock at once. */
@@ -21,7 +21,7 @@ export class ObservedCluster {
   readonly logOf: LogOf;
   /** What the messages show of each node's log, even if the nodes save nothing. */
   readonly logs = new RebuiltLogs();
-  readonly past = new RecentPast();
+  readonly past = new RecentCalls();
   readonly services = new Services();
   readonly variables = new NodeVariables();
   /** Whether the nodes contradict these logs. */

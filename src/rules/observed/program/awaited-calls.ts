@@ -8,7 +8,7 @@ import {
   progressTimeoutMillis,
   type CalmPeriod,
   type ObservedExchange,
-} from "../model/recent-past.ts";
+} from "../model/recent-calls.ts";
 import { faultsIn } from "../model/test-end.ts";
 import { awaitedIn, durationText, observedNodesText } from "../progress/stall.ts";
 import { blameOnLines, functionText } from "./blamed-lines.ts";

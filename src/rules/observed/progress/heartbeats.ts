@@ -2,7 +2,7 @@ import type { Millis } from "../../../raft/index.ts";
 import { maybe } from "../model/clues.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import { exchangesOf, type CalmPeriod, type ObservedExchange } from "../model/recent-past.ts";
+import { exchangesOf, type CalmPeriod, type ObservedExchange } from "../model/recent-calls.ts";
 import {
   awaitedIn,
   callsByTerm,

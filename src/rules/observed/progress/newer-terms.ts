@@ -1,6 +1,6 @@
 import type { Millis, Term } from "../../../raft/index.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
-import { exchangesOf, progressTimeoutMillis, type CalmPeriod } from "../model/recent-past.ts";
+import { exchangesOf, progressTimeoutMillis, type CalmPeriod } from "../model/recent-calls.ts";
 import { callsByTerm, stallDetector, type CallsInTerm } from "./stall.ts";
 
 /** A call in which a node has seen a term: in the request if it is the receiver, or else in the reply. */

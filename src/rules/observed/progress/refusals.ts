@@ -1,7 +1,7 @@
 import type { LogIndex } from "../../../raft/index.ts";
 import { isHeartbeat } from "../model/calls.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import { exchangesOf, type ExchangeOf } from "../model/recent-past.ts";
+import { exchangesOf, type ExchangeOf } from "../model/recent-calls.ts";
 
 type Append = ExchangeOf<"AppendEntries">;
 

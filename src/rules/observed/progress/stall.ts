@@ -12,7 +12,7 @@ import {
   type CalmPeriod,
   type ExchangeOf,
   type ObservedExchange,
-} from "../model/recent-past.ts";
+} from "../model/recent-calls.ts";
 import { complains, faultsIn } from "../model/test-end.ts";
 
 /** Says why nothing moved, and who must change; undefined if the evidence does not show this cause. */

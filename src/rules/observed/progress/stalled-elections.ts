@@ -10,7 +10,7 @@ import {
   type CalmPeriod,
   type ExchangeOf,
   type ObservedExchange,
-} from "../model/recent-past.ts";
+} from "../model/recent-calls.ts";
 import { heartbeatInterval } from "./heartbeats.ts";
 import {
   awaitedIn,

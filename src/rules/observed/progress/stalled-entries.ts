@@ -12,7 +12,7 @@ import {
   type CalmPeriod,
   type ExchangeOf,
   type ObservedExchange,
-} from "../model/recent-past.ts";
+} from "../model/recent-calls.ts";
 import type { Start } from "../model/services.ts";
 import { hasTakenEntries } from "./refusals.ts";
 import {

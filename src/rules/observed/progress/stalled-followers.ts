@@ -5,7 +5,7 @@ import { callerClue, handlerClue, maybe } from "../model/clues.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { sentFieldText, sentValue } from "../model/quotes.ts";
-import { progressTimeoutMillis, type CalmPeriod } from "../model/recent-past.ts";
+import { progressTimeoutMillis, type CalmPeriod } from "../model/recent-calls.ts";
 import { hasTakenEntries, refusalsIn, type RefusedAppend } from "./refusals.ts";
 import { callsByTerm, durationText, endOfTerm, lacking, stallDetector } from "./stall.ts";
 

@@ -1,7 +1,7 @@
 import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { sentFieldText } from "../model/quotes.ts";
-import { exchangesOf, progressTimeoutMillis, type CalmPeriod } from "../model/recent-past.ts";
+import { exchangesOf, progressTimeoutMillis, type CalmPeriod } from "../model/recent-calls.ts";
 import { hasTakenEntries, refusalsIn } from "./refusals.ts";
 import { durationText, lacking, stallDetector, type StallExplanation } from "./stall.ts";
 

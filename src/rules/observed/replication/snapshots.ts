@@ -7,7 +7,7 @@ import type { ClusterFact, NodeNumber } from "../model/facts.ts";
 import { complaint, withoutMessages } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { sentFieldText } from "../model/quotes.ts";
-import { exchangesOf, progressTimeoutMillis } from "../model/recent-past.ts";
+import { exchangesOf, progressTimeoutMillis } from "../model/recent-calls.ts";
 import { remembered } from "../model/remembered.ts";
 import { complains, isFailedTest } from "../model/test-end.ts";
 

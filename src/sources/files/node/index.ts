@@ -56,7 +56,7 @@ export {
   withFile,
   type ReadSoFar,
 } from "./lab-log-file.ts";
-export { isPastLimit, noticeCodes, fileNoticeText, type FileNotice } from "./notice.ts";
+export { fileNoticeText, isLimitExceededNotice, noticeCodes, type FileNotice } from "./notice.ts";
 export { messageOf, oneLine, sectionText } from "./texts.ts";
 export { inSlices, Slices } from "./slices.ts";
 export { printOfLine } from "./print-of-line.ts";

@@ -89,8 +89,8 @@ export function joinedNotices(all: readonly (FileNotice | null)[]): FileNotice |
 }
 
 /** True if one of the `inputLimits` has ended the reading of an export or an archive. */
-export function isPastLimit(notice: FileNotice): boolean {
-  if (notice.kind === "several") return notice.notices.some(isPastLimit);
+export function isLimitExceededNotice(notice: FileNotice): boolean {
+  if (notice.kind === "several") return notice.notices.some(isLimitExceededNotice);
   if (notice.kind === "archive") return ["large", "largeMember"].includes(notice.why);
   if (notice.kind === "export") return notice.why === "longRow";
   return notice.kind === "largeExport" || notice.kind === "manyMembers";

@@ -72,7 +72,7 @@ export interface ProgramDetail {
   /** The last moment at which variables changed; null if it is not kept. */
   readonly changed: { readonly seq: number; readonly time: Millis } | null;
   /** Null unless the user has chosen a variable. */
-  readonly past: VariablePast | null;
+  readonly past: VariableHistoryPage | null;
   /** The node's last prints up to the moment, newest first. */
   readonly prints: readonly PrintLine[];
 }
@@ -85,7 +85,7 @@ export interface VariableLine {
 }
 
 /** When one variable changed during the shown test. */
-export interface VariablePast {
+export interface VariableHistoryPage {
   readonly name: string;
   /** The page of changes that has the value of the moment. A null value means that the variable is gone. */
   readonly changes: readonly {

@@ -1,7 +1,7 @@
 import { shortened } from "../../../cluster/index.ts";
 import { assignedBy, printedBy, type History } from "../../../run/history/index.ts";
 import type { NodeView, VariableWrite } from "../../../trace/index.ts";
-import type { ProgramDetail, VariablePast } from "../../panel/index.ts";
+import type { ProgramDetail, VariableHistoryPage } from "../../panel/index.ts";
 import { printLine } from "./print-feed.ts";
 import type { FormatContext } from "../../wording/sentences/index.ts";
 
@@ -49,7 +49,7 @@ export function programDetail(
     prints,
   };
 
-  function pastOf(name: string): VariablePast {
+  function pastOf(name: string): VariableHistoryPage {
     const all = history.assignments.of(id, name);
     const [first, end] = [assignedBy(all, test.from), assignedBy(all, test.to)];
     const page = Math.floor(Math.max(0, assignedBy(all, seq) - 1 - first) / pageSize);
@@ -84,7 +84,9 @@ function testAround(
 }
 
 /** A loop that writes each item of a list is one line. */
-function linesOf(writes: readonly VariableWrite[]): VariablePast["changes"][number]["lines"] {
+function linesOf(
+  writes: readonly VariableWrite[],
+): VariableHistoryPage["changes"][number]["lines"] {
   const byLocation = new Map(writes.map(({ file, line }) => [`${file}:${line}`, { file, line }]));
   return [...byLocation.values()].slice(-shownLines);
 }

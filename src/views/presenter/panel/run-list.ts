@@ -48,7 +48,7 @@ export class RunList {
     if (other === shown) return null;
     let search = this.#searches.get(other.history);
     if (search === undefined) {
-      const common = commonPast(shown, other);
+      const common = lastCommonSeq(shown, other);
       if (common === undefined) return null;
       search = new DifferenceSearch(this.#shown, other.history, common);
       this.#searches.set(other.history, search);
@@ -66,10 +66,10 @@ export class RunList {
 }
 
 /** The last moment that two runs have in common; undefined if they have no common past. */
-function commonPast(one: OpenRun, other: OpenRun): number | undefined {
-  const reached = pastsOf(one);
+function lastCommonSeq(one: OpenRun, other: OpenRun): number | undefined {
+  const reached = ancestryOf(one);
   let common: number | undefined;
-  for (const [run, seq] of pastsOf(other)) {
+  for (const [run, seq] of ancestryOf(other)) {
     const until = reached.get(run);
     if (until !== undefined) common = Math.max(common ?? 0, Math.min(seq, until));
   }
@@ -77,7 +77,7 @@ function commonPast(one: OpenRun, other: OpenRun): number | undefined {
 }
 
 /** The run itself and all runs that it continues. The number is the last moment that it shares with each. */
-function pastsOf(run: OpenRun): ReadonlyMap<OpenRun, number> {
+function ancestryOf(run: OpenRun): ReadonlyMap<OpenRun, number> {
   let seq = Number.POSITIVE_INFINITY;
   const pasts = new Map([[run, seq]]);
   for (let { origin } = run; origin !== null; { origin } = origin.of) {

@@ -4,8 +4,8 @@ import { StateMachine } from "../../../../src/cluster/index.ts";
 import { History } from "../../../../src/run/history/index.ts";
 import { lastIndex, paperTiming } from "../../../../src/raft/index.ts";
 import {
+  computeBranchPoint,
   fairWeather,
-  pastOf,
   recipeFrom,
   Simulator,
 } from "../../../../src/sources/simulator/index.ts";
@@ -34,7 +34,7 @@ longTest("a run of many entries keeps the newest ones, but the values of all", (
 
   // The crash is no longer known, so the view and the snapshot tell what is on the disk.
   assert(!history.events(0, history.count).some(({ kind }) => kind === "crashed"));
-  const past = pastOf(history, history.count, { members, known: members });
+  const past = computeBranchPoint(history, history.count, { members, known: members });
   const branch = new Simulator(recipeFrom(past, { ...options, seed: 2 }).options);
   const events: TraceEvent[] = [];
   const checker = new Checker(checks, undefined, "everything", end);

@@ -3,8 +3,8 @@ import { test } from "node:test";
 import { History } from "../../../../src/run/history/index.ts";
 import { paperTiming } from "../../../../src/raft/index.ts";
 import {
+  computeBranchPoint,
   fairWeather,
-  pastOf,
   recipeFrom,
   Simulator,
 } from "../../../../src/sources/simulator/index.ts";
@@ -68,7 +68,7 @@ function goneOn(fault: (simulator: Simulator) => void): {
   first.runUntil(1000);
   fault(first);
   first.runUntil(1500);
-  const past = pastOf(history, history.count, first);
+  const past = computeBranchPoint(history, history.count, first);
   const simulator = new Simulator(recipeFrom(past, { ...options, seed: 2 }).options);
   const events: TraceEvent[] = [];
   simulator.subscribe((event) => events.push(event));

@@ -4,8 +4,8 @@ import { presets, type Action } from "../../../../src/cluster/index.ts";
 import { History } from "../../../../src/run/history/index.ts";
 import {
   asFastAsItGoes,
+  computeBranchPoint,
   newRecipe,
-  pastOf,
   recipeFrom,
   recipeUntil,
   SimulatedCluster,
@@ -253,7 +253,7 @@ longTest("a simulation goes on with another run, and remembers that in its recip
   const { members, known } = first.cluster;
   const { weather, timing } = watch.options;
   for (let at = history.count - 200; at < history.count; at += 40) {
-    const past = pastOf(history, at, { members, known });
+    const past = computeBranchPoint(history, at, { members, known });
     const branch = new Played(recipeFrom(past, { seed: 9, timing, weather }));
     branch.act({ kind: "resume" });
     branch.act({ kind: "submit", node: null, command: '{"y": 1}' });

@@ -11,8 +11,8 @@ import {
   type OtherChanges,
   type PrintLine,
   type ProgramDetail,
+  type VariableHistoryPage,
   type VariableLine,
-  type VariablePast,
 } from "../../protocol/protocol.ts";
 import type { InspectorScene } from "./widgets.ts";
 import { isolateButtonKeys, used } from "../../drawing/view/rove.ts";
@@ -87,7 +87,7 @@ function variablesPart(
 function variableItem(
   node: NodePicture,
   { name, value, before }: VariableLine,
-  past: VariablePast | null,
+  past: VariableHistoryPage | null,
   scene: InspectorScene,
 ): TemplateResult {
   const { t, send, select } = scene;
@@ -126,7 +126,7 @@ function valueText(value: string, before: string | null): unknown {
 }
 
 function pastPart(
-  { name, changes, earlier, later }: VariablePast,
+  { name, changes, earlier, later }: VariableHistoryPage,
   scene: InspectorScene,
 ): TemplateResult {
   const { picture, t, send } = scene;
@@ -156,7 +156,7 @@ function pastPart(
 }
 
 function changeRow(
-  { seq, time, value, before, lines }: VariablePast["changes"][number],
+  { seq, time, value, before, lines }: VariableHistoryPage["changes"][number],
   isNow: boolean,
   scene: InspectorScene,
 ): TemplateResult {

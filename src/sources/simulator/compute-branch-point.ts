@@ -19,10 +19,10 @@ import {
   type TraceEvent,
 } from "../../trace/index.ts";
 import { Disk } from "./disk.ts";
-import { walOf, type NodePast, type Past, type Settings } from "./past.ts";
+import { walOf, type BranchPoint, type NodeAtBranchPoint, type Settings } from "./branch-point.ts";
 
 /** A run whose moments and events can be read. A `History` is one. */
-export interface RunWithPast {
+export interface ReadableHistory {
   /** The first moment that is still known. */
   readonly start: { readonly seq: number };
   moment(seq: number): Moment;
@@ -52,20 +52,20 @@ const maxStepEvents = observed.size;
  * It can take long to read all events of a run. A caller that must not block reads them in parts into a
  * `Told`, and passes it here.
  */
-export function pastOf(
-  run: RunWithPast,
+export function computeBranchPoint(
+  run: ReadableHistory,
   seq: number,
-  { members, known }: Pick<Past, "members" | "known">,
+  { members, known }: Pick<BranchPoint, "members" | "known">,
   told: NodesSoFar = new NodesSoFar().take(run.events(run.start.seq, seq)),
-): Past {
+): BranchPoint {
   const rest = restOfStep(run.events(seq, seq + maxStepEvents));
   const moment = run.moment(seq + rest.length);
   const starts = [...told.nodes.values()].flatMap(({ started }) => started ?? []);
   const founders = foundersIn(starts, [...moment.states.values()]) ?? members.map(({ id }) => id);
-  const nodes = members.map(({ id }): readonly [NodeId, NodePast] => {
+  const nodes = members.map(({ id }): readonly [NodeId, NodeAtBranchPoint] => {
     const view = moment.view.nodes.get(id);
     if (view !== undefined) {
-      return [id, nodePastOf(run, view, moment, told.nodes.get(id))];
+      return [id, nodeAtBranchPoint(run, view, moment, told.nodes.get(id))];
     }
     // In a cluster that is older than the trace, a first member has something on its disk. Before the
     // node starts, we cannot know what.
@@ -138,12 +138,12 @@ export class NodesSoFar {
   }
 }
 
-function nodePastOf(
-  run: RunWithPast,
+function nodeAtBranchPoint(
+  run: ReadableHistory,
   view: NodeView,
   { states, snapshots }: Moment,
   told: KnownFromEvents = { clockError: 0 },
-): NodePast {
+): NodeAtBranchPoint {
   const { clockError, plannedCrash, writing } = told;
   const state = states.get(view.id);
   if (state === undefined) {
@@ -166,7 +166,7 @@ function nodePastOf(
 
 /** What is on the disk after this write: everything that the node had when the write began. */
 function diskAfter(
-  run: RunWithPast,
+  run: ReadableHistory,
   { started }: KnownFromEvents,
   write: Saving | undefined,
 ): Persistent | undefined {

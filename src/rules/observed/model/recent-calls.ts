@@ -35,7 +35,7 @@ export const progressTimeoutMillis: Millis = 1000;
 const limits = { exchanges: 10_000, entries: 2_000_000 };
 
 /** The last calls of a test, and which nodes were connected. A test often fails long after its cause. */
-export class RecentPast {
+export class RecentCalls {
   readonly #exchanges: ObservedExchange[] = [];
   #entries = 0;
   /** Calls from before this time are forgotten. */

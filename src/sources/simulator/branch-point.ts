@@ -16,7 +16,7 @@ import {
 } from "../../trace/index.ts";
 
 /** A moment of any run, with everything that a simulation needs to continue from there. */
-export interface Past {
+export interface BranchPoint {
   /** The number of events up to the moment that the user chose. This can be in the middle of a step. */
   readonly seq: number;
   /** The other events of that step. The simulation records them first. */
@@ -31,12 +31,12 @@ export interface Past {
   readonly founders: readonly NodeId[];
   /** The options of the nodes, as far as they are known. */
   readonly settings: Settings;
-  readonly nodes: ReadonlyMap<NodeId, NodePast>;
+  readonly nodes: ReadonlyMap<NodeId, NodeAtBranchPoint>;
 }
 
 export type Settings = Partial<Pick<NodeOptions, "timing" | "extensions" | "limits" | "ignoring">>;
 
-export interface NodePast {
+export interface NodeAtBranchPoint {
   readonly life: LifeBefore | { readonly kind: "down" | "unborn" };
   readonly disk: Persistent;
   /** Why the node cannot start again, if it cannot. */
@@ -53,12 +53,15 @@ export interface LifeBefore extends TakenOver {
 }
 
 /** The past of a new run, which has no events. `saved` is what the disks of some nodes have at the start. */
-export function noPast(size: number, saved: ReadonlyMap<NodeId, Persistent> = new Map()): Past {
+export function emptyBranchPoint(
+  size: number,
+  saved: ReadonlyMap<NodeId, Persistent> = new Map(),
+): BranchPoint {
   const members = Array.from({ length: size }, (_, i) => {
     return { id: `n${i + 1}`, name: `node${i + 1}`, address: `127.0.0.1:${8000 + i}` };
   });
   const founders = members.map(({ id }) => id);
-  const nodes = founders.map((id): readonly [NodeId, NodePast] => {
+  const nodes = founders.map((id): readonly [NodeId, NodeAtBranchPoint] => {
     return [id, { life: { kind: "unborn" }, disk: saved.get(id) ?? nothingSaved, clockError: 0 }];
   });
   const [moment, rest, settings] = [beginning, [], {}];

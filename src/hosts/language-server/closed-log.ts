@@ -7,9 +7,9 @@ import {
   maxLabFileBytes,
   mayHoldLogs,
   minStatementsPerLog,
-  piecesOf,
-  readPieces,
-  smallPieceBytes,
+  readFileChunks,
+  readLogFromChunks,
+  smallChunkBytes,
   withFile,
   withInputDoubts,
   type FileNotice,
@@ -85,10 +85,10 @@ export async function readClosedLog(
       return soFar.end === null;
     };
     const pieces = counted(
-      piecesOf(file, smallPieceBytes, size),
+      readFileChunks(file, smallChunkBytes, size),
       (length) => (soFar.bytes += length),
     );
-    const log = await readPieces(pieces, basename(path), forms, { goesOn });
+    const log = await readLogFromChunks(pieces, basename(path), forms, { goesOn });
     const { bytes, end } = soFar;
     if (end !== null || log === null) return { kind: end ?? "notOfRaft", bytes };
     if (!isLogOfRaft(log.document)) {

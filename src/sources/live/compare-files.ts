@@ -243,8 +243,8 @@ async function bytesOf(path: string): Promise<Buffer | undefined> {
 /** The bytes of a `.log` with our line ends. */
 async function asWritten(file: Buffer, pace: Pace): Promise<Buffer> {
   if (!file.includes("\r")) return file;
-  const pieces = Array.from({ length: Math.ceil(file.length / bytesInPiece) }, (_, at) =>
-    file.subarray(at * bytesInPiece, (at + 1) * bytesInPiece),
+  const pieces = Array.from({ length: Math.ceil(file.length / chunkBytes) }, (_, at) =>
+    file.subarray(at * chunkBytes, (at + 1) * chunkBytes),
   );
   const converted: Uint8Array[] = [];
   for await (const piece of withLfEnds(pieces)) {
@@ -298,14 +298,14 @@ async function isBegun(
   pace: Pace,
 ): Promise<boolean> {
   let found = 0;
-  for (let at = 0; at < bytes; at += bytesInPiece) {
-    found = crc32(file.subarray(at, Math.min(at + bytesInPiece, bytes)), found);
+  for (let at = 0; at < bytes; at += chunkBytes) {
+    found = crc32(file.subarray(at, Math.min(at + chunkBytes, bytes)), found);
     if (pace.isOver) await pace.rest();
   }
   return bytes <= file.length && found === crc;
 }
 
-const bytesInPiece = 64 * 1024;
+const chunkBytes = 64 * 1024;
 
 /** The index of the last entry up to `index` that changes the state machine; 0 if no entry does. */
 function lastCommand({ log, snapshot }: Persistent, index: LogIndex): LogIndex {

@@ -15,7 +15,7 @@ import {
  * One piece of a write to the write-ahead log. The pieces are written in order, so a crash may keep the
  * first ones and lose the rest.
  */
-type Piece =
+type DiskRecord =
   | ({ readonly kind: "vote" } & Pick<Persistent, "currentTerm" | "votedFor">)
   | { readonly kind: "entry"; readonly index: LogIndex; readonly entry: Entry }
   | ({ readonly kind: "snapshot" } & SnapshotChange)
@@ -30,7 +30,7 @@ export type DiskState = Pick<Disk, "saved" | "isWriting">;
  */
 export class Disk {
   #saved: Persistent;
-  #unsynced: Piece[] = [];
+  #unsynced: DiskRecord[] = [];
 
   /** `saved` is what the disk has at the start. By default it is empty. */
   constructor(saved: Persistent = nothingSaved) {
@@ -47,7 +47,7 @@ export class Disk {
   }
 
   write(changes: readonly Change[]): void {
-    for (const change of changes) this.#unsynced.push(...piecesOf(change));
+    for (const change of changes) this.#unsynced.push(...recordsOf(change));
   }
 
   /** Makes everything durable that was written. */
@@ -64,13 +64,14 @@ export class Disk {
   }
 
   #persistFirst(count: number): void {
-    for (const piece of this.#unsynced.slice(0, count)) this.#saved = withPiece(this.#saved, piece);
+    for (const piece of this.#unsynced.slice(0, count))
+      this.#saved = applyRecord(this.#saved, piece);
     this.#unsynced = [];
   }
 }
 
-function piecesOf({ vote, log, snapshot }: Change): readonly Piece[] {
-  const pieces: Piece[] = [];
+function recordsOf({ vote, log, snapshot }: Change): readonly DiskRecord[] {
+  const pieces: DiskRecord[] = [];
   if (vote !== null) pieces.push({ kind: "vote", ...vote });
   if (snapshot !== undefined) pieces.push({ kind: "snapshot", ...snapshot });
   if (log === null) return pieces;
@@ -85,7 +86,7 @@ function piecesOf({ vote, log, snapshot }: Change): readonly Piece[] {
  * Applies one piece to the saved state. A new entry replaces the old one at its index and all later ones,
  * as in a write-ahead log.
  */
-function withPiece(saved: Persistent, piece: Piece): Persistent {
+function applyRecord(saved: Persistent, piece: DiskRecord): Persistent {
   switch (piece.kind) {
     case "vote":
       return { ...saved, currentTerm: piece.currentTerm, votedFor: piece.votedFor };

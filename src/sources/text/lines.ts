@@ -108,13 +108,16 @@ function endsLine(text: string, starts: readonly number[], line: number): boolea
 }
 
 /** Engines compare whole strings fast. So texts are first compared in pieces of this length. */
-const piece = 4096;
+const compareChunkLength = 4096;
 
 function commonPrefix(one: string, other: string): number {
   const length = Math.min(one.length, other.length);
   let at = 0;
-  while (at + piece <= length && one.slice(at, at + piece) === other.slice(at, at + piece)) {
-    at += piece;
+  while (
+    at + compareChunkLength <= length &&
+    one.slice(at, at + compareChunkLength) === other.slice(at, at + compareChunkLength)
+  ) {
+    at += compareChunkLength;
   }
   while (at < length && one.charCodeAt(at) === other.charCodeAt(at)) at++;
   return at;
@@ -123,10 +126,14 @@ function commonPrefix(one: string, other: string): number {
 function commonSuffix(one: string, other: string, prefix: number): number {
   const length = Math.min(one.length, other.length) - prefix;
   let at = 0;
-  while (at + piece <= length) {
+  while (at + compareChunkLength <= length) {
     const [end, otherEnd] = [one.length - at, other.length - at];
-    if (one.slice(end - piece, end) !== other.slice(otherEnd - piece, otherEnd)) break;
-    at += piece;
+    if (
+      one.slice(end - compareChunkLength, end) !==
+      other.slice(otherEnd - compareChunkLength, otherEnd)
+    )
+      break;
+    at += compareChunkLength;
   }
   while (
     at < length &&

@@ -28,7 +28,7 @@ export const explanationLimit = 6000;
 /** How many events an explanation lists at most, and how many events we search for them. */
 const maxEvents = 40;
 const maxScanned = 5000;
-const pieceSize = 1024;
+const scanBatchSize = 1024;
 const maxMessages = 6;
 const maxLeaders = 10;
 
@@ -171,7 +171,7 @@ function verdictOf(test: Chapter | undefined, history: History): Matter["verdict
   const { count } = history;
   const event =
     test === undefined
-      ? history.events(count - pieceSize, count).findLast(({ kind }) => kind === "testEnded")
+      ? history.events(count - scanBatchSize, count).findLast(({ kind }) => kind === "testEnded")
       : test.end && history.eventBefore(test.end.seq);
   return event?.kind === "testEnded" ? event : undefined;
 }
@@ -250,8 +250,8 @@ function eventsText(
 /** The events between two moments that are worth a line, newest first. The last one always is. */
 function* newestFirst(history: History, first: number, last: number): Iterable<TraceEvent> {
   const messageOf = (id: MessageId) => history.journey(id)?.message;
-  for (let to = last; to > first; to -= pieceSize) {
-    for (const event of history.events(Math.max(first, to - pieceSize), to).toReversed()) {
+  for (let to = last; to > first; to -= scanBatchSize) {
+    for (const event of history.events(Math.max(first, to - scanBatchSize), to).toReversed()) {
       const isTold = lookOf(event, messageOf) !== null && !isLostAtOnce(event, history);
       if (isTold || event.seq + 1 === last) yield event;
     }

@@ -9,7 +9,7 @@ import { isArchive, isNamedAsLog, isPassedOver, mayBeLog } from "../../text/inde
 import { mayHoldLogs } from "./exports/export-format.ts";
 import { inputLimits } from "./input-limits.ts";
 import { openFlags, type OmittedFile } from "./lab-files.ts";
-import { piecesOf, readPieces, smallPieceBytes } from "./lab-log-file.ts";
+import { readFileChunks, readLogFromChunks, smallChunkBytes } from "./lab-log-file.ts";
 import type { ReadLimits } from "./lab-log-file.ts";
 import type { FileNotice, ReadLog } from "./notice.ts";
 import { peeked, type Peeked } from "./peeked.ts";
@@ -42,7 +42,7 @@ export async function archiveLogs(
     return measured ?? null;
   });
   try {
-    for await (const member of membersOf(path, smallPieceBytes, options)) {
+    for await (const member of membersOf(path, smallChunkBytes, options)) {
       await reader.take(member);
       if (reader.excess !== null) return refused(reader.excess);
       if (options.budget?.isExceeded === true) break;
@@ -167,9 +167,12 @@ class ArchiveReader {
     const { path } = use;
     if (use.kind === "ignored") return;
     if (use.kind === "notice") return this.tell(path, use.notice);
-    const log = use.kind === "log" ? await openedLog(member, path, smallPieceBytes) : null;
+    const log = use.kind === "log" ? await openedLog(member, path, smallChunkBytes) : null;
     if (log === null) return this.#passOver(path);
-    this.#logs.set(path, await readPieces(this.#counted(log.all), path, this.#forms, this.#limits));
+    this.#logs.set(
+      path,
+      await readLogFromChunks(this.#counted(log.all), path, this.#forms, this.#limits),
+    );
     await log.close();
   }
 
@@ -228,7 +231,7 @@ async function* eachInTar(
   { signal }: ArchiveOptions,
 ): AsyncGenerator<ArchiveMember> {
   const file = await retryRead(path, () => open(path, openFlags));
-  const pieces = piecesOf(file, pieceBytes);
+  const pieces = readFileChunks(file, pieceBytes);
   // It takes long to get past a large file, even if that file is not read.
   const next = () => {
     signal?.throwIfAborted();

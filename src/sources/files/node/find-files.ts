@@ -39,7 +39,7 @@ import {
 } from "./lab-files.ts";
 import {
   readLabLog,
-  readPieces,
+  readLogFromChunks,
   withBudget,
   type Budgeted,
   type ReadLimits,
@@ -370,9 +370,14 @@ export async function findNamed(
     if (isArchive(name)) found.archives.push(path);
     else if (path === standardInput) {
       const file = "standard input";
-      take(found, file, await readPieces(process.stdin, file, forms, options), true);
+      take(found, file, await readLogFromChunks(process.stdin, file, forms, options), true);
     } else if (!(await stat(path)).isFile()) {
-      take(found, path, await readPieces(createReadStream(path), path, forms, options), true);
+      take(
+        found,
+        path,
+        await readLogFromChunks(createReadStream(path), path, forms, options),
+        true,
+      );
     } else if (options.onlyLogs !== true && isOfLab(name) && !found.texts.has(name)) {
       // The name of a node's own file tells the node, and each node has one such file.
       await readNodeFile(found, name, await realpath(path), path, options);

@@ -49,10 +49,10 @@ export { addLines, newLinesFile } from "./write-lines.ts";
 export {
   damageOf,
   minStatementsPerLog,
-  piecesOf,
+  readFileChunks,
   readLabLog,
-  readPieces,
-  smallPieceBytes,
+  readLogFromChunks,
+  smallChunkBytes,
   withFile,
   type ReadSoFar,
 } from "./lab-log-file.ts";

@@ -35,7 +35,7 @@ import { SharedTexts } from "./shared-texts.ts";
 import { WordSearch } from "./word-search.ts";
 
 /** The file is read in pieces of this size. Larger ones stay in memory long after they were read. */
-const pieceBytes = 256 * 1024;
+const chunkBytes = 256 * 1024;
 
 /** A slice of a line keeps the whole line in memory. So the statement of a longer line is copied. */
 const maxSlicedLength = 500;
@@ -55,9 +55,15 @@ export async function readLabLog(
   forms: readonly LineForm[] = [],
   limits: ReadLimits = {},
 ): Promise<ReadLog | null> {
-  const size = limits.goesOn === undefined ? pieceBytes : smallPieceBytes;
+  const size = limits.goesOn === undefined ? chunkBytes : smallChunkBytes;
   return withFile(path, (file) =>
-    readPieces(piecesOf(file, size), basename(path), forms, limits, piecesOf(file)),
+    readLogFromChunks(
+      readFileChunks(file, size),
+      basename(path),
+      forms,
+      limits,
+      readFileChunks(file),
+    ),
   );
 }
 
@@ -79,7 +85,7 @@ export type Budgeted<Options = ReadLimits> = Options & { readonly budget: LineBu
 export type GoesOn = (found: ReadSoFar, bytes: number) => Promise<boolean>;
 
 /** A piece of this size is read in some milliseconds. */
-export const smallPieceBytes = 32 * 1024;
+export const smallChunkBytes = 32 * 1024;
 
 /** Opens a file for `use`. Returns null if the file cannot be opened, or is a link, a folder or a device. */
 export async function withFile<T>(
@@ -108,7 +114,7 @@ export interface ReadSoFar {
  * Reads a log that comes in pieces, such as the output of another program. `preview` has the same bytes, if they can
  * be read twice. Then an export that is too large is refused before it is parsed.
  */
-export async function readPieces(
+export async function readLogFromChunks(
   pieces: AsyncIterable<Uint8Array>,
   name: string,
   forms: readonly LineForm[],
@@ -282,9 +288,9 @@ function endOfWholeLines(text: string): number {
 const maxContinuedLength = 2_000;
 
 /** The text of a file up to the byte `end`. A file that was compressed with gzip is read to its end. */
-export async function* piecesOf(
+export async function* readFileChunks(
   file: FileHandle,
-  size = pieceBytes,
+  size = chunkBytes,
   end = Number.POSITIVE_INFINITY,
 ): AsyncGenerator<Uint8Array> {
   const mark = Buffer.alloc(2);

@@ -12,7 +12,7 @@ import {
 import { mayHoldLogs } from "./exports/export-format.ts";
 import { startOf } from "./find-files.ts";
 import { isOfLab, isOtherLog } from "./lab-files.ts";
-import { piecesOf, withFile } from "./lab-log-file.ts";
+import { readFileChunks, withFile } from "./lab-log-file.ts";
 import { LogDecoder } from "./log-decoder.ts";
 import { Slices } from "./slices.ts";
 
@@ -99,7 +99,7 @@ export async function sampledLogs(
       }
     };
     const ended = await realpath(path)
-      .then((real) => withFile(real, (file) => read(piecesOf(file, pieceBytes))))
+      .then((real) => withFile(real, (file) => read(readFileChunks(file, pieceBytes))))
       .catch(() => null);
     options.signal?.throwIfAborted();
     if (ended === null) unread.push(name);

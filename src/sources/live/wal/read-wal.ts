@@ -28,7 +28,7 @@ export async function readWal(
 }
 
 /** We read the file in pieces of this size. The records of one piece do not take long. */
-const pieceBytes = 64 * 1024;
+const chunkBytes = 64 * 1024;
 
 /** Reads the whole wal from an open file. */
 export async function readWalFromHandle(
@@ -38,12 +38,12 @@ export async function readWalFromHandle(
   known?: Log,
 ): Promise<Recovery> {
   const reader = new WalReader(owner, known);
-  const buffer = Buffer.allocUnsafe(pieceBytes);
-  for (let position = 0; !reader.isDone; position += pieceBytes) {
+  const buffer = Buffer.allocUnsafe(chunkBytes);
+  for (let position = 0; !reader.isDone; position += chunkBytes) {
     const length = await readAt(file, position, buffer);
     hasRead(length);
     reader.take(buffer.toString("latin1", 0, length));
-    if (length < pieceBytes) break;
+    if (length < chunkBytes) break;
   }
   return reader.end();
 }

@@ -36,7 +36,7 @@ import { readWalFromHandle } from "./read-wal.ts";
 import { readSnapshot, writeSnapshot, type ReadSnapshot } from "./snapshot-file.ts";
 import { walWithSnapshot, type Joined, type UnusableSnapshot } from "./wal-and-snapshot.ts";
 import {
-  walPieces,
+  encodeWalInChunks,
   encodingChanges,
   wholeLogFile,
   type EncodedRecords,
@@ -142,7 +142,7 @@ export class WalFile implements FollowedWal {
     if ((await readFileStamp(path)) !== null) throw new Error(`${path} exists`);
     await writeAtomically(
       path,
-      walPieces(owner, saved, wholeLogFile, { length: 0, nextNumber: 0 }),
+      encodeWalInChunks(owner, saved, wholeLogFile, { length: 0, nextNumber: 0 }),
     );
   }
 
@@ -365,7 +365,7 @@ export class WalFile implements FollowedWal {
     const written = { length: 0, nextNumber: 0 };
     // Windows cannot replace an open file.
     await this.#file.close();
-    await writeAtomically(this.#path, walPieces(this.#owner, saved, logFile, written));
+    await writeAtomically(this.#path, encodeWalInChunks(this.#owner, saved, logFile, written));
     this.#file = await openRegular(this.#path, "durable", heldTimeoutMillis.essential);
     this.#id = (await readFileStamp(this.#path))?.id;
     this.#length = written.length;

@@ -123,10 +123,10 @@ export function encodeBeginning(
   return { text: encodeHeader(owner, startVersion) + encodeRecord(record), nextNumber: 2 };
 }
 
-const pieceBytes = 64 * 1024;
+const chunkBytes = 64 * 1024;
 
 /** Makes the whole text of a wal for what a node has saved, in pieces. Each piece is quick to make. */
-export function* walPieces(
+export function* encodeWalInChunks(
   owner: WalOwner,
   { currentTerm, votedFor, log }: Persistent,
   logFile: LogFileBeginning,
@@ -145,7 +145,7 @@ export function* walPieces(
   for (let from = log.start + 1; from <= lastIndex(log); from++) {
     const change = { vote: null, log: { from, entries: slice(log, from, from) } };
     take(encodeChanges([change], written.nextNumber));
-    if (piece.length < pieceBytes) continue;
+    if (piece.length < chunkBytes) continue;
     yield piece;
     piece = "";
   }

@@ -6,7 +6,7 @@ import type { NodeId } from "../../../raft/index.ts";
 import { addedLinePrefix, type Moment, type TraceEvent } from "../../../trace/index.ts";
 
 /** How many events are read before the clock is checked again. */
-const pieceSize = 128;
+const readBatchSize = 128;
 
 /** How many lines are kept, or up to a tenth more. Older lines are only in the files. */
 const defaultMaxLines = 20_000;
@@ -64,7 +64,7 @@ export class NodeOutputLines {
     const end = Math.min(history.count, horizon);
     while (this.#read < end) {
       if (history.start.seq > this.#read) this.#skipTo(history.start.seq);
-      const events = history.events(this.#read, Math.min(this.#read + pieceSize, end));
+      const events = history.events(this.#read, Math.min(this.#read + readBatchSize, end));
       for (const event of events) this.#take(event);
       this.#read += events.length;
       if (isLate()) break;

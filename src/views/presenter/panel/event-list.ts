@@ -15,7 +15,7 @@ const linesAfter = 40;
 const maxScanned = 24_000;
 /** This many prints may come on top of those events, so that they do not hide the lines. */
 const maxSkippedPrints = 60_000;
-const pieceSize = 512;
+const scanBatchSize = 512;
 
 /** The events around the moment that one panel shows, as lines. */
 export class EventList {
@@ -66,8 +66,8 @@ export class EventList {
   newest(seq: number): number | undefined {
     this.#readFindings();
     const oldest = Math.max(0, seq - maxScanned);
-    for (let to = seq; to > oldest; to -= pieceSize) {
-      const events = this.#history.events(Math.max(oldest, to - pieceSize), to);
+    for (let to = seq; to > oldest; to -= scanBatchSize) {
+      const events = this.#history.events(Math.max(oldest, to - scanBatchSize), to);
       const found = events.findLast((event) => this.#hasLine(event));
       if (found !== undefined) return found.seq + 1;
     }
@@ -90,8 +90,8 @@ export class EventList {
     if (!isPast) return seq;
     let left = linesAfter;
     const end = Math.min(this.#history.count, seq + this.#maxScanned);
-    for (let from = seq; from < end; from += pieceSize) {
-      for (const event of this.#history.events(from, Math.min(end, from + pieceSize))) {
+    for (let from = seq; from < end; from += scanBatchSize) {
+      for (const event of this.#history.events(from, Math.min(end, from + scanBatchSize))) {
         if (this.#hasLine(event) && --left === 0) return event.seq + 1;
       }
     }
@@ -116,8 +116,10 @@ export class EventList {
   }
 
   *#linesBackwards(from: number, to: number): Generator<EventLine> {
-    for (let end = to; end > from; end -= pieceSize) {
-      for (const event of this.#history.events(Math.max(from, end - pieceSize), end).toReversed()) {
+    for (let end = to; end > from; end -= scanBatchSize) {
+      for (const event of this.#history
+        .events(Math.max(from, end - scanBatchSize), end)
+        .toReversed()) {
         if (this.#hasLine(event)) yield* this.#line(event);
       }
     }

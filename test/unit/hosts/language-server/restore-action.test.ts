@@ -8,7 +8,7 @@ import { TextDocumentEdit, TextEdit, type CodeAction } from "vscode-languageserv
 import { TextDocument } from "vscode-languageserver-textdocument";
 import { checkFolder } from "../../../../src/hosts/cli/check/check-folder.ts";
 import { append, logAfter } from "../../../../src/raft/index.ts";
-import { walPieces } from "../../../../src/sources/live/wal/wal.ts";
+import { encodeWalInChunks } from "../../../../src/sources/live/wal/wal.ts";
 import { log, TestEditor, uriOf } from "./test-editor.ts";
 
 const realLab = join(import.meta.dirname, "../../../released/e9fd98e/1-restarts/raft-lab");
@@ -82,7 +82,10 @@ test("after a snapshot, only the entries that the wal still has are restored", a
     log: append(logAfter(2, 1), [{ kind: "noOp", term: 2 }]),
   };
   const beginning = { after: 0, bytes: replaced.length, crc: crc32(replaced) };
-  const wal = walPieces({ node: "n2", cluster }, saved, beginning, { length: 0, nextNumber: 0 });
+  const wal = encodeWalInChunks({ node: "n2", cluster }, saved, beginning, {
+    length: 0,
+    nextNumber: 0,
+  });
   await writeFile(join(folder, `${stem}.wal`), wal);
   assert.equal(await restored(log("1: 1:x=1 9:")), log("1: 1:x=1 2:"));
   assert.equal(await restored(log("1: 1:x=7 9:")), undefined);

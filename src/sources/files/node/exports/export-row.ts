@@ -14,14 +14,14 @@ export interface ExportRow {
   readonly isAlone?: boolean;
 }
 
-export type TextPieces = AsyncIterable<string> | readonly string[];
+export type TextChunks = AsyncIterable<string> | readonly string[];
 
 /**
  * Parses an export while it is read, and gives each row to `take`. `onResponse` gets the objects around the rows of
  * JSON. The notice says which rows were not read.
  */
 export type ReadRows = (
-  pieces: TextPieces,
+  pieces: TextChunks,
   take: (row: ExportRow) => void,
   onResponse?: (response: RowFields) => void,
 ) => Promise<FileNotice | null>;
@@ -32,7 +32,7 @@ export function hasFields(value: unknown): value is RowFields {
 
 /** Leaves out the lines above the rows, which no parser could read. */
 export async function* withoutTitle(
-  pieces: TextPieces,
+  pieces: TextChunks,
   titleLines: number,
 ): AsyncGenerator<string> {
   let left = titleLines;

@@ -11,14 +11,14 @@ import {
   withoutTitle,
   type ExportRow,
   type RowFields,
-  type TextPieces,
+  type TextChunks,
 } from "./export-row.ts";
 import { isTextField, isTimeField } from "./field-names.ts";
 
 /** Reads the rows of one JSON value or of several, wherever their lists are. */
 export async function readJsonRows(
   titleLines: number,
-  pieces: TextPieces,
+  pieces: TextChunks,
   take: (row: ExportRow) => void,
   onResponse: (response: RowFields) => void = () => {},
 ): Promise<FileNotice | null> {

@@ -1,7 +1,7 @@
 import { withoutColours } from "../../../logs/index.ts";
 import { inputLimits } from "../input-limits.ts";
 import type { FileNotice } from "../notice.ts";
-import type { ExportRow, ReadRows, TextPieces } from "./export-row.ts";
+import type { ExportRow, ReadRows, TextChunks } from "./export-row.ts";
 
 /** Finds the reader for a tool that prints its time and labels in front of each line; null for other lines. */
 export function lineRowsReaderFor(name: string, lines: readonly string[]): ReadRows | null {
@@ -38,7 +38,7 @@ const besideRows =
 /** A line without the frame may continue the row above, or be a damaged row of another node. So it is only named. */
 async function readLineRows(
   form: RegExp,
-  pieces: TextPieces,
+  pieces: TextChunks,
   take: (row: ExportRow) => void,
 ): Promise<FileNotice | null> {
   let line = 0;

@@ -3,7 +3,7 @@ import { CsvError, parse } from "csv-parse";
 import { clockAt } from "../../../logs/index.ts";
 import { inputLimits } from "../input-limits.ts";
 import { joinedNotices, type FileNotice } from "../notice.ts";
-import { withoutTitle, type ExportRow, type TextPieces } from "./export-row.ts";
+import { withoutTitle, type ExportRow, type TextChunks } from "./export-row.ts";
 import { isTextField, isTimeField } from "./field-names.ts";
 
 export interface TableLayout {
@@ -22,7 +22,7 @@ const maxCells = 20_000;
 /** Reads a table in CSV or Markdown. Its header names the fields. */
 export async function readTableRows(
   { delimiter, titleLines }: TableLayout,
-  pieces: TextPieces,
+  pieces: TextChunks,
   take: (row: ExportRow) => void,
 ): Promise<FileNotice | null> {
   let header: readonly string[] | undefined;

@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { guard } from "lit/directives/guard.js";
 import { bareTimeText, timeText } from "../../../wording/index.ts";
-import { changedPieces } from "../changed-pieces.ts";
+import { diffValue } from "../diff-value.ts";
 import { printedAfterCrashText, printLocation } from "../../events/print-list.ts";
 import { debugButton } from "../../drawing/view/debug-button.ts";
 import {
@@ -120,7 +120,7 @@ function variableItem(
 /** A value in which the parts that have changed stand out. */
 function valueText(value: string, before: string | null): unknown {
   if (before === null) return value;
-  return changedPieces(value, before).map(({ text, isChanged }) =>
+  return diffValue(value, before).map(({ text, isChanged }) =>
     isChanged ? html`<b>${text}</b>` : text,
   );
 }

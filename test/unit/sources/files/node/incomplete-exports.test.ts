@@ -4,7 +4,7 @@ import { test } from "node:test";
 import {
   fileNoticeText,
   LineBudget,
-  readPieces,
+  readLogFromChunks,
 } from "../../../../../src/sources/files/node/index.ts";
 
 const time = "2025-05-06T09:00:00.000Z";
@@ -12,7 +12,8 @@ const leads = (node: number) =>
   `${time} [INFO]  raft: entering leader state: leader="Node at 10.4.0.${node}:8201 [Leader]"`;
 const text = `${time} [INFO]  raft: election won: term=2 tally=2`;
 
-const read = (content: string) => readPieces(Readable.from([Buffer.from(content)]), "export", []);
+const read = (content: string) =>
+  readLogFromChunks(Readable.from([Buffer.from(content)]), "export", []);
 
 const header = "time,host,message\n";
 const row = `${time},n1,${text}\n`;
@@ -133,7 +134,7 @@ test("an export that is too large is refused before it is parsed", async () => {
     // Only the preview is too large, so parsing would find no excess.
     const preview = Readable.from(Array.from({ length: 2_001 }, () => piece));
     const limits = { budget: new LineBudget(100) };
-    const found = await readPieces(
+    const found = await readLogFromChunks(
       Readable.from([Buffer.from(content)]),
       "export",
       [],

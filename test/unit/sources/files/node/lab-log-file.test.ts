@@ -6,7 +6,7 @@ import { test, type TestContext } from "node:test";
 import { statementsIn } from "../../../../../src/sources/logs/runs/document.ts";
 import { readStatement } from "../../../../../src/sources/logs/programs/read-line.ts";
 import { noLines, readLines } from "../../../../../src/sources/text/lines.ts";
-import { readLabLog, readPieces } from "../../../../../src/sources/files/node/index.ts";
+import { readLabLog, readLogFromChunks } from "../../../../../src/sources/files/node/index.ts";
 import { inShort } from "../../logs/log-text.ts";
 import { folderFor } from "../../live/folders.ts";
 import { longTest } from "../../../../support/long-test.ts";
@@ -61,7 +61,7 @@ test("an empty file is called empty", async (t) => {
 
 /** What the pieces of a log say, each statement with its line. */
 async function saidIn(...pieces: readonly Uint8Array[]) {
-  const found = await readPieces(Readable.from(pieces), "out.log", []);
+  const found = await readLogFromChunks(Readable.from(pieces), "out.log", []);
   return found?.document.statements.map(({ line, statement }) => `${line} ${inShort(statement)}`);
 }
 

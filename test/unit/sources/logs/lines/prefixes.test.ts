@@ -4,7 +4,7 @@ import {
   readStatement,
   unreadProgram,
 } from "../../../../../src/sources/logs/programs/read-line.ts";
-import { readPieces } from "../../../../../src/sources/files/node/lab-log-file.ts";
+import { readLogFromChunks } from "../../../../../src/sources/files/node/lab-log-file.ts";
 import { inShort } from "../log-text.ts";
 
 // The lines of a program are understood in the forms in which people get them: through the system's journal,
@@ -112,7 +112,7 @@ test("a long log of the journal is read, also where the messages are arrays of b
   const pieces = (async function* () {
     yield await Promise.resolve(new TextEncoder().encode(`${entries.join("\n")}\n`));
   })();
-  const read = await readPieces(pieces, "journal.log", []);
+  const read = await readLogFromChunks(pieces, "journal.log", []);
   assert.deepEqual(
     read?.document.statements.map(({ line, statement }) => `${line} ${inShort(statement)}`),
     ["0 a1a1a1a1a1a1a1a1 leads in 5", "1 a1a1a1a1a1a1a1a1 leads in 5"],

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readPieces } from "../../../../../src/sources/files/node/lab-log-file.ts";
+import { readLogFromChunks } from "../../../../../src/sources/files/node/lab-log-file.ts";
 import { boundsText, summarizeLeaders } from "../../../../../src/sources/logs/index.ts";
 import { lab } from "../../files/lab.ts";
 import { a, b, c, consul, etcd, foundIn, wins } from "../operations.ts";
@@ -138,7 +138,7 @@ test("a log that is read in pieces has the same holes as its whole text", async 
   async function* pieces() {
     for (let at = 0; at < text.length; at += 50) yield Buffer.from(text.slice(at, at + 50));
   }
-  const holes = (await readPieces(pieces(), "a.log", []))?.document.holes ?? [];
+  const holes = (await readLogFromChunks(pieces(), "a.log", []))?.document.holes ?? [];
   assert.deepEqual(
     holes.map(({ line, from, to }) => [line, seconds(from), seconds(to)]),
     [

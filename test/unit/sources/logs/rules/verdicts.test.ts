@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { clustersIn } from "../../../../../src/sources/logs/runs/clusters.ts";
 import { checkLabLogs } from "../../../../../src/sources/logs/rules/check-lab-logs.ts";
 import { Findings } from "../../../../../src/sources/text/findings.ts";
-import { readPieces } from "../../../../../src/sources/files/node/lab-log-file.ts";
+import { readLogFromChunks } from "../../../../../src/sources/files/node/lab-log-file.ts";
 import { LabFolder } from "../../../../../src/sources/files/index.ts";
 import { lab } from "../../files/lab.ts";
 import { a, b, etcd, foundIn } from "../operations.ts";
@@ -45,7 +45,7 @@ test("a guess that no line confirms is a hint, which quotes the line and says ho
 
 test("a log that is read in pieces quotes its lines, too", async () => {
   const pieces = Readable.from([Buffer.from(`${leads(0, 1)}\n${leads(1, 1)}\n`)]);
-  const read = await readPieces(pieces, "out.log", []);
+  const read = await readLogFromChunks(pieces, "out.log", []);
   assert(read !== null);
   const folder = new LabFolder();
   folder.put(read.document);

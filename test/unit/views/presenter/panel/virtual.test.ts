@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { momentOfStatement } from "../../../../../src/run/history/index.ts";
 import type { TraceEvent } from "../../../../../src/trace/index.ts";
-import { changedPieces } from "../../../../../src/views/panel/inspector/changed-pieces.ts";
+import { diffValue } from "../../../../../src/views/panel/inspector/diff-value.ts";
 import {
   everyPrint,
   type PanelRequest,
@@ -186,7 +186,7 @@ test("a change names each line that made it once, and a first value names none",
 
 test("of a list that kept its length, only the changed items stand out", () => {
   const marked = (value: string, before: string) =>
-    changedPieces(value, before)
+    diffValue(value, before)
       .map(({ text, isChanged }) => (isChanged ? `*${text}*` : text))
       .join("");
   assert.equal(marked("[4, 12, 2]", "[4, 2, 2]"), "[4, *12*, 2]");

@@ -1,4 +1,4 @@
-export interface ValuePiece {
+export interface ValueDiffSegment {
   readonly text: string;
   readonly isChanged: boolean;
 }
@@ -7,7 +7,7 @@ export interface ValuePiece {
  * Splits a value into what has changed and what has not. Of a list that kept its length, only the changed
  * items count, so that the user sees at once whose nextIndex has moved.
  */
-export function changedPieces(value: string, before: string): readonly ValuePiece[] {
+export function diffValue(value: string, before: string): readonly ValueDiffSegment[] {
   const [now, old] = [itemsOf(value), itemsOf(before)];
   if (now.length !== old.length) return [{ text: value, isChanged: true }];
   return now.map((text, at) => ({ text, isChanged: text !== old[at] }));

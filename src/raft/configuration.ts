@@ -28,7 +28,7 @@ interface MaybeConfiguration {
   readonly configuration?: Configuration;
 }
 
-interface Placed {
+interface HasConfigurations {
   readonly configurations: readonly PlacedConfiguration[];
 }
 
@@ -114,12 +114,12 @@ export function sameNodes(some: readonly NodeId[], others: readonly NodeId[]): b
 }
 
 /** §6: a node uses the newest configuration in its log, whether it is committed or not. */
-export function newestConfiguration({ configurations }: Placed): Configuration {
+export function newestConfiguration({ configurations }: HasConfigurations): Configuration {
   return configurations.at(-1)?.configuration ?? simpleConfiguration([]);
 }
 
 /** The newest configuration up to `index`. `index` must not be before the first known configuration. */
-export function configurationAt(state: Placed, index: LogIndex): Configuration {
+export function configurationAt(state: HasConfigurations, index: LogIndex): Configuration {
   const placed = state.configurations.findLast((each) => each.index <= index);
   return placed?.configuration ?? simpleConfiguration([]);
 }
@@ -160,7 +160,7 @@ export function configurationsIn(
 export function openConfigurations({
   configurations,
   commitIndex,
-}: Placed & { readonly commitIndex: LogIndex }): readonly Configuration[] {
+}: HasConfigurations & { readonly commitIndex: LogIndex }): readonly Configuration[] {
   const newest = configurations.findLastIndex(({ index }) => index <= commitIndex);
   return configurations.slice(Math.max(newest, 0)).map(({ configuration }) => configuration);
 }
@@ -171,7 +171,7 @@ export function openConfigurations({
  * §4.2.2).
  */
 export function mayStand(
-  state: Placed & { readonly id: NodeId; readonly commitIndex: LogIndex },
+  state: HasConfigurations & { readonly id: NodeId; readonly commitIndex: LogIndex },
 ): boolean {
   return openConfigurations(state).some((configuration) => isVoter(configuration, state.id));
 }

@@ -153,9 +153,9 @@ export const membershipBugs: readonly Bug[] = [
     name: "a configuration counts only once it is committed",
     id: "M63",
     file: "raft/configuration.ts",
-    find: "export function newestConfiguration({ configurations }: Placed): Configuration {\n  return configurations.at(-1)",
+    find: "export function newestConfiguration({ configurations }: HasConfigurations): Configuration {\n  return configurations.at(-1)",
     replace:
-      "export function newestConfiguration({ configurations, commitIndex = 0 }: Placed & { commitIndex?: number }): Configuration {\n  return configurations.findLast(({ index }) => index <= commitIndex)",
+      "export function newestConfiguration({ configurations, commitIndex = 0 }: HasConfigurations & { commitIndex?: number }): Configuration {\n  return configurations.findLast(({ index }) => index <= commitIndex)",
     caughtBy: [
       membership(
         "a configuration counts from when it stands in the log, and goes with its entry (§6)",

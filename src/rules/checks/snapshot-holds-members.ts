@@ -21,7 +21,7 @@ export const snapshotHoldsMembers: Check = {
   needsBeginning: true,
   watch(seen) {
     /** The committed configurations, in order. The first one also counts for all entries before it. */
-    let placed: readonly PlacedConfiguration[] = [];
+    let configurations: readonly PlacedConfiguration[] = [];
     /** The committed configurations are known up to this index. */
     let known: LogIndex = 0;
 
@@ -30,9 +30,9 @@ export const snapshotHoldsMembers: Check = {
         if (snapshot !== undefined && snapshot.index > known) {
           // The trace begins after this snapshot.
           known = snapshot.index;
-          if (hasMembers(snapshot)) placed = [snapshot];
-        } else if (placed.length === 0 && members.length > 0) {
-          placed = [{ index: 0, configuration: simpleConfiguration(members) }];
+          if (hasMembers(snapshot)) configurations = [snapshot];
+        } else if (configurations.length === 0 && members.length > 0) {
+          configurations = [{ index: 0, configuration: simpleConfiguration(members) }];
         }
       },
 
@@ -44,7 +44,7 @@ export const snapshotHoldsMembers: Check = {
         for (const entry of newEntries) {
           index++;
           if (entry.kind !== "configuration") continue;
-          placed = [...placed, { index, configuration: entry.configuration }];
+          configurations = [...configurations, { index, configuration: entry.configuration }];
         }
       },
 
@@ -52,9 +52,9 @@ export const snapshotHoldsMembers: Check = {
         for (const { snapshot: change } of changes) {
           if (change === undefined || change.snapshot.index > known) continue;
           const { index, configuration } = change.snapshot;
-          const then = placed.findLast((each) => each.index <= index);
+          const then = configurations.findLast((each) => each.index <= index);
           if (then === undefined || sameConfiguration(then.configuration, configuration)) continue;
-          if (then === placed[0] && !hasMembers(change.snapshot)) continue;
+          if (then === configurations[0] && !hasMembers(change.snapshot)) continue;
           const commit = then.index === 0 ? undefined : seen.commitOf(then.index);
           report({
             about: `${node} ${index}`,

@@ -1,16 +1,16 @@
 export type {
   Call,
   ClusterFact,
-  UntimedFact,
+  IndexedLog,
   NodeNumber,
-  PlacedLog,
+  PersistedState,
   ReadVariables,
   Reply,
   Request,
-  PersistedState,
   ServiceFact,
   SnapshotDigest,
   TesterComplaint,
+  UntimedFact,
 } from "./model/facts.ts";
 export type {
   AssumptionName,

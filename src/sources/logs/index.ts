@@ -53,7 +53,7 @@ export {
   periodText,
 } from "./lines/shown-time.ts";
 export { statementText } from "./lines/statement-text.ts";
-export type { PlacedStatement, Statement } from "./lines/statement.ts";
+export type { Statement, StatementAtLine } from "./lines/statement.ts";
 export { withoutColours } from "./lines/unwrapped.ts";
 export {
   meanings,

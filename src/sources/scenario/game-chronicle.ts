@@ -54,31 +54,31 @@ export interface NodeInput {
   readonly now: Millis;
 }
 
-export interface PlacedEntry {
+export interface EntryWithIndex {
   readonly index: LogIndex;
   readonly entry: Entry;
 }
 
 /** A command about which its client was told that it is committed. */
-export interface ConfirmedCommand extends PlacedEntry {
+export interface ConfirmedCommand extends EntryWithIndex {
   readonly entry: Extract<Entry, { kind: "command" }>;
   /** The current term of the node that told the client. */
   readonly toldIn: Term;
 }
 
 /** An entry that a node has committed, first in the term `committedIn`. */
-export interface CommittedEntry extends PlacedEntry {
+export interface CommittedEntry extends EntryWithIndex {
   readonly committedIn: Term;
 }
 
 /** A node has deleted an entry from its log. */
-export interface Deletion extends PlacedEntry {
+export interface Deletion extends EntryWithIndex {
   readonly node: NodeId;
   /** The entry that took its place, if one did. */
   readonly replacement: Entry | undefined;
 }
 
-export interface SecondApplication extends PlacedEntry {
+export interface SecondApplication extends EntryWithIndex {
   readonly node: NodeId;
   readonly firstIndex: LogIndex;
 }
@@ -100,7 +100,7 @@ export class GameChronicle {
   readonly confirmed: ConfirmedCommand[] = [];
   readonly committed: CommittedEntry[] = [];
   /** The entries that were in a majority of the logs at some moment. */
-  readonly onMajority: PlacedEntry[] = [];
+  readonly onMajority: EntryWithIndex[] = [];
   /** Who has led, voted and committed, as texts. Checks remember this after the nodes have forgotten it. */
   readonly pastFacts = new Set<string>();
   /** The first case of each kind. */
@@ -310,11 +310,11 @@ function causes({ before, input, now }: NodeInput, reply: Message): boolean {
     .some((effect) => effect.kind === "send" && JSON.stringify(effect.message) === text);
 }
 
-export function logHolds(log: Log, { index, entry }: PlacedEntry): boolean {
+export function logHolds(log: Log, { index, entry }: EntryWithIndex): boolean {
   const own = entryAt(log, index);
   return own !== undefined && sameEntry(own, entry);
 }
 
-function isAmong({ index, entry }: PlacedEntry, others: readonly PlacedEntry[]): boolean {
+function isAmong({ index, entry }: EntryWithIndex, others: readonly EntryWithIndex[]): boolean {
   return others.some((other) => other.index === index && sameEntry(other.entry, entry));
 }

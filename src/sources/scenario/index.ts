@@ -1,4 +1,4 @@
-export { logHolds, type GameRequest, type Letter, type PlacedEntry } from "./game-chronicle.ts";
+export { logHolds, type EntryWithIndex, type GameRequest, type Letter } from "./game-chronicle.ts";
 export type { Feat } from "./feats.ts";
 export { initialMembers } from "./initial-members.ts";
 export { Game, gameLimits, type GameNode, type GameOptions, type GameTurn } from "./game.ts";

@@ -4,7 +4,7 @@ import type { BranchPoint } from "./branch-point.ts";
 import type { RunPosition, Simulator, SimulatorOptions } from "./simulator.ts";
 
 /** An action, and the position in the run at which it took effect. */
-export interface PlacedAction extends RunPosition {
+export interface PositionedAction extends RunPosition {
   readonly id: ActionId;
   readonly action: Action;
 }
@@ -15,7 +15,7 @@ export interface PlacedAction extends RunPosition {
  */
 export interface Recipe {
   readonly options: SimulatorOptions;
-  readonly actions: readonly PlacedAction[];
+  readonly actions: readonly PositionedAction[];
   /** The number of events up to that moment. */
   readonly events: number;
 }

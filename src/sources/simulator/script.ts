@@ -1,6 +1,6 @@
 import type { Action } from "../../cluster/index.ts";
 import type { Millis } from "../../raft/index.ts";
-import type { PlacedAction, Recipe } from "./recipe.ts";
+import type { PositionedAction, Recipe } from "./recipe.ts";
 import { Simulator, type RunPosition, type SimulatorOptions } from "./simulator.ts";
 
 /** An action at a time. This position keeps its meaning if a release needs other steps for the same run. */
@@ -47,7 +47,7 @@ export function* recipeOfScript(
     }
   }
 
-  const actions: PlacedAction[] = [];
+  const actions: PositionedAction[] = [];
   for (const { time, stepsAtTime, action } of script.actions) {
     if (time > limits.millis) return undefined;
     yield* runUntil(time, () => {

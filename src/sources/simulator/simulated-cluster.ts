@@ -1,7 +1,7 @@
 import type { Action, Cluster, Listener, Member, Unsubscribe } from "../../cluster/index.ts";
 import type { Millis } from "../../raft/index.ts";
 import type { ActionId } from "../../trace/index.ts";
-import { Rerun, type PlacedAction, type Recipe } from "./recipe.ts";
+import { Rerun, type PositionedAction, type Recipe } from "./recipe.ts";
 import { Simulator, type RunPosition } from "./simulator.ts";
 
 /** The real time. A simulated cluster needs it to run at the chosen speed. */
@@ -48,7 +48,7 @@ export class SimulatedCluster implements Cluster {
   readonly #firstEvent: number;
   readonly #rerun: Rerun;
   /** All actions that took effect, beginning with those of the recipe. */
-  readonly #actions: PlacedAction[];
+  readonly #actions: PositionedAction[];
   #pendingActions: { readonly id: ActionId; readonly action: Action }[] = [];
   #phase: "repeating" | "playing" | "closed" = "repeating";
   #standsStill = false;

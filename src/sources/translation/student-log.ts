@@ -1,5 +1,5 @@
 import type { Entry, LogIndex, Term } from "../../raft/index.ts";
-import { isSameCommand, type PlacedLog } from "../../rules/observed/index.ts";
+import { isSameCommand, type IndexedLog } from "../../rules/observed/index.ts";
 import { isBlank, type Entries, type StudentEntry } from "./entries.ts";
 
 /** How the log changes when the node saves a list of entries. */
@@ -11,7 +11,7 @@ export interface LogChange {
 }
 
 export interface SavedList {
-  readonly placed: PlacedLog;
+  readonly placed: IndexedLog;
   readonly change: LogChange;
 }
 
@@ -26,7 +26,7 @@ interface Hints {
 interface Before {
   readonly list: readonly StudentEntry[];
   readonly index: LogIndex;
-  /** As in `PlacedLog`. */
+  /** As in `IndexedLog`. */
   readonly start: LogIndex;
   readonly startTerm: Term;
   readonly numbers: readonly number[];

@@ -1,9 +1,14 @@
 import { lastIndex, type NodeId } from "../../raft/index.ts";
-import { logHolds, type Feat, type Game, type PlacedEntry } from "../../sources/scenario/index.ts";
+import {
+  logHolds,
+  type EntryWithIndex,
+  type Feat,
+  type Game,
+} from "../../sources/scenario/index.ts";
 import type { Spot } from "../../views/practice/index.ts";
 
 /** The entry that a win is about, and the node that lacks it, has deleted it or has committed it. */
-export interface EntryAtStake extends PlacedEntry {
+export interface EntryAtStake extends EntryWithIndex {
   readonly node: NodeId;
 }
 

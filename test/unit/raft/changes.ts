@@ -69,7 +69,7 @@ export function appendConfiguration(
 }
 
 /** The state of a node that uses this configuration, committed or not. */
-export function placed(
+export function stateWithConfiguration(
   voters: readonly string[],
   outgoing: readonly string[],
   learners: readonly string[] = [],

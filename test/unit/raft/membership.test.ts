@@ -29,7 +29,7 @@ import {
   elect,
   enterJoint,
   outcomesIn,
-  placed,
+  stateWithConfiguration,
   written,
 } from "./changes.ts";
 
@@ -118,20 +118,20 @@ test("while two configurations are joint an entry commits with a majority of eac
 });
 
 test("a candidate in a joint configuration needs a majority of each (§6)", () => {
-  const node = candidate("1", 2, placed(["B", "C", "D"], ["A", "B", "C"]));
+  const node = candidate("1", 2, stateWithConfiguration(["B", "C", "D"], ["A", "B", "C"]));
   saved(node);
   vote(node, "B");
   assert.equal(node.state.role.kind, "candidate", "A and B of the old, B of the new");
   vote(node, "D");
   assert.equal(node.state.role.kind, "leader");
-  const other = candidate("1", 2, placed(["A", "D", "E"], ["A", "B", "C"]));
+  const other = candidate("1", 2, stateWithConfiguration(["A", "D", "E"], ["A", "B", "C"]));
   saved(other);
   vote(other, "D");
   assert.equal(other.state.role.kind, "candidate", "A and D of the new, A of the old");
 });
 
 test("votes of learners and of strangers count for nothing (dissertation §4.2.1)", () => {
-  const node = candidate("1", 2, placed(["A", "B", "C"], [], ["D"]));
+  const node = candidate("1", 2, stateWithConfiguration(["A", "B", "C"], [], ["D"]));
   saved(node);
   vote(node, "D");
   vote(node, "X");
@@ -152,7 +152,7 @@ test("what a learner holds commits nothing (dissertation §4.2.1)", () => {
 });
 
 test("a learner votes when it is asked: who asks may know of a newer configuration", () => {
-  const node = follower("1", 1, placed(["B", "C"], [], ["A"]));
+  const node = follower("1", 1, stateWithConfiguration(["B", "C"], [], ["A"]));
   assert.equal(requestVote(node, "B", 2, "1").voteGranted, true);
 });
 

@@ -21,17 +21,17 @@ function isOf<K extends Request["kind"]>(call: Call, kind: K): call is CallOf<K>
 }
 
 /** A call of AppendEntries whose position in the log is known. */
-export type PlacedAppend = CallOf<"AppendEntries"> & {
+export type IndexedAppend = CallOf<"AppendEntries"> & {
   readonly request: { readonly prevLogIndex: LogIndex };
 };
 
 /** Like `callIn` for AppendEntries, but also undefined if the request's position in the log is not known. */
-export function placedAppendIn(
+export function indexedAppendIn(
   fact: ClusterFact,
   happened: "called" | "arrived" | "answered" | "returned",
-): PlacedAppend | undefined {
+): IndexedAppend | undefined {
   const call = callIn(fact, happened, "AppendEntries");
-  return call !== undefined && isPlacedAppend(call) ? call : undefined;
+  return call !== undefined && isIndexedAppend(call) ? call : undefined;
 }
 
 /** The requests of this kind to which the reply of the call says yes, or may say yes. */
@@ -41,13 +41,13 @@ export function grantedBy<K extends Request["kind"]>(call: Call, kind: K): reado
 }
 
 /** The requests whose entries the node may have accepted, if the fact is its reply. */
-export function acceptedIn(fact: ClusterFact): readonly PlacedAppend[] {
+export function acceptedIn(fact: ClusterFact): readonly IndexedAppend[] {
   return fact.kind === "answered"
-    ? grantedBy(fact.call, "AppendEntries").filter(isPlacedAppend)
+    ? grantedBy(fact.call, "AppendEntries").filter(isIndexedAppend)
     : [];
 }
 
-export function isPlacedAppend(call: Call): call is PlacedAppend {
+export function isIndexedAppend(call: Call): call is IndexedAppend {
   return call.request.kind === "AppendEntries" && call.request.prevLogIndex !== undefined;
 }
 

@@ -214,14 +214,14 @@ export interface PersistedState {
   /** All numbers in the state. The term and the vote are among them. */
   readonly numbers: readonly number[];
   /** The log with its indexes, once these are known. */
-  placed?: PlacedLog;
+  placed?: IndexedLog;
 }
 
 /**
  * A saved log with known indexes. Its first entry has the index `start` + 1. A snapshot replaces the
  * entries up to `start`.
  */
-export interface PlacedLog {
+export interface IndexedLog {
   readonly start: LogIndex;
   readonly startTerm: Term;
   readonly entries: readonly Entry[];

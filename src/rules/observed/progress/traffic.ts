@@ -2,7 +2,7 @@ import { counted } from "../../../cluster/index.ts";
 import { getOrInsert } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import type { Cause } from "../../diagnosis.ts";
-import { isHeartbeat, placedAppendIn } from "../model/calls.ts";
+import { indexedAppendIn, isHeartbeat } from "../model/calls.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { Highest } from "../model/highest.ts";
@@ -55,7 +55,7 @@ export const messagesAreFew: ObservedDetector = {
         });
       }
       if (fact.kind === "called") note(sent, fact.call, fact.time);
-      const append = placedAppendIn(fact, "called") ?? placedAppendIn(fact, "returned");
+      const append = indexedAppendIn(fact, "called") ?? indexedAppendIn(fact, "returned");
       if (append !== undefined) {
         const { from, to, request, reply, returned } = append;
         const link = `${from} ${to} ${request.term}`;

@@ -1,10 +1,10 @@
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
 import {
   grantedBy,
+  indexedAppendIn,
   isHeartbeat,
-  isPlacedAppend,
-  placedAppendIn,
-  type PlacedAppend,
+  isIndexedAppend,
+  type IndexedAppend,
 } from "../model/calls.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { isNewer, type LogEnd } from "../model/rebuilt-log.ts";
@@ -79,7 +79,7 @@ export class AcknowledgedLogs {
     if (kind !== "AppendEntries" && kind !== "InstallSnapshot") return;
     if (fact.kind === "called") this.#send(call);
     if (fact.kind === "arrived") this.#receive(call);
-    const answered = placedAppendIn(fact, "answered");
+    const answered = indexedAppendIn(fact, "answered");
     if (answered?.reply?.isGranted === true) this.#acknowledge(answered);
   }
 
@@ -109,7 +109,7 @@ export class AcknowledgedLogs {
     if (isNewer(lastEntryIn(call), own.newest)) own.newest = lastEntryIn(call);
     if (request.kind !== "AppendEntries") return;
     own.committed = Math.max(own.committed, request.leaderCommit ?? 0);
-    if (!isPlacedAppend(call) || isHeartbeat(call) || request.term < own.leaderTerm) return;
+    if (!isIndexedAppend(call) || isHeartbeat(call) || request.term < own.leaderTerm) return;
     const end = lastEntryIn(call);
     own.leaderTerm = request.term;
     const isNewest = own.acknowledged === undefined || isNewer(end, own.acknowledged.end);
@@ -134,7 +134,7 @@ export class AcknowledgedLogs {
     if (end < (acknowledged.shorter ?? acknowledged.end.index)) acknowledged.shorter = end;
   }
 
-  #acknowledge(call: PlacedAppend): void {
+  #acknowledge(call: IndexedAppend): void {
     const { term, leaderCommit = 0 } = call.request;
     const own = this.#of(call.to);
     const end = lastEntryIn(call);

@@ -1,4 +1,4 @@
-import { callIn, placedAppendIn } from "../model/calls.ts";
+import { callIn, indexedAppendIn } from "../model/calls.ts";
 import { maybe, mustSave, restartClues } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, ClusterFact } from "../model/facts.ts";
@@ -59,7 +59,7 @@ function lossIn(fact: ClusterFact, logs: AcknowledgedLogs) {
     const act = "it asks for votes with an empty log";
     return { node: asked.from, call: asked, held: { index }, act };
   }
-  const call = placedAppendIn(fact, "answered");
+  const call = indexedAppendIn(fact, "answered");
   if (call === undefined) return undefined;
   const { prevLogIndex: index, term } = call.request;
   const isRefusedForLog = call.reply?.isGranted === false && call.reply.term === term;

@@ -1,6 +1,6 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
-import { acceptedIn, callIn, placedAppendIn, type PlacedAppend } from "../model/calls.ts";
+import { acceptedIn, callIn, indexedAppendIn, type IndexedAppend } from "../model/calls.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { Highest } from "../model/highest.ts";
@@ -62,7 +62,7 @@ export const observedLeaderCommitsOwnTerm: ObservedDetector = {
     let committed = 0;
     const successes = new Successes();
 
-    function noteAccepted({ to, request }: PlacedAppend): void {
+    function noteAccepted({ to, request }: IndexedAppend): void {
       const { term, prevLogTerm = term, entries } = request;
       const endsInOwnTerm = (entries.at(-1)?.term ?? prevLogTerm) === term;
       if (!endsInOwnTerm) return;
@@ -76,7 +76,7 @@ export const observedLeaderCommitsOwnTerm: ObservedDetector = {
     return (fact, found) => {
       successes.take(fact);
       for (const each of acceptedIn(fact)) noteAccepted(each);
-      const call = placedAppendIn(fact, "called");
+      const call = indexedAppendIn(fact, "called");
       if (call === undefined) return;
       const { from, request } = call;
       const log = cluster.savedBy(from)?.placed;
@@ -104,7 +104,7 @@ class Successes {
   readonly #leaders = new Map<NodeNumber, { term: Term; accepted: Highest<NodeNumber> }>();
 
   take(fact: ClusterFact): void {
-    const call = placedAppendIn(fact, "answered");
+    const call = indexedAppendIn(fact, "answered");
     if (call?.reply?.isGranted !== true) return;
     const { term } = call.request;
     const known = this.#leaders.get(call.from);

@@ -1,7 +1,7 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import type { Entry, LogIndex, Term } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
-import { callIn, isPlacedAppend, placedAppendIn, type CallOf } from "../model/calls.ts";
+import { callIn, indexedAppendIn, isIndexedAppend, type CallOf } from "../model/calls.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { Highest } from "../model/highest.ts";
@@ -41,7 +41,7 @@ export const observedCommittedStays: ObservedDetector = {
       const { term, prevLogIndex = 0, entries, leaderCommit = 0 } = call.request;
       let sent = leaders.get(from);
       if (sent?.term !== term) leaders.set(from, (sent = { term, entries: new Map(), commit: 0 }));
-      for (const [at, entry] of isPlacedAppend(call) ? entries.entries() : []) {
+      for (const [at, entry] of isIndexedAppend(call) ? entries.entries() : []) {
         const index = prevLogIndex + 1 + at;
         const before = committed.get(index);
         if (before === undefined) sent.entries.set(index, entry);
@@ -93,7 +93,7 @@ class HoldersVotes {
       });
       this.#votes.set(vote.from, [...others, vote]);
     }
-    const [sent, answered] = [placedAppendIn(fact, "called"), placedAppendIn(fact, "answered")];
+    const [sent, answered] = [indexedAppendIn(fact, "called"), indexedAppendIn(fact, "answered")];
     const call = answered?.reply?.isGranted === true ? answered : sent;
     if (call === undefined) return;
     const held = getOrInsert(this.#held, sent ? call.from : call.to, () => new Highest<Term>());

@@ -1,7 +1,7 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
 import type { Allegation } from "../model/allegation.ts";
-import { acceptedIn, callIn, placedAppendIn, type PlacedAppend } from "../model/calls.ts";
+import { acceptedIn, callIn, indexedAppendIn, type IndexedAppend } from "../model/calls.ts";
 import { maybe, replyClue } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
@@ -57,9 +57,9 @@ export const onlySuccessIsCounted: ObservedDetector = {
       // A reply that we cannot read may be a success.
       if (answered !== undefined && answered.reply?.isGranted !== false) noteSuccess(answered);
       for (const accepted of acceptedIn(fact)) noteSuccess(accepted);
-      const returned = placedAppendIn(fact, "returned");
+      const returned = indexedAppendIn(fact, "returned");
       if (returned?.returned?.isOk === true) noteReturn(returned);
-      const call = placedAppendIn(fact, "called");
+      const call = indexedAppendIn(fact, "called");
       const leader = call && leaders.get(call.from);
       if (call === undefined || leader?.term !== call.request.term) return;
       const finding = miscounted(call, leader.replies, cluster);
@@ -70,7 +70,7 @@ export const onlySuccessIsCounted: ObservedDetector = {
 
 /** The request commits an entry of its own term, and only replies that do not confirm it make the majority. */
 function miscounted(
-  call: PlacedAppend,
+  call: IndexedAppend,
   followers: ReadonlyMap<NodeNumber, Replies>,
   cluster: ObservedCluster,
 ): ObservedFinding | undefined {

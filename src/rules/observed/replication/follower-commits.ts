@@ -1,5 +1,5 @@
 import type { LogIndex } from "../../../raft/index.ts";
-import { isHeartbeat, placedAppendIn, type PlacedAppend } from "../model/calls.ts";
+import { indexedAppendIn, isHeartbeat, type IndexedAppend } from "../model/calls.ts";
 import { handlerClue } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { NodeNumber } from "../model/facts.ts";
@@ -24,7 +24,7 @@ export const followerCommitsWhatMatches: ObservedDetector = {
     occasions: ["commits"],
   }),
   watch(cluster) {
-    const requests = new Map<NodeNumber, readonly PlacedAppend[]>();
+    const requests = new Map<NodeNumber, readonly IndexedAppend[]>();
     const applied = remembered<LogIndex, { command: string; stale: ObservedFinding | undefined }>();
 
     function staleCommitOf(
@@ -41,7 +41,7 @@ export const followerCommitsWhatMatches: ObservedDetector = {
     }
 
     return (fact, found) => {
-      const call = placedAppendIn(fact, "arrived");
+      const call = indexedAppendIn(fact, "arrived");
       if (call !== undefined) {
         requests.set(call.to, [...(requests.get(call.to) ?? []).slice(1 - recentRequests), call]);
       }
@@ -61,10 +61,10 @@ export const followerCommitsWhatMatches: ObservedDetector = {
 
 /** The request that has made its receiver commit an entry that the leader lacks. */
 function committingRequest(
-  heard: readonly PlacedAppend[],
+  heard: readonly IndexedAppend[],
   { index, term }: LogEnd,
   { logs }: ObservedCluster,
-): PlacedAppend | undefined {
+): IndexedAppend | undefined {
   const committing = heard.filter(({ from, request }) => {
     const commitsIndex = (request.leaderCommit ?? 0) >= index;
     const leaderLacksEntry =
@@ -80,7 +80,7 @@ function committingRequest(
 
 /** Says which step of AppendEntries in Figure 2 forbids the commit; undefined if none does. */
 function staleCommit(
-  call: PlacedAppend,
+  call: IndexedAppend,
   { index, term }: LogEnd,
   { logs }: ObservedCluster,
 ): ObservedFinding | undefined {
@@ -116,6 +116,6 @@ function staleCommit(
   return finding(advice);
 }
 
-function carries({ request }: PlacedAppend, index: LogIndex): boolean {
+function carries({ request }: IndexedAppend, index: LogIndex): boolean {
   return request.prevLogIndex < index && index <= lastIndexOfSlice(request);
 }

@@ -1,5 +1,5 @@
 import type { LogIndex } from "../../../raft/index.ts";
-import { placedAppendIn } from "../model/calls.ts";
+import { indexedAppendIn } from "../model/calls.ts";
 import { maybe } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call } from "../model/facts.ts";
@@ -18,7 +18,7 @@ export const lateRequestKeepsAcknowledged: ObservedDetector = {
     /** The requests that follow an acknowledged entry, each with the end of the shorter request before it. */
     const afterShorter = new WeakMap<Call, LogIndex>();
     return (fact, found) => {
-      const arrived = placedAppendIn(fact, "arrived");
+      const arrived = indexedAppendIn(fact, "arrived");
       if (arrived !== undefined) {
         const { acknowledged, hasRestarted } = logs.of(arrived.to);
         const { term, prevLogIndex } = arrived.request;
@@ -28,7 +28,7 @@ export const lateRequestKeepsAcknowledged: ObservedDetector = {
           afterShorter.set(arrived, acknowledged.shorter);
       }
       logs.take(fact);
-      const call = placedAppendIn(fact, "answered");
+      const call = indexedAppendIn(fact, "answered");
       const shorter = call && afterShorter.get(call);
       if (call === undefined || shorter === undefined) return;
       const { to: node, method, request, reply } = call;

@@ -1,7 +1,12 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import { counted } from "../../../cluster/index.ts";
 import { majorityOf, type LogIndex, type Millis, type Term } from "../../../raft/index.ts";
-import { isHeartbeat, isPlacedAppend, placedAppendIn, type PlacedAppend } from "../model/calls.ts";
+import {
+  indexedAppendIn,
+  isHeartbeat,
+  isIndexedAppend,
+  type IndexedAppend,
+} from "../model/calls.ts";
 import { maybe } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
@@ -14,7 +19,7 @@ import { faultsIn } from "../model/test-end.ts";
 
 /** A success that has reached a leader, for a request of an earlier term in which it led, too. */
 interface OldSuccess {
-  readonly call: PlacedAppend;
+  readonly call: IndexedAppend;
   /** The last index of the request. */
   readonly index: LogIndex;
 }
@@ -22,7 +27,7 @@ interface OldSuccess {
 /** What has passed between a leader and one follower in the leader's present term. */
 interface Follower {
   /** The last request with entries. Some programs send heartbeats from another index than nextIndex. */
-  lastRequest?: PlacedAppend;
+  lastRequest?: IndexedAppend;
   /** The prevLogIndex of the first requests. A program may send any of them again. */
   readonly tried: Set<LogIndex>;
   /** How many other replies than old successes the leader has got. Each may change nextIndex. */
@@ -81,7 +86,7 @@ export const oldRepliesAreDropped: ObservedDetector = {
         );
         if (cause !== undefined) found(panickedByOld(cause));
       }
-      const call = placedAppendIn(fact, "called");
+      const call = indexedAppendIn(fact, "called");
       const leadership = call && leaderships.of(call);
       if (call === undefined || leadership === undefined) return;
       const follower = followerIn(leadership, call.to);
@@ -127,7 +132,7 @@ class Leaderships {
     return noteReturn(fact.call, followerIn(leadership, to), leadership.term);
   }
 
-  noteRequest(call: PlacedAppend, follower: Follower): void {
+  noteRequest(call: IndexedAppend, follower: Follower): void {
     const { lastRequest, otherReplies, hasFailedCall, oldSuccesses } = follower;
     if (otherReplies <= 1) follower.tried.add(call.request.prevLogIndex);
     if (isHeartbeat(call)) return;
@@ -155,7 +160,7 @@ function followerIn({ followers }: Leadership, node: NodeNumber): Follower {
 /** A reply that we cannot read may be a success, and a request that we cannot place may reach any index. */
 function noteReply(call: Call, follower: Follower, term: Term): void {
   if (call.request.term !== term || call.reply?.isGranted === false) return;
-  const reach = isPlacedAppend(call) ? lastIndexOfSlice(call.request) : Infinity;
+  const reach = isIndexedAppend(call) ? lastIndexOfSlice(call.request) : Infinity;
   follower.accepted = Math.max(follower.accepted, reach);
 }
 
@@ -166,7 +171,7 @@ function noteReturn(call: Call, follower: Follower, term: Term): OldSuccess | un
     return undefined;
   }
   const isOldSuccess = call.request.term < term && call.reply?.isGranted === true;
-  if (!isOldSuccess || !isPlacedAppend(call)) {
+  if (!isOldSuccess || !isIndexedAppend(call)) {
     follower.otherReplies++;
     return undefined;
   }
@@ -177,7 +182,7 @@ function noteReturn(call: Call, follower: Follower, term: Term): OldSuccess | un
 
 /** The leader's nextIndex jumps to the end of an old success. */
 function movedByOld(
-  call: PlacedAppend,
+  call: IndexedAppend,
   follower: Follower,
   hasSnapshots: boolean,
 ): ObservedFinding | undefined {
@@ -222,7 +227,7 @@ function replyMayLower(
 
 /** The leader commits an entry of its term, and only old successes can have made the majority. */
 function committedByOld(
-  { from, request }: PlacedAppend,
+  { from, request }: IndexedAppend,
   { followers }: Leadership,
   cluster: ObservedCluster,
 ): ObservedFinding | undefined {

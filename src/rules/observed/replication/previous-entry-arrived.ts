@@ -1,5 +1,5 @@
 import type { LogIndex, Term } from "../../../raft/index.ts";
-import { isHeartbeat, placedAppendIn } from "../model/calls.ts";
+import { indexedAppendIn, isHeartbeat } from "../model/calls.ts";
 import { handlerClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
@@ -37,7 +37,7 @@ export const previousEntryHasArrived: ObservedDetector = {
     return (fact, found) => {
       if (fact.kind === "called") hold(fact.call.from, fact.call);
       if (fact.kind === "arrived") hold(fact.call.to, fact.call);
-      const call = placedAppendIn(fact, "answered");
+      const call = indexedAppendIn(fact, "answered");
       // Many followers say success to a heartbeat without looking at their log.
       if (call?.reply?.isGranted !== true || isHeartbeat(call)) return;
       const { from, to, method, request } = call;

@@ -1,6 +1,6 @@
 import type { Entry } from "../../../raft/index.ts";
 import { Recent } from "../../checks/index.ts";
-import { placedAppendIn } from "../model/calls.ts";
+import { indexedAppendIn } from "../model/calls.ts";
 import { callerClue, handlerClue, maybe } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
@@ -22,7 +22,7 @@ export const observedLogMatching: ObservedDetector = {
     /** The last entry sent at each index. Most entries are sent again, and need no second check. */
     const newest: Entry[] = [];
     return (fact, found) => {
-      const call = placedAppendIn(fact, "called");
+      const call = indexedAppendIn(fact, "called");
       if (call === undefined) return;
       let index = call.request.prevLogIndex;
       for (const entry of call.request.entries) {

@@ -1,9 +1,9 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import type { Entry, LogIndex } from "../../../raft/index.ts";
-import { isHeartbeat, placedAppendIn, type PlacedAppend } from "../model/calls.ts";
+import { indexedAppendIn, isHeartbeat, type IndexedAppend } from "../model/calls.ts";
 import { handlerClue, maybe } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { Call, ClusterFact, NodeNumber, PlacedLog } from "../model/facts.ts";
+import type { Call, ClusterFact, IndexedLog, NodeNumber } from "../model/facts.ts";
 import { hasCommand, isSameCommand } from "../model/log-mistakes.ts";
 import { ofSavedLogs } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
@@ -12,19 +12,19 @@ import { lastIndexOfSlice } from "../model/rebuilt-log.ts";
 import { watchStaleLogTails } from "./stale-log-tails.ts";
 
 interface AcceptedAppend {
-  readonly call: PlacedAppend;
+  readonly call: IndexedAppend;
   /**
    * The logs that the receiver had on its disk while it handled the request, oldest first. A log is
    * undefined if its indexes are not known.
    */
-  readonly logs: readonly (PlacedLog | undefined)[];
+  readonly logs: readonly (IndexedLog | undefined)[];
   /** The last of these logs, which the receiver had when it replied. */
-  readonly last: PlacedLog;
+  readonly last: IndexedLog;
 }
 
 /** If the fact is a reply that accepts entries: the request, and the logs of the node that replied. */
 function acceptedAppendIn(fact: ClusterFact, cluster: ObservedCluster): AcceptedAppend | undefined {
-  const call = placedAppendIn(fact, "answered");
+  const call = indexedAppendIn(fact, "answered");
   if (call?.reply?.isGranted !== true) return undefined;
   const logs = cluster.statesDuring(call).map(({ placed }) => placed);
   const last = logs.at(-1);
@@ -43,7 +43,7 @@ function inHandler(call: Call) {
 
 /** A node has said success to an entry, and its saved log still has another one at that index. */
 interface Conflict {
-  readonly call: PlacedAppend;
+  readonly call: IndexedAppend;
   readonly index: LogIndex;
   readonly old: Entry;
   readonly taken: Entry;
@@ -116,14 +116,14 @@ function brings(
   { call, index }: Pick<Conflict, "call" | "index">,
   entry: Entry,
 ): boolean {
-  const later = placedAppendIn(fact, "arrived");
+  const later = indexedAppendIn(fact, "arrived");
   if (later?.to !== call.to) return false;
   return later.request.entries[index - later.request.prevLogIndex - 1]?.term === entry.term;
 }
 
 function conflictIn({ call, logs, last }: AcceptedAppend): Conflict | undefined {
   const { prevLogIndex, entries } = call.request;
-  const positionIn = (log: PlacedLog): number =>
+  const positionIn = (log: IndexedLog): number =>
     entries.findIndex(({ term }, at) => (savedTermAt(log, prevLogIndex + 1 + at) ?? term) !== term);
   // Other handlers may have saved the log meanwhile, so one log without the conflict is enough.
   if (!logs.every((log) => log !== undefined && positionIn(log) !== -1)) return undefined;

@@ -1,6 +1,6 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
-import { isHeartbeat, isPlacedAppend } from "../model/calls.ts";
+import { isHeartbeat, isIndexedAppend } from "../model/calls.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { lastIndexOfSlice } from "../model/rebuilt-log.ts";
@@ -74,6 +74,6 @@ export class Acknowledgements {
 export function reachOf(call: Call): LogIndex {
   const { request } = call;
   if (request.kind === "InstallSnapshot") return request.lastIncludedIndex ?? Infinity;
-  if (isPlacedAppend(call)) return lastIndexOfSlice(call.request);
+  if (isIndexedAppend(call)) return lastIndexOfSlice(call.request);
   return isHeartbeat(call) && (request.sent?.prevLogIndex ?? 0) <= 0 ? 0 : Infinity;
 }

@@ -5,14 +5,14 @@ import {
   unnamedProcessesIn,
   writerOf,
   type LabLog,
-  type PlacedStatement,
+  type StatementAtLine,
 } from "../../logs/index.ts";
 
 /** Gives a log its parts, if it is the logs of several nodes one after the other, as `cat` joins them. */
 export function splitConcatenatedLog(log: LabLog): LabLog {
   const { file, statements, healthWarnings, holes = [], counts } = log;
   // The text in front of a line, such as a host or a pod, tells the nodes apart by itself.
-  const isBare = ({ statement }: PlacedStatement) =>
+  const isBare = ({ statement }: StatementAtLine) =>
     !statement.isOfStudent && !/[a-z]/i.test(statement.source);
   if (statements.filter(isBare).length * 2 <= statements.length) return log;
   const blocks = blocksIn(
@@ -41,7 +41,7 @@ export function splitConcatenatedLog(log: LabLog): LabLog {
   return { ...log, parts };
 }
 
-type Block = PlacedStatement[];
+type Block = StatementAtLine[];
 
 /** If the time goes back more often, the lines of the nodes are mixed. */
 const maxBlocks = 30;
@@ -61,7 +61,7 @@ function blocksIn(lines: Block): readonly Block[] {
     if (before !== node && (cuts.at(-1) ?? 0) <= named) {
       const start = lines.slice(named + 1, at + 1).findIndex(isStart);
       // A node may come back with a new address, or by its id. Of another node, the lines before have spoken.
-      const mentions = ({ statement }: PlacedStatement) =>
+      const mentions = ({ statement }: StatementAtLine) =>
         Object.values(statement.said).flat().includes(node);
       const isOther =
         isAddress(before) === isAddress(node) && lines.slice(0, named + 1).some(mentions);
@@ -91,10 +91,10 @@ function isOfSameNode(before: Block, next: Block): boolean {
   return !(timeOf(next[0]) < (timeOf(before[0]) + timeOf(before.at(-1))) / 2);
 }
 
-function isStart({ statement: { said } }: PlacedStatement): boolean {
+function isStart({ statement: { said } }: StatementAtLine): boolean {
   return said.kind === "starts" || (said.kind === "follows" && said.term === 0);
 }
 
-function timeOf(placed: PlacedStatement | undefined): number {
+function timeOf(placed: StatementAtLine | undefined): number {
   return placed?.statement.time ?? NaN;
 }

@@ -1,10 +1,10 @@
 import { grouped } from "../../../platform/index.ts";
-import { noLineCounts, type PlacedStatement } from "../../logs/index.ts";
+import { noLineCounts, type StatementAtLine } from "../../logs/index.ts";
 import type { ExportedLog } from "./exports/export-row-buffer.ts";
 import { joinedNotices, type FileNotice, type ReadLog } from "./notice.ts";
 
 /** Gives the lines of a node's log the numbers that they have in the export. */
-export function placedInExport(
+export function withExportLineNumbers(
   { document, notice }: ReadLog,
   { writer, lacksLabel, unknownLabels, rows }: ExportedLog,
 ): ReadLog {
@@ -26,7 +26,7 @@ export function placedInExport(
       own.some(({ statement }) => statement.node !== own[0]?.statement.node),
     );
   const areMixed = lacksLabel || nameSeveralNodes;
-  const isPlaced = ({ statement }: PlacedStatement) => !areMixed || statement.node !== null;
+  const isPlaced = ({ statement }: StatementAtLine) => !areMixed || statement.node !== null;
   const kept = statements.filter(isPlaced);
   const lost = statements.length - kept.length;
   return {

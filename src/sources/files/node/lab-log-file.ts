@@ -15,11 +15,11 @@ import {
   unreadProgram,
   type LineForm,
   type LineSpan,
-  type PlacedStatement,
+  type StatementAtLine,
 } from "../../logs/index.ts";
 import { detectReportFormat, formatDetectionBytes } from "../../text/index.ts";
 import { splitConcatenatedLog } from "../documents/concatenated-logs.ts";
-import { placedInExport, wholeExport } from "./exported-logs.ts";
+import { wholeExport, withExportLineNumbers } from "./exported-logs.ts";
 import { detectExportFormat, type RowsFormat } from "./exports/export-format.ts";
 import { ExportQuery } from "./exports/export-query.ts";
 import { ExportSize } from "./exports/export-size.ts";
@@ -105,7 +105,7 @@ export async function withFile<T>(
 
 /** What was found in the first pieces of a log. */
 export interface ReadSoFar {
-  readonly statements: readonly PlacedStatement[];
+  readonly statements: readonly StatementAtLine[];
   /** The name of the program, if its log cannot be read. */
   readonly unread: string | null;
 }
@@ -223,7 +223,7 @@ async function readExport(
   for await (const log of held.logs()) {
     const read = await readText(log.pieces, name, forms, limits);
     if (limits.budget.isExceeded) return read;
-    if (read !== null) parts.push(placedInExport(read, log));
+    if (read !== null) parts.push(withExportLineNumbers(read, log));
   }
   return wholeExport(parts, notice) ?? (notice && unreadLog(name, forms, notice));
 }
@@ -340,7 +340,7 @@ class LogReader implements ReadSoFar {
     this.#marks = forms.map(({ template: { mark } }) => Buffer.from(mark).toString("latin1"));
   }
 
-  get statements(): readonly PlacedStatement[] {
+  get statements(): readonly StatementAtLine[] {
     return this.#kept.soFar;
   }
 

@@ -30,7 +30,7 @@ export interface GapEvidence {
 }
 
 /** A gap, and the position of the first statement that shows it. */
-export interface PlacedGap extends HistoryGap {
+export interface PositionedHistoryGap extends HistoryGap {
   readonly position: number;
 }
 
@@ -43,7 +43,7 @@ export function gapsIn(
   claims: readonly LeaderClaim[],
   doubts: readonly GapSign[],
   isWholeTest: boolean,
-): readonly PlacedGap[] {
+): readonly PositionedHistoryGap[] {
   const survey = new TermSurvey(statements, claims);
   const rowAfter = ({ step }: GapSign) =>
     countWhile(claims, ({ first }) => first.position <= step.position);

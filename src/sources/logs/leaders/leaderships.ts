@@ -2,7 +2,7 @@ import type { Millis, Term } from "../../../raft/index.ts";
 import { resultOf } from "../../../cluster/index.ts";
 import { millisBetween, weighedClaimsIn } from "./claims.ts";
 import type { LeaderClaim, NumberedStatement, SelfReportedEndKind } from "./leader-claim.ts";
-import { gapsIn, type HistoryGap, type PlacedGap } from "./gaps.ts";
+import { gapsIn, type HistoryGap, type PositionedHistoryGap } from "./gaps.ts";
 import { moment } from "../lines/times.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { lineCountsOf, type LabLog } from "../runs/document.ts";
@@ -157,7 +157,7 @@ export function transferOf(claim: LeaderClaim, next: LeaderClaim | undefined): s
 function endBeforeGap(
   claim: LeaderClaim,
   end: LeadershipEnd,
-  gap: PlacedGap,
+  gap: PositionedHistoryGap,
   { isOneNode }: Course,
 ): LeadershipEnd {
   if (end.kind === "leadsOn") return { kind: "hidden", time: null };

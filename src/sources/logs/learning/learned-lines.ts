@@ -7,7 +7,7 @@ import { successionOf } from "../leaders/leaderships.ts";
 import { readByForm, type LineForm } from "../programs/line-form.ts";
 import { readTemplate, startPlaceholder } from "../lines/line-template.ts";
 import { readStatement } from "../programs/read-line.ts";
-import type { PlacedStatement, Statement } from "../lines/statement.ts";
+import type { Statement, StatementAtLine } from "../lines/statement.ts";
 import { runsAndGroups } from "../what-was-read.ts";
 import { statementText } from "../lines/statement-text.ts";
 import { guessesIn, type Guess, type GuessReason } from "./guesses.ts";
@@ -156,7 +156,7 @@ export function* resultWith(
   const forms = [...sample.forms, ...added];
   const logs: LabLog[] = [];
   for (const [file, lines] of grouped(sample.lines, (each) => each.file)) {
-    const statements: PlacedStatement[] = [];
+    const statements: StatementAtLine[] = [];
     for (const { text, line } of lines) {
       const statement = readStatement(text, 0, text.length, forms);
       if (statement !== null) statements.push({ line, length: text.length, statement });

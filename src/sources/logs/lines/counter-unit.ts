@@ -1,13 +1,13 @@
 import type { Millis } from "../../../raft/index.ts";
-import type { PlacedStatement } from "./statement.ts";
+import type { StatementAtLine } from "./statement.ts";
 
 /**
  * A counter of six digits is read in the course's unit, but a student may have changed it. If the tester's own
  * times contradict the counter, its times are left out: no duration is better than a wrong one.
  */
 export function withoutWrongCounter(
-  statements: readonly PlacedStatement[],
-): readonly PlacedStatement[] {
+  statements: readonly StatementAtLine[],
+): readonly StatementAtLine[] {
   if (!isContradicted(statements)) return statements;
   return statements.map((placed) =>
     isCounted(placed.statement.time)
@@ -21,7 +21,7 @@ function isCounted(time: Millis | null): time is Millis {
   return time !== null && time < 1e10;
 }
 
-function isContradicted(statements: readonly PlacedStatement[]): boolean {
+function isContradicted(statements: readonly StatementAtLine[]): boolean {
   let [first, last] = [NaN, NaN];
   let before = { first, last, took: NaN };
   for (const { statement } of statements) {

@@ -1,6 +1,6 @@
 import type { Millis } from "../../../raft/index.ts";
 import { prefixOf } from "./prefix.ts";
-import type { PlacedStatement } from "./statement.ts";
+import type { StatementAtLine } from "./statement.ts";
 import { moment, timeInLine } from "./times.ts";
 import { unwrapped } from "./unwrapped.ts";
 
@@ -32,7 +32,7 @@ export class Holes {
   #hasLeader = false;
 
   /** `before` returns the text up to the statement's line. */
-  add({ line, statement: { said, time, isOfStudent } }: PlacedStatement, before: () => string) {
+  add({ line, statement: { said, time, isOfStudent } }: StatementAtLine, before: () => string) {
     if (time === null || isOfStudent) return;
     this.#firstTime = Math.min(this.#firstTime ?? time, time);
     const goesBack = time < this.#lastTime - moment;

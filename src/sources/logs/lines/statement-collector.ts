@@ -1,13 +1,13 @@
 import type { Millis, Term } from "../../../raft/index.ts";
 import { withoutWrongCounter } from "./counter-unit.ts";
-import type { NodeHealthWarning, PlacedStatement, Statement } from "./statement.ts";
+import type { NodeHealthWarning, Statement, StatementAtLine } from "./statement.ts";
 import { withSteadySources } from "./steady-sources.ts";
 import { moment } from "./times.ts";
 
 /** Lines of one node that say the same. The first one is kept at once, and the last one when the series ends. */
 interface Series {
   readonly first: Statement;
-  last: PlacedStatement | null;
+  last: StatementAtLine | null;
 }
 
 /** After a longer silence the node may have been paused or started again, so both lines are kept. */
@@ -22,23 +22,23 @@ const sameClosing: Millis = 200;
  * first and the last are kept, until something else happens in the cluster.
  */
 export class StatementCollector {
-  readonly #kept: PlacedStatement[] = [];
+  readonly #kept: StatementAtLine[] = [];
   readonly #series = new Map<string, Series>();
   /** The term of each student's node that is a candidate now. */
   readonly #candidacies = new Map<string | null, Term | null>();
 
   /** The complaints and settings of processes, in the order of their lines. They are not among the statements. */
-  healthWarnings: PlacedStatement[] = [];
+  healthWarnings: StatementAtLine[] = [];
   /** The time at which each complaint was kept last. */
   readonly #complained = new Map<string, Millis>();
   #time: Millis = -Infinity;
 
   /** The statements that are kept for sure, in any order. */
-  get soFar(): readonly PlacedStatement[] {
+  get soFar(): readonly StatementAtLine[] {
     return this.#kept;
   }
 
-  add(placed: PlacedStatement): void {
+  add(placed: StatementAtLine): void {
     const { statement } = placed;
     // The log of another node may have been appended, which complains at the same times.
     if ((statement.time ?? NaN) < this.#time - moment) this.#complained.clear();
@@ -65,7 +65,7 @@ export class StatementCollector {
   }
 
   /** All kept statements, in the order of their lines. It also corrects the sources of the health warnings. */
-  all(): readonly PlacedStatement[] {
+  all(): readonly StatementAtLine[] {
     this.#endSeries();
     const lines = withSteadySources([...this.healthWarnings, ...this.#kept]);
     const { length } = this.healthWarnings;
@@ -73,7 +73,7 @@ export class StatementCollector {
     return withoutWrongCounter(lines.slice(length).toSorted((one, other) => one.line - other.line));
   }
 
-  #addHealthWarning(placed: PlacedStatement, { symptom, peer, isClosed }: NodeHealthWarning): void {
+  #addHealthWarning(placed: StatementAtLine, { symptom, peer, isClosed }: NodeHealthWarning): void {
     const { time, node, source } = placed.statement;
     const key = `${symptom} ${peer} ${isClosed} ${node} ${source}`;
     const pause = Math.abs((time ?? 0) - (this.#complained.get(key) ?? -Infinity));

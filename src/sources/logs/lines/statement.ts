@@ -51,7 +51,7 @@ export interface Statement {
 export const programs = ["etcd", "Consul", "Nomad", "Vault", "Kafka"] as const;
 export type Program = (typeof programs)[number];
 
-export interface PlacedStatement {
+export interface StatementAtLine {
   readonly line: number;
   /** How many characters the line has. */
   readonly length: number;

@@ -1,6 +1,6 @@
 import { grouped } from "../../../platform/index.ts";
 import { nodeOfSource, processOfSource } from "./prefix.ts";
-import type { PlacedStatement } from "./statement.ts";
+import type { StatementAtLine } from "./statement.ts";
 
 /** Fewer lines may each be from another program of one host. */
 const minLines = 3;
@@ -9,7 +9,7 @@ const minLines = 3;
  * The text in front of a known program's lines names a process only if it repeats. If it differs in every line, it
  * holds an id or the number of the line, as after `grep -n`. Then only its first word is kept, unless that is a number.
  */
-export function withSteadySources(lines: readonly PlacedStatement[]): readonly PlacedStatement[] {
+export function withSteadySources(lines: readonly StatementAtLine[]): readonly StatementAtLine[] {
   const counts = new Map<string, number>();
   for (const {
     statement: { source, isOfStudent },

@@ -9,7 +9,7 @@ import { successionOf, type Leadership } from "../leaders/leaderships.ts";
 import { formatLogLocation } from "../lines/log-location.ts";
 import { boundsText, lengthText, logTimeText, periodText } from "../lines/shown-time.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
-import { placedAt } from "../runs/document.ts";
+import { statementAtLine } from "../runs/document.ts";
 import { unidentifiedNodesIn } from "../runs/unidentified-nodes.ts";
 import { hasOnlyWarnings, isStart, type NodeStatement } from "../runs/node-statement.ts";
 import { maxInitialTerm } from "../runs/terms-across.ts";
@@ -202,7 +202,7 @@ function* analysisOf(
   const [first] = statements;
   const isOfStudent =
     cluster.test !== null ||
-    (first !== undefined && placedAt(first.log, first.line)?.statement.isOfStudent === true);
+    (first !== undefined && statementAtLine(first.log, first.line)?.statement.isOfStudent === true);
   const changes = endings.flatMap((ending, row): readonly ReportedLeaderlessInterval[] => {
     if (ending?.leaderless == null) return [];
     const { min: millis, max, nodes, mayHaveHadLeader } = ending.leaderless;

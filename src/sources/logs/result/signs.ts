@@ -9,7 +9,7 @@ import { nodeOfSource } from "../lines/prefix.ts";
 import { statementText } from "../lines/statement-text.ts";
 import type { FollowerTimeout, NodeHealthWarning, StatementContent } from "../lines/statement.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
-import { placedAt, type LabLog } from "../runs/document.ts";
+import { statementAtLine, type LabLog } from "../runs/document.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
 import type { NodeRenames } from "../runs/renamed.ts";
 
@@ -128,7 +128,9 @@ export class ChangeSigns {
     const recent = this.#settings.slice(Math.max(0, count - maxLinesPerSide), count);
     const printed = recent.findLast((each) => each.log === log);
     // These programs allow only multiples of their shortest timeout, which is 1 s.
-    const isOfHashicorp = /Consul|Nomad|Vault/.test(placedAt(log, line)?.statement.program ?? "");
+    const isOfHashicorp = /Consul|Nomad|Vault/.test(
+      statementAtLine(log, line)?.statement.program ?? "",
+    );
     const { min = isOfHashicorp ? 800 : 0, max = Infinity } = printed?.said.timeout ?? {};
     // Vault waits longer for a while after its start.
     const isYoung = printed?.said.kind === "isConfigured" && (time ?? 0) - printed.time < 2 * max;
@@ -180,7 +182,7 @@ export class ChangeSigns {
       last !== undefined || (basis !== "namedByOthers" && led.position !== end?.position);
     const next = own[count]?.time ?? Infinity;
     const told = { log, line, time: (isOwn ? printedAt : null) ?? -Infinity, next, isHole: false };
-    const printed = placedAt(log, line)?.statement;
+    const printed = statementAtLine(log, line)?.statement;
     if (last === undefined || printed?.time == null) return told;
     const [holes, shift] = [log.holes ?? [], told.time - printed.time];
     const until = countWhile(holes, ({ from }) => from + shift <= time && from + shift < next);
@@ -285,7 +287,7 @@ function sourceOf(log: LabLog, firsts: readonly NodeStatement[]): Source {
   const writers = new Map<string, string | null>();
   let shift = 0;
   for (const { line, node, time } of firsts) {
-    const printed = placedAt(log, line)?.statement;
+    const printed = statementAtLine(log, line)?.statement;
     const process = nodeOfSource(printed?.source ?? "");
     writers.set(process, writers.has(process) ? null : node);
     shift = (time ?? 0) - (printed?.time ?? time ?? 0);

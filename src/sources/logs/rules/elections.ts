@@ -16,7 +16,7 @@ import type { LabLog } from "../runs/document.ts";
 import { leaderNamedIn, termOf, type NodeStatement } from "../runs/node-statement.ts";
 import { visitLinesInSteps } from "../runs/nodes.ts";
 import { lengthText } from "../lines/shown-time.ts";
-import type { PlacedStatement } from "../lines/statement.ts";
+import type { StatementAtLine } from "../lines/statement.ts";
 import { checkFailingCandidates, maxElectionPauseMillis } from "./lonely-candidates.ts";
 import { lineReference, locationOfLogLine, related } from "./locations.ts";
 
@@ -134,7 +134,7 @@ function* electionsOf(cluster: LoggedCluster): Generator<void, readonly Election
  */
 function logsThatShowWins({ statements }: LoggedCluster): ReadonlySet<LabLog> {
   const logs = [...new Set(statements.map(({ log }) => log))];
-  const shows = ({ statement: { isOfStudent, said } }: PlacedStatement) => {
+  const shows = ({ statement: { isOfStudent, said } }: StatementAtLine) => {
     return !isOfStudent || said.kind === "leads";
   };
   return new Set(logs.filter((log) => log.statements.some(shows)));

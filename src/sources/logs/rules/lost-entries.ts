@@ -1,6 +1,6 @@
 import type { Findings, ProblemKind } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
-import { placedAt } from "../runs/document.ts";
+import { statementAtLine } from "../runs/document.ts";
 import { isStart, isStatementOf } from "../runs/node-statement.ts";
 import { visitLinesInSteps } from "../runs/nodes.ts";
 import { lineReference, locationOfLogLine, related } from "./locations.ts";
@@ -34,7 +34,7 @@ export function* checkLostEntries(cluster: LoggedCluster, found: Findings): Gene
     if (cluster.mayBeSeveralRuns) return;
     // An address may get a new node, but an id of etcd stays with its data.
     if (!isStart(statement) || term < 2 || since === null || lacking.has(node)) return;
-    if (!/^[\da-f]{9,16}$/.test(placedAt(log, statement.line)?.statement.node ?? "")) return;
+    if (!/^[\da-f]{9,16}$/.test(statementAtLine(log, statement.line)?.statement.node ?? "")) return;
     told.add(node);
     found.add(log.file, empty, () => ({
       range: locationOfLogLine(statement).range,

@@ -11,16 +11,16 @@ import { StatementCollector } from "../lines/statement-collector.ts";
 import { lineCountsIn, noLineCounts, type CountedLines } from "../lines/line-counts.ts";
 import type { LineForm } from "../programs/line-form.ts";
 import { readStatement, unreadProgram } from "../programs/read-line.ts";
-import { everyGroup, type PlacedStatement, type Statement } from "../lines/statement.ts";
+import { everyGroup, type Statement, type StatementAtLine } from "../lines/statement.ts";
 
 /** The log of a program that uses Raft, such as a student's lab or etcd. */
 export interface LabLog {
   readonly kind: "labLog";
   readonly file: string;
   /** The lines that say something about Raft, in order. Most lines of a long log do not. */
-  readonly statements: readonly PlacedStatement[];
+  readonly statements: readonly StatementAtLine[];
   /** The lines in which a process complains, as of a lost connection. They belong to no cluster. */
-  readonly healthWarnings: readonly PlacedStatement[];
+  readonly healthWarnings: readonly StatementAtLine[];
   /** Some of the times in which a process printed nothing, in order. */
   readonly holes?: readonly LogHole[];
   /** All lines, so that after an edit only the changed ones are read again; null if the text is not kept. */
@@ -44,7 +44,7 @@ export interface LabLog {
   /** True if a start belongs to nobody. Then a leader that becomes a follower may have crashed. */
   readonly hidesStarts?: boolean;
   /** The wins that belong to nobody, and of which no other line of their process tells. */
-  readonly winsOfNobody?: readonly PlacedStatement[];
+  readonly winsOfNobody?: readonly StatementAtLine[];
   /** The rotated parts of this log that have only health warnings. */
   readonly quietParts?: readonly LabLog[];
   /** Set if this log, or a file that was found with it, was not read whole. */
@@ -156,7 +156,7 @@ export function isLogOfRaft({ file, statements, healthWarnings, unread, counts }
 
 /** The range of a line with a statement. For other lines the range is empty. */
 export function lineRange(log: LabLog, line: number): TextRange {
-  const length = placedAt(log, line)?.length ?? 0;
+  const length = statementAtLine(log, line)?.length ?? 0;
   return { start: { line, character: 0 }, end: { line, character: length } };
 }
 
@@ -166,7 +166,7 @@ export function lineQuote({ log, line }: LabLogLine): string | null {
   return log.lines.text.slice(...boundsOf(log.lines.text, log.lines.starts, line));
 }
 
-export function placedAt(log: LabLog, line: number): PlacedStatement | undefined {
+export function statementAtLine(log: LabLog, line: number): StatementAtLine | undefined {
   const { statements } = log.whole ?? log;
   const found = statements[countWhile(statements, (each) => each.line < line)];
   return found?.line === line ? found : undefined;

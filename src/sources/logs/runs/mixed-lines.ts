@@ -1,5 +1,5 @@
 import { getOrInsert } from "../../../platform/index.ts";
-import { everyGroup, type PlacedStatement, type Statement } from "../lines/statement.ts";
+import { everyGroup, type Statement, type StatementAtLine } from "../lines/statement.ts";
 import { moment } from "../lines/times.ts";
 import { replicaSet } from "../programs/mongodb.ts";
 import { metaGroup } from "../programs/nats.ts";
@@ -13,9 +13,9 @@ import { unnamedProcessesIn } from "./unnamed-processes.ts";
 /** The lines of a known program that nothing assigns to a node. `log` is a whole file, or one of its parts. */
 export function linesOfNobody(
   log: Pick<LabLog, "statements" | "healthWarnings">,
-): ReadonlySet<PlacedStatement> {
+): ReadonlySet<StatementAtLine> {
   const labels = new Map<string, Label>();
-  const nameless: PlacedStatement[] = [];
+  const nameless: StatementAtLine[] = [];
   for (const lines of [log.statements, log.healthWarnings]) {
     for (const placed of lines) {
       const { statement } = placed;
@@ -60,7 +60,7 @@ export function withoutLinesOfNobody(log: LabLog): LabLog {
 }
 
 /** `sort` orders lines by their first field, which may be the level or the number of the process. */
-function byTime(lines: readonly PlacedStatement[]): readonly PlacedStatement[] {
+function byTime(lines: readonly StatementAtLine[]): readonly StatementAtLine[] {
   if (lines.some(({ statement }) => statement.time === null)) return lines;
   let time = 0;
   return lines

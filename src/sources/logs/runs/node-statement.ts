@@ -1,5 +1,5 @@
 import type { Term } from "../../../raft/index.ts";
-import { placedAt, type LabLogLine } from "./document.ts";
+import { statementAtLine, type LabLogLine } from "./document.ts";
 import type { StatementContent, Statement } from "../lines/statement.ts";
 
 /** A statement about Raft, with its line and the node that printed it. */
@@ -67,7 +67,9 @@ export function leaderNamedIn({ node, said }: NodeStatement): string | null {
 
 /** True if the meaning of the line is guessed or taught. Unlike that of a known program, it may be wrong. */
 export function isGuessedOrTaught({ isGuess, log, line }: NodeStatement): boolean {
-  return isGuess || (log.forms.length > 0 && placedAt(log, line)?.statement.isOfStudent === true);
+  return (
+    isGuess || (log.forms.length > 0 && statementAtLine(log, line)?.statement.isOfStudent === true)
+  );
 }
 
 /** True if a node starts without data: it is a follower in term 0. */

@@ -1,6 +1,6 @@
 import { grouped } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
-import { placedAt } from "./document.ts";
+import { statementAtLine } from "./document.ts";
 import { isStart, statementsInStep, termOf, type NodeStatement } from "./node-statement.ts";
 import { maxInitialTerm } from "./terms-across.ts";
 
@@ -44,7 +44,7 @@ function* stretchesBetweenBorders(
   // A known program is far more often set up anew than wrong, so it has gone on with its first win.
   const [first] = statements;
   const isKnown =
-    first !== undefined && placedAt(first.log, first.line)?.statement.isOfStudent === false;
+    first !== undefined && statementAtLine(first.log, first.line)?.statement.isOfStudent === false;
   const progress = ["commits", "applies", ...(isKnown ? ["leads"] : [])];
   const stretches = new Map<NodeStatement, number>();
   /** A node that has printed its start would print another one. */

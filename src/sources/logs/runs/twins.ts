@@ -1,5 +1,5 @@
 import { getOrInsert } from "../../../platform/index.ts";
-import { placedAt } from "./document.ts";
+import { statementAtLine } from "./document.ts";
 import { isAddress } from "./member-names.ts";
 import type { NodeStatement } from "./node-statement.ts";
 
@@ -12,7 +12,7 @@ export function twinsIn(statements: readonly NodeStatement[]): (name: string) =>
   const spokenOf = new Map<string, Set<string | null | undefined>>();
   for (const { node, log, line, said } of statements) {
     if (named.has(node)) continue;
-    const printed = placedAt(log, line)?.statement;
+    const printed = statementAtLine(log, line)?.statement;
     if (printed?.node !== null || printed.isOfStudent) named.add(node);
     const others = getOrInsert(spokenOf, node, () => new Set());
     others.add(said.former?.leader);

@@ -1,4 +1,4 @@
-import { placedAt } from "./document.ts";
+import { statementAtLine } from "./document.ts";
 import { statementsInStep, type NodeStatement } from "./node-statement.ts";
 import { isUnnamed } from "./writers.ts";
 
@@ -18,7 +18,7 @@ export function* unidentifiedNodesIn(
 }
 
 function identifiesNode({ node, log, line }: NodeStatement): boolean {
-  const printed = placedAt(log, line)?.statement;
+  const printed = statementAtLine(log, line)?.statement;
   // A student's file or container gives its name only to a node that prints there alone.
   if (printed?.isOfStudent === true) return !isUnnamed(node);
   return printed?.node != null;

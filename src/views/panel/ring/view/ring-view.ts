@@ -50,7 +50,7 @@ export class RingView implements View {
   #drawn: Drawn | null = null;
   #routes = new Map<string, Route>();
   #labels: ReadonlyMap<NodeId, NodeLabelPosition> = new Map();
-  #placed = "";
+  #labelLayoutKey = "";
   #group: PanelModel["group"] = [];
   /** The node that had the focus last. The Tab key leads to it. */
   #focused: string | null = null;
@@ -112,7 +112,7 @@ export class RingView implements View {
     const isSame = before?.picture.members === members && before.picture.cutLinks === cutLinks;
     if (isSame && before.showsDetails === showsDetails) return before.layout;
     this.#routes = new Map();
-    this.#placed = "";
+    this.#labelLayoutKey = "";
     const { width, height } = this.#size;
     const ids = members.map(({ id }) => id);
     const sides = sidesOf(picture).map(({ nodes }) => nodes);
@@ -144,8 +144,8 @@ export class RingView implements View {
     const { taken } = this.#links;
     const sizes = nodes.map((node) => measureNodeLabel(node, scene));
     const placed = JSON.stringify([sizes, taken, this.#size]);
-    if (placed === this.#placed) return;
-    this.#placed = placed;
+    if (placed === this.#labelLayoutKey) return;
+    this.#labelLayoutKey = placed;
     // If only some followers or crashed nodes had a text, they would seem to differ from the others.
     for (const minWeight of [0, 1, 2]) {
       const wanted = sizes.filter(({ weight }) => weight >= minWeight);

@@ -15,11 +15,11 @@ import { historyLengths, measureLinearizability } from "./linearizability.ts";
 import { measureLive } from "./live.ts";
 import { measureRaft, type RaftFigure } from "./raft.ts";
 import { measureRecorder } from "./recorder.ts";
-import { measureRest } from "./rest.ts";
+import { measureIdleCpu } from "./rest.ts";
 import { measureRuns } from "./runs.ts";
 import { measureSimulation } from "./simulation.ts";
 import { measureSizes } from "./sizes.ts";
-import { measureWindowRest } from "./window-rest.ts";
+import { measureWindowIdleCpu } from "./window-rest.ts";
 
 /**
  * How many times slower a log of 100,000 entries may be than one of 1,000. It needs more memory,
@@ -181,7 +181,7 @@ async function besideEtcd(): Promise<void> {
 
 async function rest(): Promise<void> {
   console.log(`percent of a core for nine live nodes at rest (goal: ${goalRest})`);
-  const { hidden, open, written } = await measureRest();
+  const { hidden, open, written } = await measureIdleCpu();
   tell("rest_percent", hidden);
   tell("rest_percent_panel_open", open);
   tell("rest_files_written", written.length);
@@ -191,7 +191,7 @@ async function rest(): Promise<void> {
 
 async function windowRest(): Promise<void> {
   console.log("percent of a core for a whole VS Code with five nodes at rest");
-  for (const [name, percent] of Object.entries(await measureWindowRest())) {
+  for (const [name, percent] of Object.entries(await measureWindowIdleCpu())) {
     tell(`window_rest_${name}`, percent);
   }
 }

@@ -4,7 +4,7 @@ import { leaderIn } from "../src/trace/index.ts";
 import { median } from "./median.ts";
 import { WatchedCluster } from "./watched-cluster.ts";
 
-export interface RestFigures {
+export interface IdleCpuFigures {
   /** Parts of one processor core, in percent, while the panel is hidden and while it is open. */
   readonly hidden: number;
   readonly open: number;
@@ -21,7 +21,7 @@ const windowMillis = 8000;
  * Measures the processor time that nine live nodes need while no client asks for anything. They run
  * at the default speed.
  */
-export async function measureRest(): Promise<RestFigures> {
+export async function measureIdleCpu(): Promise<IdleCpuFigures> {
   const never = new AbortController().signal;
   const watched = await WatchedCluster.open({ size, preset: "watch" }, (error) => {
     throw error;

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Workbench } from "../test/support/workbench.ts";
 
 /** Parts of one processor core, in percent. The names of the levels are those of `Attention`. */
-export type WindowRestFigures = Readonly<
+export type WindowIdleCpuFigures = Readonly<
   Record<"empty" | "lively" | "calm" | "unattended" | "closed", number>
 >;
 
@@ -16,7 +16,7 @@ const settleMillis = 15_000;
  * Measures the processor time of a whole VS Code, with its window, while a cluster rests. The window draws
  * without a graphics card. This needs Linux, and the built extension.
  */
-export async function measureWindowRest(): Promise<WindowRestFigures> {
+export async function measureWindowIdleCpu(): Promise<WindowIdleCpuFigures> {
   if (process.platform !== "linux")
     throw new Error("Only Linux tells the time of other processes.");
   const workbench = await Workbench.open({ version: "newest" });

@@ -148,7 +148,7 @@ export class Applier {
       if (next.kind === "restore" && next.snapshot.index > this.#savedSnapshot) break;
       this.#committed.shift();
       if (next.kind === "restore") this.#restore(next.snapshot);
-      else if (this.#apply(next.first, next.entries)) this.#rest();
+      else if (this.#apply(next.first, next.entries)) this.#yieldTurn();
     }
     if (this.#isLongSince(snapshot?.index ?? 0)) this.takeSnapshot(this.#entriesToKeep(log), null);
   }
@@ -217,7 +217,7 @@ export class Applier {
   }
 
   /** Lets other work run before the next entries are applied. */
-  #rest(): void {
+  #yieldTurn(): void {
     if (this.#committed.length === 0) return;
     this.#isResting = true;
     this.#lent.world.work(nothing(), () => {

@@ -5,7 +5,7 @@ import { submissionsJob } from "../../src/teaching/marking/index.ts";
 const failingJob: typeof submissionsJob = (pile, link) =>
   submissionsJob(pile, {
     signal: link.signal,
-    rest: () => link.rest(),
+    drain: () => link.drain(),
     onRequest: (listener) => link.onRequest(listener),
     send: (marked) => {
       const name = marked?.submission.name;

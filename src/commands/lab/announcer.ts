@@ -7,7 +7,7 @@ export type Show = (severity: Severity, text: string, more: number) => void;
 const gatherMillis = 300;
 
 /** The minimum time from one notification to the next of the same severity. */
-export const restMillis = 10_000;
+export const minNotificationGapMillis = 10_000;
 
 /**
  * Tells the user what happens in a cluster, without flooding them. Texts that come soon after a
@@ -59,7 +59,7 @@ class Queue {
       const [first, ...others] = this.#texts;
       if (first === undefined) return;
       this.#texts = [];
-      this.#timer = this.#showAfter(restMillis);
+      this.#timer = this.#showAfter(minNotificationGapMillis);
       this.#show(first, others.length);
     }, millis);
   }

@@ -26,7 +26,7 @@ export interface ThreadChannel<Message> {
   readonly signal: AbortSignal;
   send(message: Message): void;
   /** A fast job waits for this between messages. Undefined if the listener has kept up. */
-  rest(): Promise<void> | undefined;
+  drain(): Promise<void> | undefined;
   /** Gets the requests for the job from now on. The job must send a message before it can expect any. */
   onRequest(listener: (request: never) => void): void;
 }
@@ -174,7 +174,7 @@ class PortLink implements ThreadChannel<unknown> {
     this.#send();
   }
 
-  rest(): Promise<void> | undefined {
+  drain(): Promise<void> | undefined {
     if (this.#unsent.length === 0) return undefined;
     return new Promise((resolve) => this.#resting.push(resolve));
   }

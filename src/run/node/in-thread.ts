@@ -128,7 +128,7 @@ class SendingInput<Message> implements RunInput {
   }
 
   rest(): Promise<void> | undefined {
-    return this.#link.rest();
+    return this.#link.drain();
   }
 
   sendEvents(): void {

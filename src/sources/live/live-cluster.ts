@@ -240,7 +240,7 @@ export class LiveCluster implements Cluster {
   }
 
   async #close(): Promise<void> {
-    this.#refuseTheRest();
+    this.#refusePendingActions();
     this.#clock.close();
     try {
       await Promise.all([...this.#nodes.values()].map((node) => node.close()));
@@ -275,7 +275,7 @@ export class LiveCluster implements Cluster {
     }
   }
 
-  #refuseTheRest(): void {
+  #refusePendingActions(): void {
     for (const { id } of this.#pendingActions) this.#refuse(id, { kind: "stopped" });
     this.#pendingActions = [];
   }

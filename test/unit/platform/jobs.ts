@@ -11,7 +11,7 @@ async function count(
   for (let number = 0; number < length; number++) {
     link.send(number);
     Atomics.add(ahead, 0, 1);
-    await link.rest();
+    await link.drain();
   }
   return "counted";
 }

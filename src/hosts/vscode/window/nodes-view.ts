@@ -18,7 +18,7 @@ import { changedNodes, clusterText, nodeRow, stoppedRow, type NodeRow } from "./
 import { Throttle } from "../ui/throttle.ts";
 
 /** The minimum time between two updates. VS Code itself waits 200 ms when they come faster. */
-const restMillis = 250;
+const throttleMillis = 250;
 /** If VS Code has not fetched a change after this time, we assume that it has missed it. */
 const retryMillis = 5000;
 
@@ -27,7 +27,7 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
   readonly #lab: Lab;
   readonly #changed = new EventEmitter<Member[] | undefined>();
   readonly #view: TreeView<Member>;
-  readonly #throttle = new Throttle(restMillis, () => this.#refresh());
+  readonly #throttle = new Throttle(throttleMillis, () => this.#refresh());
   /** The rows that VS Code has got since it last asked for the list of nodes. */
   readonly #told = new Map<string, NodeRow>();
   /** The cluster whose nodes VS Code shows. */

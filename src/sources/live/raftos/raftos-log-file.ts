@@ -66,7 +66,7 @@ export interface LogFileOptions extends LogHistory {
  */
 export class RaftosLogFile {
   readonly #path: string;
-  /** Undefined while it is closed: see `#rest`. */
+  /** Undefined while it is closed: see `#releaseWriter`. */
   #file: FileHandle | undefined;
   /** Our file, open for reading only. If somebody replaces or deletes it, we can still copy its beginning. */
   #original: FileHandle | undefined;
@@ -290,7 +290,7 @@ export class RaftosLogFile {
   /** Makes our writes durable, so that they survive a power failure. */
   async sync(): Promise<void> {
     await (await this.#opened()).datasync();
-    await this.#rest();
+    await this.#releaseWriter();
   }
 
   async close(): Promise<void> {
@@ -321,7 +321,7 @@ export class RaftosLogFile {
    * Closes the file until the next write. macOS tells an editor of a write only when the writer closes the
    * file, and on Windows nobody can replace or delete an open file.
    */
-  async #rest(): Promise<void> {
+  async #releaseWriter(): Promise<void> {
     await this.#closeWriter();
     if (!canReplaceOpenFiles || this.#original !== undefined) return;
     // If this fails, the next look at the file finds out why.
@@ -366,11 +366,11 @@ export class RaftosLogFile {
    */
   async #leave(isFirst: boolean): Promise<void> {
     // Close the file before we look at it, because Windows may set the time of the last write only then.
-    await this.#rest();
+    await this.#releaseWriter();
     if (!isFirst) return await this.#guard.leave(this.#ends.end);
     this.#guard.doubt();
     await this.isUnchanged();
-    await this.#rest();
+    await this.#releaseWriter();
   }
 
   async #append(lines: readonly string[]): Promise<void> {

@@ -105,7 +105,7 @@ export class SnapshotReader {
   readonly #pieces: string[] = [];
   #line = 0;
   /** The beginning of a line whose end has not come yet. */
-  #rest = "";
+  #partialLine = "";
   #bad: BadSnapshot | undefined;
 
   constructor(owner: WalOwner) {
@@ -118,7 +118,7 @@ export class SnapshotReader {
   }
 
   take(text: string): void {
-    const whole = this.#rest + text;
+    const whole = this.#partialLine + text;
     let start = 0;
     for (let end = whole.indexOf("\n"); end !== -1; end = whole.indexOf("\n", start)) {
       this.#line++;
@@ -126,15 +126,16 @@ export class SnapshotReader {
       if (this.#bad !== undefined) return;
       start = end + 1;
     }
-    this.#rest = whole.slice(start);
+    this.#partialLine = whole.slice(start);
     // We never write such a long line, so the file is damaged.
-    if (this.#rest.length > recordLimit) this.#bad = { kind: "damaged", line: this.#line + 1 };
+    if (this.#partialLine.length > recordLimit)
+      this.#bad = { kind: "damaged", line: this.#line + 1 };
   }
 
   /** Call this at the end of the file, to get the result. */
   end(): Exclude<ReadSnapshot, { kind: "missing" }> {
     if (this.#bad !== undefined) return this.#bad;
-    const isWhole = this.#rest === "" && this.#pieces.length === this.#header?.pieces;
+    const isWhole = this.#partialLine === "" && this.#pieces.length === this.#header?.pieces;
     // The file gets its name only when all of it is durable. So a crash cannot have cut it; somebody
     // has changed it.
     if (this.#header === undefined || !isWhole) return { kind: "damaged", line: this.#line + 1 };

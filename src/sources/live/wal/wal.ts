@@ -221,8 +221,8 @@ export class WalReader {
   /** The position after the last undamaged record. */
   #length = 0;
   /** The beginning of a line whose end has not come yet; empty if it is too long to be a record. */
-  #rest = "";
-  #restIsTooLong = false;
+  #partialLine = "";
+  #isPartialLineTooLong = false;
   #firstBroken: number | undefined;
   #failure: Exclude<Recovery, RecoveredWal> | undefined;
 
@@ -241,9 +241,9 @@ export class WalReader {
   }
 
   take(text: string): void {
-    const whole = this.#rest + text;
+    const whole = this.#partialLine + text;
     // Add this to a position in `whole` to get the position in the file.
-    const offset = this.#taken - this.#rest.length;
+    const offset = this.#taken - this.#partialLine.length;
     this.#taken += text.length;
     let start = 0;
     for (let end = whole.indexOf("\n"); end !== -1; end = whole.indexOf("\n", start)) {
@@ -280,14 +280,14 @@ export class WalReader {
    * longer than two records holds none, so we drop its text.
    */
   #bufferPartialLine(rest: string): void {
-    this.#restIsTooLong ||= rest.length > 2 * recordLimit;
-    this.#rest = this.#restIsTooLong ? "" : rest;
+    this.#isPartialLineTooLong ||= rest.length > 2 * recordLimit;
+    this.#partialLine = this.#isPartialLineTooLong ? "" : rest;
   }
 
   #takeLine(line: string, end: number): void {
     this.#line++;
-    const decoded = this.#restIsTooLong ? ({ kind: "broken" } as const) : decodeLine(line);
-    this.#restIsTooLong = false;
+    const decoded = this.#isPartialLineTooLong ? ({ kind: "broken" } as const) : decodeLine(line);
+    this.#isPartialLineTooLong = false;
     if (decoded.kind === "broken" || this.#firstBroken !== undefined) {
       this.#firstBroken ??= this.#line;
       // A whole record may stand at the end of a broken line, after zeros or after a damaged newline.

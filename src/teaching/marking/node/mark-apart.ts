@@ -23,7 +23,7 @@ export const submissionsJob: Job<Pile, MarkedOne | null, void> = async (pile, li
   link.send(null);
   for (const input of pile.inputs) {
     // A result that still waits in this thread would be lost if the next submission ended the thread.
-    await link.rest();
+    await link.drain();
     link.send(await markOne(input, pile.standard));
   }
 };

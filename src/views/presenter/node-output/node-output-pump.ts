@@ -3,7 +3,7 @@ import type { NodeOutputSession, PanelMoment } from "./node-output-session.ts";
 import { Pump, type PumpOptions } from "../pump.ts";
 
 /** Seven updates a second at most. */
-const restMillis = 140;
+const updateIntervalMillis = 140;
 /** How long events are read before other work gets its turn. */
 const sliceMillis = 6;
 
@@ -39,6 +39,6 @@ export class NodeOutputPump extends Pump<NodeOutputUpdate> {
       const shown = shownNow();
       return shown && { runs: shown.isPlaying, next: () => next(shown) };
     };
-    super({ ...page, restMillis: () => restMillis, subject });
+    super({ ...page, restMillis: () => updateIntervalMillis, subject });
   }
 }

@@ -4,11 +4,11 @@ import { Pump, type PumpOptions } from "../pump.ts";
 /** Thirty updates a second at most. */
 const defaultIntervalMillis = 33;
 /** If no update has had an event for `quietAfterMillis`, only heartbeats move, and twenty are enough. */
-const [quietRestMillis, quietAfterMillis] = [50, 3000];
+const [quietIntervalMillis, quietAfterMillis] = [50, 3000];
 /** Between two heartbeats, the page moves its clock on by itself. Each update costs VS Code more than a frame. */
 const clockOnlyMillis = 250;
 /** An unattended page gets ten. With fewer, the eye could no longer follow a heartbeat. */
-const unattendedRestMillis = 100;
+const unattendedIntervalMillis = 100;
 /**
  * A step of a played past is at most this long. So the past does not jump ahead after the host was
  * busy.
@@ -59,8 +59,8 @@ export class PanelPump extends Pump<PanelUpdate> {
       );
     };
     const restMillis = () => {
-      if (isUnattended()) return unattendedRestMillis;
-      return isQuiet() ? quietRestMillis : defaultIntervalMillis;
+      if (isUnattended()) return unattendedIntervalMillis;
+      return isQuiet() ? quietIntervalMillis : defaultIntervalMillis;
     };
     super({ ...page, restMillis, subject });
   }

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { mock, test } from "node:test";
-import { Announcer, restMillis } from "../../../../src/commands/lab/announcer.ts";
+import { Announcer, minNotificationGapMillis } from "../../../../src/commands/lab/announcer.ts";
 
 function withMockedTime(body: (pass: (millis: number) => void) => void): void {
   mock.timers.enable({ apis: ["setTimeout"] });
@@ -31,9 +31,9 @@ test("a flood of findings is one notification at a time, and none is forgotten",
     const announcer = new Announcer((_severity, _text, more) => shown.push(1 + more));
     for (let i = 0; i < 100; i++) {
       announcer.tell("error", `finding ${i}`);
-      pass(restMillis / 50);
+      pass(minNotificationGapMillis / 50);
     }
-    pass(2 * restMillis);
+    pass(2 * minNotificationGapMillis);
     assert(shown.length <= 4, `${shown.length} notifications`);
     assert.equal(
       shown.reduce((sum, count) => sum + count, 0),

@@ -15,7 +15,7 @@ const link = {
   signal: new AbortController().signal,
   send() {},
   onRequest() {},
-  rest: () => undefined,
+  drain: () => undefined,
 };
 
 test("a report asks the questions of the workspace's task, and a broken task is told", async (context) => {

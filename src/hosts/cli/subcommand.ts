@@ -76,7 +76,7 @@ export function isJsonFormat(format = "text"): boolean {
 }
 
 /** Reads the value of `--out`, where it names a file for a run. */
-export function runFileIn(out: string | undefined): string | undefined {
+export function parseOutOption(out: string | undefined): string | undefined {
   if (out === undefined || out.endsWith(".rafttrace")) return out;
   throw new UsageError("--out needs a .rafttrace file");
 }

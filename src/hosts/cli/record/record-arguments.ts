@@ -5,7 +5,7 @@ import {
   type Seed,
 } from "../../../sources/go-tests/index.ts";
 import { UsageError } from "../failure.ts";
-import { isJsonFormat, onlyPath, runFileIn, type ParsedArguments } from "../subcommand.ts";
+import { isJsonFormat, onlyPath, parseOutOption, type ParsedArguments } from "../subcommand.ts";
 
 export interface RecordArguments {
   readonly folder: string;
@@ -120,7 +120,7 @@ export function readRecordArguments(parsed: ParsedRecordArguments): RecordArgume
     group: values.group,
     times,
     isJson: isJsonFormat(values.format),
-    out: runFileIn(values.out),
+    out: parseOutOption(values.out),
   };
 }
 

@@ -1,6 +1,6 @@
 import { maxOwnNodes, wireNames, type SetupFlags } from "../../../sources/own-nodes/index.ts";
 import { UsageError } from "../failure.ts";
-import { isJsonFormat, runFileIn, type ParsedArguments } from "../subcommand.ts";
+import { isJsonFormat, parseOutOption, type ParsedArguments } from "../subcommand.ts";
 
 export interface RunArguments {
   readonly flags: SetupFlags;
@@ -60,7 +60,7 @@ export function readRunArguments(parsed: ParsedArguments<typeof runOptions>): Ru
     seed: numberIn(values.seed),
     isJson: isJsonFormat(values.format),
     isVerbose: values.verbose,
-    out: runFileIn(values.out),
+    out: parseOutOption(values.out),
   };
 }
 

@@ -27,7 +27,7 @@ import type { WindowContext } from "../window/window-context.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
 import { uriInFront } from "../ui/uri-in-front.ts";
 import { fileNameOf, uriOf } from "../ui/uri-of.ts";
-import { LinesOfRun } from "./lines-of-run.ts";
+import { PanelLogLineSynchronizer } from "./log-line-synchronizer.ts";
 import { askForFolder } from "./ask-for-folder.ts";
 import { skippedSentence } from "./skipped-sentence.ts";
 import { formsFor } from "./taught-forms.ts";
@@ -66,7 +66,7 @@ export async function playLogs(
   panel.explore(run);
   panel.session?.seek(momentWorthSeeing(run.history));
   const uris = new Map(logs.map((log) => [log.name, log.uri]));
-  LinesOfRun.follow(panel, run, logged, uris);
+  PanelLogLineSynchronizer.follow(panel, run, logged, uris);
   panel.refresh();
   return {
     files: logs.map((log) => log.uri.fsPath),

@@ -153,17 +153,19 @@ function fitOf({ kind, own, theirs }: Correction, one: LineOfLog, other: LineOfL
   const agree = (ours: number, others: number) =>
     isSameStoredEntry(entryAfter(one, ours), entryAfter(other, others));
   if (kind === "swapped" && !(agree(0, 1) && agree(1, 0))) return 0;
-  let run = 0;
-  while (run < linesAhead && agree(own + run, theirs + run)) run++;
-  const next = [entryAfter(one, own + run), entryAfter(other, theirs + run)];
+  let matchLength = 0;
+  while (matchLength < linesAhead && agree(own + matchLength, theirs + matchLength)) matchLength++;
+  const next = [entryAfter(one, own + matchLength), entryAfter(other, theirs + matchLength)];
   const ended = next.filter((entry) => entry === undefined).length;
 
   // §5.3: logs that have parted share no later entry, and a term has only one entry at an index.
-  const meetAgain = run > 0 || kind === "swapped";
+  const meetAgain = matchLength > 0 || kind === "swapped";
   const isLastLine = kind === "changed" && own === 1 && ended > 0;
   const isSameTerm = entryAfter(one, 0)?.term === entryAfter(other, 0)?.term;
   if (!meetAgain && !(isLastLine && isSameTerm)) return 0;
-  return ended > 0 ? linesAhead + ended : Math.min(linesAhead, run + (kind === "swapped" ? 2 : 0));
+  return ended > 0
+    ? linesAhead + ended
+    : Math.min(linesAhead, matchLength + (kind === "swapped" ? 2 : 0));
 }
 
 export function entryAfter({ log, line }: LineOfLog, lines: number): StoredEntryLine | undefined {

@@ -1,6 +1,6 @@
 import type { Fold } from "../../text/index.ts";
 import type { Document } from "../documents/documents.ts";
-import { nodeOutputRuns, termRuns } from "./runs.ts";
+import { groupEntriesByTerm, groupOutputByTermAndRole } from "./line-blocks.ts";
 
 /** Editors fold no more ranges than this. */
 const foldLimit = 5_000;
@@ -8,7 +8,8 @@ const foldLimit = 5_000;
 /** Folds the entries of one term in a log, and the lines of one term and role in a node's output. */
 export function foldsOf(document: Document): readonly Fold[] {
   if (document.kind !== "log" && document.kind !== "nodeOutput") return [];
-  const runs = document.kind === "log" ? termRuns(document) : nodeOutputRuns(document);
+  const runs =
+    document.kind === "log" ? groupEntriesByTerm(document) : groupOutputByTermAndRole(document);
   return runs
     .filter(({ first, last }) => last > first)
     .slice(0, foldLimit)

@@ -11,7 +11,7 @@ import type {
 } from "../documents/documents.ts";
 import { wholeLine } from "../rules/log-lines-rule.ts";
 import { rangeIn } from "../documents/object-file.ts";
-import { nodeOutputRuns, termRuns, type LineBlock } from "./runs.ts";
+import { groupEntriesByTerm, groupOutputByTermAndRole, type LineBlock } from "./line-blocks.ts";
 
 /** A longer outline would help nobody, and it would be slow to make and to draw. */
 const itemLimit = 5_000;
@@ -38,7 +38,7 @@ export function outlineOf(document: Document, labLogs: () => LabLogs): readonly 
 
 /** In a long log only the last terms list their entries, because the newest entries matter most. */
 function logOutline(document: LogDocument): readonly OutlineItem[] {
-  const runs = termRuns(document).slice(-itemLimit);
+  const runs = groupEntriesByTerm(document).slice(-itemLimit);
   let left = itemLimit - runs.length;
   return runs
     .toReversed()
@@ -58,7 +58,7 @@ function termItem(document: LogDocument, run: LineBlock, from: number): OutlineI
     name: run.key,
     detail: first === last ? `entry ${first}` : `entries ${first} to ${last}`,
     kind: "term",
-    range: rangeOfRun(run, (line) => wholeLine(document, line)),
+    range: rangeOfBlock(run, (line) => wholeLine(document, line)),
     children: Array.from({ length: run.last + 1 - from }, (_, at) =>
       entryItem(document, from + at),
     ),
@@ -86,13 +86,13 @@ export function commandInLine({ text, lines }: LogDocument, line: number, limit 
 }
 
 function nodeOutputOutline(document: NodeOutputDocument): readonly OutlineItem[] {
-  return nodeOutputRuns(document)
+  return groupOutputByTermAndRole(document)
     .slice(-itemLimit)
     .map((run) => ({
       name: shownText(run.key),
       detail: timeOf(document, run.first),
       kind: "role",
-      range: rangeOfRun(run, (line) => outputLineRange(document, line)),
+      range: rangeOfBlock(run, (line) => outputLineRange(document, line)),
       children: [],
     }));
 }
@@ -118,6 +118,6 @@ function stateOutline({ text, object }: StateDocument): readonly OutlineItem[] {
   }));
 }
 
-function rangeOfRun({ first, last }: LineBlock, rangeOf: (line: number) => TextRange): TextRange {
+function rangeOfBlock({ first, last }: LineBlock, rangeOf: (line: number) => TextRange): TextRange {
   return { start: rangeOf(first).start, end: rangeOf(last).end };
 }

@@ -24,7 +24,7 @@ import type { ClusterPanel } from "../window/panel.ts";
  * marked. If the user clicks a line or moves the cursor to it, the panel shows its moment. This ends when
  * the panel shows another run.
  */
-export class LinesOfRun implements Disposable {
+export class PanelLogLineSynchronizer implements Disposable {
   readonly #panel: ClusterPanel;
   readonly #run: Run;
   readonly #logged: LoggedRun;
@@ -46,7 +46,7 @@ export class LinesOfRun implements Disposable {
     uris: ReadonlyMap<string, Uri>,
   ): Disposable {
     logsOfRuns.set(run, uris);
-    return new LinesOfRun(panel, run, logged, uris);
+    return new PanelLogLineSynchronizer(panel, run, logged, uris);
   }
 
   private constructor(

@@ -9,16 +9,16 @@ export interface LineBlock {
 }
 
 /** The entries of a log, grouped by term. A line that cannot be read ends the group before it. */
-export function termRuns({ lines }: LogDocument): readonly LineBlock[] {
-  return runsOf(lines.lines, (line) => (line.kind === "entry" ? `term ${line.term}` : undefined));
+export function groupEntriesByTerm({ lines }: LogDocument): readonly LineBlock[] {
+  return blocksOf(lines.lines, (line) => (line.kind === "entry" ? `term ${line.term}` : undefined));
 }
 
 /**
  * The lines of a node's output, grouped by term and role. Lines without a term are grouped by the leader that they
  * name.
  */
-export function nodeOutputRuns({ lines }: NodeOutputDocument): readonly LineBlock[] {
-  return runsOf(lines.lines, ({ term, role, said }) => {
+export function groupOutputByTermAndRole({ lines }: NodeOutputDocument): readonly LineBlock[] {
+  return blocksOf(lines.lines, ({ term, role, said }) => {
     if (term !== null) return `term ${term}, ${role ?? "follower"}`;
     if (said.kind === "leader")
       return said.address === null ? "no leader" : `leader ${said.address}`;
@@ -26,7 +26,7 @@ export function nodeOutputRuns({ lines }: NodeOutputDocument): readonly LineBloc
   });
 }
 
-function runsOf<Line>(
+function blocksOf<Line>(
   lines: readonly Line[],
   keyOf: (line: Line) => string | undefined,
 ): readonly LineBlock[] {

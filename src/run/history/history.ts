@@ -31,7 +31,7 @@ import {
   type Retention,
   type Totals,
 } from "./retention.ts";
-import { Scene } from "./scene.ts";
+import { MomentBuilder } from "./moment-builder.ts";
 import { clusterCommit, computeEntryStatus, type EntryStatus } from "./entry-status.ts";
 import { beginStep, endOfOccasion, endOfStep, startOfStep } from "./steps.ts";
 import { Timeline, type Cut } from "./timeline.ts";
@@ -86,7 +86,7 @@ export class History {
   #findings: Finding[] = [];
   readonly #applied = new AppliedStates();
   readonly #stepsBehind = new Map<number, NodeStep | undefined>();
-  readonly #newest: Scene;
+  readonly #newest: MomentBuilder;
   readonly #inFlight = (id: MessageId) => this.#newest.message(id);
   readonly #messageOf = (id: MessageId) => this.#journeys.message(id);
   #chunks: Chunk[];
@@ -94,7 +94,7 @@ export class History {
    * The scene at the moment that was requested last. The next request is usually for a slightly later
    * moment, so the replay continues from here.
    */
-  #replayCursor: Scene | undefined;
+  #replayCursor: MomentBuilder | undefined;
   #latest: Moment | undefined;
   /** The id of the message that the network copied last. */
   #copied: MessageId = 0;
@@ -108,7 +108,7 @@ export class History {
     this.#members = Members.of(from);
     this.#replaced = new Replaced(new Replacements(from));
     this.#episodes = episodesFrom(from.view);
-    this.#newest = new Scene(from, () => this.#journeys.message(this.#copied));
+    this.#newest = new MomentBuilder(from, () => this.#journeys.message(this.#copied));
     this.#chunks = [this.#chunkFrom(from)];
     this.#latest = from;
   }
@@ -230,13 +230,13 @@ export class History {
     const wanted = this.#within(seq);
     if (wanted === this.count) return (this.#latest ??= this.#newest.moment());
     const { from } = this.#chunkOf(wanted);
-    let scene = this.#replayCursor;
-    if (scene === undefined || scene.seq > wanted || scene.seq < from.seq) {
-      scene = new Scene(from, this.#messageOf);
+    let builder = this.#replayCursor;
+    if (builder === undefined || builder.seq > wanted || builder.seq < from.seq) {
+      builder = new MomentBuilder(from, this.#messageOf);
     }
-    for (const event of this.events(scene.seq, wanted)) scene.take(event);
-    this.#replayCursor = scene;
-    return scene.moment();
+    for (const event of this.events(builder.seq, wanted)) builder.take(event);
+    this.#replayCursor = builder;
+    return builder.moment();
   }
 
   /** The episodes as they were after `seq` events. They mean nothing in an observed run. */

@@ -25,7 +25,7 @@ import { featOf, type Feat } from "./feats.ts";
 import { historyKey, messageKey, requestKey, savedKey, stateKey } from "./game-key.ts";
 import { isAllowed, isSameOperation, readMove } from "./game-move.ts";
 import { Line, alternativesText } from "./line.ts";
-import { sceneSteps } from "./read-puzzle.ts";
+import { puzzleSetupStepKinds } from "./read-puzzle.ts";
 import { readStep } from "./read-step.ts";
 import { ScenarioRun, type FailedLine } from "./run.ts";
 import type {
@@ -250,7 +250,7 @@ export class Game {
     const line = new Line(1, text);
     const step = readStep(line, new Set(this.#ids));
     if (step === undefined || line.ends() === undefined) return unreadable(line);
-    if (!sceneSteps.includes(step.kind))
+    if (!puzzleSetupStepKinds.includes(step.kind))
       return { kind: "notAllowed", text: "a game has no such step" };
     this.#chronicle.beginTurn();
     const [failure] = this.#playSteps([{ ...step, line: 1 }]);

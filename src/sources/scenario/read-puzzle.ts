@@ -27,7 +27,7 @@ import {
 } from "./scenario.ts";
 
 /** The steps that can set a scene. The others need time, or change something that the board does not show. */
-export const sceneSteps: readonly StepBody["kind"][] = [
+export const puzzleSetupStepKinds: readonly StepBody["kind"][] = [
   "wake",
   "sync",
   "deliver",
@@ -133,12 +133,12 @@ export class PuzzleReader {
 
   noteStep(step: StepBody, line: Line, column: number): void {
     if (!this.hasGoal) return;
-    if (!sceneSteps.includes(step.kind)) {
+    if (!puzzleSetupStepKinds.includes(step.kind)) {
       const instead = ["partition", "isolate", "cut"].includes(step.kind)
         ? "; to cut nodes off, lose their messages, and allow deliver only to the others"
         : "";
       line.wrong(
-        `the scene of a puzzle is set with ${alternativesText(sceneSteps)}${instead}`,
+        `the scene of a puzzle is set with ${alternativesText(puzzleSetupStepKinds)}${instead}`,
         column,
       );
     }

@@ -25,7 +25,7 @@ import { replyingFunctionLocations } from "./replying-function-locations.ts";
 import { LastEvents, nodeNumberOf } from "./last-events.ts";
 import { LinesThatRan } from "./lines-that-ran.ts";
 import { clueLocations, witnessedLocations } from "./witnessed-locations.ts";
-import { sceneOf } from "./witnesses.ts";
+import { witnessContextOf } from "./witnesses.ts";
 import { QuotedVariables } from "./quoted-variables.ts";
 import type { Symptom } from "./mistake.ts";
 import { Mistakes, type Circumstances, type FoundMistake } from "./mistakes.ts";
@@ -95,7 +95,8 @@ export class Diagnoses {
   note(reported: Finding): Finding {
     const found = withoutExcludedCauses(this.#variables.narrowed(reported), ({ variable }) => {
       return (
-        variable === "log" && sceneOf(reported, this.#lines, this.#code)?.isLogUntouched === true
+        variable === "log" &&
+        witnessContextOf(reported, this.#lines, this.#code)?.isLogUntouched === true
       );
     });
     const test = this.#tests.findLast(({ began }) => began.seq <= found.at.seq);

@@ -44,7 +44,7 @@ export type Witness =
   | { readonly kind: "reached"; readonly site: number; readonly unreached: number };
 
 /** A finding about a message that its node has sent. */
-interface WitnessedScene {
+interface WitnessContext {
   readonly finding: Finding;
   readonly node: NodeId;
   readonly sent: EventOf<"sent">;
@@ -56,7 +56,7 @@ interface WitnessedScene {
   readonly writes: readonly NodeWrite[];
 }
 
-type FindWitness = (scene: WitnessedScene) => Witness | undefined;
+type FindWitness = (context: WitnessContext) => Witness | undefined;
 
 /** The rules whose facts are the work of one statement. Most others are about something that never happens. */
 const witnessRules: Partial<Record<BookRuleId, readonly FindWitness[]>> = {
@@ -88,16 +88,16 @@ export function witnessesOf(
   // After a restart, a node may act wrongly because it did not save or read something.
   const isAboutDisk = clues[0]?.kind === "save" || clues[0]?.kind === "restart";
   if (written.length > 0 || isAboutDisk || rule === null) return written;
-  const scene = sceneOf(finding, lines, code);
-  return witnessRules[rule]?.flatMap((find) => (scene && find(scene)) ?? []) ?? [];
+  const context = witnessContextOf(finding, lines, code);
+  return witnessRules[rule]?.flatMap((find) => (context && find(context)) ?? []) ?? [];
 }
 
 /** Undefined if the finding is not about a message of the node that it blames. */
-export function sceneOf(
+export function witnessContextOf(
   finding: Finding,
   lines: LinesThatRan,
   code: StudentCode,
-): WitnessedScene | undefined {
+): WitnessContext | undefined {
   const { at: sent } = finding;
   if (sent.kind !== "sent" || finding.node === undefined) return undefined;
   if (sent.node !== idOf(finding.node)) return undefined;
@@ -144,7 +144,7 @@ function isGranted({ message }: EventOf<"sent">): boolean | undefined {
 }
 
 /** The write that has made the reply say yes. */
-function consent({ sent, handling }: WitnessedScene): Witness | undefined {
+function consent({ sent, handling }: WitnessContext): Witness | undefined {
   if (isGranted(sent) !== true || handling === undefined) return undefined;
   const isFlag = (text: string) => text === "true" || text === "false";
   const flags = (sent.original?.fields ?? []).filter(([, text]) => isFlag(text));
@@ -157,13 +157,13 @@ function consent({ sent, handling }: WitnessedScene): Witness | undefined {
 }
 
 /** The statement with which the handler has ended. */
-function refusal({ sent, handling }: WitnessedScene): Witness | undefined {
+function refusal({ sent, handling }: WitnessContext): Witness | undefined {
   if (isGranted(sent) !== false || handling === undefined) return undefined;
   return { kind: "returned", site: handling.lastSite };
 }
 
 /** The return with which the handler has said success, before it came to the entries. */
-function successWithoutEntries({ handling, isLogUntouched }: WitnessedScene): Witness | undefined {
+function successWithoutEntries({ handling, isLogUntouched }: WitnessContext): Witness | undefined {
   if (handling === undefined || !isLogUntouched) return undefined;
   return { kind: "returned", site: handling.lastSite };
 }
@@ -171,15 +171,15 @@ function successWithoutEntries({ handling, isLogUntouched }: WitnessedScene): Wi
 const nameOfVote = /voted?_?for$/i;
 
 /** The write with which the handler has noted the vote that it grants. */
-function notedVote(scene: WitnessedScene): Witness | undefined {
-  const write = writesOfHandler(scene).findLast(({ name }) => nameOfVote.test(name));
-  return write?.text === `${nodeNumberOf(scene.sent.message.to)}`
+function notedVote(context: WitnessContext): Witness | undefined {
+  const write = writesOfHandler(context).findLast(({ name }) => nameOfVote.test(name));
+  return write?.text === `${nodeNumberOf(context.sent.message.to)}`
     ? witnessOfWrite(write)
     : undefined;
 }
 
 /** The write that has taken back the first of two votes in one term. */
-function clearedVote({ finding, node, writes }: WitnessedScene): Witness | undefined {
+function clearedVote({ finding, node, writes }: WitnessContext): Witness | undefined {
   const first = finding.because.find((event) => event.kind === "sent" && event.node === node);
   const write = writes.find(({ seq, name, text }) => {
     return first !== undefined && seq > first.seq && nameOfVote.test(name) && text === "-1";
@@ -187,21 +187,21 @@ function clearedVote({ finding, node, writes }: WitnessedScene): Witness | undef
   return witnessOfWrite(write);
 }
 
-function shortenedLog(scene: WitnessedScene): Witness | undefined {
-  return witnessOfWrite(writesOfHandler(scene).find((write) => growthOfLog(write) < 0));
+function shortenedLog(context: WitnessContext): Witness | undefined {
+  return witnessOfWrite(writesOfHandler(context).find((write) => growthOfLog(write) < 0));
 }
 
-function grownLog(scene: WitnessedScene): Witness | undefined {
-  return witnessOfWrite(writesOfHandler(scene).findLast((write) => growthOfLog(write) > 0));
+function grownLog(context: WitnessContext): Witness | undefined {
+  return witnessOfWrite(writesOfHandler(context).findLast((write) => growthOfLog(write) > 0));
 }
 
-function followersCommit(scene: WitnessedScene): Witness | undefined {
-  const write = writesOfHandler(scene).findLast((each) => isWriteOf("commitIndex", each));
+function followersCommit(context: WitnessContext): Witness | undefined {
+  const write = writesOfHandler(context).findLast((each) => isWriteOf("commitIndex", each));
   return witnessOfWrite(write);
 }
 
 /** The write that has given commitIndex the value which the request carries. */
-function leadersCommit({ sent, writes }: WitnessedScene): Witness | undefined {
+function leadersCommit({ sent, writes }: WitnessContext): Witness | undefined {
   const carried = sent.original?.fields.find(([name]) => /commit/i.test(name))?.[1];
   const write = writes.findLast((each) => each.text === carried && isWriteOf("commitIndex", each));
   // A new leader passes on the value that it has learnt as a follower.
@@ -209,7 +209,7 @@ function leadersCommit({ sent, writes }: WitnessedScene): Witness | undefined {
 }
 
 /** The write that has made the node the leader of the request's term. */
-function takenLead({ sent, writes }: WitnessedScene): Witness | undefined {
+function takenLead({ sent, writes }: WitnessContext): Witness | undefined {
   const write = writes.findLast((each) => isWriteOf("role", each) && isOfLeader(each) === true);
   const term = write && termAfter(write);
   return term === sent.message.term ? witnessOfWrite(write) : undefined;
@@ -227,7 +227,7 @@ function givenUpLead({ node, at }: Finding, lines: LinesThatRan): readonly Witne
   return hasSteppedDown && isSameTerm ? [{ kind: "wrote", name: lost.name, write: lost }] : [];
 }
 
-function writesOfHandler({ handling, writes }: WitnessedScene): readonly NodeWrite[] {
+function writesOfHandler({ handling, writes }: WitnessContext): readonly NodeWrite[] {
   return writes.filter(({ step }) => step === handling?.first || step === handling?.step);
 }
 

@@ -122,7 +122,7 @@ export function logTableModel(picture: Picture, selected: NodeId | null = null):
   const width = Math.max(0, ...Object.values(logTable.rows).map((terms) => terms.length));
   const configuration = configurationOf(picture);
   const disputed = disputedIndexes(picture, counted);
-  const scene: Scene = {
+  const context: ModelContext = {
     picture,
     counted,
     width,
@@ -132,11 +132,11 @@ export function logTableModel(picture: Picture, selected: NodeId | null = null):
     reference,
     disputed,
   };
-  const rows = rowsOf(scene, selected);
+  const rows = rowsOf(context, selected);
   return {
     first: logTable.first,
     last: logTable.last,
-    columns: columnsOf(scene),
+    columns: columnsOf(context),
     rows,
     count: votersIn(configuration).length,
     isLogged: nodes.some(({ logged }) => logged !== undefined),
@@ -175,7 +175,7 @@ export function referenceIn(picture: Pick<Picture, "nodes">): NodePicture | unde
   return best;
 }
 
-interface Scene {
+interface ModelContext {
   readonly picture: Picture;
   /** The terms of the reference log, from the first visible index on. */
   readonly counted: readonly (Term | null)[];
@@ -189,7 +189,7 @@ interface Scene {
 
 function disputedIndexes(
   { logTable, source, nodes }: Picture,
-  counted: Scene["counted"],
+  counted: ModelContext["counted"],
 ): ReadonlySet<LogIndex> {
   const { first, rows, commands, others } = logTable;
   // We may know only a part of another program's command.
@@ -205,8 +205,8 @@ function disputedIndexes(
   return new Set([...new Set(others.map(({ index }) => index))].filter(isDisputed));
 }
 
-function columnsOf(scene: Scene): readonly LogTableColumn[] {
-  const { picture, counted, width, commitIndex, leader, configuration } = scene;
+function columnsOf(context: ModelContext): readonly LogTableColumn[] {
+  const { picture, counted, width, commitIndex, leader, configuration } = context;
   const { logTable, nodes } = picture;
   const voters = votersIn(configuration);
   // The reason why an entry waits would give away the answer to a lesson's question.
@@ -216,7 +216,7 @@ function columnsOf(scene: Scene): readonly LogTableColumn[] {
     const held = counted[at];
     const term = held ?? null;
     const isCopied = (id: NodeId) => held !== undefined && logTable.rows[id]?.[at] === held;
-    const isDisputed = scene.disputed.has(index);
+    const isDisputed = context.disputed.has(index);
     const isCommitted = held !== undefined && index <= commitIndex && !isDisputed;
     const isOld = leader !== null && term !== null && term < leader.currentTerm;
     return {
@@ -225,14 +225,14 @@ function columnsOf(scene: Scene): readonly LogTableColumn[] {
       copies: voters.filter(isCopied).length,
       isCommitted,
       isWaiting: !isCommitted && isOld && mayExplain && isQuorum(configuration, isCopied),
-      isBroken: nodes.some((node) => isBrokenAt(scene, node, at)),
+      isBroken: nodes.some((node) => isBrokenAt(context, node, at)),
       isDisputed,
       command: logTable.commands[at] ?? "",
     };
   });
 }
 
-function isBrokenAt({ picture, counted }: Scene, node: NodePicture, at: number): boolean {
+function isBrokenAt({ picture, counted }: ModelContext, node: NodePicture, at: number): boolean {
   // The lines of a played log may not show that an entry was replaced.
   if (node.logged !== undefined) return false;
   const term = picture.logTable.rows[node.id]?.[at];
@@ -240,8 +240,8 @@ function isBrokenAt({ picture, counted }: Scene, node: NodePicture, at: number):
   return picture.logTable.first + at <= node.commitIndex;
 }
 
-function cellsOf(scene: Scene, node: NodePicture): readonly LogTableCell[] {
-  const { picture, counted, width, commitIndex } = scene;
+function cellsOf(context: ModelContext, node: NodePicture): readonly LogTableCell[] {
+  const { picture, counted, width, commitIndex } = context;
   const { first, rows, commands, others } = picture.logTable;
   const isDown = node.life !== "running";
   const areSavesKnown = isSavingKnown(picture);
@@ -258,7 +258,7 @@ function cellsOf(scene: Scene, node: NodePicture): readonly LogTableCell[] {
     const isOther = counted[at] !== undefined && counted[at] !== term;
     const isCommitted = counted[at] === term && index <= commitIndex;
     const kind =
-      isOther || scene.disputed.has(index)
+      isOther || context.disputed.has(index)
         ? "conflicting"
         : isCommitted
           ? isDown
@@ -271,15 +271,15 @@ function cellsOf(scene: Scene, node: NodePicture): readonly LogTableCell[] {
       command: own.get(index) ?? commands[at] ?? "",
       isApplied: !isDown && index <= node.lastApplied,
       isSaved: index <= node.savedIndex || !areSavesKnown,
-      isBroken: isBrokenAt(scene, node, at),
+      isBroken: isBrokenAt(context, node, at),
     };
   });
 }
 
-function rowsOf(scene: Scene, selected: NodeId | null): readonly LogTableRow[] {
-  const { nodes } = scene.picture;
-  if (nodes.length <= maxUngroupedRows) return nodes.map((node) => rowOf(scene, [node]));
-  const { leader } = scene;
+function rowsOf(context: ModelContext, selected: NodeId | null): readonly LogTableRow[] {
+  const { nodes } = context.picture;
+  if (nodes.length <= maxUngroupedRows) return nodes.map((node) => rowOf(context, [node]));
+  const { leader } = context;
   const down = nodes.filter(({ life }) => life !== "running");
   const isKept = (node: NodePicture) =>
     node.id === leader?.id ||
@@ -291,21 +291,24 @@ function rowsOf(scene: Scene, selected: NodeId | null): readonly LogTableRow[] {
     return Number(other.id === leader?.id) - Number(one.id === leader?.id);
   });
   const groups = alikeIn(
-    scene,
+    context,
     nodes.filter((node) => !isKept(node)),
   );
-  return [...kept.map((node) => [node]), ...groups].map((each) => rowOf(scene, each));
+  return [...kept.map((node) => [node]), ...groups].map((each) => rowOf(context, each));
 }
 
 /**
  * Groups nodes whose logs end alike, longest logs first. If there are too many groups, the last one
  * holds the rest.
  */
-function alikeIn(scene: Scene, nodes: readonly NodePicture[]): readonly (readonly NodePicture[])[] {
+function alikeIn(
+  context: ModelContext,
+  nodes: readonly NodePicture[],
+): readonly (readonly NodePicture[])[] {
   const groups = new Map<string, NodePicture[]>();
   for (const node of nodes) {
-    const terms = scene.picture.logTable.rows[node.id] ?? [];
-    const differs = terms.findIndex((term, at) => scene.counted[at] !== term);
+    const terms = context.picture.logTable.rows[node.id] ?? [];
+    const differs = terms.findIndex((term, at) => context.counted[at] !== term);
     const key = `${node.life === "running"} ${node.lastLogIndex} ${differs}`;
     const group = groups.get(key);
     if (group === undefined) groups.set(key, [node]);
@@ -318,7 +321,7 @@ function alikeIn(scene: Scene, nodes: readonly NodePicture[]): readonly (readonl
   return [...sorted.slice(0, maxGroups - 1), sorted.slice(maxGroups - 1).flat()];
 }
 
-function entriesBehind({ reference, commitIndex }: Scene, node: NodePicture): number {
+function entriesBehind({ reference, commitIndex }: ModelContext, node: NodePicture): number {
   // The lines of a played log may not show all entries of a node.
   if (node.logged !== undefined) return 0;
   // An entry that is not committed is probably on its way to a running node.
@@ -326,7 +329,10 @@ function entriesBehind({ reference, commitIndex }: Scene, node: NodePicture): nu
   return Math.max(0, Math.max(commitIndex, reference?.lastLogIndex ?? 0) - node.lastLogIndex);
 }
 
-function sharedValues({ picture }: Scene, nodes: readonly NodePicture[]): RecentValues | null {
+function sharedValues(
+  { picture }: ModelContext,
+  nodes: readonly NodePicture[],
+): RecentValues | null {
   const all = nodes.map(({ id }) => picture.logTable.values?.[id]);
   const areSame = new Set(all.map((values) => JSON.stringify(values))).size === 1;
   const [values] = all;
@@ -334,20 +340,20 @@ function sharedValues({ picture }: Scene, nodes: readonly NodePicture[]): Recent
   return areSame && isKnown ? values : null;
 }
 
-function rowOf(scene: Scene, nodes: readonly NodePicture[]): LogTableRow {
+function rowOf(context: ModelContext, nodes: readonly NodePicture[]): LogTableRow {
   const [node] = nodes;
   invariant(node !== undefined, "a row is of at least one node");
   const isSingle = nodes.length === 1;
-  const peer = isSingle ? scene.leader?.peers?.[node.id] : undefined;
-  const isPeer = peer !== undefined && node.id !== scene.leader?.id;
+  const peer = isSingle ? context.leader?.peers?.[node.id] : undefined;
+  const isPeer = peer !== undefined && node.id !== context.leader?.id;
   return {
     key: isSingle ? node.id : `${nodes.length} like ${node.id}`,
     node,
     nodes,
-    cells: cellsOf(scene, node),
+    cells: cellsOf(context, node),
     commitIndex: Math.min(...nodes.map((each) => each.commitIndex)),
-    behind: entriesBehind(scene, node),
-    values: sharedValues(scene, nodes),
+    behind: entriesBehind(context, node),
+    values: sharedValues(context, nodes),
     nextIndex: isPeer ? peer.nextIndex : null,
     matchIndex: isPeer ? peer.matchIndex : null,
   };

@@ -14,7 +14,7 @@ export interface TimelineMessage {
 
 export type MessageLook = "entries" | "heartbeat" | "request" | "reply";
 
-interface MessageScene {
+interface MessageContext {
   readonly scale: Scale;
   readonly window: TimeSpan;
   /** The middle of a node's lane; undefined if we do not know the node. */
@@ -32,9 +32,9 @@ const [leaving, reaching] = [5, 6];
 /** Null if the message is outside the window, or if one of its nodes has no lane. */
 export function timelineMessageOf(
   flight: FlightPicture,
-  scene: MessageScene,
+  context: MessageContext,
 ): TimelineMessage | null {
-  const { scale, window, laneOf, time } = scene;
+  const { scale, window, laneOf, time } = context;
   const { from, to, sent, arrival, end } = flight;
   const until = Math.max(sent, end?.time ?? arrival ?? time);
   const [fromLane, toLane] = [laneOf(from), laneOf(to)];

@@ -36,7 +36,7 @@ export {
 } from "../drawing/view/shapes.ts";
 export { svg, termColour } from "../drawing/view/svg.ts";
 export { timelineHatch, TimelineLanes } from "../timeline/view/lanes.ts";
-export type { LanesScene } from "../timeline/view/scene.ts";
+export type { TimelineLanesContext } from "../timeline/view/context.ts";
 export { laneY, type TimelineShape } from "../timeline/view/shape.ts";
 export { MessageLayer, timelineMessagesOf } from "../timeline/view/message-layer.ts";
 export { cutToFit, textWidth } from "../drawing/view/text-size.ts";

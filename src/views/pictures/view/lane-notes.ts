@@ -10,7 +10,7 @@ import {
   textWidth,
   timelineMessagesOf,
   type LanePiece,
-  type LanesScene,
+  type TimelineLanesContext,
   type Translate,
 } from "../../panel/view/index.ts";
 
@@ -33,14 +33,14 @@ interface Note {
  * a candidate gets. In the panel, users see this when they point at a lane. Nobody can point at a
  * picture.
  */
-export function laneNotes(scene: LanesScene, t: Translate): SVGElement {
+export function laneNotes(context: TimelineLanesContext, t: Translate): SVGElement {
   const element = svg("g", {});
-  const { picture, shape, window } = scene;
+  const { picture, shape, window } = context;
   const known = { from: window.from, to: Math.min(window.to, picture.timeline.end + 1) };
   for (const [position, { id }] of picture.nodes.entries()) {
     const pieces = lanePieces(picture.timeline.lanes[id] ?? [], known);
     const y = laneY(shape, position);
-    const notes = notesOf(pieces, scene, t);
+    const notes = notesOf(pieces, context, t);
     for (const [at, { x, above, texts }] of notes.entries()) {
       const room = (notes[at + 1]?.x ?? shape.right + 10) - x - 4;
       const text = texts.find((each) => textWidth(each, `${size}px`) <= room) ?? "";
@@ -49,13 +49,13 @@ export function laneNotes(scene: LanesScene, t: Translate): SVGElement {
       element.append(label);
     }
     for (const { what, hasStart, term, from, to } of pieces) {
-      const width = scene.scale.at(to) - scene.scale.at(from);
+      const width = context.scale.at(to) - context.scale.at(from);
       if (what === "leader" && hasStart && width > crownStart + crownWidth) {
-        element.append(crownAt(scene.scale.at(from), y, term));
+        element.append(crownAt(context.scale.at(from), y, term));
       }
     }
   }
-  for (const { flight, end, isLost } of timelineMessagesOf(scene)) {
+  for (const { flight, end, isLost } of timelineMessagesOf(context)) {
     const hasArrived = flight.end !== null && !isLost;
     const isInside = end.x >= shape.left && end.x <= shape.right;
     if (flight.kind !== "RequestVoteReply" || !hasArrived || !isInside) continue;
@@ -70,7 +70,7 @@ export function laneNotes(scene: LanesScene, t: Translate): SVGElement {
 
 function notesOf(
   pieces: readonly LanePiece[],
-  { scale, picture }: LanesScene,
+  { scale, picture }: TimelineLanesContext,
   t: Translate,
 ): readonly Note[] {
   const notes: Note[] = [];

@@ -3,9 +3,9 @@ import {
   roundStep,
   svg,
   timeText,
-  type LanesScene,
   type PanelModel,
   type Scale,
+  type TimelineLanesContext,
   type TimelineShape,
   type TimeSpan,
   type Translate,
@@ -77,8 +77,8 @@ export function scaleAround(
 export function ticksAround(
   { from, to }: TimeSpan,
   quiet: TimeSpan,
-  { scale, shape }: Pick<LanesScene, "scale" | "shape">,
-): NonNullable<LanesScene["ticks"]> {
+  { scale, shape }: Pick<TimelineLanesContext, "scale" | "shape">,
+): NonNullable<TimelineLanesContext["ticks"]> {
   const length = to - from - (quiet.to - quiet.from);
   const step = roundStep((length * tickGap) / (shape.right - shape.left - cutWidth));
   const middle = (scale.at(quiet.from) + scale.at(quiet.to)) / 2;
@@ -92,7 +92,7 @@ export function ticksAround(
 
 /** Two strokes through each lane at the cut, and a text that says how much time is left out. */
 export function cutMark(
-  { scale, shape, picture }: LanesScene,
+  { scale, shape, picture }: TimelineLanesContext,
   quiet: TimeSpan,
   t: Translate,
 ): SVGElement {

@@ -13,8 +13,8 @@ import {
   TimelineLanes,
   timelineMessagesOf,
   zoomFollowingPlayhead,
-  type LanesScene,
   type PanelModel,
+  type TimelineLanesContext,
   type TimelineMessage,
   type TimelineShape,
   type TimeSpan,
@@ -66,9 +66,15 @@ export function timePicture(
     clock,
     messages,
   };
-  const scene: LanesScene = { picture: shown, shape, window, scale, ...(ticks && { ticks }) };
+  const context: TimelineLanesContext = {
+    picture: shown,
+    shape,
+    window,
+    scale,
+    ...(ticks && { ticks }),
+  };
   const lanes = new TimelineLanes();
-  lanes.draw(scene);
+  lanes.draw(context);
   // A message that is still on its way at the end of the run is cut off there.
   const last = Math.min(right, scale.at(end));
   const clip = svg("rect", { x: left, width: last - left });
@@ -78,7 +84,7 @@ export function timePicture(
     signHeight: 18,
     text: t("Messages are not shown."),
   };
-  const items = [...(hasMessages ? [] : [without]), ...itemsOf(scene, last, t)];
+  const items = [...(hasMessages ? [] : [without]), ...itemsOf(context, last, t)];
   const legend = legendRows([items], { top: height, width });
   const element = svg(
     "svg",
@@ -86,8 +92,8 @@ export function timePicture(
     hatchPatterns(timelineHatch, 2.4),
     svg("defs", {}, svg("clipPath", { id: "timeline-clip" }, clip)),
     lanes.element,
-    ...(quiet ? [cutMark(scene, quiet, t)] : []),
-    laneNotes(scene, t),
+    ...(quiet ? [cutMark(context, quiet, t)] : []),
+    laneNotes(context, t),
     legend.element,
   );
   return { element, height: height + legend.height, description: toldOf(picture, window) };
@@ -132,8 +138,8 @@ function shapeOf({ nodes }: Picture, width: number): TimelineShape {
 }
 
 /** The legend: only the kinds of messages that appear in this part of the run. */
-function itemsOf(scene: LanesScene, last: number, t: Translate): readonly LegendItem[] {
-  const messages = timelineMessagesOf(scene).filter(({ start }) => start.x < last - 1);
+function itemsOf(context: TimelineLanesContext, last: number, t: Translate): readonly LegendItem[] {
+  const messages = timelineMessagesOf(context).filter(({ start }) => start.x < last - 1);
   const texts = {
     entries: t("AppendEntries"),
     heartbeat: t("heartbeat"),
@@ -153,12 +159,12 @@ function itemsOf(scene: LanesScene, last: number, t: Translate): readonly Legend
     ...(lost === undefined ? [] : [messageItem(lost, t("lost message"))]),
     ...(granted === undefined ? [] : [ballotItem(granted, t("vote"))]),
     ...(refused === undefined ? [] : [ballotItem(refused, t("vote refused"))]),
-    ...rulesOf(scene, t),
+    ...rulesOf(context, t),
   ];
 }
 
 /** The legend of the lines through all lanes. These lines mark events that concern all nodes. */
-function rulesOf({ picture, window }: LanesScene, t: Translate): readonly LegendItem[] {
+function rulesOf({ picture, window }: TimelineLanesContext, t: Translate): readonly LegendItem[] {
   const texts = { cut: t("links cut"), heal: t("links healed"), finding: t("finding") };
   return Object.entries(texts).flatMap(([rule, text]): readonly LegendItem[] => {
     const isShown = picture.timeline.marks.some(

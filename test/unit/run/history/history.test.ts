@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { clusterCommit, History, type Moment } from "../../../../src/run/history/index.ts";
-import { Scene } from "../../../../src/run/history/scene.ts";
+import { MomentBuilder } from "../../../../src/run/history/moment-builder.ts";
 import { InvariantViolation } from "../../../../src/raft/index.ts";
 import { RandomGenerator } from "../../../../src/sources/simulator/index.ts";
 import { emptyView, viewAfter, type TraceEvent } from "../../../../src/trace/index.ts";
@@ -221,12 +221,12 @@ longTest("what follows from any moment on is the same as from the beginning", ()
     const history = historyOf(events);
     const messageOf = (id: number) => history.journey(id)?.message;
     for (let from = 10; from + 80 < events.length; from += 80) {
-      const scene = new Scene(history.moment(from), messageOf);
+      const builder = new MomentBuilder(history.moment(from), messageOf);
       for (const event of events.slice(from, from + 80)) {
-        scene.take(event);
+        builder.take(event);
         if (event.seq % 16 !== 0) continue;
         const whole = history.moment(event.seq + 1);
-        assert.deepEqual(scene.moment(), whole, `${repeat(seed)}, from ${from} to ${event.seq}`);
+        assert.deepEqual(builder.moment(), whole, `${repeat(seed)}, from ${from} to ${event.seq}`);
       }
     }
   }

@@ -21,7 +21,7 @@ import {
   momentLink,
   relatedLines,
   renderSourceLocation,
-  type DiagnosisScene,
+  type DiagnosisViewContext,
 } from "./diagnosis-links.ts";
 import {
   guessList,
@@ -43,7 +43,7 @@ export interface DiagnosisFold {
 /** All that is known about a failure besides its fact and its line. No fold is empty. */
 export function diagnosisFolds(
   diagnosis: Diagnosis,
-  scene: DiagnosisScene,
+  context: DiagnosisViewContext,
 ): readonly DiagnosisFold[] {
   return [
     counterexample,
@@ -55,38 +55,38 @@ export function diagnosisFolds(
     warnings,
     notChecked,
     aboutRun,
-  ].flatMap((foldOf) => foldOf(diagnosis, scene) ?? []);
+  ].flatMap((foldOf) => foldOf(diagnosis, context) ?? []);
 }
 
-type FoldOf = (diagnosis: Diagnosis, scene: DiagnosisScene) => DiagnosisFold | undefined;
+type FoldOf = (diagnosis: Diagnosis, context: DiagnosisViewContext) => DiagnosisFold | undefined;
 
-const counterexample: FoldOf = ({ harm }, scene) => {
+const counterexample: FoldOf = ({ harm }, context) => {
   if (harm === undefined) return undefined;
-  const { t } = scene;
+  const { t } = context;
   const content = counterexampleView(formatCounterexample(harm, t), (location) =>
-    codeLink(location, location.text, scene),
+    codeLink(location, location.text, context),
   );
   return { name: "story", title: t("What happened"), content };
 };
 
-const why: FoldOf = ({ cause }, scene) => {
+const why: FoldOf = ({ cause }, context) => {
   if (cause === null) return undefined;
   const [first, ...others] = cause.places;
-  const texts = reasonsTexts(cause, scene.t);
+  const texts = reasonsTexts(cause, context.t);
   if (texts.length + others.length + (first?.related?.length ?? 0) === 0) return undefined;
-  const content = html`${paragraphs(texts)} ${first && relatedLines(first, scene)}
-  ${others.map((location) => [renderSourceLocation(location, scene), relatedLines(location, scene)])}`;
-  return { name: "why", title: scene.t("Why"), content };
+  const content = html`${paragraphs(texts)} ${first && relatedLines(first, context)}
+  ${others.map((location) => [renderSourceLocation(location, context), relatedLines(location, context)])}`;
+  return { name: "why", title: context.t("Why"), content };
 };
 
-const calls: FoldOf = (diagnosis, scene) => {
+const calls: FoldOf = (diagnosis, context) => {
   const { service } = diagnosis;
   if (service === undefined) return undefined;
-  const { t } = scene;
+  const { t } = context;
   const stepOf = ({ text, seq }: RequestHistory["steps"][number]) =>
     html`<li>
       ${text}
-      ${(seq !== undefined && momentLink({ seq, cause: null }, t("Show"), scene)) || nothing}
+      ${(seq !== undefined && momentLink({ seq, cause: null }, t("Show"), context)) || nothing}
     </li>`;
   const stories = service.requests.map(
     ({ text, steps }) =>
@@ -102,37 +102,37 @@ const calls: FoldOf = (diagnosis, scene) => {
   return { name: "calls", title: serviceHeading(diagnosis, t), content };
 };
 
-const earlierMistake: FoldOf = ({ earlier }, scene) => {
+const earlierMistake: FoldOf = ({ earlier }, context) => {
   if (earlier === undefined) return undefined;
-  const { picture, t, send } = scene;
+  const { picture, t, send } = context;
   const { seq, places } = earlier;
   const [fact, ...reasons] = causeTexts(earlier, t);
   const content = html`<p><b>${earlierLabel(earlier, t)}</b> ${fact}</p>
     ${paragraphs(reasons)}
-    ${places.slice(0, 1).map((location) => renderSourceLocation(location, scene))}
+    ${places.slice(0, 1).map((location) => renderSourceLocation(location, context))}
     <p class="diagnosis-links">
-      ${momentLink({ seq, cause: earlier }, t("Go to That Moment"), scene)}
+      ${momentLink({ seq, cause: earlier }, t("Go to That Moment"), context)}
       ${canBeDebugged(picture.source) ? debugButton(seq, t, send) : nothing}
     </p>`;
   return { name: "earlier", title: t("Earlier mistake"), icon: "warning", content };
 };
 
-const ending: FoldOf = (diagnosis, scene) => {
-  const { t } = scene;
+const ending: FoldOf = (diagnosis, context) => {
+  const { t } = context;
   const { lastEvents, evidence = [] } = diagnosis;
   const complaint = laterEndingTexts(diagnosis, t);
   if (complaint.length + lastEvents.length + evidence.length === 0) return undefined;
   const facts = evidence.map(
     ({ text, place }) =>
-      html`${text} ${place && codeLink(place, formatSourceLocation(place, t), scene)}`,
+      html`${text} ${place && codeLink(place, formatSourceLocation(place, t), context)}`,
   );
   const content = html`${paragraphs(complaint)} ${list(t("The last events"), lastEvents)}
   ${list(t("When the test failed"), facts)}`;
   return { name: "ending", title: t("How it ended"), content };
 };
 
-const otherTests: FoldOf = (shown, scene) => {
-  const { picture, t } = scene;
+const otherTests: FoldOf = (shown, context) => {
+  const { picture, t } = context;
   const others = picture.source.diagnoses?.filter((each) => each !== shown) ?? [];
   if (others.length === 0) return undefined;
   const title =
@@ -141,7 +141,7 @@ const otherTests: FoldOf = (shown, scene) => {
     (each) =>
       html`<p>
         ${diagnosisText(each, t)} ${each.cause === null ? endingText(each, t) : nothing}
-        ${momentLink(each, t("Show {0}", each.test), scene)}
+        ${momentLink(each, t("Show {0}", each.test), context)}
       </p>`,
   );
   return { name: "others", title, content };
@@ -165,12 +165,12 @@ const notChecked: FoldOf = (_, { picture: { source }, t }) => {
   return { name: "missing", title, content: paragraphs([...new Set(all)]) };
 };
 
-const aboutRun: FoldOf = (_, scene) => {
-  const { picture, t } = scene;
+const aboutRun: FoldOf = (_, context) => {
+  const { picture, t } = context;
   const { about, file, remarks = [], guesses = [] } = picture.source;
   const isLiveOwn = about?.kind === "ownNodes" && file === undefined;
   const what = isLiveOwn
-    ? html`${t("Your own nodes")} · ${about.wire} · ${nodesFileLink(picture.source, scene)}`
+    ? html`${t("Your own nodes")} · ${about.wire} · ${nodesFileLink(picture.source, context)}`
     : html`${file === undefined ? t("Recorded test") : savedText(about, file, t)}${renderSeed(about, t)}`;
   const unrecorded = unrecordedText(about, t);
   const content = html`${paragraphs(remarks)}

@@ -11,7 +11,7 @@ import type { PanelAction } from "../../cluster/panel-action.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
 import { canBeDebugged, hostHas, isOfOwnNodes, type Source } from "../../protocol/protocol.ts";
 import { diagnosisFolds, type DiagnosisFold } from "./diagnosis-folds.ts";
-import { momentLink, renderSourceLocation, type DiagnosisScene } from "./diagnosis-links.ts";
+import { momentLink, renderSourceLocation, type DiagnosisViewContext } from "./diagnosis-links.ts";
 import { againButton, problemLine, testTitle } from "./run-header.ts";
 
 /** The fold that the user has opened, if any, and how to open another. Undefined before the first choice. */
@@ -24,9 +24,9 @@ export interface OpenFold {
 export function diagnosisHeader(
   diagnosis: Diagnosis,
   fold: OpenFold,
-  scene: DiagnosisScene,
+  context: DiagnosisViewContext,
 ): TemplateResult {
-  const { picture, t, send } = scene;
+  const { picture, t, send } = context;
   const { source } = picture;
   const { cause } = diagnosis;
   const icon = cause === null ? "question" : cause.isHint ? "warning" : "error";
@@ -45,11 +45,11 @@ export function diagnosisHeader(
       ${source.hasControl ? nothing : closeButton(close, () => send({ kind: "run", command: "closeRun" }))}
     </div>
     <p class="diagnosis-cause">${headlineOf(diagnosis, t)}</p>
-    ${cause === null ? momentLine(diagnosis, scene) : location && renderSourceLocation(location, scene)}
+    ${cause === null ? momentLine(diagnosis, context) : location && renderSourceLocation(location, context)}
     <div class="diagnosis-buttons">
-      ${mainButton(nextStep(diagnosis, scene), scene)} ${againButton(source, t, scene)}
+      ${mainButton(nextStep(diagnosis, context), context)} ${againButton(source, t, context)}
     </div>
-    ${problemLine(source.file)} ${foldsPart(diagnosisFolds(diagnosis, scene), { ...fold, name })}
+    ${problemLine(source.file)} ${foldsPart(diagnosisFolds(diagnosis, context), { ...fold, name })}
   </section>`;
 }
 
@@ -67,8 +67,8 @@ function outcomeOf({ test, harm }: Diagnosis, source: Source, t: Translate): str
 }
 
 /** Without a cause there is no line, so the head leads to the moment at which to begin. */
-function momentLine(diagnosis: Diagnosis, scene: DiagnosisScene): TemplateResult {
-  const { picture, t } = scene;
+function momentLine(diagnosis: Diagnosis, context: DiagnosisViewContext): TemplateResult {
+  const { picture, t } = context;
   if (!isMomentKept(diagnosis.seq, picture)) {
     return html`<p class="diagnosis-place">
       ${t("The recording does not have the end of this test.")}
@@ -79,10 +79,13 @@ function momentLine(diagnosis: Diagnosis, scene: DiagnosisScene): TemplateResult
     finding === undefined
       ? t("Begin at the last message of the test, and step back")
       : t("Start where the bug first appears: {0}", finding.text);
-  return html`<p class="diagnosis-place">${momentLink(diagnosis, text, scene)}</p>`;
+  return html`<p class="diagnosis-place">${momentLink(diagnosis, text, context)}</p>`;
 }
 
-function nextStep({ test, seq, cause }: Diagnosis, { picture, t }: DiagnosisScene): PanelAction {
+function nextStep(
+  { test, seq, cause }: Diagnosis,
+  { picture, t }: DiagnosisViewContext,
+): PanelAction {
   const step = (command: PanelAction["command"], icon: string, text: string, target = {}) => {
     return { command, icon, text, target, isEnabled: true };
   };
@@ -102,7 +105,7 @@ function nextStep({ test, seq, cause }: Diagnosis, { picture, t }: DiagnosisScen
 
 function mainButton(
   { command, icon, text, target }: PanelAction,
-  { picture, send }: DiagnosisScene,
+  { picture, send }: DiagnosisViewContext,
 ): TemplateResult | typeof nothing {
   if (!hostHas(picture.source, command)) return nothing;
   return html`<button

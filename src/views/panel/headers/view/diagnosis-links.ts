@@ -6,7 +6,7 @@ import type { ViewContext } from "../../drawing/view/view.ts";
 import { hostHas, type Picture } from "../../protocol/protocol.ts";
 
 /** What the parts of a diagnosis need to draw themselves. */
-export interface DiagnosisScene extends ViewContext {
+export interface DiagnosisViewContext extends ViewContext {
   readonly picture: Picture;
   readonly t: Translate;
 }
@@ -14,25 +14,28 @@ export interface DiagnosisScene extends ViewContext {
 /** A location as a link, with its code. */
 export function renderSourceLocation(
   location: SourceLocation,
-  scene: DiagnosisScene,
+  context: DiagnosisViewContext,
 ): TemplateResult {
   const code = location.precision === "function" ? "" : location.code;
-  return codeLine({ ...location, code }, formatSourceLocation(location, scene.t), scene);
+  return codeLine({ ...location, code }, formatSourceLocation(location, context.t), context);
 }
 
 /** The condition around a location, and its caller. */
-export function relatedLines({ related = [] }: SourceLocation, scene: DiagnosisScene): unknown {
-  return related.map((each) => codeLine(each, relatedText(each, scene.t), scene));
+export function relatedLines(
+  { related = [] }: SourceLocation,
+  context: DiagnosisViewContext,
+): unknown {
+  return related.map((each) => codeLine(each, relatedText(each, context.t), context));
 }
 
 function codeLine(
   line: SourceLocation | SupportingLine,
   text: string,
-  scene: DiagnosisScene,
+  context: DiagnosisViewContext,
 ): TemplateResult {
   const { code } = line;
   return html`<p class="diagnosis-place">
-    ${codeLink(line, text, scene)}
+    ${codeLink(line, text, context)}
     ${code === "" ? nothing : html`<span class="mono" title=${code}>${code}</span>`}
   </p>`;
 }
@@ -41,7 +44,7 @@ function codeLine(
 export function codeLink(
   { file, line }: Pick<SourceLocation, "file" | "line">,
   text: string,
-  { picture, t, send }: DiagnosisScene,
+  { picture, t, send }: DiagnosisViewContext,
 ): TemplateResult {
   if (!hostHas(picture.source, "goToCode")) return html`${text}`;
   return html`<button
@@ -57,7 +60,7 @@ export function codeLink(
 export function momentLink(
   { seq, cause }: { readonly seq: number; readonly cause: Cause | null },
   text: string,
-  { picture, send, select }: DiagnosisScene,
+  { picture, send, select }: DiagnosisViewContext,
 ): TemplateResult | typeof nothing {
   if (!isMomentKept(seq, picture)) return nothing;
   const go = () => {

@@ -3,16 +3,16 @@ import type { LogIndex } from "../../../../raft/index.ts";
 import { isSavingKnown } from "../../cluster/node-status.ts";
 import { isOfOwnNodes, isPlayedLog, type Detail, type EntryCopy } from "../../protocol/protocol.ts";
 import { forecastBox } from "./forecast.ts";
-import { hint, nodeLink, termChip, whyList, type InspectorScene } from "./widgets.ts";
+import { hint, nodeLink, termChip, whyList, type InspectorContext } from "./widgets.ts";
 
 type EntryDetail = Extract<Detail, { readonly kind: "entry" }>;
 
 /** The entry at one index in all logs: whether it is committed, why, and which nodes hold it. */
 export function renderEntryDetails(
   detail: EntryDetail | null,
-  scene: InspectorScene,
+  context: InspectorContext,
 ): TemplateResult {
-  const { t } = scene;
+  const { t } = context;
   if (detail === null)
     return hint(
       t("Select a column in the logs to see why its entry is committed, or why it is not."),
@@ -21,7 +21,7 @@ export function renderEntryDetails(
   const committed = copies.find(({ isCommitted, entry }) => isCommitted && entry !== null);
   const shown = committed ?? copies.find(({ entry }) => entry !== null);
   // A log shows only some of the copies and commits, so it cannot answer the question.
-  const isLog = isPlayedLog(scene.picture.source);
+  const isLog = isPlayedLog(context.picture.source);
   const question =
     committed === undefined
       ? t("Why is entry {0} not committed?", index)
@@ -37,7 +37,7 @@ export function renderEntryDetails(
             <span class="mono">${shown.entry.text}</span> ${termChip(shown.entry.term)}
           </p>`
     }
-    ${isLog ? nothing : whyList(why, deciding)} ${forecastBox("entry", scene)}
+    ${isLog ? nothing : whyList(why, deciding)} ${forecastBox("entry", context)}
     <h3>${t("Copies")}</h3>
     <table class="grid">
       <thead>
@@ -51,11 +51,11 @@ export function renderEntryDetails(
         ${copies.map(
           (copy) =>
             html`<tr>
-              <td>${nodeLink(copy.node, scene)}</td>
+              <td>${nodeLink(copy.node, context)}</td>
               <td>
                 ${copy.entry === null ? html`<span class="muted">–</span>` : termChip(copy.entry.term)}
               </td>
-              <td>${statusOf(copy, scene)}</td>
+              <td>${statusOf(copy, context)}</td>
             </tr>`,
         )}
       </tbody>
@@ -64,7 +64,7 @@ export function renderEntryDetails(
 
 function statusOf(
   { entry, isUp, isSaved, isCommitted, isApplied }: EntryCopy,
-  { picture, t }: InspectorScene,
+  { picture, t }: InspectorContext,
 ): unknown {
   const isLog = isPlayedLog(picture.source);
   if (entry === null)
@@ -80,7 +80,7 @@ function statusOf(
 /** An entry before the known part of every log. */
 export function renderCompactedEntry(
   index: LogIndex,
-  { picture, t }: InspectorScene,
+  { picture, t }: InspectorContext,
 ): TemplateResult {
   const text = isOfOwnNodes(picture.source)
     ? t("No message has shown it. It may be in a snapshot, or from an earlier run.")

@@ -2,11 +2,11 @@ import { html, nothing, type TemplateResult } from "lit";
 import { formatSourceLocation } from "../../../wording/index.ts";
 import { isOfOwnNodes, type FindingLine } from "../../protocol/protocol.ts";
 import { paperSectionBadge } from "../../drawing/view/paper-section-badge.ts";
-import { actionButtons, hint, toCode, type InspectorScene } from "./widgets.ts";
+import { actionButtons, hint, toCode, type InspectorContext } from "./widgets.ts";
 
 /** The findings of the checks, with buttons that lead to the moments that prove them. */
-export function renderFindings(chosen: number | null, scene: InspectorScene): TemplateResult {
-  const { picture, t } = scene;
+export function renderFindings(chosen: number | null, context: InspectorContext): TemplateResult {
+  const { picture, t } = context;
   if (picture.findings.length === 0 && picture.source.isObserved) {
     return html`<h2>${t("No findings")}</h2>
       ${hint(t("The recorded events break no rule of the paper. Raft Lab cannot check events that were not recorded."))}`;
@@ -16,20 +16,20 @@ export function renderFindings(chosen: number | null, scene: InspectorScene): Te
       ${hint(t("Every event is checked against the rules of Raft, those of Figure 3 first. None has been broken so far."))}`;
   }
   return html`<ul class="findings">
-    ${picture.findings.map((finding) => findingItem(finding, finding.seq === chosen, scene))}
+    ${picture.findings.map((finding) => findingItem(finding, finding.seq === chosen, context))}
   </ul>`;
 }
 
 function findingItem(
   finding: FindingLine,
   isChosen: boolean,
-  scene: InspectorScene,
+  context: InspectorContext,
 ): TemplateResult {
-  const { t, send, select } = scene;
+  const { t, send, select } = context;
   const { check, text, details, section, seq, because, isHint = false, method, location } = finding;
   // Only the handlers of a lab in Go can be looked up.
   const handler =
-    method === undefined || isOfOwnNodes(scene.picture.source) ? undefined : { method };
+    method === undefined || isOfOwnNodes(context.picture.source) ? undefined : { method };
   const code = location === undefined ? handler : { file: location.file, line: location.line };
   const go = () => {
     select({ kind: "finding", seq, check });
@@ -67,7 +67,7 @@ function findingItem(
       <button class="button small" @click=${go}>
         <i class="codicon codicon-history" aria-hidden="true"></i>${t("Go to That Moment")}
       </button>
-      ${code === undefined ? nothing : actionButtons([toCode(t)], code, scene)}
+      ${code === undefined ? nothing : actionButtons([toCode(t)], code, context)}
     </div>
   </li>`;
 }

@@ -3,7 +3,7 @@ import { roundedMillis } from "../../cluster/node-status.ts";
 import { hasDiagnosis, type ForecastPicture } from "../../protocol/protocol.ts";
 import type { ForecastSentence } from "../../../wording/index.ts";
 import { paperSectionBadge } from "../../drawing/view/paper-section-badge.ts";
-import type { InspectorScene } from "./widgets.ts";
+import type { InspectorContext } from "./widgets.ts";
 
 /**
  * What must happen before something changes. Empty while the host's response is still about another
@@ -11,9 +11,9 @@ import type { InspectorScene } from "./widgets.ts";
  */
 export function forecastBox(
   about: ForecastPicture["about"],
-  scene: InspectorScene,
+  context: InspectorContext,
 ): TemplateResult | typeof nothing {
-  const { picture, t } = scene;
+  const { picture, t } = context;
   const { forecast } = picture;
   // Beside a diagnosis, a forecast would read like a second one.
   if (hasDiagnosis(picture.source)) return nothing;
@@ -23,13 +23,13 @@ export function forecastBox(
   return html`<section class="outlook" aria-label=${title}>
     <h3>${title}</h3>
     <ul>
-      ${forecast.lines.map((line) => forecastLine(line, scene))}
+      ${forecast.lines.map((line) => forecastLine(line, context))}
     </ul>
   </section>`;
 }
 
-function forecastLine(line: ForecastSentence, scene: InspectorScene): TemplateResult {
-  return html`<li>${timeMark(line, scene)} ${line.text} ${paperSectionBadge(line.section)}</li>`;
+function forecastLine(line: ForecastSentence, context: InspectorContext): TemplateResult {
+  return html`<li>${timeMark(line, context)} ${line.text} ${paperSectionBadge(line.section)}</li>`;
 }
 
 /**
@@ -38,7 +38,7 @@ function forecastLine(line: ForecastSentence, scene: InspectorScene): TemplateRe
  */
 function timeMark(
   { at }: ForecastSentence,
-  { picture, time, t, send }: InspectorScene,
+  { picture, time, t, send }: InspectorContext,
 ): TemplateResult | typeof nothing {
   if (at === null) return nothing;
   const text = t("In {0}:", roundedMillis(Math.max(0, at - time)));

@@ -13,7 +13,7 @@ import { renderNodeDetails } from "./node.ts";
 import { renderCompactedEntry, renderEntryDetails } from "./entry.ts";
 import { renderFindings } from "./findings.ts";
 import { renderMessageDetails } from "./message.ts";
-import type { InspectorScene } from "./widgets.ts";
+import type { InspectorContext } from "./widgets.ts";
 import { renderFigure2Rules } from "./rules.ts";
 import { isolateButtonKeys, used } from "../../drawing/view/rove.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
@@ -68,14 +68,14 @@ export class InspectorView implements View {
     const isSame = before?.tab === this.#tab && before.model.selection === selection;
     if (isSame && runs && performance.now() - before.at < redrawMillis) return;
     this.#drawn = { model, tab: this.#tab, at: performance.now() };
-    const scene: InspectorScene = {
+    const context: InspectorContext = {
       ...this.#context,
       picture,
       time,
       nameOf: nameIn(picture),
       t: createTranslator(model.strings),
     };
-    render(this.#page(model, scene), this.element);
+    render(this.#page(model, context), this.element);
     if (this.#tab === "rules") this.#showFollowed(picture);
     this.#showChanges(picture);
   }
@@ -108,16 +108,16 @@ export class InspectorView implements View {
     this.element.querySelector("li:has(> .changes)")?.scrollIntoView({ block: "nearest" });
   }
 
-  #page(model: PanelModel, scene: InspectorScene): TemplateResult {
-    const { t } = scene;
+  #page(model: PanelModel, context: InspectorContext): TemplateResult {
+    const { t } = context;
     const tab = this.#tab;
     const close =
-      model.selection === null || isDebuggingLayout(scene.picture.source)
+      model.selection === null || isDebuggingLayout(context.picture.source)
         ? nothing
         : closeButton(t("Close"), () => this.#context.select(null));
     if (!model.showsDetails) {
       return template`${close}<div class="pane" role="group" tabindex="0" aria-label=${t("Inspector")}>
-        ${this.#pane(model, scene)}
+        ${this.#pane(model, context)}
       </div>`;
     }
     return template`<div class="tabs">
@@ -126,39 +126,39 @@ export class InspectorView implements View {
           (each) =>
             template`<button role="tab" id=${`tab-${each}`} class=${`tab${each === tab ? " is-chosen" : ""}`}
               aria-selected=${String(each === tab)} aria-controls="inspector-pane" tabindex=${each === tab ? 0 : -1}
-              @click=${() => this.#open(each)}>${tabText(each, model.selection, scene)}${badge(each, scene)}</button>`,
+              @click=${() => this.#open(each)}>${tabText(each, model.selection, context)}${badge(each, context)}</button>`,
         )}
         </div>
         <span class="grow"></span>
         ${close}
       </div>
       <div class="pane" role="tabpanel" id="inspector-pane" tabindex="0" aria-labelledby=${`tab-${tab}`}>
-        ${this.#pane(model, scene)}
+        ${this.#pane(model, context)}
       </div>`;
   }
 
-  #pane({ selection }: PanelModel, scene: InspectorScene): TemplateResult {
-    const { picture } = scene;
+  #pane({ selection }: PanelModel, context: InspectorContext): TemplateResult {
+    const { picture } = context;
     const { detail } = picture;
     switch (this.#tab) {
       case "node": {
         const node = inspectedNode(picture, selection);
         if (node === undefined) return template``;
         const known = detail?.kind === "node" && detail.node === node.id ? detail : null;
-        return renderNodeDetails(node, known, selection?.kind === "node", scene);
+        return renderNodeDetails(node, known, selection?.kind === "node", context);
       }
       case "entry":
         if (selection?.kind === "entry" && isReplaced(picture.logTable, selection.index)) {
-          return renderCompactedEntry(selection.index, scene);
+          return renderCompactedEntry(selection.index, context);
         }
-        return renderEntryDetails(detail?.kind === "entry" ? detail : null, scene);
+        return renderEntryDetails(detail?.kind === "entry" ? detail : null, context);
       case "message":
-        if (selection?.kind === "link") return renderLinkDetails(selection, scene);
-        return renderMessageDetails(detail?.kind === "message" ? detail : null, scene);
+        if (selection?.kind === "link") return renderLinkDetails(selection, context);
+        return renderMessageDetails(detail?.kind === "message" ? detail : null, context);
       case "findings":
-        return renderFindings(selection?.kind === "finding" ? selection.seq : null, scene);
+        return renderFindings(selection?.kind === "finding" ? selection.seq : null, context);
       case "rules":
-        return renderFigure2Rules(scene);
+        return renderFigure2Rules(context);
       default:
         return unreachable(this.#tab);
     }
@@ -184,9 +184,9 @@ export class InspectorView implements View {
 function tabText(
   tab: InspectorTab,
   selection: PanelModel["selection"],
-  scene: InspectorScene,
+  context: InspectorContext,
 ): string {
-  const { picture, nameOf, t } = scene;
+  const { picture, nameOf, t } = context;
   switch (tab) {
     case "node": {
       // Beside the prints, the variables need the room of a heading.
@@ -208,7 +208,7 @@ function tabText(
   }
 }
 
-function badge(tab: InspectorTab, { picture }: InspectorScene): unknown {
+function badge(tab: InspectorTab, { picture }: InspectorContext): unknown {
   const count = picture.findings.length;
   return tab === "findings" && count > 0 ? template`<span class="badge">${count}</span>` : nothing;
 }

@@ -12,7 +12,7 @@ import {
   termChip,
   toCode,
   whyList,
-  type InspectorScene,
+  type InspectorContext,
 } from "./widgets.ts";
 
 type MessageDetail = Extract<Detail, { readonly kind: "message" }>;
@@ -20,9 +20,9 @@ type MessageDetail = Extract<Detail, { readonly kind: "message" }>;
 /** A message with its fields as Figure 2 names them. */
 export function renderMessageDetails(
   detail: MessageDetail | null,
-  scene: InspectorScene,
+  context: InspectorContext,
 ): TemplateResult {
-  const { t, time, picture } = scene;
+  const { t, time, picture } = context;
   if (detail === null) return hint(t("Select a message on the ring to see its fields."));
   const { flight, fields, original, why } = detail;
   const own = isOfOwnNodes(picture.source) ? original : undefined;
@@ -30,16 +30,16 @@ export function renderMessageDetails(
     own === undefined ? t("Fields, as named in Figure 2") : t("Read as {0}", flight.kind);
   return html`<h2>${own?.method ?? flight.kind} ${termChip(flight.term)}</h2>
     <p class="lead">
-      ${nodeLink(flight.from, scene)} → ${nodeLink(flight.to, scene)} ·
+      ${nodeLink(flight.from, context)} → ${nodeLink(flight.to, context)} ·
       ${formatMessageStatus(flight, time, t)}
     </p>
-    ${actionButtons(messageFaults(flight, picture, time, t), {}, scene)}
-    ${original === undefined ? nothing : originalPart(original, flight.id, scene)}
+    ${actionButtons(messageFaults(flight, picture, time, t), {}, context)}
+    ${original === undefined ? nothing : originalPart(original, flight.id, context)}
     <h3>${original === undefined ? t("Fields") : paperTitle}</h3>
     ${fieldList(fields)}
     ${
       flight.end?.how === "received" && original === undefined
-        ? receipt(flight.to, why, scene)
+        ? receipt(flight.to, why, context)
         : nothing
     }
     <h3>${t("Delivery")}</h3>
@@ -62,16 +62,16 @@ export function renderMessageDetails(
 function originalPart(
   { method, fields }: NonNullable<MessageDetail["original"]>,
   message: number,
-  scene: InspectorScene,
+  context: InspectorContext,
 ): TemplateResult {
-  const { t, picture } = scene;
+  const { t, picture } = context;
   const debug = { command: "debugMoment", icon: "debug-alt", isEnabled: true } as const;
   const debugging = canBeDebugged(picture.source)
     ? [{ ...debug, text: t("Debug This Moment") }]
     : [];
   const head = isOfOwnNodes(picture.source)
     ? html`<h3>${t("Fields")}</h3>`
-    : html`${actionButtons([toCode(t), ...debugging], { message }, scene)}
+    : html`${actionButtons([toCode(t), ...debugging], { message }, context)}
         <h3 class="mono">${method}</h3>`;
   return html`${head} ${fields.length === 0 ? hint(t("It has no fields.")) : fieldList(fields)}`;
 }
@@ -86,7 +86,7 @@ function fieldList(fields: MessageDetail["fields"]): TemplateResult {
 function receipt(
   receiver: string,
   why: readonly CitedSentence[],
-  { t, nameOf }: InspectorScene,
+  { t, nameOf }: InspectorContext,
 ): TemplateResult {
   return html`<h3>${t("What {0} did with it", nameOf(receiver))}</h3>
     ${why.length > 0 ? whyList(why) : hint(t("Nothing changed: this is a routine message."))}`;

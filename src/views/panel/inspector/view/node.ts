@@ -20,7 +20,7 @@ import {
   nodeLink,
   termChip,
   type Fact,
-  type InspectorScene,
+  type InspectorContext,
 } from "./widgets.ts";
 import { renderProgramDetails } from "./program.ts";
 
@@ -34,36 +34,36 @@ export function renderNodeDetails(
   node: NodePicture,
   detail: NodeDetail | null,
   isChosen: boolean,
-  scene: InspectorScene,
+  context: InspectorContext,
 ): TemplateResult {
-  if (node.logged !== undefined) return loggedPart(node, node.logged, detail, scene);
-  const { picture, nameOf, t } = scene;
+  if (node.logged !== undefined) return loggedPart(node, node.logged, detail, context);
+  const { picture, nameOf, t } = context;
   const member = picture.members.find(({ id }) => id === node.id);
   const isUp = node.life === "running";
   return html`<h2>
       ${nameOf(node.id)} <span class="lighter">${shownRoleText(node, picture, t)}</span>
       ${member?.address ? html`<span class="lighter">· ${member.address}</span>` : nothing}
     </h2>
-    ${detail?.program === undefined ? html`<p class="node-summary">${summary(node, scene)}</p>` : nothing}
+    ${detail?.program === undefined ? html`<p class="node-summary">${summary(node, context)}</p>` : nothing}
     ${isChosen || detail?.program !== undefined ? nothing : html`<p class="hint muted">${t("Select a node, a link, an entry or a message to see its details.")}</p>`}
     ${node.failure === null ? nothing : html`<p class="failure">${node.failure}</p>`}
-    ${actionButtons(nodeActions(node, picture, t), { node: node.id }, scene, menuButton(node, scene))}
-    ${detail?.program === undefined ? nothing : renderProgramDetails(node, detail.program, scene)}
-    ${forecastBox(isChosen ? "node" : "cluster", scene)}
+    ${actionButtons(nodeActions(node, picture, t), { node: node.id }, context, menuButton(node, context))}
+    ${detail?.program === undefined ? nothing : renderProgramDetails(node, detail.program, context)}
+    ${forecastBox(isChosen ? "node" : "cluster", context)}
     <h3>${isUp ? t("Persistent state") : t("Persistent state, on disk")}</h3>
     ${factList([
       { name: "currentTerm", value: termChip(node.currentTerm) },
       {
         name: "votedFor",
-        value: node.votedFor === null ? none(t("nobody")) : nodeLink(node.votedFor, scene),
+        value: node.votedFor === null ? none(t("nobody")) : nodeLink(node.votedFor, context),
       },
-      { name: "log[ ]", value: logText(node, scene) },
+      { name: "log[ ]", value: logText(node, context) },
     ])}
-    ${logTable(detail, scene)} ${isUp ? volatilePart(node, detail, scene) : lostPart(scene)}`;
+    ${logTable(detail, context)} ${isUp ? volatilePart(node, detail, context) : lostPart(context)}`;
 }
 
 /** The node's state in one line, which is in sight however low the inspector is. */
-function summary(node: NodePicture, { nameOf, t }: InspectorScene): string {
+function summary(node: NodePicture, { nameOf, t }: InspectorContext): string {
   const { currentTerm, votedFor, lastLogIndex, commitIndex, life } = node;
   return [
     t("term {0}", currentTerm),
@@ -74,7 +74,7 @@ function summary(node: NodePicture, { nameOf, t }: InspectorScene): string {
 }
 
 /** Opens the same menu as a right click on the node. */
-function menuButton(node: NodePicture, { t }: InspectorScene): TemplateResult {
+function menuButton(node: NodePicture, { t }: InspectorContext): TemplateResult {
   const open = (event: Event) => {
     const button = event.currentTarget;
     if (!(button instanceof Element)) return;
@@ -97,9 +97,9 @@ function loggedPart(
   node: NodePicture,
   logged: LoggedNode,
   detail: NodeDetail | null,
-  scene: InspectorScene,
+  context: InspectorContext,
 ): TemplateResult {
-  const { picture, nameOf, t } = scene;
+  const { picture, nameOf, t } = context;
   const values = loggedValues(node, logged, nameOf, t).map(([name, value]) => ({
     name,
     value: value ?? none(t("unknown")),
@@ -108,23 +108,23 @@ function loggedPart(
   const follows =
     leaderId === null || leaderId === node.id
       ? []
-      : [{ name: t("follows"), value: nodeLink(leaderId, scene), isCode: false }];
+      : [{ name: t("follows"), value: nodeLink(leaderId, context), isCode: false }];
   return html`<h2>
       ${nameOf(node.id)} <span class="lighter">${shownRoleText(node, picture, t)}</span>
     </h2>
     ${logged.isHearsay ? hint(t("The log of this node is missing. It is known only from the logs of other nodes.")) : nothing}
     <h3>${t("As last logged")}</h3>
-    ${factList([...values, ...follows])} ${logTable(detail, scene)}`;
+    ${factList([...values, ...follows])} ${logTable(detail, context)}`;
 }
 
 function volatilePart(
   node: NodePicture,
   detail: NodeDetail | null,
-  scene: InspectorScene,
+  context: InspectorContext,
 ): TemplateResult {
-  const { t } = scene;
+  const { t } = context;
   // A recording has no state machine. It has nextIndex and matchIndex only if it ran in virtual time.
-  const isOurs = !scene.picture.source.isObserved;
+  const isOurs = !context.picture.source.isObserved;
   const isShifted = (detail?.program?.indexShift ?? 0) !== 0;
   return html`<h3>${t("Volatile state")}</h3>
     ${factList([
@@ -134,16 +134,16 @@ function volatilePart(
     ${
       isOurs || node.peers !== null
         ? html`<h3>${t("Volatile state on leaders")}</h3>
-            ${peersTable(node, scene)}
+            ${peersTable(node, context)}
             ${isShifted ? hint(t("This table counts entries from 1, as the paper does. Your own variables count them differently.")) : nothing}`
         : nothing
     }
     <h3>${t("More about this node")}</h3>
-    ${factList(besideFigure2(node, scene))} ${isOurs ? stateTable(detail, scene) : nothing}`;
+    ${factList(besideFigure2(node, context))} ${isOurs ? stateTable(detail, context) : nothing}`;
 }
 
 /** A node that goes down loses what it keeps in memory. */
-function lostPart({ t }: InspectorScene): TemplateResult {
+function lostPart({ t }: InspectorContext): TemplateResult {
   const lost = none(t("lost"));
   return html`<h3>${t("Volatile state, lost")}</h3>
     ${factList([
@@ -155,7 +155,7 @@ function lostPart({ t }: InspectorScene): TemplateResult {
 
 function logText(
   { lastLogIndex, savedIndex, submitted }: NodePicture,
-  { picture, t }: InspectorScene,
+  { picture, t }: InspectorContext,
 ): string {
   if (lastLogIndex === 0) return t("no entries");
   const entries = logLengthText(lastLogIndex, submitted?.held ?? null, t);
@@ -167,10 +167,10 @@ function logText(
 
 function logTable(
   detail: NodeDetail | null,
-  scene: InspectorScene,
+  context: InspectorContext,
 ): TemplateResult | typeof nothing {
   if (detail === null || detail.entries.length === 0) return nothing;
-  const { t, select } = scene;
+  const { t, select } = context;
   const shown = detail.entries.slice(-shownEntries);
   const earlier = detail.earlier + detail.entries.length - shown.length;
   return html`<table class="grid">
@@ -205,8 +205,8 @@ function logTable(
   </table>`;
 }
 
-function peersTable(node: NodePicture, scene: InspectorScene): TemplateResult {
-  const { picture, t } = scene;
+function peersTable(node: NodePicture, context: InspectorContext): TemplateResult {
+  const { picture, t } = context;
   const peers = peersOf(node, picture);
   if (node.peers === null)
     return html`<p class="hint muted">${t("This node is not the leader.")}</p>`;
@@ -222,7 +222,7 @@ function peersTable(node: NodePicture, scene: InspectorScene): TemplateResult {
       ${peers.map(
         ({ id, nextIndex, matchIndex }) =>
           html`<tr>
-            <td>${nodeLink(id, scene)}</td>
+            <td>${nodeLink(id, context)}</td>
             <td class="mono">${nextIndex}</td>
             <td class="mono">${matchIndex}</td>
           </tr>`,
@@ -231,14 +231,14 @@ function peersTable(node: NodePicture, scene: InspectorScene): TemplateResult {
   </table>`;
 }
 
-function besideFigure2(node: NodePicture, scene: InspectorScene): readonly Fact[] {
-  const { picture, t, time } = scene;
+function besideFigure2(node: NodePicture, context: InspectorContext): readonly Fact[] {
+  const { picture, t, time } = context;
   const isRunning = node.life === "running";
   const facts: Fact[] = [
     { name: t("role"), value: shownRoleText(node, picture, t), isCode: false },
   ];
   if (node.leaderId !== null) {
-    facts.push({ name: t("follows"), value: nodeLink(node.leaderId, scene), isCode: false });
+    facts.push({ name: t("follows"), value: nodeLink(node.leaderId, context), isCode: false });
   }
   if (isRunning && node.electionDeadline !== null) {
     const left = roundedMillis(Math.max(0, node.electionDeadline - time));
@@ -249,11 +249,11 @@ function besideFigure2(node: NodePicture, scene: InspectorScene): readonly Fact[
     facts.push({ name: t("next heartbeats in"), value: left, isCode: false });
   }
   if (node.ballots !== null)
-    facts.push({ name: t("votes"), value: ballots(node, scene), isCode: false });
+    facts.push({ name: t("votes"), value: ballots(node, context), isCode: false });
   return facts;
 }
 
-function ballots(node: NodePicture, { picture, nameOf, t }: InspectorScene): TemplateResult {
+function ballots(node: NodePicture, { picture, nameOf, t }: InspectorContext): TemplateResult {
   const [now, old] = ballotTallies(node, picture);
   const count = !isMajorityKnown(picture)
     ? t("{0} received", now.counted)
@@ -277,7 +277,7 @@ function ballots(node: NodePicture, { picture, nameOf, t }: InspectorScene): Tem
 
 function stateTable(
   detail: NodeDetail | null,
-  { t }: InspectorScene,
+  { t }: InspectorContext,
 ): TemplateResult | typeof nothing {
   if (detail === null) return nothing;
   return html`<h3>${t("State machine")}</h3>

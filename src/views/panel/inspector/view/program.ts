@@ -14,24 +14,24 @@ import {
   type VariableHistoryPage,
   type VariableLine,
 } from "../../protocol/protocol.ts";
-import type { InspectorScene } from "./widgets.ts";
+import type { InspectorContext } from "./widgets.ts";
 import { isolateButtonKeys, used } from "../../drawing/view/rove.ts";
 
 /** The student's own variables of a node, and what the node has printed last. */
 export function renderProgramDetails(
   node: NodePicture,
   program: ProgramDetail,
-  scene: InspectorScene,
+  context: InspectorContext,
 ): TemplateResult {
   return html`<div class="program" @keydown=${isolateButtonKeys}>
-    ${program.variables.length === 0 ? nothing : html`<div>${variablesPart(node, program, scene)}</div>`}
+    ${program.variables.length === 0 ? nothing : html`<div>${variablesPart(node, program, context)}</div>`}
     ${
       program.prints.length === 0
         ? nothing
         : html`<div class="program-prints">
-            <h3>${scene.t("Last prints")}</h3>
+            <h3>${context.t("Last prints")}</h3>
             <ul class="last-prints">
-              ${program.prints.map((print) => printItem(print, scene))}
+              ${program.prints.map((print) => printItem(print, context))}
             </ul>
           </div>`
     }
@@ -54,9 +54,9 @@ function moveFocus(event: KeyboardEvent): void {
 function variablesPart(
   node: NodePicture,
   { variables, changed, past }: ProgramDetail,
-  scene: InspectorScene,
+  context: InspectorContext,
 ): TemplateResult {
-  const { t, send } = scene;
+  const { t, send } = context;
   return html`<div class="program-head">
       <h3>${node.life === "running" ? t("Your variables") : t("Before the crash")}</h3>
       ${
@@ -79,7 +79,7 @@ function variablesPart(
     </div>
     <ul class="variables" @keydown=${moveFocus}>
       ${variables.map((variable) =>
-        variableItem(node, variable, past?.name === variable.name ? past : null, scene),
+        variableItem(node, variable, past?.name === variable.name ? past : null, context),
       )}
     </ul>`;
 }
@@ -88,9 +88,9 @@ function variableItem(
   node: NodePicture,
   { name, value, before }: VariableLine,
   past: VariableHistoryPage | null,
-  scene: InspectorScene,
+  context: InspectorContext,
 ): TemplateResult {
-  const { t, send, select } = scene;
+  const { t, send, select } = context;
   const choose = () => {
     send({ kind: "chooseVariable", name: past === null ? name : null });
     // Otherwise the inspector would show the leader of the moment to which the user travels.
@@ -113,7 +113,7 @@ function variableItem(
         ${before === null ? nothing : html`<span class="variable-before">${t("was {0}", before)}</span>`}
       </span>
     </button>
-    ${past === null ? nothing : pastPart(past, scene)}
+    ${past === null ? nothing : pastPart(past, context)}
   </li>`;
 }
 
@@ -127,9 +127,9 @@ function valueText(value: string, before: string | null): unknown {
 
 function pastPart(
   { name, changes, earlier, later }: VariableHistoryPage,
-  scene: InspectorScene,
+  context: InspectorContext,
 ): TemplateResult {
-  const { picture, t, send } = scene;
+  const { picture, t, send } = context;
   const { seq: shown } = picture.clock;
   const now = changes.findLast(({ seq }) => seq <= shown);
   // A button without further changes stays, because it may have the focus.
@@ -151,16 +151,16 @@ function pastPart(
           </div>`
     }
     ${changes.length === 0 ? html`<p class="muted">${t("Its last change is no longer kept.")}</p>` : nothing}
-    ${changes.map((change) => changeRow(change, change === now, scene))}
+    ${changes.map((change) => changeRow(change, change === now, context))}
   </div>`;
 }
 
 function changeRow(
   { seq, time, value, before, lines }: VariableHistoryPage["changes"][number],
   isNow: boolean,
-  scene: InspectorScene,
+  context: InspectorContext,
 ): TemplateResult {
-  const { picture, t, send } = scene;
+  const { picture, t, send } = context;
   return html`<div class="change-row">
     <button
       class=${`change mono${seq > picture.clock.seq ? " is-future" : ""}`}
@@ -171,14 +171,14 @@ function changeRow(
       <span>${value === null ? t("no value") : valueText(value, before)}</span>
     </button>
     <div class="change-lines">
-      ${lines.map((location) => lineLink(location, "change-line", t("Go to the line that made this change"), scene))}
+      ${lines.map((location) => lineLink(location, "change-line", t("Go to the line that made this change"), context))}
     </div>
     ${canBeDebugged(picture.source) ? guard([seq], () => debugButton(seq, t, send)) : nothing}
   </div>`;
 }
 
-function printItem(print: PrintLine, scene: InspectorScene): TemplateResult {
-  const { t, send } = scene;
+function printItem(print: PrintLine, context: InspectorContext): TemplateResult {
+  const { t, send } = context;
   const { seq, time, text, file, isLeftOver } = print;
   return html`<li>
     <div class="last-print-head">
@@ -190,7 +190,7 @@ function printItem(print: PrintLine, scene: InspectorScene): TemplateResult {
         ${timeText(time)}
       </button>
       <span class="grow muted">${isLeftOver ? printedAfterCrashText(t) : nothing}</span>
-      ${file === "" ? nothing : lineLink(print, "", t("Go to Code"), scene)}
+      ${file === "" ? nothing : lineLink(print, "", t("Go to Code"), context)}
     </div>
     <p class="mono">${text}</p>
   </li>`;
@@ -201,7 +201,7 @@ function lineLink(
   { file, line }: Pick<PrintLine, "file" | "line">,
   look: string,
   title: string,
-  { picture, send }: InspectorScene,
+  { picture, send }: InspectorContext,
 ): TemplateResult {
   const location = printLocation({ file, line });
   if (!hostHas(picture.source, "goToCode"))

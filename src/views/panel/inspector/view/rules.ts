@@ -1,12 +1,12 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { ruleGroups, type FormattedRule } from "../figure-2-rules.ts";
-import { hint, type InspectorScene } from "./widgets.ts";
+import { hint, type InspectorContext } from "./widgets.ts";
 import { forecastBox } from "./forecast.ts";
 
 /** The rules of Figure 2. The rules that were followed at this moment stand out. */
-export function renderFigure2Rules(scene: InspectorScene): TemplateResult {
-  const { t } = scene;
-  const isKnown = !scene.picture.source.isObserved;
+export function renderFigure2Rules(context: InspectorContext): TemplateResult {
+  const { t } = context;
+  const isKnown = !context.picture.source.isObserved;
   return html`<h2>${t("The rules of Figure 2")}</h2>
     ${
       isKnown
@@ -21,12 +21,12 @@ export function renderFigure2Rules(scene: InspectorScene): TemplateResult {
             ),
           )
     }
-    ${forecastBox("cluster", scene)}
+    ${forecastBox("cluster", context)}
     ${ruleGroups(t).map(
       ({ title, rules }) =>
         html`<h3>${title}</h3>
           <ul class="rules" aria-label=${title}>
-            ${rules.map((rule) => (isKnown ? ruleRow(rule, scene) : plainRow(rule)))}
+            ${rules.map((rule) => (isKnown ? ruleRow(rule, context) : plainRow(rule)))}
           </ul>`,
     )}`;
 }
@@ -38,8 +38,11 @@ function plainRow({ text, section }: FormattedRule): TemplateResult {
   </li>`;
 }
 
-function ruleRow({ rule, text, section }: FormattedRule, scene: InspectorScene): TemplateResult {
-  const { picture, t, send } = scene;
+function ruleRow(
+  { rule, text, section }: FormattedRule,
+  context: InspectorContext,
+): TemplateResult {
+  const { picture, t, send } = context;
   const { followed, counts } = picture.rules;
   const isFollowed = followed.includes(rule);
   const count = counts[rule] ?? 0;

@@ -8,7 +8,7 @@ import type { ViewContext } from "../../drawing/view/view.ts";
 import { paperSectionBadge } from "../../drawing/view/paper-section-badge.ts";
 
 /** What the parts of the inspector need to draw themselves. */
-export interface InspectorScene extends ViewContext {
+export interface InspectorContext extends ViewContext {
   readonly picture: Picture;
   readonly time: number;
   readonly nameOf: (id: string) => string;
@@ -58,7 +58,7 @@ export function factList(facts: readonly Fact[]): TemplateResult {
 export function actionButtons(
   all: readonly PanelAction[],
   target: Target,
-  { picture, send }: InspectorScene,
+  { picture, send }: InspectorContext,
   more: TemplateResult | typeof nothing = nothing,
 ): TemplateResult | typeof nothing {
   const actions = offeredBy(picture.source, all);
@@ -86,7 +86,7 @@ export function toCode(t: Translate): PanelAction {
 }
 
 /** The name of a node, as a button that selects the node. */
-export function nodeLink(id: string, { nameOf, select }: InspectorScene): TemplateResult {
+export function nodeLink(id: string, { nameOf, select }: InspectorContext): TemplateResult {
   return html`<button class="link-button" @click=${() => select({ kind: "node", node: id })}>
     ${nameOf(id)}
   </button>`;

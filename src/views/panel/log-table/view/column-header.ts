@@ -2,7 +2,7 @@ import type { LogTableColumn } from "../model.ts";
 import { withCommand } from "../labels.ts";
 import type { Translate } from "../../../wording/index.ts";
 import { move, setText, set, svg } from "../../drawing/view/svg.ts";
-import type { GridScene } from "./scene.ts";
+import type { LogTableContext } from "./context.ts";
 
 /** The head of a column: its index. The tooltip says whether the entry is committed. */
 export class ColumnHeader {
@@ -22,8 +22,8 @@ export class ColumnHeader {
     this.#index,
   );
 
-  draw(column: LogTableColumn, scene: GridScene): void {
-    const { model, shape, lefts, widths, selection } = scene;
+  draw(column: LogTableColumn, context: LogTableContext): void {
+    const { model, shape, lefts, widths, selection } = context;
     const { index } = column;
     const width = widths[index - model.first] ?? 0;
     const isSelected = selection?.kind === "entry" && selection.index === index;
@@ -40,11 +40,11 @@ export class ColumnHeader {
     set(this.#area, { width });
     set(this.#index, { x: width / 2 });
     setText(this.#index, String(index));
-    setText(this.#title, headLabel(column, scene));
+    setText(this.#title, headLabel(column, context));
   }
 }
 
-function headLabel(column: LogTableColumn, { model, t }: GridScene): string {
+function headLabel(column: LogTableColumn, { model, t }: LogTableContext): string {
   const { index, term, copies, command, isCommitted } = column;
   const status = statusOf(column, t);
   if (term === null && isCommitted) return t("index {0}: before the known part of the logs", index);

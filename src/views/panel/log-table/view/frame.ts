@@ -4,7 +4,7 @@ import { isOnlyWatched, isPlayedLog, noOpCommand, type Source } from "../../prot
 import type { Translate } from "../../../wording/index.ts";
 import { firstThatFits, textWidth } from "../../drawing/view/text-size.ts";
 import { Pool, setText, set, show, svg, termColour } from "../../drawing/view/svg.ts";
-import { captionFont, gridMargin, type GridScene } from "./scene.ts";
+import { captionFont, gridMargin, type LogTableContext } from "./context.ts";
 
 /** The baselines of the two lines of text above the rows. */
 const [termLine, indexLine] = [16, 34];
@@ -32,8 +32,8 @@ export class LogTableFrame {
   }
 
   /** `hasDots`: some cell shows a no-op as a dot. */
-  draw(scene: GridScene, hasDots: boolean): void {
-    const { model, shape, left, right, lefts, picture, t } = scene;
+  draw(context: LogTableContext, hasDots: boolean): void {
+    const { model, shape, left, right, lefts, picture, t } = context;
     const bottom = shape.top + model.rows.length * shape.row;
     const empty = model.last === 0 ? emptyText(picture.source, t) : "";
     const lines = inTwoLines(empty, right - gridMargin);
@@ -48,7 +48,7 @@ export class LogTableFrame {
       termLine,
     );
     write(this.#noOpKey, hasDots ? `${noOpDot} = ${noOpCommand}` : "", gridMargin, bottom + 14);
-    this.#drawValuesCaption(scene);
+    this.#drawValuesCaption(context);
     const above = {
       line: termLine + 4,
       text: termLine,
@@ -62,16 +62,16 @@ export class LogTableFrame {
       maxX: right,
     };
     this.#terms.draw(termBrackets(model, t).entries(), (mark, each) =>
-      mark.draw(each, above, scene),
+      mark.draw(each, above, context),
     );
     this.#commits.draw(commitBrackets(model, t).entries(), (mark, each) =>
-      mark.draw(each, below, scene),
+      mark.draw(each, below, context),
     );
-    this.#drawSelection(scene, bottom);
-    this.#drawCursor(scene);
+    this.#drawSelection(context, bottom);
+    this.#drawCursor(context);
   }
 
-  #drawValuesCaption({ model, lefts, right, t }: GridScene): void {
+  #drawValuesCaption({ model, lefts, right, t }: LogTableContext): void {
     const hasValues = model.last > 0 && model.rows.some(({ values }) => values !== null);
     const room = right - (lefts.at(-1) ?? 0);
     const [first, second] = inTwoLines(hasValues ? t("state machine") : "", room);
@@ -79,7 +79,7 @@ export class LogTableFrame {
     write(this.#values[1], second, right, indexLine);
   }
 
-  #drawSelection({ model, lefts, widths, selection }: GridScene, bottom: number): void {
+  #drawSelection({ model, lefts, widths, selection }: LogTableContext, bottom: number): void {
     const at = selection?.kind === "entry" ? selection.index - model.first : -1;
     const [width, y] = [widths[at], termLine + 7];
     show(this.#selection, width !== undefined);
@@ -87,7 +87,7 @@ export class LogTableFrame {
       set(this.#selection, { x: lefts[at] ?? 0, y, width, height: bottom - y });
   }
 
-  #drawCursor({ model, shape, lefts, widths, cursor }: GridScene): void {
+  #drawCursor({ model, shape, lefts, widths, cursor }: LogTableContext): void {
     const at = cursor === null ? -1 : cursor.index - model.first;
     const row = model.rows.findIndex(({ nodes }) => nodes.some(({ id }) => id === cursor?.node));
     const cell = model.rows[row]?.cells[at];
@@ -121,8 +121,12 @@ class BracketMark {
   readonly #text = svg("text", { "text-anchor": "middle" });
   readonly element = svg("g", {}, this.#title, this.#line, this.#text);
 
-  draw({ kind, texts, term = 0, from, to }: Bracket, row: BracketRow, scene: GridScene): void {
-    const { lefts, widths } = scene;
+  draw(
+    { kind, texts, term = 0, from, to }: Bracket,
+    row: BracketRow,
+    context: LogTableContext,
+  ): void {
+    const { lefts, widths } = context;
     const [start, end] = [(lefts[from] ?? 0) + 1.5, (lefts[to] ?? 0) - 1.5];
     // A sentence must not run together with the word "committed" before it.
     const indent = kind === "contested" ? 12 : 0;

@@ -1,13 +1,13 @@
 import { html } from "../../drawing/view/html.ts";
 import { svg, termColour } from "../../drawing/view/svg.ts";
-import type { GridScene } from "./scene.ts";
+import type { LogTableContext } from "./context.ts";
 
 /** Explains the signs that Details adds to the log table. */
 export class LogTableLegend {
   readonly element = html("div", "log-table-legend");
   #drawn = "";
 
-  draw({ model: { leader, rows }, shape, t }: GridScene): void {
+  draw({ model: { leader, rows }, shape, t }: LogTableContext): void {
     const term = leader?.currentTerm ?? 0;
     const has = {
       commit: rows.some(({ node, commitIndex }) => node.life === "running" && commitIndex > 0),

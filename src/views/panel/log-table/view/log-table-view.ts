@@ -18,7 +18,7 @@ import { LogTableKeys } from "./keys.ts";
 import { ReadableTable } from "./readable-table.ts";
 import { labelsEnd } from "./row-label.ts";
 import { LogRowView, tailWidth } from "./row.ts";
-import { gridMargin, type GridScene } from "./scene.ts";
+import { gridMargin, type LogTableContext } from "./context.ts";
 import { LogTableScroll } from "./scroll.ts";
 
 /** How often the texts for screen readers are written again. */
@@ -40,7 +40,7 @@ export class LogTableView implements View {
   #width = 0;
   #room: LogTableRoom = { isNarrow: false, isLow: false };
   #panel: PanelModel | null = null;
-  #scene: GridScene | null = null;
+  #context: LogTableContext | null = null;
   /** What the last drawing was made from. Nothing is drawn again while this stays the same. */
   #inputs: readonly unknown[] = [];
   #isWaiting = false;
@@ -52,7 +52,7 @@ export class LogTableView implements View {
     this.#svg.append(this.#frame.below, heads, rows, this.#frame.above);
     this.#scroll = new LogTableScroll(send, this.element, () => this.#drawAll());
     this.#keys = new LogTableKeys(this.#svg, {
-      model: () => this.#scene?.model ?? null,
+      model: () => this.#context?.model ?? null,
       elementAt: (row, at) => this.#elementAt(row, at),
       scrollTo: (index) => this.#scroll.reveal(index),
       select,
@@ -81,7 +81,10 @@ export class LogTableView implements View {
     if (hasCursorMoved) this.#scroll.followCursor(cursor?.index ?? null);
   }
 
-  #sceneOf({ selection, cursor, showsDetails, strings }: PanelModel, picture: Picture): GridScene {
+  #contextOf(
+    { selection, cursor, showsDetails, strings }: PanelModel,
+    picture: Picture,
+  ): LogTableContext {
     const t = createTranslator(strings);
     const room = { ...this.#room, showsDetails };
     const model = logTableModel(picture, selection?.kind === "node" ? selection.node : null);
@@ -101,26 +104,26 @@ export class LogTableView implements View {
 
   #drawAll(): void {
     if (this.#panel?.picture == null) return;
-    const before = this.#scene;
-    const scene = this.#sceneOf(this.#panel, this.#panel.picture);
-    this.#scene = scene;
-    const { model, shape, selection, t } = scene;
+    const before = this.#context;
+    const context = this.#contextOf(this.#panel, this.#panel.picture);
+    this.#context = context;
+    const { model, shape, selection, t } = context;
     const height = gridHeight(shape, model.rows.length);
     set(this.#svg, { width: this.#width, height, "aria-label": t("Logs") });
-    this.#heads.draw(model.columns.entries(), (head, column) => head.draw(column, scene));
+    this.#heads.draw(model.columns.entries(), (head, column) => head.draw(column, context));
     const rows = model.rows.map((row, at) => [row.key, { row, at }] as const);
     this.#rows.draw(rows, (mark, { row, at }) => {
-      mark.draw(row, scene);
+      mark.draw(row, context);
       move(mark.element, 0, shape.top + at * shape.row);
     });
     const cells = [...this.#rows.items()].flatMap((row) => [...row.cells.items()]);
     const hasDots = cells.some(({ showsDot }) => showsDot);
-    this.#frame.draw(scene, hasDots);
+    this.#frame.draw(context, hasDots);
     if (this.#room.isPaper === true) return;
-    this.#legend.draw(scene);
-    this.#scroll.draw(scene);
-    if (cells.length <= maxAtOnce || before?.widths.length !== scene.widths.length) {
-      this.#nameCells(scene);
+    this.#legend.draw(context);
+    this.#scroll.draw(context);
+    if (cells.length <= maxAtOnce || before?.widths.length !== context.widths.length) {
+      this.#nameCells(context);
     }
     this.#keys.draw(selection?.kind === "entry" ? selection.index : null);
     if (this.#isWaiting) return;
@@ -131,7 +134,7 @@ export class LogTableView implements View {
   /** The element at a position. Row -1 holds the heads of the columns; position -1 is the label of a row. */
   #elementAt(row: number, at: number): SVGElement | undefined {
     if (row < 0) return this.#heads.get(at)?.element;
-    const key = this.#scene?.model.rows[row]?.key;
+    const key = this.#context?.model.rows[row]?.key;
     const mark = key === undefined ? undefined : this.#rows.get(key);
     return (at < 0 ? mark?.label : mark?.cells.get(at))?.element;
   }
@@ -139,13 +142,13 @@ export class LogTableView implements View {
   /** Writes the texts for screen readers: the names of the cells that have changed, and the table. */
   #makeReadable(): void {
     this.#isWaiting = false;
-    if (this.#scene === null) return;
-    const { model, picture, t } = this.#scene;
-    this.#nameCells(this.#scene);
+    if (this.#context === null) return;
+    const { model, picture, t } = this.#context;
+    this.#nameCells(this.#context);
     this.#table.draw({ model, picture, nameOf: nameIn(picture), t });
   }
 
-  #nameCells({ model, picture, t }: GridScene): void {
+  #nameCells({ model, picture, t }: LogTableContext): void {
     const nameOf = nameIn(picture);
     for (const row of model.rows) {
       const name = row.nodes.map(({ id }) => nameOf(id)).join(", ");

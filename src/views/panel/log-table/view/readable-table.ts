@@ -8,7 +8,7 @@ import { html } from "../../drawing/view/html.ts";
 /** The table has columns for only this many of the last indexes. */
 const maxColumns = 30;
 
-export interface TableScene {
+export interface ScreenReaderTableContext {
   readonly model: LogTableModel;
   readonly picture: Picture;
   readonly nameOf: (id: string) => string;
@@ -20,7 +20,7 @@ export class ReadableTable {
   readonly element = html("div", "visually-hidden");
   #written = "";
 
-  draw({ model, picture, nameOf, t }: TableScene): void {
+  draw({ model, picture, nameOf, t }: ScreenReaderTableContext): void {
     const columns = model.columns.slice(-maxColumns);
     const hasValues = picture.logTable.values !== undefined;
     const heads = [

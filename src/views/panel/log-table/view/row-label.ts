@@ -14,9 +14,9 @@ import { BlameMark } from "../../drawing/view/blame-mark.ts";
 import { NodeSign } from "../../drawing/view/shapes.ts";
 import { setText, set, svg } from "../../drawing/view/svg.ts";
 import { cutToFit, textWidth } from "../../drawing/view/text-size.ts";
-import { captionFont, gridMargin, type GridScene } from "./scene.ts";
+import { captionFont, gridMargin, type LogTableContext } from "./context.ts";
 
-type LabelScene = Pick<GridScene, "model" | "picture" | "room" | "t">;
+type LabelContext = Pick<LogTableContext, "model" | "picture" | "room" | "t">;
 
 /** As in the style sheet. */
 const nameFont = "600 12px";
@@ -39,8 +39,8 @@ export class RowLabel {
     this.element.append(this.#title, this.#area, this.#sign.element, this.#name, this.#status);
   }
 
-  draw(row: LogTableRow, scene: GridScene): void {
-    const { shape, left, picture, selection } = scene;
+  draw(row: LogTableRow, context: LogTableContext): void {
+    const { shape, left, picture, selection } = context;
     const { node, nodes } = row;
     const middle = shape.cell / 2;
     const look = { role: node.role, isDown: node.life !== "running", term: node.currentTerm };
@@ -48,10 +48,10 @@ export class RowLabel {
     const scale = shape.cell >= 18 ? 1 : 0.85;
     this.#sign.element.style.transform = `translate(${gridMargin + 7}px, ${middle}px) scale(${scale})`;
     this.#blame.draw(nodes.length === 1 ? blameOf(node.id, picture) : undefined, 25, middle - 6);
-    const name = rowName(row, scene);
+    const name = rowName(row, context);
     setText(this.#name, name);
     set(this.#name, { y: middle + 4 });
-    setText(this.#status, statusText(row, scene));
+    setText(this.#status, statusText(row, context));
     set(this.#status, { x: nameLeft + textWidth(name, nameFont) + gap, y: middle + 4 });
     set(this.#area, { width: left - gridMargin + 3, height: shape.cell });
     const isSelected = selection?.kind === "node" && nodes.some(({ id }) => id === selection.node);
@@ -65,22 +65,22 @@ export class RowLabel {
         preventDefaultContextMenuItems: true,
       }),
     });
-    setText(this.#title, labelTitle(row, scene));
+    setText(this.#title, labelTitle(row, context));
   }
 }
 
 /** Where the longest label ends. The captions above and below the labels need some room, too. */
-export function labelsEnd(scene: LabelScene): number {
-  const widths = scene.model.rows.map((row) => {
-    const status = statusText(row, scene);
+export function labelsEnd(context: LabelContext): number {
+  const widths = context.model.rows.map((row) => {
+    const status = statusText(row, context);
     const statusWidth = status === "" ? 0 : gap + textWidth(status, captionFont);
-    return textWidth(rowName(row, scene), nameFont) + statusWidth;
+    return textWidth(rowName(row, context), nameFont) + statusWidth;
   });
   return Math.ceil(nameLeft + Math.max(44, ...widths) + gap);
 }
 
 /** A long name is cut down to the part that differs, unless there are no entries beside it. */
-function rowName({ node, nodes }: LogTableRow, { model, picture, t }: LabelScene): string {
+function rowName({ node, nodes }: LogTableRow, { model, picture, t }: LabelContext): string {
   if (nodes.length > 1) {
     return node.life === "running" ? t("{0} followers", nodes.length) : t("{0} down", nodes.length);
   }
@@ -90,7 +90,10 @@ function rowName({ node, nodes }: LogTableRow, { model, picture, t }: LabelScene
   return cutToFit(short.get(name) ?? name, maxNameWidth, nameFont);
 }
 
-function statusText({ node, nodes }: LogTableRow, { model, picture, room, t }: LabelScene): string {
+function statusText(
+  { node, nodes }: LogTableRow,
+  { model, picture, room, t }: LabelContext,
+): string {
   // The ring of a large cluster has no room for words.
   const isOnRing = room.hasRing === true && picture.nodes.length <= maxFullHeightRows;
   if (isOnRing || nodes.some(({ currentTerm }) => currentTerm !== node.currentTerm)) return "";
@@ -105,7 +108,10 @@ function statusText({ node, nodes }: LogTableRow, { model, picture, room, t }: L
   return `${isCandidate ? t("candidate") : shownRoleText(node, picture, t)}, ${term}`;
 }
 
-function labelTitle({ node, nodes, commitIndex }: LogTableRow, { picture, t }: LabelScene): string {
+function labelTitle(
+  { node, nodes, commitIndex }: LogTableRow,
+  { picture, t }: LabelContext,
+): string {
   if (nodes.length === 1) return nodeLabel(node, picture, t);
   const nameOf = nameIn(picture);
   return t(

@@ -6,7 +6,7 @@ import { move, Pool, setText, set, svg, termColour } from "../../drawing/view/sv
 import { cutToFit, firstThatFits, textWidth } from "../../drawing/view/text-size.ts";
 import { LogCellView } from "./cell.ts";
 import { RowLabel } from "./row-label.ts";
-import { captionFont, type GridScene } from "./scene.ts";
+import { captionFont, type LogTableContext } from "./context.ts";
 
 /** As in the style sheet. */
 const valuesFont = "12px mono";
@@ -40,20 +40,20 @@ export class LogRowView {
     this.#details.append(this.#commit, this.#match, this.#next);
   }
 
-  draw(row: LogTableRow, scene: GridScene): void {
-    const leading = row.node.id === scene.model.leader?.id ? " is-leading" : "";
+  draw(row: LogTableRow, context: LogTableContext): void {
+    const leading = row.node.id === context.model.leader?.id ? " is-leading" : "";
     const down = row.node.life === "running" ? "" : " is-down";
     set(this.element, { class: `log-table-row${leading}${down}` });
-    this.label.draw(row, scene);
-    this.#drawCells(row, scene);
-    this.#drawTail(row, scene);
-    if (scene.room.showsDetails !== true) return this.#details.remove();
+    this.label.draw(row, context);
+    this.#drawCells(row, context);
+    this.#drawTail(row, context);
+    if (context.room.showsDetails !== true) return this.#details.remove();
     if (!this.#details.isConnected) this.element.append(this.#details);
-    this.#drawCommit(row, scene);
-    this.#drawProgress(row, scene);
+    this.#drawCommit(row, context);
+    this.#drawProgress(row, context);
   }
 
-  #drawCells({ cells }: LogTableRow, { model, shape, room, lefts, widths }: GridScene): void {
+  #drawCells({ cells }: LogTableRow, { model, shape, room, lefts, widths }: LogTableContext): void {
     this.cells.draw(model.columns.entries(), (mark, column) => {
       const at = column.index - model.first;
       const cell = cells[at];
@@ -75,7 +75,7 @@ export class LogRowView {
   }
 
   /** The note follows the last entry, and the values get the room that it leaves. */
-  #drawTail(row: LogTableRow, { model, shape, lefts, right, t }: GridScene): void {
+  #drawTail(row: LogTableRow, { model, shape, lefts, right, t }: LogTableContext): void {
     const held = row.cells.findLastIndex(({ kind }) => kind !== "missing") + 1;
     const [x, y] = [(lefts[held] ?? 0) + gap / 2, shape.cell / 2 + 4];
     const texts = row.values === null || model.last === 0 ? [] : valuesTexts(row.values, t);
@@ -95,14 +95,14 @@ export class LogRowView {
     setText(this.#valuesTitle, texts[0] ?? "");
   }
 
-  #drawCommit({ node, commitIndex }: LogTableRow, { shape, lefts, model }: GridScene): void {
+  #drawCommit({ node, commitIndex }: LogTableRow, { shape, lefts, model }: LogTableContext): void {
     const x = lefts[commitIndex + 1 - model.first];
     const isShown = node.life === "running" && commitIndex > 0 && x !== undefined;
     set(this.#commit, { d: isShown ? `M${x} -1v${shape.cell + 2}` : "" });
   }
 
-  #drawProgress({ nextIndex, matchIndex }: LogTableRow, scene: GridScene): void {
-    const { shape, left, lefts, widths, model } = scene;
+  #drawProgress({ nextIndex, matchIndex }: LogTableRow, context: LogTableContext): void {
+    const { shape, left, lefts, widths, model } = context;
     this.#details.style.setProperty("--leader", termColour(model.leader?.currentTerm ?? 0));
     // nextIndex may point just behind the last column.
     const middleOf = (index: number | null) => {

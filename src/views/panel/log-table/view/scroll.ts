@@ -6,7 +6,7 @@ import { beginsDrag, isReleased } from "../../drawing/view/drag.ts";
 import { codicon, html } from "../../drawing/view/html.ts";
 import { used } from "../../drawing/view/rove.ts";
 import type { Send } from "../../drawing/view/view.ts";
-import type { GridScene } from "./scene.ts";
+import type { LogTableContext } from "./context.ts";
 
 /** How far the wheel must turn to scroll by one column. */
 const wheelStep = 30;
@@ -22,7 +22,7 @@ export class LogTableScroll {
   readonly #jump = html("button", "scroll-jump");
   readonly #send: Send;
   readonly #redraw: () => void;
-  #scene: GridScene | null = null;
+  #context: LogTableContext | null = null;
   /** The first visible index; null follows the end of the logs. */
   #first: LogIndex | null = null;
   /** The table followed the end of the logs until the cursor of a file led away from it. */
@@ -44,9 +44,9 @@ export class LogTableScroll {
     return this.#first;
   }
 
-  draw(scene: GridScene): void {
-    this.#scene = scene;
-    const { model, left, t } = scene;
+  draw(context: LogTableContext): void {
+    this.#context = context;
+    const { model, left, t } = context;
     const fit = model.columns.length;
     const hasReachedEnd = model.first + fit > model.last && model.first <= (this.#first ?? 0);
     if (hasReachedEnd) this.#first = null;
@@ -66,8 +66,8 @@ export class LogTableScroll {
 
   /** Scrolls until the column of an index is visible. */
   reveal(index: LogIndex): void {
-    if (this.#scene === null) return;
-    const { first, last, columns } = this.#scene.model;
+    if (this.#context === null) return;
+    const { first, last, columns } = this.#context.model;
     const isVisible = index >= first && index < first + columns.length;
     if (!isVisible && index <= last) this.#go(index === last ? null : index);
   }
@@ -81,25 +81,25 @@ export class LogTableScroll {
   }
 
   #state(): ScrollState | null {
-    if (this.#scene === null) return null;
-    const { last, columns } = this.#scene.model;
+    if (this.#context === null) return null;
+    const { last, columns } = this.#context.model;
     return { first: this.#first, last, fit: columns.length };
   }
 
   #go(first: LogIndex | null): void {
     this.#isLedByCursor = false;
-    if (this.#scene === null || first === this.#first) return;
+    if (this.#context === null || first === this.#first) return;
     this.#first = first;
     // The host sends nothing if its window stays the same, which it may at both ends of the logs.
-    const known = this.#scene.picture.logTable;
+    const known = this.#context.picture.logTable;
     const hasEnd = known.first + known.commands.length > known.last;
     if (first === null ? hasEnd : first === known.first) this.#redraw();
     this.#ask();
   }
 
   #ask(): void {
-    if (this.#scene === null) return;
-    const columns = maxColumns(this.#scene.right);
+    if (this.#context === null) return;
+    const columns = maxColumns(this.#context.right);
     const wanted = `${this.#first} ${columns}`;
     if (wanted === this.#asked) return;
     this.#asked = wanted;

@@ -120,10 +120,10 @@ export class LinkLayer {
       (mark, direction) => taken.push(mark.draw(lane(direction, direction.aside), t("cut"))),
     );
     this.#taken = taken;
-    const scene = { picture, nameOf: nameIn(picture), t };
+    const context = { picture, nameOf: nameIn(picture), t };
     this.#buttons.draw(
       (layout.kind === "full" ? pairs : []).map((pair) => [key(pair), pair] as const),
-      (button, pair) => button.draw(pair, lane(pair), key(pair) === selected, scene),
+      (button, pair) => button.draw(pair, lane(pair), key(pair) === selected, context),
     );
   }
 }

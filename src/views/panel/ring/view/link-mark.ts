@@ -79,7 +79,7 @@ export class CutMark {
   }
 }
 
-export interface LinkScene {
+export interface LinkDrawContext {
   readonly picture: Picture;
   readonly nameOf: (id: NodeId) => string;
   readonly t: Translate;
@@ -89,8 +89,8 @@ export interface LinkScene {
 export class LinkButton {
   readonly element = svg("path", { role: "button", tabindex: -1 });
 
-  draw(ends: Ends, { from, to }: LinkLane, isSelected: boolean, scene: LinkScene): void {
-    const { picture, nameOf, t } = scene;
+  draw(ends: Ends, { from, to }: LinkLane, isSelected: boolean, context: LinkDrawContext): void {
+    const { picture, nameOf, t } = context;
     set(this.element, {
       class: `link-area${isSelected ? " is-selected" : ""}`,
       d: `M${from.x} ${from.y}L${to.x} ${to.y}`,

@@ -33,7 +33,7 @@ import {
 import { move, Pool, setText, set, show, svg, termColour } from "../../drawing/view/svg.ts";
 import { cutToFit, textSize, textWidth } from "../../drawing/view/text-size.ts";
 
-export interface NodeScene {
+export interface NodeDrawContext {
   readonly picture: Picture;
   readonly layout: RingLayout;
   readonly isSelected: boolean;
@@ -43,7 +43,7 @@ export interface NodeScene {
 }
 
 /** All that the look of a node depends on. */
-interface Drawn extends Omit<NodeScene, "picture"> {
+interface Drawn extends Omit<NodeDrawContext, "picture"> {
   readonly node: NodePicture;
   readonly isStale: boolean;
   readonly blame: Blame | undefined;
@@ -111,8 +111,8 @@ export class NodeMark {
   }
 
   /** Draws all that does not depend on the time. */
-  draw(node: NodePicture, at: Point, scene: NodeScene): void {
-    const { picture, layout, isSelected, isFocusable, showsDetails, t } = scene;
+  draw(node: NodePicture, at: Point, context: NodeDrawContext): void {
+    const { picture, layout, isSelected, isFocusable, showsDetails, t } = context;
     const isStale = isStaleLeader(node, picture);
     const role = shownRoleText(node, picture, t);
     const blame = blameOf(node.id, picture);
@@ -159,11 +159,11 @@ export class NodeMark {
     set(this.#track, { d: isDown || !hasTrack ? "" : circle(this.#timerRadius(node, radius)) });
     set(this.#halo, { d: circle(radius + (kind === "full" ? 12 : 7)) });
     this.#blame.draw(blame, 0.8 * radius + 2, -0.8 * radius - 2);
-    if (radius < minLargeRadius) this.#drawSmall(node, scene, mark);
-    else this.#drawLarge(node, scene, mark);
+    if (radius < minLargeRadius) this.#drawSmall(node, context, mark);
+    else this.#drawLarge(node, context, mark);
     // If the nodes have text beside them, there is also room for the votes around them.
     if (kind === "full") {
-      this.#drawBallots(node, at, scene);
+      this.#drawBallots(node, at, context);
       this.#tellTitle();
     } else {
       for (const text of [this.#title, this.#sub]) show(text, false);
@@ -172,8 +172,8 @@ export class NodeMark {
   }
 
   /** Draws what depends only on the time. */
-  tick(node: NodePicture, scene: NodeScene, time: number): void {
-    const { picture, layout, showsDetails, t } = scene;
+  tick(node: NodePicture, context: NodeDrawContext, time: number): void {
+    const { picture, layout, showsDetails, t } = context;
     const timer = showsDetails || node.role !== "leader" ? timerOf(node, picture, time) : null;
     // While time goes on, the time left would be wrong before a screen reader has read it. So the
     // label leaves it out.
@@ -213,27 +213,27 @@ export class NodeMark {
     return Math.max(radius + (isSmall ? 4 : 7), role === "leader" ? radius * 1.27 : 0);
   }
 
-  #drawLarge(node: NodePicture, scene: NodeScene, mark: string | null): void {
-    const { radius } = scene.layout;
+  #drawLarge(node: NodePicture, context: NodeDrawContext, mark: string | null): void {
+    const { radius } = context.layout;
     const scale = radius / 29;
     // A crown or a cross above the texts pushes them down.
     const nameLine = (mark === null ? -1 : 4) * scale;
     const transform = `translate(0 ${-radius * 0.48}) scale(${scale})`;
     set(this.#mark, { d: mark ?? "", class: "node-mark", transform });
-    this.#write(node, scene, Math.min(14, 13 * scale));
+    this.#write(node, context, Math.min(14, 13 * scale));
     set(this.#name, { y: nameLine });
     const size = Math.min(13, Math.max(9.5, 10.5 * scale));
-    const term = scene.t("term {0}", isTermKnown(node) ? node.currentTerm : "?");
+    const term = context.t("term {0}", isTermKnown(node) ? node.currentTerm : "?");
     setText(this.#term, textWidth(term, `${size}px`) <= 1.6 * radius ? term : shortTermOf(node));
     set(this.#term, { y: nameLine + 1.2 * size });
     textSize(this.#term, size);
   }
 
   /** A small leader wears its crown on top, because inside the crown would cover its name. */
-  #drawSmall(node: NodePicture, scene: NodeScene, mark: string | null): void {
-    const { layout } = scene;
+  #drawSmall(node: NodePicture, context: NodeDrawContext, mark: string | null): void {
+    const { layout } = context;
     const hasTerm = layout.radius > 15;
-    this.#write(node, scene, hasTerm ? 11 : 9.5);
+    this.#write(node, context, hasTerm ? 11 : 9.5);
     textSize(this.#term, 9);
     set(this.#mark, {
       d: mark === crown ? crown : "",
@@ -245,7 +245,7 @@ export class NodeMark {
     set(this.#term, { y: 10.5 });
   }
 
-  #write(node: NodePicture, { picture, layout }: NodeScene, wanted: number): void {
+  #write(node: NodePicture, { picture, layout }: NodeDrawContext, wanted: number): void {
     const name = nameIn(picture)(node.id);
     const names = picture.members.map((member) => member.name);
     const { text, size } = fitted(name, names, roomForName(layout.radius), wanted);
@@ -257,7 +257,7 @@ export class NodeMark {
   }
 
   /** Puts the reply of each peer on the side of the node that points to that peer. */
-  #drawBallots(node: NodePicture, at: Point, { layout, picture }: NodeScene): void {
+  #drawBallots(node: NodePicture, at: Point, { layout, picture }: NodeDrawContext): void {
     const isCandidate = node.role === "candidate" && node.life === "running";
     // A played log does not show that a reply is missing.
     const shown = Object.entries(isCandidate ? (node.ballots ?? {}) : {}).filter(
@@ -300,8 +300,8 @@ function sizeIn(room: number, names: readonly string[], wanted: number): number 
 }
 
 /** Measures the text beside a node. */
-export function measureNodeLabel(node: NodePicture, scene: NodeScene): NodeLabelSize {
-  const { picture, layout, showsDetails, t } = scene;
+export function measureNodeLabel(node: NodePicture, context: NodeDrawContext): NodeLabelSize {
+  const { picture, layout, showsDetails, t } = context;
   const isRunning = node.life === "running";
   const role = shownRoleText(node, picture, t);
   const title = textWidth(role, "600 12px");

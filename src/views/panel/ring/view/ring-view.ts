@@ -20,7 +20,7 @@ import { html } from "../../drawing/view/html.ts";
 import { Lasso } from "./lasso.ts";
 import { LinkLayer } from "./link-layer.ts";
 import { isMotionReduced } from "../../drawing/view/motion.ts";
-import { measureNodeLabel, NodeMark, type NodeScene } from "./node-mark.ts";
+import { measureNodeLabel, NodeMark, type NodeDrawContext } from "./node-mark.ts";
 import { rove } from "../../drawing/view/rove.ts";
 import { Pool, set, svg } from "../../drawing/view/svg.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
@@ -94,9 +94,9 @@ export class RingView implements View {
       before.picture.source === picture.source &&
       before.selection === selection;
     const t = isSame ? before.t : createTranslator(strings);
-    const scene = { picture, layout, showsDetails, t, isSelected: false, isFocusable: false };
-    if (!isSame) this.#drawStill(scene, selection);
-    for (const node of picture.nodes) this.#nodes.get(node.id)?.tick(node, scene, time);
+    const context = { picture, layout, showsDetails, t, isSelected: false, isFocusable: false };
+    if (!isSame) this.#drawStill(context, selection);
+    for (const node of picture.nodes) this.#nodes.get(node.id)?.tick(node, context, time);
     this.#drawFlights(model, layout, time, t);
     this.#drawn = { picture, selection, layout, showsDetails, t };
   }
@@ -122,8 +122,8 @@ export class RingView implements View {
   }
 
   /** Draws what stands still while time goes on. */
-  #drawStill(scene: NodeScene, selection: PanelModel["selection"]): void {
-    const { picture, layout, t } = scene;
+  #drawStill(context: NodeDrawContext, selection: PanelModel["selection"]): void {
+    const { picture, layout, t } = context;
     set(this.#svg, { "aria-label": t("Cluster") });
     this.#links.draw(picture, layout, selection, t);
     const first = picture.nodes[0]?.id;
@@ -134,15 +134,15 @@ export class RingView implements View {
     });
     this.#nodes.draw(placed, (mark, { node, at }) => {
       const isSelected = selection?.kind === "node" && selection.node === node.id;
-      mark.draw(node, at, { ...scene, isSelected, isFocusable: node.id === focused });
+      mark.draw(node, at, { ...context, isSelected, isFocusable: node.id === focused });
     });
-    if (layout.kind === "full") this.#placeLabels(picture.nodes, scene);
+    if (layout.kind === "full") this.#placeLabels(picture.nodes, context);
   }
 
-  #placeLabels(nodes: readonly NodePicture[], scene: NodeScene): void {
-    const { layout } = scene;
+  #placeLabels(nodes: readonly NodePicture[], context: NodeDrawContext): void {
+    const { layout } = context;
     const { taken } = this.#links;
-    const sizes = nodes.map((node) => measureNodeLabel(node, scene));
+    const sizes = nodes.map((node) => measureNodeLabel(node, context));
     const placed = JSON.stringify([sizes, taken, this.#size]);
     if (placed === this.#labelLayoutKey) return;
     this.#labelLayoutKey = placed;

@@ -3,7 +3,7 @@ import { momentTime } from "../../cluster/moment-time.ts";
 import { Pool, set, setText, svg } from "../../drawing/view/svg.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
 import { isGoingOn } from "../../protocol/protocol.ts";
-import type { RunScene } from "./scene.ts";
+import type { TimelineOverviewContext } from "./context.ts";
 
 interface TimeLabel {
   readonly text: string;
@@ -23,9 +23,9 @@ export class BarTimes {
     element: svg("text"),
   }));
 
-  draw(scene: RunScene, time: number): void {
+  draw(context: TimelineOverviewContext, time: number): void {
     const shown: TimeLabel[] = [];
-    for (const label of scene.shape.isNarrow ? timeLabels(scene, time) : []) {
+    for (const label of context.shape.isNarrow ? timeLabels(context, time) : []) {
       const isFree = shown.every(
         ({ left, right }) => label.left > right + gap || label.right < left - gap,
       );
@@ -33,14 +33,14 @@ export class BarTimes {
     }
     this.#texts.draw(shown.entries(), ({ element }, { text, className, left }) => {
       setText(element, text);
-      set(element, { class: `${className} mono`, x: left, y: scene.shape.pictureHeight - 4 });
+      set(element, { class: `${className} mono`, x: left, y: context.shape.pictureHeight - 4 });
     });
   }
 }
 
 /** The most important labels come first. */
 function timeLabels(
-  { picture, shape, whole, bands, scale, t }: RunScene,
+  { picture, shape, whole, bands, scale, t }: TimelineOverviewContext,
   time: number,
 ): readonly TimeLabel[] {
   const { source, clock, timeline } = picture;

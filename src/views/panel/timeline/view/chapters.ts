@@ -1,7 +1,7 @@
 import type { Chapter } from "../../../../run/history/index.ts";
 import { momentTime } from "../../cluster/moment-time.ts";
 import { Pool, setText, set, svg } from "../../drawing/view/svg.ts";
-import type { RunScene } from "./scene.ts";
+import type { TimelineOverviewContext } from "./context.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
 
 const font = "400 10.5px";
@@ -16,13 +16,13 @@ export class TimelineChapters {
   readonly element = svg("g", { class: "timeline-chapters" });
   readonly #chapters = new Pool<number, ChapterMark>(this.element, () => new ChapterMark());
 
-  draw(scene: RunScene): void {
-    const { chapters = [], end } = scene.picture.timeline;
+  draw(context: TimelineOverviewContext): void {
+    const { chapters = [], end } = context.picture.timeline;
     const placed = chapters.map((chapter, at) => {
       const to = chapter.end?.time ?? chapters[at + 1]?.from ?? end;
       return [chapter.seq, { chapter, to }] as const;
     });
-    this.#chapters.draw(placed, (mark, { chapter, to }) => mark.draw(chapter, to, scene));
+    this.#chapters.draw(placed, (mark, { chapter, to }) => mark.draw(chapter, to, context));
   }
 }
 
@@ -33,7 +33,11 @@ class ChapterMark {
   readonly #sign = svg("text", { class: "timeline-chapter-sign", "text-anchor": "end" });
   readonly element = svg("g", {}, this.#title, this.#line, this.#name, this.#sign);
 
-  draw({ name, from, end }: Chapter, to: number, { picture, scale, shape, t }: RunScene): void {
+  draw(
+    { name, from, end }: Chapter,
+    to: number,
+    { picture, scale, shape, t }: TimelineOverviewContext,
+  ): void {
     const [left, right] = [scale.at(from), Math.max(scale.at(from) + 1, scale.at(to) - 1)];
     const y = shape.chapters;
     const outcome = end?.outcome ?? null;

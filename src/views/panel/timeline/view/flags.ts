@@ -8,7 +8,7 @@ import { Pool, set, svg } from "../../drawing/view/svg.ts";
 import type { TimelineShape } from "./shape.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 
-export interface FlagsScene {
+export interface BookmarksContext {
   readonly picture: Picture;
   readonly shape: TimelineShape;
   readonly scale: Scale;
@@ -40,7 +40,7 @@ export class TimelineFlags {
     rove(this.element, ".timeline-flag");
   }
 
-  draw({ picture, shape, scale, t }: FlagsScene): void {
+  draw({ picture, shape, scale, t }: BookmarksContext): void {
     const { bookmarks, clock } = picture;
     set(this.element, { "aria-label": t("Bookmarks") });
     const all = bookmarks.map((bookmark) => [bookmark.seq, bookmark] as const);

@@ -3,7 +3,7 @@ import { nameIn } from "../../cluster/node-status.ts";
 import { firstThatFits } from "../../drawing/view/text-size.ts";
 import { Pool, set, setText, svg } from "../../drawing/view/svg.ts";
 import type { Scale } from "../model.ts";
-import type { LanesScene, RunScene } from "./scene.ts";
+import type { TimelineLanesContext, TimelineOverviewContext } from "./context.ts";
 
 /** A gap is at least this wide, in pixels, so that a short one can be seen. */
 const minWidth = 4;
@@ -23,7 +23,10 @@ export class TimelineGaps {
   readonly element = svg("g");
   readonly #boxes = new Pool<number, GapMark>(this.element, () => new GapMark());
 
-  draw({ picture, shape, scale, t }: RunScene, lanes: LanesScene | null): void {
+  draw(
+    { picture, shape, scale, t }: TimelineOverviewContext,
+    lanes: TimelineLanesContext | null,
+  ): void {
     const placed = ({ from, to, text }: UnknownSpan, { at }: Scale) => {
       if (at(to) < shape.left || at(from) > shape.right) return [];
       const x = Math.min(Math.max(shape.left, at(from)), shape.right - minWidth);

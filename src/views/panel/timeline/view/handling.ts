@@ -4,12 +4,12 @@ import { shortestZoom, zoomedBy, zoomedTo, type Scale, type Zoom } from "../mode
 import { capturePointer } from "../../drawing/view/capture-pointer.ts";
 import { beginsDrag, isReleased } from "../../drawing/view/drag.ts";
 import { used } from "../../drawing/view/rove.ts";
-import type { LanesScene, RunScene } from "./scene.ts";
+import type { TimelineLanesContext, TimelineOverviewContext } from "./context.ts";
 import type { Send } from "../../drawing/view/view.ts";
 
 interface Timeline {
-  readonly scene: () => RunScene | null;
-  readonly lanes: () => LanesScene | null;
+  readonly context: () => TimelineOverviewContext | null;
+  readonly lanes: () => TimelineLanesContext | null;
   readonly marks: () => readonly MarkPicture[];
   readonly markNear: (x: number) => MarkPicture | undefined;
   readonly printNear: (x: number, y: number) => PrintMark | undefined;
@@ -82,17 +82,17 @@ export class TimelineHandling {
   }
 
   #down(event: PointerEvent): void {
-    const scene = this.#timeline.scene();
-    if (scene === null || !beginsDrag(event)) return;
+    const context = this.#timeline.context();
+    if (context === null || !beginsDrag(event)) return;
     const { x, y } = this.#point(event);
     this.#start = x;
     this.#hasMoved = false;
     capturePointer(this.#svg, event);
-    this.#drag = this.#dragAt(scene, x, y);
-    if (this.#drag.kind === "seek" && this.#markAt(scene, x, y) === undefined) this.#seekTo(x);
+    this.#drag = this.#dragAt(context, x, y);
+    if (this.#drag.kind === "seek" && this.#markAt(context, x, y) === undefined) this.#seekTo(x);
   }
 
-  #dragAt({ shape, scale, window }: RunScene, x: number, y: number): Drag {
+  #dragAt({ shape, scale, window }: TimelineOverviewContext, x: number, y: number): Drag {
     const lanes = this.#timeline.lanes();
     if (lanes !== null && y >= shape.lanes - 6) return { kind: "seek", scale: lanes.scale };
     const zoom = this.#timeline.zoom();
@@ -112,26 +112,26 @@ export class TimelineHandling {
   #move(event: PointerEvent): void {
     if (isReleased(event)) this.#end();
     const drag = this.#drag;
-    const scene = this.#timeline.scene();
+    const context = this.#timeline.context();
     const { x, y } = this.#point(event);
-    if (scene === null) return;
-    if (drag.kind === "none") return this.#showCursor(scene, x, y);
+    if (context === null) return;
+    if (drag.kind === "none") return this.#showCursor(context, x, y);
     if (Math.abs(x - this.#start) > slack) this.#hasMoved = true;
     if (!this.#hasMoved) return;
     if (drag.kind === "seek") return this.#seekTo(x);
-    const by = scene.scale.timeAt(x) - scene.scale.timeAt(this.#start);
-    this.#timeline.setZoom(zoomDragged(drag.zoom, drag.side, by, scene));
+    const by = context.scale.timeAt(x) - context.scale.timeAt(this.#start);
+    this.#timeline.setZoom(zoomDragged(drag.zoom, drag.side, by, context));
   }
 
   #up(event: PointerEvent): void {
     const drag = this.#drag;
-    const scene = this.#timeline.scene();
+    const context = this.#timeline.context();
     const { x, y } = this.#point(event);
     this.#drag = { kind: "none" };
-    if (scene === null || drag.kind === "none" || this.#hasMoved) return this.#end();
-    const mark = this.#markAt(scene, x, y);
+    if (context === null || drag.kind === "none" || this.#hasMoved) return this.#end();
+    const mark = this.#markAt(context, x, y);
     if (mark !== undefined) this.#send({ kind: "seek", seq: mark.seq });
-    else if (drag.kind === "brush") this.#seekTo(x, scene.scale);
+    else if (drag.kind === "brush") this.#seekTo(x, context.scale);
     this.#end();
   }
 
@@ -139,20 +139,24 @@ export class TimelineHandling {
     this.#drag = { kind: "none" };
   }
 
-  #markAt({ shape }: RunScene, x: number, y: number): MarkPicture | PrintMark | undefined {
+  #markAt(
+    { shape }: TimelineOverviewContext,
+    x: number,
+    y: number,
+  ): MarkPicture | PrintMark | undefined {
     return y < shape.band - 1 ? this.#timeline.markNear(x) : this.#timeline.printNear(x, y);
   }
 
-  #showCursor(scene: RunScene, x: number, y: number): void {
-    const drag = this.#dragAt(scene, x, y);
+  #showCursor(context: TimelineOverviewContext, x: number, y: number): void {
+    const drag = this.#dragAt(context, x, y);
     const cursor = drag.kind !== "brush" ? "" : drag.side === "both" ? "grab" : "ew-resize";
     if (this.#svg.style.cursor !== cursor) this.#svg.style.cursor = cursor;
   }
 
   #seekTo(x: number, scale = this.#drag.kind === "seek" ? this.#drag.scale : null): void {
-    const scene = this.#timeline.scene();
-    if (scale === null || scene === null) return;
-    const { timeline, clock } = scene.picture;
+    const context = this.#timeline.context();
+    if (scale === null || context === null) return;
+    const { timeline, clock } = context.picture;
     const time = Math.max(timeline.start, Math.min(timeline.end, scale.timeAt(x)));
     this.#put = { time, at: performance.now(), clock };
     this.#timeline.moved();
@@ -177,26 +181,26 @@ export class TimelineHandling {
   }
 
   #wheel(event: WheelEvent): void {
-    const scene = this.#timeline.scene();
+    const context = this.#timeline.context();
     const zoom = this.#timeline.zoom();
     const lanes = this.#timeline.lanes();
-    if (scene === null || zoom === null || lanes === null) return;
+    if (context === null || zoom === null || lanes === null) return;
     used(event);
     const { x, y } = this.#point(event);
     const isAlong = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY);
     if (isAlong) {
       const turn = event.deltaX === 0 ? event.deltaY : event.deltaX;
-      const by = (turn / Math.max(1, scene.shape.right - scene.shape.left)) * zoom.length;
-      return this.#timeline.setZoom(zoomedTo(zoom, zoom.to + by, scene.whole));
+      const by = (turn / Math.max(1, context.shape.right - context.shape.left)) * zoom.length;
+      return this.#timeline.setZoom(zoomedTo(zoom, zoom.to + by, context.whole));
     }
-    const scale = y >= scene.shape.lanes - 6 ? lanes.scale : scene.scale;
+    const scale = y >= context.shape.lanes - 6 ? lanes.scale : context.scale;
     this.#timeline.setZoom(zoomedBy(zoom, Math.exp(event.deltaY / 400), scale.timeAt(x)));
   }
 
   #key(event: KeyboardEvent): void {
-    const scene = this.#timeline.scene();
-    if (scene === null || event.ctrlKey || event.metaKey || event.altKey) return;
-    const { clock, timeline } = scene.picture;
+    const context = this.#timeline.context();
+    if (context === null || event.ctrlKey || event.metaKey || event.altKey) return;
+    const { clock, timeline } = context.picture;
     switch (event.key) {
       case "ArrowRight":
       case "ArrowUp":
@@ -248,7 +252,7 @@ function zoomDragged(
   zoom: Zoom,
   side: "left" | "right" | "both",
   by: number,
-  { whole }: RunScene,
+  { whole }: TimelineOverviewContext,
 ): Zoom {
   if (side === "both") return zoomedTo(zoom, zoom.to + by, whole);
   const other = side === "left" ? zoom.to : zoom.to - zoom.length;

@@ -10,7 +10,7 @@ import { hatchOf } from "../../drawing/view/hatch.ts";
 import { cross } from "../../drawing/view/shapes.ts";
 import { move, Pool, setText, set, show, svg, termColour } from "../../drawing/view/svg.ts";
 import { MessageLayer, timelineMessagesOf } from "./message-layer.ts";
-import type { LanesScene } from "./scene.ts";
+import type { TimelineLanesContext } from "./context.ts";
 import { laneY, type TimelineShape } from "./shape.ts";
 import { cutToFit, textSize, textWidth } from "../../drawing/view/text-size.ts";
 
@@ -56,10 +56,10 @@ export class TimelineLanes {
     this.element.append(this.#plate, this.#now);
   }
 
-  draw(scene: LanesScene): void {
-    const { picture, shape, window, scale } = scene;
+  draw(context: TimelineLanesContext): void {
+    const { picture, shape, window, scale } = context;
     const { left, right } = shape;
-    const { times, step } = scene.ticks ?? roundTicks(picture.source, window, right - left);
+    const { times, step } = context.ticks ?? roundTicks(picture.source, window, right - left);
     // The button that returns to live covers the end of the line below, so no time stands there.
     const isPast = picture.clock.position === "past" && isGoingOn(picture.source);
     const room = isPast ? { ...shape, right: right - 124 } : shape;
@@ -69,15 +69,15 @@ export class TimelineLanes {
         tick.draw(scale.at(time), momentTime(picture.source, time, step === 0 ? 1000 : step), room),
     );
     const leader = shownLeaderIn(picture);
-    const nameOf = namesFor(scene);
+    const nameOf = namesFor(context);
     const lanes = picture.nodes.map((node, position) => [node.id, { node, position }] as const);
     this.#lanes.draw(lanes, (lane, { node, position }) => {
       const isLeader = node.id === leader?.id;
       const isNamed = !shape.isDense || isLeader || position % 5 === 0;
-      lane.draw(node, position, isNamed ? nameOf(node.id) : "", isLeader, scene);
+      lane.draw(node, position, isNamed ? nameOf(node.id) : "", isLeader, context);
     });
-    this.#drawMessages(scene);
-    this.#labels.draw(termLabels(scene), (label, data) => label.draw(data));
+    this.#drawMessages(context);
+    this.#labels.draw(termLabels(context), (label, data) => label.draw(data));
     const rules = picture.timeline.marks.filter(({ kind, time }) => {
       return hasRule(kind) && time > window.from && time < window.to;
     });
@@ -88,7 +88,7 @@ export class TimelineLanes {
   }
 
   /** Draws what moves with the time. */
-  tick({ picture, shape, scale, window }: LanesScene, time: number): void {
+  tick({ picture, shape, scale, window }: TimelineLanesContext, time: number): void {
     const { left, right, lanes, lanesEnd, pictureHeight: height } = shape;
     const isLive = picture.clock.position === "live";
     const x = Math.max(left, Math.min(right, scale.at(time)));
@@ -118,14 +118,14 @@ export class TimelineLanes {
     this.#crossings.draw(crossing, (mark, { message, position }) => mark.draw(message, position));
   }
 
-  #drawMessages(scene: LanesScene): void {
-    const { picture, shape } = scene;
+  #drawMessages(context: TimelineLanesContext): void {
+    const { picture, shape } = context;
     if (shape.isDense) {
       this.#flying = [];
       return;
     }
     const { time, position } = picture.clock;
-    const messages = timelineMessagesOf(scene);
+    const messages = timelineMessagesOf(context);
     const sent = messages.filter(({ flight }) => flight.sent <= time);
     this.#sent.draw(sent);
     this.#later.draw(
@@ -141,17 +141,17 @@ export class TimelineLanes {
  * The pieces of a node's lane, up to the end of the run. While the run is live, they go beyond its
  * end, where the veil hides them.
  */
-function piecesOf(id: string, { picture, window }: LanesScene): readonly LanePiece[] {
+function piecesOf(id: string, { picture, window }: TimelineLanesContext): readonly LanePiece[] {
   const isLive = picture.clock.position === "live";
   const to = isLive ? window.to : Math.min(window.to, picture.timeline.end);
   return lanePieces(picture.timeline.lanes[id] ?? [], { from: window.from, to });
 }
 
-function termLabels(scene: LanesScene): readonly (readonly [string, Label])[] {
-  const { picture, shape, scale } = scene;
+function termLabels(context: TimelineLanesContext): readonly (readonly [string, Label])[] {
+  const { picture, shape, scale } = context;
   if (shape.isDense || shape.isPaper === true) return [];
   return picture.nodes.flatMap(({ id, logged }, position) => {
-    const wide = piecesOf(id, scene).filter(
+    const wide = piecesOf(id, context).filter(
       ({ from, to }) => scale.at(Math.min(to, picture.timeline.end)) - scale.at(from) > 16,
     );
     return wide.flatMap(({ what, term, isNewTerm, from }, at): readonly [string, Label][] => {
@@ -180,7 +180,7 @@ function laneNameSize({ isDense }: TimelineShape): number {
 }
 
 /** The names of the nodes, or their short names if the longest does not fit beside the lanes. */
-function namesFor({ picture, shape }: LanesScene): (id: string) => string {
+function namesFor({ picture, shape }: TimelineLanesContext): (id: string) => string {
   const nameOf = nameIn(picture);
   const [room, font] = [shape.left - 10, `${laneNameSize(shape)}px`];
   const names = picture.members.map((member) => member.name);
@@ -208,21 +208,21 @@ class Lane {
     position: number,
     name: string,
     isLeader: boolean,
-    scene: LanesScene,
+    context: TimelineLanesContext,
   ): void {
-    const { shape } = scene;
+    const { shape } = context;
     const y = laneY(shape, position);
     move(this.element, 0, y);
     set(this.element, { class: node.logged?.isHearsay === true ? "is-without-log" : null });
     setText(this.#name, name);
     set(this.#name, { x: shape.left - 8, y: 4, class: `lane-name${isLeader ? " is-leader" : ""}` });
     textSize(this.#name, laneNameSize(shape));
-    const pieces = piecesOf(node.id, scene);
+    const pieces = piecesOf(node.id, context);
     this.#pieces.draw(
       pieces.map((piece, at) => [at, piece] as const),
-      (mark, piece) => mark.draw(piece, scene),
+      (mark, piece) => mark.draw(piece, context),
     );
-    const { picture, window, scale } = scene;
+    const { picture, window, scale } = context;
     const ends = (picture.source.logSummary?.ends ?? []).flatMap(({ node: id, term, from, to }) => {
       const [left, right] = [Math.max(from, window.from), Math.min(to, window.to)].map(scale.at);
       if (id !== node.id || left === undefined || right === undefined || right - left < 2)
@@ -259,7 +259,7 @@ class Piece {
     this.element.append(this.#line, this.#inner, this.#down, this.#cross);
   }
 
-  draw(piece: LanePiece, { scale, shape }: LanesScene): void {
+  draw(piece: LanePiece, { scale, shape }: TimelineLanesContext): void {
     const { what, term, hasStart } = piece;
     const x = scale.at(piece.from);
     const width = Math.max(0.5, scale.at(piece.to) - x - 1);

@@ -5,7 +5,7 @@ import { Pool, set, setText, svg, termColour } from "../../drawing/view/svg.ts";
 import { firstThatFits, textWidth } from "../../drawing/view/text-size.ts";
 import { isGoingOn } from "../../protocol/protocol.ts";
 import type { LeaderBand } from "../leader-bands.ts";
-import type { RunScene } from "./scene.ts";
+import type { TimelineOverviewContext } from "./context.ts";
 
 /** As in the style sheet. */
 const fonts = { leader: "600 11px", gap: "11px" };
@@ -14,24 +14,24 @@ const [padding, seam] = [5, 2];
 /** A time without a leader can be seen at this width, though it has no text. */
 const minGapWidth = 8;
 
-type BarScene = Pick<RunScene, "picture" | "t">;
+type BarContext = Pick<TimelineOverviewContext, "picture" | "t">;
 
 /** Who led when: a band for each leader in the colour of its term, and a grey one for each time without. */
 export class LeaderBar {
   readonly element = svg("g");
   readonly #bands = new Pool<number, BandMark>(this.element, () => new BandMark());
 
-  draw(scene: RunScene): void {
-    const textsOf = bandTexts(scene);
+  draw(context: TimelineOverviewContext): void {
+    const textsOf = bandTexts(context);
     // A run may have more leaders than the bar has pixels.
-    const visible = scene.bands.filter(({ left, right }) => Math.round(right) > Math.round(left));
-    this.#bands.draw(visible.entries(), (mark, band) => mark.draw(band, textsOf(band), scene));
+    const visible = context.bands.filter(({ left, right }) => Math.round(right) > Math.round(left));
+    this.#bands.draw(visible.entries(), (mark, band) => mark.draw(band, textsOf(band), context));
   }
 }
 
 /** The widths that a band wants. Leaders get room for their names first, then gaps for their text, then terms. */
-export function bandWidths(scene: BarScene): (span: LeaderSpan) => readonly number[] {
-  const textsOf = bandTexts(scene);
+export function bandWidths(context: BarContext): (span: LeaderSpan) => readonly number[] {
+  const textsOf = bandTexts(context);
   return (span) => {
     const widths = textsOf(span).map(
       (text) => Math.ceil(textWidth(text, fontOf(span))) + 2 * padding + seam,
@@ -42,7 +42,7 @@ export function bandWidths(scene: BarScene): (span: LeaderSpan) => readonly numb
 }
 
 /** The texts for a band, longest first. */
-function bandTexts({ picture, t }: BarScene): (span: LeaderSpan) => readonly string[] {
+function bandTexts({ picture, t }: BarContext): (span: LeaderSpan) => readonly string[] {
   const names = picture.members.map(({ name }) => name);
   const areLong = names.some((name) => name.length > 10);
   const short = shortNames(areLong ? names : []);
@@ -65,8 +65,8 @@ class BandMark {
   readonly element = svg("g", {}, this.#title, this.#box, this.#text);
   #term = -1;
 
-  draw(band: LeaderBand, texts: readonly string[], scene: RunScene): void {
-    const { picture, shape, scale, bands, t } = scene;
+  draw(band: LeaderBand, texts: readonly string[], context: TimelineOverviewContext): void {
+    const { picture, shape, scale, bands, t } = context;
     const { leader, term, from, to } = band;
     // With whole pixels, a long run changes its bar only now and then.
     const x = Math.round(band.left);

@@ -6,7 +6,7 @@ import {
   type TimelineMessage,
 } from "../message-paths.ts";
 import { Pool, set, svg, termColour } from "../../drawing/view/svg.ts";
-import type { LanesScene } from "./scene.ts";
+import type { TimelineLanesContext } from "./context.ts";
 import { laneY } from "./shape.ts";
 
 /** The messages in the visible time, oldest first. */
@@ -15,12 +15,12 @@ export function timelineMessagesOf({
   shape,
   window,
   scale,
-}: LanesScene): readonly TimelineMessage[] {
+}: TimelineLanesContext): readonly TimelineMessage[] {
   const lanes = new Map(picture.nodes.map(({ id }, index) => [id, laneY(shape, index)]));
   const { time } = picture.clock;
-  const scene = { scale, window, time, laneOf: (id: string) => lanes.get(id) };
+  const context = { scale, window, time, laneOf: (id: string) => lanes.get(id) };
   return picture.messages.flatMap((flight) => {
-    const message = timelineMessageOf(flight, scene);
+    const message = timelineMessageOf(flight, context);
     return message === null ? [] : [message];
   });
 }

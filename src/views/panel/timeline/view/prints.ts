@@ -1,7 +1,7 @@
 import { timeText, type Translate } from "../../../wording/index.ts";
 import type { PrintMark, PrintMarks } from "../../protocol/protocol.ts";
 import { move, Pool, setText, set, svg } from "../../drawing/view/svg.ts";
-import type { LanesScene, RunScene } from "./scene.ts";
+import type { TimelineLanesContext, TimelineOverviewContext } from "./context.ts";
 import { laneY } from "./shape.ts";
 import type { Send } from "../../drawing/view/view.ts";
 
@@ -42,8 +42,8 @@ export class TimelinePrints {
   }
 
   draw(
-    { picture, shape, whole, scale, bands, showsAllMarks, t }: RunScene,
-    lanes: LanesScene | null,
+    { picture, shape, whole, scale, bands, showsAllMarks, t }: TimelineOverviewContext,
+    lanes: TimelineLanesContext | null,
   ): void {
     const { printMarks, nodes } = picture;
     const marks = showsAllMarks ? printMarks : null;
@@ -62,14 +62,17 @@ export class TimelinePrints {
   }
 
   /** The host sends only the marks that the lanes have room for. */
-  #ask({ window: { from, to } }: LanesScene): void {
+  #ask({ window: { from, to } }: TimelineLanesContext): void {
     if (this.#asked === `${from} ${to}`) return;
     this.#asked = `${from} ${to}`;
     this.#send({ kind: "lookAtLanes", from, to });
   }
 }
 
-function placed({ inLanes }: PrintMarks, { picture, shape, window, scale }: LanesScene): Placed[] {
+function placed(
+  { inLanes }: PrintMarks,
+  { picture, shape, window, scale }: TimelineLanesContext,
+): Placed[] {
   return inLanes.flatMap((mark) => {
     const position = picture.nodes.findIndex(({ id }) => id === mark.node);
     if (position === -1 || mark.time < window.from || mark.time > window.to) return [];

@@ -31,7 +31,7 @@ import { bandWidths } from "./leader-bar.ts";
 import { TimelineLegend } from "./legend.ts";
 import { TimelinePrints } from "./prints.ts";
 import { WholeRun } from "./whole-run.ts";
-import type { LanesScene, RunScene } from "./scene.ts";
+import type { TimelineLanesContext, TimelineOverviewContext } from "./context.ts";
 import { loadOf, timelineShape, type TimelineShape } from "./shape.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
 
@@ -50,8 +50,8 @@ interface Drawn {
   readonly showsDetails: boolean;
   readonly zoom: Zoom;
   readonly at: number;
-  readonly run: RunScene;
-  readonly lanes: LanesScene | null;
+  readonly run: TimelineOverviewContext;
+  readonly lanes: TimelineLanesContext | null;
 }
 
 /** Shows what happened when, and lets the user go to that moment. */
@@ -84,7 +84,7 @@ export class TimelineView implements View {
     this.element.append(this.#svg, this.#flags.element, this.#live, this.#legend.element);
     this.#live.addEventListener("click", () => send({ kind: "run", command: "goLive" }));
     this.#handling = new TimelineHandling(this.#svg, send, {
-      scene: () => this.#drawn?.run ?? null,
+      context: () => this.#drawn?.run ?? null,
       lanes: () => this.#drawn?.lanes ?? null,
       marks: () => this.#run.marks,
       markNear: (x) => this.#run.markNear(x),
@@ -177,7 +177,7 @@ export class TimelineView implements View {
     picture: Picture,
     shape: TimelineShape,
     t: Translate,
-  ): Pick<RunScene, "whole" | "bands" | "scale"> {
+  ): Pick<TimelineOverviewContext, "whole" | "bands" | "scale"> {
     // The bar must not move under the pointer.
     if (this.#handling.isDragging && this.#drawn !== null) return this.#drawn.run;
     const { left, right, isNarrow } = shape;
@@ -195,7 +195,7 @@ export class TimelineView implements View {
     const shape = timelineShape(loadOf(picture), width, isNarrow);
     const { left, right, pictureHeight: height } = shape;
     const window = spanOf(zoom);
-    const run: RunScene = {
+    const run: TimelineOverviewContext = {
       ...this.#barOf(picture, shape, t),
       picture,
       shape,
@@ -203,7 +203,7 @@ export class TimelineView implements View {
       showsAllMarks: showsDetails || !isNarrow,
       t,
     };
-    const lanes: LanesScene | null = isNarrow
+    const lanes: TimelineLanesContext | null = isNarrow
       ? null
       : { picture, shape, window, scale: scaleOf(window, left, right) };
     this.#drawn = {

@@ -6,7 +6,7 @@ import { move, Pool, setText, set, show, svg } from "../../drawing/view/svg.ts";
 import { BarTimes } from "./bar-times.ts";
 import { LeaderBar } from "./leader-bar.ts";
 import { TimelineChapters } from "./chapters.ts";
-import type { RunScene } from "./scene.ts";
+import type { TimelineOverviewContext } from "./context.ts";
 import type { TimelineShape } from "./shape.ts";
 import { textSize } from "../../drawing/view/text-size.ts";
 
@@ -75,22 +75,22 @@ export class WholeRun {
     return this.#shown.find((placed) => Math.abs(placed.x - x) <= markGap / 2)?.mark;
   }
 
-  draw(scene: RunScene): void {
-    const { shape, window, scale, showsAllMarks, t } = scene;
+  draw(context: TimelineOverviewContext): void {
+    const { shape, window, scale, showsAllMarks, t } = context;
     const { left, right, band, bandHeight, isNarrow } = shape;
     setText(this.#caption, isNarrow ? "" : t("leader"));
     set(this.#caption, { x: left - 8, y: band + 13 });
-    this.#drawForgotten(scene);
-    this.#chapters.draw(scene);
-    this.#bar.draw(scene);
-    this.#thin(scene);
+    this.#drawForgotten(context);
+    this.#chapters.draw(context);
+    this.#bar.draw(context);
+    this.#thin(context);
     this.#shown = this.#thinned.filter(
       ({ mark: { kind } }) => showsAllMarks || kind === "finding" || kind === "branch",
     );
     const signs = this.#shown.map(
       (placed) => [`${placed.mark.seq} ${placed.mark.kind}`, placed] as const,
     );
-    this.#marks.draw(signs, (sign, { mark, x }) => sign.draw(mark, x, scene));
+    this.#marks.draw(signs, (sign, { mark, x }) => sign.draw(mark, x, context));
     show(this.#brush, !isNarrow);
     show(this.#funnel, !isNarrow);
     if (isNarrow) return;
@@ -107,7 +107,7 @@ export class WholeRun {
     });
   }
 
-  #drawForgotten({ picture, shape, t }: RunScene): void {
+  #drawForgotten({ picture, shape, t }: TimelineOverviewContext): void {
     const { start, forgotten } = picture.timeline;
     show(this.#start, forgotten > 0 && !shape.isNarrow);
     if (forgotten === 0) return;
@@ -121,7 +121,7 @@ export class WholeRun {
    * It takes time to choose from all marks, so this is done only if the marks or their positions have
    * changed.
    */
-  #thin({ picture, shape, scale, whole, t }: RunScene): void {
+  #thin({ picture, shape, scale, whole, t }: TimelineOverviewContext): void {
     const { left, right } = shape;
     const { runs, timeline } = picture;
     const { marks } = timeline;
@@ -135,11 +135,11 @@ export class WholeRun {
   }
 
   /** Draws what moves with the time. */
-  tick(scene: RunScene, time: number): void {
-    const { picture, shape, scale } = scene;
+  tick(context: TimelineOverviewContext, time: number): void {
+    const { picture, shape, scale } = context;
     const { band, bandHeight, right, isNarrow } = shape;
     const isLive = picture.clock.position === "live";
-    this.#times.draw(scene, time);
+    this.#times.draw(context, time);
     // Above the lanes, the bar reaches into the future, which the veil hides.
     const hasFuture = !isNarrow && isGoingOn(picture.source);
     show(this.#veil, hasFuture);
@@ -170,7 +170,7 @@ class MarkSign {
     this.element.append(this.#title, this.#area, this.#shape);
   }
 
-  draw(mark: MarkPicture, x: number, { picture, shape }: RunScene): void {
+  draw(mark: MarkPicture, x: number, { picture, shape }: TimelineOverviewContext): void {
     move(this.element, x, shape.marks - 3);
     if (mark === this.#drawn) return;
     this.#drawn = mark;

@@ -10,7 +10,7 @@ import {
   type NodeLabelSize,
 } from "../../../../../src/views/panel/ring/label-positions.ts";
 
-function scene(
+function context(
   count: number,
   width: number,
   height: number,
@@ -34,7 +34,7 @@ const sizes = [
 test("words cover neither nodes nor each other, and stay inside, whatever the size", () => {
   for (const [width, height] of sizes) {
     for (let count = 1; count <= 9; count++) {
-      const { layout, labels } = scene(count, width, height);
+      const { layout, labels } = context(count, width, height);
       const boxes = [...placeNodeLabels(labels, layout, [], { width, height }).values()];
       for (const [at, { box }] of boxes.entries()) {
         const about = `${count} nodes in ${width} × ${height}`;
@@ -58,7 +58,7 @@ test("words cover neither nodes nor each other, and stay inside, whatever the si
 
 test("all nodes of a small cluster have both lines", () => {
   for (const count of [1, 3, 5]) {
-    const { layout, labels } = scene(count, 430, 500);
+    const { layout, labels } = context(count, 430, 500);
     const positions = placeNodeLabels(labels, layout, [], { width: 430, height: 500 });
     assert.equal(positions.size, count);
     assert([...positions.values()].every(({ lines }) => lines === 2));
@@ -67,7 +67,7 @@ test("all nodes of a small cluster have both lines", () => {
 
 test("where there is little room, who matters more keeps its words", () => {
   const space = { width: 280, height: 120 };
-  const { layout: ring, labels } = scene(2, space.width, space.height);
+  const { layout: ring, labels } = context(2, space.width, space.height);
   const positions = new Map(labels.map(({ id }, at) => [id, { x: 95 + 90 * at, y: 80 }]));
   const layout = { ...ring, positions };
   const all = placeNodeLabels(labels, layout, [], space);
@@ -78,7 +78,7 @@ test("where there is little room, who matters more keeps its words", () => {
 });
 
 test("words keep clear of what is there already", () => {
-  const { layout, labels } = scene(5, 430, 500);
+  const { layout, labels } = context(5, 430, 500);
   const space = { width: 430, height: 500 };
   const before = placeNodeLabels(labels, layout, [], space).get("n1");
   assert(before !== undefined);
@@ -87,7 +87,7 @@ test("words keep clear of what is there already", () => {
 });
 
 test("a text that fits nowhere is shown in its shorter form, and only then", () => {
-  const { layout, labels } = scene(4, 290, 335);
+  const { layout, labels } = context(4, 290, 335);
   const placed = (more: Partial<NodeLabelSize>) => {
     const label = { ...(labels[0] ?? assert.fail()), ...more };
     return placeNodeLabels([label], layout, [], { width: 290, height: 335 }).get(label.id);

@@ -13,12 +13,15 @@ test("a message to a crashed node ends in a bar at that node, and not in a cross
     ["n1", 0],
     ["n2", 50],
   ]);
-  const scene = {
+  const context = {
     window,
     scale: scaleOf(window, 0, 100),
     time: 100,
     laneOf: (id: string) => lanes.get(id),
   };
-  const message = timelineMessageOf(flight(1, { sent: 20, end: { time: 20, how: "down" } }), scene);
+  const message = timelineMessageOf(
+    flight(1, { sent: 20, end: { time: 20, how: "down" } }),
+    context,
+  );
   assert.equal(message && messageTipPath(message), "M16 44h8");
 });

@@ -210,7 +210,7 @@ test("from mark to mark one goes past the moment one is at", () => {
 });
 
 test("a message begins at the sender's lane when it is sent and ends at the receiver's on arrival", () => {
-  const message = timelineMessageOf(flight(1, trip), scene);
+  const message = timelineMessageOf(flight(1, trip), context);
   assert.deepEqual(
     [message?.start, message?.end],
     [
@@ -222,30 +222,33 @@ test("a message begins at the sender's lane when it is sent and ends at the rece
 });
 
 test("what was lost ends on its way", () => {
-  const message = timelineMessageOf(flight(1, { ...trip, end: { time: 150, how: "lost" } }), scene);
+  const message = timelineMessageOf(
+    flight(1, { ...trip, end: { time: 150, how: "lost" } }),
+    context,
+  );
   assert.equal(message?.isLost, true);
   assert.equal(message?.end.x, 150);
   assert((message?.end.y ?? 0) > 15 && (message?.end.y ?? 0) < 44);
 });
 
 test("messages outside the window or from nobody known are not drawn", () => {
-  assert.equal(timelineMessageOf(flight(1, { sent: 2000, arrival: 2100 }), scene), null);
-  assert.equal(timelineMessageOf(flight(1, { ...trip, from: "n7" }), scene), null);
+  assert.equal(timelineMessageOf(flight(1, { sent: 2000, arrival: 2100 }), context), null);
+  assert.equal(timelineMessageOf(flight(1, { ...trip, from: "n7" }), context), null);
 });
 
 test("a message crosses the playhead as far along as time has gone", () => {
-  const message = timelineMessageOf(flight(1, trip), scene);
+  const message = timelineMessageOf(flight(1, trip), context);
   assert(message !== null);
   assert.equal(positionOnMessageLine(message, 150)?.x, 150);
   assert.equal(positionOnMessageLine(message, 250), null);
-  const lost = timelineMessageOf(flight(1, { ...trip, end: { time: 180, how: "lost" } }), scene);
+  const lost = timelineMessageOf(flight(1, { ...trip, end: { time: 180, how: "lost" } }), context);
   assert(lost !== null);
   assert.equal(positionOnMessageLine(lost, 150), null, "what was lost is marked where it ended");
 });
 
 const trip = { sent: 100, arrival: 200 };
 
-const scene = {
+const context = {
   scale: { at: (time: number) => time, timeAt: (x: number) => x },
   window: { from: 0, to: 1000 },
   time: 150,

@@ -6,7 +6,7 @@ import type { Scale, TimeSpan } from "../model.ts";
 import type { TimelineShape } from "./shape.ts";
 
 /** All that is needed to draw the whole run. */
-export interface RunScene {
+export interface TimelineOverviewContext {
   readonly picture: Picture;
   readonly shape: TimelineShape;
   readonly whole: TimeSpan;
@@ -19,7 +19,7 @@ export interface RunScene {
 }
 
 /** All that is needed to draw the part of the run within the brush. */
-export interface LanesScene {
+export interface TimelineLanesContext {
   readonly picture: Picture;
   readonly shape: TimelineShape;
   readonly window: TimeSpan;

@@ -17,7 +17,7 @@ import {
 type Vote = Extract<Message, { readonly kind: "RequestVoteReply" }>;
 
 /** Replays events from a moment on. After any event, `moment` returns the whole state of the cluster. */
-export class Scene {
+export class MomentBuilder {
   readonly #replay: Replay;
   readonly #lost: Map<MessageId, LostFlight>;
   readonly #refusals: Map<NodeId, Refusals>;

@@ -4,7 +4,7 @@ import type { LogTableColumns } from "../columns.ts";
 import type { LogTableRoom, LogTableShape } from "../shape.ts";
 
 /** All that is needed to draw the log table. */
-export interface GridScene extends LogTableColumns {
+export interface LogTableContext extends LogTableColumns {
   readonly picture: Picture;
   readonly selection: Selection | null;
   readonly cursor: NodeEntry | null;

@@ -40,4 +40,4 @@ export {
   type Hindrance,
 } from "./verdict.ts";
 export type { LastLog, LastLogs, Violation, ViolationKind } from "./violation.ts";
-export type { OwnNodesSummary, SeenProgress, SummaryRow } from "./own-nodes-summary.ts";
+export type { OwnNodesProgress, OwnNodesSummary, SummaryRow } from "./own-nodes-summary.ts";

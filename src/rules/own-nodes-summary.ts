@@ -21,7 +21,7 @@ export interface SummaryRow {
 }
 
 /** What a student's own nodes were seen to do. It is plain data. */
-export interface SeenProgress {
+export interface OwnNodesProgress {
   /** The first leader that had asked for votes. */
   readonly elected?: { readonly node: NodeId; readonly term: Term; readonly seq: number };
   /** Whether a follower has accepted entries. */

@@ -92,12 +92,12 @@ export class MomentReader {
 
   /** False if a log of this node is missing. */
   takeNode({ view, state, snapshot }: RecordOf<"node">, logs: LogReader): boolean {
-    const seen = logs.of(view.log);
-    if (seen === undefined) return false;
+    const viewLog = logs.of(view.log);
+    if (viewLog === undefined) return false;
     const { variables, ...rest } = view;
     this.#nodes.set(view.id, {
       ...rest,
-      log: seen,
+      log: viewLog,
       ...(variables && { variables: new Map(variables) }),
     });
     if (snapshot !== undefined) this.#snapshots.set(view.id, snapshot);

@@ -27,7 +27,7 @@ import {
 } from "../../src/sources/go-tests/index.ts";
 import { shortSeed } from "../../src/sources/go-tests/request/seed.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
-import { DebugDriver, recordedSeed, type SeenStop } from "../support/debug-driver.ts";
+import { DebugDriver, recordedSeed, type ObservedStop } from "../support/debug-driver.ts";
 import { until } from "../support/until.ts";
 import { changedLab } from "./changed-lab.ts";
 import { serversLab } from "./servers-lab.ts";
@@ -94,7 +94,7 @@ async function session(t: TestContext, location: DebugLocation | undefined, bug 
 
 const lineOf = (piece: string) => code.slice(0, code.indexOf(piece)).split("\n").length;
 const textAt = (line = 0) => code.split("\n")[line - 1]?.trim() ?? "";
-const textOf = (stop: SeenStop | undefined) => textAt(stop?.frames[0]?.line);
+const textOf = (stop: ObservedStop | undefined) => textAt(stop?.frames[0]?.line);
 
 function eventOf(isWanted: (event: TraceEvent) => boolean): TraceEvent {
   const { history } = plain;

@@ -13,26 +13,26 @@ import {
   type DebugStop,
 } from "../../src/sources/go-tests/index.ts";
 
-export interface SeenFrame {
+export interface DebugFrame {
   readonly id: number;
   readonly name: string;
   readonly line: number;
   readonly source: { readonly path: string };
 }
 
-export interface SeenVariable {
+export interface DebugVariable {
   readonly name: string;
   readonly value: string;
   readonly evaluateName: string;
   readonly variablesReference: number;
 }
 
-export interface SeenStop extends DebugStop {
+export interface ObservedStop extends DebugStop {
   readonly reason: string;
   readonly threadId: number;
   /** The name of the thread. */
   readonly thread: string;
-  readonly frames: readonly SeenFrame[];
+  readonly frames: readonly DebugFrame[];
   /** Such as `raft.go:120`. */
   readonly location: string;
 }
@@ -47,10 +47,10 @@ interface Body extends DebugStop {
   readonly progressId: string;
   readonly result: string;
   readonly threads: readonly { readonly id: number; readonly name: string }[];
-  readonly stackFrames: readonly SeenFrame[];
+  readonly stackFrames: readonly DebugFrame[];
   readonly scopes: readonly { readonly variablesReference: number }[];
   readonly variablesReference: number;
-  readonly variables: readonly SeenVariable[];
+  readonly variables: readonly DebugVariable[];
   readonly breakpoints: readonly { readonly verified: boolean; readonly line?: number }[];
 }
 
@@ -89,19 +89,19 @@ export class DebugDriver {
   readonly #adapter: DebugAdapter;
   readonly #waiting = new Map<number, (body: Body, refusal: string | undefined) => void>();
   #onStop: (body: Body | undefined) => void = () => {};
-  #stop: SeenStop | undefined;
+  #stop: ObservedStop | undefined;
   #seq = 0;
 
   constructor(launch: DebugLaunch) {
     this.#adapter = startDebugAdapter(launch, (message) => this.#take(message));
   }
 
-  get stop(): SeenStop {
+  get stop(): ObservedStop {
     if (this.#stop === undefined) throw new Error(`The test has ended. ${this.notes}`.trim());
     return this.#stop;
   }
 
-  async launch(): Promise<SeenStop> {
+  async launch(): Promise<ObservedStop> {
     await this.request("initialize");
     await this.request("launch");
     await this.move("configurationDone");
@@ -120,7 +120,7 @@ export class DebugDriver {
   }
 
   /** Sends a request such as `next`, and waits for the stop. Undefined if the test has ended. */
-  async move(command: string, parameters: object = {}): Promise<SeenStop | undefined> {
+  async move(command: string, parameters: object = {}): Promise<ObservedStop | undefined> {
     const stopped = new Promise<Body | undefined>((resolve) => (this.#onStop = resolve));
     await this.request(command, { threadId: this.#stop?.threadId, ...parameters });
     const body = await stopped;
@@ -134,7 +134,7 @@ export class DebugDriver {
     return (this.#stop = { ...this.messages, reason, threadId, thread, frames, location });
   }
 
-  lastWrite(expression: string): Promise<SeenStop | undefined> {
+  lastWrite(expression: string): Promise<ObservedStop | undefined> {
     return this.move(lastWriteRequest, { expression, frameId: this.stop.frames[0]?.id });
   }
 

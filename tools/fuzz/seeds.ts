@@ -20,7 +20,7 @@ import { faultNames } from "./fault-counts.ts";
 import { figuresLine, type Figures } from "./figures.ts";
 import { shapes } from "./partition.ts";
 import { runTask, type Done, type Task } from "./seed-worker.ts";
-import { neverSeen, nothing, sumOf } from "./totals.ts";
+import { nothing, sumOf, uncoveredFaults } from "./totals.ts";
 
 /** With this many seeds every fault must have happened at least once. */
 const seedsToSeeEveryFault = 400;
@@ -41,7 +41,7 @@ let next = 0;
 await Promise.all(Array.from({ length: options.threads }, work));
 
 const seconds = (performance.now() - started) / 1000;
-const missing = neverSeen(totals);
+const missing = uncoveredFaults(totals);
 const isBlind = totals.seeds >= seedsToSeeEveryFault && missing.length > 0;
 console.log(`${totals.seeds} seeds: ${totals.events} events in ${seconds.toFixed(1)} s`);
 for (const name of faultNames) console.log(`  ${name.padEnd(20)} ${totals.faults[name]}`);

@@ -49,7 +49,7 @@ export function sumOf(one: Totals, other: Totals): Totals {
 }
 
 /** The faults that never happened. The checks were not tested against these. */
-export function neverSeen({ faults, partitions }: Totals): readonly string[] {
+export function uncoveredFaults({ faults, partitions }: Totals): readonly string[] {
   return [
     ...faultNames.filter((name) => faults[name] === 0),
     ...shapes.filter((shape) => partitions[shape] === 0),

@@ -12,7 +12,7 @@ interface Request {
 export const acknowledgedIsCommitted: Check = {
   id: "acknowledged-is-committed",
   needs: [...logKinds, "committed", "requested", "answered"],
-  watch(seen) {
+  watch(tracker) {
     /** For each node, the requests that it has not answered yet. */
     const pending = new Map<NodeId, Map<ActionId, Request>>();
 
@@ -28,22 +28,22 @@ export const acknowledgedIsCommitted: Check = {
         const request = pending.get(node)?.get(action);
         pending.get(node)?.delete(action);
         if (answer.kind !== "committed" && answer.kind !== "superseded") return;
-        if (seen.now === undefined) return;
+        if (tracker.now === undefined) return;
 
         const { index } = answer;
-        if (index <= seen.forgotten) return;
-        const entry = entryAt(seen.committed, index);
+        if (index <= tracker.forgotten) return;
+        const entry = entryAt(tracker.committed, index);
         const requestEvents = request === undefined ? [] : [request.event];
         if (entry === undefined) {
-          const last = lastIndex(seen.committed);
-          const commit = seen.commitOf(last);
+          const last = lastIndex(tracker.committed);
+          const commit = tracker.commitOf(last);
           report({
             about: index,
             text: `${node} told a client that entry ${index} is committed, but the cluster has committed only up to ${last}.`,
             because: commit === undefined ? requestEvents : [...requestEvents, commit.event],
           });
         } else if (answer.kind === "committed" && !isThat(entry, answer.term, request)) {
-          const commit = seen.commitOf(index);
+          const commit = tracker.commitOf(index);
           const what = request === undefined ? "a command" : quotedCommand(request.command);
           report({
             about: index,

@@ -7,10 +7,10 @@ import type { Check } from "./check.ts";
 export const appliedInOrder: Check = {
   id: "applied-in-order",
   needs: ["started", "applied", "restored"],
-  watch(seen) {
+  watch(tracker) {
     return {
       applied({ node, first }, report) {
-        const { before } = seen;
+        const { before } = tracker;
         if (before === undefined || first === before.lastApplied + 1) return;
         report({
           about: node,

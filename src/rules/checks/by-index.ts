@@ -1,15 +1,15 @@
 import type { LogIndex } from "../../raft/index.ts";
-import type { Seen } from "./seen.ts";
+import type { ClusterTracker } from "./cluster-tracker.ts";
 
-/** Holds what a check knows about each entry. It forgets an entry when `Seen` does. */
+/** Holds what a check knows about each entry. It forgets an entry when `ClusterTracker` does. */
 export class ByIndex<Value> {
-  readonly #seen: Pick<Seen, "forgotten">;
+  readonly #tracker: Pick<ClusterTracker, "forgotten">;
   readonly #values: (Value | undefined)[] = [];
   /** The index before the first value. */
   #start: LogIndex = 0;
 
-  constructor(seen: Pick<Seen, "forgotten">) {
-    this.#seen = seen;
+  constructor(tracker: Pick<ClusterTracker, "forgotten">) {
+    this.#tracker = tracker;
   }
 
   get(index: LogIndex): Value | undefined {
@@ -17,7 +17,7 @@ export class ByIndex<Value> {
   }
 
   set(index: LogIndex, value: Value): void {
-    const { forgotten } = this.#seen;
+    const { forgotten } = this.#tracker;
     if (index <= forgotten) return;
     if (forgotten > this.#start) {
       this.#values.splice(0, forgotten - this.#start);

@@ -2,7 +2,7 @@ import { invariant, type RuleId } from "../../raft/index.ts";
 import { beginning, type EventOf, type Moment, type TraceEvent } from "../../trace/index.ts";
 import { cite, type Finding, type RuleFoundIn } from "../index.ts";
 import { blame } from "./blame.ts";
-import { Seen } from "./seen.ts";
+import { ClusterTracker } from "./cluster-tracker.ts";
 
 /**
  * A property that every trace must have. It is checked one event at a time, so it also works while a cluster
@@ -18,8 +18,8 @@ export interface Check {
    * confirmed. It then cannot run on a trace that begins after event 0.
    */
   readonly needsBeginning?: boolean;
-  /** Starts to check one trace. `seen` is the state of the cluster after the current event. */
-  watch(seen: Seen): Handlers;
+  /** Starts to check one trace. `tracker` is the state of the cluster after the current event. */
+  watch(tracker: ClusterTracker): Handlers;
 }
 
 /** These events together tell the whole log of a node, from its start on. */
@@ -82,7 +82,7 @@ export const findingLimit = 100;
  * event. In a long run, only the newest `kept` committed entries are compared, or up to twice as many.
  */
 export class Checker {
-  #seen: Seen;
+  #tracker: ClusterTracker;
   readonly #kept: number | undefined;
   /** The `seq` of the first event. */
   readonly #first: number;
@@ -106,7 +106,7 @@ export class Checker {
     kept?: number,
   ) {
     this.#kept = kept;
-    this.#seen = new Seen(from, kept);
+    this.#tracker = new ClusterTracker(from, kept);
     this.#first = from.seq;
     this.#omittedRules = new Set([...from.states.values()].flatMap(({ ignoring }) => ignoring));
     this.#onFinding = onFinding;
@@ -119,7 +119,7 @@ export class Checker {
     return this.#activeChecks.map((check) => {
       const about = new Set<string | number>();
       const found = (finding: CheckFinding) => this.#recordFinding(check, finding, about);
-      return { handlers: check.watch(this.#seen), found };
+      return { handlers: check.watch(this.#tracker), found };
     });
   }
 
@@ -146,13 +146,13 @@ export class Checker {
     this.#event = event;
     // Each test has a new cluster, in which the same term may have another leader. So the checks begin anew.
     if (event.kind === "testBegan") {
-      this.#seen = new Seen(beginning, this.#kept);
+      this.#tracker = new ClusterTracker(beginning, this.#kept);
       this.#watchers = this.#watching();
       this.#calls.clear();
     }
     if (event.kind === "started")
       for (const rule of event.ignoring ?? []) this.#omittedRules.add(rule);
-    this.#seen.take(event);
+    this.#tracker.take(event);
     this.#callFor(event.kind)(event);
   }
 

@@ -4,10 +4,10 @@ import type { Check } from "./check.ts";
 export const commitNeverGoesBack: Check = {
   id: "commit-never-goes-back",
   needs: ["started", "committed"],
-  watch(seen) {
+  watch(tracker) {
     return {
       committed(event, report) {
-        const { before } = seen;
+        const { before } = tracker;
         if (before === undefined) return;
         const { node, index } = event;
         const { commitIndex, commitSince } = before;

@@ -10,10 +10,10 @@ import { lastAgreement } from "./agreement.ts";
 export const commitsAgree: Check = {
   id: "commits-agree",
   needs: [...logKinds, "committed"],
-  watch(seen) {
+  watch(tracker) {
     return {
       committed({ node, index }, report) {
-        const { now, committed, newEntries } = seen;
+        const { now, committed, newEntries } = tracker;
         if (now === undefined) return;
         // The entries after this index are new to the cluster. They were taken from this node's log, so they
         // cannot differ from it.
@@ -21,7 +21,7 @@ export const commitsAgree: Check = {
         if (agreeAt(known)) return;
         const first = Math.min(lastAgreement(now.log, committed) + 1, known);
         const [ours, theirs] = [entryAt(now.log, first), entryAt(committed, first)];
-        const commit = seen.commitOf(first);
+        const commit = tracker.commitOf(first);
         if (ours === undefined || theirs === undefined || commit === undefined) return;
         report({
           about: first,
@@ -37,8 +37,8 @@ export const commitsAgree: Check = {
      */
     function agreeAt(index: LogIndex): boolean {
       const [ours, theirs] = [
-        seen.now && entryAt(seen.now.log, index),
-        entryAt(seen.committed, index),
+        tracker.now && entryAt(tracker.now.log, index),
+        entryAt(tracker.committed, index),
       ];
       return ours === undefined || theirs === undefined || sameEntry(ours, theirs);
     }

@@ -1,7 +1,7 @@
 import { entryAt, termAt, type Log, type LogIndex, type Term } from "../../raft/index.ts";
 import { logKinds, type Check } from "./check.ts";
 import { hasLost, lastAgreement } from "./agreement.ts";
-import type { SeenNode } from "./seen-node.ts";
+import type { TrackedNode } from "./tracked-node.ts";
 
 /**
  * §5.4: a committed entry never leaves a log that holds it, no matter which node committed it. A leader does
@@ -14,21 +14,21 @@ export const committedStays: Check = {
   id: "committed-stays",
   needs: [...logKinds, "termChanged", "committed", "saving", "saved"],
   needsBeginning: true,
-  watch(seen) {
+  watch(tracker) {
     return {
       truncated(event, report) {
-        const { before } = seen;
+        const { before } = tracker;
         const { node, from } = event;
         if (before === undefined) return;
         // The term of a forgotten commit is not known, but it is no later than that of the next commit.
         const isSure =
-          from <= before.commitIndex || before.currentTerm >= (seen.commits[0]?.term ?? 0);
-        if (from <= seen.forgotten && from <= before.log.start && isSure) {
+          from <= before.commitIndex || before.currentTerm >= (tracker.commits[0]?.term ?? 0);
+        if (from <= tracker.forgotten && from <= before.log.start && isSure) {
           const text = `${node} removed entry ${from}, which was committed long ago.`;
           report({ about: `${node} ${from}`, text, because: [] });
         }
         if (!holdsCommitted(before.log, from)) return;
-        const commit = seen.commitOf(from);
+        const commit = tracker.commitOf(from);
         if (commit === undefined) return;
         if (isBetween(before.currentTerm, termAt(before.log, from), commit.term)) return;
         report({
@@ -39,18 +39,18 @@ export const committedStays: Check = {
       },
 
       started(event, report) {
-        const { before, now } = seen;
+        const { before, now } = tracker;
         if (before === undefined || now === undefined) return;
         const { node } = event;
         const { durable: saved } = now;
         const { log } = before.durable;
         // The oldest committed entries are forgotten. If this log had others in their place, it cannot be
         // checked.
-        if (seen.forgotten > 0 && !agreesAt(log, seen.committed)) return;
-        const held = lastAgreement(log, seen.committed);
+        if (tracker.forgotten > 0 && !agreesAt(log, tracker.committed)) return;
+        const held = lastAgreement(log, tracker.committed);
         if (!hasLost(saved.log, log, held)) return;
         const lost = lastAgreement(saved.log, log) + 1;
-        const commit = seen.commitOf(lost);
+        const commit = tracker.commitOf(lost);
         if (commit === undefined) return;
         const entryTerm = termAt(log, lost);
         if (termsOfRemovals(before, lost).some((term) => isBetween(term, entryTerm, commit.term))) {
@@ -66,7 +66,7 @@ export const committedStays: Check = {
 
     function holdsCommitted(log: Log, index: LogIndex): boolean {
       const entry = entryAt(log, index);
-      return entry !== undefined && entry.term === entryAt(seen.committed, index)?.term;
+      return entry !== undefined && entry.term === entryAt(tracker.committed, index)?.term;
     }
   },
 };
@@ -77,7 +77,7 @@ function isBetween(term: Term, entryTerm: Term | undefined, commitTerm: Term): b
 }
 
 /** The terms in which a node has asked its disk to replace an entry, without a confirmation so far. */
-function termsOfRemovals({ durable, unsaved }: SeenNode, index: LogIndex): readonly Term[] {
+function termsOfRemovals({ durable, unsaved }: TrackedNode, index: LogIndex): readonly Term[] {
   let term = durable.currentTerm;
   const terms: Term[] = [];
   for (const { vote, log } of unsaved.flatMap(({ changes }) => changes)) {

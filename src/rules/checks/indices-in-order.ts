@@ -11,9 +11,9 @@ import { logKinds, type Check, type ReportCheckFinding } from "./check.ts";
 export const indicesInOrder: Check = {
   id: "indices-in-order",
   needs: [...logKinds, "committed", "applied", "restored"],
-  watch(seen) {
+  watch(tracker) {
     function checkIndices(event: TraceEvent, report: ReportCheckFinding): void {
-      const { now } = seen;
+      const { now } = tracker;
       if (now === undefined) return;
       const { id, lastApplied, appliedSince, commitIndex, commitSince, log, logSince } = now;
       if (lastApplied > commitIndex) {

@@ -7,10 +7,10 @@ import { logKinds, type Check } from "./check.ts";
 export const leaderAppendOnly: Check = {
   id: "leader-append-only",
   needs: [...logKinds, "termChanged", "roleChanged"],
-  watch(seen) {
+  watch(tracker) {
     return {
       truncated(event, report) {
-        const { now } = seen;
+        const { now } = tracker;
         if (now?.role !== "leader") return;
         const { currentTerm, roleSince } = now;
         report({

@@ -10,10 +10,10 @@ import { logKinds, type Check } from "./check.ts";
 export const leaderCommitsOwnTerm: Check = {
   id: "leader-commits-own-term",
   needs: [...logKinds, "termChanged", "roleChanged", "committed"],
-  watch(seen) {
+  watch(tracker) {
     return {
       committed(event, report) {
-        const { now } = seen;
+        const { now } = tracker;
         if (now?.role !== "leader") return;
         const { node, index } = event;
         const { currentTerm, log, roleSince } = now;

@@ -9,7 +9,7 @@ import {
 import type { TraceEvent } from "../../trace/index.ts";
 import { logKinds, type Check } from "./check.ts";
 import { lastAgreement } from "./agreement.ts";
-import type { SeenCommit } from "./seen.ts";
+import type { TrackedCommit } from "./cluster-tracker.ts";
 
 interface Election {
   readonly node: NodeId;
@@ -33,28 +33,28 @@ const electionLimit = 16;
 export const leaderCompleteness: Check = {
   id: "leader-completeness",
   needs: [...logKinds, "termChanged", "roleChanged", "committed"],
-  watch(seen) {
+  watch(tracker) {
     const elections: Election[] = [];
 
     return {
       roleChanged(event, report) {
-        const { now } = seen;
+        const { now } = tracker;
         if (event.role !== "leader" || now === undefined) return;
         const { term, node } = event;
         const election = { node, term, event, log: now.log };
         elections.push(election);
         if (elections.length > electionLimit) elections.shift();
 
-        const owed = seen.commits.findLast((commit) => commit.term < term);
+        const owed = tracker.commits.findLast((commit) => commit.term < term);
         const missing = owed === undefined ? undefined : missingIn(election, owed);
         if (owed === undefined || missing === undefined) return;
-        const first = seen.commitOf(missing);
+        const first = tracker.commitOf(missing);
         const commit = first !== undefined && first.term < term ? first : owed;
         report({ about: term, text: lacks(election, missing, commit), because: [commit.event] });
       },
 
       committed(_event, report) {
-        const { newCommit: commit, now } = seen;
+        const { newCommit: commit, now } = tracker;
         if (commit === undefined || now?.role !== "leader") return;
         forgetOld();
         for (const election of elections) {
@@ -69,7 +69,7 @@ export const leaderCompleteness: Check = {
 
     /** Forgets elections whose whole log is forgotten, because no later commit can be compared with them. */
     function forgetOld(): void {
-      while (elections[0] !== undefined && lastIndex(elections[0].log) < seen.forgotten) {
+      while (elections[0] !== undefined && lastIndex(elections[0].log) < tracker.forgotten) {
         elections.shift();
       }
     }
@@ -78,14 +78,14 @@ export const leaderCompleteness: Check = {
      * The first committed entry that was missing when the node won; undefined if it held everything up to
      * this commit.
      */
-    function missingIn({ log }: Election, { index }: SeenCommit): LogIndex | undefined {
-      const { committed } = seen;
+    function missingIn({ log }: Election, { index }: TrackedCommit): LogIndex | undefined {
+      const { committed } = tracker;
       if (entryAt(log, index)?.term === entryAt(committed, index)?.term) return undefined;
       return lastAgreement(log, committed) + 1;
     }
   },
 };
 
-function lacks({ node, term }: Election, missing: LogIndex, commit: SeenCommit): string {
+function lacks({ node, term }: Election, missing: LogIndex, commit: TrackedCommit): string {
   return `${node} was elected in term ${term} without entry ${missing}, which ${commit.node} committed in term ${commit.term}.`;
 }

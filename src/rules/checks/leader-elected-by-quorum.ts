@@ -24,7 +24,7 @@ export const leaderElectedByQuorum: Check = {
     "saved",
   ],
   needsBeginning: true,
-  watch(seen) {
+  watch(tracker) {
     const votes = new Recent<Term, Map<NodeId, Map<NodeId, TraceEvent>>>(termLimit);
 
     function votesFor(candidate: NodeId, term: Term): Map<NodeId, TraceEvent> {
@@ -39,14 +39,14 @@ export const leaderElectedByQuorum: Check = {
         votesFor(message.to, message.term).set(node, event);
       },
       roleChanged(event, report) {
-        const { now } = seen;
+        const { now } = tracker;
         if (event.role !== "leader" || now === undefined) return;
         const { id, configuration, durable } = now;
         const given = votesFor(id, event.term);
         const own = durable.currentTerm === event.term && durable.votedFor === id;
         // If the trace does not contain the start of a member, this member may have voted.
         const silent = membersIn(configuration).filter((member) =>
-          member === id ? !own : seen.nodes.has(member) && !given.has(member),
+          member === id ? !own : tracker.nodes.has(member) && !given.has(member),
         );
         if (isQuorum(configuration, (member) => !silent.includes(member))) return;
         report({

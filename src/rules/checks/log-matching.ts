@@ -11,7 +11,7 @@ import type { TraceEvent } from "../../trace/index.ts";
 import { ByIndex } from "./by-index.ts";
 import { logKinds, type Check, type ReportCheckFinding } from "./check.ts";
 import { quotedEntry } from "./entry-text.ts";
-import { firstChangedAtStart } from "./seen-node.ts";
+import { firstChangedAtStart } from "./tracked-node.ts";
 
 /**
  * An entry at its index: the term of the entry before it, and the node and the event that showed it first.
@@ -35,8 +35,8 @@ interface IndexedEntry {
 export const logMatching: Check = {
   id: "log-matching",
   needs: logKinds,
-  watch(seen) {
-    const entriesByIndex = new ByIndex<IndexedEntry>(seen);
+  watch(tracker) {
+    const entriesByIndex = new ByIndex<IndexedEntry>(tracker);
 
     function checkEntry(
       at: Omit<IndexedEntry, "other">,
@@ -68,7 +68,7 @@ export const logMatching: Check = {
       event: TraceEvent,
       report: ReportCheckFinding,
     ): void {
-      const { now } = seen;
+      const { now } = tracker;
       if (now === undefined) return;
       const { log, id: node } = now;
       const entries = event.kind === "appended" ? event.entries : slice(log, first);
@@ -84,7 +84,7 @@ export const logMatching: Check = {
     return {
       appended: (event, report) => checkEntriesFrom(event.first, event, report),
       started: (event, report) =>
-        checkEntriesFrom(firstChangedAtStart(seen.before, event.saved.log), event, report),
+        checkEntriesFrom(firstChangedAtStart(tracker.before, event.saved.log), event, report),
     };
   },
 };

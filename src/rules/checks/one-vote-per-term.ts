@@ -19,14 +19,14 @@ interface Vote {
 export const oneVotePerTerm: Check = {
   id: "one-vote-per-term",
   needs: ["sent"],
-  watch(seen) {
+  watch(tracker) {
     const votes = new TermVotes<Vote>(termLimit);
 
     function gave(node: NodeId, term: Term, vote: Vote, report: ReportCheckFinding): void {
       const first = votes.otherVoteOf(node, term, vote.candidate, vote);
       if (first === undefined) return;
       const both = `${node} voted for ${first.candidate} and for ${vote.candidate} in term ${term}`;
-      const restart = seen.now?.started;
+      const restart = tracker.now?.started;
       const about = `${node} ${term}`;
       if (restart !== undefined && restart.seq > first.event.seq) {
         const text = `${both}, with a restart in between: is votedFor saved before the vote is sent?`;

@@ -6,11 +6,11 @@ import type { Check } from "./check.ts";
 export const onlyCommittedIsTold: Check = {
   id: "only-committed-is-told",
   needs: ["started", "committed", "sent"],
-  watch(seen) {
+  watch(tracker) {
     return {
       sent({ node, message }, report) {
         if (message.kind !== "AppendEntries") return;
-        const { now } = seen;
+        const { now } = tracker;
         if (now === undefined || message.leaderCommit <= now.commitIndex) return;
         const { to, term, leaderCommit } = message;
         report({

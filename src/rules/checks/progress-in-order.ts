@@ -31,7 +31,7 @@ const flightLimit = 1024;
 export const progressInOrder: Check = {
   id: "progress-in-order",
   needs: [...logKinds, "termChanged", "roleChanged", "configurationChanged", "sent", "received"],
-  watch(seen) {
+  watch(tracker) {
     /**
      * Acknowledgements that are under way. Their slot is the remainder of their id, divided by
      * `flightLimit`.
@@ -42,7 +42,7 @@ export const progressInOrder: Check = {
     function acknowledges(event: Sent, index: LogIndex, report: ReportCheckFinding): void {
       flights[event.id % flightLimit] = event;
       const { node, message } = event;
-      const leader = seen.nodes.get(message.to);
+      const leader = tracker.nodes.get(message.to);
       if (leader?.role !== "leader" || leader.currentTerm !== message.term) return;
       const last = lastIndex(leader.log);
       if (index <= last) return;
@@ -91,7 +91,7 @@ export const progressInOrder: Check = {
 
       /** If a node leaves the cluster and comes back, the leader knows nothing about it any more. */
       configurationChanged({ node }) {
-        const { before } = seen;
+        const { before } = tracker;
         const known = told.get(node);
         if (before === undefined || known === undefined) return;
         const members = membersIn(before.configuration);

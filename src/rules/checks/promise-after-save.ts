@@ -9,8 +9,8 @@ import {
 } from "../../raft/index.ts";
 import { logKinds, type Check, type CheckFinding } from "./check.ts";
 import { hasLost, lastAgreement } from "./agreement.ts";
-import type { SeenNode } from "./seen-node.ts";
-import type { Seen } from "./seen.ts";
+import type { TrackedNode } from "./tracked-node.ts";
+import type { ClusterTracker } from "./cluster-tracker.ts";
 
 /**
  * Figure 2: persistent state is "updated on stable storage before responding to RPCs".
@@ -22,19 +22,19 @@ export const promiseAfterSave: Check = {
   id: "promise-after-save",
   needs: [...logKinds, "termChanged", "roleChanged", "applied", "sent", "saving", "saved"],
   needsBeginning: true,
-  watch(seen) {
+  watch(tracker) {
     return {
       sent(event, report) {
-        const { now } = seen;
+        const { now } = tracker;
         if (now === undefined) return;
-        const broken = brokenPromise(seen, now, event.message);
+        const broken = brokenPromise(tracker, now, event.message);
         if (broken === undefined) return;
         const about = `${now.id} ${event.message.term}`;
         report({ about, text: broken, because: [now.durableSince] });
       },
       // Clients see the state after an entry is applied. So this is a promise, too.
       applied(event, report) {
-        const { now } = seen;
+        const { now } = tracker;
         const last = event.first + event.entries.length - 1;
         if (now === undefined || last < now.durable.log.start) return;
         if (termAt(now.durable.log, last) === event.entries.at(-1)?.term) return;
@@ -42,7 +42,7 @@ export const promiseAfterSave: Check = {
         report({ about: `${now.id} applied ${last}`, text, because: [now.durableSince] });
       },
       started(event, report) {
-        const { before } = seen;
+        const { before } = tracker;
         if (before === undefined) return;
         const finding = lostInRestart(before, event.saved);
         if (finding !== undefined) report(finding);
@@ -52,7 +52,11 @@ export const promiseAfterSave: Check = {
 };
 
 /** Says what the message promises although it is not on disk; undefined if the promise is kept. */
-function brokenPromise(seen: Seen, node: SeenNode, message: Message): string | undefined {
+function brokenPromise(
+  tracker: ClusterTracker,
+  node: TrackedNode,
+  message: Message,
+): string | undefined {
   const { currentTerm } = node.durable;
   const { term } = message;
   if (currentTerm > term) return undefined;
@@ -66,11 +70,11 @@ function brokenPromise(seen: Seen, node: SeenNode, message: Message): string | u
       return message.voteGranted ? unsavedVote(node, term, message.to) : undefined;
     case "AppendEntriesReply":
       return message.outcome.success
-        ? unsavedEntries(seen, node, message, message.outcome.matchIndex)
+        ? unsavedEntries(tracker, node, message, message.outcome.matchIndex)
         : undefined;
     case "InstallSnapshotReply":
       return message.outcome.kind === "installed"
-        ? unsavedEntries(seen, node, message, message.lastIncludedIndex)
+        ? unsavedEntries(tracker, node, message, message.lastIncludedIndex)
         : undefined;
     case "InstallSnapshot":
     case "PreVote":
@@ -88,15 +92,19 @@ function brokenPromise(seen: Seen, node: SeenNode, message: Message): string | u
   }
 }
 
-function unsavedVote({ id, durable }: SeenNode, term: Term, candidate: NodeId): string | undefined {
+function unsavedVote(
+  { id, durable }: TrackedNode,
+  term: Term,
+  candidate: NodeId,
+): string | undefined {
   if (durable.votedFor === candidate) return undefined;
   const whom = candidate === id ? "itself" : candidate;
   return `${id} sent its vote for ${whom} in term ${term} before the vote was saved.`;
 }
 
 function unsavedEntries(
-  seen: Seen,
-  node: SeenNode,
+  tracker: ClusterTracker,
+  node: TrackedNode,
   { term, to }: Message,
   matchIndex: LogIndex,
 ): string | undefined {
@@ -107,7 +115,7 @@ function unsavedEntries(
   if (saved === undefined) {
     return `${node.id} acknowledged entry ${matchIndex} when its log was saved only up to ${lastIndex(log)}.`;
   }
-  const leader = seen.nodes.get(to);
+  const leader = tracker.nodes.get(to);
   const isLeading = leader?.role === "leader" && leader.currentTerm === term;
   // Which entry did the node acknowledge? The leader's log tells us, because it only grows while it leads. If
   // the leader is gone, the node's own log tells us, as long as the node is still in the same term.
@@ -122,7 +130,10 @@ function unsavedEntries(
  * Finds data that the disk had confirmed and that is gone after a restart. Changes that were still being
  * written may have replaced some of it, which breaks no rule.
  */
-function lostInRestart(before: SeenNode, saved: SeenNode["durable"]): CheckFinding | undefined {
+function lostInRestart(
+  before: TrackedNode,
+  saved: TrackedNode["durable"],
+): CheckFinding | undefined {
   const { id, durable, unsaved, durableSince } = before;
   let kept: LogIndex = lastIndex(durable.log);
   for (const { changes, after } of unsaved) {

@@ -11,10 +11,10 @@ export const quorumHoldsCommitted: Check = {
   id: "quorum-holds-committed",
   needs: [...logKinds, "configurationChanged", "committed", "saving", "saved"],
   needsBeginning: true,
-  watch(seen) {
+  watch(tracker) {
     return {
       committed(_event, report) {
-        const { now, newCommit, committed } = seen;
+        const { now, newCommit, committed } = tracker;
         if (now === undefined || newCommit === undefined) return;
         const { index } = newCommit;
         const term = entryAt(committed, index)?.term;
@@ -22,7 +22,7 @@ export const quorumHoldsCommitted: Check = {
         const { configuration } = now;
         const voters = membersIn(configuration).filter((member) => isVoter(configuration, member));
         const lacking = voters
-          .flatMap((member) => seen.nodes.get(member) ?? [])
+          .flatMap((member) => tracker.nodes.get(member) ?? [])
           .filter(({ durable }) => entryAt(durable.log, index)?.term !== term);
         // If the trace does not contain the start of a member, this member may hold the entry.
         if (isQuorum(configuration, (voter) => lacking.every(({ id }) => id !== voter))) return;

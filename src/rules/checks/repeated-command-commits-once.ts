@@ -22,13 +22,13 @@ const clientLimit = 4096;
 export const repeatedCommandCommitsOnce: Check = {
   id: "repeated-command-commits-once",
   needs: [...logKinds, "requested", "committed"],
-  watch(seen) {
+  watch(tracker) {
     /** For each client, its newest command that is committed. */
     const clients = new Recent<string, Committed>(clientLimit);
 
     return {
       committed(event, report) {
-        const { newCommit, newEntries } = seen;
+        const { newCommit, newEntries } = tracker;
         if (newCommit === undefined) return;
         let index = newCommit.index - newEntries.length;
         for (const entry of newEntries) {

@@ -19,7 +19,7 @@ export const snapshotHoldsMembers: Check = {
   id: "snapshot-holds-members",
   needs: [...logKinds, "committed", "saving"],
   needsBeginning: true,
-  watch(seen) {
+  watch(tracker) {
     /** The committed configurations, in order. The first one also counts for all entries before it. */
     let configurations: readonly PlacedConfiguration[] = [];
     /** The committed configurations are known up to this index. */
@@ -37,7 +37,7 @@ export const snapshotHoldsMembers: Check = {
       },
 
       committed() {
-        const { newCommit, newEntries } = seen;
+        const { newCommit, newEntries } = tracker;
         if (newCommit === undefined) return;
         known = newCommit.index;
         let index = known - newEntries.length;
@@ -55,7 +55,7 @@ export const snapshotHoldsMembers: Check = {
           const then = configurations.findLast((each) => each.index <= index);
           if (then === undefined || sameConfiguration(then.configuration, configuration)) continue;
           if (then === configurations[0] && !hasMembers(change.snapshot)) continue;
-          const commit = then.index === 0 ? undefined : seen.commitOf(then.index);
+          const commit = then.index === 0 ? undefined : tracker.commitOf(then.index);
           report({
             about: `${node} ${index}`,
             text: `${node} has a snapshot up to entry ${index} whose configuration is not the one at that entry.`,

@@ -8,14 +8,14 @@ import { logKinds, type Check } from "./check.ts";
 export const snapshotIsCommitted: Check = {
   id: "snapshot-is-committed",
   needs: [...logKinds, "committed", "applied", "restored"],
-  watch(seen) {
+  watch(tracker) {
     return {
       compacted(event, report) {
         const { node, index, term } = event;
-        const { committed } = seen;
+        const { committed } = tracker;
         // Entries that were committed before the trace began cannot be checked.
         if (index < committed.start || termAt(committed, index) === term) return;
-        const commit = seen.commitOf(Math.min(index, lastIndex(committed)));
+        const commit = tracker.commitOf(Math.min(index, lastIndex(committed)));
         const what =
           index > lastIndex(committed)
             ? `the cluster has committed only up to ${lastIndex(committed)}`
@@ -28,7 +28,7 @@ export const snapshotIsCommitted: Check = {
       },
 
       restored(event, report) {
-        const { before } = seen;
+        const { before } = tracker;
         if (before === undefined || event.index > before.lastApplied) return;
         report({
           about: event.node,

@@ -14,9 +14,9 @@ interface Applied {
 export const stateMachineSafety: Check = {
   id: "state-machine-safety",
   needs: ["applied"],
-  watch(seen) {
+  watch(tracker) {
     /** For each index, the entry that was applied there first. */
-    const applied = new ByIndex<Applied>(seen);
+    const applied = new ByIndex<Applied>(tracker);
 
     return {
       applied(event, report) {

@@ -1,6 +1,6 @@
 import { slice, termAt, type Entry, type LogIndex } from "../../raft/index.ts";
 import { logKinds, type Check, type ReportCheckFinding } from "./check.ts";
-import { firstChangedAtStart } from "./seen-node.ts";
+import { firstChangedAtStart } from "./tracked-node.ts";
 
 /**
  * §5.3: a leader appends entries of its own term, and later leaders have later terms. Elections rely on this
@@ -9,13 +9,13 @@ import { firstChangedAtStart } from "./seen-node.ts";
 export const termsInOrder: Check = {
   id: "terms-in-order",
   needs: [...logKinds, "termChanged"],
-  watch(seen) {
+  watch(tracker) {
     function checkTerms(
       first: LogIndex,
       entries: readonly Entry[],
       report: ReportCheckFinding,
     ): void {
-      const { now } = seen;
+      const { now } = tracker;
       if (now === undefined) return;
       const { id, log, currentTerm, termSince } = now;
       let previous = termAt(log, first - 1) ?? 0;
@@ -39,7 +39,7 @@ export const termsInOrder: Check = {
     return {
       appended: ({ first, entries }, report) => checkTerms(first, entries, report),
       started({ saved: { log } }, report) {
-        const first = firstChangedAtStart(seen.before, log);
+        const first = firstChangedAtStart(tracker.before, log);
         checkTerms(first, slice(log, first), report);
       },
     };

@@ -15,7 +15,7 @@ interface Shown {
 export const termsNeverGoBack: Check = {
   id: "terms-never-go-back",
   needs: ["started", "termChanged", "saved"],
-  watch(seen) {
+  watch(tracker) {
     /** For each node, the newest term that it has saved or sent in a message. */
     const shown = new Map<NodeId, Shown>();
 
@@ -38,7 +38,7 @@ export const termsNeverGoBack: Check = {
         });
       },
       termChanged(event, report) {
-        const { before } = seen;
+        const { before } = tracker;
         if (before === undefined || event.term >= before.currentTerm) return;
         report({
           about: event.node,

@@ -50,9 +50,9 @@ export class AppliedStates {
     moment: Moment,
     { limit = Infinity, upTo }: ValuesWanted,
   ): ReadonlyMap<string, string> {
-    const seen = moment.view.nodes.get(node);
-    if (seen === undefined || isObserved(moment)) return new Map();
-    const { log, lastApplied, appliedLog } = seen;
+    const nodeView = moment.view.nodes.get(node);
+    if (nodeView === undefined || isObserved(moment)) return new Map();
+    const { log, lastApplied, appliedLog } = nodeView;
     const holding = { log, applied: upTo ?? lastApplied, snapshot: snapshotOf(moment, node) };
     // Values are reused on the strength of Log Matching, which does not hold for these entries.
     if (appliedLog) return new AppliedState().valuesAt({ ...holding, log: appliedLog }, limit);

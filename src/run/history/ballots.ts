@@ -38,13 +38,13 @@ function electionOf(moment: Moment, node: NodeId): Election | null {
 
 /** The election of a recorded candidate. Only the replies that have arrived show its votes. */
 function observedElection(moment: Moment, node: NodeId): Election | null {
-  const seen = moment.view.nodes.get(node);
-  if (seen?.role !== "candidate" || !isUp(moment, node)) return null;
-  const { currentTerm: term, votedFor, configuration } = seen;
+  const nodeView = moment.view.nodes.get(node);
+  if (nodeView?.role !== "candidate" || !isUp(moment, node)) return null;
+  const { currentTerm: term, votedFor, configuration } = nodeView;
   const replies = moment.refusals.get(node);
   const granted = replies?.term === term ? (replies.granted ?? []) : [];
   const own = votedFor === node ? [node] : [];
-  const members = hasVoters(seen) ? membersIn(configuration) : [...moment.view.nodes.keys()];
+  const members = hasVoters(nodeView) ? membersIn(configuration) : [...moment.view.nodes.keys()];
   // A played log seldom shows a vote both when it is given and when it arrives.
   const given = [...moment.view.nodes.values()]
     .filter(

@@ -206,16 +206,16 @@ export function configurationIn({ view }: Moment): Configuration {
 }
 
 function copyAt(node: NodeId, index: LogIndex, counts: Entry | null, moment: Moment): Copy {
-  const seen = moment.view.nodes.get(node);
-  const isUp = seen?.life.kind === "running";
-  const entry = seen && entryHeldBy(seen, index, counts ?? undefined);
-  if (seen === undefined || entry === undefined) {
+  const nodeView = moment.view.nodes.get(node);
+  const isUp = nodeView?.life.kind === "running";
+  const entry = nodeView && entryHeldBy(nodeView, index, counts ?? undefined);
+  if (nodeView === undefined || entry === undefined) {
     return { node, isUp, what: { kind: "lacks", ...comingTo(node, index, moment) } };
   }
   if (entry.term !== counts?.term) {
     return { node, isUp, what: { kind: "conflicts", term: entry.term } };
   }
-  return { node, isUp, what: { kind: index <= seen.savedIndex ? "saved" : "saving" } };
+  return { node, isUp, what: { kind: index <= nodeView.savedIndex ? "saved" : "saving" } };
 }
 
 function comingTo(node: NodeId, index: LogIndex, moment: Moment): WhyLogIsShort {

@@ -11,12 +11,12 @@ import { canRoundTrip, hasVoters, isUp, reachesQuorum } from "./reach.ts";
 
 /** What comes next for a node that is up. */
 export function forecastObservedNode(node: NodeId, moment: Moment): readonly Coming[] {
-  const seen = moment.view.nodes.get(node);
-  if (seen === undefined) return [];
-  const { currentTerm: term, configuration, role } = seen;
+  const nodeView = moment.view.nodes.get(node);
+  if (nodeView === undefined) return [];
+  const { currentTerm: term, configuration, role } = nodeView;
   if (role === "follower") return [];
   if (role === "candidate") {
-    if (!hasVoters(seen)) return [];
+    if (!hasVoters(nodeView)) return [];
     const ballots = ballotsOf(moment, node);
     const hasVote = (each: NodeId) => ballots?.get(each) === "granted";
     const isOpen = (each: NodeId) =>
@@ -30,7 +30,7 @@ export function forecastObservedNode(node: NodeId, moment: Moment): readonly Com
   }
   const newest = newestTerm(moment);
   if (newest > term) return [{ kind: "outdated", leader: node, term: newest }];
-  if (!hasVoters(seen) || reachesQuorum(moment, node)) return [];
+  if (!hasVoters(nodeView) || reachesQuorum(moment, node)) return [];
   const areUp = isQuorum(configuration, (each) => isUp(moment, each));
   return [{ kind: "cutOff", leader: node, by: areUp ? "links" : "nodes", stepsDown: false }];
 }

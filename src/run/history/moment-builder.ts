@@ -120,10 +120,10 @@ export class MomentBuilder {
 
   #noteVote(node: NodeId, { term, from, voteGranted }: Vote): void {
     const state = this.#replay.stateOf(node);
-    const seen = this.#view.nodes.get(node);
-    const role = state?.role.kind ?? seen?.role;
+    const nodeView = this.#view.nodes.get(node);
+    const role = state?.role.kind ?? nodeView?.role;
     // A reply from another term does not count in this election.
-    if (role !== "candidate" || term !== (state ?? seen)?.currentTerm) return;
+    if (role !== "candidate" || term !== (state ?? nodeView)?.currentTerm) return;
     if (state !== undefined && voteGranted) return;
     const known = this.#refusals.get(node);
     const before = known?.term === term ? known : { term, by: new Set<NodeId>() };

@@ -42,9 +42,9 @@ export function hasVoters({ configuration }: Pick<NodeView, "configuration">): b
 
 /** True if the node is up and a quorum of its own configuration can answer it. */
 export function reachesQuorum(moment: Moment, node: NodeId): boolean {
-  const seen = moment.view.nodes.get(node);
-  if (seen === undefined) return false;
+  const nodeView = moment.view.nodes.get(node);
+  if (nodeView === undefined) return false;
   const state = moment.states.get(node);
-  const configuration = state === undefined ? seen.configuration : newestConfiguration(state);
+  const configuration = state === undefined ? nodeView.configuration : newestConfiguration(state);
   return canRoundTripToQuorum(moment.view, { id: node, configuration });
 }

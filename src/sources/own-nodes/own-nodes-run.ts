@@ -1,6 +1,6 @@
 import type { Action, Member } from "../../cluster/index.ts";
 import type { NodeId } from "../../raft/index.ts";
-import type { SeenProgress } from "../../rules/index.ts";
+import type { OwnNodesProgress } from "../../rules/index.ts";
 import type { ClientsSummary } from "../../rules/linearizability/index.ts";
 import type { Coverage } from "../../rules/observed/index.ts";
 import type { Control, ActionOutcome, RunSource } from "../../run/index.ts";
@@ -105,7 +105,7 @@ export interface OwnNodesResult {
   /** Missing if the wire's own protocol says how a client asks, and every reply was understood. */
   readonly clientReading?: ClientApiSummary | undefined;
   readonly coverage: Coverage;
-  readonly progress: SeenProgress;
+  readonly progress: OwnNodesProgress;
   /** The nodes that have never sent a message. */
   readonly silent: readonly NodeId[];
   /** Why no message could come, in whole sentences. `isOfProgram` is false if the limit is Raft Lab's. */

@@ -4,13 +4,13 @@ import { visible } from "../../cluster/index.ts";
  * What the user sees of the Markdown: only the `rendered` text, as in a hover, or also its `source`, as in
  * a report that a student goes on editing.
  */
-export type MarkdownSeenAs = "rendered" | "source";
+export type MarkdownDisplayMode = "rendered" | "source";
 
 /**
  * Escapes a text, so that Markdown shows its characters in one line, and nothing else. Texts from files
  * may contain links, HTML or commands, and these must have no effect.
  */
-export function escapeMarkdown(text: string, seenAs: MarkdownSeenAs): string {
+export function escapeMarkdown(text: string, seenAs: MarkdownDisplayMode): string {
   const shown = visible(text);
   // VS Code adds notations of its own, such as icons. Without bare punctuation, none of them can apply.
   if (seenAs === "rendered") return shown.replace(punctuation, "\\$&");

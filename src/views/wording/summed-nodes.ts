@@ -1,5 +1,5 @@
 import type { NodeId } from "../../raft/index.ts";
-import type { Finding, SeenProgress } from "../../rules/index.ts";
+import type { Finding, OwnNodesProgress } from "../../rules/index.ts";
 import type { ClientsSummary } from "../../rules/linearizability/index.ts";
 import type { Coverage } from "../../rules/observed/index.ts";
 
@@ -15,7 +15,7 @@ export interface SummedNodes {
   readonly result: {
     readonly messages: number;
     readonly coverage: Coverage;
-    readonly progress: SeenProgress;
+    readonly progress: OwnNodesProgress;
     readonly silent: readonly NodeId[];
     readonly obstacle?: { readonly text: string; readonly isOfProgram: boolean } | undefined;
     readonly hasUnsentWrites: boolean;

@@ -25,10 +25,10 @@ export interface EndedNodes {
   readonly steps: readonly (Bookmark & { readonly seconds: number })[];
   /** A long run forgets its oldest events, but these have all findings, and the first leaders. */
   readonly findings: readonly Finding[];
-  readonly leaders: readonly SeenLeader[];
+  readonly leaders: readonly ObservedLeader[];
 }
 
-export interface SeenLeader {
+export interface ObservedLeader {
   readonly node: string;
   readonly term: Term;
   /** When its first message as leader was sent. */
@@ -73,7 +73,7 @@ export async function feedOwnNodes(
   const isSaved = asked.out !== undefined || control.isScripted === true;
   const run = new Run(source, { retention: isSaved ? {} : { keep: fewEvents } });
   const nameOf = (node: NodeId) => members.find(({ id }) => id === node)?.name ?? node;
-  const [steps, findings, leaders]: [EndedNodes["steps"][number][], Finding[], SeenLeader[]] = [
+  const [steps, findings, leaders]: [EndedNodes["steps"][number][], Finding[], ObservedLeader[]] = [
     [],
     [],
     [],

@@ -44,7 +44,7 @@ import { editorErrorIn } from "./editor-error.ts";
 import { runChecklistAction } from "./run-checklist-action.ts";
 import { labScripts, pathsOfOwnNodes } from "./own-lab.ts";
 import { Refresher } from "./refresher.ts";
-import { SeenLogs } from "./seen-logs.ts";
+import { ViewedLogs } from "./viewed-logs.ts";
 
 /** Only these events can change the list. So a cluster at rest is not checked again and again. */
 const tellingEvents: ReadonlySet<TraceEvent["kind"]> = new Set([
@@ -87,7 +87,7 @@ export class ChecklistView implements Disposable {
   readonly #inWorkspace: WorkspaceContexts;
   readonly #walkthrough: Walkthrough;
   readonly #answers: AnswerSaver;
-  readonly #seenLogs: SeenLogs;
+  readonly #seenLogs: ViewedLogs;
   readonly #submitting: Disposable;
   readonly #refresher = new Refresher((signal) => this.#refresh(signal));
   #view: WebviewView | undefined;
@@ -110,7 +110,7 @@ export class ChecklistView implements Disposable {
       () => labReportOf(context.extension),
       (file, write) => changeReport(file, write).then(() => this.refresh()),
     );
-    this.#seenLogs = new SeenLogs(context.extension.workspaceState, () => this.#showAgain());
+    this.#seenLogs = new ViewedLogs(context.extension.workspaceState, () => this.#showAgain());
     this.#submitting = context.lab.onDidHappen(({ running, what }) => {
       if (running.isSimulated) return;
       if (what.seq === 0) this.#hasSubmitted = false;

@@ -27,7 +27,7 @@ export interface BrowserHistory {
 }
 
 /** What the page showed when the address was last compared with it. */
-interface Seen {
+interface PageState {
   /** Undefined while the practice is in front. */
   readonly shown: { readonly run: Run; readonly session: PanelSession } | undefined;
   /** Together with the run, this tells the locations apart. */
@@ -48,7 +48,7 @@ export class PageAddress {
   readonly #context: AddressContext;
   readonly #entries: BrowserHistory;
   /** Undefined while an address is being opened. */
-  #seen: Seen | undefined;
+  #seen: PageState | undefined;
   #opening = new AbortController();
   /** Settles when the last address has been opened. */
   #opened = Promise.resolve();
@@ -149,7 +149,7 @@ export class PageAddress {
     this.follow();
   }
 
-  #arrive(before: Seen, now: Seen): void {
+  #arrive(before: PageState, now: PageState): void {
     const { lab } = this.#context;
     // The simulation has gone on since its entry was written.
     if (lab.runs.of(before.shown?.run)?.running != null)
@@ -160,7 +160,7 @@ export class PageAddress {
     this.#write("push", start ?? this.#linkOf(now), now);
   }
 
-  #stay(before: Seen, now: Seen): void {
+  #stay(before: PageState, now: PageState): void {
     const known = before.actions.length;
     const index = now.actions.findIndex(({ kind }, at) => at >= known && !clockKinds.has(kind));
     if (now.shown !== undefined && index !== -1) {
@@ -183,7 +183,7 @@ export class PageAddress {
     }
   }
 
-  #see(): Seen {
+  #see(): PageState {
     const { lab, panel, exercise: exerciseNow } = this.#context;
     const [{ run, session }, exercise, isSlide] = [panel, exerciseNow(), this.#context.isSlide()];
     if (exercise !== undefined || run === undefined || session === undefined) {
@@ -206,17 +206,17 @@ export class PageAddress {
     };
   }
 
-  #linkOf({ shown }: Seen): Link | NoLink {
+  #linkOf({ shown }: PageState): Link | NoLink {
     if (shown !== undefined) return linkOf(shown.run, shown.session, this.#context);
     return this.#context.exercise() ?? "notInPage";
   }
 
-  #nameOf({ shown }: Seen): string | undefined {
+  #nameOf({ shown }: PageState): string | undefined {
     return this.#context.lab.runs.of(shown?.run)?.name;
   }
 
   /** What no link can hold gets an address without one. */
-  #write(how: "push" | "replace", link: Link | NoLink, seen: Seen): void {
+  #write(how: "push" | "replace", link: Link | NoLink, seen: PageState): void {
     const isNone = typeof link === "string" || namesNoRun(link);
     const text = isNone ? "" : linkText({ ...link, slide: seen.isSlide });
     this.#entries.write(how, text, this.#nameOf(seen));

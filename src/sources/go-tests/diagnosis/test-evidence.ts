@@ -1,6 +1,6 @@
 import type { Diagnosis, EndFact } from "../../../rules/index.ts";
 import { variablesAfter, type TraceEvent } from "../../../trace/index.ts";
-import type { SeenFact } from "../faults/seen-fact.ts";
+import type { TestEndObservation } from "../faults/test-end-observation.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 import { nodeNumberOf } from "./last-events.ts";
 import { resolveLineClue } from "./source-locations.ts";
@@ -18,12 +18,15 @@ const maxVariables = 16;
 /** Adds to a diagnosis the plain facts about the end of its test. */
 export class TestEvidence {
   readonly #code: StudentCode;
-  readonly #seenIn: (test: string) => readonly SeenFact[] | undefined;
+  readonly #seenIn: (test: string) => readonly TestEndObservation[] | undefined;
   readonly #tests = new Map<string, MadeNodes>();
   #test: MadeNodes | undefined;
 
   /** `seenIn` returns undefined for a test that has not failed. */
-  constructor(code: StudentCode, seenIn: (test: string) => readonly SeenFact[] | undefined) {
+  constructor(
+    code: StudentCode,
+    seenIn: (test: string) => readonly TestEndObservation[] | undefined,
+  ) {
     [this.#code, this.#seenIn] = [code, seenIn];
   }
 

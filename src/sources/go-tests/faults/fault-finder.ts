@@ -15,7 +15,7 @@ import type { StackFrame } from "../output/goroutines.ts";
 import { HangWatch, type Sight } from "./hang-watch.ts";
 import { FinalStackDump, type StackDump } from "./final-stack-dump.ts";
 import { LastSteps } from "./last-steps.ts";
-import type { SeenFact } from "./seen-fact.ts";
+import type { TestEndObservation } from "./test-end-observation.ts";
 import { StackSource, type Loop } from "./stack-source.ts";
 import { LogBeginnings } from "./log-beginnings.ts";
 import { restartFlawIn } from "./restart-flaws.ts";
@@ -35,8 +35,8 @@ export class FaultFinder {
   /** The stacks at the first call of `Fatal` in this test, or else those of the watchdog's last dump. */
   #dump: StackDump | undefined;
   /** What the stacks have shown at the end of this test. */
-  #seen: readonly SeenFact[] = [];
-  readonly #evidence = new Map<string, readonly SeenFact[]>();
+  #seen: readonly TestEndObservation[] = [];
+  readonly #evidence = new Map<string, readonly TestEndObservation[]>();
 
   constructor(code = new StackSource()) {
     this.#code = code;
@@ -65,7 +65,7 @@ export class FaultFinder {
   }
 
   /** The facts about the end of a test; undefined unless it has failed. */
-  evidenceOf(test: string): readonly SeenFact[] | undefined {
+  evidenceOf(test: string): readonly TestEndObservation[] | undefined {
     return this.#evidence.get(test);
   }
 

@@ -4,7 +4,7 @@ import type { CallWait, Hang, ProgramLine, Wait } from "../../../rules/observed/
 import { goroutinesIn, type StackFrame } from "../output/goroutines.ts";
 import type { RawRecord } from "../records/records.ts";
 import type { LifeAtStackDump } from "./hang-watch.ts";
-import { numberedNodesText, type SeenFact } from "./seen-fact.ts";
+import { numberedNodesText, type TestEndObservation } from "./test-end-observation.ts";
 import type { StackSource } from "./stack-source.ts";
 import { occupationsIn, stallsIn, type Occupation, type RecordedLives } from "./stalls.ts";
 
@@ -88,7 +88,7 @@ export class FinalStackDump {
   }
 
   /** The locks that are held, and then the lines at which goroutines wait, the most unusual first. */
-  get facts(): readonly SeenFact[] {
+  get facts(): readonly TestEndObservation[] {
     const locations = grouped(this.#workers, ({ own: [top], wait }) => {
       return `${top.file}:${top.line} ${wait.kind}`;
     });
@@ -149,7 +149,7 @@ export class FinalStackDump {
     return this.#code.functionOf(frame).replaceAll(" ", "");
   }
 
-  #lockFact({ life, heldFor, taker }: HeldLock): SeenFact {
+  #lockFact({ life, heldFor, taker }: HeldLock): TestEndObservation {
     const ago = `${(heldFor / 1000).toFixed(2)} s earlier`;
     // We do not see every way to take a lock, such as TryLock.
     const text = this.#isBusyIn(taker, life)

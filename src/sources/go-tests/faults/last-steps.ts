@@ -2,7 +2,7 @@ import { grouped } from "../../../platform/index.ts";
 import type { NodeNumber } from "../../../rules/observed/index.ts";
 import { type FieldValue, type ObservedCall, type ObservedFact } from "../../translation/index.ts";
 import type { StackFrame } from "../output/goroutines.ts";
-import { numberedNodesText, type SeenFact } from "./seen-fact.ts";
+import { numberedNodesText, type TestEndObservation } from "./test-end-observation.ts";
 
 type FactOf<Kind> = Extract<ObservedFact, { readonly kind: Kind }>;
 
@@ -73,7 +73,7 @@ export class LastSteps {
   }
 
   /** The number of calls is given only if the tester's `complaint` is about it. */
-  factsFor(complaint: string): readonly SeenFact[] {
+  factsFor(complaint: string): readonly TestEndObservation[] {
     const isAboutCalls = complaint.includes("RPC");
     const texts = [
       ...this.#appliedTexts,

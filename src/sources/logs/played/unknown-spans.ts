@@ -40,7 +40,7 @@ export function unknownSpansOf(
     const [since = 0, to = 0] = [earliest, latest].map((time) => Math.max(0, time - shift));
     ends.push({ node, term: term ?? 0, from: since, to });
     // Without a sign of life after its win, the leader would never be seen on the ring.
-    if (earliest - from >= shortestSeen) doubts.push({ time: since, node, that: "leads" });
+    if (earliest - from >= minVisibleMillis) doubts.push({ time: since, node, that: "leads" });
     doubts.push({ time: to, node, that: "leads" });
   }
   const last = analysis?.guess === undefined ? leaderships.at(-1) : undefined;
@@ -65,4 +65,4 @@ export function unknownSpansOf(
   return { gaps, ends, doubts: doubts.toSorted((one, other) => one.time - other.time) };
 }
 
-const shortestSeen: Millis = 1000;
+const minVisibleMillis: Millis = 1000;

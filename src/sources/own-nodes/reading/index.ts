@@ -1,3 +1,3 @@
 export type { MessageGuess } from "./guesses.ts";
 export { MessageReader } from "./message-reader.ts";
-export type { MessageReaderContext, SeenMessage } from "./seen.ts";
+export type { MessageReaderContext, RoutedMessage } from "./routed-message.ts";

@@ -30,14 +30,14 @@ import { shortPayload } from "./payload.ts";
 import { Pings } from "./pings.ts";
 import { ReplyFlags } from "./reply-flags.ts";
 import { indexLimit, Requests } from "./requests.ts";
-import type { MessageReaderContext, SeenMessage } from "./seen.ts";
+import type { MessageReaderContext, RoutedMessage } from "./routed-message.ts";
 import { Senders } from "./senders.ts";
 import { ShownNodes } from "./shown-nodes.ts";
 import { MessageVerdicts } from "./verdicts.ts";
 import { PreVoteClassifier } from "./pre-vote-classifier.ts";
 
 /** A message with its fields. Its name includes the type in its fields, if one call serves for several jobs. */
-interface Opened extends SeenMessage {
+interface Opened extends RoutedMessage {
   readonly fields: MessageFields;
   readonly correction: MethodCorrection | undefined;
 }
@@ -156,7 +156,7 @@ export class MessageReader {
    * Records the message, and what it shows of its sender. Returns false if it is no message of Raft: then it is
    * not in the trace. For every message, `arrived` or `lost` must follow.
    */
-  sent(seen: SeenMessage): boolean {
+  sent(seen: RoutedMessage): boolean {
     if (seen.from === seen.to) return false;
     this.#verdicts.noteReceiver(seen.to);
     if (seen.arrival !== null) this.#verdicts.restarts.onMessage(seen.to);
@@ -217,7 +217,7 @@ export class MessageReader {
     return this.#verdicts.end(others, this.#requests.isPlain && !this.#hasUnread);
   }
 
-  #opened(seen: SeenMessage, asked: OpenRequest | undefined): Opened {
+  #opened(seen: RoutedMessage, asked: OpenRequest | undefined): Opened {
     const own = seen.name.slice(0, maxNameLength);
     const guessed = fieldsOfMessage(seen.values);
     const type = guessed.texts.get("type");
@@ -233,7 +233,7 @@ export class MessageReader {
 
   /** What the student says about a request also holds for its replies, and must not turn them into requests. */
   #correctionOf(
-    seen: SeenMessage,
+    seen: RoutedMessage,
     name: string,
     guessed: MessageFields,
     asked: OpenRequest | undefined,

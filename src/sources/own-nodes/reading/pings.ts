@@ -3,7 +3,7 @@ import type { NodeNumber } from "../../../rules/observed/index.ts";
 import type { MessageId } from "../../../trace/index.ts";
 import type { MessageFields } from "./message-fields.ts";
 import type { RequestKind } from "./message-kind.ts";
-import type { SeenMessage } from "./seen.ts";
+import type { RoutedMessage } from "./routed-message.ts";
 
 /** A program may begin with a leader in term 0. It alone sends heartbeats, and more than this many to a node. */
 const maxPings = 3;
@@ -22,7 +22,7 @@ export class Pings {
   }
 
   /** Takes every request, and returns whether it is only a ping. */
-  take({ id, from, to }: SeenMessage, kind: RequestKind, fields: MessageFields): boolean {
+  take({ id, from, to }: RoutedMessage, kind: RequestKind, fields: MessageFields): boolean {
     const isEmpty = kind === "AppendEntries" && (fields.entries?.length ?? 0) === 0;
     if (isEmpty && fields.numbers.get("term") === 0 && !this.#active.has(from)) {
       const counts = this.#counts.get(from) ?? new Map<NodeNumber, number>();
@@ -39,7 +39,7 @@ export class Pings {
   }
 
   /** Whether a reply for which no request waits is for a ping. */
-  isAnsweredBy({ from, to, replyTo }: SeenMessage, { numbers }: MessageFields): boolean {
+  isAnsweredBy({ from, to, replyTo }: RoutedMessage, { numbers }: MessageFields): boolean {
     if (replyTo !== undefined) return this.#ids.get(replyTo) === true;
     return numbers.get("term") === 0 && this.#counts.get(to)?.has(from) === true;
   }

@@ -6,7 +6,7 @@ import type { Guesses } from "./guesses.ts";
 import type { MessageFields } from "./message-fields.ts";
 import { wordsOfIdentifier } from "./payload.ts";
 import type { ReadRequest } from "./requests.ts";
-import type { SeenMessage } from "./seen.ts";
+import type { RoutedMessage } from "./routed-message.ts";
 import type { MessageVerdicts } from "./verdicts.ts";
 
 /** The requests for votes that have one name, and the same flags with the same values. */
@@ -52,7 +52,7 @@ export class PreVoteClassifier {
 
   /** Takes a message that looks like RequestVote. `isCorrected` is true if the student has said that it is one. */
   formOf(
-    { name, values }: SeenMessage,
+    { name, values }: RoutedMessage,
     { payload, texts }: MessageFields,
     isCorrected: boolean,
   ): VoteRequestVariant {

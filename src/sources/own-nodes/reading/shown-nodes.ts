@@ -2,7 +2,7 @@ import type { Entry, LogIndex } from "../../../raft/index.ts";
 import type { NodeNumber, Reply } from "../../../rules/observed/index.ts";
 import { NodeStates, type ShownCall } from "../../translation/index.ts";
 import { indexLimit } from "./requests.ts";
-import type { MessageReaderContext } from "./seen.ts";
+import type { MessageReaderContext } from "./routed-message.ts";
 
 /** Shows the state of each node in the trace. A node may have entries that we have never seen, or lose all. */
 export class ShownNodes {

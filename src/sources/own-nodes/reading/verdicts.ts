@@ -28,10 +28,10 @@ import type { TraceEvent } from "../../../trace/index.ts";
 import { setupName } from "../setup/index.ts";
 import { evidenceGap, type Gaps } from "./gaps.ts";
 import type { MessageFields } from "./message-fields.ts";
-import { SeenElections } from "./seen-elections.ts";
-import { SeenReplies } from "./seen-replies.ts";
-import { SeenRestarts } from "./seen-restarts.ts";
-import type { MessageReaderContext, SeenMessage } from "./seen.ts";
+import { ElectionTracker } from "./election-tracker.ts";
+import { ReplyVisibilityTracker } from "./reply-tracker.ts";
+import { RestartTracker } from "./restart-tracker.ts";
+import type { MessageReaderContext, RoutedMessage } from "./routed-message.ts";
 
 type Rules = readonly (BookRuleId | null)[];
 
@@ -56,9 +56,9 @@ const correct = `under "messages" in ${setupName}`;
 
 /** Gives the rules the facts and what they rest on, and puts the program's names into the findings. */
 export class MessageVerdicts {
-  readonly elections: SeenElections;
-  readonly replies = new SeenReplies();
-  readonly restarts = new SeenRestarts();
+  readonly elections: ElectionTracker;
+  readonly replies = new ReplyVisibilityTracker();
+  readonly restarts = new RestartTracker();
   readonly #run: MessageReaderContext;
   readonly #gaps: Gaps;
   readonly #checker: ObservedChecker;
@@ -85,7 +85,7 @@ export class MessageVerdicts {
   #hasEntries = false;
 
   constructor(run: MessageReaderContext, gaps: Gaps, logOf: LogOf) {
-    this.elections = new SeenElections(run.nodes.length);
+    this.elections = new ElectionTracker(run.nodes.length);
     this.#run = run;
     this.#gaps = gaps;
     this.#checker = new ObservedChecker(
@@ -184,7 +184,7 @@ export class MessageVerdicts {
     this.#receivers.add(node);
   }
 
-  noteUnread({ from, to: receiver, name }: SeenMessage): void {
+  noteUnread({ from, to: receiver, name }: RoutedMessage): void {
     this.#unreadFrom.set(from, name);
     this.#seen.unread = true;
     this.elections.noteUnread(receiver, name);

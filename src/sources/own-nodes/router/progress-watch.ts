@@ -1,5 +1,5 @@
 import type { LogIndex, Message, NodeId } from "../../../raft/index.ts";
-import type { SeenProgress } from "../../../rules/index.ts";
+import type { OwnNodesProgress } from "../../../rules/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 
 /** Only the values of the newest writes are looked for in entries. */
@@ -7,7 +7,7 @@ const maxValues = 20;
 
 /** Collects the evidence that the nodes work. The rules only look for evidence that they do not. */
 export class ProgressWatch {
-  readonly #seen: { -readonly [Key in keyof SeenProgress]: SeenProgress[Key] } = {
+  readonly #seen: { -readonly [Key in keyof OwnNodesProgress]: OwnNodesProgress[Key] } = {
     hasCopied: false,
     hasSentWrite: false,
     worksAfterKill: false,
@@ -22,7 +22,7 @@ export class ProgressWatch {
   #commitIndex: LogIndex = 0;
   #commitAtRestart: LogIndex = 0;
 
-  get seen(): SeenProgress {
+  get seen(): OwnNodesProgress {
     return this.#seen;
   }
 

@@ -1,6 +1,6 @@
 import type { Millis } from "../../../raft/index.ts";
 import type { ActionId, ClusterHappening, DropReason, MessageId } from "../../../trace/index.ts";
-import type { SeenMessage } from "../reading/index.ts";
+import type { RoutedMessage } from "../reading/index.ts";
 import type { ClientOperation, ClientOutcome } from "../wire.ts";
 import type { SightedDeath } from "./death-finding.ts";
 
@@ -18,7 +18,7 @@ export type Sighting =
       readonly death?: SightedDeath | undefined;
     }
   | { readonly kind: "printed"; readonly node: number; readonly line: string }
-  | { readonly kind: "sent"; readonly message: SeenMessage }
+  | { readonly kind: "sent"; readonly message: RoutedMessage }
   | { readonly kind: "arrived"; readonly id: MessageId }
   | {
       readonly kind: "lost";

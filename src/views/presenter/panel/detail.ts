@@ -75,15 +75,17 @@ function receiptTexts(
 
 function nodeDetail(node: NodeId, moment: Moment, options: DetailOptions): Detail | null {
   const { history, format } = options;
-  const seen = moment.view.nodes.get(node);
-  if (seen === undefined) return null;
-  const first = Math.max(1, lastIndex(seen.log) - shownEntries + 1);
-  const entries = slice(seen.log, first).map((entry, at) => entryLine(first + at, entry, format));
+  const nodeView = moment.view.nodes.get(node);
+  if (nodeView === undefined) return null;
+  const first = Math.max(1, lastIndex(nodeView.log) - shownEntries + 1);
+  const entries = slice(nodeView.log, first).map((entry, at) =>
+    entryLine(first + at, entry, format),
+  );
   const values = history.stateMachine(node, moment, { limit: shownValues });
   const state = [...values].map(
     ([name, value]) => [shortened(name, textLength), valueText(value, textLength)] as const,
   );
-  const program = programDetail(seen, moment.seq, options);
+  const program = programDetail(nodeView, moment.seq, options);
   return { kind: "node", node, entries, earlier: first - 1, state, ...(program && { program }) };
 }
 
@@ -96,19 +98,19 @@ function entryDetail(
   if (status.entry === null) return null;
   const isCommitted = status.verdict.kind === "committed";
   const copies = members.map(({ id: node }): EntryCopy => {
-    const seen = moment.view.nodes.get(node);
-    const entry = seen && entryHeldBy(seen, index, status.entry ?? undefined);
-    const isUp = seen?.life.kind === "running";
-    if (seen === undefined || entry === undefined) {
+    const nodeView = moment.view.nodes.get(node);
+    const entry = nodeView && entryHeldBy(nodeView, index, status.entry ?? undefined);
+    const isUp = nodeView?.life.kind === "running";
+    if (nodeView === undefined || entry === undefined) {
       return { node, entry: null, isUp, isSaved: false, isCommitted: false, isApplied: false };
     }
     return {
       node,
       entry: entryLine(index, entry, format),
       isUp,
-      isSaved: seen.savedIndex >= index,
+      isSaved: nodeView.savedIndex >= index,
       isCommitted: isCommitted && entry.term === status.entry?.term,
-      isApplied: isUp && seen.lastApplied >= index,
+      isApplied: isUp && nodeView.lastApplied >= index,
     };
   });
   return { kind: "entry", index, copies, why: whyTexts(status, format) };

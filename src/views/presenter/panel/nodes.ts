@@ -25,14 +25,14 @@ export function nodePicture(
   format: FormatContext,
   source: Source,
 ): NodePicture {
-  const seen = moment.view.nodes.get(id) ?? unborn(id);
+  const nodeView = moment.view.nodes.get(id) ?? unborn(id);
   const state = moment.states.get(id);
   const ballots = ballotsOf(moment, id);
-  const { life, role, leaderId, currentTerm, votedFor, log } = seen;
+  const { life, role, leaderId, currentTerm, votedFor, log } = nodeView;
   return {
     id,
     life: life.kind,
-    ...(hasScriptEnded(seen) && { isScriptEnd: true }),
+    ...(hasScriptEnded(nodeView) && { isScriptEnd: true }),
     failure: life.kind === "failed" ? failureText(life.failure, format) : null,
     role,
     leaderId,
@@ -40,15 +40,15 @@ export function nodePicture(
     votedFor,
     lastLogIndex: lastIndex(log),
     lastLogTerm: lastTerm(log),
-    savedIndex: seen.savedIndex,
-    commitIndex: seen.commitIndex,
-    lastApplied: seen.lastApplied,
-    submitted: areCommandsKnown(source) ? submittedIn(seen) : null,
+    savedIndex: nodeView.savedIndex,
+    commitIndex: nodeView.commitIndex,
+    lastApplied: nodeView.lastApplied,
+    submitted: areCommandsKnown(source) ? submittedIn(nodeView) : null,
     ...deadlines(isScriptDriven(source) ? undefined : state),
     ballots: ballots === null ? null : Object.fromEntries(ballots),
-    peers: peersOf(state) ?? recordedPeersOf(seen),
-    configuration: seen.configuration,
-    ...(seen.logged && { logged: seen.logged }),
+    peers: peersOf(state) ?? recordedPeersOf(nodeView),
+    configuration: nodeView.configuration,
+    ...(nodeView.logged && { logged: nodeView.logged }),
   };
 }
 
@@ -86,8 +86,8 @@ function peersOf(state: RaftState | undefined): Readonly<Record<NodeId, PeerPict
  * What a recorded leader holds in its own nextIndex and matchIndex. Null unless both are recognised, and we
  * know how the program counts its entries.
  */
-function recordedPeersOf(seen: NodeView): Readonly<Record<NodeId, PeerPicture>> | null {
-  const { id, life, role, variables, indexShift, configuration } = seen;
+function recordedPeersOf(nodeView: NodeView): Readonly<Record<NodeId, PeerPicture>> | null {
+  const { id, life, role, variables, indexShift, configuration } = nodeView;
   if (life.kind !== "running" || role !== "leader") return null;
   if (variables === undefined || indexShift === undefined) return null;
   const { nextIndex, matchIndex } = recogniseVariables(variables);

@@ -29,14 +29,14 @@ export class TimelineFeed {
     this.#recordSent();
     const apart = (end - start.time) / maxMarks;
     const lanes = [...timeline.lanes].map(
-      ([id, { items }]) => [id, seenStretches(items, apart)] as const,
+      ([id, { items }]) => [id, visibleRoleSpans(items, apart)] as const,
     );
     return {
       start: start.time,
       forgotten: start.seq,
       end,
       leaders: this.#withLeaderNames(timeline.leaders.items),
-      marks: this.#seenMarks(timeline.marks.items, apart),
+      marks: this.#visibleMarks(timeline.marks.items, apart),
       lanes: Object.fromEntries(lanes),
       ...(timeline.chapters.length === 0 ? {} : { chapters: timeline.chapters }),
     };
@@ -89,7 +89,7 @@ export class TimelineFeed {
    * If there are too many marks of a kind, one mark stands for several that are close to each
    * other.
    */
-  #seenMarks(marks: readonly Mark[], apart: Millis): readonly MarkPicture[] {
+  #visibleMarks(marks: readonly Mark[], apart: Millis): readonly MarkPicture[] {
     const kinds = new Set(marks.map(({ kind }) => kind));
     const seen = [...kinds].flatMap((kind) => {
       const ofKind = marks.filter((mark) => mark.kind === kind);
@@ -137,7 +137,7 @@ function thinned<Item>(
  * If there are many stretches, leaves out those that are too short to be seen. The last one is
  * always kept.
  */
-function seenStretches(stretches: readonly Stretch[], apart: Millis): readonly Stretch[] {
+function visibleRoleSpans(stretches: readonly Stretch[], apart: Millis): readonly Stretch[] {
   if (stretches.length <= maxRoleSpans) return stretches.slice();
   return stretches.filter(({ from }, at) => (stretches[at + 1]?.from ?? Infinity) - from >= apart);
 }

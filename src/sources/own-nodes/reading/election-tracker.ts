@@ -16,7 +16,7 @@ interface Election {
 const hopeless = { won: 3, refused: 12 };
 
 /** Follows the newest election of each node. */
-export class SeenElections {
+export class ElectionTracker {
   readonly #members: number;
   readonly #elections = new Map<NodeNumber, Election>();
   /** The elections since a node last led. One without a reply in time only shows a slow machine or network. */

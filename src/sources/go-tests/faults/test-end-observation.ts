@@ -1,7 +1,7 @@
 import type { NodeNumber, ProgramLine } from "../../../rules/observed/index.ts";
 
 /** Something that was so at the end of a failed test. It blames nobody. The line completes the sentence. */
-export interface SeenFact {
+export interface TestEndObservation {
   readonly text: string;
   readonly at?: ProgramLine;
 }

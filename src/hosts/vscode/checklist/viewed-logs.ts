@@ -6,7 +6,7 @@ const key = "raftLab.seenLogs";
 const maxRemembered = 100;
 
 /** Remembers which logs of nodes the student has had in sight, however they were opened. */
-export class SeenLogs implements Disposable {
+export class ViewedLogs implements Disposable {
   readonly #state: Memento;
   readonly #listening: Disposable;
   #seen: readonly string[];

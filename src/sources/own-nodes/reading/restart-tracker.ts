@@ -9,7 +9,7 @@ interface Restart {
 }
 
 /** Follows what each node still knows after a restart. Its requests for votes show that. */
-export class SeenRestarts {
+export class RestartTracker {
   readonly #terms = new Map<NodeNumber, Term>();
   readonly #down = new Set<NodeNumber>();
   /** The nodes that have not asked for votes since their restart. */

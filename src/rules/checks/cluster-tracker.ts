@@ -13,7 +13,7 @@ import {
   type Term,
 } from "../../raft/index.ts";
 import { beginning, type EventOf, type TraceEvent } from "../../trace/index.ts";
-import { nodeAfter, seenAt, withoutOld, type SeenNode } from "./seen-node.ts";
+import { nodeAfter, trackedNodeAt, withoutOld, type TrackedNode } from "./tracked-node.ts";
 
 /**
  * The state of the cluster according to the events so far. It is computed once for all checks.
@@ -21,18 +21,18 @@ import { nodeAfter, seenAt, withoutOld, type SeenNode } from "./seen-node.ts";
  * A node is known from its event `started` on. If the trace does not contain this event, nothing is known
  * about the node, and a check must not report anything about it.
  */
-export class Seen {
-  readonly #nodes = new Map<NodeId, SeenNode>();
+export class ClusterTracker {
+  readonly #nodes = new Map<NodeId, TrackedNode>();
   readonly #kept: number;
-  #commits: SeenCommit[] = [];
+  #commits: TrackedCommit[] = [];
   #forgotten: LogIndex = 0;
   /** The length of the commands that were committed after the entry `#countedFrom`. */
   #characters = 0;
   #countedFrom: LogIndex = 0;
-  #before: SeenNode | undefined;
-  #now: SeenNode | undefined;
+  #before: TrackedNode | undefined;
+  #now: TrackedNode | undefined;
   #committed: Log = emptyLog;
-  #newCommit: SeenCommit | undefined;
+  #newCommit: TrackedCommit | undefined;
   #newEntries = nothing;
 
   /**
@@ -42,7 +42,7 @@ export class Seen {
   constructor(from = beginning, kept = keptEntries) {
     this.#kept = kept;
     for (const node of from.view.nodes.values()) {
-      this.#nodes.set(node.id, seenAt(from, node));
+      this.#nodes.set(node.id, trackedNodeAt(from, node));
       if (node.commitIndex > lastIndex(this.#committed)) {
         this.#committed = truncateFrom(node.log, node.commitIndex + 1);
       }
@@ -54,17 +54,17 @@ export class Seen {
    * The state of the current event's node, after this event. Undefined if the node is unknown, or if the
    * event has no node.
    */
-  get now(): SeenNode | undefined {
+  get now(): TrackedNode | undefined {
     return this.#now;
   }
 
   /** The state of the same node before the event. */
-  get before(): SeenNode | undefined {
+  get before(): TrackedNode | undefined {
     return this.#before;
   }
 
   /** Every known node, running or not, after the current event. */
-  get nodes(): ReadonlyMap<NodeId, SeenNode> {
+  get nodes(): ReadonlyMap<NodeId, TrackedNode> {
     return this.#nodes;
   }
 
@@ -74,7 +74,7 @@ export class Seen {
   }
 
   /** The first commit of each entry, in the order of the log. */
-  get commits(): readonly SeenCommit[] {
+  get commits(): readonly TrackedCommit[] {
     return this.#commits;
   }
 
@@ -87,7 +87,7 @@ export class Seen {
   }
 
   /** If the current event commits entries that no node has committed before, this is their commit. */
-  get newCommit(): SeenCommit | undefined {
+  get newCommit(): TrackedCommit | undefined {
     return this.#newCommit;
   }
 
@@ -97,7 +97,7 @@ export class Seen {
   }
 
   /** The event that first committed the entry at `index`; undefined if it is forgotten. */
-  commitOf(index: LogIndex): SeenCommit | undefined {
+  commitOf(index: LogIndex): TrackedCommit | undefined {
     if (index <= this.#forgotten) return undefined;
     let [low, high] = [0, this.#commits.length];
     while (low < high) {
@@ -132,12 +132,12 @@ export class Seen {
    * Before the trace began, the cluster may have committed entries that are now only in a snapshot and in no
    * log (§7).
    */
-  #takeSnapshot({ log }: SeenNode, { saved }: EventOf<"started">): void {
+  #takeSnapshot({ log }: TrackedNode, { saved }: EventOf<"started">): void {
     const index = saved.snapshot?.index ?? 0;
     if (index > lastIndex(this.#committed)) this.#committed = truncateFrom(log, index + 1);
   }
 
-  #commit(node: SeenNode, event: EventOf<"committed">): void {
+  #commit(node: TrackedNode, event: EventOf<"committed">): void {
     const known = lastIndex(this.#committed);
     const fresh = slice(node.log, known + 1, event.index);
     if (fresh.length === 0) return;
@@ -180,7 +180,7 @@ const nothing: readonly Entry[] = [];
  * Entries that this node was the first to commit. They begin after the commit before this one and end at
  * `index`.
  */
-export interface SeenCommit {
+export interface TrackedCommit {
   readonly event: TraceEvent;
   readonly node: NodeId;
   /** The term of this node when it committed them. */

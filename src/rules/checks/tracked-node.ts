@@ -28,7 +28,7 @@ import { unsavedBy, withSnapshot, written, type Durable, type Unsaved } from "./
  * the trace shows what the cluster has committed. If the node is down, this is its state when it stopped.
  * Each `…Since` is the event that led to the value before it.
  */
-export interface SeenNode {
+export interface TrackedNode {
   readonly id: NodeId;
   /** The members of the cluster, as far as this node knows (§6). */
   readonly configuration: Configuration;
@@ -55,7 +55,7 @@ export interface SeenNode {
  * so everything counts as confirmed. In place of the real earlier events there is an invented start. No
  * finding names it (see `Checker`).
  */
-export function seenAt({ seq, time, timing }: Moment, node: NodeView): SeenNode {
+export function trackedNodeAt({ seq, time, timing }: Moment, node: NodeView): TrackedNode {
   const { id, currentTerm, votedFor, log, configuration } = node;
   const durable = { currentTerm, votedFor, log };
   const started: EventOf<"started"> = {
@@ -93,7 +93,7 @@ export function seenAt({ seq, time, timing }: Moment, node: NodeView): SeenNode 
  * Shortens the logs of a node: they lose the entries that are forgotten. A log with another entry at that
  * index stays whole. The event `started` loses its entries, too.
  */
-export function withoutOld(node: SeenNode, committed: Log): SeenNode {
+export function withoutOld(node: TrackedNode, committed: Log): TrackedNode {
   const cut = (log: Log): Log =>
     termAt(log, committed.start) === committed.startTerm ? compacted(log, committed.start) : log;
   const { log, durable, unsaved } = node;
@@ -113,7 +113,7 @@ export function withoutOld(node: SeenNode, committed: Log): SeenNode {
  * runs, because it may be part of a proof. A proof shows only the term and the number of entries. So the
  * entries and the snapshot go when the first of the entries is forgotten.
  */
-function withLightStart(node: SeenNode, forgotten: LogIndex): SeenNode {
+function withLightStart(node: TrackedNode, forgotten: LogIndex): TrackedNode {
   const { currentTerm, votedFor, log, snapshot } = node.started.saved;
   if (log.start >= forgotten || (log.length === 0 && snapshot === undefined)) return node;
   const saved = { currentTerm, votedFor, log: logAfter(lastIndex(log), lastTerm(log)) };
@@ -132,19 +132,19 @@ function withLightStart(node: SeenNode, forgotten: LogIndex): SeenNode {
 }
 
 export function nodeAfter(
-  node: SeenNode | undefined,
+  node: TrackedNode | undefined,
   event: NodeEvent,
   committed: Log,
-): SeenNode | undefined {
+): TrackedNode | undefined {
   if (event.kind === "started") return born(event, committed);
   return node === undefined ? undefined : changed(node, event, committed);
 }
 
 function changed(
-  node: SeenNode,
+  node: TrackedNode,
   event: Exclude<NodeEvent, { readonly kind: "started" }>,
   committed: Log,
-): SeenNode | undefined {
+): TrackedNode | undefined {
   switch (event.kind) {
     case "received":
     case "sent":
@@ -213,7 +213,7 @@ function changed(
   }
 }
 
-function born(event: EventOf<"started">, committed: Log): SeenNode {
+function born(event: EventOf<"started">, committed: Log): TrackedNode {
   const { node, members } = event;
   const { start, startTerm } = event.saved.log;
   const before = withSnapshot(emptyLog, start, startTerm, committed);
@@ -241,6 +241,6 @@ function born(event: EventOf<"started">, committed: Log): SeenNode {
 }
 
 /** The first index at which the log of a started node differs from its log when it stopped. */
-export function firstChangedAtStart(before: SeenNode | undefined, log: Log): LogIndex {
+export function firstChangedAtStart(before: TrackedNode | undefined, log: Log): LogIndex {
   return before === undefined ? log.start + 1 : firstDifference(before.log, log);
 }

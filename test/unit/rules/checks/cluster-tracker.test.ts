@@ -11,25 +11,25 @@ import {
   truncateFrom,
 } from "../../../../src/raft/index.ts";
 import { hasLost, lastAgreement } from "../../../../src/rules/checks/agreement.ts";
-import { firstChangedAtStart } from "../../../../src/rules/checks/seen-node.ts";
-import { Seen } from "../../../../src/rules/checks/seen.ts";
+import { firstChangedAtStart } from "../../../../src/rules/checks/tracked-node.ts";
+import { ClusterTracker } from "../../../../src/rules/checks/cluster-tracker.ts";
 import { entriesOf, n1, n2, trace, type Line } from "./traces.ts";
 
-function after(...lines: readonly Line[]): Seen {
-  const seen = new Seen();
-  for (const event of trace(...lines)) seen.take(event);
-  return seen;
+function after(...lines: readonly Line[]): ClusterTracker {
+  const tracker = new ClusterTracker();
+  for (const event of trace(...lines)) tracker.take(event);
+  return tracker;
 }
 
-function durableTerms(seen: Seen): string {
-  const log = seen.nodes.get("n1")?.durable.log ?? logOf([]);
+function durableTerms(tracker: ClusterTracker): string {
+  const log = tracker.nodes.get("n1")?.durable.log ?? logOf([]);
   return slice(log, 1)
     .map(({ term }) => term)
     .join(" ");
 }
 
-function durableVote(seen: Seen): string | null | undefined {
-  return seen.nodes.get("n1")?.durable.votedFor;
+function durableVote(tracker: ClusterTracker): string | null | undefined {
+  return tracker.nodes.get("n1")?.durable.votedFor;
 }
 
 test("entries are durable once saved confirms the saving that carried them, and not before", () => {
@@ -65,7 +65,7 @@ test("a crash takes nothing that is durable, and a start tells what the disk hol
 
 test("an entry is committed by the first that commits it", () => {
   const log = "1 1:x 1:y";
-  const seen = after(
+  const tracker = after(
     n1.starts({ term: 1, log }),
     n2.starts({ term: 2, log }),
     n1.commits(1),
@@ -73,13 +73,13 @@ test("an entry is committed by the first that commits it", () => {
     n2.commits(3),
     n1.commits(2),
   );
-  assert.deepEqual(slice(seen.committed, 1), entriesOf(log));
+  assert.deepEqual(slice(tracker.committed, 1), entriesOf(log));
   assert.deepEqual(
-    [1, 2, 3, 4].map((index) => seen.commitOf(index)?.event.seq),
+    [1, 2, 3, 4].map((index) => tracker.commitOf(index)?.event.seq),
     [2, 4, 4, undefined],
   );
   assert.deepEqual(
-    seen.commits.map(({ node, term, index }) => ({ node, term, index })),
+    tracker.commits.map(({ node, term, index }) => ({ node, term, index })),
     [
       { node: "n1", term: 1, index: 1 },
       { node: "n2", term: 2, index: 3 },
@@ -88,9 +88,9 @@ test("an entry is committed by the first that commits it", () => {
 });
 
 test("a commit past the end of what is known of a log commits nothing", () => {
-  const seen = after(n1.starts({ log: "1" }), n1.commits(1), n1.commits(3));
-  assert.equal(seen.newCommit, undefined);
-  assert.equal(seen.commits.length, 1);
+  const tracker = after(n1.starts({ log: "1" }), n1.commits(1), n1.commits(3));
+  assert.equal(tracker.newCommit, undefined);
+  assert.equal(tracker.commits.length, 1);
 });
 
 test("a snapshot stands for what the cluster is known to have committed, and hides the rest (§7)", () => {
@@ -104,17 +104,17 @@ test("a snapshot stands for what the cluster is known to have committed, and hid
 
 test("what a snapshot stood for before the trace begins is committed, and what follows it is not", () => {
   const disk = { snapshot: { index: 3, term: 1 }, logStart: 1, log: "1 1 2" };
-  const seen = after(n1.starts(disk));
-  assert.deepEqual(seen.committed, append(logAfter(1, 1), entriesOf("1 1")));
-  assert.equal(seen.commitOf(3), undefined, "nobody in the trace did it");
+  const tracker = after(n1.starts(disk));
+  assert.deepEqual(tracker.committed, append(logAfter(1, 1), entriesOf("1 1")));
+  assert.equal(tracker.commitOf(3), undefined, "nobody in the trace did it");
   assert.equal(lastIndex(after(n1.starts(disk), n1.commits(4)).committed), 4);
 });
 
 test("what happens between nodes is about none of them", () => {
-  const seen = after(n1.starts(), n1.entersTerm(2));
-  assert.deepEqual([seen.before?.currentTerm, seen.now?.currentTerm], [0, 2]);
-  seen.take({ seq: 2, time: 2, node: null, kind: "paused", action: "a1" });
-  assert.deepEqual([seen.before, seen.now], [undefined, undefined]);
+  const tracker = after(n1.starts(), n1.entersTerm(2));
+  assert.deepEqual([tracker.before?.currentTerm, tracker.now?.currentTerm], [0, 2]);
+  tracker.take({ seq: 2, time: 2, node: null, kind: "paused", action: "a1" });
+  assert.deepEqual([tracker.before, tracker.now], [undefined, undefined]);
 });
 test("the last agreement of two logs is found as by looking at each entry", () => {
   const terms = fc.array(fc.integer({ min: 1, max: 3 }), { maxLength: 80 });
@@ -152,8 +152,8 @@ test("a log has lost what another entry stands for, but not what a snapshot does
 });
 
 test("where a node starts with a part of the log that it had, only what is different is new", () => {
-  const seen = after(n1.starts({ log: "1 1:x 1:y" }));
-  const before = seen.nodes.get("n1");
+  const tracker = after(n1.starts({ log: "1 1:x 1:y" }));
+  const before = tracker.nodes.get("n1");
   const kept = truncateFrom(before?.log ?? logOf([]), 3);
   assert.equal(firstChangedAtStart(before, kept), 3);
   assert.equal(firstChangedAtStart(before, append(kept, entriesOf("2:z 2"))), 3);
@@ -162,45 +162,45 @@ test("where a node starts with a part of the log that it had, only what is diffe
 
 test("of many committed entries the old ones are forgotten, also in the logs of those that hold them", () => {
   const log = "1:a 1:b 1:c 1:d 1:e";
-  const seen = new Seen(undefined, 2);
+  const tracker = new ClusterTracker(undefined, 2);
   const lines = [
     n1.starts({ term: 1, log }),
     n2.starts({ term: 2, log: "1:a 2:x 2:y 2:z" }),
     ...[1, 2, 3, 4, 5].map((index) => n1.commits(index)),
   ];
-  for (const event of trace(...lines)) seen.take(event);
-  assert.equal(seen.forgotten, 3);
-  assert.deepEqual(slice(seen.committed, 1), entriesOf("1:d 1:e"));
+  for (const event of trace(...lines)) tracker.take(event);
+  assert.equal(tracker.forgotten, 3);
+  assert.deepEqual(slice(tracker.committed, 1), entriesOf("1:d 1:e"));
   assert.deepEqual(
-    [3, 4, 5].map((index) => seen.commitOf(index)?.event.seq),
+    [3, 4, 5].map((index) => tracker.commitOf(index)?.event.seq),
     [undefined, 5, 6],
   );
-  const { log: held, durable } = seen.nodes.get("n1") ?? {};
+  const { log: held, durable } = tracker.nodes.get("n1") ?? {};
   assert.deepEqual([held?.start, durable?.log.start], [3, 3]);
   // n2 has another entry there, so nothing is known about the entries before it, and they are kept.
-  assert.equal(seen.nodes.get("n2")?.log.start, 0);
+  assert.equal(tracker.nodes.get("n2")?.log.start, 0);
 });
 
 test("long entries are forgotten after 4 million characters, but never in the commit that brings them", () => {
   const log = `1:${"a".repeat(1_000_000)} `.repeat(10);
-  const seen = new Seen();
+  const tracker = new ClusterTracker();
   const commits = [5, 8, 9, 10].map((index) => n1.commits(index));
   const forgotten = trace(n1.starts({ term: 1, log }), ...commits).map((event) => {
-    seen.take(event);
-    return seen.forgotten;
+    tracker.take(event);
+    return tracker.forgotten;
   });
   assert.deepEqual(forgotten, [0, 0, 0, 5, 5]);
 });
 
 test("the start of a node loses its entries when they are forgotten, but still tells how many there were", () => {
-  const seen = new Seen(undefined, 2);
+  const tracker = new ClusterTracker(undefined, 2);
   const disk = { term: 2, log: "1:a 1:b 1:c 1:d 2:e" };
   const events = trace(n1.starts(disk), n2.starts(disk), n1.commits(4), n1.commits(5));
-  for (const event of events.slice(0, -1)) seen.take(event);
-  assert.equal(seen.nodes.get("n2")?.started, events[1]);
+  for (const event of events.slice(0, -1)) tracker.take(event);
+  assert.equal(tracker.nodes.get("n2")?.started, events[1]);
 
-  for (const event of events.slice(-1)) seen.take(event);
-  const node = seen.nodes.get("n2");
+  for (const event of events.slice(-1)) tracker.take(event);
+  const node = tracker.nodes.get("n2");
   assert(node !== undefined);
   const saved = { currentTerm: 2, votedFor: null, log: logAfter(5, 2) };
   assert.deepEqual(node.started, { ...events[1], saved });

@@ -5,7 +5,7 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
 const vscode = await import("vscode");
-const { SeenLogs } = await import("../../../../../src/hosts/vscode/checklist/seen-logs.ts");
+const { ViewedLogs } = await import("../../../../../src/hosts/vscode/checklist/viewed-logs.ts");
 
 const logs = ["127.0.0.1_8000.log", "127.0.0.1_8001.log"] as const;
 
@@ -25,7 +25,7 @@ test("a log that is opened during a check stays seen when the earlier ones are f
     }
   };
   const state: Memento = { keys: () => [], get: () => undefined, update: async () => {} };
-  const seen = new SeenLogs(state, () => {});
+  const seen = new ViewedLogs(state, () => {});
 
   glanceAt(logs[0]);
   const earlier = seen.paths;

@@ -5,7 +5,7 @@ import type { RequestKind } from "./message-kind.ts";
  * Follows whose answers we see. A node may end a call with an empty reply, and send its answer to an address
  * that the request names. That answer goes past the router.
  */
-export class SeenReplies {
+export class ReplyVisibilityTracker {
   /** For each kind of request and each node that has replied: whether a reply has ever been an answer. */
   readonly #answers = new Map<RequestKind, Map<NodeNumber, boolean>>();
 

@@ -3,7 +3,7 @@ import type { Finding } from "../../../rules/index.ts";
 import type { MessageId, NodeHappening, TraceEvent } from "../../../trace/index.ts";
 
 /** A message from one node to another, as the router has seen it. A node is named by its index. */
-export interface SeenMessage {
+export interface RoutedMessage {
   readonly id: MessageId;
   readonly from: number;
   readonly to: number;

@@ -16,7 +16,12 @@
 
 export { refuseBusy } from "./cluster/busy.ts";
 export { meantBy, whileRunning } from "./cluster/commands.ts";
-export { isOtherRun, refuseOverOtherRun, returnToLive, shownBy } from "./cluster/live-first.ts";
+export {
+  isOtherRun,
+  panelContentKind,
+  refuseOverOtherRun,
+  returnToLive,
+} from "./cluster/live-first.ts";
 export { allNodes, isCalled, nodeItems } from "./cluster/node-choice.ts";
 export { resolveOrPickNode } from "./cluster/node-commands.ts";
 export { isStaleLeaderIn, nodeSummary, termColourId } from "./cluster/node-summary.ts";

@@ -8,7 +8,7 @@ import { selectedNode } from "../lab/selected.ts";
 import { refuseBusy } from "./busy.ts";
 import { checkCluster } from "./check-command.ts";
 import { pauseCluster, resumeCluster, setSpeed } from "./clock-commands.ts";
-import { isOtherRun, refuseOverOtherRun, returnToLive, shownBy } from "./live-first.ts";
+import { isOtherRun, panelContentKind, refuseOverOtherRun, returnToLive } from "./live-first.ts";
 import { addNode, removeNode } from "./membership-commands.ts";
 import { dropMessage, duplicateMessage, holdMessage } from "./message-commands.ts";
 import {
@@ -92,7 +92,7 @@ export function whileRunning(
 function onCluster(command: ClusterCommand): CommandHandler {
   return whileRunning((raw, running, context, isByHand) => {
     const { host, panel } = context;
-    const shown = isByHand ? shownBy(panel) : "live";
+    const shown = isByHand ? panelContentKind(panel) : "live";
     if (isOtherRun(shown)) return refuseOverOtherRun(shown, host);
     const meant = meantBy(raw, context);
     if (shown === "past") returnToLive(panel);
@@ -146,7 +146,7 @@ function stopCluster(
   { lab, panel }: CommandContext,
   isByHand: boolean,
 ): Promise<void> {
-  if (isByHand && shownBy(panel) !== "live") returnToLive(panel);
+  if (isByHand && panelContentKind(panel) !== "live") returnToLive(panel);
   return lab.stop();
 }
 
@@ -157,7 +157,7 @@ function stopCluster(
 function setSpeedOfShown(raw: unknown, context: CommandContext, isByHand: boolean): unknown {
   const { panel, lab } = context;
   const isOfRecording = isPlayed(panel) && (panel.hasFocus || lab.running === undefined);
-  const isOfOwnPast = lab.latest?.isOwnProgram === true && shownBy(panel) === "past";
+  const isOfOwnPast = lab.latest?.isOwnProgram === true && panelContentKind(panel) === "past";
   if (isOfRecording || isOfOwnPast) return setPlaybackSpeed(raw, context);
   return onOurNodes(setSpeed)(raw, context, isByHand);
 }

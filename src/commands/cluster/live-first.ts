@@ -8,9 +8,9 @@ import type { Panel } from "../lab/panel.ts";
 // recorded test. The user does not see the cluster then, so a command must not change it.
 
 /** What the user sees in the panel. It counts as `live` if the panel is not visible. */
-type Shown = "live" | "past" | OtherRunKind;
+type PanelContentKind = "live" | "past" | OtherRunKind;
 
-export function shownBy(panel: Panel): Shown {
+export function panelContentKind(panel: Panel): PanelContentKind {
   // If the panel is hidden, the user sees the tree and the status bar. They show the cluster as it is now.
   if (!panel.isVisible) return "live";
   return kindOfOtherRun(panel) ?? (panel.session?.isPast === true ? "past" : "live");
@@ -56,6 +56,6 @@ export function refuseOverOtherRun(kind: OtherRunKind, host: Host): Refused {
   }
 }
 
-export function isOtherRun(shown: Shown): shown is OtherRunKind {
+export function isOtherRun(shown: PanelContentKind): shown is OtherRunKind {
   return shown !== "live" && shown !== "past";
 }

@@ -2,7 +2,7 @@ import type { NodeId, Term } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { Check } from "./check.ts";
 
-interface Shown {
+interface ObservedTerm {
   readonly term: Term;
   readonly event: TraceEvent;
 }
@@ -17,11 +17,11 @@ export const termsNeverGoBack: Check = {
   needs: ["started", "termChanged", "saved"],
   watch(tracker) {
     /** For each node, the newest term that it has saved or sent in a message. */
-    const shown = new Map<NodeId, Shown>();
+    const highestTerms = new Map<NodeId, ObservedTerm>();
 
     function show(node: NodeId, term: Term, event: TraceEvent): void {
-      const newest = shown.get(node);
-      if (newest === undefined || term > newest.term) shown.set(node, { term, event });
+      const newest = highestTerms.get(node);
+      if (newest === undefined || term > newest.term) highestTerms.set(node, { term, event });
     }
 
     return {
@@ -29,7 +29,7 @@ export const termsNeverGoBack: Check = {
       saved: (event) => show(event.node, event.currentTerm, event),
       started(event, report) {
         const { node, saved } = event;
-        const newest = shown.get(node);
+        const newest = highestTerms.get(node);
         if (newest === undefined || saved.currentTerm >= newest.term) return;
         report({
           about: node,

@@ -51,7 +51,7 @@ export {
   lengthText,
   logTimeText,
   periodText,
-} from "./lines/shown-time.ts";
+} from "./lines/format-time.ts";
 export { statementText } from "./lines/statement-text.ts";
 export type { Statement, StatementAtLine } from "./lines/statement.ts";
 export { withoutColours } from "./lines/unwrapped.ts";

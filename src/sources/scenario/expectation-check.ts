@@ -10,7 +10,7 @@ import {
   type PlacedConfiguration,
   type RaftState,
 } from "../../raft/index.ts";
-import { sameTerms, shownLog, shownNodes } from "./shown.ts";
+import { formatLogTail, formatNodeStates, sameTerms } from "./format-state.ts";
 import type { CommittedExpectation, Count, Expectation, Nodes, ReadResult } from "./scenario.ts";
 import type { Stage } from "./stage.ts";
 
@@ -77,7 +77,7 @@ function leads(stage: Stage, among: Nodes | null): Claim {
       (state) => state.currentTerm === leader.currentTerm && leaderOf(state) === leader.id,
     );
   };
-  return { holds, instead: () => shownNodes(stage, nodes) };
+  return { holds, instead: () => formatNodeStates(stage, nodes) };
 }
 
 function voters(stage: Stage, are: Nodes): Claim {
@@ -112,7 +112,7 @@ function everyNode(stage: Stage, on: Nodes, isSo: (state: RaftState) => boolean)
   return {
     holds: () => nodes.length > 0 && nodes.every(isSoAt),
     instead: () =>
-      shownNodes(
+      formatNodeStates(
         stage,
         nodes.filter((id) => !isSoAt(id)),
       ),
@@ -132,7 +132,7 @@ function allAlike(
       return first !== undefined && state !== undefined && areAlike(first, state);
     });
   };
-  return { holds, instead: () => shownNodes(stage, nodes) };
+  return { holds, instead: () => formatNodeStates(stage, nodes) };
 }
 
 function sameLog({ log: one }: RaftState, { log: other }: RaftState): boolean {
@@ -154,7 +154,7 @@ function applied(stage: Stage, commands: readonly string[], on: Nodes): Claim {
   const instead = (): string => {
     const wrong = nodes.filter((id) => !isSoAt(id));
     return wrong
-      .map((id) => `${id} has applied ${shownLog(stage.witness.appliedAt(id))}`)
+      .map((id) => `${id} has applied ${formatLogTail(stage.witness.appliedAt(id))}`)
       .join("; ");
   };
   return { holds: () => nodes.length > 0 && nodes.every(isSoAt), instead };
@@ -191,7 +191,7 @@ function committed(stage: Stage, what: CommittedExpectation, on: Count): Claim {
   if (what.kind === "index") {
     const holders = (): readonly NodeId[] =>
       stage.members.filter((id) => witness.commitIndexOf(id) >= what.index);
-    const instead = (): string => `it is committed on ${shownLog(holders())}`;
+    const instead = (): string => `it is committed on ${formatLogTail(holders())}`;
     return { holds: () => holders().length >= wanted, instead };
   }
   const commands = what.kind === "commands" ? what.commands : [...witness.acknowledged];
@@ -218,7 +218,10 @@ function uncommitted(
     return { holds, instead: () => `index ${witness.highestCommit} was committed` };
   }
   const found = (): readonly string[] => what.commands.filter((each) => witness.wasCommitted(each));
-  return { holds: () => found().length === 0, instead: () => `${shownLog(found())} was committed` };
+  return {
+    holds: () => found().length === 0,
+    instead: () => `${formatLogTail(found())} was committed`,
+  };
 }
 
 function total({ witness }: Stage, expectation: Extract<Expectation, { kind: "total" }>): Claim {

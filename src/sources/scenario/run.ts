@@ -3,7 +3,7 @@ import { unreachable, type Millis, type NodeId } from "../../raft/index.ts";
 import type { Finding } from "../../rules/index.ts";
 import { playManualStep } from "./play-manual-step.ts";
 import { claimOf } from "./expectation-check.ts";
-import { shownLog } from "./shown.ts";
+import { formatLogTail } from "./format-state.ts";
 import type {
   ScenarioCommands,
   ScenarioCondition,
@@ -217,7 +217,7 @@ export class ScenarioRun {
       yield;
     }
     if (open.length > 0) {
-      const missing = shownLog(open.map(({ text }) => text.trim()));
+      const missing = formatLogTail(open.map(({ text }) => text.trim()));
       this.#fail(
         line,
         `after ${within} ms these commands had not reached ${wanted} of the nodes: ${missing}`,

@@ -12,27 +12,27 @@ export class NodeClock {
   /** The clock counts this many milliseconds during one true second. */
   #rate = trueRate;
   /** What the clock showed when it was last changed. `#since` is the true time of that change. */
-  #shown: Millis;
+  #baseTime: Millis;
   #since: Millis;
 
   /** The clock begins with the true time plus `ahead`. */
   constructor(trueTime: () => Millis, ahead: Millis = 0) {
     this.#trueTime = trueTime;
     this.#since = trueTime();
-    this.#shown = this.#since + ahead;
+    this.#baseTime = this.#since + ahead;
   }
 
   now(): Millis {
     // A simulation can continue the run of a live cluster, whose times have fractions of a millisecond. A
     // correct clock must keep them.
-    if (this.#rate === trueRate) return this.#trueTime() + (this.#shown - this.#since);
-    return this.#shown + Math.floor(((this.#trueTime() - this.#since) * this.#rate) / trueRate);
+    if (this.#rate === trueRate) return this.#trueTime() + (this.#baseTime - this.#since);
+    return this.#baseTime + Math.floor(((this.#trueTime() - this.#since) * this.#rate) / trueRate);
   }
 
   /** The true time at which this clock will show `time`, if nobody changes the clock before. */
   whenItShows(time: Millis): Millis {
-    if (this.#rate === trueRate) return time - (this.#shown - this.#since);
-    return this.#since + Math.ceil(((time - this.#shown) * trueRate) / this.#rate);
+    if (this.#rate === trueRate) return time - (this.#baseTime - this.#since);
+    return this.#since + Math.ceil(((time - this.#baseTime) * trueRate) / this.#rate);
   }
 
   /** From now on, the clock counts `rate` milliseconds during one true second. */
@@ -47,7 +47,7 @@ export class NodeClock {
   }
 
   #set(time: Millis): void {
-    this.#shown = time;
+    this.#baseTime = time;
     this.#since = this.#trueTime();
   }
 }

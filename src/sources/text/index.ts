@@ -49,4 +49,4 @@ export {
   pageInMhtml,
   type SavedReportFormat,
 } from "./report-format.ts";
-export { listed, shownJson, shownJsonText, shownText } from "./shown-text.ts";
+export { listed, shownJsonText, shownText, toTerminalSafeJson } from "./display-text.ts";

@@ -32,7 +32,7 @@ export interface ObservedCall extends Call {
 }
 
 /** As much of a call as the trace shows. */
-export type ShownCall = Pick<ObservedCall, "from" | "to" | "shown">;
+export type TracedCall = Pick<ObservedCall, "from" | "to" | "shown">;
 
 /** Where the entries of a request are kept. `stream` is as in `Entries.list`. */
 interface EntryStore {

@@ -7,13 +7,13 @@ import {
   type NodeId,
 } from "../../raft/index.ts";
 import type { NodeNumber, Reply } from "../../rules/observed/index.ts";
-import type { ShownCall } from "./calls.ts";
+import type { TracedCall } from "./calls.ts";
 import type { Fields } from "./field-lookup.ts";
 import type { FieldValue } from "./field-value.ts";
 
 /** Turns the request into a message of the paper. A value that the student does not send becomes 0. */
 export function requestMessage(
-  call: ShownCall,
+  call: TracedCall,
   members: readonly NodeId[],
   nameOf = idOf,
 ): Message {
@@ -51,7 +51,7 @@ export function requestMessage(
 }
 
 export function replyMessage(
-  { from, to, shown: request }: ShownCall,
+  { from, to, shown: request }: TracedCall,
   reply: Reply,
   nameOf = idOf,
 ): Message {

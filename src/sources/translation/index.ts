@@ -1,4 +1,4 @@
-export type { ObservedCall, ShownCall } from "./calls.ts";
+export type { ObservedCall, TracedCall } from "./calls.ts";
 export { Conventions, type ClassifiedRequest } from "./conventions.ts";
 export {
   correctionsIn,

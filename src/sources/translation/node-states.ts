@@ -1,7 +1,7 @@
 import type { NodeId, Role, Term } from "../../raft/index.ts";
 import type { NodeNumber, Reply } from "../../rules/observed/index.ts";
 import type { NodeHappening, Variables } from "../../trace/index.ts";
-import type { ShownCall } from "./calls.ts";
+import type { TracedCall } from "./calls.ts";
 import { StudentLog, type LogChange } from "./student-log.ts";
 
 /** What the trace has said about a node so far. */
@@ -55,7 +55,7 @@ export class NodeStates {
   }
 
   /** A node sends a request. `showsLog` is false if the trace learns its log in a better way. */
-  request({ from, shown: request }: ShownCall, showsLog: boolean): void {
+  request({ from, shown: request }: TracedCall, showsLog: boolean): void {
     const told = this.of(from);
     if (request.kind === "RequestVote" && isCandidacy(request.term, from, told)) {
       this.turn(from, told, request.term, "candidate");
@@ -71,7 +71,7 @@ export class NodeStates {
     }
   }
 
-  reply({ from, to, shown: request }: ShownCall, reply: Reply, showsLog: boolean): void {
+  reply({ from, to, shown: request }: TracedCall, reply: Reply, showsLog: boolean): void {
     const told = this.of(to);
     const term = Math.max(reply.term ?? 0, reply.isGranted === true ? request.term : 0);
     if (term > told.term) this.turn(to, told, term, "follower");

@@ -8,7 +8,7 @@ import {
   type PracticeTask,
   type ReadAnswers,
 } from "../answers/index.ts";
-import { practiceNotShown, practiceShownBy } from "./evidence/practice.ts";
+import { markPracticeEvidence, missingPracticeResult } from "./evidence/practice.ts";
 import { isJsonName } from "./file-types.ts";
 import type { MarkedRequirement } from "./marked.ts";
 import {
@@ -63,7 +63,7 @@ export async function markPractice(
   if (best !== undefined) return { ...best, file: "read", problems: [...best.problems, ...unread] };
   const [reason = `The submission has no ${answersFileName}.`, ...problems] = unread;
   const file = count === 0 ? "none" : "unreadable";
-  return { requirement: practiceNotShown(reason, task), file, problems };
+  return { requirement: missingPracticeResult(reason, task), file, problems };
 }
 
 /** Checks one file with answers. `file` is its path inside the submission. */
@@ -72,9 +72,9 @@ export function checkPracticeAnswers(
   task: PracticeTask,
   file: string = answersFileName,
 ): MarkedRequirement {
-  if (read.kind === "unreadable") return practiceNotShown(read.problem, task);
+  if (read.kind === "unreadable") return missingPracticeResult(read.problem, task);
   const { answers, problems } = read;
-  return practiceShownBy({ file, answers, isDamaged: problems.length > 0 }, task);
+  return markPracticeEvidence({ file, answers, isDamaged: problems.length > 0 }, task);
 }
 
 /** Whether the submission has answers at all. Nothing is played. */

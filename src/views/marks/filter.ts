@@ -4,7 +4,7 @@ import { marksColumnIds, type MarkedRow, type MarksColumnId } from "./protocol.t
 /** Which submissions are shown: all, those that lost points, those to mark by hand, or those that miss one requirement. */
 export type Filter = "all" | "failed" | "byHand" | MarksColumnId;
 
-export function isShown(row: MarkedRow, filter: Filter): boolean {
+export function matchesMarksFilter(row: MarkedRow, filter: Filter): boolean {
   if (filter === "all") return true;
   if (filter === "failed") return !row.byHand && !hasFullMarks(row);
   if (filter === "byHand") return row.byHand;

@@ -36,7 +36,7 @@ export interface NumberedLine extends NodeOutputLine {
 
 /** All that the page knows apart from the lines. */
 export interface NodeOutputHeading {
-  readonly nodes: readonly ShownNode[];
+  readonly nodes: readonly OutputNodeStatus[];
   /** How many events have happened at the moment that the panel shows; null while it is live. */
   readonly moment: number | null;
   /** Lines that are this close in time stand at the same height. */
@@ -51,7 +51,7 @@ export interface NodeOutputHeading {
 }
 
 /** The state of a node at the moment that is shown. */
-export interface ShownNode {
+export interface OutputNodeStatus {
   readonly id: NodeId;
   readonly name: string;
   readonly address: string;

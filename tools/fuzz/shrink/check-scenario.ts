@@ -6,7 +6,7 @@ import { Lookout } from "./lookout.ts";
  * The finding of a scenario that is like `wanted`. Null if it has none, or if one of its lines
  * fails.
  */
-export function shownBy(text: string, wanted: Finding): Finding | null {
+export function reproduceFinding(text: string, wanted: Finding): Finding | null {
   const parsed = parseScenario(text);
   if (parsed.kind === "problems") return null;
   const lookout = new Lookout(wanted.code, wanted);

@@ -1,5 +1,5 @@
 import type { Finding } from "../../../src/rules/index.ts";
-import { isAsTold, shownBy } from "./check-scenario.ts";
+import { isAsTold, reproduceFinding } from "./check-scenario.ts";
 import type { Line } from "./line.ts";
 import { linesOf } from "./lines-of.ts";
 import { scenarioText } from "./scenario-text.ts";
@@ -32,12 +32,12 @@ export function writeScenario(
   const isTrue = (lines: readonly Line[]): boolean => {
     runs++;
     const text = textOf(lines);
-    return shownBy(text, wanted) !== null && isFit(text);
+    return reproduceFinding(text, wanted) !== null && isFit(text);
   };
   const plain = linesOf(stimuli);
   if (!isTrue(plain)) return null;
   const lines = tidy(plain, isTrue);
-  const finding = shownBy(textOf(lines), wanted);
+  const finding = reproduceFinding(textOf(lines), wanted);
   if (finding === null) return null;
   const text = textOf(lines, finding);
   return isAsTold(text, finding.code) && isFit(text)

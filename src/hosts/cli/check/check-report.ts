@@ -6,7 +6,7 @@ import {
   summarizeLeaders,
   type LeaderAnalysis,
 } from "../../../sources/logs/index.ts";
-import { shownJson, type Severity } from "../../../sources/text/index.ts";
+import { toTerminalSafeJson, type Severity } from "../../../sources/text/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import type { PrintedFinding } from "./check-folder.ts";
 import { formatReadSummary, type LogsRead } from "./read-summary.ts";
@@ -103,7 +103,7 @@ export function jsonReport({ findings }: CheckReport): string {
   const list = findings.map(({ file, line, code, severity, message, related }) => {
     return { file, line, code, severity, message, related };
   });
-  return shownJson(list);
+  return toTerminalSafeJson(list);
 }
 
 export function countOf(findings: readonly PrintedFinding[], severity: Severity): number {

@@ -5,12 +5,12 @@ import {
   type LeaderAnalysis,
   type Leadership,
 } from "../../../sources/logs/index.ts";
-import { shownJson } from "../../../sources/text/index.ts";
+import { toTerminalSafeJson } from "../../../sources/text/index.ts";
 
 /** The result of `leaders` for other programs, as docs/formats.md describes it. It says no more than the text. */
 export function leadersJson(analyses: readonly LeaderAnalysis[]): string {
   const answer = analyses.length === 0 ? [] : leaderSummaryLines(summarizeLeaders(analyses));
-  return shownJson({ version: 1, answer, runs: analyses.map(runOf) });
+  return toTerminalSafeJson({ version: 1, answer, runs: analyses.map(runOf) });
 }
 
 function runOf(analysis: LeaderAnalysis) {

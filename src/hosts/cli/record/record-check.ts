@@ -5,7 +5,7 @@ import {
   testsInSource,
   type CheckProgressMessage,
 } from "../../../sources/go-tests/index.ts";
-import { shownJson } from "../../../sources/text/index.ts";
+import { toTerminalSafeJson } from "../../../sources/text/index.ts";
 import { UsageError } from "../failure.ts";
 import type { Terminal } from "../terminal.ts";
 import { checkProgress, isCheckPassed, labResultJson, labResultText } from "./check-report.ts";
@@ -52,13 +52,17 @@ export async function recordCheck(
     const sentence = "Go cannot build the tests.";
     const { output } = end;
     terminal.out(
-      isJson ? shownJson({ sentence, isBuilt: false, output }) : `${output}\n\n${sentence}\n`,
+      isJson
+        ? toTerminalSafeJson({ sentence, isBuilt: false, output })
+        : `${output}\n\n${sentence}\n`,
     );
     return false;
   }
   const { check, isOld } = end;
   const call = { isOld, chosen, isVerbose };
-  terminal.out(isJson ? shownJson(labResultJson(check, call)) : labResultText(check, folder, call));
+  terminal.out(
+    isJson ? toTerminalSafeJson(labResultJson(check, call)) : labResultText(check, folder, call),
+  );
   return isCheckPassed(labResultOf(check), call);
 }
 

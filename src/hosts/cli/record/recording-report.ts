@@ -8,7 +8,7 @@ import {
 import { repeatsIn } from "../../../rules/observed/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import type { RecordedTests, SearchCount } from "../../../sources/go-tests/index.ts";
-import { shownJson } from "../../../sources/text/index.ts";
+import { toTerminalSafeJson } from "../../../sources/text/index.ts";
 import {
   causeHeading,
   causeTexts,
@@ -66,7 +66,7 @@ export function recordingJson(
   more: object = {},
 ): string {
   const findings = recorded.findings.map((finding) => findingJson(finding, chapters));
-  return shownJson({ ...recorded, findings, ...more });
+  return toTerminalSafeJson({ ...recorded, findings, ...more });
 }
 
 export function findingJson(finding: Finding, chapters: readonly ReportedTest[]) {

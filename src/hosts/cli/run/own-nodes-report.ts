@@ -2,7 +2,7 @@ import { counted } from "../../../cluster/index.ts";
 import type { OwnNodesSummary } from "../../../rules/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import { commandLinesOf, setupName } from "../../../sources/own-nodes/index.ts";
-import { shownJson } from "../../../sources/text/index.ts";
+import { toTerminalSafeJson } from "../../../sources/text/index.ts";
 import type { EndedNodes } from "./own-nodes-feed.ts";
 import {
   causeLines,
@@ -52,7 +52,7 @@ export function ownNodesJson(ended: EndedNodes): string {
   const { messages, guesses, warnings, clients, clientReading, coverage } = result;
   const { missing: _, ...told } = clients;
   const summary = summaryOf(ended);
-  return shownJson({
+  return toTerminalSafeJson({
     wire: setup.wire,
     commands: commandLinesOf(setup),
     nodes: run.members.map(({ name }) => name),

@@ -2,8 +2,8 @@ import { commands, l10n } from "vscode";
 import {
   isOtherRun,
   isPanelArgument,
+  panelContentKind,
   refuseOverOtherRun,
-  shownBy,
   whileRunning,
   type RunningCluster,
 } from "../../../commands/index.ts";
@@ -28,7 +28,7 @@ export const liveClusterCommands = {
  */
 function onFiles(which: "nodeOutput" | "log"): WindowCommand {
   const open = (raw: unknown, cluster: RunningCluster, context: WindowContext) => {
-    const shown = isPanelArgument(raw) ? shownBy(context.panel) : "live";
+    const shown = isPanelArgument(raw) ? panelContentKind(context.panel) : "live";
     if (isOtherRun(shown)) return refuseOverOtherRun(shown, context.host);
     if (!cluster.isOwnProgram) return openNodeFile(raw, cluster, which, context);
     return which === "nodeOutput"

@@ -23,10 +23,10 @@ import { plainText } from "./plain-text.ts";
 export function pickOne<Item extends PickItem>(
   options: PickOptions<Item>,
 ): Promise<Item | undefined> {
-  const pick = window.createQuickPick<Shown<Item>>();
+  const pick = window.createQuickPick<WrappedItem<Item>>();
   pick.title = options.title;
   pick.placeholder = options.placeholder;
-  pick.items = options.items.map(shown);
+  pick.items = options.items.map(toQuickPickItem);
   pick.matchOnDescription = true;
   const active = pick.items.find(({ item }) => item === options.active);
   if (active !== undefined) pick.activeItems = [active];
@@ -38,10 +38,10 @@ export function pickSome<Item extends PickItem>(
   options: Omit<PickOptions<Item>, "active">,
   ticked: readonly Item[] = [],
 ): Promise<readonly Item[] | undefined> {
-  const pick = window.createQuickPick<Shown<Item>>();
+  const pick = window.createQuickPick<WrappedItem<Item>>();
   pick.title = options.title;
   pick.placeholder = options.placeholder;
-  pick.items = options.items.map(shown);
+  pick.items = options.items.map(toQuickPickItem);
   pick.canSelectMany = true;
   pick.selectedItems = pick.items.filter(({ item }) => ticked.includes(item));
   pick.matchOnDescription = true;
@@ -53,24 +53,24 @@ export function pickOrType<Item extends PickItem>(
   options: PickOrTypeOptions<Item>,
 ): Promise<Item | undefined> {
   const { title, placeholder, items, typed } = options;
-  const pick = window.createQuickPick<Shown<Item>>();
+  const pick = window.createQuickPick<WrappedItem<Item>>();
   pick.title = title;
   pick.placeholder = placeholder;
-  const known = items.map(shown);
+  const known = items.map(toQuickPickItem);
   pick.items = known;
   pick.onDidChangeValue((value) => {
     const text = value.trim();
     const isKnown = text === "" || items.some(({ label }) => label === text);
-    pick.items = isKnown ? known : [shown(typed(text)), ...known];
+    pick.items = isKnown ? known : [toQuickPickItem(typed(text)), ...known];
   });
   return showSinglePick(pick);
 }
 
 /** An item as VS Code gets it, together with the original item. */
-type Shown<Item> = QuickPickItem & { readonly item: Item };
+type WrappedItem<Item> = QuickPickItem & { readonly item: Item };
 
 /** Makes VS Code show `$(name)` in a text as text, not as an icon. */
-function shown<Item extends PickItem>(item: Item): Shown<Item> {
+function toQuickPickItem<Item extends PickItem>(item: Item): WrappedItem<Item> {
   const { label, description, detail, icon, isHeading } = item;
   return {
     label: plainText(label),
@@ -83,7 +83,7 @@ function shown<Item extends PickItem>(item: Item): Shown<Item> {
 }
 
 /** Shows the list and returns the chosen item, or undefined if the user closes the list. */
-function showSinglePick<Item>(pick: QuickPick<Shown<Item>>): Promise<Item | undefined> {
+function showSinglePick<Item>(pick: QuickPick<WrappedItem<Item>>): Promise<Item | undefined> {
   return accepted(pick, () => pick.selectedItems[0]?.item);
 }
 

@@ -12,11 +12,11 @@ export async function withProgressIfLong<Result>(
   delayMillis = shortMillis,
 ): Promise<Result> {
   const cancelling = new AbortController();
-  let shown = (_message: string): void => {};
-  const result = task(cancelling.signal, (message) => shown(message));
+  let forwardProgress = (_message: string): void => {};
+  const result = task(cancelling.signal, (message) => forwardProgress(message));
   if (await endsWithin(delayMillis, result)) return result;
   return withProgress(title, (signal, tell) => {
-    shown = tell;
+    forwardProgress = tell;
     signal.addEventListener("abort", () => cancelling.abort());
     return result;
   });

@@ -18,7 +18,7 @@ import {
   wrongRefusal,
   wrongSuccess,
   type LogMistake,
-  type ShownMistake,
+  type RevealedLogMistake,
   type Suspect,
 } from "./log-mistakes.ts";
 import type { Panic } from "./program-faults.ts";
@@ -34,7 +34,7 @@ import { faultsIn } from "./test-end.ts";
 
 /** A reply that contradicts the log, but may have a harmless reason. */
 interface OddReply {
-  readonly mistake: ShownMistake;
+  readonly mistake: RevealedLogMistake;
   readonly prevLogIndex: LogIndex;
   /** Whether the node has lost an entry. Otherwise it checks the previous entry wrongly. */
   readonly isLoss: boolean;
@@ -53,10 +53,10 @@ const maxUnchecked = 100;
  */
 export class LogAudit {
   readonly #logs: RebuiltLogs;
-  #mistake: ShownMistake | undefined;
+  #mistake: RevealedLogMistake | undefined;
   readonly #oddReplies = new Map<NodeNumber, OddReply>();
   /** Requests that are wrong only if their receiver takes them at their word. */
-  readonly #careless = new WeakMap<Call, ShownMistake>();
+  readonly #careless = new WeakMap<Call, RevealedLogMistake>();
   readonly #saved = new Map<NodeNumber, PersistedState>();
   readonly #savedAtCrash = new Map<NodeNumber, PersistedState | undefined>();
   readonly #lastApplied = new Map<NodeNumber, LogIndex>();
@@ -72,7 +72,7 @@ export class LogAudit {
   /** A node may apply an entry before its reply shows that it has accepted the entry. */
   #unchecked: readonly Extract<ClusterFact, { readonly kind: "applied" }>[] = [];
   /** A candidate seems to have lost the entries after `index`. If it still has them, its request was wrong. */
-  #otherwise: { readonly index: LogIndex; readonly mistake: ShownMistake } | undefined;
+  #otherwise: { readonly index: LogIndex; readonly mistake: RevealedLogMistake } | undefined;
   #survivesRepeats = false;
   #survivesPlaceholder = false;
   #hasSnapshots = false;
@@ -98,7 +98,7 @@ export class LogAudit {
   }
 
   /** The first mistake of the test. It is complete only when the test has ended. */
-  get mistake(): ShownMistake | undefined {
+  get mistake(): RevealedLogMistake | undefined {
     if (this.#isForeign) return undefined;
     const lasting = [...this.#oddReplies.values()].find((oddReply) => {
       return oddReply.isLoss || oddReply.count >= minRepeats;
@@ -184,7 +184,7 @@ export class LogAudit {
   /** A node that names or accepts an entry as the previous one has not lost it. */
   #reconsider(
     fact: ClusterFact,
-    { index, mistake }: { index: LogIndex; mistake: ShownMistake },
+    { index, mistake }: { index: LogIndex; mistake: RevealedLogMistake },
   ): void {
     if (fact.kind !== "called" && fact.kind !== "answered") return;
     const { from, to, reply } = fact.call;
@@ -372,6 +372,6 @@ export class LogAudit {
 }
 
 /** An applied command or a panic is no message, so the reply of the handler that went wrong stands for it. */
-function shownByReply(mistake: LogMistake): ShownMistake {
+function shownByReply(mistake: LogMistake): RevealedLogMistake {
   return { ...mistake, at: mistake.call?.replyEvent };
 }

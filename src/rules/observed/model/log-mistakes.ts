@@ -29,7 +29,7 @@ export interface LogMistake extends Allegation {
 }
 
 /** A mistake, and the message that has revealed it. */
-export type ShownMistake = LogMistake & { readonly at: TraceEvent | undefined };
+export type RevealedLogMistake = LogMistake & { readonly at: TraceEvent | undefined };
 
 /** A node at the moment when it contradicts its rebuilt log. */
 export interface Suspect {

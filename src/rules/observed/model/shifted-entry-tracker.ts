@@ -1,6 +1,6 @@
 import type { LogIndex, Term } from "../../../raft/index.ts";
 import type { Call } from "./facts.ts";
-import { hasCommand, misplacedEntry, type ShownMistake } from "./log-mistakes.ts";
+import { hasCommand, misplacedEntry, type RevealedLogMistake } from "./log-mistakes.ts";
 import type { LogStretch, RebuiltLog } from "./rebuilt-log.ts";
 
 interface Started {
@@ -17,10 +17,10 @@ export class ShiftedEntryTracker {
   #term: Term = 0;
   /** The first entry of the newest term, until a request carries entries. */
   #started: Started | undefined;
-  #misplaced: { readonly started: Started; readonly mistake: ShownMistake } | undefined;
+  #misplaced: { readonly started: Started; readonly mistake: RevealedLogMistake } | undefined;
 
   /** The first request that has carried such an entry one index too late. */
-  get mistake(): ShownMistake | undefined {
+  get mistake(): RevealedLogMistake | undefined {
     return this.#misplaced?.mistake;
   }
 

@@ -4,10 +4,10 @@ import type { EventOf, MessageId, NodeEvent, TraceEvent } from "../../../trace/i
 import { nodeNumberOf } from "../diagnosis/last-events.ts";
 
 /** Where the debugger stops first. Nodes are counted from 0, and statements as in `CodePosition`. */
-export type DebugLocation = StepLocation & { readonly shown?: ShownLine };
+export type DebugLocation = StepLocation & { readonly shown?: DiagnosisTargetLine };
 
 /** The first location of a diagnosis. The debugger goes on to it if it runs in the step, or else says why not. */
-export interface ShownLine extends Pick<SourceLocation, "file" | "line" | "precision"> {
+export interface DiagnosisTargetLine extends Pick<SourceLocation, "file" | "line" | "precision"> {
   /** An earlier step will do, too: a request is often filled in before its goroutine starts. */
   readonly isAssignment: boolean;
   /** The step that shows the mistake, if the location is an earlier step that has set a variable. */

@@ -1,8 +1,8 @@
-import { clockAt, type ShownTime } from "./times.ts";
+import { clockAt, type ParsedTimestamp } from "./times.ts";
 
 /** A line of a structured logger, as a sentence. */
 export interface LineRecord {
-  readonly time: ShownTime | null;
+  readonly time: ParsedTimestamp | null;
   /** The node that wrote the line, the message, and the other fields: `[node 2] elected term=3`. */
   readonly message: string;
 }
@@ -22,7 +22,7 @@ export function expandTrailingJsonFields(message: string): string {
 
 function recordOf(fields: readonly Field[]): LineRecord | null {
   if (fields.length === 0) return null;
-  let time: ShownTime | null = null;
+  let time: ParsedTimestamp | null = null;
   let [writer, message, others] = ["", "", ""];
   for (const [name, value] of fields) {
     if (timeNames.test(name)) time ??= clockAt(value, 0);

@@ -1,4 +1,4 @@
-import { journalTime, timeAtStart, type ShownTime } from "./times.ts";
+import { journalTime, timeAtStart, type ParsedTimestamp } from "./times.ts";
 
 /**
  * The text that stands in front of a program's own line, because the line went through the system's journal,
@@ -7,7 +7,7 @@ import { journalTime, timeAtStart, type ShownTime } from "./times.ts";
 export interface Prefix {
   /** The host, container or process that the text names; empty if it names none. */
   readonly source: string;
-  readonly time: ShownTime | null;
+  readonly time: ParsedTimestamp | null;
   /** The position at which the program's own line begins. */
   readonly end: number;
 }

@@ -1,7 +1,7 @@
 import type { Millis, Term } from "../../../raft/index.ts";
 import { expandTrailingJsonFields, recordIn } from "./line-record.ts";
 import { prefixOf } from "./prefix.ts";
-import { clockAt, type ShownTime } from "./times.ts";
+import { clockAt, type ParsedTimestamp } from "./times.ts";
 
 /** A line, taken apart into the program's message and what loggers have put in front of it. */
 export interface PrintedLine {
@@ -45,7 +45,9 @@ export function printedLine(line: string): PrintedLine {
  * Finds a clock in the first brackets of a message, or at its end: `[S1 10:15:04] won`, `S1 won at 10:15:04`.
  * `rest` is the message without it.
  */
-function clockInside(message: string): { readonly time: ShownTime; readonly rest: string } | null {
+function clockInside(
+  message: string,
+): { readonly time: ParsedTimestamp; readonly rest: string } | null {
   const start = message.search(/(?<=[\s[(=@])(?:\d{4}[-/]\d\d[-/]\d\d[T ])?\d\d:\d\d:\d\d/);
   const time = start === -1 ? null : clockAt(message, start);
   if (time === null) return null;
@@ -63,7 +65,7 @@ const maxParts = 12;
 
 /** Reads the parts in front of a message one by one. Loggers print them in any order. */
 class Front {
-  time: ShownTime | null = null;
+  time: ParsedTimestamp | null = null;
   topic = "";
   ownTerm: Term | null = null;
   readonly message: string;

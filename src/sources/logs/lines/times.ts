@@ -1,7 +1,7 @@
 import type { Millis } from "../../../raft/index.ts";
 
 /** A time as a line shows it. `end` is the position after it. */
-export interface ShownTime {
+export interface ParsedTimestamp {
   readonly time: Millis;
   /** How many minutes the clock of the line is ahead of UTC; 0 if the line does not say it. */
   readonly offset: number;
@@ -12,7 +12,7 @@ const dates =
   /^(?:(\d{4})[-/](\d\d)[-/](\d\d)|(\d\d)(\d\d)(\d\d))[T ](\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))?(?:Z| ?([+-]\d\d):?(\d\d)(?!\d))?/;
 
 /** Reads the date and time at the beginning of a line; null if there is none. */
-export function timeAtStart(text: string): ShownTime | null {
+export function timeAtStart(text: string): ParsedTimestamp | null {
   const found = dates.exec(text);
   if (found === null) return null;
   const year = found[1] === undefined ? 2000 + Number(found[4]) : Number(found[1]);
@@ -23,7 +23,9 @@ export function timeAtStart(text: string): ShownTime | null {
 }
 
 /** Reads the first date of a line, wherever it stands. */
-export function timeInLine(line: string): (Omit<ShownTime, "end"> & { start: number }) | null {
+export function timeInLine(
+  line: string,
+): (Omit<ParsedTimestamp, "end"> & { start: number }) | null {
   const start = line.search(
     /\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:|(?<=\b[IWEF])\d{6} \d\d:|(?<="ts":)1\d{9}/,
   );
@@ -53,7 +55,7 @@ const journals = /^([A-Z][a-z]{2}) {1,2}(\d{1,2}) (\d\d):(\d\d):(\d\d)(?:\.(\d{1
  * Reads the time at the beginning of a line of the system's journal, which has no year; null if there is
  * none.
  */
-export function journalTime(text: string): ShownTime | null {
+export function journalTime(text: string): ParsedTimestamp | null {
   const found = journals.exec(text);
   if (found === null) return null;
   const at = months.indexOf(found[1] ?? "");
@@ -66,7 +68,7 @@ export function journalTime(text: string): ShownTime | null {
  * Reads a clock of any common form at a position of a line; null if there is none. `end` is a position in the
  * whole line.
  */
-export function clockAt(line: string, at: number): ShownTime | null {
+export function clockAt(line: string, at: number): ParsedTimestamp | null {
   const text = line.slice(at, at + 64);
   if (!/^(?:\d|[A-Za-z]{3,4}\.?,? |[IWEF]\d{4}|[ +]{1,6}\d)/.test(text)) return null;
   const found = timeAtStart(text) ?? otherDate(text) ?? timeOfDay(text) ?? countedTime(text);
@@ -89,7 +91,7 @@ const otherDates: readonly RegExp[] = [
   /^(?<month>\d\d)-(?<day>\d\d) /,
 ];
 
-function otherDate(text: string): ShownTime | null {
+function otherDate(text: string): ParsedTimestamp | null {
   for (const form of otherDates) {
     const found = form.exec(text);
     const clock = found && timeOfDay(text.slice(found[0].length));
@@ -113,7 +115,7 @@ function otherDate(text: string): ShownTime | null {
 /** A time of day without a date is read as a time of this day, on which no log was written. */
 export const unknownDay: Millis = Date.UTC(1999, 0, 1);
 
-function timeOfDay(text: string): ShownTime | null {
+function timeOfDay(text: string): ParsedTimestamp | null {
   const found =
     /^(\d\d?):(\d\d):(\d\d)(?:[.,:](\d{1,9}))?(?:\s?([AaPp](?=[Mm]\b|\.\s?[Mm]\.)|[上下](?=午))(?:\.\s?.\.|.)|Z)?/.exec(
       text,
@@ -130,7 +132,7 @@ function timeOfDay(text: string): ShownTime | null {
  * Reads the time since 1970, whose unit shows in the number of its digits, or the time since the program's
  * start if it has a unit: `1520ms`.
  */
-function countedTime(text: string): ShownTime | null {
+function countedTime(text: string): ParsedTimestamp | null {
   const epoch = /^(1\d{9})(?:\.(\d{1,9})|(\d{3}|\d{6}|\d{9}))?(?![\w.])/.exec(text);
   if (epoch !== null) {
     const time = Number(epoch[1]) * 1000 + fraction(epoch[2] ?? epoch[3]);

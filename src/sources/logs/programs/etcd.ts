@@ -4,7 +4,7 @@ import { printedLine } from "../lines/printed-line.ts";
 import { withPrintedState } from "./etcd-state.ts";
 import { refused } from "./refusals.ts";
 import { everyGroup, unframed, type StatementContent, type Statement } from "../lines/statement.ts";
-import { timeAtStart, type ShownTime } from "../lines/times.ts";
+import { timeAtStart, type ParsedTimestamp } from "../lines/times.ts";
 
 /** A line from etcd's raft library. `text` is its sentence; the other fields come from the text around it. */
 interface Frame extends Pick<Statement, "time" | "offset" | "source" | "group"> {
@@ -81,7 +81,7 @@ const ownLines =
   /\d [CEWNID] \| [a-z][\w/.]{1,60}: |\braft\d{4}\/\d\d\/|\betcd\[\d{1,9}\]: |:\d\d\] \[[A-Z]{4,5}\] \[\w{1,40}\.(?:rs|go):\d{1,6}\] \[|\b[IWEF]\d{6} \d\d:\d\d:\d\d\.\d{6} |\.rs:\d{1,6}(?:: (?:\[[A-Z]{4,5}\] )?\[region |","message":")/;
 
 /** Where the frame of a line begins, and the time that it shows. */
-function around(line: string, start: number, time: ShownTime | null) {
+function around(line: string, start: number, time: ParsedTimestamp | null) {
   const source = start === 0 ? "" : sourceIn(line.slice(0, start));
   return { time: time?.time ?? null, offset: time?.offset ?? 0, source, group: "" };
 }

@@ -8,7 +8,7 @@ import {
   type Leadership,
   type LeaderSuccession,
 } from "../leaders/leaderships.ts";
-import { lengthText } from "../lines/shown-time.ts";
+import { lengthText } from "../lines/format-time.ts";
 import type { LabLogLine } from "../runs/document.ts";
 import { leaderNamedIn, termOf, type NodeStatement } from "../runs/node-statement.ts";
 import type { Leaderless, LeaderSearch } from "./leaderless.ts";

@@ -7,7 +7,7 @@ import type { LeaderClaim } from "../leaders/leader-claim.ts";
 import { leaderHistoryOf, type LeaderHistory } from "../leaders/leader-history.ts";
 import { successionOf, type Leadership } from "../leaders/leaderships.ts";
 import { formatLogLocation } from "../lines/log-location.ts";
-import { boundsText, lengthText, logTimeText, periodText } from "../lines/shown-time.ts";
+import { boundsText, lengthText, logTimeText, periodText } from "../lines/format-time.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { statementAtLine } from "../runs/document.ts";
 import { unidentifiedNodesIn } from "../runs/unidentified-nodes.ts";

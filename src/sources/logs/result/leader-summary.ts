@@ -7,7 +7,7 @@ import {
   logTimeText,
   periodText,
   usefulUpperBound,
-} from "../lines/shown-time.ts";
+} from "../lines/format-time.ts";
 import {
   afterEndingText,
   longestOf,

@@ -2,7 +2,7 @@ import type { Millis, Term } from "../../../raft/index.ts";
 import { listed, shownText } from "../../text/index.ts";
 import type { LeaderClaim } from "../leaders/leader-claim.ts";
 import { claimsIn } from "../leaders/claims.ts";
-import { lengthText, logTimeText, periodText } from "../lines/shown-time.ts";
+import { lengthText, logTimeText, periodText } from "../lines/format-time.ts";
 import { moment } from "../lines/times.ts";
 import { refused } from "../programs/refusals.ts";
 import {

@@ -15,7 +15,7 @@ import type { LoggedCluster } from "../runs/clusters.ts";
 import type { LabLog } from "../runs/document.ts";
 import { leaderNamedIn, termOf, type NodeStatement } from "../runs/node-statement.ts";
 import { visitLinesInSteps } from "../runs/nodes.ts";
-import { lengthText } from "../lines/shown-time.ts";
+import { lengthText } from "../lines/format-time.ts";
 import type { StatementAtLine } from "../lines/statement.ts";
 import { checkFailingCandidates, maxElectionPauseMillis } from "./lonely-candidates.ts";
 import { lineReference, locationOfLogLine, related } from "./locations.ts";

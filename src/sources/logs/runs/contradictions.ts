@@ -1,7 +1,7 @@
 import { addToGroup, countWhile } from "../../../platform/index.ts";
 import type { Millis, Term } from "../../../raft/index.ts";
 import { shownText } from "../../text/index.ts";
-import { lengthText } from "../lines/shown-time.ts";
+import { lengthText } from "../lines/format-time.ts";
 import { moment } from "../lines/times.ts";
 import { lineCountsOf, type LabLogLine } from "./document.ts";
 import { withoutIdleTimers } from "./idle-timers.ts";

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { readRegular, listFolder } from "../../../platform/node/index.ts";
-import { wireShownBy } from "./node-programs.ts";
+import { detectWire } from "./node-programs.ts";
 
 const limits = { folders: 20, scripts: 30, bytes: 50_000 };
 
@@ -15,7 +15,7 @@ export async function hasRaftosScripts(project: string): Promise<boolean> {
   for (const { parentPath, name } of scripts.slice(0, limits.scripts)) {
     const bytes = await readRegular(join(parentPath, name), limits.bytes).catch(() => undefined);
     const text = bytes?.toString() ?? "";
-    if (wireShownBy((sign) => sign.test(text)) === "raftos") return true;
+    if (detectWire((sign) => sign.test(text)) === "raftos") return true;
   }
   return false;
 }

@@ -75,7 +75,7 @@ export async function findNodePrograms(
     const reached = new Set<ProjectFile>([main]);
     for (const file of reached) for (const other of imports.get(file) ?? []) reached.add(other);
     const has = (sign: RegExp) => [...reached].some((file) => signs.get(file)?.has(sign));
-    const wire = wireShownBy(has);
+    const wire = detectWire(has);
     const isRaft = wire === "raftos" || raftSigns.every(has);
     if (!isRaft && (wire === undefined || !raftSigns.some(has))) continue;
     const name = posix.basename(main.path);
@@ -99,7 +99,7 @@ export async function findNodePrograms(
 }
 
 /** `has` says whether the code has a sign. */
-export function wireShownBy(has: (sign: RegExp) => boolean): WireName | undefined {
+export function detectWire(has: (sign: RegExp) => boolean): WireName | undefined {
   return wireSigns.find(([, ...patterns]) => patterns.every(has))?.[0];
 }
 

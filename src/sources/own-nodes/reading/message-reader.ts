@@ -32,7 +32,7 @@ import { ReplyFlags } from "./reply-flags.ts";
 import { indexLimit, Requests } from "./requests.ts";
 import type { MessageReaderContext, RoutedMessage } from "./routed-message.ts";
 import { Senders } from "./senders.ts";
-import { ShownNodes } from "./shown-nodes.ts";
+import { NodeStateRecorder } from "./node-state-recorder.ts";
 import { MessageVerdicts } from "./verdicts.ts";
 import { PreVoteClassifier } from "./pre-vote-classifier.ts";
 
@@ -68,7 +68,7 @@ export class MessageReader {
   readonly #pings = new Pings();
   readonly #requests: Requests;
   readonly #exchanges: Exchanges;
-  readonly #nodes: ShownNodes;
+  readonly #nodes: NodeStateRecorder;
   readonly #verdicts: MessageVerdicts;
   readonly #voteForms: PreVoteClassifier;
   /** The requests that are heartbeats only because a winner sends them. Their replies accuse nobody. */
@@ -92,7 +92,7 @@ export class MessageReader {
   constructor(run: MessageReaderContext, corrections: Corrections) {
     this.#run = run;
     this.#corrections = corrections;
-    this.#nodes = new ShownNodes(run);
+    this.#nodes = new NodeStateRecorder(run);
     this.#verdicts = new MessageVerdicts(run, this.#gaps, (node) => this.#nodes.logOf(node));
     this.#voteForms = new PreVoteClassifier(this.#verdicts, this.#guesses);
     const tell = this.#verdicts.take.bind(this.#verdicts);

@@ -21,7 +21,10 @@ export interface AnswersEvidence {
 }
 
 /** Plays the moves again, and makes the questions again. Nothing else in the file counts. */
-export function practiceShownBy(evidence: AnswersEvidence, task: PracticeTask): MarkedRequirement {
+export function markPracticeEvidence(
+  evidence: AnswersEvidence,
+  task: PracticeTask,
+): MarkedRequirement {
   const { file, answers } = evidence;
   const items = [
     ...task.puzzles.map((puzzle) => markedPuzzle(puzzle, evidence)),
@@ -41,7 +44,7 @@ export function practiceShownBy(evidence: AnswersEvidence, task: PracticeTask): 
 }
 
 /** The result if there is no file with answers, or it cannot be read. */
-export function practiceNotShown(reason: string, task: PracticeTask): MarkedRequirement {
+export function missingPracticeResult(reason: string, task: PracticeTask): MarkedRequirement {
   const items = itemsOf(task).map((item): MarkedItem => ({
     ...item,
     verdict: "notJudged",

@@ -1,4 +1,4 @@
-import { shownJson } from "../../../sources/text/index.ts";
+import { toTerminalSafeJson } from "../../../sources/text/index.ts";
 import { itemsOf } from "../evidence/practice.ts";
 import { practiceOf, type MarkedRequirement, type MarkedSubmission } from "../marked.ts";
 import { requirementText, type Task } from "../task.ts";
@@ -20,7 +20,7 @@ export function gradescopeText(submission: MarkedSubmission, task: Task): string
     ...(byHand && { visibility: "hidden" }),
   }));
   const notice = { name: byHandName, score: 0, max_score: 0, output: problem };
-  return shownJson({
+  return toTerminalSafeJson({
     output: [problem ?? "", ...remarksWithReports(submission), ...submission.uncounted]
       .filter(Boolean)
       .join("\n"),
@@ -71,7 +71,7 @@ export function classroom50Text(
     "max-score": 0,
     output: problem,
   };
-  return shownJson({
+  return toTerminalSafeJson({
     schema: "classroom50/result/v1",
     classroom: environment["CLASSROOM"],
     assignment: environment["ASSIGNMENT"],

@@ -1,9 +1,9 @@
-import { shownJson } from "../../../sources/text/index.ts";
+import { toTerminalSafeJson } from "../../../sources/text/index.ts";
 import type { MarkedClass } from "../marked.ts";
 import { remarksWithReports } from "./summary.ts";
 
 /** All results, for other programs. */
 export function jsonText({ task, submissions, likenesses, notes }: MarkedClass): string {
   const withRemarks = submissions.map((each) => ({ ...each, remarks: remarksWithReports(each) }));
-  return shownJson({ task, submissions: withRemarks, likenesses, notes });
+  return toTerminalSafeJson({ task, submissions: withRemarks, likenesses, notes });
 }

@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { createTranslator, joined, type Translate } from "../../wording/index.ts";
-import { isShown, type Filter, type MarksState } from "../filter.ts";
+import { matchesMarksFilter, type Filter, type MarksState } from "../filter.ts";
 import type { MarkedCell, MarkedRow, Marks, MarksUpdate } from "../protocol.ts";
 import { answersView, type AnswersTools } from "./answers-view.ts";
 import { isPartlyMet, requirementHeading, requirementOf, verdictOf } from "./labels.ts";
@@ -29,7 +29,7 @@ function hasAnswers({ answers }: Marks): boolean {
 }
 
 function tableView(marks: Marks, tools: MarksTools, t: Translate): TemplateResult {
-  const shown = marks.submissions.filter((row) => isShown(row, tools.filter));
+  const shown = marks.submissions.filter((row) => matchesMarksFilter(row, tools.filter));
   return html`
     ${notesOf(marks, t)}
     <div
@@ -59,7 +59,7 @@ function filters(
   { filter, question, choose, ask }: MarksTools,
   t: Translate,
 ): TemplateResult {
-  const count = (name: Filter) => submissions.filter((row) => isShown(row, name)).length;
+  const count = (name: Filter) => submissions.filter((row) => matchesMarksFilter(row, name)).length;
   const button = (name: Filter, text: string) =>
     html`<button
       class="choice"

@@ -2,7 +2,7 @@ import { html, type TemplateResult } from "lit";
 import type { NodeId } from "../../../raft/index.ts";
 import { termClass } from "../../frame/view/index.ts";
 import type { Arrangement } from "../model.ts";
-import type { ShownNode, NodeOutputHeading } from "../protocol.ts";
+import type { NodeOutputHeading, OutputNodeStatus } from "../protocol.ts";
 import { roleText, type Translate } from "../../wording/index.ts";
 import { iconOfNode } from "./icons.ts";
 
@@ -37,7 +37,7 @@ export function headerRow(
 }
 
 function headOf(
-  node: ShownNode,
+  node: OutputNodeStatus,
   hasFile: boolean,
   t: Translate,
   open: (node: NodeId) => void,
@@ -56,6 +56,6 @@ function headOf(
   </div>`;
 }
 
-export function roleOf(what: ShownNode["what"], t: Translate): string {
+export function roleOf(what: OutputNodeStatus["what"], t: Translate): string {
   return what === "down" ? t("crashed") : roleText(what, t);
 }

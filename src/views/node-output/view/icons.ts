@@ -1,4 +1,4 @@
-import type { NumberedLine, ShownNode } from "../protocol.ts";
+import type { NumberedLine, OutputNodeStatus } from "../protocol.ts";
 
 /** The icons of the lines that matter most. The cluster panel has the same ones. */
 const signIcons: Readonly<Record<NonNullable<NumberedLine["sign"]>, string>> = {
@@ -16,13 +16,13 @@ export function iconOfLine({ sign }: NumberedLine): string | null {
   return sign === null ? null : signIcons[sign];
 }
 
-const roleIcons: Readonly<Record<ShownNode["what"], string>> = {
+const roleIcons: Readonly<Record<OutputNodeStatus["what"], string>> = {
   leader: "crown",
   candidate: "megaphone",
   follower: "circle-large-filled",
   down: "circle-slash",
 };
 
-export function iconOfNode({ what }: ShownNode): string {
+export function iconOfNode({ what }: OutputNodeStatus): string {
   return roleIcons[what];
 }

@@ -169,7 +169,7 @@ export function isGoingOn({ state }: Source): boolean {
  * Lost messages must not cover the others. A student's program sends much faster than ours. A scenario plays
  * so slowly that the time between two heartbeats takes a second.
  */
-export function lostShownIn(source: Source, { heartbeatMillis }: Timing): Millis {
+export function lostMessageFadeMillis(source: Source, { heartbeatMillis }: Timing): Millis {
   if (source.lesson !== undefined) return Math.min(lostShownMillis, heartbeatMillis);
   return source.isObserved ? lostShownMillis / 10 : lostShownMillis;
 }

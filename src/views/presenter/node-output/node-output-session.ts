@@ -2,11 +2,11 @@ import type { Member } from "../../../cluster/index.ts";
 import type { History, Moment } from "../../../run/history/index.ts";
 import { hasScriptEnded } from "../../../trace/index.ts";
 import type {
-  ShownNode,
+  NodeOutputHeading,
   NodeOutputRequest,
   NodeOutputUpdate,
+  OutputNodeStatus,
   Strings,
-  NodeOutputHeading,
 } from "../../node-output/index.ts";
 import { paperTiming } from "../../../raft/index.ts";
 import { NodeOutputLines, type NodeOutputLinesOptions } from "./node-output-lines.ts";
@@ -35,7 +35,7 @@ export interface PanelMoment {
  * The page gets `usually` lines at once. New lines are added until it has `most` lines; then it
  * gets only the newest ones again.
  */
-const shown = { usually: 600, most: 900 };
+const lineLimits = { usually: 600, most: 900 };
 
 /**
  * The part of a run's node output that one page shows, and what that page has been told. This class
@@ -79,7 +79,7 @@ export class NodeOutputSession {
     if (moment !== this.#moment) this.#travelled(moment);
     const told = this.#told;
     const lines = this.#lines;
-    if (told === null || (this.#around === null && lines.end - told.from > shown.most)) {
+    if (told === null || (this.#around === null && lines.end - told.from > lineLimits.most)) {
       return this.#open(seq);
     }
     const to = this.#around === null ? lines.end : told.to;
@@ -104,15 +104,15 @@ export class NodeOutputSession {
   }
 
   #centreOn(at: number | null): void {
-    const isNewest = at === null || at + shown.usually / 2 >= this.#lines.end;
+    const isNewest = at === null || at + lineLimits.usually / 2 >= this.#lines.end;
     this.#around = isNewest ? null : at;
     this.#told = null;
   }
 
   #open(seq: number): NodeOutputUpdate {
     const lines = this.#lines;
-    const to = Math.min(lines.end, (this.#around ?? lines.end) + shown.usually / 2);
-    const from = Math.max(lines.start, to - shown.usually);
+    const to = Math.min(lines.end, (this.#around ?? lines.end) + lineLimits.usually / 2);
+    const from = Math.max(lines.start, to - lineLimits.usually);
     this.#told = { from, to };
     const metadata = this.#metadataAt(seq);
     this.#metadata = JSON.stringify(metadata);
@@ -150,7 +150,7 @@ export class NodeOutputSession {
   }
 }
 
-function nodeOf({ id, name, address }: Member, { view }: Moment): ShownNode {
+function nodeOf({ id, name, address }: Member, { view }: Moment): OutputNodeStatus {
   const node = view.nodes.get(id);
   const what = node?.life.kind === "running" ? node.role : "down";
   return {

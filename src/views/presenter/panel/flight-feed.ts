@@ -26,7 +26,7 @@ export class FlightFeed {
     this.#format = format;
   }
 
-  /** How long a lost message is shown. The page uses the same time: see `lostShownIn`. */
+  /** How long a lost message is shown. The page uses the same time: see `lostMessageFadeMillis`. */
   get #lostShown(): Millis {
     return this.#history.isObserved ? lostShownMillis / 10 : lostShownMillis;
   }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { defaultTask, isFull, markSubmission } from "../../../../src/teaching/marking/index.ts";
-import { isShown } from "../../../../src/views/marks/filter.ts";
+import { matchesMarksFilter } from "../../../../src/views/marks/filter.ts";
 import { folderWith, fullMarks } from "../../../marking/class-with.ts";
 
 test("the page and the marking agree on who is below full marks, also with 0 points", async (t) => {
@@ -16,6 +16,6 @@ test("the page and the marking agree on who is below full marks, also with 0 poi
       { id: "partition", points: partition },
     ] as const;
     const row = await markSubmission(folder, { ...defaultTask, requirements });
-    assert.deepEqual([isShown(row, "failed"), !isFull(row)], [isBelow, isBelow]);
+    assert.deepEqual([matchesMarksFilter(row, "failed"), !isFull(row)], [isBelow, isBelow]);
   }
 });

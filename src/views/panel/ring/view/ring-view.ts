@@ -4,7 +4,7 @@ import { linkConditionsOf, type Ends } from "../../cluster/link-status.ts";
 import type { PanelModel } from "../../model.ts";
 import { sidesOf } from "../../cluster/partition.ts";
 import {
-  lostShownIn,
+  lostMessageFadeMillis,
   type FlightPicture,
   type NodePicture,
   type Picture,
@@ -166,7 +166,7 @@ export class RingView implements View {
     if (picture === null) return;
     const isSmall = layout.kind === "compact";
     const isStepped = isMotionReduced();
-    const fadeMillis = lostShownIn(picture.source, picture.timing);
+    const fadeMillis = lostMessageFadeMillis(picture.source, picture.timing);
     const isStill = isStepped || !picture.clock.runs;
     const selected = selection?.kind === "message" ? selection.id : null;
     const boxes = new Map<FlightPicture, Box>();

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { messagePosition } from "../../../../../src/views/panel/ring/message-position.ts";
 import { applyPanelUpdate, loading } from "../../../../../src/views/panel/model.ts";
 import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
-import { lostShownIn } from "../../../../../src/views/panel/protocol/source.ts";
+import { lostMessageFadeMillis } from "../../../../../src/views/panel/protocol/source.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { lessonRun, lessonText } from "../../../../support/lesson-run.ts";
 import { longTest } from "../../../../support/long-test.ts";
@@ -106,7 +106,7 @@ test("a lost message of a scenario fades within the time between two heartbeats"
   const { flights, source, timing, clock } = pictures.at(-1) ?? assert.fail();
   const lost = flights.find(({ end }) => end !== null) ?? assert.fail();
   const positionAfter = (millis: number) =>
-    messagePosition(lost, clock.time + millis, lostShownIn(source, timing));
+    messagePosition(lost, clock.time + millis, lostMessageFadeMillis(source, timing));
   assert.equal(positionAfter(10)?.isLost, true);
   assert.equal(positionAfter(timing.heartbeatMillis + 1), null);
 });

@@ -1,11 +1,11 @@
 import type { Entry, LogIndex } from "../../../raft/index.ts";
 import type { NodeNumber, Reply } from "../../../rules/observed/index.ts";
-import { NodeStates, type ShownCall } from "../../translation/index.ts";
+import { NodeStates, type TracedCall } from "../../translation/index.ts";
 import { indexLimit } from "./requests.ts";
 import type { MessageReaderContext } from "./routed-message.ts";
 
 /** Shows the state of each node in the trace. A node may have entries that we have never seen, or lose all. */
-export class ShownNodes {
+export class NodeStateRecorder {
   readonly #run: MessageReaderContext;
   readonly #states: NodeStates;
   /** The nodes that have not shown their log since their restart. */
@@ -28,7 +28,7 @@ export class ShownNodes {
     this.#restarted.add(node);
   }
 
-  request(call: ShownCall): void {
+  request(call: TracedCall): void {
     const { from, shown } = call;
     const told = this.#states.of(from);
     if (shown.kind === "RequestVote" && this.#restarted.has(from)) {
@@ -39,7 +39,7 @@ export class ShownNodes {
     this.#states.request(call, shown.term >= told.term && this.#prepare(from, call));
   }
 
-  reply(call: ShownCall, reply: Reply): void {
+  reply(call: TracedCall, reply: Reply): void {
     const { to, shown } = call;
     if (shown.kind === "PreVote") return;
     const told = this.#states.of(to);
@@ -61,7 +61,7 @@ export class ShownNodes {
   }
 
   /** Makes the node's log reach up to the entries of the request. Returns whether they can be added. */
-  #prepare(node: NodeNumber, { shown }: ShownCall): boolean {
+  #prepare(node: NodeNumber, { shown }: TracedCall): boolean {
     if (shown.kind !== "AppendEntries" || shown.entries.length === 0) return false;
     const { prevLogIndex: index, prevLogTerm: term = 0, entries } = shown;
     if (index === undefined || index + entries.length > indexLimit) return false;

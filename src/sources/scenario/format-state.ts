@@ -10,22 +10,22 @@ export function sameTerms(log: Log, terms: readonly Term[]): boolean {
 }
 
 /** `n1 is follower of term 2, log 1 1 2, committed 2; n3 is down` */
-export function shownNodes(stage: Stage, nodes: readonly NodeId[]): string {
+export function formatNodeStates(stage: Stage, nodes: readonly NodeId[]): string {
   if (nodes.length === 0) return "no node was chosen";
-  return nodes.map((id) => shownNode(stage, id)).join("; ");
+  return nodes.map((id) => formatNodeState(stage, id)).join("; ");
 }
 
 /** The last items of a list, and how many come before them. */
-export function shownLog(items: readonly (string | number)[]): string {
+export function formatLogTail(items: readonly (string | number)[]): string {
   if (items.length === 0) return "nothing";
   const before = items.length > maxItems ? `${items.length - maxItems} more, then ` : "";
   return `${before}${items.slice(-maxItems).join(" ")}`;
 }
 
-function shownNode(stage: Stage, id: NodeId): string {
+function formatNodeState(stage: Stage, id: NodeId): string {
   const state = stage.stateOf(id);
   if (state === undefined) return `${id} is down`;
   const { role, currentTerm, log, commitIndex } = state;
   const terms = slice(log, 1).map(({ term }) => term);
-  return `${id} is ${role.kind} of term ${currentTerm}, log ${shownLog(terms)}, committed ${commitIndex}`;
+  return `${id} is ${role.kind} of term ${currentTerm}, log ${formatLogTail(terms)}, committed ${commitIndex}`;
 }

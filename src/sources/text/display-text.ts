@@ -28,7 +28,7 @@ export function listed(names: readonly string[], limit = 6): string {
  * A value as JSON. Escapes control characters, because file names may contain some that move the
  * cursor of a terminal. Programs that parse the JSON still get the same names.
  */
-export function shownJson(value: unknown): string {
+export function toTerminalSafeJson(value: unknown): string {
   return shownJsonText(`${JSON.stringify(value, undefined, 2)}\n`);
 }
 

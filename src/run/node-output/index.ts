@@ -2,4 +2,4 @@
 // read every wording that was released.
 
 export { NodeOutput } from "./node-output.ts";
-export type { NodeOutputLine, LineSign } from "./line.ts";
+export type { NodeOutputLine, OutputLineCategory } from "./line.ts";

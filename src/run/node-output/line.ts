@@ -1,7 +1,7 @@
 import type { Millis, NodeId, Role, Term } from "../../raft/index.ts";
 
 /** The meaning of a line, if it is important to a reader who looks for certain events. */
-export type LineSign =
+export type OutputLineCategory =
   /** The node became leader. */
   | "leads"
   /** The node knows a leader. */
@@ -27,7 +27,7 @@ export interface NodeOutputLine {
   readonly term: Term;
   readonly role: Role["kind"];
   readonly text: string;
-  readonly sign: LineSign | null;
+  readonly sign: OutputLineCategory | null;
 }
 
 /** A line as the file has it. `time` is the time of the event in milliseconds since 1970. A term of null is unknown. */

@@ -19,7 +19,7 @@ import {
   type Moment,
   type NodeEvent,
 } from "../../trace/index.ts";
-import { writtenLine, type NodeOutputLine, type LineSign } from "./line.ts";
+import { writtenLine, type NodeOutputLine, type OutputLineCategory } from "./line.ts";
 import { NodeReplacementTracker } from "./node-replacement-tracker.ts";
 import {
   outputFailureText,
@@ -103,7 +103,7 @@ export class NodeOutput {
       term,
       role,
       text,
-      sign: position < own.length ? signOf(event, position) : "lost",
+      sign: position < own.length ? categoryOf(event, position) : "lost",
     }));
   }
 
@@ -379,7 +379,7 @@ export class NodeOutput {
 }
 
 /** `position` is the position of the line among the lines of its event. */
-function signOf(event: NodeEvent, position: number): LineSign | null {
+function categoryOf(event: NodeEvent, position: number): OutputLineCategory | null {
   switch (event.kind) {
     case "appeared":
       return "started";

@@ -22,7 +22,7 @@ export {
 export { leadsAtEnd, type Ending, type TimeWithoutLeader } from "./result/endings.ts";
 export { historyGapText } from "./result/gap-text.ts";
 export { formatLogLocation, lineKey } from "./lines/log-location.ts";
-export { signText, type ChangeSign } from "./result/signs.ts";
+export { signText, type LeaderChangeClue } from "./result/leader-change-clues.ts";
 export { hoverOfLabLog } from "./editor/hover.ts";
 export { receivesOf, sendOf, wholeLineLocation, type LabLogs } from "./editor/messages.ts";
 export { outlineOfLabLog } from "./editor/outline.ts";

@@ -1,4 +1,4 @@
-import type { NodeOutputLine, LineSign } from "../../run/node-output/index.ts";
+import type { NodeOutputLine, OutputLineCategory } from "../../run/node-output/index.ts";
 import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import type { ExcerptLine, OutputColumns } from "./model.ts";
 
@@ -16,7 +16,7 @@ const maxSimilarLines = 8;
 /** In that case the report shows only this many from the start, and the last one. */
 const fewAlike = 2;
 
-const importantSigns: ReadonlySet<LineSign> = new Set<LineSign>([
+const importantSigns: ReadonlySet<OutputLineCategory> = new Set<OutputLineCategory>([
   "leads",
   "election",
   "down",

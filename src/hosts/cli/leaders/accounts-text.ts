@@ -61,8 +61,8 @@ function rowCountOf({ history, guess }: LeaderAnalysis): number {
 
 /** About how many lines the whole table has. */
 function sizeOf(analysis: LeaderAnalysis): number {
-  const { history, signs } = analysis;
-  return signs.reduce(
+  const { history, clues } = analysis;
+  return clues.reduce(
     (sum, { length }) => sum + length,
     rowCountOf(analysis) + history.gaps.length + 3,
   );

@@ -19,7 +19,7 @@ import { oneLine } from "../../../sources/files/node/index.ts";
 import { listed } from "../../../sources/text/index.ts";
 import { aligned } from "../../../views/wording/index.ts";
 
-type Remarks = Pick<LeaderAnalysis, "signs" | "endings" | "intervals" | "standsOut">;
+type Remarks = Pick<LeaderAnalysis, "clues" | "endings" | "intervals" | "standsOut">;
 
 /**
  * The leaders of one cluster, one row for each, as `raft-lab leaders` prints them. If there are more than
@@ -78,9 +78,9 @@ function tableOf(told: LeaderHistory, remarks: Remarks, maxRows: number): readon
 }
 
 /** The lines below a row: the one that shows the kind of its end, and the signs. They are at most two. */
-function factsOf({ endings, signs }: Remarks, row: number) {
+function factsOf({ endings, clues }: Remarks, row: number) {
   const evidence = endings[row]?.evidence;
-  return [...(evidence ? [evidence] : []), ...(signs[row] ?? [])].slice(0, 2);
+  return [...(evidence ? [evidence] : []), ...(clues[row] ?? [])].slice(0, 2);
 }
 
 /** The space between two rows shows at most this many times without a leader. */

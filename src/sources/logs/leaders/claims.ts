@@ -11,8 +11,8 @@ import {
 import { twinsIn } from "../runs/twins.ts";
 import type { FormerLeader, Takeover } from "../lines/statement.ts";
 import type {
-  GapSign,
   LeaderClaim,
+  MissingLeaderHint,
   NumberedStatement,
   SelfReportedEndKind,
 } from "./leader-claim.ts";
@@ -21,7 +21,7 @@ export interface WeighedClaims {
   /** The leaderships, in the order of their first lines. */
   readonly confirmed: readonly LeaderClaim[];
   /** The lines that show a leader, but fit no leadership. */
-  readonly doubts: readonly GapSign[];
+  readonly doubts: readonly MissingLeaderHint[];
   /** The guessed lines of the claims that are not confirmed. */
   readonly unused: readonly NodeStatement[];
 }
@@ -57,7 +57,7 @@ export function* weighedClaimsIn(
     (claim) => isConfirmed(claim) && !twice.has(claim) && !stale.has(claim),
   );
   const weak = byVerdict.get(false) ?? [];
-  const doubts = weak.map(({ leader: node, term, first: step }): GapSign => {
+  const doubts = weak.map(({ leader: node, term, first: step }): MissingLeaderHint => {
     return { kind: "leader", node, terms: term === null ? null : { from: term, to: term }, step };
   });
   const [first] = statements;
@@ -152,7 +152,7 @@ type OwnBasis = "win" | "leaderWork";
 class Claims {
   readonly all: LeaderClaim[] = [];
   /** At most one for each node between two claims. */
-  readonly doubts = new Map<string, GapSign>();
+  readonly doubts = new Map<string, MissingLeaderHint>();
   /** The lines of the claims that may turn out not to be confirmed. */
   readonly guessedLines = new Map<LeaderClaim, NodeStatement[]>();
   readonly #nodes = new Map<string, NodeState>();
@@ -187,7 +187,7 @@ class Claims {
     }
   }
 
-  #doubt(kind: GapSign["kind"], node: string, step: NumberedStatement): void {
+  #doubt(kind: MissingLeaderHint["kind"], node: string, step: NumberedStatement): void {
     const key = `${this.all.length} ${node}`;
     if (!this.doubts.has(key)) this.doubts.set(key, { kind, node, terms: null, step });
   }

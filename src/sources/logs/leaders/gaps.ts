@@ -2,14 +2,14 @@ import { addToGroup, countWhile, grouped } from "../../../platform/index.ts";
 import type { Millis, Term } from "../../../raft/index.ts";
 import { lineCountsOf, type LabLog } from "../runs/document.ts";
 import { isGuessedOrTaught, termOf, type NodeStatement } from "../runs/node-statement.ts";
-import type { GapSign, LeaderClaim } from "./leader-claim.ts";
+import type { LeaderClaim, MissingLeaderHint } from "./leader-claim.ts";
 import { TermSurvey } from "./unclaimed-term-finder.ts";
 
 /** A point in the history where the lines show that a leadership may be missing. */
 export interface HistoryGap {
   /** The index of the leadership after the gap; the number of leaderships if the gap is at the end. */
   readonly before: number;
-  readonly terms: GapSign["terms"];
+  readonly terms: MissingLeaderHint["terms"];
   /**
    * The positions of two statements in their cluster: the last one about the leadership before the gap, and the first
    * one of the leadership after it. Without such a leadership, it is the first or the last statement.
@@ -23,7 +23,7 @@ export interface HistoryGap {
 
 /** The line that shows a gap. `line` is counted from 0. */
 export interface GapEvidence {
-  readonly kind: GapSign["kind"];
+  readonly kind: MissingLeaderHint["kind"];
   readonly node: string;
   readonly file: string;
   readonly line: number;
@@ -41,11 +41,11 @@ export interface PositionedHistoryGap extends HistoryGap {
 export function gapsIn(
   statements: readonly NodeStatement[],
   claims: readonly LeaderClaim[],
-  doubts: readonly GapSign[],
+  doubts: readonly MissingLeaderHint[],
   isWholeTest: boolean,
 ): readonly PositionedHistoryGap[] {
   const survey = new TermSurvey(statements, claims);
-  const rowAfter = ({ step }: GapSign) =>
+  const rowAfter = ({ step }: MissingLeaderHint) =>
     countWhile(claims, ({ first }) => first.position <= step.position);
   const startsUpTo = (position: number) => countWhile(survey.starts, (each) => each <= position);
   // A line without an election of its own only repeats the win before it, or announces the next one.
@@ -62,7 +62,7 @@ export function gapsIn(
   const ofLines = grouped(signs, (sign) => (sign.terms === null ? rowAfter(sign) : null));
   const ofTerms = (ofLines.get(null) ?? []).toSorted((a, b) => firstTermOf(a) - firstTermOf(b));
   const below = (term: Term) => countWhile(ofTerms, (sign) => firstTermOf(sign) < term);
-  const byRow = new Map<number, GapSign[]>();
+  const byRow = new Map<number, MissingLeaderHint[]>();
   for (const { first, last, after, until } of stretchesWithRoom(claims)) {
     for (const sign of ofTerms.slice(below(after + 1), below(until))) {
       const row = Math.min(Math.max(rowAfter(sign), first), last);
@@ -139,8 +139,8 @@ function* stretchesWithRoom(claims: readonly LeaderClaim[]) {
 }
 
 /** Finds the lines that seem to tell of a win, but were not understood. Each has the statement before it. */
-function unreadWinsIn(statements: readonly NodeStatement[]): readonly GapSign[] {
-  const found: GapSign[] = [];
+function unreadWinsIn(statements: readonly NodeStatement[]): readonly MissingLeaderHint[] {
+  const found: MissingLeaderHint[] = [];
   for (const [position, at] of statements.entries()) {
     const { wins } = lineCountsOf(at.log).unread;
     const own = at.log.statements;
@@ -156,16 +156,16 @@ function unreadWinsIn(statements: readonly NodeStatement[]): readonly GapSign[] 
 }
 
 /** Each sign has the position of the last statement before its win. */
-function winsOfNobodyIn(statements: readonly NodeStatement[]): readonly GapSign[] {
+function winsOfNobodyIn(statements: readonly NodeStatement[]): readonly MissingLeaderHint[] {
   const ofLogs = new Map<LabLog, NodeStatement>();
   for (const at of statements) if (at.log.winsOfNobody !== undefined) ofLogs.set(at.log, at);
   return [...ofLogs].flatMap(([{ winsOfNobody = [] }, at]) =>
-    winsOfNobody.map(({ line, statement: win }): GapSign => {
+    winsOfNobody.map(({ line, statement: win }): MissingLeaderHint => {
       const position = countWhile(statements, ({ time }) => (time ?? 0) < (win.time ?? 0)) - 1;
       return { kind: "nobody", terms: null, step: { at, position }, node: "", line };
     }),
   );
 }
 
-const firstTermOf = ({ terms }: GapSign) => terms?.from ?? 0;
-const isOfTerm = ({ kind }: GapSign) => kind === "terms" || kind === "outcome";
+const firstTermOf = ({ terms }: MissingLeaderHint) => terms?.from ?? 0;
+const isOfTerm = ({ kind }: MissingLeaderHint) => kind === "terms" || kind === "outcome";

@@ -52,7 +52,7 @@ export interface NumberedStatement {
 }
 
 /** One reason to think that a leadership is missing. */
-export interface GapSign {
+export interface MissingLeaderHint {
   /**
    * - `terms`: the line has a later term, and no line shows the elections before it.
    * - `outcome`: the line is of an election that may have been won, and no line shows by whom.

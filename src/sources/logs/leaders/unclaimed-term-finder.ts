@@ -2,7 +2,7 @@ import { getOrInsert } from "../../../platform/index.ts";
 import type { Term } from "../../../raft/index.ts";
 import { termNamedIn, termOf, type NodeStatement } from "../runs/node-statement.ts";
 import { millisBetween, timeToWin } from "./claims.ts";
-import type { GapSign, LeaderClaim, NumberedStatement } from "./leader-claim.ts";
+import type { LeaderClaim, MissingLeaderHint, NumberedStatement } from "./leader-claim.ts";
 
 /** What the lines say about one term. */
 interface TermLines {
@@ -31,7 +31,7 @@ interface Candidate {
 export class TermSurvey {
   /** The positions of the lines in which a node starts an election. */
   readonly starts: number[] = [];
-  readonly #winsWithoutStart: GapSign[] = [];
+  readonly #winsWithoutStart: MissingLeaderHint[] = [];
   readonly #led: ReadonlySet<Term | null>;
   readonly #terms = new Map<Term, TermLines>();
   readonly #lastPositions = new Map<string, number>();
@@ -60,7 +60,7 @@ export class TermSurvey {
     }
   }
 
-  *signs(): Generator<GapSign> {
+  *signs(): Generator<MissingLeaderHint> {
     yield* this.#winsWithoutStart;
     const all = [...this.#terms].toSorted(([one], [other]) => one - other);
     const hasElection = (term: Term, { candidates }: TermLines) =>

@@ -3,7 +3,7 @@ import type { UnknownSpan, UnsureEnd } from "../../../trace/index.ts";
 import type { LeaderAnalysis } from "../result/leader-analysis.ts";
 import { leadsAtEnd } from "../result/endings.ts";
 import { historyGapText } from "../result/gap-text.ts";
-import { ChangeSigns } from "../result/signs.ts";
+import { LeaderChangeClueFinder } from "../result/leader-change-clues.ts";
 import { successionOf } from "../leaders/leaderships.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import type { StatementLookahead } from "./statement-lookahead.ts";
@@ -51,7 +51,7 @@ export function unknownSpansOf(
     if (from < to && last.end.kind !== "hidden")
       ends.push({ node: last.leader, term: last.term ?? 0, from, to });
   }
-  const signs = new ChangeSigns(cluster);
+  const signs = new LeaderChangeClueFinder(cluster);
   // A healthy follower prints nothing for days. Only a lost connection or a new start shows that it ended.
   for (const [position, start] of ahead.lastLines) {
     const at = cluster.statements[position];

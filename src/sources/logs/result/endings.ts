@@ -12,7 +12,7 @@ import { lengthText } from "../lines/format-time.ts";
 import type { LabLogLine } from "../runs/document.ts";
 import { leaderNamedIn, termOf, type NodeStatement } from "../runs/node-statement.ts";
 import type { Leaderless, LeaderSearch } from "./leaderless.ts";
-import type { ChangeSigns, LineFact, LostConnection } from "./signs.ts";
+import type { LeaderChangeClueFinder, LineFact, LostConnection } from "./leader-change-clues.ts";
 
 /** How and when a leadership ended. A killed or paused node prints nothing, so the time is known only as a span. */
 export interface Ending {
@@ -43,7 +43,7 @@ export interface TimeWithoutLeader {
 
 /** What all lines of a cluster show. */
 export interface EndingContext extends LeaderSuccession, Pick<Leaderless, "departures"> {
-  readonly signs: ChangeSigns;
+  readonly clues: LeaderChangeClueFinder;
   /** False at the level "warn", where a node may name its leader long after it has found it. */
   readonly showsWins: boolean;
   /** When so many followers have left, the leader has no majority. */
@@ -84,7 +84,7 @@ export function leadershipEndingOf(
   hasGapAfter: boolean,
   lines: EndingContext,
 ): Ending | null {
-  const { departures, claims, leaderships, signs, deciding, grain, clockError } = lines;
+  const { departures, claims, leaderships, clues, deciding, grain, clockError } = lines;
   const [claim, next] = [claims[row], claims[row + 1]];
   const told = leaderships[row]?.end.kind;
   // A late win of an old term says nothing about the leader of the newer one.
@@ -122,7 +122,7 @@ export function leadershipEndingOf(
   const { kind, evidence = null } = found;
   const min = Math.max(0, won - latest);
   const isLeftByMinority = !announced && kind === "unknown" && needed < deciding;
-  const mayMissTerms = signs.nodeCount < deciding && next?.term !== (claim.term ?? NaN) + 1;
+  const mayMissTerms = clues.nodeCount < deciding && next?.term !== (claim.term ?? NaN) + 1;
   const mayHaveHadLeader = min > 0 && (isNamedByWitness || isLeftByMinority || mayMissTerms);
   const max = earliest === null ? null : won + grain - earliest;
   // A node that was down cannot tell who led in the terms that it has missed.
@@ -181,10 +181,10 @@ function announcedEnd(change: Change, isTransferred: boolean, lines: EndingConte
 function lossOfMajority(
   { claim, gaveUp }: Change,
   kind: Ending["kind"],
-  { signs, deciding }: EndingContext,
+  { clues, deciding }: EndingContext,
 ): Found {
-  const heard = gaveUp - signs.timeoutAt({ ...claim.first.at, time: gaveUp }).max - delay;
-  const losses = signs
+  const heard = gaveUp - clues.timeoutAt({ ...claim.first.at, time: gaveUp }).max - delay;
+  const losses = clues
     .lossesBefore(gaveUp)
     .filter(({ node, time }) => node === claim.leader && time >= heard);
   const closed = losses.filter(({ isClosed }) => isClosed);
@@ -204,19 +204,19 @@ function lossOfMajority(
 function unannouncedEnd(change: Change, lines: EndingContext): Found {
   const { claim, own, gaveUp, left, deposed, won } = change;
   const missed = left[0]?.time ?? won;
-  const { signs, grain } = lines;
+  const { clues, grain } = lines;
   const over = Math.min(gaveUp, deposed);
   const isRestarted = own?.how === "restarted";
-  const life = signs.lastLineOf(claim, Math.min(over, isRestarted ? gaveUp - startUp : Infinity));
+  const life = clues.lastLineOf(claim, Math.min(over, isRestarted ? gaveUp - startUp : Infinity));
   // A leader that is only cut off notices it about when its followers do.
   const isLongGone = isRestarted || life.next - deposed > 2 * delay + grain;
   const silentSince = life.isHole && life.time <= missed && isLongGone ? life.time : Infinity;
-  const losses = signs.lossesBefore(over);
+  const losses = clues.lossesBefore(over);
   const complaint = losses.findLast(({ node }) => node === claim.leader)?.time ?? -Infinity;
   // The lines before a start may be those of the new process, so they do not show that the old one outlived a loss.
   const alive = Math.max(complaint + delay, isRestarted ? -Infinity : life.time - delay);
-  const ofLeader = losses.filter((loss) => loss.time > alive && signs.mayBeOf(loss, claim.leader));
-  const { heard, latest, closed } = lossOfLeader(change, ofLeader, silentSince, signs);
+  const ofLeader = losses.filter((loss) => loss.time > alive && clues.mayBeOf(loss, claim.leader));
+  const { heard, latest, closed } = lossOfLeader(change, ofLeader, silentSince, clues);
   // A leader that prints on while it is missed was cut off, and its lines do not show since when.
   const isInTime = life.time <= Math.min(missed, latest, won - 1);
   // If only others name the leader, its own lines may be those of its next process.
@@ -243,13 +243,13 @@ function lossOfLeader(
   { claim, left, needed, gaveUp, deposed, won }: Change,
   losses: readonly LostConnection[],
   silentSince: Millis,
-  signs: ChangeSigns,
+  clues: LeaderChangeClueFinder,
 ) {
   const timeouts = timeoutsOf(left);
-  const { min } = signs.timeoutAt(timeouts[0] ?? claim.first.at);
+  const { min } = clues.timeoutAt(timeouts[0] ?? claim.first.at);
   const unheard = (timeouts[0]?.time ?? won) - min;
   // A follower that times out much later than the first one was itself held up.
-  const heardAt = timeouts.map((at) => (at.time ?? 0) - signs.timeoutAt(at).max);
+  const heardAt = timeouts.map((at) => (at.time ?? 0) - clues.timeoutAt(at).max);
   const heard = Math.max(...heardAt.filter((time) => time <= unheard)) - delay;
   const recent = losses.filter(({ time }) => time >= heard);
   const firsts = firstOfEach([...left, ...recent], "node");

@@ -24,7 +24,12 @@ import {
 } from "./leaderless.ts";
 import { quotedLinesOf, type QuotedLine } from "./quoted-lines.ts";
 import { misreadingText, runDoubtsOf, uncertainText, type RunDoubt } from "./run-doubts.ts";
-import { ChangeSigns, signText, type ChangeSign, type LineFact } from "./signs.ts";
+import {
+  LeaderChangeClueFinder,
+  signText,
+  type LeaderChangeClue,
+  type LineFact,
+} from "./leader-change-clues.ts";
 import { Spans } from "./spans.ts";
 import { stormPaceText, stormsIn } from "./storms.ts";
 
@@ -39,7 +44,7 @@ export interface LeaderAnalysis {
   readonly raftGroup: string | null;
   readonly doubts: readonly RunDoubt[];
   /** For each leadership, what the logs say at its end. */
-  readonly signs: readonly (readonly ChangeSign[])[];
+  readonly clues: readonly (readonly LeaderChangeClue[])[];
   /** For each leadership, how and when it ended; null if the lines do not show it. */
   readonly endings: readonly (Ending | null)[];
   /** The times without a leader, in order. */
@@ -142,7 +147,7 @@ function* guessedAnalysisOf(
     },
     title,
     raftGroup: cluster.raftGroup ?? null,
-    signs: [],
+    clues: [],
     endings: [],
     intervals: [],
     mayHideIntervals: true,
@@ -164,7 +169,7 @@ function* analysisOf(
   const succession = successionOf(cluster);
   const { leaderships, gaps } = history;
   const leaderless = yield* leaderlessIn(statements);
-  const finder = new ChangeSigns(cluster);
+  const finder = new LeaderChangeClueFinder(cluster);
   yield;
   const isOneNode = finder.nodeCount <= 1;
   // A clock of whole seconds may put the first leader before the first start.
@@ -175,7 +180,7 @@ function* analysisOf(
   const lines = {
     ...succession,
     departures: leaderless.departures,
-    signs: finder,
+    clues: finder,
     showsWins: !hasOnlyWarnings(statements),
     // Beside an even number of nodes, there is most often one that has no lines.
     deciding: (Math.max(3, finder.nodeCount) >> 1) + 1,
@@ -184,7 +189,7 @@ function* analysisOf(
   };
   const afterGaps = new Set(gaps.map(({ before }) => before));
   const endings: (Ending | null)[] = [];
-  const signs: (readonly ChangeSign[])[] = [];
+  const clues: (readonly LeaderChangeClue[])[] = [];
   const named = <Fact extends LineFact>(fact: Fact) => ({ ...fact, file: pathOf(fact.file) });
   for (const [row, leadership] of leaderships.entries()) {
     if (row % changesInStep === 0) yield;
@@ -196,7 +201,7 @@ function* analysisOf(
     // A leader that is known only from the line of its loss has led before that line.
     const start = leadership.from === null || leadership.from === end ? -Infinity : leadership.from;
     const found = end === null ? [] : finder.at(leadership, start, end);
-    signs.push(found.length === 0 ? noSigns : found.map(named));
+    clues.push(found.length === 0 ? noSigns : found.map(named));
   }
   yield;
   const [first] = statements;
@@ -231,7 +236,7 @@ function* analysisOf(
     changes.length < leaderships.length - 1 ||
     (intervals.at(-1)?.endsWith !== "log" && !isShutDown && !isLedToEnd(leaderships.at(-1)));
   yield;
-  const told = { history, title, raftGroup, signs, endings, intervals, mayHideIntervals };
+  const told = { history, title, raftGroup, clues, endings, intervals, mayHideIntervals };
   const { ofNodes } = leaderless;
   return {
     ...told,
@@ -292,14 +297,14 @@ function endsWithShutdown(
   return isStopped.size >= 3 && [...isStopped.values()].every(Boolean);
 }
 
-const noSigns: readonly ChangeSign[] = [];
+const noSigns: readonly LeaderChangeClue[] = [];
 
 /** True if nothing shows that the last leader was gone while the lines went on. */
 function isLedToEnd(last: Leadership | undefined): boolean {
   return last?.end.kind === "leadsOn" || last?.end.kind === "unread";
 }
 
-interface Facts extends Pick<LeaderAnalysis, "history" | "signs" | "endings" | "intervals"> {
+interface Facts extends Pick<LeaderAnalysis, "history" | "clues" | "endings" | "intervals"> {
   readonly cluster: LoggedCluster;
   readonly isOfStudent: boolean;
   /** The last new start of the only node; undefined if there is none, or if several nodes have lines. */
@@ -411,8 +416,8 @@ export function longestOf<T extends { readonly millis: Millis }>(all: readonly T
   );
 }
 
-function evidenceText({ signs, endings }: Facts, row: number): string {
-  const [sign] = signs[row] ?? [];
+function evidenceText({ clues, endings }: Facts, row: number): string {
+  const [sign] = clues[row] ?? [];
   // A delay that the leader reports says more than its silence.
   const isDelay =
     sign?.kind === "slowDisk" || sign?.kind === "lateHeartbeat" || sign?.kind === "slowLoop";
@@ -440,7 +445,7 @@ function storm(facts: Facts): Remarkable {
   const { claims, millis } = found;
   const from = claims[0]?.first.at.time ?? 0;
   const text = `a leader is elected ${stormPaceText(found)}, ${claims.length} times ${periodText(from, from + millis, facts.history.offset)}`;
-  return { text: `${text}${commonSignText(facts)}`, size: claims.length, row: null };
+  return { text: `${text}${commonClueText(facts)}`, size: claims.length, row: null };
 }
 
 function nobodyWins({ history: { leaderships, elections } }: Facts): Remarkable {
@@ -459,23 +464,23 @@ function frequentChanges(facts: Facts): Remarkable {
   const millis = (leaderships.at(-1)?.from ?? NaN) - (leaderships[0]?.from ?? NaN);
   const isOften = changes >= 5 && millis > 0 && millis / changes < 3_600_000;
   if (facts.isOfStudent || !isOften) return null;
-  const text = `a new leadership begins every ${lengthText(millis / changes)} on average${commonSignText(facts)}`;
+  const text = `a new leadership begins every ${lengthText(millis / changes)} on average${commonClueText(facts)}`;
   return { text, size: changes, row: null };
 }
 
 /** Tells of the change that has cost the most time. The tests of a student change the leader on purpose. */
 function changeOfLeader(facts: Facts): Remarkable {
-  const { history, signs, endings } = facts;
+  const { history, clues, endings } = facts;
   const changes = endings.flatMap((ending, row) => {
     // That a node is stopped at the end of its log is the usual way for a log to end.
     const isShutdown = row === endings.length - 1 && ending?.kind === "stopped";
-    if (ending === null || isShutdown || (ending.isHandover && signs[row] === noSigns)) return [];
+    if (ending === null || isShutdown || (ending.isHandover && clues[row] === noSigns)) return [];
     return { ...ending, row, millis: ending.isHandover ? 0 : 1 + (ending.leaderless?.min ?? 0) };
   });
   const worst = longestOf(changes);
   // A node that was down learns of a change, but not how it came about.
   const isUnwitnessed =
-    worst?.kind === "unknown" && facts.restart !== undefined && signs[worst.row] === noSigns;
+    worst?.kind === "unknown" && facts.restart !== undefined && clues[worst.row] === noSigns;
   if (worst === undefined || facts.isOfStudent || isUnwitnessed) return null;
   const { kind, row, earliest, latest, noticed } = worst;
   const leader = shownText(history.leaderships[row]?.leader ?? "");
@@ -503,7 +508,7 @@ function gapsInHistory({ history: { gaps } }: Facts): Remarkable {
   };
 }
 
-const signNames: Readonly<Record<ChangeSign["kind"], string>> = {
+const signNames: Readonly<Record<LeaderChangeClue["kind"], string>> = {
   stop: "a node that stops",
   slowDisk: "a slow disk",
   lateHeartbeat: "late heartbeats",
@@ -513,9 +518,12 @@ const signNames: Readonly<Record<ChangeSign["kind"], string>> = {
 };
 
 /** Names the sign that the most changes have. */
-function commonSignText({ signs }: Facts): string {
-  const counts = new Map<ChangeSign["kind"], { readonly first: ChangeSign; count: number }>();
-  for (const [sign] of signs) {
+function commonClueText({ clues }: Facts): string {
+  const counts = new Map<
+    LeaderChangeClue["kind"],
+    { readonly first: LeaderChangeClue; count: number }
+  >();
+  for (const [sign] of clues) {
     if (sign === undefined) continue;
     const known = counts.get(sign.kind) ?? { first: sign, count: 0 };
     known.count++;

@@ -17,7 +17,7 @@ export interface OpenRequest {
 }
 
 /** What a reply tells about its request. */
-export interface ReplySigns {
+export interface ReplyMatchHints {
   readonly kinds: readonly RequestKind[];
   readonly term: Term | undefined;
   readonly isYes: boolean;
@@ -78,7 +78,7 @@ export class Pairs {
   }
 
   /** Finds the request for a reply from `to`; undefined if `from` has asked nothing of that kind. */
-  find(from: NodeNumber, to: NodeNumber, signs: ReplySigns): RequestWithReply | undefined {
+  find(from: NodeNumber, to: NodeNumber, signs: ReplyMatchHints): RequestWithReply | undefined {
     const link = this.#link(from, to);
     const isOfKind = ({ call }: OpenRequest) => signs.kinds.includes(call.request.kind);
     const all = link.waiting.filter(isOfKind);
@@ -109,7 +109,7 @@ export class Pairs {
   }
 
   /** `isNarrowed` is false if the reply may also be for a request that is not among `fitting`. */
-  #fitting(all: readonly OpenRequest[], { term, isYes, match }: ReplySigns) {
+  #fitting(all: readonly OpenRequest[], { term, isYes, match }: ReplyMatchHints) {
     let fitting = all;
     const narrow = (fits: (asked: OpenRequest) => boolean): void => {
       const left = fitting.filter(fits);
@@ -135,12 +135,12 @@ export class Pairs {
     return { fitting, isNarrowed };
   }
 
-  #mayHaveTerm({ call }: OpenRequest, { term }: ReplySigns): boolean {
+  #mayHaveTerm({ call }: OpenRequest, { term }: ReplyMatchHints): boolean {
     if (call.request.kind === "PreVote") return true;
     return term === undefined || this.#isTermTrue !== true || call.request.term === term;
   }
 
-  #learn({ call: { request }, end }: OpenRequest, { term, isYes, match }: ReplySigns): void {
+  #learn({ call: { request }, end }: OpenRequest, { term, isYes, match }: ReplyMatchHints): void {
     if (!isYes || request.kind === "PreVote") return;
     if (term !== undefined && term < request.term) this.#isTermTrue = false;
     else if (term !== undefined && request.kind === "RequestVote") this.#isTermTrue ??= true;

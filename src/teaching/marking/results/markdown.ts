@@ -5,8 +5,8 @@ import {
   likenessText,
   namesIn,
   pointsOf,
-  signOf,
   remarksWithReports,
+  verdictSymbol,
 } from "./summary.ts";
 
 /** The table of marks as Markdown. Texts from submissions are escaped, so that they do not become markup. */
@@ -18,7 +18,7 @@ export function markdownText(marked: MarkedClass): string {
     const { folder, requirements } = submission;
     const cells = task.requirements.map(({ id }) => {
       const found = requirements.find((each) => each.id === id);
-      return found === undefined ? "" : signOf(found);
+      return found === undefined ? "" : verdictSymbol(found);
     });
     const missing = practiceOf(submission)?.missing ?? [];
     const name = plain(names.get(folder) ?? folder);

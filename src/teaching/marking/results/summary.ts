@@ -9,7 +9,10 @@ import {
 } from "../marked.ts";
 
 /** The sign with which a table shows whether a requirement is met. */
-export function signOf({ verdict, points }: Pick<MarkedRequirement, "verdict" | "points">): string {
+export function verdictSymbol({
+  verdict,
+  points,
+}: Pick<MarkedRequirement, "verdict" | "points">): string {
   return verdict === "missed" && points > 0 ? "½" : signs[verdict];
 }
 

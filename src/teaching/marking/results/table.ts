@@ -13,8 +13,8 @@ import {
   likenessText,
   namesIn,
   pointsOf,
-  signOf,
   remarksWithReports,
+  verdictSymbol,
 } from "./summary.ts";
 
 const columns = 80;
@@ -34,7 +34,7 @@ export function tableText(marked: MarkedClass): string {
   const lines = submissions.flatMap((submission, at) => {
     const cells = heads.map((head) => {
       const found = submission.requirements.find(({ id }) => id === head);
-      return centred(found === undefined ? " " : signOf(found), head.length);
+      return centred(found === undefined ? " " : verdictSymbol(found), head.length);
     });
     const row = [
       padded(shown[at] ?? "", width),
@@ -66,7 +66,7 @@ export function singleText(submission: MarkedSubmission): string {
 }
 
 function lineOf(marked: MarkedRequirement | MarkedItem, name: string): string {
-  return `${signOf(marked)} ${name}${marked.reason} (${marked.points} of ${marked.most})`;
+  return `${verdictSymbol(marked)} ${name}${marked.reason} (${marked.points} of ${marked.most})`;
 }
 
 /**

@@ -115,7 +115,7 @@ export function downNodeText({ life, isScriptEnd }: NodePicture, t: Translate): 
 }
 
 /** The word that is true of every node of this source that does not run. */
-export function downSignText({ about }: Picture["source"], t: Translate): string {
+export function downLegendText({ about }: Picture["source"], t: Translate): string {
   if (about?.kind === "logs") return t("stopped");
   return about?.kind === "ownNodes" && about.wire === "raftos" ? t("down") : t("crashed");
 }

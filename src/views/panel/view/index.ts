@@ -5,7 +5,7 @@ export { createTranslator, timeText, type Translate } from "../../wording/index.
 export { characterWidth, commandSize } from "../log-table/columns.ts";
 export { applyPanelUpdate, loading, type PanelModel } from "../model.ts";
 export { isPlayedLog, messagesAround } from "../protocol/protocol.ts";
-export { downSignText, nodeLabel } from "../cluster/node-status.ts";
+export { downLegendText, nodeLabel } from "../cluster/node-status.ts";
 export { maxNodesInRing } from "../ring/ring-layout.ts";
 export type { TimelineMessage } from "../timeline/message-paths.ts";
 export {
@@ -29,7 +29,7 @@ export { RingView } from "../ring/view/ring-view.ts";
 export {
   crown,
   nodeClasses,
-  NodeSign,
+  NodeIcon,
   roleShape,
   roomForName,
   type NodeLook,

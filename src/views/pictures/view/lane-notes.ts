@@ -1,7 +1,7 @@
 import {
   BallotMark,
   crown,
-  downSignText,
+  downLegendText,
   isPlayedLog,
   lanePieces,
   laneY,
@@ -86,7 +86,7 @@ function notesOf(
       notes.push({
         x: hasStart ? x + 8 : x,
         above: near,
-        texts: [downSignText(picture.source, t)],
+        texts: [downLegendText(picture.source, t)],
       });
     } else if (what === "leader" || what === "candidate") {
       const texts = [`${what === "leader" ? t("leader") : t("candidate")} ${short}`, short];

@@ -4,7 +4,7 @@ import type { Translate } from "../../wording/index.ts";
 import type { Board, BoardFrame, BoardNode, Spot } from "../board.ts";
 import { formatBoardRole, formatRoleAndTerm, formatVoters, formatVotes } from "../node-labels.ts";
 import { hasSpot, spotKey } from "../spots.ts";
-import { entrySignView, nodeSignView } from "./signs.ts";
+import { entryIconView, nodeIconView } from "./icons.ts";
 
 export interface LogTable {
   readonly board: Board;
@@ -99,7 +99,7 @@ export function logKey(
   const item = (look: boolean | null, text: string) =>
     looks.has(look)
       ? html`<span
-          >${entrySignView({ term, text: "" }, look, size)}${look ? html`<i class="commit-bar"></i>` : nothing}${text}</span
+          >${entryIconView({ term, text: "" }, look, size)}${look ? html`<i class="commit-bar"></i>` : nothing}${text}</span
         >`
       : nothing;
   return html`<p class="log-key" aria-hidden="true">
@@ -135,7 +135,7 @@ function ownerView(node: BoardNode, { board, tellsState }: LogTable, t: Translat
   const hasSign = node.role !== null || !node.isUp;
   const role = formatBoardRole(node, t);
   const voters = formatVoters(node, board, t);
-  return html`${hasSign ? nodeSignView(node) : nothing}
+  return html`${hasSign ? nodeIconView(node) : nothing}
     <span class="owner-words">
       <span
         ><b>${node.name}</b>
@@ -157,7 +157,7 @@ function entryView(node: BoardNode, index: number, width: number, t: Translate):
     .filter((part) => part !== "")
     .join(", ");
   return html`<span class="entry" role="img" aria-label=${texts}
-    >${entrySignView(entry, isCommitted, size, texts)}</span
+    >${entryIconView(entry, isCommitted, size, texts)}</span
   >`;
 }
 

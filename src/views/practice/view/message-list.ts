@@ -7,7 +7,7 @@ import { spotKey } from "../spots.ts";
 import { iconView, moveButtons } from "./controls.ts";
 import type { Desk } from "./desk.ts";
 import { messageClasses, type Play } from "./play.ts";
-import { termStyle } from "./signs.ts";
+import { termStyle } from "./icons.ts";
 
 /** The waiting messages, and then those that can arrive again. Each has the number that it has in the picture. */
 export function messageList(play: Play, desk: Desk): TemplateResult {

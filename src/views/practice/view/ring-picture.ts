@@ -11,7 +11,7 @@ import { pileShift, tokenLength, tokenRadius } from "../token-positions.ts";
 import { isDelivery, sendMove, moveButtons, offersAt } from "./controls.ts";
 import type { Desk } from "./desk.ts";
 import { messageClasses, type Play } from "./play.ts";
-import { lookOfNode, termStyle } from "./signs.ts";
+import { lookOfNode, termStyle } from "./icons.ts";
 
 /**
  * The nodes in a ring, with the waiting messages on their links. The rows of the logs and the list of

@@ -84,7 +84,7 @@ export function arc(radius: number, part: number): string {
  * A small sign for a node, as in the rows of the log table. It is drawn again only if its look
  * changes.
  */
-export class NodeSign {
+export class NodeIcon {
   readonly element = svg("g", { "aria-hidden": "true" });
   readonly #outline = svg("path", { class: "node-outline" });
   readonly #mark = svg("path", { class: "node-mark" });

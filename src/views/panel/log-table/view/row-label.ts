@@ -11,7 +11,7 @@ import {
 } from "../../cluster/node-status.ts";
 import { shortNames } from "../../cluster/short-names.ts";
 import { BlameMark } from "../../drawing/view/blame-mark.ts";
-import { NodeSign } from "../../drawing/view/shapes.ts";
+import { NodeIcon } from "../../drawing/view/shapes.ts";
 import { setText, set, svg } from "../../drawing/view/svg.ts";
 import { cutToFit, textWidth } from "../../drawing/view/text-size.ts";
 import { captionFont, gridMargin, type LogTableContext } from "./context.ts";
@@ -30,7 +30,7 @@ export class RowLabel {
   /** The whole text of the label, for screen readers and for the tooltip. */
   readonly #title = svg("title");
   readonly #area = svg("rect", { class: "head-area", x: gridMargin - 4, rx: 4 });
-  readonly #sign = new NodeSign(7);
+  readonly #sign = new NodeIcon(7);
   readonly #name = svg("text", { class: "row-name", x: nameLeft, "aria-hidden": "true" });
   readonly #status = svg("text", { class: "row-term", "aria-hidden": "true" });
   readonly #blame = new BlameMark(this.element, 6);

@@ -1,4 +1,4 @@
-import { downSignText } from "../../cluster/node-status.ts";
+import { downLegendText } from "../../cluster/node-status.ts";
 import type { PanelModel } from "../../model.ts";
 import type { FlightPicture, Picture } from "../../protocol/protocol.ts";
 import { isPlayedLog } from "../../protocol/source.ts";
@@ -7,7 +7,7 @@ import { isLostFlight, messagePosition } from "../message-position.ts";
 import { FlightMark } from "./flight-mark.ts";
 import { BallotMark } from "./node-mark.ts";
 import { html } from "../../drawing/view/html.ts";
-import { arc, circle, lostMessageBar, NodeSign, type NodeLook } from "../../drawing/view/shapes.ts";
+import { arc, circle, lostMessageBar, NodeIcon, type NodeLook } from "../../drawing/view/shapes.ts";
 import { move, svg, termColour } from "../../drawing/view/svg.ts";
 import type { View } from "../../drawing/view/view.ts";
 
@@ -122,7 +122,7 @@ function nodes({ source, nodes: all }: Picture, term: number, t: Translate): rea
   const sign = (look: Partial<NodeLook>) => () =>
     nodeSign({ role: "follower", isDown: false, isStale: false, term, ...look });
   const doubt = (isHearsay: boolean) => sign({ logged: { hasRole: isHearsay, isHearsay } });
-  const down = downSignText(source, t);
+  const down = downLegendText(source, t);
   const isUnknown = up.some(({ logged }) => logged?.hasRole === false);
   const isHearsay = all.some(({ logged }) => logged?.isHearsay === true);
   const meanings: readonly (readonly [isShown: boolean, ...Meaning])[] = [
@@ -137,7 +137,7 @@ function nodes({ source, nodes: all }: Picture, term: number, t: Translate): rea
 }
 
 function nodeSign(look: NodeLook): SVGElement {
-  const sign = new NodeSign(7);
+  const sign = new NodeIcon(7);
   sign.draw(look);
   move(sign.element, 10, 9);
   return sign.element;

@@ -4,9 +4,9 @@ import { isPlayedLog, type MarkPictureKind, type Picture } from "../../protocol/
 import { isLostFlight } from "../../ring/message-position.ts";
 import { branchMarks } from "../marks.ts";
 import { html } from "../../drawing/view/html.ts";
-import { markSign } from "./mark-sign.ts";
+import { markIcon } from "./mark-icon.ts";
 import { svg } from "../../drawing/view/svg.ts";
-import { printSign } from "./prints.ts";
+import { printIconPath } from "./prints.ts";
 import type { View } from "../../drawing/view/view.ts";
 
 type Meaning = readonly [sign: { readonly className: string; readonly d: string }, text: string];
@@ -32,13 +32,13 @@ export class TimelineLegend implements View {
     const kinds = new Set([...timeline.marks, ...branchMarks(runs, t)].map(({ kind }) => kind));
     const shown = meanings(isPlayedLog(picture.source), t)
       .filter(([kind]) => kinds.has(kind))
-      .map(([kind, text]): Meaning => [markSign(kind), text]);
+      .map(([kind, text]): Meaning => [markIcon(kind), text]);
     if (picture.source.logSummary?.ends?.some(({ from, to }) => from < to) === true)
       shown.push([{ className: "lane-end", d: "M-5.5 -3h11v6h-11z" }, t("may still lead")]);
     if (picture.nodes.some(({ logged }) => logged !== undefined))
       shown.push([{ className: "lane-unknown", d: "M-6 0h12" }, t("role unknown")]);
     if (printMarks !== null)
-      shown.push([{ className: "timeline-print", d: printSign }, t("print")]);
+      shown.push([{ className: "timeline-print", d: printIconPath }, t("print")]);
     if (hasLost)
       shown.push([{ className: "message-lost", d: "M-4 -4h8M0 -4v9" }, t("lost message")]);
     if (shown.map(([, text]) => text).join("") === this.element.textContent) return;

@@ -6,7 +6,7 @@ import { laneY } from "./shape.ts";
 import type { Send } from "../../drawing/view/view.ts";
 
 /** The sign of a print. Its tip points at the print's time. */
-export const printSign = "M0 -2.5l2.6 4.5h-5.2z";
+export const printIconPath = "M0 -2.5l2.6 4.5h-5.2z";
 
 /** How far below the middle of its lane a sign stands, and how near the pointer must come, in pixels. */
 const [below, reach] = [8, 4];
@@ -86,7 +86,7 @@ class Sign {
 
   constructor() {
     const area = { class: "head-area", x: -reach, y: -reach, width: 2 * reach, height: 2 * reach };
-    this.element.append(this.#title, svg("rect", area), svg("path", { d: printSign }));
+    this.element.append(this.#title, svg("rect", area), svg("path", { d: printIconPath }));
   }
 
   draw({ mark: { time, text, count }, x, y }: Placed, t: Translate): void {

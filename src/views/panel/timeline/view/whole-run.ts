@@ -1,7 +1,7 @@
 import { isGoingOn, type MarkPicture, type Picture } from "../../protocol/protocol.ts";
 import { branchMarks, thinned, type PlacedMark } from "../marks.ts";
 import { momentTime } from "../../cluster/moment-time.ts";
-import { markSign } from "./mark-sign.ts";
+import { markIcon } from "./mark-icon.ts";
 import { move, Pool, setText, set, show, svg } from "../../drawing/view/svg.ts";
 import { BarTimes } from "./bar-times.ts";
 import { LeaderBar } from "./leader-bar.ts";
@@ -174,7 +174,7 @@ class MarkSign {
     move(this.element, x, shape.marks - 3);
     if (mark === this.#drawn) return;
     this.#drawn = mark;
-    const { className, d } = markSign(mark.kind);
+    const { className, d } = markIcon(mark.kind);
     set(this.element, { class: className });
     set(this.#shape, { d });
     setText(this.#title, `${momentTime(picture.source, mark.time, 1)}: ${mark.text}`);

@@ -48,7 +48,7 @@ function printed(statements: readonly NodeStatement[]): readonly string[] {
   const whole = { gaps: [], isAtLeast: { leaderships: false, elections: false }, unreadForm: null };
   const history = { ...rest, ...whole, leaderships: leadershipsOf(statements) };
   const text = leaderHistoryText(history, {
-    signs: [],
+    clues: [],
     endings: [],
     intervals: [],
     standsOut: null,

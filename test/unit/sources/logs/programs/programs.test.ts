@@ -96,7 +96,7 @@ function rowsOf(files: Readonly<Record<string, readonly string[]>>): readonly st
   const texts = Object.entries(files).map(([name, lines]) => [name, lines.join("\n")] as const);
   return leaderHistoriesIn(lab(Object.fromEntries(texts)).view().labLogs)
     .flatMap((each) =>
-      leaderHistoryText(each, { signs: [], endings: [], intervals: [], standsOut: null }).split(
+      leaderHistoryText(each, { clues: [], endings: [], intervals: [], standsOut: null }).split(
         "\n",
       ),
     )

@@ -9,8 +9,8 @@ type Files = Readonly<Record<string, readonly string[]>>;
 function told(files: Files) {
   const texts = Object.entries(files).map(([file, lines]) => [file, `${lines.join("\n")}\n`]);
   const analyses = lab(Object.fromEntries(texts), formsOfWins).leaderAnalyses();
-  const signs = analyses.flatMap((each) => each.signs.flat().map((sign) => signText(sign)));
-  return { ...summarizeLeaders(analyses), signs };
+  const clues = analyses.flatMap((each) => each.clues.flat().map((sign) => signText(sign)));
+  return { ...summarizeLeaders(analyses), clues };
 }
 
 const times = (count: number) => Array.from({ length: count }, (_, at) => at);
@@ -53,7 +53,7 @@ test("a paused leader is told with the delay that it reports afterwards", () => 
       "Longest time without a leader: at most 10 s, until 2025-03-02 10:00:10, after a fell silent.",
     standsOut:
       "Stands out: a fell silent by 2025-03-02 10:00:10; at about that time: a is 15 s late with a heartbeat (a.log:5).",
-    signs: [
+    clues: [
       "at about that time: a is 15 s late with a heartbeat (a.log:5)",
       "at about that time: b loses contact with a (b.log:4)",
     ],
@@ -72,7 +72,7 @@ const withoutMajority = [
 ];
 
 test("a leader that loses its majority is told with the lost connections, and the time without a leader", () => {
-  const { leaderless, standsOut, signs } = told({ "a.log": withoutMajority });
+  const { leaderless, standsOut, clues } = told({ "a.log": withoutMajority });
   assert.equal(
     leaderless,
     `Longest time without a leader: 133 to 144 s, until 2025-03-02 10:02:24, as far as ${a} knew; other nodes may have had one.`,
@@ -81,7 +81,7 @@ test("a leader that loses its majority is told with the lost connections, and th
     standsOut,
     /knows no leader for 133 to 144 s, .* after \w+ lost the majority; before it: /,
   );
-  assert.deepEqual(signs, [
+  assert.deepEqual(clues, [
     `before it: ${a} loses contact with ${c} (a.log:4)`,
     `before it: ${a} loses contact with ${b} (a.log:3)`,
   ]);
@@ -110,7 +110,7 @@ test("a leader that is stopped is told with its signal, and not with the connect
     elected(8, a, b, 3),
     inactive(8.3, b),
   ];
-  assert.deepEqual(told({ "a.log": lines }).signs, [`before it: ${a} stops (a.log:3)`]);
+  assert.deepEqual(told({ "a.log": lines }).clues, [`before it: ${a} stops (a.log:3)`]);
 });
 
 test("the log of a node that was down cannot show the time without a leader", () => {
@@ -151,9 +151,9 @@ test("a follower that never prints its leader has no time without one", () => {
     consul(12 * at, `entering candidate state: ${node} [Candidate]" term=${3 + at}`),
     consul(12 * at + 1, `entering follower state: ${node} [Follower]" leader=`),
   ]);
-  const { leaderless, signs } = told({ "three.log": lines });
+  const { leaderless, clues } = told({ "three.log": lines });
   assert.match(leaderless, /: unknown, because the log ends without a known leader/);
-  assert.equal(signs[0], "before it: 10.0.0.3:8300 hears nothing from 10.0.0.1:8300 (three.log:1)");
+  assert.equal(clues[0], "before it: 10.0.0.3:8300 hears nothing from 10.0.0.1:8300 (three.log:1)");
 });
 
 test("a student's time without a leader is told only if wins are described, and no term is missing", () => {
@@ -204,7 +204,7 @@ test("frequent changes are told with their commonest sign, but an old complaint 
     told({ "a.log": lines(3) }).standsOut,
     "Stands out: a new leadership begins every 100 s on average; at 6 changes the log shows a slow disk (first at a.log:5).",
   );
-  assert.deepEqual(told({ "a.log": lines(50) }).signs, []);
+  assert.deepEqual(told({ "a.log": lines(50) }).clues, []);
 });
 
 test("of a test that is run several times, the result names the run that has failed", () => {

@@ -25,7 +25,7 @@ const markShapes: Readonly<Record<MarkPictureKind, MarkShape>> = {
 };
 
 /** The path of a mark's sign, and the class names for the group around that path. */
-export function markSign(kind: MarkPictureKind): {
+export function markIcon(kind: MarkPictureKind): {
   readonly className: string;
   readonly d: string;
 } {

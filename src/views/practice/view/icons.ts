@@ -1,5 +1,5 @@
 import { html, type TemplateResult } from "lit";
-import { LogCellView, NodeSign, termColour, type NodeLook } from "../../panel/view/index.ts";
+import { LogCellView, NodeIcon, termColour, type NodeLook } from "../../panel/view/index.ts";
 import type { BoardEntry, BoardNode } from "../board.ts";
 
 // The signs of the cluster panel for nodes and entries, in larger sizes.
@@ -9,8 +9,8 @@ export function lookOfNode({ role, isUp, currentTerm }: BoardNode): NodeLook {
   return { role: role ?? "follower", isDown: !isUp, isStale: false, term: currentTerm ?? 0 };
 }
 
-export function nodeSignView(node: BoardNode): TemplateResult {
-  const sign = new NodeSign(8);
+export function nodeIconView(node: BoardNode): TemplateResult {
+  const sign = new NodeIcon(8);
   sign.draw(lookOfNode(node));
   return html`<svg class="node-sign" viewBox="-11 -11 22 22" aria-hidden="true">
     ${sign.element}
@@ -25,7 +25,7 @@ interface EntrySize {
 }
 
 /** An entry is filled if it is committed, dashed if it is not, and tinted if the board does not tell. */
-export function entrySignView(
+export function entryIconView(
   { term, text }: BoardEntry,
   isCommitted: boolean | null,
   { width, height, hasCommand }: EntrySize,

@@ -22,14 +22,19 @@ export interface LineFact {
 }
 
 /** What a line says at the time of a change of leader. It is a fact, and need not be the cause. */
-export interface ChangeSign extends LineFact {
+export interface LeaderChangeClue extends LineFact {
   readonly kind: NodeHealthWarning["symptom"] | "stop";
   /** False if the line is from the same second as the change, or a little later. */
   readonly isBefore: boolean;
 }
 
 /** `before it: m2 loses contact with m1 (m2.log:76)`. */
-export function signText({ isBefore, text, file, line }: LineFact & Partial<ChangeSign>): string {
+export function signText({
+  isBefore,
+  text,
+  file,
+  line,
+}: LineFact & Partial<LeaderChangeClue>): string {
   const when = isBefore === undefined ? "" : isBefore ? "before it: " : "at about that time: ";
   return `${when}${text} (${formatLogLocation(file, line)})`;
 }
@@ -45,7 +50,7 @@ const maxLinesPerSide = 20;
 const maxClues = 2;
 
 /** The most telling kind is first. */
-const kinds: readonly ChangeSign["kind"][] = [
+const kinds: readonly LeaderChangeClue["kind"][] = [
   "stop",
   "slowDisk",
   "lateHeartbeat",
@@ -54,15 +59,15 @@ const kinds: readonly ChangeSign["kind"][] = [
   "silence",
 ];
 
-interface SignLine extends Pick<NodeStatement, "log" | "line" | "node" | "said"> {
+interface ClueLine extends Pick<NodeStatement, "log" | "line" | "node" | "said"> {
   readonly time: Millis;
 }
 
-export type LostConnection = Omit<SignLine, "said"> &
+export type LostConnection = Omit<ClueLine, "said"> &
   Pick<NodeHealthWarning, "peer" | "seconds"> & { readonly isClosed: boolean };
 
 /** The last line of a node before some time, and the time of its next one. */
-export interface SignOfLife extends Pick<SignLine, "log" | "line" | "time"> {
+export interface SignOfLife extends Pick<ClueLine, "log" | "line" | "time"> {
   readonly next: Millis;
   /** False if lines that are not about Raft may stand in between. */
   readonly isHole: boolean;
@@ -70,7 +75,7 @@ export interface SignOfLife extends Pick<SignLine, "log" | "line" | "time"> {
 
 /** The lines of one log that are no statements of a cluster, and what is needed to read them as such. */
 interface Source {
-  readonly lines: readonly SignLine[];
+  readonly lines: readonly ClueLine[];
   /** What the cluster has added to the times of this log, for a missing year or a wrong clock. */
   readonly shift: Millis;
   /** The cluster's nodes by the names of their processes; null where several share one. */
@@ -79,7 +84,7 @@ interface Source {
 }
 
 /** Finds what the logs of a cluster say at a change of leader. */
-export class ChangeSigns {
+export class LeaderChangeClueFinder {
   readonly #sources: Source[] = [];
   /** The cluster's names for the ids that its lines have. */
   readonly #names: NodeRenames;
@@ -87,14 +92,14 @@ export class ChangeSigns {
   /** False for logs that may hold only the lines of Raft. Then a node may have been started again unseen. */
   #showsProcesses = false;
   /** The lines that print a timeout, in order. */
-  readonly #settings: SignLine[] = [];
+  readonly #settings: ClueLine[] = [];
   /** The first statement of each node in each log. */
   readonly #firsts = new Map<LabLog, Map<string, NodeStatement>>();
 
   constructor({ statements, names = new Map() }: Pick<LoggedCluster, "statements" | "names">) {
     this.#names = names;
     this.#byNode = grouped(statements, ({ node }) => node);
-    const own: SignLine[] = [];
+    const own: ClueLine[] = [];
     for (const at of statements) {
       const { log, line, node, time, said } = at;
       if (time === null || at.isGuess) continue;
@@ -197,29 +202,29 @@ export class ChangeSigns {
   }
 
   /** The signs at the time `end`, at which the leadership ended. It began at `start`. */
-  at(leadership: Leadership, start: Millis, end: Millis): readonly ChangeSign[] {
+  at(leadership: Leadership, start: Millis, end: Millis): readonly LeaderChangeClue[] {
     const { leader } = leadership;
     if (this.#sources.length === 0) return [];
     const distance = ({ at }: NearLine) => Math.abs(at.time - end);
     const found = [...this.#linesAround(end)]
       .flatMap((at) => (at.time < start ? [] : (nearLine(at, leadership, end) ?? [])))
       .toSorted((one, other) => one.rank - other.rank || distance(one) - distance(other));
-    const signs = new Map<string, ChangeSign>();
+    const clues = new Map<string, LeaderChangeClue>();
     for (const { at, kind, isBefore } of found) {
       const { node, said, log, line } = at;
 
       const peer = "symptom" in said ? said.peer : null;
       // It is enough that one node misses the leader. But each peer that the leader misses counts.
       const key = `${kind} ${peer ?? (kind === "silence" ? "" : node)}`;
-      if (signs.has(key)) continue;
-      signs.set(key, { kind, isBefore, text: textOf(at), file: log.file, line });
+      if (clues.has(key)) continue;
+      clues.set(key, { kind, isBefore, text: textOf(at), file: log.file, line });
       // A leader that stops loses contact with all others.
-      if (signs.size === maxClues || (kind === "stop" && node === leader)) break;
+      if (clues.size === maxClues || (kind === "stop" && node === leader)) break;
     }
-    return [...signs.values()];
+    return [...clues.values()];
   }
 
-  *#linesAround(time: Millis, ahead = Infinity): Generator<SignLine> {
+  *#linesAround(time: Millis, ahead = Infinity): Generator<ClueLine> {
     for (const { lines, shift, writers, onlyNode } of this.#sources) {
       const next = countWhile(lines, (each) => each.time <= time - shift);
       for (const at of lines.slice(Math.max(0, next - maxLinesPerSide), next + maxLinesPerSide)) {
@@ -242,14 +247,14 @@ export class ChangeSigns {
   }
 }
 
-interface NearLine extends Pick<ChangeSign, "kind" | "isBefore"> {
-  readonly at: SignLine;
+interface NearLine extends Pick<LeaderChangeClue, "kind" | "isBefore"> {
+  readonly at: ClueLine;
   /** Lines about the leader come first, and then the more telling kinds. */
   readonly rank: number;
 }
 
 /** Null if the line comes after the change at `end`, and does not speak of that time. */
-function nearLine(at: SignLine, leadership: Leadership, end: Millis): NearLine | null {
+function nearLine(at: ClueLine, leadership: Leadership, end: Millis): NearLine | null {
   const { leader } = leadership;
   const { node, time, said } = at;
   const kind = kindOf(said);
@@ -269,7 +274,7 @@ function nearLine(at: SignLine, leadership: Leadership, end: Millis): NearLine |
 }
 
 /** All Raft groups of a process share its health warnings. `node` is the id or the process that the line names. */
-const knownHealthWarnings = new WeakMap<LabLog, readonly SignLine[]>();
+const knownHealthWarnings = new WeakMap<LabLog, readonly ClueLine[]>();
 
 /** `firsts` has the first statement of each node in this log. */
 function sourceOf(log: LabLog, firsts: readonly NodeStatement[]): Source {
@@ -295,14 +300,14 @@ function sourceOf(log: LabLog, firsts: readonly NodeStatement[]): Source {
   return { lines, shift, writers, onlyNode: firsts.length === 1 ? firsts[0]?.node : undefined };
 }
 
-function kindOf(said: StatementContent): ChangeSign["kind"] | null {
+function kindOf(said: StatementContent): LeaderChangeClue["kind"] | null {
   if (said.kind === "isSlow" || said.kind === "hasTrouble") return said.symptom;
   if (said.kind === "stops") return "stop";
   // hashicorp/raft names the leader whose heartbeats have stopped.
   return said.kind === "names" && said.former !== undefined ? "silence" : null;
 }
 
-function textOf({ node, said }: SignLine): string {
+function textOf({ node, said }: ClueLine): string {
   const peer = said.former?.leader ?? null;
   const told: StatementContent =
     said.kind === "names" ? { kind: "hasTrouble", symptom: "silence", peer, seconds: null } : said;

@@ -12,7 +12,7 @@ import {
 } from "../../raft/index.ts";
 import { formatLogTail, formatNodeStates, sameTerms } from "./format-state.ts";
 import type { CommittedExpectation, Count, Expectation, Nodes, ReadResult } from "./scenario.ts";
-import type { Stage } from "./stage.ts";
+import type { ScenarioCluster } from "./scenario-cluster.ts";
 
 /** An expectation that can be checked at every moment. */
 export interface Claim {
@@ -22,23 +22,23 @@ export interface Claim {
 }
 
 /** The claim that an expectation makes. It is about the nodes that the text chooses at this moment. */
-export function claimOf(expectation: Expectation, stage: Stage): Claim {
+export function claimOf(expectation: Expectation, cluster: ScenarioCluster): Claim {
   switch (expectation.kind) {
     case "leader":
-      return leads(stage, expectation.among);
+      return leads(cluster, expectation.among);
     case "noLeader": {
-      const holds = (): boolean => stage.leader() === undefined;
-      return { holds, instead: () => `${stage.leader() ?? "nobody"} is the leader` };
+      const holds = (): boolean => cluster.leader() === undefined;
+      return { holds, instead: () => `${cluster.leader() ?? "nobody"} is the leader` };
     }
     case "voters":
-      return voters(stage, expectation.are);
+      return voters(cluster, expectation.are);
     case "role": {
       const isSo = (state: RaftState): boolean => state.role.kind === expectation.role;
-      return everyNode(stage, expectation.on, isSo);
+      return everyNode(cluster, expectation.on, isSo);
     }
     case "log": {
       const isSo = ({ log }: RaftState): boolean => sameTerms(log, expectation.terms);
-      return everyNode(stage, expectation.on, isSo);
+      return everyNode(cluster, expectation.on, isSo);
     }
     case "entries": {
       const { which, comparison, amount, on } = expectation;
@@ -46,49 +46,49 @@ export function claimOf(expectation: Expectation, stage: Stage): Claim {
         const count = which === "kept" ? log.length : log.start;
         return comparison === "<=" ? count <= amount : count >= amount;
       };
-      return everyNode(stage, on, isSo);
+      return everyNode(cluster, on, isSo);
     }
     case "same":
       return expectation.what === "logs"
-        ? allAlike(stage, expectation.on, sameLog)
-        : allAlike(stage, expectation.on, (one, other) => one.currentTerm === other.currentTerm);
+        ? allAlike(cluster, expectation.on, sameLog)
+        : allAlike(cluster, expectation.on, (one, other) => one.currentTerm === other.currentTerm);
     case "applied":
-      return applied(stage, expectation.commands, expectation.on);
+      return applied(cluster, expectation.commands, expectation.on);
     case "committed":
-      return committed(stage, expectation.what, expectation.on);
+      return committed(cluster, expectation.what, expectation.on);
     case "uncommitted":
-      return uncommitted(stage, expectation);
+      return uncommitted(cluster, expectation);
     case "total":
-      return total(stage, expectation);
+      return total(cluster, expectation);
     case "read":
-      return read(stage, expectation.what, expectation.on);
+      return read(cluster, expectation.what, expectation.on);
     default:
       return unreachable(expectation);
   }
 }
 
-function leads(stage: Stage, among: Nodes | null): Claim {
-  const nodes = among === null ? stage.of("connected") : stage.choose(among);
+function leads(cluster: ScenarioCluster, among: Nodes | null): Claim {
+  const nodes = among === null ? cluster.of("connected") : cluster.choose(among);
   const holds = (): boolean => {
-    const states = nodes.flatMap((id) => stage.stateOf(id) ?? []);
+    const states = nodes.flatMap((id) => cluster.stateOf(id) ?? []);
     const leader = states.find(({ role }) => role.kind === "leader");
     if (leader === undefined) return false;
     return states.every(
       (state) => state.currentTerm === leader.currentTerm && leaderOf(state) === leader.id,
     );
   };
-  return { holds, instead: () => formatNodeStates(stage, nodes) };
+  return { holds, instead: () => formatNodeStates(cluster, nodes) };
 }
 
-function voters(stage: Stage, are: Nodes): Claim {
-  const wanted = stage.choose(are);
+function voters(cluster: ScenarioCluster, are: Nodes): Claim {
+  const wanted = cluster.choose(are);
   const newest = (): PlacedConfiguration | undefined => {
-    return stage.stateOf(stage.leader() ?? "")?.configurations.at(-1);
+    return cluster.stateOf(cluster.leader() ?? "")?.configurations.at(-1);
   };
   return {
     holds: () => {
       const placed = newest();
-      const commitIndex = stage.stateOf(stage.leader() ?? "")?.commitIndex ?? 0;
+      const commitIndex = cluster.stateOf(cluster.leader() ?? "")?.commitIndex ?? 0;
       if (placed === undefined || placed.index > commitIndex) return false;
       const { configuration } = placed;
       return !isJoint(configuration) && sameNodes(configuration.voters, wanted);
@@ -103,36 +103,40 @@ function voters(stage: Stage, are: Nodes): Claim {
 }
 
 /** `isSo` must be true for every chosen node. A node that is down makes the claim false. */
-function everyNode(stage: Stage, on: Nodes, isSo: (state: RaftState) => boolean): Claim {
-  const nodes = stage.choose(on);
+function everyNode(
+  cluster: ScenarioCluster,
+  on: Nodes,
+  isSo: (state: RaftState) => boolean,
+): Claim {
+  const nodes = cluster.choose(on);
   const isSoAt = (id: NodeId): boolean => {
-    const state = stage.stateOf(id);
+    const state = cluster.stateOf(id);
     return state !== undefined && isSo(state);
   };
   return {
     holds: () => nodes.length > 0 && nodes.every(isSoAt),
     instead: () =>
       formatNodeStates(
-        stage,
+        cluster,
         nodes.filter((id) => !isSoAt(id)),
       ),
   };
 }
 
 function allAlike(
-  stage: Stage,
+  cluster: ScenarioCluster,
   on: Nodes,
   areAlike: (one: RaftState, other: RaftState) => boolean,
 ): Claim {
-  const nodes = stage.choose(on);
+  const nodes = cluster.choose(on);
   const holds = (): boolean => {
-    const first = stage.stateOf(nodes[0] ?? "");
+    const first = cluster.stateOf(nodes[0] ?? "");
     return nodes.every((id) => {
-      const state = stage.stateOf(id);
+      const state = cluster.stateOf(id);
       return first !== undefined && state !== undefined && areAlike(first, state);
     });
   };
-  return { holds, instead: () => formatNodeStates(stage, nodes) };
+  return { holds, instead: () => formatNodeStates(cluster, nodes) };
 }
 
 function sameLog({ log: one }: RaftState, { log: other }: RaftState): boolean {
@@ -145,25 +149,25 @@ function sameLog({ log: one }: RaftState, { log: other }: RaftState): boolean {
   });
 }
 
-function applied(stage: Stage, commands: readonly string[], on: Nodes): Claim {
-  const nodes = stage.choose(on);
+function applied(cluster: ScenarioCluster, commands: readonly string[], on: Nodes): Claim {
+  const nodes = cluster.choose(on);
   const isSoAt = (id: NodeId): boolean => {
-    const found = stage.witness.appliedAt(id);
+    const found = cluster.witness.appliedAt(id);
     return found.length === commands.length && found.every((each, at) => each === commands[at]);
   };
   const instead = (): string => {
     const wrong = nodes.filter((id) => !isSoAt(id));
     return wrong
-      .map((id) => `${id} has applied ${formatLogTail(stage.witness.appliedAt(id))}`)
+      .map((id) => `${id} has applied ${formatLogTail(cluster.witness.appliedAt(id))}`)
       .join("; ");
   };
   return { holds: () => nodes.length > 0 && nodes.every(isSoAt), instead };
 }
 
-function read(stage: Stage, what: ReadResult, on: Nodes): Claim {
-  const nodes = stage.choose(on);
+function read(cluster: ScenarioCluster, what: ReadResult, on: Nodes): Claim {
+  const nodes = cluster.choose(on);
   const isSoAt = (id: NodeId): boolean => {
-    const newest = stage.readAt(id);
+    const newest = cluster.readAt(id);
     if (newest === undefined) return false;
     const { name, fate } = newest;
     if (what.kind === "nothing") return fate?.kind !== "read";
@@ -172,12 +176,12 @@ function read(stage: Stage, what: ReadResult, on: Nodes): Claim {
   };
   return {
     holds: () => nodes.length > 0 && nodes.every(isSoAt),
-    instead: () => nodes.map((id) => `${id} ${shownRead(stage, id)}`).join("; "),
+    instead: () => nodes.map((id) => `${id} ${shownRead(cluster, id)}`).join("; "),
   };
 }
 
-function shownRead(stage: Stage, id: NodeId): string {
-  const newest = stage.readAt(id);
+function shownRead(cluster: ScenarioCluster, id: NodeId): string {
+  const newest = cluster.readAt(id);
   if (newest === undefined) return "was not asked to read";
   const { name, fate } = newest;
   if (fate === undefined) return `has not answered the read of ${name}`;
@@ -185,18 +189,18 @@ function shownRead(stage: Stage, id: NodeId): string {
   return `answered that ${name} is ${fate.value ?? "not set"}, as of entry ${fate.index}`;
 }
 
-function committed(stage: Stage, what: CommittedExpectation, on: Count): Claim {
-  const wanted = on === "all" ? stage.members.length : on;
-  const { witness } = stage;
+function committed(cluster: ScenarioCluster, what: CommittedExpectation, on: Count): Claim {
+  const wanted = on === "all" ? cluster.members.length : on;
+  const { witness } = cluster;
   if (what.kind === "index") {
     const holders = (): readonly NodeId[] =>
-      stage.members.filter((id) => witness.commitIndexOf(id) >= what.index);
+      cluster.members.filter((id) => witness.commitIndexOf(id) >= what.index);
     const instead = (): string => `it is committed on ${formatLogTail(holders())}`;
     return { holds: () => holders().length >= wanted, instead };
   }
   const commands = what.kind === "commands" ? what.commands : [...witness.acknowledged];
   const isOn = (command: string): number =>
-    stage.members.filter((id) => witness.hasApplied(id, command)).length;
+    cluster.members.filter((id) => witness.hasApplied(id, command)).length;
   const instead = (): string => {
     if (commands.length === 0) return "nothing was acknowledged";
     const missing = commands.filter((command) => isOn(command) < wanted);
@@ -210,7 +214,7 @@ function committed(stage: Stage, what: CommittedExpectation, on: Count): Claim {
 }
 
 function uncommitted(
-  { witness }: Stage,
+  { witness }: ScenarioCluster,
   { what }: Extract<Expectation, { kind: "uncommitted" }>,
 ): Claim {
   if (what.kind === "index") {
@@ -224,7 +228,10 @@ function uncommitted(
   };
 }
 
-function total({ witness }: Stage, expectation: Extract<Expectation, { kind: "total" }>): Claim {
+function total(
+  { witness }: ScenarioCluster,
+  expectation: Extract<Expectation, { kind: "total" }>,
+): Claim {
   const { of, comparison, amount } = expectation;
   const holds = (): boolean =>
     comparison === "<=" ? witness[of] <= amount : witness[of] >= amount;

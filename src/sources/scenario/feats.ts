@@ -10,7 +10,7 @@ import {
 } from "./game-chronicle.ts";
 import { claimOf } from "./expectation-check.ts";
 import type { WinCondition, WinExpectation } from "./scenario.ts";
-import type { Stage } from "./stage.ts";
+import type { ScenarioCluster } from "./scenario-cluster.ts";
 
 /** The facts that make a winning condition true. */
 export type Feat =
@@ -39,18 +39,18 @@ export type Feat =
 /** Undefined if the condition is not true now. */
 export function featOf(
   condition: WinCondition,
-  stage: Stage,
+  cluster: ScenarioCluster,
   chronicle: GameChronicle,
 ): Feat | undefined {
   switch (condition.kind) {
     case "breaks": {
-      const finding = stage.findings.find(({ rule }) => rule === condition.check);
+      const finding = cluster.findings.find(({ rule }) => rule === condition.check);
       return finding && { kind: "breaks", finding };
     }
     case "twoLeaders":
-      return twoLeaders(leadersOf(stage), condition.terms === "one");
+      return twoLeaders(leadersOf(cluster), condition.terms === "one");
     case "confirmedLost":
-      return confirmedLost(leadersOf(stage), chronicle.confirmed);
+      return confirmedLost(leadersOf(cluster), chronicle.confirmed);
     case "confirmedOverwritten":
       return chronicle.confirmedDeleted && { kind: condition.kind, ...chronicle.confirmedDeleted };
     case "majorityOverwritten":
@@ -61,14 +61,14 @@ export function featOf(
       return chronicle.appliedTwice && { kind: condition.kind, ...chronicle.appliedTwice };
     case "voted": {
       const { node, candidate } = condition;
-      const voter = stage.stateOf(node);
+      const voter = cluster.stateOf(node);
       return voter?.votedFor === candidate ? { kind: "voted", voter, candidate } : undefined;
     }
     case "holds": {
       const { expectation } = condition;
-      if (!claimOf(expectation, stage).holds()) return undefined;
+      if (!claimOf(expectation, cluster).holds()) return undefined;
       const isOfNodes = expectation.kind !== "committed" && expectation.kind !== "uncommitted";
-      return { kind: "holds", expectation, nodes: isOfNodes ? stage.choose(expectation.on) : [] };
+      return { kind: "holds", expectation, nodes: isOfNodes ? cluster.choose(expectation.on) : [] };
     }
     default:
       return unreachable(condition);
@@ -76,9 +76,9 @@ export function featOf(
 }
 
 /** In the order of their terms. */
-function leadersOf(stage: Stage): readonly RaftState[] {
-  return stage.members
-    .flatMap((id) => stage.stateOf(id) ?? [])
+function leadersOf(cluster: ScenarioCluster): readonly RaftState[] {
+  return cluster.members
+    .flatMap((id) => cluster.stateOf(id) ?? [])
     .filter(({ role }) => role.kind === "leader")
     .toSorted((one, other) => one.currentTerm - other.currentTerm);
 }

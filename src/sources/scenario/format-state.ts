@@ -1,5 +1,5 @@
 import { lastIndex, slice, type Log, type NodeId, type Term } from "../../raft/index.ts";
-import type { Stage } from "./stage.ts";
+import type { ScenarioCluster } from "./scenario-cluster.ts";
 
 /** At most this many entries of a log are shown. */
 const maxItems = 12;
@@ -10,9 +10,9 @@ export function sameTerms(log: Log, terms: readonly Term[]): boolean {
 }
 
 /** `n1 is follower of term 2, log 1 1 2, committed 2; n3 is down` */
-export function formatNodeStates(stage: Stage, nodes: readonly NodeId[]): string {
+export function formatNodeStates(cluster: ScenarioCluster, nodes: readonly NodeId[]): string {
   if (nodes.length === 0) return "no node was chosen";
-  return nodes.map((id) => formatNodeState(stage, id)).join("; ");
+  return nodes.map((id) => formatNodeState(cluster, id)).join("; ");
 }
 
 /** The last items of a list, and how many come before them. */
@@ -22,8 +22,8 @@ export function formatLogTail(items: readonly (string | number)[]): string {
   return `${before}${items.slice(-maxItems).join(" ")}`;
 }
 
-function formatNodeState(stage: Stage, id: NodeId): string {
-  const state = stage.stateOf(id);
+function formatNodeState(cluster: ScenarioCluster, id: NodeId): string {
+  const state = cluster.stateOf(id);
   if (state === undefined) return `${id} is down`;
   const { role, currentTerm, log, commitIndex } = state;
   const terms = slice(log, 1).map(({ term }) => term);

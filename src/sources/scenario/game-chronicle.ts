@@ -25,7 +25,7 @@ import {
   type TraceEvent,
 } from "../../trace/index.ts";
 import type { GameClientOperation } from "./scenario.ts";
-import type { Stage } from "./stage.ts";
+import type { ScenarioCluster } from "./scenario-cluster.ts";
 
 /** A message of a game. Its `number` counts the messages that were ever sent over its link, from 1. */
 export interface Letter {
@@ -85,7 +85,7 @@ export interface SecondApplication extends EntryWithIndex {
 
 /** Remembers from the events of a game what its board shows, and what its winning conditions ask about. */
 export class GameChronicle {
-  readonly #stage: Stage;
+  readonly #cluster: ScenarioCluster;
   readonly #size: number;
   readonly #letters = new Map<MessageId, Letter>();
   readonly #copies = new Map<MessageId, Message>();
@@ -111,8 +111,8 @@ export class GameChronicle {
   events: TraceEvent[] = [];
   inputs: NodeInput[] = [];
 
-  constructor(stage: Stage, size: number) {
-    this.#stage = stage;
+  constructor(cluster: ScenarioCluster, size: number) {
+    this.#cluster = cluster;
     this.#size = size;
   }
 
@@ -160,7 +160,7 @@ export class GameChronicle {
       case "crashed":
       case "failed":
         this.#unreplied = this.#unreplied.filter(({ before }) => before.id !== event.node);
-        this.#logs.set(event.node, this.#stage.diskOf(event.node)?.saved.log ?? emptyLog);
+        this.#logs.set(event.node, this.#cluster.diskOf(event.node)?.saved.log ?? emptyLog);
         return;
       case "truncated":
         return this.#noteDeletions(event);
@@ -188,7 +188,7 @@ export class GameChronicle {
   #noteInput(event: TraceEvent): void {
     if (event.node === null) return;
     const input = inputOf(event, (id) => this.#letters.get(id)?.message ?? this.#copies.get(id));
-    const before = input && this.#stage.stateOf(event.node);
+    const before = input && this.#cluster.stateOf(event.node);
     if (!input || !before) return;
     const taken = { before, input, now: event.time };
     this.inputs.push(taken);
@@ -207,7 +207,7 @@ export class GameChronicle {
   }
 
   #noteCommitted({ node, index: last }: EventOf<"committed">): void {
-    const committedIn = this.#stage.stateOf(node)?.currentTerm ?? 0;
+    const committedIn = this.#cluster.stateOf(node)?.currentTerm ?? 0;
     for (let index = 1; index <= last; index++) {
       const entry = entryAt(this.#logOf(node), index);
       if (entry === undefined || isAmong({ index, entry }, this.committed)) continue;
@@ -256,7 +256,7 @@ export class GameChronicle {
     if (answer.kind !== "committed" || request.operation.kind !== "submit") return;
     const { index, term } = answer;
     const entry = { kind: "command", term, command: request.operation.command } as const;
-    this.confirmed.push({ index, entry, toldIn: this.#stage.stateOf(node)?.currentTerm ?? term });
+    this.confirmed.push({ index, entry, toldIn: this.#cluster.stateOf(node)?.currentTerm ?? term });
   }
 
   #noteLog(node: NodeId, log: Log, first: LogIndex): void {
@@ -293,7 +293,7 @@ export class GameChronicle {
   }
 
   #logOf(node: NodeId): Log {
-    return this.#stage.stateOf(node)?.log ?? emptyLog;
+    return this.#cluster.stateOf(node)?.log ?? emptyLog;
   }
 }
 

@@ -36,7 +36,7 @@ import type {
   Scenario,
   ScenarioStep,
 } from "./scenario.ts";
-import { Stage } from "./stage.ts";
+import { ScenarioCluster } from "./scenario-cluster.ts";
 
 export const gameLimits = {
   moves: 200,
@@ -102,7 +102,7 @@ export class Game {
   readonly scenario: Scenario;
   /** The lines of the scene that have failed. Such a game is not what its author meant. */
   readonly sceneFailures: readonly FailedLine[];
-  readonly #stage: Stage;
+  readonly #cluster: ScenarioCluster;
   readonly #chronicle: GameChronicle;
   readonly #ids: readonly NodeId[];
   readonly #allowed: readonly OfferedMove[];
@@ -122,12 +122,12 @@ export class Game {
       this.#chronicle.take(event);
       listener?.(event);
     };
-    this.#stage = new Stage(this.scenario, take, () => {}, {
+    this.#cluster = new ScenarioCluster(this.scenario, take, () => {}, {
       checks: isQuick ? checks.filter(({ id }) => named.includes(id)) : checks,
       wakesAtOnce: true,
     });
-    this.#chronicle = new GameChronicle(this.#stage, scenario.size);
-    this.#ids = this.#stage.members;
+    this.#chronicle = new GameChronicle(this.#cluster, scenario.size);
+    this.#ids = this.#cluster.members;
     const failures = this.#playSteps(scenario.steps);
     this.#checkWin();
     this.sceneFailures = failures.length > 0 ? failures : this.#flawsOfScene();
@@ -135,8 +135,8 @@ export class Game {
 
   get nodes(): readonly GameNode[] {
     return this.#ids.map((id) => {
-      const { saved = nothingSaved, isWriting = false } = this.#stage.diskOf(id) ?? {};
-      return { id, state: this.#stage.stateOf(id), disk: saved, isWriting };
+      const { saved = nothingSaved, isWriting = false } = this.#cluster.diskOf(id) ?? {};
+      return { id, state: this.#cluster.stateOf(id), disk: saved, isWriting };
     });
   }
 
@@ -162,7 +162,7 @@ export class Game {
   }
 
   get findings(): readonly Finding[] {
-    return this.#stage.findings;
+    return this.#cluster.findings;
   }
 
   /** The moves so far. `serializeMove` gives their lines. */
@@ -281,7 +281,7 @@ export class Game {
   }
 
   #playSteps(steps: readonly ScenarioStep[]): readonly FailedLine[] {
-    const run = new ScenarioRun(this.scenario, this.#stage, () => {});
+    const run = new ScenarioRun(this.scenario, this.#cluster, () => {});
     for (const step of steps) {
       const goesOn = resultOf(run.playAll([step]));
       this.#finishDisks();
@@ -301,7 +301,7 @@ export class Game {
   #flawsOfScene(): readonly FailedLine[] {
     const [first] = this.#conditions;
     if (first === undefined) return [];
-    const at = { line: first.line, events: this.#stage.eventCount };
+    const at = { line: first.line, events: this.#cluster.eventCount };
     if (this.isWon) return [{ ...at, text: "the puzzle is won before the first move" }];
     const { entries, waiting } = gameLimits;
     if (this.#isTooLong) {
@@ -339,16 +339,16 @@ export class Game {
     if (meant.length > 1) {
       return `several messages from ${from} to ${to} are waiting: add ${numbersOf(meant)}`;
     }
-    return kind === "deliver" && !this.#stage.isUp(to) ? `${to} is down` : undefined;
+    return kind === "deliver" && !this.#cluster.isUp(to) ? `${to} is down` : undefined;
   }
 
   #whyNotAt(move: Exclude<GameMove, MessageMove>): string | undefined {
     const { node } = move;
-    const state = this.#stage.stateOf(node);
+    const state = this.#cluster.stateOf(node);
     if (move.kind === "restart") return state && `${node} is not down`;
     if (state === undefined) return `${node} is down`;
     if (move.kind === "sync") {
-      return this.#stage.diskOf(node)?.isWriting === true
+      return this.#cluster.diskOf(node)?.isWriting === true
         ? undefined
         : `${node} has nothing to save`;
     }
@@ -378,27 +378,27 @@ export class Game {
   }
 
   #carryOut(move: GameMove): void {
-    const stage = this.#stage;
+    const cluster = this.#cluster;
     switch (move.kind) {
       case "wake":
-        return void stage.wake(move.node);
+        return void cluster.wake(move.node);
       case "crash":
       case "restart":
-        return void stage.act({ kind: move.kind, node: move.node });
+        return void cluster.act({ kind: move.kind, node: move.node });
       case "sync":
-        return stage.manualScheduler?.finish(move.node);
+        return cluster.manualScheduler?.finish(move.node);
       case "deliver":
-        return void stage.manualScheduler?.deliverNumber(move.from, move.to, move.number ?? 0);
+        return void cluster.manualScheduler?.deliverNumber(move.from, move.to, move.number ?? 0);
       case "lose":
-        return void stage.manualScheduler?.loseNumber(move.from, move.to, move.number ?? 0);
+        return void cluster.manualScheduler?.loseNumber(move.from, move.to, move.number ?? 0);
       case "submit": {
         const { node, command, by } = move;
-        stage.submit(node, command, by && { client: by.name, sequence: by.sequence, opened: 0 });
-        return stage.run(0);
+        cluster.submit(node, command, by && { client: by.name, sequence: by.sequence, opened: 0 });
+        return cluster.run(0);
       }
       case "read":
-        stage.read(move.node, move.name);
-        return stage.run(0);
+        cluster.read(move.node, move.name);
+        return cluster.run(0);
       default:
         return unreachable(move);
     }
@@ -407,7 +407,7 @@ export class Game {
   #finishDisks(): void {
     for (const node of this.#ids) {
       if (!isAllowed({ kind: "sync", node }, this.#allowed))
-        this.#stage.manualScheduler?.finish(node);
+        this.#cluster.manualScheduler?.finish(node);
     }
   }
 
@@ -415,7 +415,7 @@ export class Game {
     const { events, inputs } = this.#chronicle;
     this.#last = { move, letter, events, inputs };
     for (const id of this.#ids) {
-      if (this.#stage.diskOf(id)?.isWriting !== true) this.#behindDisk.delete(id);
+      if (this.#cluster.diskOf(id)?.isWriting !== true) this.#behindDisk.delete(id);
       else {
         const own = inputs.filter(({ before }) => before.id === id);
         this.#behindDisk.set(id, [...(this.#behindDisk.get(id) ?? []), ...own]);
@@ -425,7 +425,7 @@ export class Game {
   }
 
   #checkWin(): void {
-    this.#feats = this.#conditions.map((each) => featOf(each, this.#stage, this.#chronicle));
+    this.#feats = this.#conditions.map((each) => featOf(each, this.#cluster, this.#chronicle));
   }
 }
 

@@ -1,21 +1,21 @@
 import { unreachable, type NodeId } from "../../raft/index.ts";
 import type { ManualStep } from "./scenario.ts";
-import type { Stage } from "./stage.ts";
+import type { ScenarioCluster } from "./scenario-cluster.ts";
 
 /** Carries out the step. If that is impossible, it returns why. */
-export function playManualStep(step: ManualStep, stage: Stage): string | undefined {
-  const { manualScheduler } = stage;
+export function playManualStep(step: ManualStep, cluster: ScenarioCluster): string | undefined {
+  const { manualScheduler } = cluster;
   if (manualScheduler === null) return "this scenario is not played by hand";
   switch (step.kind) {
     case "wake": {
-      const asleep = stage.choose(step.nodes).find((node) => !stage.wake(node));
+      const asleep = cluster.choose(step.nodes).find((node) => !cluster.wake(node));
       return asleep && `${asleep} has no deadline`;
     }
     case "sync":
-      for (const node of stage.choose(step.nodes)) manualScheduler.finish(node, step.isOnce);
+      for (const node of cluster.choose(step.nodes)) manualScheduler.finish(node, step.isOnce);
       return undefined;
     case "deliver": {
-      const links = linksOf(stage.choose(step.from), stage.choose(step.to));
+      const links = linksOf(cluster.choose(step.from), cluster.choose(step.to));
       const { number } = step;
       const count = links.filter(([from, to]) =>
         number === null
@@ -25,7 +25,7 @@ export function playManualStep(step: ManualStep, stage: Stage): string | undefin
       return count === 0 ? "no such message is on its way" : undefined;
     }
     case "lose": {
-      const links = linksOf(stage.choose(step.from), stage.choose(step.to));
+      const links = linksOf(cluster.choose(step.from), cluster.choose(step.to));
       const { number } = step;
       if (number === undefined) {
         for (const [from, to] of links) manualScheduler.lose(from, to);
@@ -35,10 +35,10 @@ export function playManualStep(step: ManualStep, stage: Stage): string | undefin
       return lost.length === 0 ? "no such message is on its way" : undefined;
     }
     case "talk":
-      return talk(stage.choose(step.nodes), stage);
+      return talk(cluster.choose(step.nodes), cluster);
     case "elect": {
-      const voters = stage.choose(step.by);
-      const loser = stage.choose(step.node).find((node) => !elect(node, voters, stage));
+      const voters = cluster.choose(step.by);
+      const loser = cluster.choose(step.node).find((node) => !elect(node, voters, cluster));
       return loser && `${loser} does not win`;
     }
     default:
@@ -52,12 +52,12 @@ export function playManualStep(step: ManualStep, stage: Stage): string | undefin
  */
 const maxElections = 10;
 
-function elect(node: NodeId, voters: readonly NodeId[], stage: Stage): boolean {
-  const { manualScheduler } = stage;
+function elect(node: NodeId, voters: readonly NodeId[], cluster: ScenarioCluster): boolean {
+  const { manualScheduler } = cluster;
   const others = voters.filter((voter) => voter !== node);
-  const isLeading = (): boolean => stage.stateOf(node)?.role.kind === "leader";
+  const isLeading = (): boolean => cluster.stateOf(node)?.role.kind === "leader";
   for (let i = 0; i < maxElections && !isLeading(); i++) {
-    stage.wake(node);
+    cluster.wake(node);
     // With PreVote, the node asks twice: first whether it could win, and then for the votes.
     for (let question = 0; question < 2 && !isLeading(); question++) {
       manualScheduler?.finish(node);
@@ -72,7 +72,7 @@ function elect(node: NodeId, voters: readonly NodeId[], stage: Stage): boolean {
 /** Nodes with a bug may never stop sending messages, so `talk` gives up after this many rounds. */
 const maxRounds = 1000;
 
-function talk(nodes: readonly NodeId[], { manualScheduler }: Stage): string | undefined {
+function talk(nodes: readonly NodeId[], { manualScheduler }: ScenarioCluster): string | undefined {
   const links = linksOf(nodes, nodes);
   for (let round = 0; round < maxRounds; round++) {
     for (const node of nodes) manualScheduler?.finish(node);

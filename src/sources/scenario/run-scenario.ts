@@ -4,7 +4,7 @@ import type { TraceEvent } from "../../trace/index.ts";
 import { Game } from "./game.ts";
 import { ScenarioRun, type FailedLine, type ScenarioOutcome } from "./run.ts";
 import type { Puzzle, Scenario, ScenarioStep } from "./scenario.ts";
-import { Stage } from "./stage.ts";
+import { ScenarioCluster } from "./scenario-cluster.ts";
 
 /** The position in a run at which a step begins. `seq` is the number of events before it. */
 export interface StepStart {
@@ -35,10 +35,10 @@ export function* runScenarioInSteps(
 ): Generator<void, ScenarioOutcome> {
   const { puzzle } = scenario;
   if (puzzle !== undefined) return runPuzzle(scenario, puzzle, listener, wentWrong);
-  const stage = new Stage(scenario, listener, ({ at }) => wentWrong(at.seq + 1));
-  const run = new ScenarioRun(scenario, stage, wentWrong);
+  const cluster = new ScenarioCluster(scenario, listener, ({ at }) => wentWrong(at.seq + 1));
+  const run = new ScenarioRun(scenario, cluster, wentWrong);
   for (const step of scenario.steps) {
-    reached({ step, seq: stage.eventCount, time: stage.now });
+    reached({ step, seq: cluster.eventCount, time: cluster.now });
     if (!(yield* run.playAll([step]))) break;
   }
   return run.outcome();

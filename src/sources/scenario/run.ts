@@ -11,7 +11,7 @@ import type {
   Scenario,
   ScenarioStep,
 } from "./scenario.ts";
-import { eventLimit, type Stage } from "./stage.ts";
+import { eventLimit, type ScenarioCluster } from "./scenario-cluster.ts";
 
 /** The result of a scenario. It has passed if there are no failures and no findings. */
 export interface ScenarioOutcome {
@@ -44,10 +44,10 @@ const timeoutMillis = 2000;
 /** The client looks for a response this often, and for a leader if there is none. */
 const turnMillis = 20;
 
-/** Carries out the steps of a scenario on a stage, and keeps the lines that fail. */
+/** Carries out the steps of a scenario on its cluster, and keeps the lines that fail. */
 export class ScenarioRun {
   readonly #scenario: Scenario;
-  readonly #stage: Stage;
+  readonly #cluster: ScenarioCluster;
   /** The first failure of each line. */
   readonly #failures = new Map<number, FailedLine>();
   #cutLinks: ReadonlySet<string> = new Set();
@@ -61,11 +61,11 @@ export class ScenarioRun {
   #told = 0;
 
   /** `wentWrong` is called at every failure, with the number of events up to it. */
-  constructor(scenario: Scenario, stage: Stage, wentWrong: (events: number) => void) {
+  constructor(scenario: Scenario, cluster: ScenarioCluster, wentWrong: (events: number) => void) {
     this.#scenario = scenario;
     this.#wentWrong = wentWrong;
-    this.#stage = stage;
-    stage.run(0);
+    this.#cluster = cluster;
+    cluster.run(0);
   }
 
   /** The first failure of each line, in the order of the lines. */
@@ -75,7 +75,7 @@ export class ScenarioRun {
 
   outcome(): ScenarioOutcome {
     const { breaks, breaksLine } = this.#scenario;
-    const { findings } = this.#stage;
+    const { findings } = this.#cluster;
     for (const check of breaks) {
       if (findings.some((finding) => finding.rule === check)) continue;
       this.#fail(breaksLine, `${check} did not break`);
@@ -84,8 +84,8 @@ export class ScenarioRun {
       failures: this.failures,
       findings: breaks.length > 0 ? [] : findings,
       expected: breaks.length > 0 ? findings : [],
-      events: this.#stage.eventCount,
-      millis: this.#stage.now,
+      events: this.#cluster.eventCount,
+      millis: this.#cluster.now,
     };
   }
 
@@ -101,14 +101,14 @@ export class ScenarioRun {
   }
 
   *#play(step: ScenarioStep): Generator<void, boolean> {
-    const stage = this.#stage;
+    const cluster = this.#cluster;
     switch (step.kind) {
       case "run":
-        yield* stage.runInSteps(stage.random.within(step.millis));
+        yield* cluster.runInSteps(cluster.random.within(step.millis));
         return true;
       case "let": {
-        const nodes = stage.choose(step.nodes);
-        stage.name(step.name, nodes);
+        const nodes = cluster.choose(step.nodes);
+        cluster.name(step.name, nodes);
         return (
           nodes.length > 0 || this.#fail(step.line, `no node was chosen for the name ${step.name}`)
         );
@@ -131,21 +131,21 @@ export class ScenarioRun {
       case "isolate":
       case "rejoin":
       case "partition":
-        stage.links[step.kind](stage.choose(step.nodes));
+        cluster.links[step.kind](cluster.choose(step.nodes));
         return this.#relink();
       case "cut":
-        stage.links.cut(stage.choose(step.from), stage.choose(step.to));
+        cluster.links.cut(cluster.choose(step.from), cluster.choose(step.to));
         return this.#relink();
       case "heal":
-        stage.links.heal();
+        cluster.links.heal();
         return this.#relink();
       case "weather":
-        stage.setWeather(step.weather);
+        cluster.setWeather(step.weather);
         return true;
       case "slow":
         return this.#slow(step);
       case "count":
-        stage.witness.countAnew();
+        cluster.witness.countAnew();
         return true;
       case "read":
         return this.#read(step);
@@ -171,7 +171,7 @@ export class ScenarioRun {
       case "lose":
       case "talk":
       case "elect": {
-        const obstacle = playManualStep(step, stage);
+        const obstacle = playManualStep(step, cluster);
         return obstacle === undefined || this.#fail(step.line, obstacle);
       }
       default:
@@ -180,8 +180,8 @@ export class ScenarioRun {
   }
 
   #submit({ commands, to, by, line }: StepOf<"submit">): boolean {
-    const stage = this.#stage;
-    const receivers = to === null ? stage.of("leader") : stage.choose(to);
+    const cluster = this.#cluster;
+    const receivers = to === null ? cluster.of("leader") : cluster.choose(to);
     if (receivers.length === 0) {
       const why = to === null ? "there is no leader" : "no node was chosen";
       return this.#fail(line, `there is no node to submit to: ${why}`);
@@ -190,28 +190,28 @@ export class ScenarioRun {
     const fates = receivers.flatMap((node) =>
       texts.map((text, at) => {
         const session = by && { client: by.name, sequence: by.sequence + at, opened: 0 };
-        return stage.submit(node, text, session);
+        return cluster.submit(node, text, session);
       }),
     );
-    stage.run(0);
+    cluster.run(0);
     const refused = fates.map((fateOf) => fateOf()).find((fate) => fate?.kind === "refused");
     return refused === undefined || this.#fail(line, refusalText(refused));
   }
 
   /** Submits each command again and again until enough nodes have applied it, like a patient client. */
   *#agree({ commands, on, within, line }: StepOf<"agree">): Generator<void, boolean> {
-    const stage = this.#stage;
-    const wanted = on === "all" ? stage.members.length : on;
+    const cluster = this.#cluster;
+    const wanted = on === "all" ? cluster.members.length : on;
     const isDone = (text: string): boolean =>
-      stage.members.filter((id) => stage.witness.hasApplied(id, text)).length >= wanted;
+      cluster.members.filter((id) => cluster.witness.hasApplied(id, text)).length >= wanted;
     let open = this.#textsOf(commands).map((text): Attempt => {
       return { text, session: this.#sessions.begin(), since: 0, fate: null };
     });
-    const end = stage.now + within;
-    while (open.length > 0 && stage.now < end && !stage.isExhausted) {
+    const end = cluster.now + within;
+    while (open.length > 0 && cluster.now < end && !cluster.isExhausted) {
       open = open.map((attempt) => this.#tried(attempt));
-      const pause = Math.min(turnMillis, end - stage.now);
-      yield* stage.runInSteps(pause, () => open.every(({ text }) => isDone(text)));
+      const pause = Math.min(turnMillis, end - cluster.now);
+      yield* cluster.runInSteps(pause, () => open.every(({ text }) => isDone(text)));
       for (const { text, session } of open) if (isDone(text)) this.#sessions.end(session);
       open = open.filter(({ text }) => !isDone(text));
       yield;
@@ -227,98 +227,98 @@ export class ScenarioRun {
   }
 
   #tried(attempt: Attempt): Attempt {
-    const stage = this.#stage;
+    const cluster = this.#cluster;
     const fate = attempt.fate?.();
     const isUnderWay = attempt.fate !== null && (fate === undefined || fate.kind === "committed");
-    if (isUnderWay && stage.now - attempt.since < timeoutMillis) return attempt;
-    const leader = stage.leader();
+    if (isUnderWay && cluster.now - attempt.since < timeoutMillis) return attempt;
+    const leader = cluster.leader();
     if (leader === undefined) return attempt;
     const { text, session } = attempt;
-    return { text, session, since: stage.now, fate: stage.submit(leader, text, session) };
+    return { text, session, since: cluster.now, fate: cluster.submit(leader, text, session) };
   }
 
   #textsOf(commands: ScenarioCommands): readonly string[] {
     if (commands.kind === "these") return commands.commands;
-    return Array.from({ length: commands.count }, () => this.#stage.newCommand(commands.bytes));
+    return Array.from({ length: commands.count }, () => this.#cluster.newCommand(commands.bytes));
   }
 
   #change({ kind, line }: StepOf<"crash" | "restart">, nodes: Nodes): boolean {
-    return this.#stage.choose(nodes).every((node) => {
-      const fate = this.#stage.act({ kind, node });
+    return this.#cluster.choose(nodes).every((node) => {
+      const fate = this.#cluster.act({ kind, node });
       return fate?.kind !== "refused" || this.#fail(line, `${kind} ${refusalText(fate)}`);
     });
   }
 
   #transfer({ to, line }: StepOf<"transfer">): boolean {
-    return this.#stage.choose(to).every((node) => {
-      const fate = this.#stage.act({ kind: "transfer", to: node });
+    return this.#cluster.choose(to).every((node) => {
+      const fate = this.#cluster.act({ kind: "transfer", to: node });
       return fate?.kind !== "refused" || this.#fail(line, `transfer ${refusalText(fate)}`);
     });
   }
 
   #add({ as, line }: StepOf<"add">): boolean {
-    const fate = this.#stage.act({ kind: "addNode", as });
+    const fate = this.#cluster.act({ kind: "addNode", as });
     return fate?.kind !== "refused" || this.#fail(line, `add ${refusalText(fate)}`);
   }
 
   #remove({ nodes, line }: StepOf<"remove">): boolean {
-    return this.#stage.choose(nodes).every((node) => {
-      const fate = this.#stage.act({ kind: "removeNode", node });
+    return this.#cluster.choose(nodes).every((node) => {
+      const fate = this.#cluster.act({ kind: "removeNode", node });
       return fate?.kind !== "refused" || this.#fail(line, `remove ${refusalText(fate)}`);
     });
   }
 
   #read({ name, from, line }: StepOf<"read">): boolean {
-    const stage = this.#stage;
-    const readers = from === null ? stage.of("leader") : stage.choose(from);
+    const cluster = this.#cluster;
+    const readers = from === null ? cluster.of("leader") : cluster.choose(from);
     if (readers.length === 0) return this.#fail(line, "there is no node to read from");
-    for (const node of readers) stage.read(node, name);
-    stage.run(0);
+    for (const node of readers) cluster.read(node, name);
+    cluster.run(0);
     const refused = readers
-      .map((node) => stage.readAt(node)?.fate)
+      .map((node) => cluster.readAt(node)?.fate)
       .find((fate) => fate?.kind === "refused");
     return refused === undefined || this.#fail(line, `read ${refusalText(refused)}`);
   }
 
   #snapshot({ nodes, line }: StepOf<"snapshot">): boolean {
-    return this.#stage.choose(nodes).every((node) => {
-      const fate = this.#stage.act({ kind: "compact", node });
+    return this.#cluster.choose(nodes).every((node) => {
+      const fate = this.#cluster.act({ kind: "compact", node });
       return fate?.kind !== "refused" || this.#fail(line, `snapshot ${refusalText(fate)}`);
     });
   }
 
   #slow({ messages, side, nodes, more }: StepOf<"slow">): boolean {
-    const { members } = this.#stage;
-    const chosen = this.#stage.choose(nodes);
+    const { members } = this.#cluster;
+    const chosen = this.#cluster.choose(nodes);
     const [from, to] = side === "from" ? [chosen, members] : [members, chosen];
-    this.#stage.slow({ kinds: [messages], from, to, random: 1, more });
+    this.#cluster.slow({ kinds: [messages], from, to, random: 1, more });
     return true;
   }
 
   #relink(): boolean {
-    this.#cutLinks = this.#stage.relink(this.#cutLinks);
+    this.#cutLinks = this.#cluster.relink(this.#cutLinks);
     return true;
   }
 
   *#expect({ expectation, time, line }: StepOf<"expect">): Generator<void, void> {
-    const stage = this.#stage;
-    const claim = claimOf(expectation, stage);
-    if (time.kind === "within") yield* stage.runInSteps(time.millis, () => claim.holds());
+    const cluster = this.#cluster;
+    const claim = claimOf(expectation, cluster);
+    if (time.kind === "within") yield* cluster.runInSteps(time.millis, () => claim.holds());
     if (time.kind === "for" && claim.holds()) {
-      yield* stage.runInSteps(time.millis, () => !claim.holds());
+      yield* cluster.runInSteps(time.millis, () => !claim.holds());
     }
     if (claim.holds()) return;
-    this.#fail(line, `after ${stage.now} ms this is not true: ${claim.instead()}`);
+    this.#fail(line, `after ${cluster.now} ms this is not true: ${claim.instead()}`);
   }
 
   #isSo(condition: ScenarioCondition): boolean {
     switch (condition.kind) {
       case "leader":
-        return this.#stage.leader() !== undefined;
+        return this.#cluster.leader() !== undefined;
       case "fewer":
-        return this.#stage.of(condition.set).length < condition.than;
+        return this.#cluster.of(condition.set).length < condition.than;
       case "chance":
-        return this.#stage.random.happens(condition.percent / 100);
+        return this.#cluster.random.happens(condition.percent / 100);
       default:
         return unreachable(condition);
     }
@@ -327,21 +327,21 @@ export class ScenarioRun {
   #isWithinLimits(line: number): boolean {
     this.#steps++;
     if (this.#steps > limits.steps) return this.#fail(line, `more than ${limits.steps} steps`);
-    if (this.#stage.now > limits.millis) return this.#fail(line, `more than ${limits.millis} ms`);
-    return !this.#stage.isExhausted || this.#fail(line, `more than ${eventLimit} events`);
+    if (this.#cluster.now > limits.millis) return this.#fail(line, `more than ${limits.millis} ms`);
+    return !this.#cluster.isExhausted || this.#fail(line, `more than ${eventLimit} events`);
   }
 
   /** Reports nodes that stopped because of a bug, even if the line says nothing about them. */
   #tellFailedNodes(line: number): void {
     if (this.#scenario.breaks.length > 0) return;
-    for (const { node, why } of this.#stage.witness.failed.slice(this.#told)) {
+    for (const { node, why } of this.#cluster.witness.failed.slice(this.#told)) {
       this.#fail(line, `${node} violated an invariant: ${why}`);
       this.#told++;
     }
   }
 
   #fail(line: number, text: string): false {
-    const events = this.#stage.eventCount;
+    const events = this.#cluster.eventCount;
     if (!this.#failures.has(line)) this.#failures.set(line, { line, text, events });
     this.#wentWrong(events);
     return false;

@@ -9,7 +9,7 @@ import {
 } from "./network-faults.ts";
 import { restartAll, restartOne } from "./restarts.ts";
 import type { SeriesStep } from "./series-step.ts";
-import { nodeStartTimeoutMillis, SeriesStage } from "./stage.ts";
+import { nodeStartTimeoutMillis, SeriesContext } from "./series-context.ts";
 import type { SeriesControl } from "./workload.ts";
 
 export interface SeriesOptions {
@@ -60,100 +60,104 @@ export async function runSeries(
 ): Promise<SeriesResult> {
   const stopping = new AbortController();
   const { min, max } = electionTimeout;
-  const stage = new SeriesStage(control, {
+  const context = new SeriesContext(control, {
     seed,
     timeoutMillis: Math.min(max, Math.max(min, 3000 * (seconds ?? calmSeconds))),
     onStep,
     signal: AbortSignal.any([signal, stopping.signal]),
   });
-  const stopListening = control.listen((event) => stage.messages.take(event));
-  const hadLeader = await awaitFirstLeader(stage);
+  const stopListening = control.listen((event) => context.messages.take(event));
+  const hadLeader = await awaitFirstLeader(context);
   if (hadLeader) {
-    const clients = stage.clients.run();
-    await (hasFaults ? runFaults(stage, seconds) : runCalm(stage, seconds ?? calmSeconds));
+    const clients = context.clients.run();
+    await (hasFaults ? runFaults(context, seconds) : runCalm(context, seconds ?? calmSeconds));
     stopping.abort();
     await clients;
   }
   stopListening();
-  const seen = { remarks: [...stage.remarks], ...(hasFaults && { aims: aimsWith(stage.reached) }) };
+  const seen = {
+    remarks: [...context.remarks],
+    ...(hasFaults && { aims: aimsWith(context.reached) }),
+  };
   if (signal.aborted) return { ending: "cancelled", ...seen };
-  if (stage.running.length === 0) return { ending: "nodesEnded", ...seen };
+  if (context.running.length === 0) return { ending: "nodesEnded", ...seen };
   return { ending: hadLeader ? "done" : "noLeader", ...seen };
 }
 
-async function awaitFirstLeader(stage: SeriesStage): Promise<boolean> {
-  const { control, clients } = stage;
-  if (stage.isOver) return false;
-  if (control.leader() === null) await stage.begin({ kind: "awaitLeader" });
+async function awaitFirstLeader(context: SeriesContext): Promise<boolean> {
+  const { control, clients } = context;
+  if (context.isOver) return false;
+  if (control.leader() === null) await context.begin({ kind: "awaitLeader" });
   const elected = new AbortController();
   const knocking = clients.knock(elected.signal);
-  const hasBegun = await stage.until(() => control.guesses().length > 0, nodeStartTimeoutMillis);
-  if (!hasBegun && !stage.isOver)
-    stage.remarks.add(
+  const hasBegun = await context.until(() => control.guesses().length > 0, nodeStartTimeoutMillis);
+  if (!hasBegun && !context.isOver)
+    context.remarks.add(
       `Raft Lab saw no message between the nodes within ${nodeStartTimeoutMillis / 1000} s.`,
     );
-  const leader = hasBegun && (await stage.awaitLeader(""));
+  const leader = hasBegun && (await context.awaitLeader(""));
   elected.abort();
   await knocking;
   if (leader === undefined) return false;
   // A fault would spoil the trial calls, which have a limit of their own.
-  await stage.until(() => control.isLearningClient !== true, Infinity);
-  await stage.begin({ kind: "calm", leader, hasClients: clients.canWrite });
+  await context.until(() => control.isLearningClient !== true, Infinity);
+  await context.begin({ kind: "calm", leader, hasClients: clients.canWrite });
   return true;
 }
 
-async function runCalm(stage: SeriesStage, seconds: number): Promise<void> {
-  const { clients, control } = stage;
+async function runCalm(context: SeriesContext, seconds: number): Promise<void> {
+  const { clients, control } = context;
   const first = control.leader();
   const probe = async () => (await clients.confirm()) && clients.readBack();
-  await Promise.all([probe(), stage.until(() => false, 1000 * seconds)]);
+  await Promise.all([probe(), context.until(() => false, 1000 * seconds)]);
   if (control.isScripted !== true || first === null) return;
   // The lab is about the election after the leader's end. Chance must not decide whether it fits into the time.
-  if (control.isUp(first) || !stage.hasMajority) return;
-  const next = await stage.awaitLeader(` after ${stage.nameOf(first)} had ended`, first);
-  if (next !== undefined) await stage.until(() => !control.isUp(next), scriptTimeout);
+  if (control.isUp(first) || !context.hasMajority) return;
+  const next = await context.awaitLeader(` after ${context.nameOf(first)} had ended`, first);
+  if (next !== undefined) await context.until(() => !control.isUp(next), scriptTimeout);
 }
 
-async function runFaults(stage: SeriesStage, seconds: number | undefined): Promise<void> {
-  const { control, clients } = stage;
+async function runFaults(context: SeriesContext, seconds: number | undefined): Promise<void> {
+  const { control, clients } = context;
   const allowed: Millis = 1000 * (seconds ?? Infinity);
   const due = control.readTime() + allowed;
   const left = () => due - control.readTime();
   let rounds = 0;
   const mayBegin = () => {
-    if (stage.isOver) return false;
+    if (context.isOver) return false;
     // A slow later round must not cost the restarts.
     if (left() > 0 || rounds > 1) return true;
-    stage.remarks.add(`The ${seconds} s ran out before the last steps of the test with faults.`);
+    context.remarks.add(`The ${seconds} s ran out before the last steps of the test with faults.`);
     return false;
   };
   // Chance must not decide whether a script stores its first entry before the first fault.
-  const hasWritten = () => control.members.some(({ id }) => stage.messages.acceptedFrom(id) > 0);
-  if (control.isScripted === true) await stage.until(hasWritten, Math.min(scriptTimeout, allowed));
-  for (let isLast = false; !isLast && !stage.isOver;) {
+  const hasWritten = () => control.members.some(({ id }) => context.messages.acceptedFrom(id) > 0);
+  if (control.isScripted === true)
+    await context.until(hasWritten, Math.min(scriptTimeout, allowed));
+  for (let isLast = false; !isLast && !context.isOver;) {
     const [before, writes] = [left(), clients.confirmed + warmUp.writes];
     const calm = clients.canWrite ? warmUp.max : warmUp.withoutClients;
-    await stage.until(() => clients.confirmed >= writes, Math.min(calm, allowed / 4));
+    await context.until(() => clients.confirmed >= writes, Math.min(calm, allowed / 4));
     rounds++;
-    await runRound(stage, mayBegin);
+    await runRound(context, mayBegin);
     isLast = seconds === undefined || left() <= (1 + restartsShare) * (before - left());
   }
   if (!mayBegin()) return;
-  const hasSavedState = await restartOne(stage);
-  await stage.heal();
+  const hasSavedState = await restartOne(context);
+  await context.heal();
   if (!hasSavedState || !mayBegin()) return;
-  await restartAll(stage);
-  if (seconds !== undefined) await stage.until(() => false, left());
+  await restartAll(context);
+  if (seconds !== undefined) await context.until(() => false, left());
 }
 
 /** The first step is taken however little time there is. */
-async function runRound(stage: SeriesStage, mayBegin: () => boolean): Promise<void> {
-  const oldLeader = stage.isOver ? undefined : await cutLeader(stage);
-  if (oldLeader !== undefined && mayBegin()) await makeConflict(stage, oldLeader);
-  await stage.heal();
+async function runRound(context: SeriesContext, mayBegin: () => boolean): Promise<void> {
+  const oldLeader = context.isOver ? undefined : await cutLeader(context);
+  if (oldLeader !== undefined && mayBegin()) await makeConflict(context, oldLeader);
+  await context.heal();
   for (const step of [campaignWithShortLog, repeatRequest, disturb]) {
     if (!mayBegin()) return;
-    await step(stage);
-    await stage.heal();
+    await step(context);
+    await context.heal();
   }
 }

@@ -1,6 +1,6 @@
 import type { PanelModel } from "../model.ts";
 import { isDebuggingLayout, isPlayedLog } from "../protocol/protocol.ts";
-import { narrowBelow, stagePlan, type StagePlan } from "../stage-plan.ts";
+import { computePageLayout, narrowBelow, type PageLayout } from "../page-layout.ts";
 import { EventsView } from "../events/view/events-view.ts";
 import { GroupView } from "../ring/view/group-view.ts";
 import { html } from "../drawing/view/html.ts";
@@ -39,7 +39,7 @@ export class StageView implements View {
   /** The parts above the picture. The plan is made for the height that they leave. */
   readonly #headers: readonly HTMLElement[];
   #model: PanelModel | null = null;
-  #plan: StagePlan | null = null;
+  #plan: PageLayout | null = null;
   #planned = "";
   #height = 0;
   #headerSize = { width: 0, height: 0 };
@@ -170,7 +170,7 @@ export class StageView implements View {
     const planned = JSON.stringify(room);
     if (planned === this.#planned) return false;
     this.#planned = planned;
-    const plan = stagePlan(room);
+    const plan = computePageLayout(room);
     this.#plan = plan;
     const { dataset, classList, style } = this.element;
     // The height between the toolbar and the timeline. If even this is too little, the log table scrolls.

@@ -32,7 +32,7 @@ export const eventLimit = 2_000_000;
 /** So many deliveries and timeouts take a few milliseconds. */
 const turnsInStep = 50;
 
-export interface StageOptions {
+export interface ScenarioClusterOptions {
   /** If missing, all checks run. */
   readonly checks?: readonly Check[];
   /** If true, `wake` ends an election timeout at once, so that no time passes for the other nodes. */
@@ -40,7 +40,7 @@ export interface StageOptions {
 }
 
 /** The simulated cluster of a scenario. Its methods do what the steps of the scenario say. */
-export class Stage {
+export class ScenarioCluster {
   readonly random: RandomGenerator;
   readonly links: CutLinks;
   readonly witness: ScenarioWitness;
@@ -57,7 +57,7 @@ export class Stage {
     scenario: Scenario,
     listener: (event: TraceEvent) => void,
     found: (finding: Finding) => void,
-    { checks: chosen = checks, wakesAtOnce = false }: StageOptions = {},
+    { checks: chosen = checks, wakesAtOnce = false }: ScenarioClusterOptions = {},
   ) {
     this.#checker = chosen.length === 0 ? undefined : new Checker(chosen, found);
     this.#wakesAtOnce = wakesAtOnce;

@@ -8,7 +8,7 @@ import { MessageWatch } from "./message-watch.ts";
 import type { SeriesStep } from "./series-step.ts";
 import { Workload, type SeriesControl } from "./workload.ts";
 
-interface StageOptions {
+interface SeriesContextOptions {
   readonly seed: number;
   /** How long an election may take. */
   readonly timeoutMillis: Millis;
@@ -22,14 +22,14 @@ export const nodeStartTimeoutMillis: Millis = 30_000;
 const lookAgain: Millis = 20;
 
 /** What the steps of a series work with: the nodes, the clients and the messages. It keeps what they have seen. */
-export class SeriesStage {
+export class SeriesContext {
   readonly control: SeriesControl;
   readonly random: RandomGenerator;
   readonly clients: Workload;
   readonly messages = new MessageWatch();
   readonly reached = new Set<AimId>();
   readonly remarks = new Set<string>();
-  readonly #options: StageOptions;
+  readonly #options: SeriesContextOptions;
   /** The longest time that the nodes have needed to replace a leader. */
   #slowestElection: Millis = 0;
   #isWhole = true;
@@ -37,7 +37,7 @@ export class SeriesStage {
   /** No leader came although the network was whole, so no later step would get one. */
   #isStuck = false;
 
-  constructor(control: SeriesControl, options: StageOptions) {
+  constructor(control: SeriesControl, options: SeriesContextOptions) {
     this.control = control;
     this.#options = options;
     this.random = new RandomGenerator(options.seed);

@@ -4,7 +4,7 @@ import { logTableHeight, logTableShape, maxFullHeightRows } from "./log-table/sh
 import { maxNodesInRing } from "./ring/ring-layout.ts";
 
 /** Which parts of the page are shown, and where. Every node must be visible, and a selection never hides the ring. */
-export interface StagePlan {
+export interface PageLayout {
   /** If there is no ring, the rows of the log table show the same. A `column` of all parts scrolls. */
   readonly ring: "beside" | "above" | "alone" | "column" | "none";
   readonly hasLegend: boolean;
@@ -33,7 +33,7 @@ export type InspectorPosition =
   | "split"
   | "none";
 
-export interface StageRoom {
+export interface PageLayoutOptions {
   readonly width: number;
   /** The height below the toolbar. */
   readonly height: number;
@@ -92,9 +92,9 @@ const savings = [
   { hasTimeline: true, hasLanes: false, isLow: true },
 ] as const;
 const withoutTimeline = { hasTimeline: false, hasLanes: false, isLow: true } as const;
-type Saving = Pick<StagePlan, "hasTimeline" | "hasLanes" | "isLow">;
+type Saving = Pick<PageLayout, "hasTimeline" | "hasLanes" | "isLow">;
 
-function savingsFor({ showsDetails }: StageRoom): readonly Saving[] {
+function savingsFor({ showsDetails }: PageLayoutOptions): readonly Saving[] {
   return savings.filter(({ hasLanes }) => showsDetails || !hasLanes);
 }
 
@@ -103,7 +103,7 @@ function lowest(nodes: number): Saving {
   return nodes <= maxFullHeightRows ? withoutTimeline : savings[3];
 }
 
-export function stagePlan(room: StageRoom): StagePlan {
+export function computePageLayout(room: PageLayoutOptions): PageLayout {
   const { width, nodes, hasSelection, focus } = room;
   if (focus !== null && !hasSelection) return spokenOf(focus, room);
   if (room.isSlide === true) return slide(room);
@@ -117,7 +117,7 @@ export function stagePlan(room: StageRoom): StagePlan {
   return hasSelection ? withInspector(plan, room) : plan;
 }
 
-function withoutInspector(room: StageRoom): StagePlan {
+function withoutInspector(room: PageLayoutOptions): PageLayout {
   if (room.nodes > maxNodesInRing) return withoutRing(room);
   if (room.isLog === true) {
     const withRing = beside(room);
@@ -133,7 +133,7 @@ function withoutInspector(room: StageRoom): StagePlan {
 }
 
 /** The inspector takes the place of the events, and moves the other parts as little as possible. */
-function withInspector(plan: StagePlan, room: StageRoom): StagePlan {
+function withInspector(plan: PageLayout, room: PageLayoutOptions): PageLayout {
   const forRing = plan.ring === "above" ? heightOfRing(room.nodes).min - lowerBeside : 0;
   const needed = minInspector + (room.showsDetails ? inspectorTabs : 0);
   const free = (saving: Saving) => heightBelowTable(room, saving) - forRing;
@@ -153,7 +153,7 @@ function withInspector(plan: StagePlan, room: StageRoom): StagePlan {
 }
 
 /** A text above the picture leaves the first screen to a low ring and low rows. Else the ring has its full size. */
-function column(room: StageRoom): StagePlan {
+function column(room: PageLayoutOptions): PageLayout {
   const { isLesson, hasBeats, isDebuggingLayout, isLog, hasSelection, showsDetails } = room;
   const isLow = isLesson === true || isDebuggingLayout === true || isLog === true;
   return {
@@ -167,7 +167,7 @@ function column(room: StageRoom): StagePlan {
 }
 
 /** The ring gets its room before the lanes do, because it is seen from afar. */
-function slide(room: StageRoom): StagePlan {
+function slide(room: PageLayoutOptions): PageLayout {
   const isHigh = heightWithout(room, savings[0]) >= ringHeight.full;
   const hasLanes = room.isLog === true || (room.showsDetails && isHigh);
   const saving = hasLanes ? savings[0] : savings[2];
@@ -182,7 +182,10 @@ function slide(room: StageRoom): StagePlan {
 }
 
 /** A beat with a focus shows only the part that it speaks of. */
-function spokenOf(focus: NonNullable<StageRoom["focus"]>, parts: StageRoom): StagePlan {
+function spokenOf(
+  focus: NonNullable<PageLayoutOptions["focus"]>,
+  parts: PageLayoutOptions,
+): PageLayout {
   const nothing = {
     ...withoutTimeline,
     hasLegend: false,
@@ -207,13 +210,19 @@ function spokenOf(focus: NonNullable<StageRoom["focus"]>, parts: StageRoom): Sta
 }
 
 /** The height of the log table with all its rows. */
-function heightOfLogTable({ nodes, width, showsDetails }: StageRoom, isLow: boolean): number {
+function heightOfLogTable(
+  { nodes, width, showsDetails }: PageLayoutOptions,
+  isLow: boolean,
+): number {
   const shape = logTableShape(nodes, { isNarrow: width < narrowBelow, isLow, showsDetails });
   const rows = Math.min(nodes, maxUngroupedRows);
   return logTableHeight(shape, rows);
 }
 
-function heightWithout({ height, timeline }: StageRoom, { hasTimeline, hasLanes }: Saving): number {
+function heightWithout(
+  { height, timeline }: PageLayoutOptions,
+  { hasTimeline, hasLanes }: Saving,
+): number {
   return height - (hasLanes ? timeline.lanes : hasTimeline ? timeline.run : 0);
 }
 
@@ -223,12 +232,12 @@ function heightOfRing(nodes: number): { readonly min: number; readonly good: num
   return nodes <= 5 ? { min: 190, good: 250 } : { min: 230, good: 300 };
 }
 
-function heightBelowTable(room: StageRoom, saving: Saving): number {
+function heightBelowTable(room: PageLayoutOptions, saving: Saving): number {
   return heightWithout(room, saving) - heightOfLogTable(room, saving.isLow);
 }
 
 /** A good ring, the log table, and at least two events, one below the other. */
-function above(room: StageRoom): StagePlan | undefined {
+function above(room: PageLayoutOptions): PageLayout | undefined {
   const { good } = heightOfRing(room.nodes);
   const minEvents = room.showsDetails ? minDetailedEvents : twoEvents;
   const saving = savingsFor(room).find((each) => heightBelowTable(room, each) >= good + minEvents);
@@ -245,7 +254,7 @@ function above(room: StageRoom): StagePlan | undefined {
 }
 
 /** In a narrow page the ring stays above the log table, even at the cost of the events and the timeline. */
-function narrow(room: StageRoom): StagePlan | undefined {
+function narrow(room: PageLayoutOptions): PageLayout | undefined {
   if (room.nodes > maxFullHeightRows) return undefined;
   const { min, good } = heightOfRing(room.nodes);
   const fits = (height: number) => (each: Saving) => heightBelowTable(room, each) >= height;
@@ -258,7 +267,7 @@ function narrow(room: StageRoom): StagePlan | undefined {
   return { ring: "above", ...saving, hasLegend, hasEvents: false, inspector: "none" };
 }
 
-function beside(room: StageRoom): StagePlan | undefined {
+function beside(room: PageLayoutOptions): PageLayout | undefined {
   if (room.width < minForBoth) return undefined;
   const { min, good } = heightOfRing(room.nodes);
   const fits = (saving: Saving, below: number) =>
@@ -280,7 +289,7 @@ function beside(room: StageRoom): StagePlan | undefined {
 }
 
 /** In a narrow page, a lesson gives its room to the ring and the logs, and not to the lanes and the events. */
-function forLesson(room: StageRoom): StagePlan | undefined {
+function forLesson(room: PageLayoutOptions): PageLayout | undefined {
   const plan = beside(room);
   const below = heightBelowTable(room, savings[2]);
   if (plan === undefined || below < 0 || (plan.hasLanes && !plan.isLow)) return plan;
@@ -288,7 +297,7 @@ function forLesson(room: StageRoom): StagePlan | undefined {
 }
 
 /** The prints and the variables get their room first. What is left goes to the timeline, the ring and the lanes. */
-function split(room: StageRoom): StagePlan {
+function split(room: PageLayoutOptions): PageLayout {
   const { nodes, width } = room;
   const { min, good } = heightOfRing(nodes);
   const tableIn = (part: number, isLow: boolean) =>
@@ -314,7 +323,7 @@ function split(room: StageRoom): StagePlan {
   return { ring: "none", ...saving, ...rest, pictureHeight };
 }
 
-function withoutRing(room: StageRoom): StagePlan {
+function withoutRing(room: PageLayoutOptions): PageLayout {
   const below = room.isLog === true ? 0 : minDetailedEvents;
   const saving =
     savingsFor(room).find((each) => heightBelowTable(room, each) >= below) ??

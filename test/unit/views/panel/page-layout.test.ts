@@ -3,12 +3,12 @@ import { test } from "node:test";
 import { logTableHeight, logTableShape } from "../../../../src/views/panel/log-table/shape.ts";
 import { ringLayout } from "../../../../src/views/panel/ring/ring-layout.ts";
 import {
+  computePageLayout,
   narrowBelow,
   railWidth,
-  stagePlan,
-  type StagePlan,
-  type StageRoom,
-} from "../../../../src/views/panel/stage-plan.ts";
+  type PageLayout,
+  type PageLayoutOptions,
+} from "../../../../src/views/panel/page-layout.ts";
 import { timelineShape } from "../../../../src/views/panel/timeline/view/shape.ts";
 
 // The room that the page has for its parts. test/panel/sizes.test.ts measures the real page.
@@ -17,8 +17,8 @@ function room(
   nodes: number,
   width: number,
   height: number,
-  more: Partial<StageRoom> = {},
-): StageRoom {
+  more: Partial<PageLayoutOptions> = {},
+): PageLayoutOptions {
   const timeline = {
     lanes: timelineShape({ nodes }, width, false).height,
     run: timelineShape({ nodes }, width, true).height,
@@ -39,7 +39,7 @@ function room(
  * The height that is left for the ring and the inspector when all rows of the log table have their
  * place.
  */
-function left({ nodes, width, height, timeline }: StageRoom, plan: StagePlan): number {
+function left({ nodes, width, height, timeline }: PageLayoutOptions, plan: PageLayout): number {
   const main = width - (plan.inspector === "rail" ? railWidth : 0);
   const isNarrow = main < narrowBelow;
   const shape = logTableShape(nodes, { isNarrow, isLow: plan.isLow });
@@ -53,7 +53,7 @@ test("up to nine nodes and all their rows are in sight at every size, whatever i
       for (let height = 420; height <= 900; height += 40) {
         for (const hasSelection of [false, true]) {
           const asked = room(nodes, width, height, { hasSelection });
-          const plan = stagePlan(asked);
+          const plan = computePageLayout(asked);
           const where = `${nodes} nodes, ${width} × ${height}, ${JSON.stringify(plan)}`;
           const rest = left(asked, plan);
           assert(rest >= 0, `the log table is cut off: ${where}`);
@@ -70,7 +70,7 @@ test("up to nine nodes and all their rows are in sight at every size, whatever i
 });
 
 test("with room for all nothing is saved: ring, full rows, lanes and the key to the signs", () => {
-  const { inspector, ...plan } = stagePlan(room(5, 1600, 830));
+  const { inspector, ...plan } = computePageLayout(room(5, 1600, 830));
   assert.deepEqual(plan, {
     ring: "beside",
     hasLegend: true,
@@ -83,21 +83,21 @@ test("with room for all nothing is saved: ring, full rows, lanes and the key to 
 });
 
 test("in a page of middle width the ring stands above the log table, and what is selected below both", () => {
-  const plan = stagePlan(room(5, 800, 820));
+  const plan = computePageLayout(room(5, 800, 820));
   assert.deepEqual([plan.ring, plan.inspector], ["above", "none"]);
-  const selected = stagePlan(room(5, 800, 820, { hasSelection: true }));
+  const selected = computePageLayout(room(5, 800, 820, { hasSelection: true }));
   assert.deepEqual([selected.ring, selected.inspector], ["above", "below"]);
 });
 
 test("a played log keeps its lanes at every width, even at the cost of the ring", () => {
   for (const width of [400, 560, 800, 1400]) {
-    const plan = stagePlan(room(3, width, 330, { isLog: true }));
+    const plan = computePageLayout(room(3, width, 330, { isLog: true }));
     assert.ok(plan.hasLanes, `no lanes at ${width}`);
   }
 });
 
 test("in a low page the lanes go before the ring does", () => {
-  const plan = stagePlan(room(5, 560, 520));
+  const plan = computePageLayout(room(5, 560, 520));
   assert.deepEqual([plan.ring, plan.hasLanes], ["above", false]);
 });
 
@@ -107,8 +107,8 @@ test("a selection neither hides the ring nor takes it to another place", () => {
       for (let height = 200; height <= 800; height += 20) {
         for (const showsDetails of [false, true]) {
           const asked = room(nodes, width, height, { showsDetails });
-          const { ring } = stagePlan({ ...asked, hasSelection: true });
-          assert.equal(ring, stagePlan(asked).ring, JSON.stringify(asked));
+          const { ring } = computePageLayout({ ...asked, hasSelection: true });
+          assert.equal(ring, computePageLayout(asked).ring, JSON.stringify(asked));
         }
       }
     }
@@ -117,17 +117,19 @@ test("a selection neither hides the ring nor takes it to another place", () => {
 
 test("without room below the log table, what is selected gets a column, or else covers the table", () => {
   const position = (width: number) =>
-    stagePlan(room(5, width, 240, { hasSelection: true })).inspector;
+    computePageLayout(room(5, width, 240, { hasSelection: true })).inspector;
   assert.deepEqual([position(1000), position(700)], ["rail", "table"]);
 });
 
 test("without Details, there are no lanes, and no inspector until something is selected", () => {
-  const { hasLanes, inspector } = stagePlan(room(5, 1600, 830, { showsDetails: false }));
+  const { hasLanes, inspector } = computePageLayout(room(5, 1600, 830, { showsDetails: false }));
   assert.deepEqual([hasLanes, inspector], [false, "none"]);
 });
 
 test("beside the log files on a laptop, the ring, the table, the events and the timeline are all there", () => {
-  const { ring, hasEvents, hasTimeline } = stagePlan(room(3, 525, 565, { showsDetails: false }));
+  const { ring, hasEvents, hasTimeline } = computePageLayout(
+    room(3, 525, 565, { showsDetails: false }),
+  );
   assert.deepEqual([ring, hasEvents, hasTimeline], ["above", true, true]);
 });
 
@@ -136,15 +138,17 @@ test("a beat with a focus has its part alone at every width, and no column besid
     [800, 800],
     [400, 500],
   ] as const) {
-    const { ring, inspector } = stagePlan(room(3, width, height, { focus: "ring" }));
+    const { ring, inspector } = computePageLayout(room(3, width, height, { focus: "ring" }));
     assert.deepEqual([ring, inspector], ["alone", "none"]);
   }
-  assert.equal(stagePlan(room(3, 400, 500, { focus: "logTable" })).ring, "none");
+  assert.equal(computePageLayout(room(3, 400, 500, { focus: "logTable" })).ring, "none");
 });
 
 test("a beat shows only the part that it speaks of, and a beat without a focus shows all", () => {
-  const shown = (focus: StageRoom["focus"]) => {
-    const { ring, hasTimeline, hasLanes, hasEvents } = stagePlan(room(5, 1400, 800, { focus }));
+  const shown = (focus: PageLayoutOptions["focus"]) => {
+    const { ring, hasTimeline, hasLanes, hasEvents } = computePageLayout(
+      room(5, 1400, 800, { focus }),
+    );
     return [ring, hasTimeline, hasLanes, hasEvents];
   };
   assert.deepEqual(shown("ring"), ["alone", false, false, false]);
@@ -155,7 +159,7 @@ test("a beat shows only the part that it speaks of, and a beat without a focus s
 
 test("the debugging layout has the prints beside the variables, and gives up the ring and the timeline before them", () => {
   const parts = (nodes: number, width: number, height: number) => {
-    const plan = stagePlan(
+    const plan = computePageLayout(
       room(nodes, width, height, { isDebuggingLayout: true, hasSelection: true }),
     );
     return [plan.hasEvents, plan.inspector, plan.ring, plan.hasTimeline, plan.hasLanes].join(" ");
@@ -169,16 +173,20 @@ test("the debugging layout has the prints beside the variables, and gives up the
 });
 
 test("in a very low page the timeline goes before a node does", () => {
-  const plan = stagePlan(room(5, 660, 200));
+  const plan = computePageLayout(room(5, 660, 200));
   assert.deepEqual([plan.ring, plan.hasTimeline], ["beside", false]);
-  assert.equal(stagePlan(room(5, 400, 200)).hasTimeline, false);
-  assert.equal(stagePlan(room(50, 1400, 400)).hasTimeline, true, "so many rows scroll anyway");
+  assert.equal(computePageLayout(room(5, 400, 200)).hasTimeline, false);
+  assert.equal(
+    computePageLayout(room(50, 1400, 400)).hasTimeline,
+    true,
+    "so many rows scroll anyway",
+  );
 });
 
 test("in a narrow page, a lesson keeps its ring beside its whole logs, whatever height its text leaves", () => {
   for (const nodes of [3, 4, 5]) {
     for (let height = 400; height <= 520; height += 20) {
-      const { ring, isLow } = stagePlan(room(nodes, 666, height, { isLesson: true }));
+      const { ring, isLow } = computePageLayout(room(nodes, 666, height, { isLesson: true }));
       assert.deepEqual([ring, isLow], ["beside", false], `${nodes} nodes in ${height}`);
     }
   }
@@ -191,12 +199,15 @@ test("a narrow page that can scroll has a column of all parts, whatever is selec
     { isDebuggingLayout: true },
     { isLesson: true },
   ]) {
-    const { ring, inspector, hasEvents } = stagePlan(
+    const { ring, inspector, hasEvents } = computePageLayout(
       room(5, 390, 400, { canScroll: true, ...more }),
     );
     assert.deepEqual([ring, inspector, hasEvents], ["column", "below", true]);
   }
-  assert.equal(stagePlan(room(3, 390, 400, { canScroll: true, focus: "ring" })).ring, "alone");
+  assert.equal(
+    computePageLayout(room(3, 390, 400, { canScroll: true, focus: "ring" })).ring,
+    "alone",
+  );
 });
 
 test("a slide has the ring and the logs, and neither events nor an inspector", () => {
@@ -205,7 +216,7 @@ test("a slide has the ring and the logs, and neither events nor an inspector", (
     [1400, 800, "beside"],
     [390, 700, "above"],
   ] as const) {
-    const { ring, inspector, hasEvents } = stagePlan(
+    const { ring, inspector, hasEvents } = computePageLayout(
       room(5, width, height, { isSlide: true, hasSelection: true }),
     );
     assert.deepEqual([ring, inspector, hasEvents], [position, "none", false]);
@@ -214,8 +225,8 @@ test("a slide has the ring and the logs, and neither events nor an inspector", (
 
 test("in half an editor the ring stays: alone, above what is selected, and in a lesson", () => {
   for (const width of [333, 504, 560]) {
-    const parts = (nodes: number, height: number, more: Partial<StageRoom>) => {
-      const { ring, inspector } = stagePlan(room(nodes, width, height, more));
+    const parts = (nodes: number, height: number, more: Partial<PageLayoutOptions>) => {
+      const { ring, inspector } = computePageLayout(room(nodes, width, height, more));
       return `${ring} ${inspector}`;
     };
     for (const nodes of [3, 5]) {

@@ -292,7 +292,7 @@ export class Driver {
   }
 
   #step(input: Input, requests: readonly ClientRequest[] = []): void {
-    this.#take(input, requests);
+    this.#stepNode(input, requests);
     this.#goOn();
   }
 
@@ -302,7 +302,7 @@ export class Driver {
   }
 
   /** Gives an input to the node, and queues the effects that the node asks for. */
-  #take(input: Input, requests: readonly ClientRequest[] = []): void {
+  #stepNode(input: Input, requests: readonly ClientRequest[] = []): void {
     const before = this.#node.state;
     try {
       const effects = this.#node.step(input, this.#world.now());
@@ -371,7 +371,7 @@ export class Driver {
 
   #tellOfSave(saved: SavedUpTo): void {
     this.#world.record({ kind: "saved", ...saved });
-    this.#take({ kind: "saved", ...saved });
+    this.#stepNode({ kind: "saved", ...saved });
   }
 
   #applyWhatIsSaved(): void {

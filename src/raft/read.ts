@@ -15,7 +15,7 @@ import type { LogIndex, Millis, NodeId } from "./units.ts";
  */
 export function requestReads(step: Step, ids: readonly string[]): void {
   const { id: self, role, currentTerm } = step.state;
-  if (role.kind === "leader") return take(step, self, ids);
+  if (role.kind === "leader") return addPendingReads(step, self, ids);
   const leaderId = leaderOf(step.state);
   if (leaderId === null) {
     for (const id of ids) step.effects.push({ kind: "readRefused", id, leaderId });
@@ -34,7 +34,7 @@ export function requestReads(step: Step, ids: readonly string[]): void {
  * answer null.
  */
 export function handleReadIndex(step: Step, request: ReadIndexRequest): void {
-  if (step.state.role.kind === "leader") take(step, request.from, [request.id]);
+  if (step.state.role.kind === "leader") addPendingReads(step, request.from, [request.id]);
   else replyTo(step, request.from, request.id, null);
 }
 
@@ -73,7 +73,7 @@ export function readDeadline({ role, forwarded }: RaftState): Millis {
   return Math.min(own ?? Number.POSITIVE_INFINITY, others ?? Number.POSITIVE_INFINITY);
 }
 
-function take(step: Step, from: NodeId, ids: readonly string[]): void {
+function addPendingReads(step: Step, from: NodeId, ids: readonly string[]): void {
   const role = leading(step);
   if (role === undefined) return;
   const deadline = deadlineFrom(step);

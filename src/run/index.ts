@@ -3,9 +3,9 @@ export { sceneLayers, type Beat, type Commentary, type SceneLayer } from "./beat
 export { Run, type RunListener, type RunOptions } from "./run.ts";
 export { search } from "./search.ts";
 export {
+  feedEvents,
   inSteps,
   stopped,
-  takeAll,
   type Beginning,
   type Bookmark,
   type Control,

@@ -128,7 +128,7 @@ export async function inSteps<T>(
 }
 
 /** Feeds events that the source has already. */
-export function takeAll(
+export function feedEvents(
   events: Iterable<TraceEvent>,
   into: Pick<RunInput, "rest" | "take">,
   signal: AbortSignal,

@@ -197,7 +197,7 @@ export class TraceDecoder {
     this.#finding = undefined;
     if (this.#version === null || isBlank(line)) return undefined;
     if (this.#version === undefined) {
-      this.#takeHeader(line);
+      this.#readHeader(line);
       return undefined;
     }
     const json = readJson(line, lineLimit);
@@ -217,7 +217,7 @@ export class TraceDecoder {
     this.#tell("the trace is empty", "empty");
   }
 
-  #takeHeader(line: string): void {
+  #readHeader(line: string): void {
     const found = versionIn(line);
     this.#version = found !== undefined && found >= 1 && found <= version ? found : null;
     if (this.#version !== null) return;
@@ -237,10 +237,10 @@ export class TraceDecoder {
     if (content.kind === "bad") return content.reason;
     if (!isRecord(content.record)) return decodeEvent(content.record);
     const read = v.safeParse(recordSchema, content.record, { abortEarly: true });
-    return read.success ? this.#takeRecord(read.output) : issueText(read.issues[0]);
+    return read.success ? this.#readRecord(read.output) : issueText(read.issues[0]);
   }
 
-  #takeRecord(record: StoredRecord): TraceEvent | string | undefined {
+  #readRecord(record: StoredRecord): TraceEvent | string | undefined {
     switch (record.record) {
       case "about": {
         const { record: _, ...about } = record;

@@ -121,7 +121,7 @@ export class RecordReader {
   /** Takes the next line, after it was read as JSON. */
   take(line: unknown): LineContent {
     if (typeof line !== "object" || line === null) return { kind: "record", record: line };
-    if ("part" in line) return this.#takePart(line);
+    if ("part" in line) return this.#readPart(line);
     if (!("parts" in line)) return { kind: "record", record: line };
     const read = v.safeParse(wholeSchema, line);
     if (!read.success) return broken;
@@ -129,7 +129,7 @@ export class RecordReader {
     return this.#isFilled(record, parts) ? { kind: "record", record } : missing;
   }
 
-  #takePart(line: object): LineContent {
+  #readPart(line: object): LineContent {
     const read = v.safeParse(partSchema, line);
     if (!read.success) return broken;
     const { part, first, next, parts = [] } = read.output;

@@ -60,7 +60,7 @@ export class Replay {
   }
 
   take(event: TraceEvent): void {
-    if (event.node !== null) this.#takeAtNode(event);
+    if (event.node !== null) this.#handleNodeEvent(event);
     else if (event.kind === "nodeRemoved") this.#remove(event.member);
     else if (event.kind === "testBegan") this.#nodes.clear();
     this.#flights.take(event);
@@ -71,7 +71,7 @@ export class Replay {
     this.#snapshots.delete(node);
   }
 
-  #takeAtNode(event: NodeEvent): void {
+  #handleNodeEvent(event: NodeEvent): void {
     if (event.kind === "started") {
       this.#snapshots.delete(event.node);
       const { node: id, time: _time, clock: _clock, kind: _kind, seq: _seq, ...made } = event;

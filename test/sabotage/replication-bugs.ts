@@ -201,8 +201,8 @@ export const replicationBugs: readonly Bug[] = [
     name: "a save is told of what the node holds by then",
     id: "M35",
     file: "driver/driver.ts",
-    find: 'this.#take({ kind: "saved", ...saved });',
-    replace: 'this.#take({ kind: "saved", ...savedUpTo(this.#node.state) });',
+    find: 'this.#stepNode({ kind: "saved", ...saved });',
+    replace: 'this.#stepNode({ kind: "saved", ...savedUpTo(this.#node.state) });',
     caughtBy: [seeds("quorum-holds-committed")],
   },
   {

@@ -1,4 +1,4 @@
-import { Run, takeAll, type Description } from "../../src/run/index.ts";
+import { feedEvents, Run, type Description } from "../../src/run/index.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
 
 /** A run of these events that is over, without findings. */
@@ -9,7 +9,7 @@ export async function finishedRun(
   const run = new Run({
     description,
     bringsFindings: true,
-    feed: (into, signal) => takeAll(events, into, signal),
+    feed: (into, signal) => feedEvents(events, into, signal),
   });
   await run.start(new AbortController().signal);
   return run;

@@ -171,10 +171,10 @@ export class ClosedLogs {
     const gone = [...this.#scannedFiles.keys(), ...this.#changed];
     for (const each of [this.#scannedFiles, this.#changed, this.#unseen]) each.clear();
     this.#isListed = false;
-    this.#take([], gone);
+    this.#applyResults([], gone);
   }
 
-  #take(read: readonly LabLog[], gone: readonly string[]): void {
+  #applyResults(read: readonly LabLog[], gone: readonly string[]): void {
     const known = new Set(this.#folder.files);
     const logs = read.filter(({ file }) => !this.#host.isOpen(file));
     const forgotten = gone.filter((file) => known.has(file) && !this.#host.isOpen(file));
@@ -232,7 +232,7 @@ export class ClosedLogs {
     }
     const { user, system } = process.cpuUsage(began);
     this.#pause = Math.min(((user + system) / 1000) * pauseFactor, maxPauseMillis);
-    this.#take(read, gone);
+    this.#applyResults(read, gone);
     if (isWhole) for (const file of await this.#logsBelow()) this.#changed.add(file);
   }
 

@@ -423,11 +423,11 @@ export class FollowedLab {
     const found = await readLabFile(join(this.#path, file));
     // If the user has opened or closed the file meanwhile, it is read again anyway.
     if (this.#documents.get(file) !== document || this.#isClosed) return;
-    if (document === undefined) this.#takeClosed(file, found);
-    else this.#takeOpen(file, document, found);
+    if (document === undefined) this.#applyClosedFileRead(file, found);
+    else this.#applyOpenFileRead(file, document, found);
   }
 
-  #takeClosed(file: string, found: LabFile): void {
+  #applyClosedFileRead(file: string, found: LabFile): void {
     const text = found.kind === "text" ? found.text : null;
     const mayBeHeld = isUnreadable(found) && this.#onDisk.has(file);
     if (found.kind !== "notice" || mayBeHeld) {
@@ -440,7 +440,7 @@ export class FollowedLab {
   }
 
   /** If the file cannot be read, the document keeps the text that it has. */
-  #takeOpen(file: string, document: OpenDocument, found: LabFile): void {
+  #applyOpenFileRead(file: string, document: OpenDocument, found: LabFile): void {
     if (found.kind === "notice" && !isUnreadable(found)) return void this.#unfinished.delete(file);
     if (!this.#isSettled(file, document.onDisk, found) || found.kind === "notice") return;
     this.#update(file, document, () => document.readFromDisk(document.onDisk.whole));

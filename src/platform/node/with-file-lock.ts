@@ -11,7 +11,7 @@ const pauseMillis = 20;
 export async function withFileLock<T>(path: string, work: () => Promise<T>): Promise<T> {
   const lock = `${path}.lock`;
   const release = () => rm(lock, { recursive: true, force: true });
-  while (!(await tryToTake(lock))) {
+  while (!(await tryAcquire(lock))) {
     const held = await lstat(lock).catch(() => undefined);
     if (held !== undefined && Math.abs(Date.now() - held.mtimeMs) > staleMillis) await release();
     else await timers.setTimeout(pauseMillis);
@@ -23,7 +23,7 @@ export async function withFileLock<T>(path: string, work: () => Promise<T>): Pro
   }
 }
 
-async function tryToTake(lock: string): Promise<boolean> {
+async function tryAcquire(lock: string): Promise<boolean> {
   try {
     await mkdir(lock);
     return true;

@@ -125,14 +125,14 @@ export class ClusterTracker {
       else this.#nodes.set(event.node, now);
     }
     if (event.kind === "committed" && now !== undefined) this.#commit(now, event);
-    if (event.kind === "started" && now !== undefined) this.#takeSnapshot(now, event);
+    if (event.kind === "started" && now !== undefined) this.#adoptSnapshot(now, event);
   }
 
   /**
    * Before the trace began, the cluster may have committed entries that are now only in a snapshot and in no
    * log (§7).
    */
-  #takeSnapshot({ log }: TrackedNode, { saved }: EventOf<"started">): void {
+  #adoptSnapshot({ log }: TrackedNode, { saved }: EventOf<"started">): void {
     const index = saved.snapshot?.index ?? 0;
     if (index > lastIndex(this.#committed)) this.#committed = truncateFrom(log, index + 1);
   }

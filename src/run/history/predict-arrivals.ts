@@ -40,7 +40,7 @@ export function predictArrivals(state: RaftState, moment: Moment): ArrivalForeca
     const before = node.state;
     // The election timeout ends before the message arrives, so the node becomes a candidate first.
     if (before.role.kind !== "leader" && at >= before.electionDeadline) break;
-    if (!takes(node, message, at)) break;
+    if (!tryDeliver(node, message, at)) break;
     const { role, currentTerm: term, commitIndex, electionDeadline } = node.state;
     const { from, kind } = message;
     const arrival = { from, message: kind, at, term, role: role.kind, commitIndex };
@@ -74,7 +74,7 @@ function messagesTo(
  * False if the message makes the node find a bug in the program. The trace reports the bug when the
  * message really arrives.
  */
-function takes(node: RaftNode, message: Message, at: Millis): boolean {
+function tryDeliver(node: RaftNode, message: Message, at: Millis): boolean {
   try {
     node.step({ kind: "receive", message }, at);
     return true;

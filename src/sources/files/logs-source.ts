@@ -1,5 +1,5 @@
 import { observedKinds } from "../../rules/checks/index.ts";
-import { inSteps, takeAll, type RunSource } from "../../run/index.ts";
+import { feedEvents, inSteps, type RunSource } from "../../run/index.ts";
 import type { LabLog, LineForm } from "../logs/index.ts";
 import { runIn, type LoggedRun } from "./logged-run.ts";
 import { LabFolder } from "./lab-folder.ts";
@@ -34,7 +34,7 @@ export function logsSource({ name, logs, forms, logFiles }: LogsTask): RunSource
       }
       const logged = await inSteps(runIn(folder), into, signal);
       into.describe({ logSummary: logged.logSummary });
-      await takeAll(logged.events, into, signal);
+      await feedEvents(logged.events, into, signal);
       for (const finding of logged.findings) into.note(finding);
       return logged;
     },

@@ -1,6 +1,6 @@
 import { exportedFinding, type Diagnosis, type ExportedFinding } from "../../rules/index.ts";
 import { NewestEvents } from "../../run/history/index.ts";
-import { takeAll, type RunInput, type RunSource } from "../../run/index.ts";
+import { feedEvents, type RunInput, type RunSource } from "../../run/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import { Builds } from "./running/builds.ts";
 import { DescribingInput, oneRunSource, recordingDescription } from "./one-run-source.ts";
@@ -201,7 +201,7 @@ async function feedRound(
   input.name(round.test);
   into.describe({ date: round.date });
   into.begin(beginning);
-  await takeAll(events, { take: (event) => input.take(event), rest: () => into.rest() }, signal);
+  await feedEvents(events, { take: (event) => input.take(event), rest: () => into.rest() }, signal);
   const first = events[0]?.seq ?? 0;
   for (const finding of round.result.findings) if (finding.at.seq >= first) into.note(finding);
   input.end(round.result);

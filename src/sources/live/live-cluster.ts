@@ -137,7 +137,7 @@ export class LiveCluster implements Cluster {
       arrived: (member) => this.#openNodeOutput(member),
       subscribe: (reader) => this.subscribe(reader),
     });
-    this.subscribe((event) => this.#desk.take(event));
+    this.subscribe((event) => this.#desk.handleEvent(event));
     this.subscribe((event) => this.#tellPeers(event));
     this.subscribe(listener);
   }
@@ -359,7 +359,7 @@ export class LiveCluster implements Cluster {
         return unreachable(action);
     }
     const happening = happeningOf(id, action, this.#situation.members());
-    this.#network.take(happening);
+    this.#network.updateLinks(happening);
     this.#recorder.cluster(happening);
   }
 }

@@ -178,7 +178,7 @@ export class LiveNetwork {
   }
 
   /** Updates the links, if the event changes any. */
-  take(happening: ClusterHappening): void {
+  updateLinks(happening: ClusterHappening): void {
     this.#links = linksAfter(this.#links, happening);
   }
 

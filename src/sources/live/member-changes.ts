@@ -72,11 +72,11 @@ export class MemberChanges {
       await this.#lent.roster.enrol(id);
     });
     this.#trackPending(
-      started.then(() => this.#around.clock.act(() => this.#takeIn(action, id, as))),
+      started.then(() => this.#around.clock.act(() => this.#proposeAdd(action, id, as))),
     );
   }
 
-  #takeIn(action: ActionId, id: NodeId, as: "voter" | "learner"): void {
+  #proposeAdd(action: ActionId, id: NodeId, as: "voter" | "learner"): void {
     const node = this.#lent.nodes.get(id);
     // The node was removed before it had started.
     if (node === undefined) return this.#refuse(action, { kind: "unknownNode", node: id });

@@ -66,7 +66,7 @@ export class NodeLife implements World {
       preferredPort: portOf(this.#member.address),
       token: this.#around.token,
       sentAs: this.#around.network.sentAs,
-      onFrame: (connection, frame) => this.#take(connection, frame),
+      onFrame: (connection, frame) => this.#handleFrame(connection, frame),
       onClose: (connection) => this.#lost(connection),
     });
   }
@@ -224,7 +224,7 @@ export class NodeLife implements World {
     });
   }
 
-  #take(connection: Connection, frame: IncomingFrame): void {
+  #handleFrame(connection: Connection, frame: IncomingFrame): void {
     const { network, members, cluster, requested } = this.#around;
     switch (frame.kind) {
       case "hello": {

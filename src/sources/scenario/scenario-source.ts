@@ -1,6 +1,6 @@
 import { cite, type Finding } from "../../rules/index.ts";
 import { NewestEvents } from "../../run/history/index.ts";
-import { takeAll, type RunSource } from "../../run/index.ts";
+import { feedEvents, type RunSource } from "../../run/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import { beatsOf, beatsWithin } from "./beats-of.ts";
 import { initialMembers } from "./initial-members.ts";
@@ -52,7 +52,7 @@ export function scenarioSource({ text, keep }: ScenarioTask): RunSource<PlayedSc
         beats: beatsWithin(beatsOf(starts, outcome, scenario.shows), events[0]?.seq ?? 0, end),
       });
       into.begin(beginning);
-      await takeAll(events, into, signal);
+      await feedEvents(events, into, signal);
       for (const finding of findingsOf(outcome, text)) if (seqOf(finding) < end) into.note(finding);
       return { kind: "played", scenario, outcome };
     },

@@ -116,13 +116,13 @@ export class SimulatedNetwork {
   }
 
   /** Updates the links, if the event changes them. */
-  take(happening: ClusterHappening): void {
+  updateLinks(happening: ClusterHappening): void {
     this.#links = linksAfter(this.#links, happening);
   }
 
   /** A user drops a message that is under way. */
   drop(id: MessageId, action: ActionId): void {
-    if (this.#takeOut(id) === undefined) return;
+    if (this.#cancelDelivery(id) === undefined) return;
     this.#options.recorder.cluster({ kind: "dropped", id, reason: "lost", action });
   }
 
@@ -136,7 +136,7 @@ export class SimulatedNetwork {
 
   /** A user delays a message that is under way. */
   hold(id: MessageId, millis: Millis, action: ActionId): void {
-    const flight = this.#takeOut(id);
+    const flight = this.#cancelDelivery(id);
     if (flight === undefined) return;
     // If the receiver is frozen, the message may have arrived already and still be waiting.
     const arrival = Math.max(flight.arrival, this.#options.now()) + millis;
@@ -144,7 +144,7 @@ export class SimulatedNetwork {
     this.#carry(id, flight.message, arrival);
   }
 
-  #takeOut(id: MessageId): Flight | undefined {
+  #cancelDelivery(id: MessageId): Flight | undefined {
     const flight = this.#flights.get(id);
     if (flight?.appointment !== undefined) flight.appointment.cancelled = true;
     this.#flights.delete(id);

@@ -392,7 +392,7 @@ export class Simulator implements Cluster {
         return unreachable(action);
     }
     const happening = happeningOf(id, action, this.#situation.members());
-    this.#network.take(happening);
+    this.#network.updateLinks(happening);
     this.#recorder.cluster(happening);
   }
 

@@ -1,4 +1,4 @@
-import { inSteps, takeAll, type RunSource } from "../../run/index.ts";
+import { feedEvents, inSteps, type RunSource } from "../../run/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import { namesOf } from "../../views/wording/sentences/index.ts";
 import { paperBeats } from "./paper-beats.ts";
@@ -17,7 +17,7 @@ export function paperTourSource(t: Translate, hasRealCluster: boolean): RunSourc
       const beats = paperBeats(recorded, namesOf(members), t, hasRealCluster);
       into.describe({ about: { kind: "simulation", recipe: { seed } }, beats });
       into.begin({ members });
-      await takeAll(events, into, signal);
+      await feedEvents(events, into, signal);
       return recorded;
     },
   };

@@ -31,9 +31,9 @@ export function senderReasonOf(
   const term = termReasonOf(step, request);
   if (term === "notAdopted") return { kind: "termNotAdopted" };
   const isOld = term === "older";
-  const takesOld =
+  const acceptsOldTerm =
     request.kind === "AppendEntries" && ignores(step.before, "old-terms-are-refused");
-  if (isOld && !takesOld) return { kind: "refusedAsOld" };
+  if (isOld && !acceptsOldTerm) return { kind: "refusedAsOld" };
   if (step.after.role.kind === "leader") return { kind: "rival" };
   const met = metBy(step, request);
   const was = leaderOf(met) === request.from ? "sendersFollower" : met.role.kind;

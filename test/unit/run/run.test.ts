@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { observedKinds } from "../../../src/rules/checks/index.ts";
 import { cite } from "../../../src/rules/index.ts";
 import { excerptOf } from "../../../src/run/history/index.ts";
-import { Run, stopped, takeAll, type RunSource } from "../../../src/run/index.ts";
+import { feedEvents, Run, stopped, type RunSource } from "../../../src/run/index.ts";
 import { parseScenario, runScenario } from "../../../src/sources/scenario/index.ts";
 import type { TraceEvent } from "../../../src/trace/index.ts";
 import { sessionOptionsOf } from "../../../src/views/presenter/index.ts";
@@ -27,7 +27,7 @@ const events = ((): readonly TraceEvent[] => {
 function runOf(source: Partial<RunSource>): Run {
   return new Run({
     description: { about: null, recorded: "everything" },
-    feed: (into, signal) => takeAll(events, into, signal),
+    feed: (into, signal) => feedEvents(events, into, signal),
     ...source,
   });
 }
@@ -60,7 +60,7 @@ test("a source can begin at a later moment, and name the events of a finding by 
     bringsFindings: true,
     async feed(into, signal) {
       into.begin(beginning);
-      await takeAll(later, into, signal);
+      await feedEvents(later, into, signal);
       into.note({ ...finding, at: 30, because: [5, 25] });
       into.note({ ...finding, at: 5, because: [] });
     },

@@ -58,7 +58,7 @@ export class LogDetection implements Disposable {
   /** Sets the language of a document because the user has asked for it. */
   async treat(document: TextDocument): Promise<void> {
     await this.#remember(document, "yes");
-    await this.#take(document, await requestedLanguage(document));
+    await this.#claim(document, await requestedLanguage(document));
   }
 
   #release(document: TextDocument): void {
@@ -81,7 +81,7 @@ export class LogDetection implements Disposable {
     const language = await detectedLanguage(document);
     if (language === undefined || isAssociated(document)) return;
     if (answer === "yes" || detection === "always" || isLanguageCertain(document)) {
-      await this.#take(document, language);
+      await this.#claim(document, language);
     } else await this.#ask(document, language);
   }
 
@@ -101,10 +101,10 @@ export class LogDetection implements Disposable {
     if (chosen === "no" || chosen === "yes") await this.#remember(document, chosen);
     if (chosen === "never" || chosen === "always") await setDetection(chosen);
     const isWanted = chosen === "yes" || chosen === "always";
-    if (isWanted) await this.#take(document, language);
+    if (isWanted) await this.#claim(document, language);
   }
 
-  async #take(document: TextDocument, language: string): Promise<void> {
+  async #claim(document: TextDocument, language: string): Promise<void> {
     // The user may have closed the file while its text was checked, or before they answered.
     if (document.isClosed) return;
     await languages.setTextDocumentLanguage(document, language);

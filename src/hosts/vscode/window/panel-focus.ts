@@ -16,7 +16,7 @@ export class PanelFocus {
   }
 
   /** Takes in where the focus is now. Returns whether that is new. */
-  take(isHere: boolean, isActive: boolean): boolean {
+  update(isHere: boolean, isActive: boolean): boolean {
     const isNew = isHere !== this.#isHere;
     this.#isHere = isHere;
     this.#isLent = isActive && !isHere && (isNew || this.#isLent);

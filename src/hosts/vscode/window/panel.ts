@@ -180,7 +180,7 @@ export class ClusterPanel extends Panel implements Disposable {
 
   #setFocus(hasFocus: boolean): void {
     const isActive = this.#panel?.active === true;
-    if (this.#focus.take(hasFocus, isActive)) this.pageChanged();
+    if (this.#focus.update(hasFocus, isActive)) this.pageChanged();
   }
 }
 

@@ -122,7 +122,7 @@ export async function lockFolder(folder: string, options: LockOptions = {}): Pro
   };
   try {
     const timeouts = { millis, stopMillis: options.stopMillis ?? stopMillis };
-    await takeMark(paths, mark, { machine, signal, stopsHolder, ...timeouts });
+    await acquireMark(paths, mark, { machine, signal, stopsHolder, ...timeouts });
     const identity = await identityOf(folder);
     const { asked, unlock } = deferUnlockDuringStop(askedToStop, async () => {
       try {
@@ -206,7 +206,7 @@ interface Taker extends StopAsker {
   readonly stopsHolder: boolean;
 }
 
-async function takeMark(paths: LockPaths, mark: RunningMark, taker: Taker): Promise<void> {
+async function acquireMark(paths: LockPaths, mark: RunningMark, taker: Taker): Promise<void> {
   const { machine } = taker;
   // We ask only the first holder. If two processes ask at once, the slower one must not stop the faster one.
   let mayAsk = taker.stopsHolder;
@@ -227,7 +227,7 @@ async function takeMark(paths: LockPaths, mark: RunningMark, taker: Taker): Prom
     await timers.setTimeout(10);
   }
   try {
-    await takeProcessFile(paths, machine);
+    await acquireProcessFile(paths, machine);
   } catch (error) {
     await removePatiently(paths.mark);
     throw error;
@@ -251,7 +251,7 @@ async function isInUse(path: string, found: FoundMark, taker: Taker): Promise<bo
  * Creates our process file. Version 0.1.0 knows only this file and no mark. So if the file holds the id of
  * a running process, we must stay out. Our own file keeps version 0.1.0 out.
  */
-async function takeProcessFile({ process: path }: LockPaths, machine: Machine): Promise<void> {
+async function acquireProcessFile({ process: path }: LockPaths, machine: Machine): Promise<void> {
   while (!(await createExclusively(path, `${machine.processId}\n`))) {
     const holder = await holderOf(path);
     if (holder !== undefined && holder !== machine.processId) {

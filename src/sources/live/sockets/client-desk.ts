@@ -40,7 +40,7 @@ export class ClientDesk {
     this.#act(action, session === undefined ? submission : { ...submission, session });
   };
 
-  take(event: TraceEvent): void {
+  handleEvent(event: TraceEvent): void {
     switch (event.kind) {
       case "answered":
         return this.#respond(event.action, event.answer);

@@ -47,7 +47,7 @@ export class Connection {
   constructor(socket: WebSocket, events: ConnectionEvents) {
     this.#socket = socket;
     this.#events = events;
-    socket.on("message", (data, isBinary) => this.#take(data, isBinary));
+    socket.on("message", (data, isBinary) => this.#onMessage(data, isBinary));
     socket.on("close", () => this.#closed());
     socket.on("error", ignoreSocketError);
     this.#awaitOpening();
@@ -95,7 +95,7 @@ export class Connection {
     }, openingMillis);
   }
 
-  #take(data: RawData, isBinary: boolean): void {
+  #onMessage(data: RawData, isBinary: boolean): void {
     // A socket still delivers frames that it had read before it was closed.
     if (this.#ended) return;
     const frame = Buffer.isBuffer(data) && !isBinary ? this.#decode(data.toString()) : undefined;

@@ -42,7 +42,7 @@ export async function readWalFromHandle(
   for (let position = 0; !reader.isDone; position += chunkBytes) {
     const length = await readAt(file, position, buffer);
     hasRead(length);
-    reader.take(buffer.toString("latin1", 0, length));
+    reader.feed(buffer.toString("latin1", 0, length));
     if (length < chunkBytes) break;
   }
   return reader.end();

@@ -87,7 +87,7 @@ export async function readSnapshot(path: string, owner: WalOwner): Promise<ReadS
     const buffer = Buffer.allocUnsafe(bytesAtOnce);
     for (let position = 0; !reader.isDone; position += bytesAtOnce) {
       const length = await readAt(file, position, buffer);
-      reader.take(buffer.toString("latin1", 0, length));
+      reader.feed(buffer.toString("latin1", 0, length));
       if (length < bytesAtOnce) break;
     }
     return reader.end();
@@ -117,12 +117,12 @@ export class SnapshotReader {
     return this.#bad !== undefined;
   }
 
-  take(text: string): void {
+  feed(text: string): void {
     const whole = this.#partialLine + text;
     let start = 0;
     for (let end = whole.indexOf("\n"); end !== -1; end = whole.indexOf("\n", start)) {
       this.#line++;
-      this.#bad = this.#takeLine(whole.slice(start, end));
+      this.#bad = this.#parseLine(whole.slice(start, end));
       if (this.#bad !== undefined) return;
       start = end + 1;
     }
@@ -144,10 +144,10 @@ export class SnapshotReader {
     return { kind: "snapshot", snapshot: { index, term, configuration, data } };
   }
 
-  #takeLine(line: string): BadSnapshot | undefined {
+  #parseLine(line: string): BadSnapshot | undefined {
     const decoded = decodeJson(line);
     if (decoded.kind === "broken") return { kind: "damaged", line: this.#line };
-    if (this.#header === undefined) return this.#takeHeader(decoded.value);
+    if (this.#header === undefined) return this.#parseHeader(decoded.value);
     const piece = v.safeParse(pieceSchema, decoded.value);
     if (!piece.success) return { kind: "unsupported", line: this.#line };
     const { n, data } = piece.output;
@@ -157,7 +157,7 @@ export class SnapshotReader {
     return undefined;
   }
 
-  #takeHeader(value: unknown): BadSnapshot | undefined {
+  #parseHeader(value: unknown): BadSnapshot | undefined {
     const header = v.safeParse(headerSchema, value);
     if (!header.success) return { kind: "unsupported", line: this.#line };
     this.#header = header.output;

@@ -240,14 +240,14 @@ export class WalReader {
     return this.#failure !== undefined;
   }
 
-  take(text: string): void {
+  feed(text: string): void {
     const whole = this.#partialLine + text;
     // Add this to a position in `whole` to get the position in the file.
     const offset = this.#taken - this.#partialLine.length;
     this.#taken += text.length;
     let start = 0;
     for (let end = whole.indexOf("\n"); end !== -1; end = whole.indexOf("\n", start)) {
-      this.#takeLine(whole.slice(start, end), offset + end + 1);
+      this.#parseLine(whole.slice(start, end), offset + end + 1);
       if (this.#failure !== undefined) return;
       start = end + 1;
     }
@@ -284,7 +284,7 @@ export class WalReader {
     this.#partialLine = this.#isPartialLineTooLong ? "" : rest;
   }
 
-  #takeLine(line: string, end: number): void {
+  #parseLine(line: string, end: number): void {
     this.#line++;
     const decoded = this.#isPartialLineTooLong ? ({ kind: "broken" } as const) : decodeLine(line);
     this.#isPartialLineTooLong = false;

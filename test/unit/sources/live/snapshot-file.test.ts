@@ -25,7 +25,7 @@ function snapshotOf(data: string): Snapshot {
 
 function read(text: string) {
   const reader = new SnapshotReader(owner);
-  reader.take(text);
+  reader.feed(text);
   return reader.end();
 }
 
@@ -78,7 +78,7 @@ test("another node's, another cluster's and another version's are told apart", (
   const text = textOf("{}");
   const of = (other: typeof owner) => {
     const reader = new SnapshotReader(other);
-    reader.take(text);
+    reader.feed(text);
     return reader.end();
   };
   assert.deepEqual(of({ ...owner, node: "n2" }), { kind: "foreign", owner: "n1" });
@@ -94,7 +94,7 @@ test("any text gives a result, never an error", () => {
   fc.assert(
     fc.property(fc.array(fc.string({ unit: "binary" })), (texts) => {
       const reader = new SnapshotReader(owner);
-      for (const text of texts) reader.take(text);
+      for (const text of texts) reader.feed(text);
       assert.notEqual(reader.end().kind, "snapshot");
     }),
   );

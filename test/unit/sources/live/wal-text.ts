@@ -45,6 +45,6 @@ export function stateAfter(
 /** Reads a whole wal. Never throws. */
 export function recoverWal(text: string, opener: WalOwner): Recovery {
   const reader = new WalReader(opener);
-  reader.take(text);
+  reader.feed(text);
   return reader.end();
 }

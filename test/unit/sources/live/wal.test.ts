@@ -114,7 +114,7 @@ test("recovery does what the changes did, however the text is cut into pieces", 
       const text = wal(batch);
       const reader = new WalReader(owner);
       for (let at = 0; at < text.length; at += pieceLength) {
-        reader.take(text.slice(at, at + pieceLength));
+        reader.feed(text.slice(at, at + pieceLength));
       }
       const recovery = reader.end();
       assert(recovery.kind === "recovered");
@@ -139,8 +139,8 @@ test("zeros after the last record are of a torn write", () => {
 test("a tail longer than any record is torn, at whatever length it is cut", () => {
   const text = wal([voted(1, null)]);
   const reader = new WalReader(owner);
-  reader.take(text);
-  for (let i = 0; i < 50; i++) reader.take("x".repeat(recordLimit / 8));
+  reader.feed(text);
+  for (let i = 0; i < 50; i++) reader.feed("x".repeat(recordLimit / 8));
   const recovery = reader.end();
   assert(recovery.kind === "recovered");
   assert.equal(recovery.length, text.length);

@@ -12,29 +12,29 @@ async function isDone(promise: Promise<void>): Promise<boolean> {
 
 test("a command of the palette begins once the panel has its focus back", async () => {
   const focus = new PanelFocus();
-  focus.take(true, true);
-  focus.take(false, true);
+  focus.update(true, true);
+  focus.update(false, true);
   const returned = focus.returned();
   assert.equal(await isDone(returned), false);
-  focus.take(true, true);
+  focus.update(true, true);
   assert(await isDone(returned));
 });
 
 test("a command does not wait while the panel has the focus, or has never had it, or is left", async () => {
   const focus = new PanelFocus();
   assert(await isDone(focus.returned()));
-  focus.take(true, true);
+  focus.update(true, true);
   assert(await isDone(focus.returned()));
-  focus.take(false, true);
-  focus.take(false, false);
+  focus.update(false, true);
+  focus.update(false, false);
   assert(await isDone(focus.returned()));
 });
 
 test("a command waits only once for a focus that does not return", async (t) => {
   t.mock.timers.enable({ apis: ["setTimeout"] });
   const focus = new PanelFocus();
-  focus.take(true, true);
-  focus.take(false, true);
+  focus.update(true, true);
+  focus.update(false, true);
   const first = focus.returned();
   assert.equal(await isDone(first), false);
   t.mock.timers.tick(1000);

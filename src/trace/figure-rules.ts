@@ -108,7 +108,9 @@ function rulesOfElection({ before, after }: NodeStep): readonly FigureRule[] {
 
 function rulesOfLeader({ before, input, after }: NodeStep): readonly FigureRule[] {
   if (before.role.kind !== "leader" || after.role.kind !== "leader") return [];
-  const hasTaken = input.kind === "propose" && after.log !== before.log;
-  const taken: readonly FigureRule[] = hasTaken ? ["take-commands"] : [];
-  return after.commitIndex > before.commitIndex ? [...taken, "commit-own-term"] : taken;
+  const hasAppendedProposal = input.kind === "propose" && after.log !== before.log;
+  const proposalRules: readonly FigureRule[] = hasAppendedProposal ? ["take-commands"] : [];
+  return after.commitIndex > before.commitIndex
+    ? [...proposalRules, "commit-own-term"]
+    : proposalRules;
 }

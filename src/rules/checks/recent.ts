@@ -9,7 +9,7 @@ export class Recent<Key, Value> {
   readonly #values = new Map<Key, Value>();
   readonly #limit: number;
   readonly #slotsOf: (value: Value) => number;
-  #taken = 0;
+  #usedSlots = 0;
 
   constructor(limit: number, slotsOf: (value: Value) => number = () => 1) {
     this.#limit = limit;
@@ -22,17 +22,17 @@ export class Recent<Key, Value> {
 
   /** If the key is known already, it keeps its position and does not become newer. */
   set(key: Key, value: Value): void {
-    this.#taken += this.#slotsOf(value) - this.#slotsAt(key);
+    this.#usedSlots += this.#slotsOf(value) - this.#slotsAt(key);
     this.#values.set(key, value);
-    if (this.#taken <= this.#limit) return;
+    if (this.#usedSlots <= this.#limit) return;
     for (const oldest of this.#values.keys()) {
-      if (this.#taken <= this.#limit || this.#values.size === 1) return;
+      if (this.#usedSlots <= this.#limit || this.#values.size === 1) return;
       this.delete(oldest);
     }
   }
 
   delete(key: Key): void {
-    this.#taken -= this.#slotsAt(key);
+    this.#usedSlots -= this.#slotsAt(key);
     this.#values.delete(key);
   }
 

@@ -220,12 +220,12 @@ export class NodeOutput {
   }
 
   #unanswered(id: string): string {
-    if (this.#reads.has(id)) return `never answered the request to read ${this.#takenRead(id)}`;
-    return `never answered the request to write ${this.#taken(id)}`;
+    if (this.#reads.has(id)) return `never answered the request to read ${this.#takeReadName(id)}`;
+    return `never answered the request to write ${this.#takeWriteName(id)}`;
   }
 
   /** The name that an action wanted to read. It is forgotten now, because an action has only one response. */
-  #takenRead(action: string): string {
+  #takeReadName(action: string): string {
     const what = this.#reads.get(action) ?? "a value";
     this.#reads.delete(action);
     return what;
@@ -234,30 +234,30 @@ export class NodeOutput {
   #answered(id: string, { answer }: Extract<NodeEvent, { kind: "answered" }>): string {
     switch (answer.kind) {
       case "committed":
-        return `done writing ${this.#taken(id)}`;
+        return `done writing ${this.#takeWriteName(id)}`;
       case "superseded":
-        return `not written: ${this.#taken(id)}; another leader's entry ${answer.index} was committed instead`;
+        return `not written: ${this.#takeWriteName(id)}; another leader's entry ${answer.index} was committed instead`;
       case "notLeader":
-        return `not written: ${this.#taken(id)}; ${this.#hint(answer.leaderId)}`;
+        return `not written: ${this.#takeWriteName(id)}; ${this.#hint(answer.leaderId)}`;
       case "sessionExpired":
-        return `not written: ${this.#taken(id)}; the client's session has expired`;
+        return `not written: ${this.#takeWriteName(id)}; the client's session has expired`;
       case "busy":
-        return `not written: ${this.#taken(id)}; the leader is too busy`;
+        return `not written: ${this.#takeWriteName(id)}; the leader is too busy`;
       case "read":
-        return `done reading ${this.#takenRead(id)}, as of entry ${answer.index}`;
+        return `done reading ${this.#takeReadName(id)}, as of entry ${answer.index}`;
       case "confirmed":
         return answer.value === undefined
-          ? `done writing ${this.#taken(id)}`
-          : `done reading ${this.#takenRead(id)}`;
+          ? `done writing ${this.#takeWriteName(id)}`
+          : `done reading ${this.#takeReadName(id)}`;
       case "readRefused":
-        return `not read: ${this.#takenRead(id)}; ${this.#hint(answer.leaderId)}`;
+        return `not read: ${this.#takeReadName(id)}; ${this.#hint(answer.leaderId)}`;
       default:
         return unreachable(answer);
     }
   }
 
   /** The name that an action wanted to write. It is forgotten now, because an action has only one response. */
-  #taken(action: string): string {
+  #takeWriteName(action: string): string {
     const name = this.#commands.get(action) ?? "an entry";
     this.#commands.delete(action);
     return name;

@@ -33,7 +33,7 @@ export class LogDetection implements Disposable {
   /** The files that the user has been asked about. The question comes once while this window is open. */
   readonly #asked = new Set<string>();
   /** The open files whose language we have set. */
-  readonly #taken = new Set<string>();
+  readonly #claimed = new Set<string>();
   /** The document whose language is being changed right now, if any. */
   #justClosed: TextDocument | undefined;
 
@@ -108,7 +108,7 @@ export class LogDetection implements Disposable {
     // The user may have closed the file while its text was checked, or before they answered.
     if (document.isClosed) return;
     await languages.setTextDocumentLanguage(document, language);
-    this.#taken.add(document.uri.toString());
+    this.#claimed.add(document.uri.toString());
   }
 
   /**
@@ -117,11 +117,11 @@ export class LogDetection implements Disposable {
    */
   async #seeClosed(document: TextDocument): Promise<void> {
     const { uri } = document;
-    const wasTaken = this.#taken.delete(uri.toString());
+    const wasClaimed = this.#claimed.delete(uri.toString());
     this.#justClosed = document;
     await Promise.resolve();
     this.#justClosed = undefined;
-    if (!wasTaken) return;
+    if (!wasClaimed) return;
     const now = workspace.textDocuments.find((each) => each.uri.toString() === uri.toString());
     if (now !== undefined && isUnclaimed(now)) await this.#remember(now, "no");
   }

@@ -75,7 +75,7 @@ function presentChoice(
     case "unusable":
       return [];
     case "cluster":
-      return [isHeld ? takenOver(contents.size) : continued(contents.size, folder)];
+      return [isHeld ? takeOverChoice(contents.size) : continued(contents.size, folder)];
     case "raftosFiles": {
       const { size } = contents;
       const label = l10n.t("Import {0}", nodesText(size, t));
@@ -100,7 +100,7 @@ function withDown(
   ];
 }
 
-function takenOver(size: number): ContinueOrResetChoice {
+function takeOverChoice(size: number): ContinueOrResetChoice {
   const description = l10n.t("continue with {0}; nothing is lost", nodesText(size, t));
   return { label: l10n.t("Stop It and Start Here"), description, size };
 }

@@ -9,7 +9,7 @@ type Append = ExchangeOf<"AppendEntries">;
 export type RefusedAppend = Append & { readonly index: LogIndex };
 
 /** Some followers accept every heartbeat, so only a request with entries shows that the logs match. */
-export function hasTakenEntries({ call }: Append): boolean {
+export function hasAcceptedEntries({ call }: Append): boolean {
   return call.reply?.isGranted === true && call.request.entries.length > 0;
 }
 
@@ -32,7 +32,7 @@ export function refusalsIn(
   });
   const last = all.findLast(({ call }) => acceptsHeartbeats || !isHeartbeat(call));
   if (last === undefined) return [];
-  const taken = appends.filter(hasTakenEntries).map(({ sent }) => sent);
+  const taken = appends.filter(hasAcceptedEntries).map(({ sent }) => sent);
   const from = taken.findLast((time) => time < last.sent) ?? Number.NEGATIVE_INFINITY;
   const until = taken.find((time) => time > last.sent) ?? Number.POSITIVE_INFINITY;
   return all.filter(({ sent }) => sent > from && sent < until);

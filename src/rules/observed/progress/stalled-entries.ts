@@ -14,7 +14,7 @@ import {
   type ObservedExchange,
 } from "../model/recent-calls.ts";
 import type { Start } from "../model/services.ts";
-import { hasTakenEntries } from "./refusals.ts";
+import { hasAcceptedEntries } from "./refusals.ts";
 import {
   callsByTerm,
   durationText,
@@ -85,7 +85,7 @@ function whatIsSent(appends: readonly Append[]): Pick<Allegation, "details" | "a
   if (last?.request.prevLogIndex === undefined) return {};
   if (isHeartbeat(last))
     return { details: [`the last one has ${sentFieldText(last, "prevLogIndex")}`] };
-  const first = appends.find(hasTakenEntries)?.call ?? last;
+  const first = appends.find(hasAcceptedEntries)?.call ?? last;
   const [from, to] = [first, last].map((call) => sentValue(call, "prevLogIndex"));
   return from === to
     ? {
@@ -199,7 +199,7 @@ function hasOnlyCommittedWithAll(
   { commit, holders }: { readonly commit: LogIndex; readonly holders: readonly NodeNumber[] },
 ): boolean {
   const carriers = exchangesOf(cluster.past.exchanges, "AppendEntries").filter((each) => {
-    return hasTakenEntries(each) && lastIndexIn(each) >= commit;
+    return hasAcceptedEntries(each) && lastIndexIn(each) >= commit;
   });
   const nodes = new Set(carriers.flatMap(({ call }) => [call.from, call.to]));
   return commit === 0 || nodes.size > holders.length;

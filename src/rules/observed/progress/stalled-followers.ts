@@ -6,7 +6,7 @@ import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { sentFieldText, sentValue } from "../model/quotes.ts";
 import { progressTimeoutMillis, type CalmPeriod } from "../model/recent-calls.ts";
-import { hasTakenEntries, refusalsIn, type RefusedAppend } from "./refusals.ts";
+import { hasAcceptedEntries, refusalsIn, type RefusedAppend } from "./refusals.ts";
 import { callsByTerm, durationText, endOfTerm, lacking, stallDetector } from "./stall.ts";
 
 /** The time in which a follower refused all entries of one leader. */
@@ -34,7 +34,7 @@ function lagsIn(calm: CalmPeriod, cluster: ObservedCluster): readonly Lag[] {
       const refusals = refusalsIn(sent, cluster);
       const [first, last] = [refusals[0], refusals.at(-1)];
       if (first === undefined || last === undefined || refusals.length < minTries) return [];
-      const done = sent.find((each) => hasTakenEntries(each) && each.sent > last.sent);
+      const done = sent.find((each) => hasAcceptedEntries(each) && each.sent > last.sent);
       const duration =
         (done?.sent ?? Math.min(end, last.sent + progressTimeoutMillis / 2)) - first.sent;
       const match = done?.call.request.prevLogIndex;

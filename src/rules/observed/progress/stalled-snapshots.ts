@@ -2,7 +2,7 @@ import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { sentFieldText } from "../model/quotes.ts";
 import { exchangesOf, progressTimeoutMillis, type CalmPeriod } from "../model/recent-calls.ts";
-import { hasTakenEntries, refusalsIn } from "./refusals.ts";
+import { hasAcceptedEntries, refusalsIn } from "./refusals.ts";
 import { durationText, lacking, stallDetector, type StallExplanation } from "./stall.ts";
 
 /** A leader may repeat a snapshot a few times, until it hears the reply. */
@@ -37,7 +37,7 @@ function repeated(
   const later = exchangesOf(received, "AppendEntries").filter(({ sent }) => sent > since);
   const duration = last.sent - first.sent;
   const isRepeatedForLong = same.length >= minRepeats && duration >= progressTimeoutMillis;
-  const getsPastSnapshot = later.some(hasTakenEntries);
+  const getsPastSnapshot = later.some(hasAcceptedEntries);
   if (!isRepeatedForLong || getsPastSnapshot) return undefined;
   const { call } = first;
   const { from, method } = call;
@@ -76,7 +76,7 @@ function neverSent(
   const received = calm.exchanges.filter(({ call }) => call.to === follower);
   const appends = exchangesOf(received, "AppendEntries");
   const getsSnapshot = exchangesOf(received, "InstallSnapshot").length > 0;
-  if (!isLedForLong || getsSnapshot || appends.some(hasTakenEntries)) return undefined;
+  if (!isLedForLong || getsSnapshot || appends.some(hasAcceptedEntries)) return undefined;
   const refusals = refusalsIn(appends, cluster);
   const { call } = refusals.at(-1) ?? last;
   const { from: leader, method } = call;

@@ -217,7 +217,7 @@ export class WalReader {
   #nextNumber = 0;
   /** The number of the first record in the last write, and its position. */
   #write = { first: 0, start: 0 };
-  #taken = 0;
+  #bytesRead = 0;
   /** The position after the last undamaged record. */
   #length = 0;
   /** The beginning of a line whose end has not come yet; empty if it is too long to be a record. */
@@ -243,8 +243,8 @@ export class WalReader {
   feed(text: string): void {
     const whole = this.#partialLine + text;
     // Add this to a position in `whole` to get the position in the file.
-    const offset = this.#taken - this.#partialLine.length;
-    this.#taken += text.length;
+    const offset = this.#bytesRead - this.#partialLine.length;
+    this.#bytesRead += text.length;
     let start = 0;
     for (let end = whole.indexOf("\n"); end !== -1; end = whole.indexOf("\n", start)) {
       this.#parseLine(whole.slice(start, end), offset + end + 1);
@@ -271,7 +271,7 @@ export class WalReader {
       nextNumber: this.#nextNumber,
       lastWrite: this.#write.start,
       length: this.#length,
-      tornBytes: this.#taken - this.#length,
+      tornBytes: this.#bytesRead - this.#length,
     };
   }
 

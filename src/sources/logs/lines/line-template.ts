@@ -25,11 +25,11 @@ export type LinePlaceholderName = (typeof linePlaceholderNames)[number];
 export interface Fit {
   /** Where the fitting part of the line begins. A clock or a topic may stand before it. */
   readonly start: number;
-  readonly taken: Taken;
+  readonly captured: CapturedValues;
 }
 
 /** The value that each placeholder takes from the line, and where the value begins. */
-export type Taken = ReadonlyMap<
+export type CapturedValues = ReadonlyMap<
   LinePlaceholderName,
   { readonly text: string; readonly start: number }
 >;
@@ -98,7 +98,7 @@ export class Effort {
 export function fit({ pieces, isAtStart }: Template, line: string, effort: Effort): Fit | null {
   if (pieces.some((piece) => typeof piece === "string" && !line.includes(piece))) return null;
   const to = line.trimEnd().length;
-  const taken = new Map<LinePlaceholderName, { text: string; start: number }>();
+  const captured = new Map<LinePlaceholderName, { text: string; start: number }>();
   let [at, begin] = [0, -1];
   let free: { readonly placeholder: LinePlaceholderName; readonly start: number } | null = null;
   for (let first = 0; first < pieces.length;) {
@@ -113,13 +113,13 @@ export function fit({ pieces, isAtStart }: Template, line: string, effort: Effor
     const run = pieces.slice(first, last);
     const found = findRun(run, { line, from: at, to, isLast: last === pieces.length }, effort);
     if (found === null) return null;
-    if (free !== null) taken.set(free.placeholder, textIn(line, free.start, found.start));
+    if (free !== null) captured.set(free.placeholder, textIn(line, free.start, found.start));
     if (begin === -1) begin = free === null ? found.start : free.start;
-    for (const [placeholder, each] of found.taken) taken.set(placeholder, each);
+    for (const [placeholder, each] of found.captured) captured.set(placeholder, each);
     [at, free, first] = [found.end, null, last];
   }
-  if (free !== null) taken.set(free.placeholder, textIn(line, free.start, to));
-  return isAtStart && begin > 0 ? null : { start: Math.max(begin, 0), taken };
+  if (free !== null) captured.set(free.placeholder, textIn(line, free.start, to));
+  return isAtStart && begin > 0 ? null : { start: Math.max(begin, 0), captured };
 }
 
 interface Stretch {
@@ -133,7 +133,7 @@ interface Stretch {
 interface FoundRun {
   readonly start: number;
   readonly end: number;
-  readonly taken: Taken;
+  readonly captured: CapturedValues;
 }
 
 /** Finds the first position where these pieces follow each other. None of them is `{*}` or `{command}`. */
@@ -158,7 +158,7 @@ function fitRun(
   start: number,
   effort: Effort,
 ): FoundRun | null {
-  const taken = new Map<LinePlaceholderName, { text: string; start: number }>();
+  const captured = new Map<LinePlaceholderName, { text: string; start: number }>();
   let at = start;
   for (const [which, piece] of run.entries()) {
     if (!effort.spend()) return null;
@@ -170,10 +170,10 @@ function fitRun(
     const next = run[which + 1];
     const end = endOfValue(piece.placeholder, line, at, typeof next === "string" ? next : null);
     if (end === null) return null;
-    taken.set(piece.placeholder, textIn(line, at, end));
+    captured.set(piece.placeholder, textIn(line, at, end));
     at = end;
   }
-  return { start, end: at, taken };
+  return { start, end: at, captured };
 }
 
 const maxValueLength = 64;

@@ -2,9 +2,9 @@ import type { Millis, Term } from "../../../raft/index.ts";
 import {
   Effort,
   fit,
+  type CapturedValues,
   type Fit,
   type LinePlaceholderName,
-  type Taken,
   type Template,
 } from "../lines/line-template.ts";
 import { printedLine, type PrintedLine } from "../lines/printed-line.ts";
@@ -66,15 +66,15 @@ export function readByForm(line: string, forms: readonly LineForm[]): Statement 
 
 function statementOf(
   says: Exclude<LineMeaning, "nothing">,
-  { start, taken }: Fit,
+  { start, captured }: Fit,
   line: string,
   frame: PrintedLine,
 ): Statement {
   // Many programs print the node at the start of every line: `[S1 T2] 当选`.
   const [inFront] = nodesIn(line.slice(0, start));
-  const time = taken.get("time");
-  const node = nodeIn(taken, "node", line) ?? inFront?.name ?? null;
-  const term = numberIn(taken, "term");
+  const time = captured.get("time");
+  const node = nodeIn(captured, "node", line) ?? inFront?.name ?? null;
+  const term = numberIn(captured, "term");
   // In a line about a committed or applied entry, the term is the node's own, and not the entry's.
   const isOwn = says === "commits" || says === "applies";
   return {
@@ -85,7 +85,7 @@ function statementOf(
     node,
     ownTerm: (isOwn ? term : null) ?? inFront?.term ?? frame.ownTerm,
     isOfStudent: true,
-    said: saidBy(says, taken, { node, term, line }),
+    said: saidBy(says, captured, { node, term, line }),
   };
 }
 
@@ -97,19 +97,19 @@ interface Known {
 
 function saidBy(
   says: Exclude<LineMeaning, "nothing">,
-  taken: Taken,
+  captured: CapturedValues,
   known: Known,
 ): StatementContent {
   const { node, term, line } = known;
-  const index = numberIn(taken, "index") ?? 0;
-  const command = taken.get("command")?.text.trim().slice(0, 200) || null;
+  const index = numberIn(captured, "index") ?? 0;
+  const command = captured.get("command")?.text.trim().slice(0, 200) || null;
   switch (says) {
     case "votes":
-      return { kind: says, candidate: nodeIn(taken, "other", line, node) ?? "", term };
+      return { kind: says, candidate: nodeIn(captured, "other", line, node) ?? "", term };
     case "counts":
-      return { kind: says, voter: nodeIn(taken, "other", line, node), term };
+      return { kind: says, voter: nodeIn(captured, "other", line, node), term };
     case "knowsLeader":
-      return { kind: says, leader: nodeIn(taken, "other", line, node), term };
+      return { kind: says, leader: nodeIn(captured, "other", line, node), term };
     case "appends":
       return { kind: says, index, term, command };
     case "commits":
@@ -121,8 +121,8 @@ function saidBy(
   }
 }
 
-function numberIn(taken: Taken, placeholder: LinePlaceholderName): number | null {
-  const found = taken.get(placeholder);
+function numberIn(captured: CapturedValues, placeholder: LinePlaceholderName): number | null {
+  const found = captured.get(placeholder);
   return found === undefined ? null : Number(found.text);
 }
 
@@ -131,12 +131,12 @@ function numberIn(taken: Taken, placeholder: LinePlaceholderName): number | null
  * the name gets the style of `like`, another node of this line.
  */
 function nodeIn(
-  taken: Taken,
+  captured: CapturedValues,
   placeholder: "node" | "other",
   line: string,
   like: string | null = null,
 ): string | null {
-  const found = taken.get(placeholder);
+  const found = captured.get(placeholder);
   if (found === undefined) return null;
   const [, word, digits] = /^(S|node|server|peer|raft)?[:-]?(\d{1,9})$/i.exec(found.text) ?? [];
   if (digits === undefined) return found.text;

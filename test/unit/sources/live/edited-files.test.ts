@@ -20,9 +20,9 @@ import {
   lines,
   newNode,
   open,
+  snapshotChange,
   snapshotOf,
   stem,
-  taken,
   type Opened,
 } from "./node-folder.ts";
 import { longTest } from "../../../support/long-test.ts";
@@ -76,7 +76,7 @@ class Node {
   async compact(logStart: number): Promise<void> {
     const index = this.entries.length;
     const snapshot = snapshotOf(index, index, this.texts.state_machine);
-    await this.opened.files.save([taken(snapshot, logStart)]);
+    await this.opened.files.save([snapshotChange(snapshot, logStart)]);
   }
 
   /** The text that each of its files must have. */
@@ -303,7 +303,9 @@ test("a log file that somebody has touched can begin anew after a snapshot", asy
     if (text === null) await rm(pathOf(folder, "log"));
     else await save(pathOf(folder, "log"), text);
     // A leader sends a snapshot before this node has any entry.
-    await files.save([{ ...taken(installed, 9), vote: { currentTerm: 2, votedFor: null } }]);
+    await files.save([
+      { ...snapshotChange(installed, 9), vote: { currentTerm: 2, votedFor: null } },
+    ]);
     files.restore(installed);
     await files.save([written(10, "2x")]);
     await files.settled();

@@ -29,7 +29,7 @@ export function snapshotOf(index: number, term: number, data: string): Snapshot 
 }
 
 /** A change that only saves a snapshot and drops the log up to `logStart`. */
-export function taken(snapshot: Snapshot, logStart: number): Change {
+export function snapshotChange(snapshot: Snapshot, logStart: number): Change {
   return { vote: null, log: null, snapshot: { snapshot, logStart } };
 }
 
@@ -103,7 +103,7 @@ export const life: readonly {
 }[] = [
   { save: [voted(1, "n1"), written(1, "1 1a 1 1b 1c")], applied: entries("1 1a 1 1b") },
   // The node's own snapshot, with entries before and after it in the same write.
-  { save: [written(6, "1d"), taken(own, 3), written(7, "1e 1f")] },
+  { save: [written(6, "1d"), snapshotChange(own, 3), written(7, "1e 1f")] },
   { save: [written(7, "1g")] },
   // A snapshot from a leader. The node does not have the log that it replaces.
   {

@@ -17,9 +17,9 @@ import {
   life,
   newNode,
   open,
+  snapshotChange,
   snapshotOf,
   stem,
-  taken,
   tryToOpen,
 } from "./node-folder.ts";
 import { Platter, type CoinFlip } from "./platter.ts";
@@ -33,7 +33,11 @@ test("a snapshot is synced before it has its name, and the wal is cut after that
   await files.save([voted(1, null), written(1, "1 1a 1b")]);
   await files.settled();
   steps.length = 0;
-  await files.save([voted(2, null), written(4, "1c"), taken(snapshotOf(2, 1, '{"a": 1}'), 2)]);
+  await files.save([
+    voted(2, null),
+    written(4, "1c"),
+    snapshotChange(snapshotOf(2, 1, '{"a": 1}'), 2),
+  ]);
   assert.deepEqual(
     steps.filter((step) => /^(?:sync|rename)|write log/.test(step)),
     [

@@ -21,9 +21,9 @@ import {
   own,
   owner,
   put,
+  snapshotChange,
   snapshotOf,
   stem,
-  taken,
   tryToOpen,
 } from "./node-folder.ts";
 
@@ -72,7 +72,7 @@ test("where a snapshot brought what a node never had, its log file begins after 
   const again = await open(t, folder);
   assert.deepEqual(again.notices, [{ ...begins, keptAs: null }]);
   const next = snapshotOf(11, 2, '{"a": 2, "b": 1, "c": 1, "x": 1}');
-  await again.files.save([taken(next, 11), written(13, "2z")]);
+  await again.files.save([snapshotChange(next, 11), written(13, "2z")]);
   await again.files.close();
   assert.equal(await content(folder, "log"), lines("2 2x 2y 2z"));
   const third = await open(t, folder);

@@ -120,7 +120,7 @@ async function buildExtension(): Promise<void> {
   await writeNotices([...inputsOf(bundled), ...inputsOf(pages), `${icons}/package.json`]);
   await writeExtensionPage();
   await buildWebPage();
-  await tellSizes();
+  await printSizes();
 }
 
 /** Nothing is minified, so a debugger shows the names of variables. The web page is built only once. */
@@ -138,7 +138,7 @@ async function watchExtension(): Promise<void> {
 async function buildCommand(): Promise<void> {
   await writeNotices(inputsOf(await buildBundles({ "raft-lab": "src/hosts/cli/main.ts" })));
   await buildWebPage();
-  await tellSizes();
+  await printSizes();
 }
 
 /** vsce packs this file as the extension's README. */
@@ -185,7 +185,7 @@ async function writeNotices(files: readonly string[]): Promise<void> {
   await writeFile(join(root, "dist/notices.txt"), await noticesFor(packages));
 }
 
-async function tellSizes(): Promise<void> {
+async function printSizes(): Promise<void> {
   for (const name of (await readdir(join(root, "dist"))).filter((each) => !each.endsWith(".map"))) {
     const { size } = await stat(join(root, "dist", name));
     console.log(`dist/${name}  ${(size / 1024).toFixed(1)} KB`);

@@ -105,12 +105,12 @@ async function raft(): Promise<void> {
   console.log("entries a second through three nodes, messages handed over directly");
   const measured = measureRaft();
   for (const { kind, inFlight, logLength, rate } of measured) {
-    tell(`raft_${kind}_${inFlight}_${logLength}`, rate);
+    printFigure(`raft_${kind}_${inFlight}_${logLength}`, rate);
   }
   for (const kind of ["bare", "checked"] as const) {
     for (const inFlight of [1, 64]) {
       const ratio = rateOf(measured, kind, inFlight, 1000) / rateOf(measured, kind, inFlight, 1e5);
-      tell(`raft_${kind}_${inFlight}_ratio`, ratio);
+      printFigure(`raft_${kind}_${inFlight}_ratio`, ratio);
       if (ratio > maxLogLengthSlowdown) {
         broken.push(`${kind}, ${inFlight} in flight: a long log is ${ratio.toFixed(2)} × slower`);
       }
@@ -133,8 +133,8 @@ function rateOf(
 async function simulation(): Promise<void> {
   console.log("simulated events for a second of the processor, in the storms of seeds");
   const { checked, unchecked, findings } = measureSimulation();
-  tell("simulation_checked", checked);
-  tell("simulation_unchecked", unchecked);
+  printFigure("simulation_checked", checked);
+  printFigure("simulation_unchecked", unchecked);
   if (findings > 0) broken.push(`${findings} findings while measuring`);
   if (checked < goalEvents) console.log(`MISSED: every check on, goal ${goalEvents} events`);
 }
@@ -142,11 +142,11 @@ async function simulation(): Promise<void> {
 async function live(): Promise<void> {
   console.log("commits a second of a live cluster of three, each synced to every wal");
   const { syncRate, commitRate, heldMillis, findings } = await measureLive();
-  tell("live_disk_syncs", syncRate);
-  tell("live_commits_1", commitRate[1]);
-  tell("live_commits_64", commitRate[64]);
-  tell("live_held_p99_millis", heldMillis.p99);
-  tell("live_held_most_millis", heldMillis.max);
+  printFigure("live_disk_syncs", syncRate);
+  printFigure("live_commits_1", commitRate[1]);
+  printFigure("live_commits_64", commitRate[64]);
+  printFigure("live_held_p99_millis", heldMillis.p99);
+  printFigure("live_held_most_millis", heldMillis.max);
   if (heldMillis.p99 > maxBlockedMillis) broken.push(`the process was held ${heldMillis.p99} ms`);
   if (findings > 0) broken.push(`${findings} findings while measuring`);
   if (commitRate[64] <= commitRate[1]) broken.push("64 in flight are no faster than one by one");
@@ -163,28 +163,31 @@ async function besideEtcd(): Promise<void> {
   const [ours, etcd] = measured;
   for (const { name, loads, replacedMillis } of measured) {
     for (const { inFlight, rate, cpuMillis } of loads) {
-      tell(`live_${name}_${inFlight}`, rate);
-      tell(`live_${name}_${inFlight}_cpu_millis`, cpuMillis);
+      printFigure(`live_${name}_${inFlight}`, rate);
+      printFigure(`live_${name}_${inFlight}_cpu_millis`, cpuMillis);
     }
-    tell(`live_${name}_next_leader_millis`, replacedMillis);
+    printFigure(`live_${name}_next_leader_millis`, replacedMillis);
   }
-  tell("live_ours_next_leader_millis_quick_elections", quicklyReplacedMillis);
+  printFigure("live_ours_next_leader_millis_quick_elections", quicklyReplacedMillis);
   if (ours === undefined || etcd === undefined) return;
   for (const [i, { inFlight, rate, cpuMillis }] of ours.loads.entries()) {
     const other = etcd.loads[i];
-    tell(`live_ratio_${inFlight}`, rate / (other?.rate ?? Number.NaN));
-    tell(`live_ratio_${inFlight}_cpu`, cpuMillis / (other?.cpuMillis ?? Number.NaN));
+    printFigure(`live_ratio_${inFlight}`, rate / (other?.rate ?? Number.NaN));
+    printFigure(`live_ratio_${inFlight}_cpu`, cpuMillis / (other?.cpuMillis ?? Number.NaN));
   }
-  tell("live_ratio_next_leader", ours.replacedMillis / etcd.replacedMillis);
-  tell("live_ratio_next_leader_quick_elections", quicklyReplacedMillis / etcd.replacedMillis);
+  printFigure("live_ratio_next_leader", ours.replacedMillis / etcd.replacedMillis);
+  printFigure(
+    "live_ratio_next_leader_quick_elections",
+    quicklyReplacedMillis / etcd.replacedMillis,
+  );
 }
 
 async function rest(): Promise<void> {
   console.log(`percent of a core for nine live nodes at rest (goal: ${goalRest})`);
   const { hidden, open, written } = await measureIdleCpu();
-  tell("rest_percent", hidden);
-  tell("rest_percent_panel_open", open);
-  tell("rest_files_written", written.length);
+  printFigure("rest_percent", hidden);
+  printFigure("rest_percent_panel_open", open);
+  printFigure("rest_files_written", written.length);
   if (written.length > 0) console.log(`MISSED: at rest, these were written: ${written.join(", ")}`);
   if (hidden > goalRest) console.log(`MISSED: at rest, ${hidden.toFixed(1)} %, not ${goalRest} %`);
 }
@@ -192,7 +195,7 @@ async function rest(): Promise<void> {
 async function windowRest(): Promise<void> {
   console.log("percent of a core for a whole VS Code with five nodes at rest");
   for (const [name, percent] of Object.entries(await measureWindowIdleCpu())) {
-    tell(`window_rest_${name}`, percent);
+    printFigure(`window_rest_${name}`, percent);
   }
 }
 
@@ -233,8 +236,8 @@ async function liveElections(): Promise<void> {
     const next = (await Promise.all(clusters)).flat();
     const seconds = next.map(({ millis }) => millis / 1000).toSorted((a, b) => a - b);
     console.log(`  ${size} nodes: ${seconds.map((each) => each.toFixed(1)).join(" ")}`);
-    tell(`live_elections_${size}_in_8_s`, shareWithin(next, 8000));
-    tell(
+    printFigure(`live_elections_${size}_in_8_s`, shareWithin(next, 8000));
+    printFigure(
       `live_elections_${size}_in_1_round`,
       shareOf(next, ({ rounds }) => rounds === 1),
     );
@@ -245,7 +248,7 @@ async function linearizability(): Promise<void> {
   console.log("milliseconds of CPU time to check the replies to ten clients for one key");
   const measured = measureLinearizability();
   for (const { name, operations, millis, wrongVerdicts } of measured) {
-    tell(`linearizability_${name}_${operations}`, millis);
+    printFigure(`linearizability_${name}_${operations}`, millis);
     if (wrongVerdicts > 0) broken.push(`${name}: ${wrongVerdicts} of the histories were misjudged`);
   }
   const [short, long] = historyLengths.map((length) => {
@@ -256,7 +259,7 @@ async function linearizability(): Promise<void> {
     const other = long?.[i];
     const ratio =
       ((other?.millis ?? Number.NaN) / millis) * (characters / (other?.characters ?? 1));
-    tell(`linearizability_${name}_ratio`, ratio);
+    printFigure(`linearizability_${name}_ratio`, ratio);
     if (!(ratio <= maxHistorySlowdown)) {
       broken.push(`${name}: a long history is ${ratio.toFixed(2)} × slower`);
     }
@@ -268,12 +271,12 @@ async function runs(): Promise<void> {
     "milliseconds to open a saved run of 100,000 events, with every check, and to seek in it",
   );
   const { megabytes, openMillis, openCpuMillis, heldMillis, seekMillis } = await measureRuns();
-  tell("run_megabytes", megabytes);
-  tell("run_open_millis", openMillis);
-  tell("run_open_cpu_millis", openCpuMillis);
-  tell("run_held_p99_millis", heldMillis);
-  tell("run_seek_millis", seekMillis.median);
-  tell("run_seek_p99_millis", seekMillis.p99);
+  printFigure("run_megabytes", megabytes);
+  printFigure("run_open_millis", openMillis);
+  printFigure("run_open_cpu_millis", openCpuMillis);
+  printFigure("run_held_p99_millis", heldMillis);
+  printFigure("run_seek_millis", seekMillis.median);
+  printFigure("run_seek_p99_millis", seekMillis.p99);
   if (openMillis > goalOpenMillis) console.log(`MISSED: opening, goal ${goalOpenMillis} ms`);
   if (seekMillis.p99 > goalSeekMillis) console.log(`MISSED: seeking, goal ${goalSeekMillis} ms`);
 }
@@ -289,9 +292,9 @@ async function recorder(): Promise<void> {
   }
   for (const [at, figure] of measured.entries()) {
     const name = `recording_${recordingSizes[at]}`;
-    tell(`${name}_file_megabytes`, figure.fileMegabytes);
-    tell(`${name}_cpu_seconds`, figure.cpuSeconds);
-    tell(`${name}_held_megabytes`, figure.maxMegabytes);
+    printFigure(`${name}_file_megabytes`, figure.fileMegabytes);
+    printFigure(`${name}_cpu_seconds`, figure.cpuSeconds);
+    printFigure(`${name}_held_megabytes`, figure.maxMegabytes);
     if (figure.findings > 0) broken.push(`${figure.findings} findings while measuring`);
   }
   const [short, long] = measured;
@@ -303,7 +306,7 @@ async function recorder(): Promise<void> {
 async function sizes(): Promise<void> {
   console.log("bytes of the bundles and of the packaged extension");
   const measured = await measureSizes();
-  for (const [name, bytes] of Object.entries(measured)) tell(`bytes_${name}`, bytes);
+  for (const [name, bytes] of Object.entries(measured)) printFigure(`bytes_${name}`, bytes);
   for (const [name, max] of Object.entries(maxBytes)) {
     const bytes = measured[name] ?? Number.POSITIVE_INFINITY;
     if (bytes > max) broken.push(`${name} has ${bytes} bytes, more than ${max}`);
@@ -312,10 +315,10 @@ async function sizes(): Promise<void> {
 
 async function activation(): Promise<void> {
   console.log(`milliseconds to activate in a real VS Code (goal: ${goalActivationMillis})`);
-  tell("activation_millis", await measureActivation());
+  printFigure("activation_millis", await measureActivation());
 }
 
-function tell(name: string, value: number): void {
+function printFigure(name: string, value: number): void {
   const rounded = value >= 100 ? Math.round(value) : Math.round(value * 100) / 100;
   figures[name] = rounded;
   console.log(`  ${name.padEnd(32)} ${rounded}`);

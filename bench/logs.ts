@@ -61,13 +61,13 @@ async function measure(): Promise<void> {
   let start = performance.now();
   await editor.show(open, first);
   await editor.ask("textDocument/foldingRange", open);
-  tell("logs_first_answer", performance.now() - start);
+  printFigure("logs_first_answer", performance.now() - start);
   await told(editor, open, 1);
-  tell("logs_first_diagnostics", performance.now() - start);
+  printFigure("logs_first_diagnostics", performance.now() - start);
   for (const uri of uris) await told(editor, uri, 1);
-  tell("logs_all_diagnostics", performance.now() - start);
+  printFigure("logs_all_diagnostics", performance.now() - start);
   delays.disable();
-  tell("logs_hold_most", delays.max / 1e6);
+  printFigure("logs_hold_most", delays.max / 1e6);
 
   const times: number[] = [];
   for (let i = 0; i < edits; i++) {
@@ -89,14 +89,14 @@ async function measure(): Promise<void> {
     while (!editor.published.slice(before).some(({ uri }) => uri === open)) await setTimeout(0);
     times.push(performance.now() - start);
   }
-  tell("logs_edit", median(times));
-  tell("logs_edit_most", Math.max(...times));
+  printFigure("logs_edit", median(times));
+  printFigure("logs_edit_most", Math.max(...times));
 
   start = performance.now();
   const { data } = await editor.ask<SemanticTokens>("textDocument/semanticTokens/full", open);
-  tell("logs_tokens", performance.now() - start);
-  tell("logs_tokens_count", data.length / 5);
-  tell("logs_memory_mb", process.memoryUsage().rss / 1e6);
+  printFigure("logs_tokens", performance.now() - start);
+  printFigure("logs_tokens_count", data.length / 5);
+  printFigure("logs_memory_mb", process.memoryUsage().rss / 1e6);
 }
 
 async function told(editor: TestEditor, uri: string, count: number): Promise<void> {
@@ -112,7 +112,7 @@ function entry(line: number, value: string): string {
   return `{"term": ${1 + Math.floor(line / 500)}, "command": {"key${line % 100}": "${value} ${line}"}}\n`;
 }
 
-function tell(name: string, value: number): void {
+function printFigure(name: string, value: number): void {
   figures[name] = value >= 100 ? Math.round(value) : Math.round(value * 100) / 100;
   console.log(`  ${name.padEnd(24)} ${figures[name]}`);
 }

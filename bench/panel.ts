@@ -39,8 +39,8 @@ const server = await PreviewServer.start();
 try {
   for (const { sample, messages, millis } of goals) {
     const { nodes, meanMillis, framesPerSecond } = await framesOf(server, sample, messages);
-    tell(`panel_${nodes}_${messages}_millis`, meanMillis);
-    tell(`panel_${nodes}_${messages}_frames`, framesPerSecond);
+    printFigure(`panel_${nodes}_${messages}_millis`, meanMillis);
+    printFigure(`panel_${nodes}_${messages}_frames`, framesPerSecond);
     if (meanMillis > millis * allowance) {
       broken.push(`${nodes} nodes, ${messages} messages: ${meanMillis.toFixed(1)} ms a frame`);
     }
@@ -53,7 +53,7 @@ for (const { commands, name } of [
   { commands: 5, name: "panel_bytes_5_commands" },
 ]) {
   const bytes = bytesASecond(commands);
-  tell(name, bytes);
+  printFigure(name, bytes);
   if (bytes > maxBytes) broken.push(`${name}: ${bytes} bytes a second`);
 }
 for (const what of broken) console.log(`DOES NOT HOLD: ${what}`);
@@ -82,7 +82,7 @@ function bytesASecond(commands: number): number {
   return bytes / seconds;
 }
 
-function tell(name: string, value: number): void {
+function printFigure(name: string, value: number): void {
   const rounded = value >= 100 ? Math.round(value) : Math.round(value * 100) / 100;
   figures[name] = rounded;
   console.log(`  ${name.padEnd(32)} ${rounded}`);

@@ -87,7 +87,7 @@ await Promise.all(steady);
 const findings = watched.watch.findings;
 const events = watched.history.count;
 await watched.close();
-tell();
+printResults();
 
 /**
  * Submits commands until the history is full. From then on it drops the oldest events, and the
@@ -157,7 +157,7 @@ function lineOf({ minutes: at, heap, delay, maxDelay, events: count }: Sample): 
   ].join("  ");
 }
 
-function tell(): void {
+function printResults(): void {
   const heaps = samples.map(({ heap }) => heap);
   const figures = {
     soak_minutes: minutes,

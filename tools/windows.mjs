@@ -56,7 +56,7 @@ function chosenRuns() {
   const together = Array.from({ length: Math.ceil(pure.length / filesTogether) }, (_, at) =>
     pure.slice(at * filesTogether, (at + 1) * filesTogether),
   );
-  tell(
+  printList(
     "Not run",
     Array.from(unable, ([file, why]) => `${file}: ${why}`),
   );
@@ -133,15 +133,15 @@ async function conclude(version, tests) {
   const failed = tests.filter(isFailure);
   const known = tests.filter(({ name, ending }) => ending === "failed" && impossible.has(name));
   const skipped = tests.filter(({ ending }) => ending === "skipped");
-  tell(
+  printList(
     "Not for Windows",
     skipped.map(({ name, text }) => `${name}: ${text}`),
   );
-  tell(
+  printList(
     "Wine cannot show",
     known.map(({ name }) => `${name}: ${impossible.get(name)}`),
   );
-  tell(
+  printList(
     "Wine can show by now, so that tools/wine-limits.mjs need not list it",
     passed.flatMap(({ name }) => (impossible.has(name) ? [name] : [])),
   );
@@ -177,7 +177,7 @@ async function report(outcome) {
  * @param {string} what
  * @param {readonly string[]} items
  */
-function tell(what, items) {
+function printList(what, items) {
   if (items.length > 0) console.log([`${what}:`, ...items].join("\n  "));
 }
 

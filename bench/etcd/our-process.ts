@@ -43,7 +43,7 @@ const ended = run.start(stopping.signal, {
 let crashed = "";
 
 process.on("message", (asked: ProcessRequest) => void perform(asked));
-await tell();
+await sendState();
 
 async function perform(asked: ProcessRequest): Promise<void> {
   const leader = leaderIn(watch.view)?.id;
@@ -65,7 +65,7 @@ async function perform(asked: ProcessRequest): Promise<void> {
     // Until the node has the newest entries, it cannot be elected. etcd's member gets the same time.
     await watch.until(hasCaughtUp, never);
   }
-  await tell();
+  await sendState();
 }
 
 async function act(kind: "crash" | "restart"): Promise<void> {
@@ -78,7 +78,7 @@ function hasCaughtUp(view: ClusterView): boolean {
 }
 
 /** Waits until a node leads, then sends the state. */
-async function tell(): Promise<void> {
+async function sendState(): Promise<void> {
   await watch.until((view) => leaderIn(view) !== undefined, never);
   send(cluster.portOf(leaderIn(watch.view)?.id ?? "") ?? 0);
 }

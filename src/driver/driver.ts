@@ -146,7 +146,7 @@ export class Driver {
   #takeOver(takenOver: TakenOver, disk: Persistent): void {
     if (!this.#running) return;
     for (const effect of effectsOfTakingOver(takenOver, disk)) this.#queue(effect, []);
-    if (takenOver.hasSaved) this.#tellOfSave(savedUpTo(disk));
+    if (takenOver.hasSaved) this.#reportSave(savedUpTo(disk));
     this.#goOn();
   }
 
@@ -363,13 +363,13 @@ export class Driver {
   /** The disk has saved everything up to `saved`. Now the first `behind` waiting effects can leave. */
   #saved(saved: SavedUpTo, behind: number): void {
     if (!this.#running) return;
-    this.#tellOfSave(saved);
+    this.#reportSave(saved);
     this.#release(behind);
     this.#unsaved = 0;
     this.#goOn();
   }
 
-  #tellOfSave(saved: SavedUpTo): void {
+  #reportSave(saved: SavedUpTo): void {
     this.#world.record({ kind: "saved", ...saved });
     this.#stepNode({ kind: "saved", ...saved });
   }

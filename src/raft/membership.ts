@@ -37,13 +37,13 @@ const maxSilentTimeouts = 10;
 export function changeMembership(step: Step, request: MembershipRequest): void {
   const { role } = step.state;
   if (role.kind !== "leader") {
-    return tell(step, { kind: "notLeader", leaderId: leaderOf(step.state) });
+    return reportOutcome(step, { kind: "notLeader", leaderId: leaderOf(step.state) });
   }
   if (role.change !== null || role.transfer !== null || isChangeInProgress(step)) {
-    return tell(step, { kind: "busy" });
+    return reportOutcome(step, { kind: "busy" });
   }
   const change = changeTo(newestConfiguration(step.state), request);
-  if (change.voters.length === 0) return tell(step, { kind: "noVoters" });
+  if (change.voters.length === 0) return reportOutcome(step, { kind: "noVoters" });
   setRole(step, { ...role, change });
 }
 
@@ -160,6 +160,6 @@ function isNewestCommitted({ state }: Step): boolean {
   return (state.configurations.at(-1)?.index ?? 0) <= state.commitIndex;
 }
 
-function tell(step: Step, outcome: MembershipOutcome): void {
+function reportOutcome(step: Step, outcome: MembershipOutcome): void {
   step.effects.push({ kind: "membershipEnded", outcome });
 }

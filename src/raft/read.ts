@@ -46,7 +46,7 @@ export function handleReadIndexReply(step: Step, reply: ReadIndexReply): void {
   const { forwarded, currentTerm } = step.state;
   if (reply.term !== currentTerm || !forwarded.some(({ id }) => id === reply.id)) return;
   update(step, { forwarded: forwarded.filter(({ id }) => id !== reply.id) });
-  tell(step, reply.id, reply.index);
+  reportReadIndex(step, reply.id, reply.index);
 }
 
 /**
@@ -121,7 +121,7 @@ function respondToConfirmed(step: Step): void {
 function respond(step: Step, isAnswered: (read: PendingRead) => boolean): void {
   const answered = removePending(step, isAnswered);
   for (const { from, id, index } of answered) {
-    if (from === step.state.id) tell(step, id, index);
+    if (from === step.state.id) reportReadIndex(step, id, index);
     else replyTo(step, from, id, index);
   }
 }
@@ -145,7 +145,7 @@ function removePending(
 function giveUpPending(step: Step): void {
   const { id: self } = step.state;
   for (const { from, id } of removePending(step, ({ deadline }) => deadline <= step.now)) {
-    if (from === self) tell(step, id, null);
+    if (from === self) reportReadIndex(step, id, null);
   }
 }
 
@@ -154,10 +154,10 @@ function giveUpForwarded(step: Step): void {
   const late = forwarded.filter(({ deadline }) => deadline <= step.now);
   if (late.length === 0) return;
   update(step, { forwarded: forwarded.filter(({ deadline }) => deadline > step.now) });
-  for (const { id } of late) tell(step, id, null);
+  for (const { id } of late) reportReadIndex(step, id, null);
 }
 
-function tell(step: Step, id: string, index: LogIndex | null): void {
+function reportReadIndex(step: Step, id: string, index: LogIndex | null): void {
   if (index !== null) step.effects.push({ kind: "readReady", id, index });
   else step.effects.push({ kind: "readRefused", id, leaderId: leaderOf(step.state) });
 }

@@ -73,7 +73,7 @@ export class Watch {
     const leader = leaderIn(this.#view)?.id;
     if (leader === this.#leader) return;
     this.#leader = leader;
-    for (const tell of this.#awaitingLeader) tell(leader);
+    for (const listener of this.#awaitingLeader) listener(leader);
   }
 
   /** The cluster has ended. All that still wait for something get their result now. */
@@ -84,12 +84,12 @@ export class Watch {
   }
 
   /**
-   * Calls `tell` each time another node leads the cluster, or none. The result ends this. It costs nothing
+   * Calls `listener` each time another node leads the cluster, or none. The result ends this. It costs nothing
    * for all other events, so thousands of submissions can use it at once.
    */
-  onLeader(tell: (leader: NodeId | undefined) => void): () => void {
-    this.#awaitingLeader.add(tell);
-    return () => void this.#awaitingLeader.delete(tell);
+  onLeader(listener: (leader: NodeId | undefined) => void): () => void {
+    this.#awaitingLeader.add(listener);
+    return () => void this.#awaitingLeader.delete(listener);
   }
 
   /** Returns true when the run has ended, and false if `signal` aborts first. */

@@ -204,7 +204,7 @@ export class TraceDecoder {
     const event = json.kind === "bad" ? json.reason : this.#decoded(json.value);
     if (typeof event === "string") {
       this.#unread++;
-      this.#tell(event);
+      this.#reportProblem(event);
       return undefined;
     }
     return event !== undefined && this.#inOrder(event) ? event : undefined;
@@ -214,7 +214,7 @@ export class TraceDecoder {
   end(): void {
     if (this.#version !== undefined) return;
     this.#line = 1;
-    this.#tell("the trace is empty", "empty");
+    this.#reportProblem("the trace is empty", "empty");
   }
 
   #readHeader(line: string): void {
@@ -222,10 +222,10 @@ export class TraceDecoder {
     this.#version = found !== undefined && found >= 1 && found <= version ? found : null;
     if (this.#version !== null) return;
     if (found === undefined) {
-      this.#tell(`no trace: it does not start with ${traceHeader}`, "foreign");
+      this.#reportProblem(`no trace: it does not start with ${traceHeader}`, "foreign");
     } else {
       const reads = `this version of Raft Lab reads 1 to ${version}`;
-      this.#tell(`a trace of version ${found}, and ${reads}`, "newer");
+      this.#reportProblem(`a trace of version ${found}, and ${reads}`, "newer");
     }
   }
 
@@ -287,18 +287,18 @@ export class TraceDecoder {
 
   #inOrder({ seq }: TraceEvent): boolean {
     if (seq < this.#next) {
-      this.#tell(`event ${seq} comes after event ${this.#next - 1}`);
+      this.#reportProblem(`event ${seq} comes after event ${this.#next - 1}`);
       return false;
     }
     if (seq > this.#next + this.#unread) {
-      this.#tell(`events are missing: ${this.#next} was to come, and this is ${seq}`);
+      this.#reportProblem(`events are missing: ${this.#next} was to come, and this is ${seq}`);
     }
     this.#next = seq + 1;
     this.#unread = 0;
     return true;
   }
 
-  #tell(text: string, kind: TraceProblem["kind"] = "damaged"): void {
+  #reportProblem(text: string, kind: TraceProblem["kind"] = "damaged"): void {
     if (this.#problems.length >= problemLimit) return;
     const isLast = this.#problems.length === problemLimit - 1;
     this.#problems.push({

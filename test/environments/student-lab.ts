@@ -109,7 +109,7 @@ export class StudentLab {
         if (event.node === null) return;
         const { outputLines } = this.truth;
         const file = basename(cluster.filesOf(event.node).nodeOutput);
-        const count = outputs.get(event.node)?.tell(event).length ?? 0;
+        const count = outputs.get(event.node)?.linesFor(event).length ?? 0;
         outputLines.set(file, (outputLines.get(file) ?? 0) + count);
       },
       onFinding: ({ text }) => failed("a finding")(text),

@@ -43,17 +43,17 @@ for (let seed = first; seed < first + seeds; seed++) {
   const { end, middles, torn } = writeRun(seed);
   if (end === null) throw new Error(`seed ${seed} does not end`);
   for (const told of checked("end", end))
-    if (isAboveInformation(told)) tell(seed, "at its end", told);
+    if (isAboveInformation(told)) report(seed, "at its end", told);
   for (const files of middles) {
     for (const status of entryStatusesIn(files, end)) tally(status, seed);
     for (const told of checked("middle", files)) {
-      if (told.problem.severity === "error") tell(seed, "in the middle", told);
+      if (told.problem.severity === "error") report(seed, "in the middle", told);
     }
   }
   for (const { file, files } of torn) {
     for (const told of checked("torn", files)) {
       if (told.problem.severity === "error" && !isOfTearing(file, told)) {
-        tell(seed, `with ${file} cut off`, told);
+        report(seed, `with ${file} cut off`, told);
       }
     }
   }
@@ -124,7 +124,7 @@ function stemOf(file: string): string {
 }
 
 /** Counts a false alarm. Prints only the first of each kind in a folder. */
-function tell(seed: number, when: string, told: Told): void {
+function report(seed: number, when: string, told: Told): void {
   wrong++;
   const kind = `${seed} ${when} ${codeOf(told)}`;
   if (shown.size < 20 && !shown.has(kind)) {

@@ -21,7 +21,7 @@ test("a page at rest draws by itself only while the cluster's time moves", async
     performance.now = () => (now += 0.01);
   });
   const time = opened.picture.clock.time + 10_000;
-  await preview.tell({ kind: "changed", change: { clock: { ...opened.picture.clock, time } } });
+  await preview.post({ kind: "changed", change: { clock: { ...opened.picture.clock, time } } });
   assert(await drawsByItself(page));
   await page.close();
 });
@@ -85,7 +85,7 @@ async function openLive(): Promise<Preview> {
 
 /** Lets time pass, and sends an update without new events. */
 async function rest(
-  { page, tell }: Preview,
+  { page, post }: Preview,
   millis: number,
   change: PictureChange = {},
 ): Promise<void> {
@@ -93,7 +93,7 @@ async function rest(
     const now = performance.now() + passed;
     performance.now = () => now;
   }, millis);
-  await tell({ kind: "changed", change });
+  await post({ kind: "changed", change });
   await drawn(page);
 }
 

@@ -45,8 +45,8 @@ for (const width of [400, 1000]) {
         // Neither the edge of the page nor the parts above the timeline cut off the note.
         const seen = await last.locator(".timeline-note").evaluate(
           (note) =>
-            new Promise<number>((tell) => {
-              new IntersectionObserver(([entry]) => tell(entry?.intersectionRatio ?? 0)).observe(
+            new Promise<number>((post) => {
+              new IntersectionObserver(([entry]) => post(entry?.intersectionRatio ?? 0)).observe(
                 note,
               );
             }),

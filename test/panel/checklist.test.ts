@@ -40,7 +40,7 @@ const sample: Checklist = {
 const server = await serverOfPage("checklist");
 
 test("the list can be read by all in every theme in the narrowest side bar, and a text stays text", async () => {
-  const { page, tell, wear, errors } = await server.open({
+  const { page, post, wear, errors } = await server.open({
     theme: "dark",
     width: 170,
     height: 700,
@@ -51,7 +51,7 @@ test("the list can be read by all in every theme in the narrowest side bar, and 
   ];
   const projects = [{ title: "Your Raft in Go", text: "Run your tests.", buttons }];
   const items = sample.items.with(1, item("crash", "done", "node2 leads."));
-  await tell({ ...sample, items, current: "entries", lead: { projects, heading: "The lab" } });
+  await post({ ...sample, items, current: "entries", lead: { projects, heading: "The lab" } });
   await page.getByText(hostile).waitFor();
   assert(await page.locator("main").evaluate((main) => main.scrollWidth <= main.clientWidth));
   for (const theme of ["dark", "light", "hc-dark", "hc-light"] as const) {
@@ -65,8 +65,8 @@ test("the list can be read by all in every theme in the narrowest side bar, and 
 });
 
 test("a step asks its question when it is done, and the focus goes there from its button", async () => {
-  const { page, tell, requests } = await server.open({ theme: "dark", width: 300, height: 500 });
-  await tell(sample);
+  const { page, post, requests } = await server.open({ theme: "dark", width: 300, height: 500 });
+  await post(sample);
   await drawn(page);
   // Only the current step and a broken one have more than their line.
   assert.deepEqual(await page.locator("button:not(.title)").allInnerTexts(), [
@@ -81,7 +81,7 @@ test("a step asks its question when it is done, and the focus goes there from it
   assert.equal(await page.getByLabel("Who leads now?").count(), 0);
   for (const key of ["Tab", "Tab", "Tab", "Enter"]) await page.keyboard.press(key);
   const items = [item("crash", "done"), item("entries", "open", "", true)];
-  await tell({ ...sample, items, current: "entries" });
+  await post({ ...sample, items, current: "entries" });
   await drawn(page);
   for (const key of ["a", "Tab"]) await page.keyboard.press(key);
   assert.match(
@@ -99,8 +99,8 @@ test("a step asks its question when it is done, and the focus goes there from it
 });
 
 test("Undo and Redo work in an answer without the browser's help, which a Mac lacks", async () => {
-  const { page, tell, requests } = await server.open({ theme: "dark", width: 300, height: 500 });
-  await tell({ ...sample, items: sample.items.with(1, item("crash", "done")) });
+  const { page, post, requests } = await server.open({ theme: "dark", width: 300, height: 500 });
+  await post({ ...sample, items: sample.items.with(1, item("crash", "done")) });
   const box = page.getByRole("textbox");
   await box.pressSequentially("node2");
   await box.selectText();

@@ -15,7 +15,7 @@ const server = await serverOfPage("panel");
 /** Shows the failure as it stands beside the code. Closes the page after the test. */
 async function failure(context: { after(close: () => Promise<void>): void }) {
   const preview = await server.open({ theme: "dark", width: 460, height: 670 });
-  const { page, errors, requests, tell } = preview;
+  const { page, errors, requests, post } = preview;
   context.after(async () => {
     await page.close();
     assert.deepEqual(errors, []);
@@ -37,7 +37,7 @@ async function failure(context: { after(close: () => Promise<void>): void }) {
     ran: async () =>
       (await requests()).findLast((each) => JSON.stringify(each).includes('"kind":"run"')),
     describe: async (change: Partial<Source>) => {
-      await tell({ kind: "changed", change: { source: { ...source, ...change } } });
+      await post({ kind: "changed", change: { source: { ...source, ...change } } });
       await drawn(page);
     },
   };

@@ -187,7 +187,7 @@ test("a message on its way has buttons that drop it, double it and hold it back"
     const message = page.locator(".ring [data-flight]:not([data-faded])").first();
     const id = Number(await message.getAttribute("data-flight"));
     const sample = openSample("n5", { kind: "message", id });
-    await preview.tell(sample.opened);
+    await preview.post(sample.opened);
     await message.dispatchEvent("click");
     for (const command of ["dropMessage", "duplicateMessage", "holdMessage"]) {
       await page.locator(`.inspector [data-command="${command}"]`).click();

@@ -39,11 +39,11 @@ export async function framesOf(
   sample: string,
   messages: number,
 ): Promise<FrameFigures> {
-  const { page, tell } = await server.open({ theme: "dark", width: 1400, height: 900 });
+  const { page, post } = await server.open({ theme: "dark", width: 1400, height: 900 });
   const { opened } = openSample(sample, null);
   if (opened.kind !== "opened") throw new Error(`${sample} shows no cluster`);
   const picture = busy(opened.picture, messages);
-  await tell({ ...opened, picture });
+  await post({ ...opened, picture });
   await page.waitForTimeout(1500);
   const session = await page.context().newCDPSession(page);
   // Measures the time of the processor, so that other work on the machine does not count.
@@ -69,7 +69,7 @@ export async function framesOf(
   let time = picture.clock.time;
   // Like the host, sends the time and one changed node thirty times a second.
   while (performance.now() - start.at < measuredMillis) {
-    await tell(step(picture, (time = picture.clock.time + performance.now() - start.at)));
+    await post(step(picture, (time = picture.clock.time + performance.now() - start.at)));
     await page.waitForTimeout(33);
   }
   const spent = (await read()) - start.spent;

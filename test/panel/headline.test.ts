@@ -9,7 +9,7 @@ const server = await serverOfPage("panel");
 const size = { theme: "light", width: 1010, height: 665 } as const;
 
 test("the header keeps its height whatever happens, and cuts no text", async (context) => {
-  const { page, tell, errors } = await server.open(size);
+  const { page, post, errors } = await server.open(size);
   context.after(() => page.close());
   const names = ["fresh-live", "election", "partition", "disturbed", "normal-past", "finding"];
   const refused = { kind: "refused", text: "This panel is out of date. Reopen it." } as const;
@@ -18,7 +18,7 @@ test("the header keeps its height whatever happens, and cuts no text", async (co
     await page.setViewportSize({ width, height: size.height });
     const tops = new Set<number | undefined>();
     for (const update of updates) {
-      await tell(update);
+      await post(update);
       await drawn(page);
       tops.add((await page.locator(".toolbar").boundingBox())?.y);
       const cut = await page
@@ -59,14 +59,14 @@ test("by keys a row opens, leads to a moment and closes; and a paused cluster re
 });
 
 test("at rest the list shows whole rows up to the newest, and heartbeats touch neither it nor the header", async (context) => {
-  const { page, tell } = await server.open(size);
+  const { page, post } = await server.open(size);
   context.after(() => page.close());
   const cluster = new SampleCluster(3, 4, { min: 10, max: 20 });
   cluster.elect();
-  await tell(cluster.update());
+  await post(cluster.update());
   const goOn = async () => {
     cluster.run(1000);
-    await tell(cluster.session.nextUpdate() ?? assert.fail());
+    await post(cluster.session.nextUpdate() ?? assert.fail());
     await drawn(page);
   };
   for (const count of [30, 40, 1]) {

@@ -67,7 +67,7 @@ async function pressEverything(preview: Preview, sample: Sample, clicks: readonl
   const { page } = preview;
   // The inspector must ask for the variables before the user can click one.
   if (clicks.length > 0) await showSample(preview, sample);
-  else await preview.tell(sample.opened).then(() => drawn(page));
+  else await preview.post(sample.opened).then(() => drawn(page));
   for (const selector of clicks) {
     await actAndRespond(preview, sample, () =>
       page.locator(selector).first().dispatchEvent("click"),

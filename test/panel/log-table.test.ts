@@ -16,20 +16,20 @@ async function open(context: TestContext, width: number) {
 
 test("pointer and keys point at an entry, and a file's cursor brings its cell into sight", async (context) => {
   const preview = await open(context, 525);
-  const { page, tell, requests } = preview;
+  const { page, post, requests } = preview;
   const sample = openSample("normal", null);
   await showSample(preview, sample);
   const act = (action: () => Promise<void>) => actAndRespond(preview, sample, action);
   const head = (index: number) => page.locator(`.log-table [data-index="${index}"]`);
   assert.deepEqual([await head(2).count(), await head(16).count()], [0, 1]);
 
-  await act(() => tell({ kind: "cursor", entry: { node: "n3", index: 2 } }));
+  await act(() => post({ kind: "cursor", entry: { node: "n3", index: 2 } }));
   const cell = page.getByRole("button", { name: /^index 2, .* on node3/ });
   const [frame, box] = [await page.locator(".cell-cursor").boundingBox(), await cell.boundingBox()];
   assert(frame && box && Math.hypot(frame.x - box.x, frame.y - box.y) < 12);
   await cell.hover();
   await page.mouse.move(0, 0);
-  await act(() => tell({ kind: "cursor", entry: null }));
+  await act(() => post({ kind: "cursor", entry: null }));
   assert.deepEqual(
     [await page.locator(".cell-cursor:visible").count(), await head(16).count()],
     [0, 1],
@@ -44,10 +44,10 @@ test("pointer and keys point at an entry, and a file's cursor brings its cell in
 });
 
 test("the bar names each leader, and only Details adds marks and legends", async (context) => {
-  const { page, tell } = await open(context, 1200);
+  const { page, post } = await open(context, 1200);
   const { opened } = openSample("normal", null);
   assert(opened.kind === "opened");
-  await tell(opened);
+  await post(opened);
   await drawn(page);
   assert.deepEqual(
     await page.locator(".timeline-band text").allTextContents(),
@@ -64,17 +64,17 @@ test("the bar names each leader, and only Details adds marks and legends", async
   const legend = page.locator(".key-item:visible");
   assert.deepEqual(await legend.allInnerTexts(), ["commitIndex", "matchIndex", "nextIndex"]);
   const nodes = opened.picture.nodes.map((node) => ({ ...node, savedIndex: 1 }));
-  await tell({ kind: "changed", change: { nodes } });
+  await post({ kind: "changed", change: { nodes } });
   await drawn(page);
   assert.equal(await legend.last().innerText(), "not durable");
 });
 
 test("heartbeats change nothing in the log table", async (context) => {
-  const { page, tell } = await open(context, 700);
+  const { page, post } = await open(context, 700);
   const cluster = new SampleCluster(3, 7);
   cluster.elect();
   cluster.submit(1, 3000);
-  await tell(cluster.pause().update());
+  await post(cluster.pause().update());
   await page.locator(".log-table table").waitFor({ state: "attached" });
   await drawn(page);
   const changes = await page.locator(".log-table").evaluateHandle((table) => {
@@ -86,11 +86,11 @@ test("heartbeats change nothing in the log table", async (context) => {
     return seen;
   });
   cluster.run(2000);
-  await tell(cluster.update());
+  await post(cluster.update());
   await drawn(page);
   assert.deepEqual(await changes.jsonValue(), []);
   cluster.submit(1, 3000);
-  await tell(cluster.update());
+  await post(cluster.update());
   await drawn(page);
   assert.notDeepEqual(await changes.jsonValue(), []);
 });

@@ -30,10 +30,10 @@ for (const width of [400, 1600]) {
     `the marks can be read by all in every theme, ${width} px wide`,
     repetition(width !== 400),
     async () => {
-      const { page, tell, wear, errors } = await server.open({ theme: "dark", width, height: 900 });
+      const { page, post, wear, errors } = await server.open({ theme: "dark", width, height: 900 });
       const wrong: string[] = [];
       try {
-        await tell(sample);
+        await post(sample);
         await page.locator(".submission").first().waitFor();
         const isWide = await page.evaluate(() => {
           const main = document.querySelector("main");
@@ -63,8 +63,8 @@ for (const width of [400, 1600]) {
 
 test("one filters by what failed, and goes to the file that shows it, by keys alone", async () => {
   const preview = await server.open({ theme: "dark", width: 1280, height: 640 });
-  const { page, tell, requests } = preview;
-  await tell(sample);
+  const { page, post, requests } = preview;
+  await post(sample);
   const rows = page.locator(".submission");
   await rows.first().waitFor();
   assert.equal(await rows.count(), 30);
@@ -94,9 +94,9 @@ test("one filters by what failed, and goes to the file that shows it, by keys al
 });
 
 test("the signs and points of a row stay on one line with all requirements", async () => {
-  const { page, tell } = await server.open({ theme: "dark", width: 1280, height: 640 });
+  const { page, post } = await server.open({ theme: "dark", width: 1280, height: 640 });
   const requirements = marksColumnIds.map((id) => ({ id, most: 2 }));
-  await tell({ ...sample, marks: { ...sample.marks, requirements } });
+  await post({ ...sample, marks: { ...sample.marks, requirements } });
   await page.locator(".submission").first().waitFor();
   const tops = await page
     .locator(".head > *")
@@ -106,7 +106,7 @@ test("the signs and points of a row stay on one line with all requirements", asy
 });
 
 test("each missing part of the practice has its own line, and equal reasons stand once", async () => {
-  const { page, tell } = await server.open({ theme: "light", width: 1280, height: 320 });
+  const { page, post } = await server.open({ theme: "light", width: 1280, height: 320 });
   const none = {
     verdict: "notJudged",
     points: 0,
@@ -124,7 +124,7 @@ test("each missing part of the practice has its own line, and equal reasons stan
     .filter(({ problem }) => problem === null)
     .slice(0, 1)
     .map((row) => ({ ...row, requirements: cells, remarks: [], uncounted: [] }));
-  await tell({ ...sample, marks: { ...sample.marks, requirements: cells, submissions } });
+  await post({ ...sample, marks: { ...sample.marks, requirements: cells, submissions } });
   await page.locator(".submission").waitFor();
   assert.deepEqual(await page.locator(".submission .reasons p").allInnerTexts(), [
     "No files.",
@@ -134,7 +134,7 @@ test("each missing part of the practice has its own line, and equal reasons stan
 });
 
 test("all answers to one question are on one page, as text, and can be exported", async () => {
-  const { page, tell, wear, requests } = await server.open({
+  const { page, post, wear, requests } = await server.open({
     theme: "dark",
     width: 400,
     height: 640,
@@ -149,7 +149,7 @@ test("all answers to one question are on one page, as text, and can be exported"
     row("red", "b.html", "", "Two."),
     row("green", "", "", ""),
   ];
-  await tell({
+  await post({
     ...sample,
     marks: { ...sample.marks, answers: { questions: ["Why?", "How?"], rows } },
   });
@@ -185,7 +185,7 @@ test("all answers to one question are on one page, as text, and can be exported"
 });
 
 test("answers are counted in their own column, and a miss that costs no points is not red", async () => {
-  const { page, tell } = await server.open({ theme: "dark", width: 1000, height: 640 });
+  const { page, post } = await server.open({ theme: "dark", width: 1000, height: 640 });
   const [first = assert.fail()] = sample.marks.submissions;
   const miss = { verdict: "missed", points: 0, reason: "A reason.", place: null } as const;
   const requirements = [
@@ -195,7 +195,7 @@ test("answers are counted in their own column, and a miss that costs no points i
   const reports = [{ file: "a.html", name: "Ann", asked: 5, answered: 3 }];
   const submissions = [{ ...first, requirements, reports }];
   const answers = { questions: ["Why?"], rows: [] };
-  await tell({ ...sample, marks: { ...sample.marks, requirements, submissions, answers } });
+  await post({ ...sample, marks: { ...sample.marks, requirements, submissions, answers } });
   await page.getByText("In the report: Ann").waitFor();
   assert.deepEqual(await page.locator(".answer-count").allInnerTexts(), ["Answered", "3 of 5"]);
   const [costly, free, muted] = await Promise.all(

@@ -34,10 +34,10 @@ for (const [nodes, isPast, width] of looks) {
     `the output of ${shown} can be read by all in every theme`,
     repetition(!isPast),
     async () => {
-      const { page, tell, wear, errors } = await server.open({ theme: "dark", width, height: 400 });
+      const { page, post, wear, errors } = await server.open({ theme: "dark", width, height: 400 });
       const wrong: string[] = [];
       try {
-        await tell(sampleNodeOutput(nodes, isPast));
+        await post(sampleNodeOutput(nodes, isPast));
         await page.locator(".line").first().waitFor();
         for (const theme of themes) {
           await wear(theme);
@@ -68,12 +68,12 @@ async function requestsOf(preview: Preview): Promise<readonly unknown[]> {
 
 test("the newest lines are in sight, until one reads older ones", async () => {
   const preview = await server.open({ theme: "dark", width: 1000, height: 300 });
-  const { page, tell } = preview;
+  const { page, post } = preview;
   const update = sampleNodeOutput(3);
   assert.equal(update.kind, "opened");
   const half = Math.floor(update.lines.length / 2);
-  await tell({ ...update, lines: update.lines.slice(0, half) });
-  await tell({
+  await post({ ...update, lines: update.lines.slice(0, half) });
+  await post({
     kind: "changed",
     metadata: update.metadata,
     lines: update.lines.slice(half),
@@ -87,7 +87,7 @@ test("the newest lines are in sight, until one reads older ones", async () => {
   await page.mouse.move(500, 150);
   await page.mouse.wheel(0, -400);
   await page.locator(".newest .button").waitFor();
-  await tell({ kind: "changed", metadata: update.metadata, lines: [] });
+  await post({ kind: "changed", metadata: update.metadata, lines: [] });
   await drawn(page);
   assert(!(await isInSight()));
   await page.locator(".newest .button").click();
@@ -97,10 +97,10 @@ test("the newest lines are in sight, until one reads older ones", async () => {
 
 test("a line is reached and chosen by keys, and asks for its moment", async () => {
   const preview = await server.open({ theme: "dark", width: 1000, height: 300 });
-  const { page, tell } = preview;
+  const { page, post } = preview;
   const update = sampleNodeOutput(3);
   assert.equal(update.kind, "opened");
-  await tell(update);
+  await post(update);
   await page.locator(".line").first().waitFor();
   // Tab stops at the switch, then at the button of each node, then at the line.
   for (let stop = 0; stop < 5; stop++) await page.keyboard.press("Tab");
@@ -120,7 +120,7 @@ test("a line is reached and chosen by keys, and asks for its moment", async () =
   const seq = await page.evaluate(() => Number(document.activeElement?.getAttribute("data-seq")));
   assert.deepEqual((await requestsOf(preview)).at(-1), { kind: "travel", seq });
   // The focus stays on the line, and the panel's keys for going through time work here, too.
-  await tell({ kind: "changed", metadata: { ...update.metadata, moment: seq }, lines: [] });
+  await post({ kind: "changed", metadata: { ...update.metadata, moment: seq }, lines: [] });
   await page.locator(".newest .button", { hasText: "Back to live" }).waitFor();
   for (const key of [",", ".", "e", "Shift+E"]) await page.keyboard.press(key);
   assert.deepEqual(
@@ -132,7 +132,7 @@ test("a line is reached and chosen by keys, and asks for its moment", async () =
   );
   const other = update.lines.find((line) => line.seq > seq) ?? assert.fail();
   const moved = { ...update.metadata, moment: other.seq + 1 };
-  await tell({ kind: "changed", metadata: moved, lines: [] });
+  await post({ kind: "changed", metadata: moved, lines: [] });
   await page.locator(".line.is-now:focus").waitFor();
   await page.keyboard.press("l");
   assert.deepEqual((await requestsOf(preview)).at(-1), { kind: "newest" });
@@ -141,8 +141,8 @@ test("a line is reached and chosen by keys, and asks for its moment", async () =
 
 test("what is drawn over in a column holds the lines of that node alone", async () => {
   const preview = await server.open({ theme: "dark", width: 1440, height: 500 });
-  const { page, tell } = preview;
-  await tell(sampleNodeOutput(3));
+  const { page, post } = preview;
+  await post(sampleNodeOutput(3));
   const lines = page.locator(".cell:nth-child(2) > .line");
   await lines.first().waitFor();
   const positions = await lines.evaluateAll((all) =>
@@ -173,13 +173,13 @@ test("what is drawn over in a column holds the lines of that node alone", async 
 
 test("text from outside stays text", async () => {
   const preview = await server.open({ theme: "dark", width: 1000, height: 300 });
-  const { page, tell, errors } = preview;
+  const { page, post, errors } = preview;
   const update = sampleNodeOutput(3);
   assert.equal(update.kind, "opened");
   const [line] = update.lines;
   assert(line);
   const text = `is asked to write <img src=x onerror="document.title='x'">`;
-  await tell({ ...update, lines: [{ ...line, text }] });
+  await post({ ...update, lines: [{ ...line, text }] });
   await page.locator(".line").waitFor();
   assert.equal(await page.locator(".line .text").textContent(), text);
   assert.equal(await page.locator("img").count(), 0);

@@ -22,7 +22,7 @@ test("the rows are in sight with and without a diagnosis, and the details open b
     const { opened } = await loadSample(run, null);
     assert(opened.kind === "opened");
     const source = { ...opened.picture.source, about, summary };
-    await preview.tell({ ...opened, run, picture: { ...opened.picture, source } });
+    await preview.post({ ...opened, run, picture: { ...opened.picture, source } });
     await drawn(page);
     await page.getByRole("row", { name: "Starts not tested <b>n1</b> was silent." }).waitFor();
     const detail = page.getByText("Not reached: a restart.");

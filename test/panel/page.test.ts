@@ -245,10 +245,10 @@ test("a run whose beginning is no longer kept says so where its timeline begins"
   for (const width of [1400, 400]) {
     await withPage(
       "normal-past",
-      async ({ page, tell }) => {
+      async ({ page, post }) => {
         const told = page.locator(".timeline-picture text:visible", { hasText: beginning });
         assert.equal(await told.count(), 0);
-        await tell({ ...opened, picture: { ...opened.picture, timeline } });
+        await post({ ...opened, picture: { ...opened.picture, timeline } });
         await told.waitFor();
         const why = "The first 1234 events are no longer kept.";
         assert.equal(await page.locator(".timeline-picture title", { hasText: why }).count(), 1);
@@ -268,7 +268,7 @@ test("a run that comes after another has its own timeline and its own events", a
       const { picture } = short;
       // With 50 ms between heartbeats, the lanes show 0.6 s.
       const timing = { ...picture.timing, heartbeatMillis: 50 };
-      await preview.tell({ ...short, picture: { ...picture, timing } });
+      await preview.post({ ...short, picture: { ...picture, timing } });
       await drawn(page);
       assert((await shownSeconds(preview)) < 1);
       const live = openSample("normal", null);
@@ -323,7 +323,7 @@ test("after a run of own nodes, the empty panel offers these nodes", async () =>
 
 test("in Restricted Mode, the empty panel asks for trust, and offers what needs none", async () => {
   await withPage("normal", async (preview) => {
-    await preview.tell({ kind: "closed", why: "untrusted", strings: {} });
+    await preview.post({ kind: "closed", why: "untrusted", strings: {} });
     for (const [name, command] of [
       ["Manage Workspace Trust", "startCluster"],
       ["Take the Guided Tour", "startTour"],
@@ -348,7 +348,7 @@ test("an update that it cannot understand is told, and the page stays", async ()
 });
 
 test("the page takes an update only from its host", async () => {
-  await withPage("normal", async ({ page, tell }) => {
+  await withPage("normal", async ({ page, post }) => {
     const closed = { kind: "closed", why: "noCluster", strings: {} } as const;
     await page.evaluate((data) => {
       postMessage(data, "*");
@@ -356,19 +356,19 @@ test("the page takes an update only from its host", async () => {
     }, closed);
     await drawn(page);
     assert(await page.locator(".ring").isVisible());
-    await tell(closed);
+    await post(closed);
     await page.locator(".ring").waitFor({ state: "hidden" });
   });
 });
 
 test("a refused vote says why: its request, and its event, also to who hears the page", async () => {
-  await atRefusal(async ({ page, tell, errors }) => {
+  await atRefusal(async ({ page, post, errors }) => {
     const why = /^node\d refuses to vote for node\d: /;
     const made = await page.locator(".inspector .why li").last().innerText();
     assert.match(made.replace(/^\d+\s*/, ""), why);
     const id = await page.locator(".event[aria-current]").getAttribute("aria-describedby");
     assert.match(await page.locator(`#${id} li`).last().innerText(), why);
-    await tell({ kind: "changed", change: { reason: null } });
+    await post({ kind: "changed", change: { reason: null } });
     await page.locator(".event-why").waitFor({ state: "detached" });
     assert.equal(await page.locator("[aria-describedby='event-why']").count(), 0);
     assert.deepEqual(errors, []);
@@ -436,7 +436,7 @@ test("a message moves from frame to frame, but hops where motion is reduced", as
       "normal-live",
       async (preview) => {
         const update = onItsWay(openSample("normal-live", null).opened);
-        await preview.tell(update);
+        await preview.post(update);
         const positions = await positionsOf(preview, update.picture.clock);
         if (reducesMotion) assert.equal(positions.size, 1, [...positions].join(" / "));
         else assert(positions.size >= enoughPositions, `${positions.size} places`);
@@ -496,9 +496,9 @@ test("when no node is left to restart, Restart keeps its place and the focus", a
   const { opened } = openSample("normal", null);
   assert(opened.kind === "opened");
   const nodes = opened.picture.nodes.map((node) => ({ ...node, life: "running" as const }));
-  await withPage("normal", async ({ page, tell }) => {
+  await withPage("normal", async ({ page, post }) => {
     await page.locator(".toolbar [data-command='restartNode']").focus();
-    await tell({ kind: "changed", change: { nodes } });
+    await post({ kind: "changed", change: { nodes } });
     await page.locator("[data-command=restartNode][aria-disabled=true]:focus").waitFor();
   });
 });
@@ -509,7 +509,7 @@ test("the menu has no empty key cap, and the page without a cluster has the lab'
     await page.locator(".toolbar .more").click();
     const keys = await page.locator(".menu kbd").allTextContents();
     assert(keys.length > 0 && !keys.includes(""), keys.join());
-    await preview.tell({ kind: "closed", why: "noCluster", strings: {} });
+    await preview.post({ kind: "closed", why: "noCluster", strings: {} });
     await page.locator(".closed-picture").waitFor();
     assert.equal(await page.locator(".empty-node").count(), 3);
   });
@@ -517,13 +517,13 @@ test("the menu has no empty key cap, and the page without a cluster has the lab'
 
 test("on a laptop the events show a change of the leader whole, and its details on request", async (context) => {
   // This is the size of the panel beside the side bar, in a window of 1366×768.
-  const { page, tell } = await server.open({ ...size, width: 1008, height: 666 });
+  const { page, post } = await server.open({ ...size, width: 1008, height: 666 });
   context.after(() => page.close());
   const cluster = new SampleCluster(3, 4, { min: 10, max: 20 });
   cluster.elect();
   cluster.act({ kind: "crash", node: cluster.leader ?? "" });
   cluster.elect();
-  await tell(cluster.pause().update());
+  await post(cluster.pause().update());
   const row = (hasText: string) => page.locator(".event, .episode", { hasText });
   await row("crashes").waitFor();
   await drawn(page);

@@ -27,7 +27,7 @@ test("no text of the lesson is cut off, and the way to the next stop is in sight
     ] as const) {
       await page.setViewportSize({ width, height });
       for (const { beat, opened } of stops) {
-        await preview.tell(opened);
+        await preview.post(opened);
         const isWhole = await page.evaluate(async (wanted) => {
           const frame = () => new Promise((next) => requestAnimationFrame(next));
           const isSeen = () => {
@@ -55,7 +55,7 @@ test("a step shows only the part of the panel that it speaks of", async () => {
   const { beat, opened } = stops[1] ?? assert.fail();
   const preview = await server.open({ theme: "dark", width: 1200, height: 800 });
   const { page } = preview;
-  await preview.tell(opened);
+  await preview.post(opened);
   const parts = [".toolbar", ".ring", ".log-table", ".events", ".timeline"];
   for (const [focus, expected] of [
     ["ring", [".ring"]],
@@ -63,7 +63,7 @@ test("a step shows only the part of the panel that it speaks of", async () => {
     ["timeline", [".ring", ".timeline"]],
     [null, parts],
   ] as const) {
-    await preview.tell({ kind: "changed", change: { beat: { ...beat, focus } } });
+    await preview.post({ kind: "changed", change: { beat: { ...beat, focus } } });
     await drawn(page);
     const isSeen = await Promise.all(parts.map((part) => page.locator(part).isVisible()));
     assert.deepEqual(

@@ -72,7 +72,7 @@ test("a PNG shows what the SVG shows, at twice the size", async (context) => {
   const preview = await pageWithSample(context);
   for (const [ticket, kind] of (["cluster", "logs", "time"] as const).entries()) {
     const svg = svgOf(kind);
-    await preview.tell({ kind: "paint", ticket, svg, scale: 2 });
+    await preview.post({ kind: "paint", ticket, svg, scale: 2 });
     const url = await preview.page.waitForFunction((wanted) => {
       const all: readonly Record<string, unknown>[] = Reflect.get(globalThis, "raftLabRequests");
       return all.find((request) => request["ticket"] === wanted)?.["answer"];

@@ -52,7 +52,7 @@ const preview = await server.open({ theme: "dark", ...small });
 
 /** Shows a screen. The page has drawn it when this returns. */
 function show(screen: PracticeScreen): Promise<unknown> {
-  return preview.tell({ screen, strings: {} });
+  return preview.post({ screen, strings: {} });
 }
 
 /** Shows a screen as a new exercise, and forgets the requests so far. */

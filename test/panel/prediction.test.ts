@@ -90,14 +90,14 @@ test("the keyboard reaches the choices from Next, and the end offers a way on to
 test("the picture stays in place from the start of a lesson to its end, and is not squeezed", async () => {
   const { session, arrive } = await lessonRun(lessonText("figure-8"));
   const preview = await server.open({ theme: "light", width: 666, height: 666 });
-  const { page, tell } = preview;
+  const { page, post } = preview;
   const lookAt = async (isWanted: (beat: BeatPicture) => boolean) => {
     arrive();
     while (!isWanted(session.beats.picture() ?? assert.fail())) {
       assert(session.beats.play());
       arrive();
     }
-    await tell(session.nextUpdate() ?? assert.fail());
+    await post(session.nextUpdate() ?? assert.fail());
     await drawn(page);
     const box = await page.locator(".ring-region").boundingBox();
     return { box, words: await page.locator(".beat-words").innerText() };

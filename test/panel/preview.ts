@@ -38,7 +38,7 @@ export interface PreviewOptions {
 /** An open page, and the requests that it has sent to its host. */
 export interface Preview {
   readonly page: Page;
-  readonly tell: (
+  readonly post: (
     update:
       | PanelUpdate
       | PageExportRequest
@@ -100,7 +100,7 @@ export class PreviewServer {
     return {
       page,
       errors,
-      tell: (update) =>
+      post: (update) =>
         page.evaluate((data) => Reflect.get(globalThis, "raftLabPost")(data), {
           ...update,
           ...preference,
@@ -135,7 +135,7 @@ export async function clickInMenu(page: Page, item: string): Promise<void> {
 
 /** Shows a sample, and answers the requests of the page until there are no more. */
 export async function showSample(preview: Preview, sample: Sample): Promise<void> {
-  await actAndRespond(preview, sample, () => preview.tell(sample.opened));
+  await actAndRespond(preview, sample, () => preview.post(sample.opened));
 }
 
 /** Does something on the page, and answers the requests that follow. */
@@ -151,7 +151,7 @@ export async function actAndRespond(
 
 async function respondFrom(
   first: number,
-  { page, tell, requests }: Preview,
+  { page, post, requests }: Preview,
   sample: Sample,
 ): Promise<void> {
   let heard = first;
@@ -163,7 +163,7 @@ async function respondFrom(
     if (fresh.length === 0) return;
     heard = all.length;
     const update = sample.respond(fresh);
-    if (update !== undefined) await tell(update);
+    if (update !== undefined) await post(update);
   }
 }
 

@@ -58,8 +58,8 @@ test("the title of a sharded lab's test names the group that is shown", async ()
   const { opened } = openSample("recorded", null);
   assert(opened.kind === "opened");
   const { picture } = opened;
-  const { page, tell } = await server.open({ theme: "dark", width: 1600, height: 900 });
-  await tell({ ...opened, picture: { ...picture, source: { ...picture.source, group: "101" } } });
+  const { page, post } = await server.open({ theme: "dark", width: 1600, height: 900 });
+  await post({ ...opened, picture: { ...picture, source: { ...picture.source, group: "101" } } });
   assert.equal(await page.locator(".scenario h2").innerText(), "TestBackup3B · Group 101");
   await page.close();
 });
@@ -70,11 +70,11 @@ test("a hint is not counted as a broken rule", async () => {
   const { picture } = opened;
   const [finding] = picture.findings;
   assert(finding !== undefined);
-  const { page, tell } = await server.open({ theme: "dark", width: 1600, height: 900 });
+  const { page, post } = await server.open({ theme: "dark", width: 1600, height: 900 });
   const hint = { ...finding, isHint: true };
-  await tell({ ...opened, picture: { ...picture, findings: [hint, finding] } });
+  await post({ ...opened, picture: { ...picture, findings: [hint, finding] } });
   await page.locator(".chip.has-findings", { hasText: /^\s*1 finding$/ }).waitFor();
-  await tell({ ...opened, picture: { ...picture, findings: [hint, hint, hint] } });
+  await post({ ...opened, picture: { ...picture, findings: [hint, hint, hint] } });
   await page.locator(".chip.has-findings", { hasText: /^\s*3 hints$/ }).waitFor();
   await page.close();
 });
@@ -194,10 +194,10 @@ test("the term of a node never covers its entries, however high the term is", as
     [1440, 900],
     [1040, 480],
   ] as const) {
-    const { page, tell } = await server.open({ theme: "dark", width, height });
+    const { page, post } = await server.open({ theme: "dark", width, height });
     for (const currentTerm of [20, 120, 12_000]) {
       const nodes = opened.picture.nodes.map((node) => ({ ...node, currentTerm }));
-      await tell({ ...opened, picture: { ...opened.picture, nodes } });
+      await post({ ...opened, picture: { ...opened.picture, nodes } });
       await page
         .locator(".log-table-row", { hasText: `term ${currentTerm},` })
         .first()

@@ -6,7 +6,7 @@ import { actAndRespond, type Preview } from "./preview.ts";
  * what the receiver did with the message, and why.
  */
 export async function followToRefusal(preview: Preview, sample: Sample): Promise<void> {
-  const { page, tell } = preview;
+  const { page, post } = preview;
   if (sample.opened.kind !== "opened") throw new Error("there is no cluster to look at");
   const { messages, events, episodes } = sample.opened.picture;
   const refused = messages.findLast(({ kind, success }) => {
@@ -20,7 +20,7 @@ export async function followToRefusal(preview: Preview, sample: Sample): Promise
   if (asked === undefined || line === undefined) throw new Error("no vote is refused there");
 
   const update = sample.respond([{ kind: "seekTime", time: asked.sent + 1 }]);
-  if (update !== undefined) await tell(update);
+  if (update !== undefined) await post(update);
   const flight = page.locator(`.ring [data-flight='${asked.id}']`);
   await actAndRespond(preview, sample, () => flight.dispatchEvent("click"));
   const row = page.locator(`.event[data-seq='${line.seq}']`);

@@ -47,8 +47,8 @@ test("in a window of 1024 × 700 with its side bar and the node output open, rin
 });
 
 test("in a low page, as with a large zoom, the toolbar does not cover the sentence of status", async () => {
-  const { page, tell } = await server.open({ theme: "dark", width: 400, height: 350 });
-  await tell(openSample("recorded", null).opened);
+  const { page, post } = await server.open({ theme: "dark", width: 400, height: 350 });
+  await post(openSample("recorded", null).opened);
   await page.locator(".say", { hasText: "is broken" }).waitFor();
   const [t, toolbar] = await Promise.all(
     [".say", ".toolbar"].map((part) => page.locator(part).first().boundingBox()),

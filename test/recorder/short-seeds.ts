@@ -41,7 +41,7 @@ if (values.planted === undefined) {
   for (const folder of positionals.length > 0
     ? positionals
     : [join(import.meta.dirname, "lab/raft")]) {
-    const failed = await withBuild(await labIn(resolve(folder)), go, tellFailures);
+    const failed = await withBuild(await labIn(resolve(folder)), go, printFailures);
     console.log(
       `${folder}: ${failed === undefined ? "not built" : `${failed} of ${seeds} seeds failed`}`,
     );
@@ -73,7 +73,7 @@ function kindOf({ violation, mismatch, trace }: PlayedRound): string {
   return violation || mismatch || trace.end;
 }
 
-async function tellFailures(built: BuiltSolution): Promise<number> {
+async function printFailures(built: BuiltSolution): Promise<number> {
   const failures: PlayedRound[] = [];
   for await (const each of failuresOf(built)) failures.push(each);
   for (const [kind, [first, ...others]] of grouped(failures, kindOf)) {

@@ -26,7 +26,7 @@ export const readBugs: readonly Bug[] = [
     file: "raft/read.ts",
     find: "  const leaderId = leaderOf(step.state);\n",
     replace:
-      '  if (role.kind === "follower") return ids.forEach((id) => tell(step, id, step.state.commitIndex));\n  const leaderId = leaderOf(step.state);\n',
+      '  if (role.kind === "follower") return ids.forEach((id) => reportReadIndex(step, id, step.state.commitIndex));\n  const leaderId = leaderOf(step.state);\n',
     caughtBy: [acknowledged, scenarioFile("read-from-a-follower")],
   },
   {

@@ -36,7 +36,7 @@ const reports: Report[] = [];
 for (const path of paths) {
   const report = reportOf(path, await textOf(path));
   reports.push(report);
-  tell(report);
+  printReport(report);
 }
 
 const passed = reports.filter((report) => report.passed).length;
@@ -83,7 +83,7 @@ function problemsOf(
   ];
 }
 
-function tell({ name, shows, passed: isGood, problems }: Report): void {
+function printReport({ name, shows, passed: isGood, problems }: Report): void {
   console.log(`${isGood ? "passed" : "FAILED"}  ${name.padEnd(34)} ${shows}`);
   for (const problem of problems) console.log(`  ${problem}`);
 }

@@ -28,7 +28,7 @@ const seedsToSeeEveryFault = 400;
 /** How many seeds a thread gets at a time. */
 const seedsAtOnce = 20;
 /** The time from one report of progress to the next. */
-const tellMillis = 5000;
+const reportMillis = 5000;
 
 const options = readArguments();
 const started = performance.now();
@@ -91,7 +91,7 @@ async function work(): Promise<void> {
     digests[at] = done.digests;
     totals = sumOf(totals, done.totals);
     for (const text of done.totals.troubled) console.log(text);
-    if (performance.now() - lastTold < tellMillis) continue;
+    if (performance.now() - lastTold < reportMillis) continue;
     lastTold = performance.now();
     const all = options.count * options.profiles.length;
     console.error(`${totals.seeds} of ${all} seeds, ${totals.troubled.length} with findings`);

@@ -22,11 +22,11 @@ const { failing, lastSeed, out, json } = readArguments();
 const started = performance.now();
 let lastTold = started;
 let { seed } = failing;
-let shrunk = shrinkSeed(failing, { tell });
+let shrunk = shrinkSeed(failing, { onProgress: printProgress });
 while (shrunk.kind !== "scenario" && seed < lastSeed) {
   if (shrunk.kind === "unplayable") console.error(`seed ${seed}: ${resultOf(shrunk)}`);
   seed++;
-  shrunk = shrinkSeed({ ...failing, seed }, { tell });
+  shrunk = shrinkSeed({ ...failing, seed }, { onProgress: printProgress });
 }
 
 console.log(`seed ${seed}: ${resultOf(shrunk)}`);
@@ -57,7 +57,7 @@ function resultOf(result: Shrunk): string {
   }
 }
 
-function tell({ nodes, stimuli, plays }: Progress): void {
+function printProgress({ nodes, stimuli, plays }: Progress): void {
   if (performance.now() - lastTold < 1000) return;
   lastTold = performance.now();
   console.error(`seed ${seed}: ${nodes} nodes and ${stimuli} steps are left after ${plays} runs`);

@@ -81,7 +81,7 @@ export interface CommandOffer {
 /** A task that can be cancelled. It can tell its progress in a few words. */
 export type CancellableTask<Result> = (
   signal: AbortSignal,
-  tell: (message: string) => void,
+  reportProgress: (message: string) => void,
 ) => Promise<Result>;
 
 export function outputOffer({ t }: Pick<Host, "t">): CommandOffer {

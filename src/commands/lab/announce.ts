@@ -15,7 +15,7 @@ export function announce({ host, lab, panel }: CommandContext): { dispose(): voi
     if (what.kind === "failed" && what.action !== null) return;
     const level = eventLevelOf(what);
     if (level === "warning" || level === "error") {
-      announcer.tell(level, eventText(what, running.format));
+      announcer.notify(level, eventText(what, running.format));
     }
   });
   lab.onDidFind(({ running, what }) => {
@@ -23,8 +23,8 @@ export function announce({ host, lab, panel }: CommandContext): { dispose(): voi
     if (running.history.isObserved && panel.isVisible && panel.run === running.run) return;
     const told = inNames(what.text, running.format);
     if (what.certainty === "proved") {
-      announcer.tell("error", host.t("A rule of Raft is broken: {0}", told));
-    } else announcer.tell("warning", host.t("A rule of Raft may be broken: {0}", told));
+      announcer.notify("error", host.t("A rule of Raft is broken: {0}", told));
+    } else announcer.notify("warning", host.t("A rule of Raft may be broken: {0}", told));
   });
   return { dispose: () => announcer.clear() };
 }

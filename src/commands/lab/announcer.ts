@@ -22,7 +22,7 @@ export class Announcer {
     this.#errors = new Queue((text, more) => show("error", text, more));
   }
 
-  tell(severity: Severity, text: string): void {
+  notify(severity: Severity, text: string): void {
     (severity === "error" ? this.#errors : this.#warnings).add(text);
   }
 

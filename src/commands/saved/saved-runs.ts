@@ -34,9 +34,12 @@ export function whileSaving<Result>(
 }
 
 function withPercent<Result>(host: Host, title: string, work: FileWork<Result>) {
-  return host.withProgressIfLong(title, async (signal, tell) => {
+  return host.withProgressIfLong(title, async (signal, reportProgress) => {
     try {
-      return await work({ signal, progress: (share) => tell(`${Math.round(100 * share)} %`) });
+      return await work({
+        signal,
+        progress: (share) => reportProgress(`${Math.round(100 * share)} %`),
+      });
     } catch (error) {
       if (signal.aborted) return undefined;
       throw error;

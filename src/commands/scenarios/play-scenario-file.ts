@@ -55,7 +55,7 @@ export async function playScenarioFile(
   if (read?.kind === "problems") return refuseUnread(file, read.problems, host);
   if (read?.kind === "level") {
     await file.openPuzzle(read.level);
-    tellOfSolution(name, outcome.failures, host);
+    reportSolution(name, outcome.failures, host);
   } else {
     showScenario(opened, panel, file.playedToEnd);
     file.showFailures?.(outcome.failures);
@@ -64,7 +64,7 @@ export async function playScenarioFile(
 }
 
 /** The puzzle covers the editor, so its author would not see the underlined line. */
-function tellOfSolution(name: string, [first]: readonly FailedLine[], host: Host): void {
+function reportSolution(name: string, [first]: readonly FailedLine[], host: Host): void {
   if (first === undefined) return;
   const { line, text } = first;
   host.notify(

@@ -533,11 +533,11 @@ export class FollowedLab {
     const isStable = !this.#hasRecentChange && this.#changed.size + this.#unfinished.size === 0;
     this.#hasRecentChange = false;
     const { shown, isHolding } = this.#debouncer.filter(problems, isStable);
-    this.#tell(shown, view);
+    this.#publish(shown, view);
     if (isHolding) this.#refreshTask.schedule(this.#timing.quiet);
   }
 
-  #tell(problems: ProblemsByFile, view: FolderView): void {
+  #publish(problems: ProblemsByFile, view: FolderView): void {
     const logs = view.labLogs.filter(({ statements }) => statements.length > 0);
     const open = logs.find(({ file }) => this.#documents.has(file));
     const isOpen = (file: string): boolean => this.#documents.has(file);

@@ -19,20 +19,20 @@ export class LinesDiagnostics {
   validate(uri: string, text: string): void {
     this.#open.add(uri);
     // A new file is empty for a moment. That is no mistake.
-    this.#tell(uri, text === "" ? [] : readLineForms(text).problems);
+    this.#report(uri, text === "" ? [] : readLineForms(text).problems);
   }
 
   close(uri: string): void {
     this.#open.delete(uri);
-    this.#tell(uri, []);
+    this.#report(uri, []);
   }
 
   /** Takes the mistakes of a file on disk. They are ignored while the file is open in the editor. */
   learned(uri: string, problems: readonly LinesProblem[]): void {
-    if (!this.#open.has(uri)) this.#tell(uri, problems);
+    if (!this.#open.has(uri)) this.#report(uri, problems);
   }
 
-  #tell(uri: string, problems: readonly LinesProblem[]): void {
+  #report(uri: string, problems: readonly LinesProblem[]): void {
     const diagnostics = problems.map(({ range, message }) => ({
       range,
       severity: DiagnosticSeverity.Error,

@@ -75,7 +75,7 @@ export function setFolderLease(folder: string, lease: FolderLease | undefined): 
 }
 
 /** Reports that we cannot use this file yet. */
-export function tellOfWaiting(path: string): void {
+export function reportWaitingForFile(path: string): void {
   findFolderLease(path)?.told.waitsFor(basename(path));
 }
 

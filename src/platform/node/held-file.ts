@@ -1,7 +1,7 @@
 import { access, constants } from "node:fs/promises";
 import timers from "node:timers/promises";
 import { hasErrorCode } from "./errors.ts";
-import { tellOfWaiting } from "./folder-leases.ts";
+import { reportWaitingForFile } from "./folder-leases.ts";
 
 // On Windows, a virus scanner, an indexer or a sync client may hold a file. Until it lets go, we cannot rename
 // or remove the file, and often cannot open it.
@@ -42,7 +42,7 @@ export async function retryWhileHeld<T>(
     }
     if (waited >= quietMillis && !isTold) {
       isTold = true;
-      tellOfWaiting(path);
+      reportWaitingForFile(path);
     }
     await timers.setTimeout(pause, undefined, { signal });
     waited += pause;

@@ -80,14 +80,14 @@ export class NodeOutput {
     let text = "";
     // A node that fails before it has read its wal does not know its term. Its file may hold earlier runs.
     const isTermUnknown = event.kind === "failed" && this.#term === 0;
-    for (const line of this.tell(event)) {
+    for (const line of this.linesFor(event)) {
       text += writtenLine(isTermUnknown ? { ...line, term: null } : line, time);
     }
     return text;
   }
 
   /** The lines of one event. Every event of the node must come here, in order. */
-  tell(event: NodeEvent): readonly NodeOutputLine[] {
+  linesFor(event: NodeEvent): readonly NodeOutputLine[] {
     this.#updateState(event);
     const own = this.#sentences(event);
     const replaced = this.#replacements.take(event);

@@ -74,13 +74,13 @@ export function inThread<Message, Result>(
 export function sourceJob<Task, Message, Result>(
   make: (
     task: Task,
-    tell: (message: Message) => void,
+    send: (message: Message) => void,
     link: Pick<ThreadChannel<never>, "onRequest" | "signal">,
   ) => RunSource<Result> | Promise<RunSource<Result>>,
 ): Job<Task, SourceMessage<Message>, Result> {
   return async (task, link) => {
     const input = new SendingInput(link);
-    const source = await make(task, (message) => input.tell(message), link);
+    const source = await make(task, (message) => input.send(message), link);
     input.describe(source.description);
     if (source.members !== undefined) input.begin({ members: source.members });
     try {
@@ -123,7 +123,7 @@ class SendingInput<Message> implements RunInput {
     this.#post({ kind: "describe", change });
   }
 
-  tell(message: Message): void {
+  send(message: Message): void {
     this.#post({ kind: "message", message });
   }
 

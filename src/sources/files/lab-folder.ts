@@ -22,7 +22,7 @@ import { readDocument, type Document, type WalEnd } from "./documents/documents.
 import {
   analyseLeaders,
   isOfNode,
-  tellsOfRaft,
+  looksLikeRaftLog,
   whatWasRead,
   type LabLog,
   type LeaderAnalysis,
@@ -314,7 +314,7 @@ export class LabFolder {
 function kindIn(file: string, text: string, forms: readonly LineForm[]): FileKind | null {
   const kind = kindOf(file);
   const isOurs = kind !== null && !mayBePrinted(file, text);
-  return !isOurs && tellsOfRaft(text, forms) ? "labLog" : kind;
+  return !isOurs && looksLikeRaftLog(text, forms) ? "labLog" : kind;
 }
 
 function isCheckable(document: Document): boolean {

@@ -52,12 +52,12 @@ export interface TestsResult extends Omit<RecordedTests, "findings"> {
   readonly virtual?: VirtualOutcome;
 }
 
-type Tell = (message: RecordingMessage) => void;
+type MessageListener = (message: RecordingMessage) => void;
 
 /** The tests of a student's Raft in Go, recorded once or until they fail. The result is undefined if they were stopped. */
 export function recordingSource(
   task: RecordingTask,
-  tell: Tell,
+  onMessage: MessageListener,
 ): RunSource<TestsResult | undefined> {
   return {
     description: recordingDescription(task.group),
@@ -65,27 +65,27 @@ export function recordingSource(
     feed(into, signal) {
       const { search, seed } = task;
       if (search !== undefined)
-        return inVirtualTime(task, { kind: "search", search }, tell, into, signal);
+        return inVirtualTime(task, { kind: "search", search }, onMessage, into, signal);
       if (seed !== undefined)
-        return inVirtualTime(task, { kind: "seed", seed }, tell, into, signal);
-      return inRealTime(task, tell, into, signal);
+        return inVirtualTime(task, { kind: "seed", seed }, onMessage, into, signal);
+      return inRealTime(task, onMessage, into, signal);
     },
   };
 }
 
 async function inRealTime(
   { folder, go, group, isRace = false, run, repeat, keep, names }: RecordingTask,
-  tell: Tell,
+  onMessage: MessageListener,
   into: RunInput,
   signal: AbortSignal,
 ): Promise<TestsResult | undefined> {
   // The marks of `-v` show to which test a line of the output belongs.
   const tests = { folder, go, group, isRace, run, isVerbose: true };
   if (repeat !== null)
-    return await untilFailure({ ...tests, signal }, { ...repeat, keep, names }, tell, into);
-  const onOutput = (text: string) => tell({ kind: "output", text });
+    return await untilFailure({ ...tests, signal }, { ...repeat, keep, names }, onMessage, into);
+  const onOutput = (text: string) => onMessage({ kind: "output", text });
   const onBrokenRules = (diagnoses: readonly Diagnosis[]) =>
-    tell({ kind: "brokenRules", diagnoses });
+    onMessage({ kind: "brokenRules", diagnoses });
   const source = oneRunSource({ ...tests, names, onOutput, onBrokenRules });
   const result = await source.feed(into, signal);
   return signal.aborted ? undefined : told(result, 1);
@@ -95,13 +95,13 @@ async function inRealTime(
 async function inVirtualTime(
   task: RecordingTask,
   aim: VirtualTask["aim"],
-  tell: Tell,
+  onMessage: MessageListener,
   into: RunInput,
   signal: AbortSignal,
 ): Promise<TestsResult | undefined> {
   const { folder, go, group, isRace = false, run, search } = task;
-  const onOutput = (text: string) => tell({ kind: "output", text });
-  const source = virtualSource({ folder, go, group, isRace, run, aim, onOutput, onMessage: tell });
+  const onOutput = (text: string) => onMessage({ kind: "output", text });
+  const source = virtualSource({ folder, go, group, isRace, run, aim, onOutput, onMessage });
   const result = await source.feed(into, signal);
   if (signal.aborted) return undefined;
   if (result.kind === "whichTest") throw new Error("the seed names none of the chosen tests");
@@ -111,7 +111,7 @@ async function inVirtualTime(
   const atOnce = realTimeWorkerCount();
   const isRepeated = search !== undefined && !result.isOnce;
   const repeat = isRepeated ? { times: search.seeds, millis: search.millis, atOnce } : null;
-  const real = await inRealTime({ ...task, run: result.run, repeat }, tell, into, signal);
+  const real = await inRealTime({ ...task, run: result.run, repeat }, onMessage, into, signal);
   return real && { ...real, virtual };
 }
 
@@ -134,7 +134,7 @@ interface Round {
 async function untilFailure(
   options: RecordOptions & { readonly signal: AbortSignal },
   { times, millis, atOnce, keep, names }: Repeat & Pick<RecordingTask, "keep" | "names">,
-  tell: Tell,
+  onMessage: MessageListener,
   into: RunInput,
 ): Promise<TestsResult | undefined> {
   const failing = new AbortController();
@@ -150,7 +150,7 @@ async function untilFailure(
       if (round === undefined) return;
       ended.last = round;
       if (isWrong(round.result)) return failing.abort();
-      tell({ kind: "passed", runs: ++passed });
+      onMessage({ kind: "passed", runs: ++passed });
     }
   };
   try {
@@ -161,7 +161,7 @@ async function untilFailure(
   if (ended.last === undefined || options.signal.aborted) return undefined;
   const { run, result, output } = ended.last;
   if (!isWrong(result)) return told(result, passed);
-  tell({ kind: "output", text: output });
+  onMessage({ kind: "output", text: output });
   await feedRound(ended.last, names, into, options.signal);
   return told(result, run);
 }

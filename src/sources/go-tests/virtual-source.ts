@@ -168,7 +168,7 @@ class VirtualRun {
     const { signal } = this.#options;
     const tally = new SeedTally(searchEnvironment.tests);
     const begin = performance.now();
-    const tell = (): SearchCount => {
+    const reportCount = (): SearchCount => {
       const count = tally.countAfter(performance.now() - begin);
       const perSecond = count.seeds === 0 ? 0 : (1000 * count.seeds) / count.millis;
       this.#task.onMessage({ kind: "searching", count, perSecond });
@@ -182,8 +182,8 @@ class VirtualRun {
       if (tried.hasFailed) failures.push(tried);
       this.#task.onTried?.(tried);
     };
-    tell();
-    const telling = setInterval(tell, progressIntervalMillis);
+    reportCount();
+    const telling = setInterval(reportCount, progressIntervalMillis);
     try {
       await (aim.kind === "search"
         ? searchSeeds(searchEnvironment, aim.search, { signal, onTried })
@@ -191,7 +191,7 @@ class VirtualRun {
     } finally {
       clearInterval(telling);
     }
-    this.#count = tell();
+    this.#count = reportCount();
     for (const each of failures) await saveSeedRun(searchEnvironment.lab.folder, each.seed, each);
     const { failure } = tally;
     const [loop] = loops.values();

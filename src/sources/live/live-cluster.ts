@@ -138,7 +138,7 @@ export class LiveCluster implements Cluster {
       subscribe: (reader) => this.subscribe(reader),
     });
     this.subscribe((event) => this.#desk.handleEvent(event));
-    this.subscribe((event) => this.#tellPeers(event));
+    this.subscribe((event) => this.#notifyPeers(event));
     this.subscribe(listener);
   }
 
@@ -267,7 +267,7 @@ export class LiveCluster implements Cluster {
     kept?.file.write(kept.nodeOutput.lines(event, Date.now()));
   }
 
-  #tellPeers(event: TraceEvent): void {
+  #notifyPeers(event: TraceEvent): void {
     if (event.kind === "started") {
       for (const node of this.#nodes.values()) node.peerIsUp(event.node);
     } else if (event.kind === "nodeRemoved") {

@@ -161,14 +161,14 @@ export class LiveNetwork {
   }
 
   /**
-   * Calls `tell` when the receiver can notice that the socket of a link has broken: after the last message
+   * Calls `callback` when the receiver can notice that the socket of a link has broken: after the last message
    * that has come out of it. If the link is cut by then, the receiver notices nothing.
    */
-  afterLast(from: NodeId, to: NodeId, tell: () => void): void {
+  afterLast(from: NodeId, to: NodeId, callback: () => void): void {
     const { clock, delayMillis } = this.#options;
     const delay = delayMillis === null ? 0 : within(delayMillis);
     clock.at(Math.max(clock.now + delay, this.#newest.get(linkName(from, to)) ?? 0), () => {
-      if (!this.isCut(from, to)) tell();
+      if (!this.isCut(from, to)) callback();
     });
   }
 

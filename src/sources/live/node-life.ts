@@ -193,10 +193,10 @@ export class NodeLife implements World {
    */
   notice(notice: Notice): void {
     const { clock } = this.#around;
-    const tell = (): void => this.record({ kind: "noticed", notice });
+    const report = (): void => this.record({ kind: "noticed", notice });
     // Once the cluster is closing, its clock has no more turns.
-    if (clock.isClosed) tell();
-    else clock.act(tell);
+    if (clock.isClosed) report();
+    else clock.act(report);
   }
 
   record(happening: NodeHappening): void {

@@ -68,11 +68,11 @@ export { checkLabLogs } from "./rules/check-lab-logs.ts";
 export { clustersIn, clustersInSteps } from "./runs/clusters.ts";
 export {
   isLogOfRaft,
+  looksLikeRaftLog,
   statementsIn,
-  tellsOfRaft,
+  unreadIn,
   type InputDoubt,
   type LabLog,
-  unreadIn,
 } from "./runs/document.ts";
 export { mayBeOfEarlierRun, ofEarlierRuns } from "./runs/whole-logs.ts";
 export { hasTwinAmong, mayHoldOneNode, sideBySide } from "./runs/side-by-side.ts";

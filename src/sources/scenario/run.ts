@@ -93,7 +93,7 @@ export class ScenarioRun {
   *playAll(steps: readonly ScenarioStep[]): Generator<void, boolean> {
     for (const step of steps) {
       const goesOn = yield* this.#play(step);
-      this.#tellFailedNodes(step.line);
+      this.#reportFailedNodes(step.line);
       if (!goesOn || !this.#isWithinLimits(step.line)) return false;
       yield;
     }
@@ -332,7 +332,7 @@ export class ScenarioRun {
   }
 
   /** Reports nodes that stopped because of a bug, even if the line says nothing about them. */
-  #tellFailedNodes(line: number): void {
+  #reportFailedNodes(line: number): void {
     if (this.#scenario.breaks.length > 0) return;
     for (const { node, why } of this.#cluster.witness.failed.slice(this.#told)) {
       this.#fail(line, `${node} violated an invariant: ${why}`);

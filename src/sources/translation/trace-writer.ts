@@ -308,14 +308,14 @@ export class TraceWriter {
 
   #node(node: NodeNumber, happening: NodeHappening): TraceEvent {
     const event = { seq: this.#seq, time: this.#time, node: idOf(node) };
-    return this.#tell(Object.assign(event, happening, this.#position));
+    return this.#emitEvent(Object.assign(event, happening, this.#position));
   }
 
   #cluster(happening: ClusterHappening): TraceEvent {
-    return this.#tell({ seq: this.#seq, time: this.#time, node: null, ...happening });
+    return this.#emitEvent({ seq: this.#seq, time: this.#time, node: null, ...happening });
   }
 
-  #tell(event: TraceEvent): TraceEvent {
+  #emitEvent(event: TraceEvent): TraceEvent {
     this.#seq++;
     this.#last = event;
     this.#lastTime = event.time;

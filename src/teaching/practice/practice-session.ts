@@ -88,7 +88,7 @@ export class PracticeSession {
   refresh(): Promise<CourseStatus> {
     return this.#inTurn(async () => {
       await this.#look();
-      return await this.#tell();
+      return await this.#notify();
     });
   }
 
@@ -97,7 +97,7 @@ export class PracticeSession {
     return this.#inTurn(async () => {
       await this.#look();
       await this.#carryOver();
-      return await this.#tell();
+      return await this.#notify();
     });
   }
 
@@ -109,7 +109,7 @@ export class PracticeSession {
       this.#film = null;
       const { savedState } = this;
       if (savedState !== null) this.#shown = this.#shownFor(savedState.exercise);
-      return await this.#tell();
+      return await this.#notify();
     });
   }
 
@@ -119,7 +119,7 @@ export class PracticeSession {
       await this.#look();
       await this.#carryOver();
       await this.#storage.change(change);
-      return await this.#tell();
+      return await this.#notify();
     });
   }
 
@@ -157,7 +157,7 @@ export class PracticeSession {
       if (action.kind === "closeFilm") this.#film = null;
       else if (shown.kind === "questions") await this.#answer(action, shown.asked);
       else await this.#move(action, shown);
-      await this.#tell();
+      await this.#notify();
       return undefined;
     });
   }
@@ -236,7 +236,7 @@ export class PracticeSession {
     this.#shown = shown;
     this.#left = undefined;
     this.#film = null;
-    await this.#tell();
+    await this.#notify();
   }
 
   #onward({ kind }: PracticeAction, shown: OpenExercise): CourseItem | undefined {
@@ -307,7 +307,7 @@ export class PracticeSession {
     return this.#latest;
   }
 
-  async #tell(): Promise<CourseStatus> {
+  async #notify(): Promise<CourseStatus> {
     const status = await this.#examine();
     this.#followFiles();
     const screen = this.#shown && this.#screenOf(this.#shown);

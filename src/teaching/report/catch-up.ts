@@ -8,9 +8,9 @@ import type { Block, Section } from "./model.ts";
 import { commitAt, whenText, type KnownCommit, type PartMoment, type ToldPart } from "./parts.ts";
 import { figureOf, paragraph, type Telling } from "./run-sections.ts";
 import {
+  findLeaderChangeToReport,
   isUnbroken,
   restartAfter,
-  successionToTell,
   type NodeMoment,
   type ReportDetails,
 } from "./report-details.ts";
@@ -26,7 +26,7 @@ const maxSteps = 14;
 export function catchUpSection(telling: Telling): Section {
   const { details, format } = telling;
   const { t, nameOf } = format;
-  const found = details.history.isObserved ? undefined : returnToTell(telling);
+  const found = details.history.isObserved ? undefined : findReturnToReport(telling);
   if (found === undefined) return stillDownSection(telling);
   const { restart, goal } = found;
   const { node, part } = restart;
@@ -75,7 +75,7 @@ function allStartedAt({ part, seq }: NodeMoment, { starts }: ReportDetails): num
 }
 
 function stillDownSection({ details, format: { t, nameOf } }: Telling): Section {
-  const fall = successionToTell(details)?.fall;
+  const fall = findLeaderChangeToReport(details)?.fall;
   const isDown = fall && !details.history.isObserved && restartAfter(fall, details) === undefined;
   // The restart may be in a gap.
   if (!fall || !isDown || fall.part.gaps < details.gaps) return { heading: "", blocks: [] };
@@ -94,8 +94,8 @@ interface Return {
 }
 
 /** A run may end before the node has caught up. Then it does so in a later run. */
-function returnToTell({ details, format }: Telling): Return | undefined {
-  const fall = successionToTell(details)?.fall;
+function findReturnToReport({ details, format }: Telling): Return | undefined {
+  const fall = findLeaderChangeToReport(details)?.fall;
   const ofLeader = fall ? restartAfter(fall, details) : undefined;
   const returns = [...(ofLeader ? [ofLeader] : []), ...details.starts]
     .filter((start) => !isNewcomer(start))

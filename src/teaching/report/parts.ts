@@ -15,7 +15,7 @@ export interface RunPart {
   readonly isAfterGap: boolean;
 }
 
-/** A part as the report tells it: from the moment `from` to the moment `to`. */
+/** A part as the report shows it: from the moment `from` to the moment `to`. */
 export interface ToldPart extends RunPart {
   readonly from: number;
   readonly to: number;

@@ -71,7 +71,7 @@ export interface Incident {
 }
 
 /**
- * What the report tells: one run, or all runs of a cluster. `history`, `from` and `to` are those of its last part.
+ * What the report covers: one run, or all runs of a cluster. `history`, `from` and `to` are those of its last part.
  * The other fields are the events that decide what its sections say.
  */
 export interface ReportDetails extends Pick<ToldPart, "history" | "from" | "to"> {
@@ -105,7 +105,7 @@ const pieceSize = 4096;
 /** Reads the parts once, oldest first. If a run is a recording of several tests, the report is about one of them. */
 export function collectReportDetails(runs: readonly RunPart[], lacksEnd: boolean): ReportDetails {
   const parts = toldParts(runs, (history) => {
-    const test = testToTell(history);
+    const test = testToReport(history);
     return {
       from: Math.max(test?.seq ?? 0, history.start.seq),
       to: test?.end?.seq ?? history.count,
@@ -117,13 +117,22 @@ export function collectReportDetails(runs: readonly RunPart[], lacksEnd: boolean
   const reader = new Reader(parts[0] ?? last);
   for (const part of parts) reader.read(part);
   const gaps = last.gaps + (lacksEnd ? 1 : 0);
-  return { parts, last, gaps, history, from, to, test: testToTell(history), ...reader.told(gaps) };
+  return {
+    parts,
+    last,
+    gaps,
+    history,
+    from,
+    to,
+    test: testToReport(history),
+    ...reader.told(gaps),
+  };
 }
 
 /**
  * Chooses the test with the first certain finding, or else the first test that failed, or else the last test.
  */
-function testToTell({ timeline, findings, start }: History): Chapter | undefined {
+function testToReport({ timeline, findings, start }: History): Chapter | undefined {
   const kept = timeline.chapters.filter(({ end }) => end === null || end.seq > start.seq);
   const known = findings.filter(({ at }) => at.seq >= start.seq);
   const finding = known.find(({ certainty }) => certainty === "proved") ?? known.at(-1);
@@ -287,20 +296,20 @@ class Reader {
         const isScriptEnd = event.action === scriptEndAction;
         this.#falls.push({ ...nodeMoment, wasLeader, term, failure, isScriptEnd });
         this.#roles.set(event.node, "follower");
-        this.#tell(event);
+        this.#addIncident(event);
         return;
       }
       case "started":
       case "appeared":
         if (event.kind === "started") this.#starts.push(nodeMoment);
         // The first start of a node is no incident. Only a restart is one.
-        if (this.#roles.has(event.node)) this.#tell(event);
+        if (this.#roles.has(event.node)) this.#addIncident(event);
         this.#roles.set(event.node, "follower");
         return;
       case "restored":
         this.#installed.set(event.node, event.index);
         this.#apply(event.node, event.index);
-        this.#tell(event);
+        this.#addIncident(event);
         return;
       case "applied":
         this.#apply(event.node, event.first + event.entries.length - 1);
@@ -308,7 +317,7 @@ class Reader {
       case "transferRequested":
       case "membershipRequested":
       case "timedOut":
-        this.#tell(event);
+        this.#addIncident(event);
         return;
       default:
     }
@@ -323,10 +332,10 @@ class Reader {
   }
 
   #takeOfCluster(event: Extract<TraceEvent, { node: null }>): void {
-    if (incidentKinds.has(event.kind)) this.#tell(event);
+    if (incidentKinds.has(event.kind)) this.#addIncident(event);
   }
 
-  #tell(event: TraceEvent): void {
+  #addIncident(event: TraceEvent): void {
     this.#look(event.seq);
     this.#incidents.push({ part: this.#part, event });
   }
@@ -454,7 +463,7 @@ export interface Succession {
  * The first crash of a leader that another election followed. Without one, the first change of the leader. A
  * change within one run comes before one that is interrupted.
  */
-export function successionToTell(details: ReportDetails): Succession | undefined {
+export function findLeaderChangeToReport(details: ReportDetails): Succession | undefined {
   const won = wonElections(details);
   const successions = won.slice(1).map((next, index): Succession => {
     const before = won[index] ?? next;

@@ -99,7 +99,7 @@ export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
 /** `drawn` counts the figures of the whole report. */
 function toldRun(run: RunToReport, { t, draw }: ReportOptions, drawn: { count: number }): ToldRun {
   const { history, members: first, about, saved } = run;
-  const details = collectReportDetails(partsToTell(run), saved?.lacksEnd ?? false);
+  const details = collectReportDetails(partsToReport(run), saved?.lacksEnd ?? false);
   const format = { t, nameOf: namesIn(details) };
   const members = history.membersAt(details.to, first);
   const isOfScripts = about?.run?.kind === "ownNodes" && about.run.wire === "raftos";
@@ -144,7 +144,7 @@ function namesIn({ parts }: ReportDetails): FormatContext["nameOf"] {
 }
 
 /** A live cluster may have run before its first run that we have. In any other run, the nodes are new. */
-function partsToTell({ history, members, about, saved }: RunToReport): readonly RunPart[] {
+function partsToReport({ history, members, about, saved }: RunToReport): readonly RunPart[] {
   const [first = { history, members, run: 1, isAfterGap: false }, ...later] = saved?.parts ?? [];
   const hasPast =
     about?.run?.kind === "live" &&

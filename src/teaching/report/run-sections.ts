@@ -29,10 +29,10 @@ import {
 import type { Figures, PictureSpan, PictureToDraw } from "./pictures.ts";
 import {
   fallWithoutHeir,
+  findLeaderChangeToReport,
   isFirstElection,
   leadsAlready,
   settledAt,
-  successionToTell,
   wonElections,
   type Incident,
   type NodeMoment,
@@ -190,7 +190,7 @@ export function firstElectionSection(telling: Telling): Section {
 export function successionSection(telling: Telling): Section {
   const { details, format } = telling;
   const { t, nameOf } = format;
-  const told = successionToTell(details);
+  const told = findLeaderChangeToReport(details);
   if (told === undefined) return withoutSuccession(telling);
   if (told.across !== "nothing") return interruptedSuccession(telling, told);
   const { before, next, fall } = told;
@@ -306,7 +306,7 @@ export function outputSection(
   const nodes = [
     ...new Set([...members.map(({ id }) => id), ...details.history.moment(to).view.nodes.keys()]),
   ].map(nameOf);
-  const told = successionToTell(details);
+  const told = findLeaderChangeToReport(details);
   const fall = told?.fall ?? fallWithoutHeir(details);
   const ofRun = (part: ToldPart) =>
     nodeOutputs.columns(nodes, part.run, inRunText(part, t("The output of each node"), t));

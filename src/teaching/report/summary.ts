@@ -8,9 +8,9 @@ import { fallText } from "./fall-texts.ts";
 import { commitAt } from "./parts.ts";
 import {
   findingsOf,
+  findLeaderChangeToReport,
   isFirstElection,
   leadsAlready,
-  successionToTell,
   wonElections,
   type ReportDetails,
 } from "./report-details.ts";
@@ -46,7 +46,7 @@ function leaderTexts(details: ReportDetails, format: FormatContext): readonly st
         ? t("{0} is the leader when the run begins.", name)
         : t("{0} is the leader of term {1}.", name, first.term),
   ];
-  const told = successionToTell(details);
+  const told = findLeaderChangeToReport(details);
   if (told?.fall === null || told === undefined) return texts;
   const { before, next, fall } = told;
   const took = timeText(next.leader.time - fall.time, 10);

@@ -156,7 +156,7 @@ export function entriesTable(
   const last = Math.max(0, ...nodes.map(({ log }) => lastIndex(log)));
   if (last < first) return [];
   const leaders = new Map(details.elections.map(({ term, leader }) => [term, leader?.node]));
-  const { shown, hidden } = indicesToTell(first, last);
+  const { shown, hidden } = selectShownIndexes(first, last);
   const committed = (index: LogIndex, term: Term): string => {
     if (index > commit) return known === "wholly" ? t("no") : "";
     return commitTime(index, term, details.parts, format) ?? t("yes");
@@ -239,7 +239,7 @@ function withoutEmptyColumns({ columns, rows, ...table }: Table): Table {
 }
 
 /** Chooses the entries to show. If there are many, these are only the first and the last ones. */
-export function indicesToTell(
+export function selectShownIndexes(
   first: LogIndex,
   last: LogIndex,
 ): { readonly shown: readonly LogIndex[]; readonly hidden: readonly [LogIndex, LogIndex] | null } {

@@ -14,20 +14,20 @@ interface WithFiles {
   readonly files: FolderView | null;
 }
 
-/** Tells the tasks of the raftos lab one after the other, each under its number. Any other run is told as it is. */
+/** Reports the tasks of the raftos lab one after the other, each under its number. Any other run is told as it is. */
 export function toldByTask<Run>(
   last: NoInfer<Run> &
     WithFiles & { readonly earlierTasks?: readonly { readonly task: number; readonly run: Run }[] },
-  tell: (run: NoInfer<Run> & WithFiles) => ToldRun,
+  describe: (run: NoInfer<Run> & WithFiles) => ToldRun,
   t: Translate,
 ): ToldRun {
   const { files, earlierTasks = [] } = last;
   const tasks = files?.nodeOutputs.flatMap(({ file }) => taskNumberOfOutputFile(file) ?? []) ?? [];
-  if (files === null || earlierTasks.length === 0 || tasks.length === 0) return tell(last);
+  if (files === null || earlierTasks.length === 0 || tasks.length === 0) return describe(last);
   const lastTask = Math.max(...tasks);
   const earlier = earlierTasks.map(({ task }) => task);
   const told = [...earlierTasks, { task: lastTask, run: last }].map(({ task, run }) => {
-    return underNumber(task, tell({ ...run, files: filesOfTask(task, earlier, files) }), t);
+    return underNumber(task, describe({ ...run, files: filesOfTask(task, earlier, files) }), t);
   });
   return {
     sections: told.flatMap(({ sections }) => sections),

@@ -30,7 +30,7 @@ export class DisplayClock {
   #toldAt = 0;
 
   /** `now` is real time in milliseconds, from any origin. */
-  tell(clock: ClockPicture, now: number): void {
+  sync(clock: ClockPicture, now: number): void {
     const before = this.#told;
     const isJump = before !== null && clock.time < before.time;
     const goesOn =

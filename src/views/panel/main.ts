@@ -11,7 +11,7 @@ import {
   type Selection,
 } from "./protocol/protocol.ts";
 import { readSavedState } from "./saved-state.ts";
-import { restoreFocusOnReturn, tellOfFocus } from "./view/focus.ts";
+import { restoreFocusOnReturn, watchFocus } from "./view/focus.ts";
 import { ClosedView } from "./view/closed-view.ts";
 import { FailedView } from "./view/failed-view.ts";
 import { isMotionReduced } from "./drawing/view/motion.ts";
@@ -102,7 +102,7 @@ class Page {
       if (document.querySelector("dialog[open]") === null) this.#select(null);
     });
     restoreFocusOnReturn();
-    tellOfFocus((hasFocus) => this.#host.send({ kind: "focus", hasFocus }));
+    watchFocus((hasFocus) => this.#host.send({ kind: "focus", hasFocus }));
     this.#host.listen((update) => {
       if (update.kind === "paint" || update.kind === "tellLanes") this.#respond(update);
       else this.#take(update);
@@ -145,9 +145,9 @@ class Page {
     // selection. What the page has selected counts.
     const mayDiffer = update.kind === "opened" && (selection !== null || picture?.detail !== null);
     if (isSelected || mayDiffer) this.#host.send({ kind: "select", selection });
-    if (picture !== null) this.#clock.tell(picture.clock, performance.now());
+    if (picture !== null) this.#clock.sync(picture.clock, performance.now());
     this.#attention.take(picture, performance.now());
-    this.#tellOfAttention();
+    this.#reportIdleState();
     const goesOn = before.picture?.clock.runs === true && picture?.clock.runs === true;
     if (!goesOn || update.kind !== "changed") return this.#drawNext();
     if (!isRoutineChange(update.change)) this.#drawnWhole = Number.NEGATIVE_INFINITY;
@@ -156,10 +156,10 @@ class Page {
 
   #wake(): void {
     this.#attention.wake(performance.now());
-    this.#tellOfAttention();
+    this.#reportIdleState();
   }
 
-  #tellOfAttention(): void {
+  #reportIdleState(): void {
     const isUnattended = this.#attention.isUnattended(performance.now());
     if (isUnattended === this.#isUnattended) return;
     this.#isUnattended = isUnattended;

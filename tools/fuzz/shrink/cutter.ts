@@ -35,15 +35,15 @@ const maxEvents = 3_000_000;
 /** Removes from a schedule the stimuli, nodes and settings that its finding does not need. */
 export class Cutter {
   readonly #wanted: Finding;
-  readonly #tell: (progress: Progress) => void;
+  readonly #onProgress: (progress: Progress) => void;
   #best: Schedule;
   #plays = 0;
   #events = 0;
 
-  constructor(schedule: Schedule, wanted: Finding, tell: (progress: Progress) => void) {
+  constructor(schedule: Schedule, wanted: Finding, onProgress: (progress: Progress) => void) {
     this.#best = schedule;
     this.#wanted = wanted;
-    this.#tell = tell;
+    this.#onProgress = onProgress;
   }
 
   get plays(): number {
@@ -84,7 +84,7 @@ export class Cutter {
     this.#plays++;
     if (finding !== null) this.#best = { world: schedule.world, stimuli };
     const { world, stimuli: left } = this.#best;
-    this.#tell({ nodes: world.size, stimuli: left.length, plays: this.#plays });
+    this.#onProgress({ nodes: world.size, stimuli: left.length, plays: this.#plays });
     return finding !== null;
   }
 

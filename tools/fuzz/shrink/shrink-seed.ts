@@ -23,7 +23,7 @@ export interface Failing {
 export interface ShrinkOptions {
   /** A further condition that the text of the scenario must meet. */
   readonly isFit?: (text: string) => boolean;
-  readonly tell?: (progress: Progress) => void;
+  readonly onProgress?: (progress: Progress) => void;
 }
 
 export type Shrunk =
@@ -47,7 +47,7 @@ export type Shrunk =
  */
 export function shrinkSeed(
   failing: Failing,
-  { isFit = () => true, tell = () => {} }: ShrinkOptions = {},
+  { isFit = () => true, onProgress = () => {} }: ShrinkOptions = {},
 ): Shrunk {
   const { seed, profile } = failing;
   const { trace, finding, failures } = traceOf(failing);
@@ -55,7 +55,7 @@ export function shrinkSeed(
   const stimuli = extractStimuli(trace);
   const origin = `Cut down from seed ${seed}${profile === "mixed" ? "" : ` of the profile ${profile}`}.`;
   for (const world of worldsOf(failing)) {
-    const schedule = new Cutter({ world, stimuli }, finding, tell).cut();
+    const schedule = new Cutter({ world, stimuli }, finding, onProgress).cut();
     const written = schedule && writeScenario(schedule, finding, origin, isFit);
     if (schedule === null || written === null) continue;
     return { kind: "scenario", ...written, nodes: schedule.world.size, events: trace.length };

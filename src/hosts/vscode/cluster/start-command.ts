@@ -124,10 +124,10 @@ async function startAndShow(
     folder: folder.path,
     // On a slow computer, the first election could be over before the panel is drawn. A program does not look.
     ...(wasAsked && { beforeStart: (signal) => context.panel.showForCluster(signal) }),
-    fileFailed: (node, file, error) => tellOfFile({ node, file, error }, context),
+    fileFailed: (node, file, error) => notifyWriteFailed({ node, file, error }, context),
     folderLost: (error) => void stopWithout(folder, error, context),
-    waitsFor: (file) => tellOfWaiting(file, context.channel),
-    wroteAgain: (file, keptAs) => tellOfWal(file, keptAs, context.channel),
+    waitsFor: (file) => notifyFileLocked(file, context.channel),
+    wroteAgain: (file, keptAs) => notifyWalRewritten(file, keptAs, context.channel),
   });
   if (started instanceof FolderInUse) {
     return refuseUsed(folder, started, wasAsked ? () => void startHere(plan, context) : null);
@@ -165,12 +165,13 @@ async function start(
   const title = l10n.t("Starting {0} in {1}", nodesText(options.size, t), folder.shown);
   let signal: AbortSignal | undefined;
   try {
-    return await withProgress(title, async (cancelling, tell) => {
+    return await withProgress(title, async (cancelling, reportProgress) => {
       // Another cluster may have been started while the user was asked.
       if (lab.started.kind !== "idle") return refuseBusy({ host, lab });
       signal = cancelling;
-      if (options.stopsHolder === true) tell(l10n.t("waiting for the other window to stop"));
-      const progress = (share: number): void => tell(progressText(share));
+      if (options.stopsHolder === true)
+        reportProgress(l10n.t("waiting for the other window to stop"));
+      const progress = (share: number): void => reportProgress(progressText(share));
       return await lab.start({
         signal,
         open: async (closing) => {
@@ -383,7 +384,7 @@ function lostText({ shown }: ClusterFolder, { loss }: FolderLost): string {
       );
 }
 
-function tellOfWaiting(file: string, channel: LogOutputChannel): void {
+function notifyFileLocked(file: string, channel: LogOutputChannel): void {
   const text = l10n.t(
     "Another program has {0} open. Raft Lab will keep trying for up to a minute.",
     file,
@@ -392,7 +393,7 @@ function tellOfWaiting(file: string, channel: LogOutputChannel): void {
   notify("warning", text, [offerOutput()]);
 }
 
-function tellOfWal(file: string, keptAs: string | null, channel: LogOutputChannel): void {
+function notifyWalRewritten(file: string, keptAs: string | null, channel: LogOutputChannel): void {
   const text =
     keptAs === null
       ? l10n.t("{0} was deleted while its node was running. The node has written it again.", file)
@@ -415,7 +416,10 @@ interface FailedFile {
  * Tells the user that a file can no longer be written. The node runs on, because it does not need this
  * file.
  */
-function tellOfFile({ node, file, error }: FailedFile, { lab, channel }: WindowContext): void {
+function notifyWriteFailed(
+  { node, file, error }: FailedFile,
+  { lab, channel }: WindowContext,
+): void {
   // While the cluster is being opened, the names of its nodes are not known here yet.
   const name = lab.latestStarted?.format.nameOf(node) ?? node.replace("n", "node");
   const text = l10n.t("{0} can no longer write {1}: {2}", name, file, errorText(error));

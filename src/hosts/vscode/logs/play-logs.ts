@@ -13,7 +13,7 @@ import { momentWorthSeeing } from "../../../run/history/index.ts";
 import { Run } from "../../../run/index.ts";
 import { formatDetectionBytes, isArchive, isNamedAsLog } from "../../../sources/text/index.ts";
 import { logsSource } from "../../../sources/files/index.ts";
-import { tellsOfRaft, type LabLog, type LineForm } from "../../../sources/logs/index.ts";
+import { looksLikeRaftLog, type LabLog, type LineForm } from "../../../sources/logs/index.ts";
 import {
   detectExportFormat,
   fileNoticeText,
@@ -159,7 +159,7 @@ async function logsOfEditor(
     bytes += open?.length ?? (await workspace.fs.stat(uri)).size;
     if (bytes > maxBytesToPlay) return refuseLarge(asked, files.length === 1 ? bytes : null);
     const [name, text] = [fileNameOf(uri), open ?? textOfBytes(await workspace.fs.readFile(uri))];
-    if (tellsOfRaft(text, forms)) logs.push({ uri, name, content: { name, text } });
+    if (looksLikeRaftLog(text, forms)) logs.push({ uri, name, content: { name, text } });
   }
   return { logs, remarks: [] };
 }

@@ -1,5 +1,5 @@
 import { l10n, Uri, workspace } from "vscode";
-import { tellsOfRaft, unreadIn, type LineForm } from "../../../sources/logs/index.ts";
+import { looksLikeRaftLog, unreadIn, type LineForm } from "../../../sources/logs/index.ts";
 import { findLines, type FoundLines } from "../../../sources/files/node/index.ts";
 import { notify } from "../ui/notifications.ts";
 
@@ -35,5 +35,5 @@ export async function linesFor(uri: Uri): Promise<FoundLines | null> {
 export async function isLabLog(uri: Uri, start: string, excerpt: string): Promise<boolean> {
   if (unreadIn(start) !== null || unreadIn(excerpt) !== null) return false;
   const forms = (await linesFor(uri))?.forms;
-  return tellsOfRaft(start, forms) || tellsOfRaft(excerpt, forms);
+  return looksLikeRaftLog(start, forms) || looksLikeRaftLog(excerpt, forms);
 }

@@ -59,8 +59,8 @@ export async function teachForm(raw: unknown): Promise<FormTaught | Refused | un
     );
   }
   const forms = existing?.forms ?? [];
-  const found = await withProgressIfLong(l10n.t("Learning your log format"), (signal, tell) =>
-    suggestionsFor(at, folder, { forms, signal, tell }).catch((error: unknown) => {
+  const found = await withProgressIfLong(l10n.t("Learning your log format"), (signal, report) =>
+    suggestionsFor(at, folder, { forms, signal, report }).catch((error: unknown) => {
       if (signal.aborted) return null;
       throw error;
     }),
@@ -74,7 +74,7 @@ export async function teachForm(raw: unknown): Promise<FormTaught | Refused | un
   if (existing === null) await openNew(file, suggested, given !== null);
   else await addTo(file, suggested, given !== null);
   const lines = suggested.filter(({ isSure }) => isSure).length;
-  if (given === null) tellResult(suggested, found.result);
+  if (given === null) showResult(suggested, found.result);
   return { file: file.fsPath, lines };
 }
 
@@ -84,7 +84,7 @@ async function isMisread({ path, text }: FoundLines): Promise<boolean> {
   return document.getText().includes("\ufffd") && !text.includes("\ufffd");
 }
 
-function tellResult(suggested: readonly SuggestedLine[], result: string | null): void {
+function showResult(suggested: readonly SuggestedLine[], result: string | null): void {
   if (suggested.length === 0) {
     if (result === null)
       notify(
@@ -108,7 +108,7 @@ interface Search {
   /** The forms that the user has described before. */
   readonly forms: readonly LineForm[];
   readonly signal: AbortSignal;
-  readonly tell: (message: string) => void;
+  readonly report: (message: string) => void;
 }
 
 interface Suggestions<Line = SuggestedLine> {
@@ -137,13 +137,13 @@ async function suggestionsFor(at: Uri, folder: Uri, search: Search): Promise<Sug
 async function learnedFrom(
   paths: readonly string[],
   folder: Uri,
-  { forms, signal, tell }: Search,
+  { forms, signal, report }: Search,
 ): Promise<Suggestions<LearnedLine>> {
   const { sample } = await sampledLogs(paths, {
     forms,
     folder: folder.fsPath,
     signal,
-    progress: tell,
+    progress: report,
   });
   const all = await inSlices(learnedLines(sample));
   const sure = all.filter(({ isSure }) => isSure);

@@ -42,9 +42,9 @@ async function marksOf(
   );
   if (!isFolder) return refuse(l10n.t("There is no folder {0}.", name));
   const thread = threadFor("marking", extension);
-  const marking = await withProgressIfLong(l10n.t("Marking {0}", name), (signal, tell) =>
+  const marking = await withProgressIfLong(l10n.t("Marking {0}", name), (signal, reportProgress) =>
     markInThread(thread, folder.fsPath, signal, (done, all) => {
-      tell(l10n.t("{0} of {1}", done, all));
+      reportProgress(l10n.t("{0} of {1}", done, all));
     }),
   );
   if (marking === undefined) return undefined;

@@ -7,9 +7,9 @@ export async function markInThread(
   thread: Thread,
   folder: string,
   signal: AbortSignal,
-  tell: (...progress: MarkingProgress) => void,
+  reportProgress: (...progress: MarkingProgress) => void,
 ): Promise<Marking | undefined> {
-  const onMessage = (progress: MarkingProgress) => tell(...progress);
+  const onMessage = (progress: MarkingProgress) => reportProgress(...progress);
   const job: JobName = "submissions";
   const asked: ClassToMark = { folder, thread: { ...thread, job } };
   try {

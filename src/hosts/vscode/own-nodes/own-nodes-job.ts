@@ -41,26 +41,26 @@ const guessMillis = 500;
 
 /** Runs a student's own nodes and their router. Its result is null, or why the nodes could not start. */
 export const ownNodesJob = sourceJob<OwnNodesTask, OwnNodesMessage, NodesFailure | null>(
-  async ({ setup, name, seed }, tell, link) => {
-    const onWarning = (warning: OwnNodesWarning) => tell({ kind: "warning", warning });
-    const onFolder = (folder: string) => tell({ kind: "folder", folder });
+  async ({ setup, name, seed }, send, link) => {
+    const onWarning = (warning: OwnNodesWarning) => send({ kind: "warning", warning });
+    const onFolder = (folder: string) => send({ kind: "folder", folder });
     const source = await openOwnNodes(setup, { name, seed, onWarning, onFolder }).catch(reasonOf);
     if ("lastLines" in source) return failed(source);
     const { description, members, control } = source;
-    link.onRequest(obeying(control, tell, link.signal));
+    link.onRequest(obeying(control, send, link.signal));
     return {
       description,
       members,
       async feed(into, signal) {
-        const tellTime = () => tell({ kind: "time", time: control.readTime() });
+        const sendTime = () => send({ kind: "time", time: control.readTime() });
         const describeGuesses = () => into.describe({ guesses: guessesOf(control) });
         const timers = [
-          setInterval(tellTime, timeMillis),
+          setInterval(sendTime, timeMillis),
           setInterval(describeGuesses, guessMillis),
         ];
-        tellTime();
+        sendTime();
         try {
-          tell({ kind: "ended", result: await source.feed(into, signal) });
+          send({ kind: "ended", result: await source.feed(into, signal) });
           return null;
         } catch (error) {
           return reasonOf(error);
@@ -75,12 +75,12 @@ export const ownNodesJob = sourceJob<OwnNodesTask, OwnNodesMessage, NodesFailure
 
 function obeying(
   control: OwnNodesControl,
-  tell: (message: OwnNodesMessage) => void,
+  send: (message: OwnNodesMessage) => void,
   stopped: AbortSignal,
 ): (request: OwnNodesRequest) => void {
   let series = new AbortController();
   stopped.addEventListener("abort", () => series.abort());
-  const onStep = (step: SeriesStep) => tell({ kind: "seriesStep", step });
+  const onStep = (step: SeriesStep) => send({ kind: "seriesStep", step });
   return (request) => {
     switch (request.kind) {
       case "act":
@@ -89,7 +89,7 @@ function obeying(
         if (stopped.aborted) return undefined;
         series = new AbortController();
         return void runSeries(control, { seed: request.seed, onStep }, series.signal).then(
-          (result) => tell({ kind: "seriesEnded", result }),
+          (result) => send({ kind: "seriesEnded", result }),
         );
       case "cancelSeries":
         return series.abort();

@@ -24,10 +24,10 @@ export async function runFaultSeries(
   }
   if (nodes.hasSeries) return refuse(l10n.t("The test with faults is already running."));
   returnToLive(panel);
-  const result = await withProgress(l10n.t("Testing with faults"), (signal, tell) =>
+  const result = await withProgress(l10n.t("Testing with faults"), (signal, showResult) =>
     nodes.runSeries(
       drawSeed(),
-      (step) => tell(seriesStepText(step, running.format.nameOf)),
+      (step) => showResult(seriesStepText(step, running.format.nameOf)),
       signal,
     ),
   );

@@ -35,7 +35,7 @@ export interface RecorderWindow extends Pick<WindowContext, "extension" | "panel
   readonly testRun: TestRun;
   readonly signal: AbortSignal;
   /** Shows the progress in a few words. */
-  readonly tell: (message: string) => void;
+  readonly reportProgress: (message: string) => void;
   readonly progress: VirtualProgress;
   /** Keeps a recording in memory, so that its problems can show it again. */
   readonly keep: (run: Run) => void;
@@ -60,7 +60,7 @@ export async function record(
   config: RecordingConfig,
   recorder: RecorderWindow,
 ): Promise<TestRecorded | undefined> {
-  const { extension, problems, testRun, signal, tell } = recorder;
+  const { extension, problems, testRun, signal, reportProgress } = recorder;
   const { tests, isRace, repeat, search, seed, go, group } = config;
   const report = await TestReport.of(testRun, tests, isPlain(config));
   problems.forget(tests);
@@ -85,7 +85,7 @@ export async function record(
   const show = new Show(run, config, recorder);
   // The very first build compiles Go's own library, which takes a minute or more.
   const building = setTimeout(() => {
-    if (!show.hasBegun && isPlain(config)) tell(l10n.t("Go is building the test"));
+    if (!show.hasBegun && isPlain(config)) reportProgress(l10n.t("Go is building the test"));
   }, longBuildMillis);
   let told: TestsResult | undefined;
   try {
@@ -109,11 +109,11 @@ export async function record(
 function onMessage(
   message: RecordingMessage,
   report: TestReport,
-  { tell, progress }: RecorderWindow,
+  { reportProgress, progress }: RecorderWindow,
 ): void {
   if (message.kind === "output") return report.print(message.text);
   if (message.kind === "brokenRules") return report.takeBrokenRules(message.diagnoses);
-  if (message.kind === "passed") return tell(l10n.t("{0} runs passed", message.runs));
+  if (message.kind === "passed") return reportProgress(l10n.t("{0} runs passed", message.runs));
   if (message.kind === "notice") report.remark(message.notice.text);
   if (message.kind === "seed") {
     report.enter(message.seed.test);
@@ -174,6 +174,6 @@ class Show {
 
   #enter(name: string): void {
     this.#test = this.#config.tests.find((each) => each.name === name) ?? this.#test;
-    if (isPlain(this.#config)) this.#recorder.tell(name);
+    if (isPlain(this.#config)) this.#recorder.reportProgress(name);
   }
 }

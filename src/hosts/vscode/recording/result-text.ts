@@ -24,7 +24,7 @@ export interface RecordingResultText {
 }
 
 /** Tells the user the result of a recording. */
-export function tellResult(told: RecordingResultText): void {
+export function showRecordingResult(told: RecordingResultText): void {
   const { name, recorded, isRepeated, isShown, isInSight = false } = told;
   const { exitCode, findings, diagnoses, run, tests } = recorded;
   const explain = offersToExplain(isShown);

@@ -13,7 +13,7 @@ import type { StudentLab } from "./labs.ts";
 import type { Problems } from "./problems.ts";
 import { readyFor } from "./readiness.ts";
 import { record, type RecordingConfig } from "./record.ts";
-import { tellResult } from "./result-text.ts";
+import { showRecordingResult } from "./result-text.ts";
 import { argumentsFor } from "./test-choice.ts";
 import type { KnownComplaint } from "./test-report.ts";
 import type { LabTest } from "./test-tree.ts";
@@ -21,8 +21,8 @@ import { seedName, VirtualProgress } from "./virtual-progress.ts";
 import {
   hasSeedPassed,
   isVirtual,
-  tellStoppedSearch,
-  tellVirtualResult,
+  showStoppedSearch,
+  showVirtualResult,
 } from "./virtual-result.ts";
 import type { TestMode } from "./test-mode-choice.ts";
 
@@ -124,8 +124,8 @@ export class TestRuns {
     }
     const config = { tests, ...mode, go: ready.go.path };
     try {
-      return await withProgress(titleOf(config), (cancelled, tell) =>
-        this.#record(config, run, AbortSignal.any([cancelled, signal]), tell),
+      return await withProgress(titleOf(config), (cancelled, reportProgress) =>
+        this.#record(config, run, AbortSignal.any([cancelled, signal]), reportProgress),
       );
     } catch (error) {
       // The Test Explorer does not show errors that a run throws, so we report them.
@@ -139,9 +139,9 @@ export class TestRuns {
     config: RecordingConfig,
     testRun: TestRun,
     signal: AbortSignal,
-    tell: (message: string) => void,
+    reportProgress: (message: string) => void,
   ): Promise<TestsResult | undefined> {
-    const progress = new VirtualProgress(tell);
+    const progress = new VirtualProgress(reportProgress);
     const { lab } = config.tests[0];
     const digest = await digestOfLab(lab);
     const keep = (run: Run): void => {
@@ -161,7 +161,7 @@ export class TestRuns {
       problems: this.#problems,
       testRun,
       signal,
-      tell,
+      reportProgress,
       progress,
       keep,
       note,
@@ -184,17 +184,17 @@ export class TestRuns {
     const isInSight = isShown && this.#context.panel.isVisible;
     if (recorded === undefined) {
       if (search === undefined) return;
-      tellStoppedSearch(run, progress);
+      showStoppedSearch(run, progress);
       if (again !== undefined) await this.#failing.remember(again);
     } else if (isVirtual(recorded)) {
-      if (config.isDebugged !== true) tellVirtualResult(run, recorded, isShown, isInSight);
+      if (config.isDebugged !== true) showVirtualResult(run, recorded, isShown, isInSight);
       if (again === undefined) return;
       await (hasSeedPassed(recorded) ? this.#failing.forget(again) : this.#failing.remember(again));
     } else {
       // Without virtual time, a search repeats the tests in real time. After an endless loop, one test runs once.
       const hasLooped = recorded.virtual?.notices.some(({ about }) => about === "neverWaits");
       const isRepeated = repeat !== null || (search !== undefined && hasLooped !== true);
-      tellResult({ name, recorded, isRepeated, isShown, isInSight });
+      showRecordingResult({ name, recorded, isRepeated, isShown, isInSight });
     }
   }
 }

@@ -14,12 +14,12 @@ import { offerTestOutput } from "./result-text.ts";
 
 /** Shows how far a run in virtual time has come. It keeps the last message, because a stopped run has no result. */
 export class VirtualProgress {
-  readonly #tell: (message: string) => void;
+  readonly #reportProgress: (message: string) => void;
   #count: SearchCount | undefined;
   #seed: WholeSeed | undefined;
 
-  constructor(tell: (message: string) => void) {
-    this.#tell = tell;
+  constructor(reportProgress: (message: string) => void) {
+    this.#reportProgress = reportProgress;
   }
 
   /** Undefined until a search has begun. */
@@ -35,18 +35,18 @@ export class VirtualProgress {
   onMessage(message: VirtualRunMessage): void {
     switch (message.kind) {
       case "building":
-        return this.#tell(buildingText(message));
+        return this.#reportProgress(buildingText(message));
       case "searching":
         this.#count = message.count;
-        return this.#tell(countText(message));
+        return this.#reportProgress(countText(message));
       case "seed":
         this.#seed = message.seed;
-        return this.#tell(l10n.t("recording seed {0}", seedName(message.seed)));
+        return this.#reportProgress(l10n.t("recording seed {0}", seedName(message.seed)));
       case "notice":
         if (isAboutRealTime(message.notice)) {
           this.#seed = undefined;
           this.#count = undefined;
-          this.#tell(l10n.t("running in real time"));
+          this.#reportProgress(l10n.t("running in real time"));
         }
         if (isToldAtOnce(message.notice)) {
           const offers = message.needsOtherGo === true ? [offerGoFolder()] : [];

@@ -43,7 +43,7 @@ export function hasSeedPassed({ exitCode, findings }: VirtualTestsResult): boole
  * Tells the user the result of a search or of a seed, and offers the next step. A notification covers a part
  * of the panel, so it does not repeat a diagnosis that is in sight.
  */
-export function tellVirtualResult(
+export function showVirtualResult(
   { name, same, again }: VirtualRun,
   recorded: VirtualTestsResult,
   isShown: boolean,
@@ -83,7 +83,7 @@ export function tellVirtualResult(
 }
 
 /** Tells the user how far a search had come when they stopped it. */
-export function tellStoppedSearch(
+export function showStoppedSearch(
   { name, same, again }: VirtualRun,
   { count, seed }: Pick<VirtualProgress, "count" | "seed">,
 ): void {

@@ -41,7 +41,7 @@ export async function savePdf(html: string, report: OpenReport): Promise<void> {
     if ((await choose("warning", text, [{ label }])) !== undefined)
       await printElsewhere(html, report);
   } else {
-    tellOfCopy(printed.keptAs);
+    notifyOfBackup(printed.keptAs);
     const label = isRemote ? l10n.t("Download") : l10n.t("Show File");
     const text = l10n.t("The PDF is saved as {0}.", workspace.asRelativePath(out));
     if ((await choose("information", text, [{ label }])) !== undefined)
@@ -65,7 +65,7 @@ export async function offerFile(file: Uri, download: Download): Promise<void> {
   else download(fileNameOf(file), await workspace.fs.readFile(file));
 }
 
-export function tellOfCopy(keptAs: string | null): void {
+export function notifyOfBackup(keptAs: string | null): void {
   if (keptAs === null) return;
   // A notification shows only its first line until it is expanded, so the name comes first.
   const text = l10n.t(

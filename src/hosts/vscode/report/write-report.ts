@@ -12,7 +12,7 @@ import { fileNameOf, uriOf } from "../ui/uri-of.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import { labReportOf } from "../window/lab-report.ts";
 import type { WindowContext } from "../window/window-context.ts";
-import { tellOfCopy } from "./export-report.ts";
+import { notifyOfBackup } from "./export-report.ts";
 import { isThere, labSubject, practiceAnswersUri } from "./lab-subject.ts";
 import type { ReportEditors } from "./report-editors.ts";
 import { reportInThread } from "./report-in-thread.ts";
@@ -165,8 +165,8 @@ function write(wanted: Wanted, context: Writing): Promise<ReportResult | undefin
   const { extension, editors } = context;
   const thread = threadFor("report", extension);
   const taskFolder = workspaceOnDisk()?.fsPath;
-  return withProgressIfLong(l10n.t("Writing the lab report"), async (signal, tell) => {
-    const progress = (share: number): void => tell(`${Math.round(100 * share)} %`);
+  return withProgressIfLong(l10n.t("Writing the lab report"), async (signal, reportProgress) => {
+    const progress = (share: number): void => reportProgress(`${Math.round(100 * share)} %`);
     try {
       const { path, folder, release } = await sourceOf(subject, context, signal);
       const request = {
@@ -195,8 +195,8 @@ function toResult(result: ReportResult | undefined, { out }: Wanted): Result {
   if (result === undefined) return undefined;
   switch (result.kind) {
     case "written":
-      tellOfCopy(result.keptAs);
-      tellOfEarlier(result.earlierAnswers);
+      notifyOfBackup(result.keptAs);
+      notifyOfEarlier(result.earlierAnswers);
       return { file: out.fsPath, figures: result.figures };
     case "exists":
       return refuse(l10n.t("{0} already exists.", workspace.asRelativePath(result.path)));
@@ -225,7 +225,7 @@ function toResult(result: ReportResult | undefined, { out }: Wanted): Result {
   }
 }
 
-function tellOfEarlier(count: number): void {
+function notifyOfEarlier(count: number): void {
   if (count === 0) return;
   const text = l10n.t(
     "The questions have changed. Your answers to the earlier ones are at the end of the report.",

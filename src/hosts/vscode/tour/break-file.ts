@@ -30,7 +30,7 @@ export async function breakFile(raw: unknown, context: WindowContext): Promise<O
   const isAnew = startArgument(raw).startAnew || !(await exists(file));
   if (isAnew) await copyTo(folder, exercise);
   await open(file, exercise, isAnew);
-  tell(exercise, isAnew);
+  showInstructions(exercise, isAnew);
   return { file: file.fsPath };
 }
 
@@ -45,7 +45,7 @@ async function open(file: Uri, { line, from, to }: Exercise, isAnew: boolean): P
   await window.showTextDocument(document, { selection, preview: false });
 }
 
-function tell({ line, open: name }: Exercise, isAnew: boolean): void {
+function showInstructions({ line, open: name }: Exercise, isAnew: boolean): void {
   const anew = {
     label: l10n.t("Make a New Copy"),
     command: "raftLab.breakFile",

@@ -15,8 +15,8 @@ export async function withProgressIfLong<Result>(
   let forwardProgress = (_message: string): void => {};
   const result = task(cancelling.signal, (message) => forwardProgress(message));
   if (await endsWithin(delayMillis, result)) return result;
-  return withProgress(title, (signal, tell) => {
-    forwardProgress = tell;
+  return withProgress(title, (signal, reportProgress) => {
+    forwardProgress = reportProgress;
     signal.addEventListener("abort", () => cancelling.abort());
     return result;
   });
@@ -36,13 +36,13 @@ export function withProgress<Result>(
     window.withProgress(options, async (progress, token) => {
       // Messages of the first second are held back: if the task ended then, nobody could read them.
       let pendingMessage: string | undefined;
-      let tell = (message: string): void => void (pendingMessage = message);
+      let reportProgress = (message: string): void => void (pendingMessage = message);
       const timer = setTimeout(() => {
-        tell = (message) => progress.report({ message: plainText(message) });
-        if (pendingMessage !== undefined) tell(pendingMessage);
+        reportProgress = (message) => progress.report({ message: plainText(message) });
+        if (pendingMessage !== undefined) reportProgress(pendingMessage);
       }, shortMillis);
       try {
-        return await task(signalOf(token), (message) => tell(message));
+        return await task(signalOf(token), (message) => reportProgress(message));
       } finally {
         clearTimeout(timer);
       }

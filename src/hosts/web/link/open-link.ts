@@ -147,16 +147,19 @@ async function showSimulation(
   const { do: actions = [], at } = link;
   const script = { actions, events: typeof at === "object" ? at.seq : 0 };
   const common = { start, script, limits: linkLimits, pauses: at !== undefined, replaces };
-  const problem = await host.withProgressIfLong(host.t("Opening the link"), async (own, tell) => {
-    const either = AbortSignal.any([signal, own]);
-    const progress = (share: number) => tell(`${Math.floor(100 * share)}%`);
-    try {
-      return await repeatSimulation({ ...common, signal: either, progress }, context);
-    } catch (error) {
-      if (either.aborted) return "cancelled";
-      throw error;
-    }
-  });
+  const problem = await host.withProgressIfLong(
+    host.t("Opening the link"),
+    async (own, reportProgress) => {
+      const either = AbortSignal.any([signal, own]);
+      const progress = (share: number) => reportProgress(`${Math.floor(100 * share)}%`);
+      try {
+        return await repeatSimulation({ ...common, signal: either, progress }, context);
+      } catch (error) {
+        if (either.aborted) return "cancelled";
+        throw error;
+      }
+    },
+  );
   if (problem === undefined) return "made";
   if (problem !== "cancelled") {
     host.refuse(linkProblemText(problem === "badStart" ? "branch" : problem, host.t));

@@ -33,9 +33,9 @@ export class PanelInFrame extends Panel {
     document.addEventListener("visibilitychange", catchUp);
     shell.onDidChange(catchUp);
     this.onDidChange(() => shell.refresh());
-    const tellOfBeats = () => shell.showBeats(this.hasFocus && this.hasBeats);
-    this.onDidChange(tellOfBeats);
-    shell.onDidChange(tellOfBeats);
+    const updateBeats = () => shell.showBeats(this.hasFocus && this.hasBeats);
+    this.onDidChange(updateBeats);
+    shell.onDidChange(updateBeats);
     void this.frame.loaded.then(({ body }) => {
       const follow = () => body.classList.toggle("is-slide", shell.isSlide);
       shell.onDidChange(follow);

@@ -50,7 +50,7 @@ export async function archiveLogs(
   } catch (error) {
     if (error instanceof TooManyMembers) return refused({ kind: "manyMembers" });
     const isOfSystem = error instanceof Error && "syscall" in error;
-    reader.tell(
+    reader.addNotice(
       "",
       isOfSystem
         ? { kind: "unreadable", error: errorName(error) }
@@ -158,7 +158,7 @@ class ArchiveReader {
     this.#excessAt = excessAt;
   }
 
-  tell(name: string, notice: FileNotice): void {
+  addNotice(name: string, notice: FileNotice): void {
     this.#notices.push({ name, notice });
   }
 
@@ -166,7 +166,7 @@ class ArchiveReader {
     const use = useOf(member);
     const { path } = use;
     if (use.kind === "ignored") return;
-    if (use.kind === "notice") return this.tell(path, use.notice);
+    if (use.kind === "notice") return this.addNotice(path, use.notice);
     const log = use.kind === "log" ? await openedLog(member, path, smallChunkBytes) : null;
     if (log === null) return this.#passOver(path);
     this.#logs.set(
@@ -178,7 +178,7 @@ class ArchiveReader {
 
   result(): ArchiveLogs {
     if (this.#otherFiles.length > 0)
-      this.tell("", { kind: "otherFiles", members: this.#otherFiles });
+      this.addNotice("", { kind: "otherFiles", members: this.#otherFiles });
     return { logs: this.#logs, notices: this.#notices };
   }
 

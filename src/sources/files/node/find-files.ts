@@ -121,7 +121,7 @@ export async function findInFolder(folder: string, given: FindOptions = {}): Pro
   if (found.texts.size > 0 || options.budget.isExceeded) return found;
   if (found.logs.length === 0) await addNodeFolders(found, folder, options);
   if (found.logs.length === 0) await addArchives(found, folder, found.archives, options);
-  else tellOf(found, found.archives, "beside");
+  else addArchiveNotices(found, found.archives, "beside");
   return finished(found, options);
 }
 
@@ -138,7 +138,11 @@ function finished(
   return found;
 }
 
-function tellOf(found: FoundFiles, archives: readonly string[], why: "beside" | "several"): void {
+function addArchiveNotices(
+  found: FoundFiles,
+  archives: readonly string[],
+  why: "beside" | "several",
+): void {
   for (const name of archives) found.notices.push({ name, notice: { kind: "archive", why } });
 }
 
@@ -154,7 +158,7 @@ async function addArchives(
     addRemarks(found, each);
     if (each.logs.length > 0) clusters.push(logsFromAbove(each));
   }
-  if (clusters.length > 1) tellOf(found, archives, "several");
+  if (clusters.length > 1) addArchiveNotices(found, archives, "several");
   else found.logs.push(...clusters.flat());
 }
 

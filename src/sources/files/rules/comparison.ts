@@ -180,12 +180,12 @@ class Reunions {
       if (first === undefined) firsts.push({ number, term });
       else if (this.#pairs[this.#slotOf(first.number, number)] === pair.parted) {
         this.#advance(first.number, number, pair.told);
-        this.#tell(index, term, first.number, number);
+        this.#report(index, term, first.number, number);
       }
     }
   }
 
-  #tell(index: number, term: number, first: number, second: number): void {
+  #report(index: number, term: number, first: number, second: number): void {
     const [one, other] = [this.#logs[first], this.#logs[second]];
     if (one === undefined || other === undefined) return;
     this.found.push({ index, term, logs: [one, other], differAt: commonEnd(one, other) });

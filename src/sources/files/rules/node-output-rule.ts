@@ -29,7 +29,7 @@ export function checkNodeOutput(view: FolderView, collector: Findings): void {
   checkElectionSafety(view, collector);
   checkFollowedLeaders(view, collector);
   for (const nodeOutput of view.nodeOutputs) {
-    if (isUnknown(nodeOutput)) tellUnknown(nodeOutput, collector);
+    if (isUnknown(nodeOutput)) reportUnknown(nodeOutput, collector);
     checkTerms(nodeOutput, collector);
     checkVotes(nodeOutput, view, collector);
   }
@@ -42,7 +42,7 @@ export function isUnknown({ text, lines }: NodeOutputDocument): boolean {
   );
 }
 
-function tellUnknown(nodeOutput: NodeOutputDocument, collector: Findings): void {
+function reportUnknown(nodeOutput: NodeOutputDocument, collector: Findings): void {
   const count = nodeOutput.lines.lines.length;
   const lines =
     count === 1 ? "The only line of this file is" : `The ${count} lines of this file are`;
@@ -61,14 +61,14 @@ function checkElectionSafety({ nodeOutputs }: FolderView, collector: Findings): 
       const first = leaders.rivalOf(nodeOutput.node, term, [nodeOutput, line]);
       if (first === undefined) continue;
       const [other, otherLine] = first;
-      tellLeaders(nodeOutput, line, [other, otherLine], collector);
-      tellLeaders(other, otherLine, [nodeOutput, line], collector);
+      reportTwoLeaders(nodeOutput, line, [other, otherLine], collector);
+      reportTwoLeaders(other, otherLine, [nodeOutput, line], collector);
     }
   }
 }
 
 /** Reports the problem in the first node output, with a link to the line in the other node output. */
-function tellLeaders(
+function reportTwoLeaders(
   nodeOutput: NodeOutputDocument,
   line: number,
   [other, otherLine]: readonly [NodeOutputDocument, number],
@@ -140,7 +140,7 @@ function checkVotes(nodeOutput: NodeOutputDocument, view: FolderView, collector:
   const lastOf = new Map<number, Vote>();
   for (const vote of nodeOutput.facts.votes) {
     const first = votes.otherVoteOf(nodeOutput.node, vote.term, vote.candidate, vote);
-    if (first !== undefined) tellVotes(nodeOutput, first, vote, collector);
+    if (first !== undefined) reportDoubleVote(nodeOutput, first, vote, collector);
     lastOf.set(vote.term, vote);
   }
   const address = view.addresses.get(nodeOutput.node);
@@ -151,10 +151,10 @@ function checkVotes(nodeOutput: NodeOutputDocument, view: FolderView, collector:
   if (vote === undefined || votedFor === null) return;
   const candidate = vote.candidate === "itself" ? address : view.addresses.get(vote.candidate);
   if (candidate === undefined || candidate === votedFor) return;
-  tellSaved(nodeOutput, vote, saved, view, collector);
+  reportSavedVoteMismatch(nodeOutput, vote, saved, view, collector);
 }
 
-function tellVotes(
+function reportDoubleVote(
   nodeOutput: NodeOutputDocument,
   first: Vote,
   second: Vote,
@@ -176,7 +176,7 @@ function tellVotes(
   }));
 }
 
-function tellSaved(
+function reportSavedVoteMismatch(
   nodeOutput: NodeOutputDocument,
   vote: Vote,
   { file, storage }: StorageDocument,

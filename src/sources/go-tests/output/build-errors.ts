@@ -39,7 +39,7 @@ export class BuildErrors {
   }
 
   /** Prints the errors after all, for example if the student's own code has caused them. */
-  tell(): void {
+  flush(): void {
     const text = this.#held + this.#verdict;
     if (text !== "") this.#onOutput(text);
   }

@@ -36,7 +36,7 @@ export async function runTests(
   const isBuilt = errors.text === "" || (await stat(join(folder, recordingName))).size > 0;
   const isPlain = isPlainInRealTime(lab);
   if (isBuilt || isPlain || overlay === undefined || exitCode === null || exitCode === 0) {
-    errors.tell();
+    errors.flush();
     // Virtual time is no help if the code does not build.
     return { exitCode, missing: isPlain && !isBuilt ? [] : missing };
   }
@@ -46,7 +46,7 @@ export async function runTests(
     ...config,
     onOutput: onOwnOutput,
   });
-  own.tell();
+  own.flush();
   // If the build also fails without the recorder, the mistake is the student's own. Go has printed it.
   if (own.text !== "") return { exitCode: again, missing };
   const [, reason = ""] = errors.text.split("\n");

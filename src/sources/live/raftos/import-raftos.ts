@@ -130,17 +130,17 @@ async function readNode(context: ReadContext): Promise<ReadNode> {
   const before = problems.length;
   const entries = await readLog(context, logName);
   const storage = await readStorage(context, storageName);
-  const tell = (reason: string): void => {
+  const report = (reason: string): void => {
     problems.push({ file: storageName, line: 1, reason });
   };
   const { votedFor, term } = storage;
   const lastTerm = entries.at(-1)?.term ?? 0;
   if (address.startsWith("localhost:") && addresses.includes(address.replace(/^[^:]*/, loopback))) {
-    tell(`${address} is the same node as ${loopback}:${address.slice(address.indexOf(":") + 1)}`);
+    report(`${address} is the same node as ${loopback}:${address.slice(address.indexOf(":") + 1)}`);
   } else if (votedFor !== null && !addresses.includes(votedFor)) {
-    tell(`it voted for ${votedFor}, but the folder has no files of that node`);
+    report(`it voted for ${votedFor}, but the folder has no files of that node`);
   } else if (problems.length === before && term < lastTerm) {
-    tell(`its term is ${term}, but its last log entry has term ${lastTerm}`);
+    report(`its term is ${term}, but its last log entry has term ${lastTerm}`);
   }
   return { address, logName, storage, entries };
 }

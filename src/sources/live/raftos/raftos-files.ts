@@ -261,7 +261,7 @@ export class RaftosFiles implements WalFollower {
       this.#isBehind = false;
       const content = this.#contentNow();
       const told = this.#told;
-      if (storage !== undefined) this.#tell(await this.#writeStorage(storage));
+      if (storage !== undefined) this.#notify(await this.#writeStorage(storage));
       if (this.#held.has(paths.storage)) {
         if (log !== undefined) this.#brokenLog ??= this.#logFile?.content.log ?? emptyLog;
       } else if (log !== undefined) await this.#writeLog(log, content);
@@ -271,7 +271,7 @@ export class RaftosFiles implements WalFollower {
       const backlog = this.#stateBacklog;
       if (backlog !== undefined) {
         for (const each of applied) backlog.applied.push(each);
-        this.#tell(await this.#openState(backlog));
+        this.#notify(await this.#openState(backlog));
       }
       wait = await this.#writeState(backlog?.applied ?? applied);
       // The new state is not in its file yet. A caller that has begun to wait meanwhile gets it in
@@ -287,7 +287,7 @@ export class RaftosFiles implements WalFollower {
     else this.#retry.cancel();
   }
 
-  #tell(notice: Notice | undefined): void {
+  #notify(notice: Notice | undefined): void {
     if (notice !== undefined) this.#options.onNotice(notice);
   }
 

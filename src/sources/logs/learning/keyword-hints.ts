@@ -68,7 +68,7 @@ function roleAfterChange(words: string): Suggestion | null {
 }
 
 /** True if the words say that their subject takes on a role. */
-export function tellsOfBecoming(text: string): boolean {
+export function describesRoleChange(text: string): boolean {
   return /bec[oa]m|conver|\bturn|promot|\bw[oi]n|\bam\b|成为|变|当选|стал|torn|devien|devenu|wird/.test(
     wordsOf(text),
   );

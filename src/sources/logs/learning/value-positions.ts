@@ -1,5 +1,5 @@
 import { addToGroup, getOrInsert } from "../../../platform/index.ts";
-import { valueLabelOf, suggestionIn, tellsOfBecoming } from "./keyword-hints.ts";
+import { describesRoleChange, suggestionIn, valueLabelOf } from "./keyword-hints.ts";
 import type { LineGroup, LogSample, SampledLine } from "./log-sample.ts";
 
 /** Which values of a group's lines are a node or a term, by their positions; null if none is. */
@@ -56,7 +56,7 @@ export function* findValuePositions(
 /** True in `new leader: 2` and in `S2 is the new leader`. In `becomes leader 2`, the number is no node. */
 function isLeaderAt(group: LineGroup, at: number): boolean {
   const before = textAt(group, at);
-  if (valueLabelOf(before) === "leader") return !tellsOfBecoming(before);
+  if (valueLabelOf(before) === "leader") return !describesRoleChange(before);
   return valueLabelOf(before) === "node" && suggestionIn([textAt(group, at + 1)]) === "leads";
 }
 

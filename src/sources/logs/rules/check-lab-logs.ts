@@ -7,7 +7,7 @@ import { explainComplaints } from "./complaints.ts";
 import { checkElections } from "./elections.ts";
 import { checkLeaders } from "./leaders.ts";
 import { checkLostEntries } from "./lost-entries.ts";
-import { tellOfSeveralClusters } from "./several-clusters.ts";
+import { reportSeveralClusters } from "./several-clusters.ts";
 import { checkSlowness } from "./slowness.ts";
 import { checkTerms } from "./terms.ts";
 import { LogVerdicts } from "./verdicts.ts";
@@ -34,7 +34,7 @@ export function* checkLabLogs(
       fact: `This is a log of ${program}, which Raft Lab does not read, so it was not checked.`,
     }));
   }
-  tellOfSeveralClusters(clusters, found);
+  reportSeveralClusters(clusters, found);
   const verdicts = new LogVerdicts(found, clusters);
   for (const cluster of clusters) {
     for (const check of weighedRules) {

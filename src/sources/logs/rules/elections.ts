@@ -60,7 +60,7 @@ export function* checkElections(cluster: LoggedCluster, found: Findings): Genera
   yield;
   const isExcused = cluster.test !== null && cluster.test.hasPassed !== false;
   for (const each of yield* stormsIn(cluster))
-    if (each.isFault || !isExcused) tellStorm(each, found);
+    if (each.isFault || !isExcused) reportStorm(each, found);
   if (isExcused) return;
   const elections = yield* electionsOf(cluster);
   const telling = logsThatShowWins(cluster);
@@ -75,7 +75,7 @@ export function* checkElections(cluster: LoggedCluster, found: Findings): Genera
     if (!series.every(({ at }) => telling.has(at.log))) continue;
     if (candidates.size === 1 && cluster.test === null) continue;
     for (const candidate of candidates) told.add(candidate);
-    tellWithoutLeader(series, mayHideWin, found);
+    reportWithoutLeader(series, mayHideWin, found);
     toldSeries.push(series.map(({ at }) => at));
   }
   if (cluster.test !== null) return;
@@ -151,7 +151,7 @@ function seriesIn(elections: readonly Election[]): readonly (readonly Election[]
   return all.filter(({ length }) => length >= minInSeries);
 }
 
-function tellStorm(series: LeaderStorm, found: Findings): void {
+function reportStorm(series: LeaderStorm, found: Findings): void {
   const { claims, millis, isFault } = series;
   const [first, last] = [claims[0]?.first.at, claims.at(-1)?.first.at];
   if (first === undefined || last === undefined) return;
@@ -167,7 +167,7 @@ function tellStorm(series: LeaderStorm, found: Findings): void {
 }
 
 /** `mayHideWin` is true if the history has a gap, or if no line shows what a win looks like. */
-function tellWithoutLeader(
+function reportWithoutLeader(
   elections: readonly Election[],
   mayHideWin: boolean,
   found: Findings,

@@ -11,7 +11,7 @@ const kind: ProblemKind = { rule: "several-clusters", severity: "information" };
  * Logs of clusters without a common node are checked apart, so two leaders in one term are right. But if the
  * user meant to start one cluster, this is the only sign that it became two. So it is told once.
  */
-export function tellOfSeveralClusters(clusters: readonly LoggedCluster[], found: Findings): void {
+export function reportSeveralClusters(clusters: readonly LoggedCluster[], found: Findings): void {
   const wins = new Map<string, { readonly at: NodeStatement; readonly group: string }>();
   let isTold = false;
   for (const { group, ...cluster } of clusters.filter(({ isApart }) => isApart)) {

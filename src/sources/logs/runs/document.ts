@@ -109,7 +109,7 @@ const linesLookedAt = 2_000;
 const minStatements = 2;
 
 /** True if the first lines of a text show that it is a log about Raft. */
-export function tellsOfRaft(text: string, forms: readonly LineForm[] = []): boolean {
+export function looksLikeRaftLog(text: string, forms: readonly LineForm[] = []): boolean {
   if (unreadIn(text) !== null) return true;
   let [at, found, isOfGroup] = [0, 0, false];
   for (let line = 0; line < linesLookedAt && at < text.length; line++) {

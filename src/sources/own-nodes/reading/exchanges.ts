@@ -12,7 +12,7 @@ const maxOpen = 100;
 export class Exchanges {
   readonly #pairs: Pairs;
   readonly #members: number;
-  readonly #tell: (happened: UntimedFact) => void;
+  readonly #report: (happened: UntimedFact) => void;
   /** The requests for whose replies the rules wait, oldest first. */
   readonly #open = new Set<OpenRequest>();
   /** For each node: the last index that it has sent, or has got and not surely refused. */
@@ -20,10 +20,10 @@ export class Exchanges {
   /** For each node: the furthest request of its newest leader that it may have accepted without a word. */
   readonly #silent = new Map<NodeNumber, OpenRequest>();
 
-  constructor(pairs: Pairs, members: number, tell: (happened: UntimedFact) => void) {
+  constructor(pairs: Pairs, members: number, report: (happened: UntimedFact) => void) {
     this.#pairs = pairs;
     this.#members = members;
-    this.#tell = tell;
+    this.#report = report;
   }
 
   /** The last index that a majority may hold, if the leader holds everything. */
@@ -37,7 +37,7 @@ export class Exchanges {
 
   send(asked: OpenRequest): void {
     this.#hold(asked.call.from, asked);
-    this.#tell({ kind: "called", call: asked.call });
+    this.#report({ kind: "called", call: asked.call });
   }
 
   arrive(asked: OpenRequest, time: Millis): void {
@@ -49,7 +49,7 @@ export class Exchanges {
     this.#open.add(asked);
     const forgotten = this.#pairs.add(asked);
     if (forgotten !== undefined) this.#mayAccept(forgotten);
-    this.#tell({ kind: "arrived", call: asked.call });
+    this.#report({ kind: "arrived", call: asked.call });
   }
 
   /** The caller gets no reply. */
@@ -60,7 +60,7 @@ export class Exchanges {
 
   return(call: Call, isOk: boolean, time: Millis): void {
     call.returned = { time, isOk };
-    this.#tell({ kind: "returned", call });
+    this.#report({ kind: "returned", call });
   }
 
   restart(node: NodeNumber, time: Millis): void {

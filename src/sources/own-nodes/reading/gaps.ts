@@ -135,7 +135,7 @@ export class Gaps {
 
   loseEntries(why: LostEntries, name: string): void {
     const text = lostEntries[why](name);
-    this.#tell(why, text, {
+    this.#report(why, text, {
       kind: "read",
       assumption: { name: "entries", strength: "missing", text, about: name },
     });
@@ -154,7 +154,7 @@ export class Gaps {
   cut(why: keyof typeof cuts, name = ""): void {
     const text = cuts[why](name);
     const isAtRestart = why === "lostTerm" || why === "forgetful";
-    this.#tell(why, text, {
+    this.#report(why, text, {
       kind: "cut",
       why: isAtRestart ? { text, since: "restart" } : { text, about: name },
     });
@@ -162,10 +162,10 @@ export class Gaps {
 
   note(why: keyof typeof leftOut, name = ""): void {
     const gap = evidenceGap(why, name);
-    this.#tell(why, gap.text, { kind: "leftOut", gap });
+    this.#report(why, gap.text, { kind: "leftOut", gap });
   }
 
-  #tell(gap: Gap, text: string, fact: TranslationFact): void {
+  #report(gap: Gap, text: string, fact: TranslationFact): void {
     const texts = this.#texts.get(gap) ?? new Set();
     if (texts.size >= maxNames || texts.has(text)) return;
     this.#texts.set(gap, texts.add(text));

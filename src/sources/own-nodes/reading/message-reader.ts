@@ -95,8 +95,8 @@ export class MessageReader {
     this.#nodes = new NodeStateRecorder(run);
     this.#verdicts = new MessageVerdicts(run, this.#gaps, (node) => this.#nodes.logOf(node));
     this.#voteForms = new PreVoteClassifier(this.#verdicts, this.#guesses);
-    const tell = this.#verdicts.take.bind(this.#verdicts);
-    this.#exchanges = new Exchanges(this.#pairs, run.nodes.length, tell);
+    const report = this.#verdicts.take.bind(this.#verdicts);
+    this.#exchanges = new Exchanges(this.#pairs, run.nodes.length, report);
     this.#requests = new Requests(corrections, this.#gaps, (leader) => {
       return this.#exchanges.majorityHolds(leader);
     });

@@ -101,7 +101,7 @@ export class ReplyFlags {
     const mustRefuse = expected === "olderTerm";
     if (expected === "yes") this.#noteYes(flag, value, isWeak ? "weak" : "prediction");
     else if (mustRefuse && flag.yes !== undefined && value !== flag.yes) flag.agreed++;
-    this.#tell(flag, false);
+    this.#report(flag, false);
   }
 
   /** What the reply says. `asked` is the term of its request. */
@@ -164,10 +164,10 @@ export class ReplyFlags {
     // A win on `vote_granted: false` is more likely a bug than a habit, so that assumption stays a guess.
     const isRefuted = isContradicted && !(flag.isOfPaper && flag.meaning === "voteGranted");
     if (isRefuted) [flag.yes, flag.agreed, flag.contradicted] = [value, flag.contradicted, 0];
-    this.#tell(flag, isRefuted);
+    this.#report(flag, isRefuted);
   }
 
-  #tell(flag: Flag, isRevised: boolean): void {
+  #report(flag: Flag, isRevised: boolean): void {
     const strength = strengthOf(flag);
     if (flag.yes === undefined || (strength === flag.stated && !isRevised)) return;
     flag.stated = strength;

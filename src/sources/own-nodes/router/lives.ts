@@ -97,7 +97,7 @@ export class NodeProcesses {
   /** Resolves when all processes have ended. */
   async close(): Promise<void> {
     this.#isClosed = true;
-    this.#tellEarlyExits();
+    this.#reportEarlyExits();
     for (const tracebacks of this.#tracebacks.values()) tracebacks.flush();
     for (const running of this.#running.values()) void running.kill();
     this.#running.clear();
@@ -115,7 +115,7 @@ export class NodeProcesses {
     if (hasSavedNothing) {
       const { id = null, name = "" } = members[node] ?? {};
       const text = `${name} seems to save nothing: no file in its folder has changed. If so, it restarts without its term, its vote and its log, and Raft is no longer safe (§5.2, §5.4). A node must save these before it replies.`;
-      warnings.tellOnce("", { kind: "forgetful", node: id, text });
+      warnings.reportOnce("", { kind: "forgetful", node: id, text });
     }
     this.#start(node, action);
   }
@@ -128,10 +128,10 @@ export class NodeProcesses {
     const stdout = {
       maxBytes: messageBytesLimit,
       line: (line: string) => (isCurrent() ? onLine?.(line) : undefined),
-      tooLong: () => this.#tellTooLong(node),
+      tooLong: () => this.#reportTooLong(node),
     };
     const { named } = launcher;
-    const tracebacks = new Tracebacks((lines) => this.#tellTraceback(node, lines.map(named)));
+    const tracebacks = new Tracebacks((lines) => this.#reportTraceback(node, lines.map(named)));
     this.#tracebacks.set(node, tracebacks);
     const running = launcher.start(node, {
       printed: (line) => {
@@ -144,7 +144,7 @@ export class NodeProcesses {
         if (error.isHarmless === true) return this.#explainInOutput(node, error);
         if (error.prevents !== undefined) this.#obstacle = error;
         const { text } = error;
-        warnings.tellOnce(text, { kind: "traceback", node: null, text }, [named(line)]);
+        warnings.reportOnce(text, { kind: "traceback", node: null, text }, [named(line)]);
       },
       stdout: wire.readsStdout === true ? stdout : undefined,
     });
@@ -181,7 +181,7 @@ export class NodeProcesses {
     if (wire.isScripted === true && kind === "exited" && death === undefined && hasBegun()) {
       this.#down(node, scriptEndAction);
       const text = `The script of ${name} has ended. The other nodes continue without it.`;
-      return warnings.tell({ kind, node: id, text, lastLines: [], isPlanned: true });
+      return warnings.report({ kind, node: id, text, lastLines: [], isPlanned: true });
     }
     // A saved run has no warnings, so the node's output keeps the reason.
     backlog.add({ kind: "printed", node, line: addedLinePrefix + sentence });
@@ -192,11 +192,11 @@ export class NodeProcesses {
     this.#down(node, null, hasDied ? { ...death, lastLines, isAfterTrial } : undefined);
     const text = `${name} ${kind === "failed" ? "could not start" : "has ended by itself"}. ${sentence}`;
     const warning = { kind: "exited", node: id, text, lastLines } as const;
-    if (hasBegun()) return warnings.tell({ ...warning, ...(hasDied && { hasDied }) });
+    if (hasBegun()) return warnings.report({ ...warning, ...(hasDied && { hasDied }) });
     this.#earlyExits.set(node, warning);
     this.#untold.push(warning);
     if (this.#earlyExits.size < members.length || this.#running.size > 0) {
-      this.#earlyTimer ??= setTimeout(() => this.#tellEarlyExits(), failTogetherMillis);
+      this.#earlyTimer ??= setTimeout(() => this.#reportEarlyExits(), failTogetherMillis);
       return;
     }
     const [first = warning] = this.#earlyExits.values();
@@ -204,22 +204,22 @@ export class NodeProcesses {
     onFailure(startFailureOf(first, this.#obstacle));
   }
 
-  #tellEarlyExits(): void {
+  #reportEarlyExits(): void {
     clearTimeout(this.#earlyTimer);
     this.#earlyTimer = undefined;
-    for (const warning of this.#untold.splice(0)) this.#options.warnings.tell(warning);
+    for (const warning of this.#untold.splice(0)) this.#options.warnings.report(warning);
   }
 
-  #tellTraceback(node: number, lines: readonly string[]): void {
+  #reportTraceback(node: number, lines: readonly string[]): void {
     const { id = null, name = "" } = this.#options.members[node] ?? {};
     const text = `${name} has printed an error with a stack trace, and its process kept running. If the error has ended a thread, the node may no longer do its work.`;
-    this.#options.warnings.tellOnce("", { kind: "traceback", node: id, text }, lines);
+    this.#options.warnings.reportOnce("", { kind: "traceback", node: id, text }, lines);
   }
 
-  #tellTooLong(node: number): void {
+  #reportTooLong(node: number): void {
     const { id = null, name = "" } = this.#options.members[node] ?? {};
     const text = `${name} printed a line of more than ${megabytes(messageBytesLimit)} to stdout. It was not delivered. Send fewer entries at a time.`;
-    this.#options.warnings.tellOnce("size", { kind: "limit", node: id, text });
+    this.#options.warnings.reportOnce("size", { kind: "limit", node: id, text });
   }
 }
 

@@ -26,7 +26,7 @@ export async function openRoutedSource(
       message.lose();
       return 0;
     },
-    warn: (_, topic, text) => warnings.tellOnce(topic, { kind: "wire", node: null, text }),
+    warn: (_, topic, text) => warnings.reportOnce(topic, { kind: "wire", node: null, text }),
     print: () => {},
   };
   const nodes = await open({

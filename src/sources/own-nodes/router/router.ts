@@ -104,7 +104,7 @@ export class Router implements Switchboard, OwnNodesControl {
     const isUp = (node: number) => this.#lives.lifeOf(node) === "up";
     const backlog = new Backlog(limits, now);
     const onLimit = (node: number | null, topic: string, text: string) =>
-      warnings.tellOnce(topic, { kind: "limit", node: this.#idOf(node), text });
+      warnings.reportOnce(topic, { kind: "limit", node: this.#idOf(node), text });
     this.members = members;
     this.#options = options;
     this.#ids = nodes;
@@ -171,7 +171,7 @@ export class Router implements Switchboard, OwnNodesControl {
     this.#origin = performance.now();
     const ending = new AbortController();
     const reading = this.#read(into, ending.signal);
-    const silence = setTimeout(() => this.#tellSilence(), this.#options.limits.silenceMillis);
+    const silence = setTimeout(() => this.#reportSilence(), this.#options.limits.silenceMillis);
     const describing = setInterval(() => {
       this.#describe([]);
       this.#lookForLeader();
@@ -182,7 +182,7 @@ export class Router implements Switchboard, OwnNodesControl {
       if (!signal.aborted) this.#lives.startAll();
       void this.#learnClient(ending.signal);
       failure = await Promise.race([stopped(signal), failed, reading]);
-      if (failure === undefined && this.#now() >= startMillis) this.#tellSilence();
+      if (failure === undefined && this.#now() >= startMillis) this.#reportSilence();
     } finally {
       ending.abort();
       clearTimeout(silence);
@@ -224,7 +224,7 @@ export class Router implements Switchboard, OwnNodesControl {
 
   warn(node: number | null, topic: string, text: string): void {
     if (topic === otherProtocolTopic) this.#otherProtocols.set(node, text);
-    this.#options.warnings.tellOnce(topic, { kind: "wire", node: this.#idOf(node), text });
+    this.#options.warnings.reportOnce(topic, { kind: "wire", node: this.#idOf(node), text });
   }
 
   print(node: number, line: string): void {
@@ -427,21 +427,21 @@ export class Router implements Switchboard, OwnNodesControl {
     }
   }
 
-  #tellSilence(): void {
+  #reportSilence(): void {
     if (this.#network.count > 0 || this.cannotStart) return;
     const { wire, launcher, warnings } = this.#options;
     const seconds = Math.max(1, Math.round(this.#now() / 1000));
     const text = `Raft Lab has seen no message between the nodes in ${seconds} s. ${wire.silenceAdvice}`;
     const printed = this.#ids.map((_, node) => this.#lives.processOf(node)?.lastLines ?? []);
     const lastLines = printed.find(({ length }) => length > 0)?.map(launcher.named) ?? [];
-    warnings.tellOnce("", { kind: "silent", node: null, text }, lastLines);
+    warnings.reportOnce("", { kind: "silent", node: null, text }, lastLines);
   }
 
   /** Renews the run's sentences about what was not read or checked, and returns them. */
   #describe(aboutClients: readonly string[]): readonly string[] {
     const gap = this.#backlog.gapText;
     if (gap !== undefined)
-      this.#options.warnings.tellOnce("backlog", { kind: "limit", node: null, text: gap });
+      this.#options.warnings.reportOnce("backlog", { kind: "limit", node: null, text: gap });
     const silence = this.#obstacle?.prevents ?? "no node has sent a message to another";
     const aboutMessages =
       this.#network.count === 0

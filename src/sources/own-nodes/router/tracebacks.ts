@@ -12,14 +12,14 @@ const maxLines = 12;
 
 /** Watches what one process prints for the first error that it survives. */
 export class Tracebacks {
-  readonly #tell: (lines: readonly string[]) => void;
+  readonly #report: (lines: readonly string[]) => void;
   #lines: string[] = [];
   /** Python names the error below its frames, and the other languages above them. */
   #state: "waiting" | "python" | "other" | "complete" = "waiting";
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(tell: (lines: readonly string[]) => void) {
-    this.#tell = tell;
+  constructor(report: (lines: readonly string[]) => void) {
+    this.#report = report;
   }
 
   add(line: string): void {
@@ -47,7 +47,7 @@ export class Tracebacks {
     const lines = this.#lines.splice(0);
     if (lines.length === 0) return;
     this.#state = "complete";
-    this.#tell(lines);
+    this.#report(lines);
   }
 
   forget(): void {

@@ -18,13 +18,13 @@ export class Warnings {
     return this.#kept;
   }
 
-  tell(warning: OwnNodesWarning): void {
+  report(warning: OwnNodesWarning): void {
     if (this.#kept.length < maxKept) this.#kept.push(warning);
     this.#listener(warning);
   }
 
   /** Tells each topic only once for a node. */
-  tellOnce(
+  reportOnce(
     topic: string,
     warning: Omit<OwnNodesWarning, "lastLines">,
     lastLines: readonly string[] = [],
@@ -32,6 +32,6 @@ export class Warnings {
     const key = `${warning.kind} ${warning.node} ${topic}`;
     if (this.#topics.has(key) || this.#topics.size >= maxKept) return;
     this.#topics.add(key);
-    this.tell({ ...warning, lastLines });
+    this.report({ ...warning, lastLines });
   }
 }

@@ -105,10 +105,10 @@ async function markEach(
   inputs: readonly StoredSubmissionInput[],
   standard: Standard,
   { thread, signal }: MarkOptions,
-  tell: (done: number) => void = () => {},
+  onProgress: (done: number) => void = () => {},
 ): Promise<readonly MarkedOne[]> {
   const all: MarkedOne[] = [];
-  const onResult = (marked: MarkedOne) => tell(all.push(marked));
+  const onResult = (marked: MarkedOne) => onProgress(all.push(marked));
   if (thread !== undefined) await markApart({ inputs, standard }, { thread, signal }, onResult);
   else {
     for (const input of inputs) {

@@ -129,7 +129,7 @@ export class NodeOutputLines {
       this.#writers.set(event.node, new NodeOutput(event.node, members));
     }
     if (event.node !== null) {
-      const told = this.#writers.get(event.node)?.tell(event) ?? [];
+      const told = this.#writers.get(event.node)?.linesFor(event) ?? [];
       const isShown = !this.#hasOwnLines || event.kind === "printed";
       return isShown ? this.#appendLines(told) : this.#appendLifecycleLines(told);
     }

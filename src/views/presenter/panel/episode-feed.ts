@@ -48,7 +48,7 @@ export class EpisodeFeed {
 
   whole(): EpisodeParts {
     this.#inputs = this.#inputsNow();
-    return this.#told.tell(this.#parts());
+    return this.#told.record(this.#parts());
   }
 
   change(): Partial<EpisodeParts> {

@@ -35,9 +35,9 @@ export class FlightFeed {
     this.#told = new Map();
     this.#toldTo = moment.seq;
     const flights: FlightPicture[] = [];
-    for (const id of moment.inFlight.keys()) this.#tell(id, moment, flights);
+    for (const id of moment.inFlight.keys()) this.#report(id, moment, flights);
     for (const [id, { lost }] of moment.lost) {
-      if (lost.time >= time - this.#lostShown) this.#tell(id, moment, flights);
+      if (lost.time >= time - this.#lostShown) this.#report(id, moment, flights);
     }
     return flights;
   }
@@ -53,7 +53,7 @@ export class FlightFeed {
       if (moment.inFlight.has(id)) continue;
       const lost = moment.lost.get(id)?.lost;
       if (lost !== undefined && lost.time >= time - this.#lostShown) {
-        if (was === "flying") this.#tell(id, moment, flights);
+        if (was === "flying") this.#report(id, moment, flights);
         continue;
       }
       this.#told.delete(id);
@@ -64,9 +64,9 @@ export class FlightFeed {
       landed.push(id);
     }
     const fresh = this.#history.sentBetween(this.#toldTo, moment.seq, maxFlightsPerUpdate);
-    for (const { id } of fresh) this.#tell(id, moment, flights);
+    for (const { id } of fresh) this.#report(id, moment, flights);
     for (const id of moment.inFlight.keys()) {
-      if (!this.#told.has(id)) this.#tell(id, moment, flights);
+      if (!this.#told.has(id)) this.#report(id, moment, flights);
     }
     this.#toldTo = moment.seq;
     return {
@@ -84,7 +84,7 @@ export class FlightFeed {
       .map((journey) => flightPicture(journey, seq, this.#format));
   }
 
-  #tell(id: MessageId, { seq }: Moment, flights: FlightPicture[]): void {
+  #report(id: MessageId, { seq }: Moment, flights: FlightPicture[]): void {
     const journey = this.#history.journey(id);
     if (journey === undefined) return;
     const picture = flightPicture(journey, seq, this.#format);

@@ -357,7 +357,7 @@ export class PanelSession {
    */
   playOrPause(): boolean {
     if (this.isPlaying || !this.beats.play()) return this.#playhead.playOrPause(this.#firstBeat);
-    this.#tellOfEnd();
+    this.#notifyEnd();
     return true;
   }
 
@@ -370,7 +370,7 @@ export class PanelSession {
   nextBeat(): void {
     const before = this.beats.at;
     this.beats.next();
-    if (this.beats.at !== before) this.#tellOfEnd();
+    if (this.beats.at !== before) this.#notifyEnd();
   }
 
   /** How fast a past is played, compared to real time. */
@@ -391,10 +391,10 @@ export class PanelSession {
   tick(realMillis: number): void {
     if (!this.isPlaying) return;
     this.#playhead.tick(realMillis);
-    this.#tellOfEnd();
+    this.#notifyEnd();
   }
 
-  #tellOfEnd(): void {
+  #notifyEnd(): void {
     if (this.seq === this.#options.history.count) this.#options.playedToEnd?.();
   }
 
@@ -459,7 +459,7 @@ export class PanelSession {
     // The prints go between these lines, so the lines are made first.
     const events = this.#events.whole(moment.seq, isPast);
     return {
-      ...this.#told.tell(this.#smallParts(moment)),
+      ...this.#told.record(this.#smallParts(moment)),
       timing: moment.timing ?? paperTiming,
       nodes: this.#members(moment).map(({ id }) => this.#node(id, moment)),
       flights: this.#flights.whole(moment, time),

@@ -3,7 +3,7 @@ export class Remembered<Parts extends object> {
   readonly #told = new Map<string, string>();
 
   /** Returns all parts, and records them as sent. */
-  tell(parts: Parts): Parts {
+  record(parts: Parts): Parts {
     this.changes(parts);
     return parts;
   }

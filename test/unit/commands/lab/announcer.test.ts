@@ -17,9 +17,9 @@ test("what happens together is one notification", () => {
     const announcer = new Announcer((severity, text, more) =>
       shown.push(`${severity}: ${text} +${more}`),
     );
-    announcer.tell("warning", "node1 listens elsewhere");
-    announcer.tell("warning", "node2 listens elsewhere");
-    announcer.tell("error", "node3 stopped");
+    announcer.notify("warning", "node1 listens elsewhere");
+    announcer.notify("warning", "node2 listens elsewhere");
+    announcer.notify("error", "node3 stopped");
     pass(1000);
     assert.deepEqual(shown, ["warning: node1 listens elsewhere +1", "error: node3 stopped +0"]);
   });
@@ -30,7 +30,7 @@ test("a flood of findings is one notification at a time, and none is forgotten",
     const shown: number[] = [];
     const announcer = new Announcer((_severity, _text, more) => shown.push(1 + more));
     for (let i = 0; i < 100; i++) {
-      announcer.tell("error", `finding ${i}`);
+      announcer.notify("error", `finding ${i}`);
       pass(minNotificationGapMillis / 50);
     }
     pass(2 * minNotificationGapMillis);

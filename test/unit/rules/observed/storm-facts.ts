@@ -17,7 +17,7 @@ export function stormFacts(onFact: (fact: ClusterFact) => void): (event: TraceEv
   /** The requests that each node has got and not answered yet, oldest first. */
   const open = new Map<NodeId, Call[]>();
   return (event) => {
-    const tell = (happened: UntimedFact): void => onFact({ time: event.time, ...happened });
+    const emit = (happened: UntimedFact): void => onFact({ time: event.time, ...happened });
     if (event.kind === "duplicated") {
       const call = calls.get(event.id);
       if (call !== undefined && call.reply === undefined) calls.set(event.copy, call);
@@ -25,26 +25,26 @@ export function stormFacts(onFact: (fact: ClusterFact) => void): (event: TraceEv
     if (event.node === null) return;
     if (event.kind === "started" && members.length === 0) ({ members } = event);
     const node = members.indexOf(event.node);
-    if (event.kind === "started") tell({ kind: "appeared", node, members: members.length });
+    if (event.kind === "started") emit({ kind: "appeared", node, members: members.length });
     if (event.kind === "crashed" || event.kind === "failed") {
       open.delete(event.node);
-      tell({ kind: "crashed", node });
+      emit({ kind: "crashed", node });
     }
     if (event.kind === "applied") {
       for (const [at, entry] of event.entries.entries()) {
         if (entry.kind !== "command") continue;
-        tell({ kind: "applied", node, index: event.first + at, command: entry.command });
+        emit({ kind: "applied", node, index: event.first + at, command: entry.command });
       }
     }
     const arrived = event.kind === "received" ? calls.get(event.id) : undefined;
     if (arrived?.reply !== undefined) {
       arrived.returned = { time: event.time, isOk: true };
-      tell({ kind: "returned", call: arrived });
+      emit({ kind: "returned", call: arrived });
     } else if (arrived !== undefined) {
       // The network may deliver a request twice, and each time is a call of its own.
       const call = { ...arrived };
       open.set(event.node, [...(open.get(event.node) ?? []), call]);
-      tell({ kind: "arrived", call });
+      emit({ kind: "arrived", call });
     }
     if (event.kind !== "sent") return;
     const { id, message } = event;
@@ -53,7 +53,7 @@ export function stormFacts(onFact: (fact: ClusterFact) => void): (event: TraceEv
       const request: Request = message;
       const call = { from: node, to: other, method: message.kind, request };
       calls.set(id, call);
-      tell({ kind: "called", call });
+      emit({ kind: "called", call });
     }
     const waiting = open.get(event.node) ?? [];
     const at = waiting.findIndex((call) => call.from === other && isReplyTo(message, call.request));
@@ -61,7 +61,7 @@ export function stormFacts(onFact: (fact: ClusterFact) => void): (event: TraceEv
     if (call === undefined) return;
     call.reply = { term: message.term, isGranted: isGranted(message) };
     calls.set(id, call);
-    tell({ kind: "answered", call });
+    emit({ kind: "answered", call });
   };
 }
 

@@ -94,9 +94,9 @@ export class StudentCluster {
 
   /** Runs a test that always fails. Like the lab's tests, it ends when two nodes apply different commands. */
   run(millis: number): void {
-    this.#tell({ kind: "testBegan", name: "Test" });
+    this.#emit({ kind: "testBegan", name: "Test" });
     for (const [node, each] of this.nodes.entries()) {
-      this.#tell({ kind: "appeared", node, members: this.nodes.length });
+      this.#emit({ kind: "appeared", node, members: this.nodes.length });
       this.#wait(each);
     }
     for (; this.#time < Math.min(millis, this.#diverged + 5); this.#time++) {
@@ -104,7 +104,7 @@ export class StudentCluster {
       for (const run of this.#due[this.#time] ?? []) run();
     }
     const complaints = [{ kind: "noLeader" }] as const;
-    this.#tell({ kind: "testEnded", name: "Test", hasFailed: true, text: "", complaints });
+    this.#emit({ kind: "testEnded", name: "Test", hasFailed: true, text: "", complaints });
   }
 
   #tick(): void {
@@ -121,8 +121,8 @@ export class StudentCluster {
   }
 
   #restart(me: NodeNumber, node: StudentNode): void {
-    this.#tell({ kind: "crashed", node: me });
-    this.#tell({ kind: "appeared", node: me, members: this.nodes.length });
+    this.#emit({ kind: "crashed", node: me });
+    this.#emit({ kind: "appeared", node: me, members: this.nodes.length });
     Object.assign(node, { role: "follower", commitIndex: 0, lastApplied: 0, life: node.life + 1 });
     if (this.#has("restarts without its log")) node.log = [];
   }
@@ -130,7 +130,7 @@ export class StudentCluster {
   #start(me: NodeNumber, node: StudentNode): void {
     const [term, command] = [node.term, `${++this.#commands}`];
     const index = node.log.push({ kind: "command", term, command });
-    this.#tell({ kind: "started", node: me, command, index, term, isLeader: true });
+    this.#emit({ kind: "started", node: me, command, index, term, isLeader: true });
     if (this.#random.happens(0.5)) this.#sendAll(me, node);
   }
 
@@ -261,7 +261,7 @@ export class StudentCluster {
         const entry = node.log[node.lastApplied++];
         if (entry?.kind !== "command" || this.#diverged < Infinity) continue;
         const [{ command }, applied] = [entry, node.lastApplied];
-        this.#tell({ kind: "applied", node: me, index: applied, command });
+        this.#emit({ kind: "applied", node: me, index: applied, command });
         if ((this.#applied.get(applied) ?? command) !== command) this.#diverged = this.#time;
         this.#applied.set(applied, command);
       }
@@ -282,7 +282,7 @@ export class StudentCluster {
     const end = (reply?: Reply): void => {
       const isOk = reply !== undefined && caller.life === life && !this.#random.happens(0.1);
       call.returned = { time: this.#time, isOk };
-      this.#tell({ kind: "returned", call });
+      this.#emit({ kind: "returned", call });
       if (!isOk) return;
       this.#later(from, 3, () => {
         this.#adopt(caller, reply.term ?? 0);
@@ -294,15 +294,15 @@ export class StudentCluster {
       const reply = { term: callee.term, isGranted: request.term === callee.term && handle() };
       this.#later(to, 2, () => {
         call.reply = reply;
-        this.#tell({ kind: "answered", call });
+        this.#emit({ kind: "answered", call });
         this.#later(from, this.#random.happens(0.05) ? 200 : 4, () => end(reply));
       });
     };
     this.#later(from, this.#random.happens(0.03) ? 80 : 2, () => {
-      this.#tell({ kind: "called", call });
+      this.#emit({ kind: "called", call });
       if (!caller.isConnected || !callee.isConnected || this.#random.happens(0.1)) return end();
       this.#later(to, this.#random.happens(0.05) ? 150 : 8, () => {
-        this.#tell({ kind: "arrived", call });
+        this.#emit({ kind: "arrived", call });
         this.#later(to, 2, respond);
       });
     });
@@ -328,7 +328,7 @@ export class StudentCluster {
     return this.#traits.includes(trait);
   }
 
-  #tell(happened: UntimedFact): void {
+  #emit(happened: UntimedFact): void {
     this.#onFact({ time: this.#time, ...happened });
   }
 }

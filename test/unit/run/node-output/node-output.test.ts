@@ -135,7 +135,7 @@ test("a line knows its event and its node, and what it stands for", () => {
     { kind: "crashed", unsaved: 0, action: null },
   ];
   const lines = happened.flatMap((happening, seq) =>
-    nodeOutput.tell({ seq, time: seq * 10, node: "n2", ...happening }),
+    nodeOutput.linesFor({ seq, time: seq * 10, node: "n2", ...happening }),
   );
   assert(lines.every(({ node, seq, time }) => node === "n2" && time === seq * 10));
   assert.deepEqual(
@@ -156,7 +156,7 @@ test("a line knows its event and its node, and what it stands for", () => {
 
 test("a node's output that begins in the middle knows the term and the role it is told", () => {
   const nodeOutput = new NodeOutput("n2", members, { term: 7, role: "leader" });
-  const [line] = nodeOutput.tell({ seq: 9, time: 5, node: "n2", kind: "committed", index: 4 });
+  const [line] = nodeOutput.linesFor({ seq: 9, time: 5, node: "n2", kind: "committed", index: 4 });
   assert.equal(line?.term, 7);
   assert.equal(line.role, "leader");
 });
@@ -164,6 +164,6 @@ test("a node's output that begins in the middle knows the term and the role it i
 test("a refusal that names no leader says so", () => {
   const answer = { kind: "notLeader", leaderId: null } as const;
   const event = { seq: 0, time: 0, node: "n1", kind: "answered", action: "a", answer } as const;
-  const [line] = new NodeOutput("n1", []).tell(event);
+  const [line] = new NodeOutput("n1", []).linesFor(event);
   assert.match(line?.text ?? "", /^not written: [^;]+; the node names no leader$/);
 });

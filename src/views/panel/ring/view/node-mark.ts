@@ -164,7 +164,7 @@ export class NodeMark {
     // If the nodes have text beside them, there is also room for the votes around them.
     if (kind === "full") {
       this.#drawBallots(node, at, context);
-      this.#tellTitle();
+      this.#updateTitle();
     } else {
       for (const text of [this.#title, this.#sub]) show(text, false);
       this.#ballots.draw([], () => {});
@@ -192,7 +192,7 @@ export class NodeMark {
   /** Puts the text beside the node at its position. Hides the text that found no room. */
   write(position: NodeLabelPosition | undefined, at: Point): void {
     this.#isShort = position?.isShort === true;
-    this.#tellTitle();
+    this.#updateTitle();
     show(this.#title, position !== undefined);
     show(this.#sub, position?.lines === 2);
     if (position === undefined) return;
@@ -201,7 +201,7 @@ export class NodeMark {
     set(this.#sub, { x, y: y + 13 });
   }
 
-  #tellTitle(): void {
+  #updateTitle(): void {
     const role = this.#drawn?.role ?? "";
     setText(this.#title, this.#isShort ? shortOf(role) : role);
   }

@@ -139,7 +139,7 @@ export class TimelineView implements View {
     const hasPlayhead = drawn.lanes !== null || picture.clock.position === "past";
     if (isDue || hasPlayhead) this.#run.tick(drawn.run, shown);
     if (drawn.lanes !== null) this.#lanes.tick(drawn.lanes, shown);
-    this.#tell(picture, shown);
+    this.#announce(picture, shown);
   }
 
   #last: { readonly model: PanelModel; readonly time: number } | null = null;
@@ -246,7 +246,7 @@ export class TimelineView implements View {
   }
 
   /** Tells screen readers where the playhead is. While time goes on, it does so once a second. */
-  #tell(picture: Picture, time: number): void {
+  #announce(picture: Picture, time: number): void {
     const { timeline, clock } = picture;
     const shown = Math.round(clock.runs ? Math.floor(time / 1000) * 1000 : time);
     const key = `${shown} ${clock.seq && !clock.runs ? clock.seq : 0} ${clock.position}`;

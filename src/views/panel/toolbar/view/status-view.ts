@@ -39,7 +39,7 @@ import { termClass } from "../../../frame/view/index.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
 
 /** A screen reader gets a new text at most this often. */
-const tellMillis = 1500;
+const announceMillis = 1500;
 
 /** The headline about the cluster's state now, and the name of the run. A diagnosis takes the place of both. */
 export class StatusView implements View {
@@ -172,7 +172,7 @@ export class StatusView implements View {
     setTimeout(() => {
       this.#isWaiting = false;
       this.#spoken.textContent = this.#told;
-    }, tellMillis);
+    }, announceMillis);
   }
 
   #chips(picture: Picture, t: Translate): readonly TemplateResult[] {

@@ -8,7 +8,8 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
 const vscode = await import("vscode");
-const { tellResult } = await import("../../../../../src/hosts/vscode/recording/result-text.ts");
+const { showRecordingResult } =
+  await import("../../../../../src/hosts/vscode/recording/result-text.ts");
 
 const passed = { name: "TestRejoin3B", outcome: "passed", millis: 900 } as const;
 const finding = {
@@ -36,7 +37,7 @@ function said(
     missing: [],
     findings: [],
   };
-  tellResult({
+  showRecordingResult({
     name: "TestRejoin3B",
     recorded: { ...recorded, diagnoses: [], ...result },
     isRepeated,
@@ -104,6 +105,6 @@ test("a test that passes with unchecked calls does not simply pass", () => {
     missing,
   };
   const told = { ...recorded, findings: [], diagnoses: [] };
-  tellResult({ name: "TestRejoin3B", recorded: told, isRepeated: false, isShown: true });
+  showRecordingResult({ name: "TestRejoin3B", recorded: told, isRepeated: false, isShown: true });
   assert.match(calls.texts.join(), /passed; the test output shows what was not checked/);
 });

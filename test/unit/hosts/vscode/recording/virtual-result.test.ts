@@ -8,7 +8,7 @@ import { brokenWith, countOf, failedWith, noticesOf, passedWith, seed } from "./
 standInForVscode();
 const vscode = await import("vscode");
 const { labSeed } = await import("../../../../../src/hosts/vscode/recording/failing-seeds.ts");
-const { isVirtual, tellStoppedSearch, tellVirtualResult } =
+const { isVirtual, showStoppedSearch, showVirtualResult } =
   await import("../../../../../src/hosts/vscode/recording/virtual-result.ts");
 
 const same = { folder: "file:///lab/raft" };
@@ -30,7 +30,7 @@ async function told(tell: () => void) {
 test("a failure is told with its seed, and its button runs that seed", async () => {
   const notices = noticesOf("packageVariables", "harsh", "sameRun");
   const found = failedWith({ search: countOf(12), notices });
-  assert.deepEqual(await told(() => tellVirtualResult(run, found, true)), {
+  assert.deepEqual(await told(() => showVirtualResult(run, found, true)), {
     said: [
       "TestReElection3A fails with seed 4711h, found in 12 tries. TestReElection3A failed, and the cause is not known. You can add prints and run this seed again: the run stays the same. | Run This Seed Again | Explain",
     ],
@@ -41,7 +41,7 @@ test("a failure is told with its seed, and its button runs that seed", async () 
 test("no notification repeats a diagnosis that is in sight, but one says if the run differs", async () => {
   const inSight = async (kind: "sameRun" | "otherRun") => {
     const found = failedWith({ search: countOf(12), notices: noticesOf("harsh", kind) });
-    return (await told(() => tellVirtualResult(run, found, true, true))).said;
+    return (await told(() => showVirtualResult(run, found, true, true))).said;
   };
   assert.deepEqual(await inSight("sameRun"), []);
   assert.deepEqual(await inSight("otherRun"), ["<otherRun>"]);
@@ -49,7 +49,7 @@ test("no notification repeats a diagnosis that is in sight, but one says if the 
 
 test("a broken rule is a failure, although the tester passes", async () => {
   const found = brokenWith({ search: countOf(1) });
-  const { said } = await told(() => tellVirtualResult(run, found, false));
+  const { said } = await told(() => showVirtualResult(run, found, false));
   assert.deepEqual(said, [
     "TestReElection3A fails with seed 4711h. TestReElection3A passed, but breaks a rule of Raft: node 2 votes twice | Run This Seed Again",
   ]);
@@ -58,16 +58,16 @@ test("a broken rule is a failure, although the tester passes", async () => {
 test("a seed that runs again says only that it is the same run, or else where it differs and how it fails", async () => {
   const sameRun = failedWith({ notices: noticesOf("harsh", "sameRun") });
   const calls = vscodeCalls(vscode);
-  tellVirtualResult(run, sameRun, true);
+  showVirtualResult(run, sameRun, true);
   assert.deepEqual([calls.texts, calls.shown], [["$(check) <sameRun>"], []]);
   const otherRun = failedWith({ notices: noticesOf("otherGo", "otherRun") });
-  const { said } = await told(() => tellVirtualResult(run, otherRun, false));
+  const { said } = await told(() => showVirtualResult(run, otherRun, false));
   assert.match(said.join(), /seed 4711h\. TestReElection3A failed, .* <otherGo> <otherRun> \|/);
 });
 
 test("a seed that passes leads to the search", async () => {
   const passed = passedWith({ notices: noticesOf("otherRun", "seedPassed") });
-  assert.deepEqual(await told(() => tellVirtualResult(run, passed, true)), {
+  assert.deepEqual(await told(() => showVirtualResult(run, passed, true)), {
     said: ["<seedPassed> | Find a Failure"],
     called: ["raftLab.findFailure", same],
   });
@@ -75,7 +75,7 @@ test("a seed that passes leads to the search", async () => {
 
 test("a search without a failure leads to a real run", async () => {
   const clean = passedWith({ seed: null, search: countOf(9), notices: noticesOf("nothingFound") });
-  assert.deepEqual(await told(() => tellVirtualResult(withoutSeed, clean, false)), {
+  assert.deepEqual(await told(() => showVirtualResult(withoutSeed, clean, false)), {
     said: [
       "src/raft: No failure in 9 seeds (1.0 s). The tester checked 9, and the rules 9. Exercised: 9 messages, no election, no commit, no restart, no snapshot. <nothingFound> | Run in Real Time",
     ],
@@ -85,7 +85,7 @@ test("a search without a failure leads to a real run", async () => {
 
 test("a stopped search says how many seeds ran, and that this proves nothing", async () => {
   const stopped = (seeds: number) =>
-    told(() => tellStoppedSearch(withoutSeed, { count: countOf(seeds), seed: undefined }));
+    told(() => showStoppedSearch(withoutSeed, { count: countOf(seeds), seed: undefined }));
   const { said, called } = await stopped(340);
   assert.match(said.join(), /after 340 seeds, and none failed\. That proves nothing/);
   assert.deepEqual(called, ["raftLab.recordTest", same]);
@@ -93,7 +93,7 @@ test("a stopped search says how many seeds ran, and that this proves nothing", a
 });
 
 test("a search that is stopped while its failure is recorded does not lose the seed", async () => {
-  const { said, called } = await told(() => tellStoppedSearch(run, { count: countOf(3), seed }));
+  const { said, called } = await told(() => showStoppedSearch(run, { count: countOf(3), seed }));
   assert.match(said.join(), /^TestReElection3A fails with seed 4711h\./);
   assert.deepEqual(called, ["raftLab.runSeedAgain", again]);
 });

@@ -29,6 +29,6 @@ test("errors are held back also if Go's verdict is read before them", () => {
   errors.take(verdict);
   errors.take(error);
   assert.deepEqual([errors.text, printed], [error, ""]);
-  errors.tell();
+  errors.flush();
   assert.equal(printed, error + verdict);
 });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { leaderHistoriesIn } from "../../../../../src/sources/logs/index.ts";
-import { tellsOfRaft } from "../../../../../src/sources/logs/runs/document.ts";
+import { looksLikeRaftLog } from "../../../../../src/sources/logs/runs/document.ts";
 import { lab } from "../../files/lab.ts";
 import { a, b, etcd, foundIn } from "../operations.ts";
 
@@ -184,7 +184,7 @@ test("the signal that rotates the log of MongoDB is no stop", () => {
 
 test("a program that only starts and stops does not show that it uses Raft", () => {
   const lines = [nats(0, "Starting nats-server"), nats(9, "Initiating Shutdown...")];
-  assert.equal(tellsOfRaft(lines.join("\n")), false);
+  assert.equal(looksLikeRaftLog(lines.join("\n")), false);
 });
 
 test("a server of NATS is called by its name or its file, and never by its process", () => {

@@ -84,7 +84,7 @@ test("the lines are those of the files, in the order of time", () => {
   for (const { id } of run.simulator.members) {
     const writer = new NodeOutput(id, run.simulator.members);
     const written = run.events.flatMap((event) =>
-      event.node === id ? writer.tell(event).map(({ text }) => text) : [],
+      event.node === id ? writer.linesFor(event).map(({ text }) => text) : [],
     );
     assert(written.length > 5);
     assert.deepEqual(

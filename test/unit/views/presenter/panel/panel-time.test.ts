@@ -58,7 +58,7 @@ class Window {
     this.#onTheirWay = this.#onTheirWay.slice(arrived.length);
     for (const { clock } of arrived) {
       this.#told = clock;
-      this.#clock.tell(clock, this.now);
+      this.#clock.sync(clock, this.now);
     }
     if (this.#told === null) return;
     const time = this.#clock.at(this.now);

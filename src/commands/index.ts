@@ -25,7 +25,7 @@ export {
 export { allNodes, isCalled, nodeItems } from "./cluster/node-choice.ts";
 export { resolveOrPickNode } from "./cluster/node-commands.ts";
 export { isStaleLeaderIn, nodeSummary, termColourId } from "./cluster/node-summary.ts";
-export { nodesText, pickSize, sizes } from "./cluster/sizes.ts";
+export { formatNodeCount, pickSize, sizes } from "./cluster/sizes.ts";
 export { writeFinding } from "./cluster/write-finding.ts";
 export { sharedCommands } from "./commands.ts";
 export type {

@@ -2,10 +2,10 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseScenario } from "../../src/sources/scenario/index.ts";
 import {
-  answersText,
   nextQuestionNumber,
   noAnswers,
   questionSeed,
+  serializeAnswers,
   withAnswer,
   withSolution,
   withStudentName,
@@ -81,5 +81,5 @@ export function answersOf(name: string, done: Done = {}): PracticeAnswers {
 }
 
 export function fileOf(name: string, done: Done = {}): string {
-  return answersText(answersOf(name, done));
+  return serializeAnswers(answersOf(name, done));
 }

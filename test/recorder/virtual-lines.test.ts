@@ -8,7 +8,7 @@ import { Builds, findGo, recordTests } from "../../src/sources/go-tests/index.ts
 import type { RunnableSeed } from "../../src/sources/go-tests/request/seed.ts";
 import { diagnosisIn, type TraceEvent } from "../../src/trace/index.ts";
 import { inEnglish } from "../../src/views/wording/sentences/index.ts";
-import { formatSourceLocation, relatedText } from "../../src/views/wording/index.ts";
+import { formatSourceLocation, formatSupportingLine } from "../../src/views/wording/index.ts";
 import { runsFewerCases } from "../support/case-count.ts";
 import { changedLab, inRaft } from "./changed-lab.ts";
 
@@ -103,7 +103,7 @@ async function locationsOf(bug: string, rule: string, name: string): Promise<rea
 
 function textsOf(location: SourceLocation): readonly string[] {
   const related = (location.related ?? []).map(
-    (each) => `${relatedText(each, inEnglish)}: ${each.code}`,
+    (each) => `${formatSupportingLine(each, inEnglish)}: ${each.code}`,
   );
   return [`${formatSourceLocation(location, inEnglish)}: ${location.code}`, ...related];
 }

@@ -32,7 +32,7 @@ export interface Point {
   readonly part: number;
 }
 
-export interface Texts {
+export interface PlotLabels {
   readonly title: string;
   /** For readers who cannot see the picture. */
   readonly description: string;
@@ -66,7 +66,7 @@ type Position = readonly [x: number, y: number];
  * Draws the plots above each other, as an SVG with its own background. The page around the picture
  * may be dark while the reader's system is light, or the other way round.
  */
-export function draw(plots: readonly Plot[], texts: Texts): string {
+export function draw(plots: readonly Plot[], texts: PlotLabels): string {
   const height = size.margin + plots.length * size.plot + 14;
   const extent = `viewBox="0 0 ${size.width} ${height}" width="${size.width}" height="${height}"`;
   return [

@@ -2,9 +2,9 @@ import { inNames } from "../../views/wording/sentences/index.ts";
 import type { Checked } from "../host/command-results.ts";
 import type { Host } from "../host/host.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
-import { checkSummary, fileText, lineOf } from "./check-summary.ts";
+import { checkSummary, formatFileDifference, lineOf } from "./check-summary.ts";
 import { differenceText } from "./difference-text.ts";
-import { nodesText } from "./sizes.ts";
+import { formatNodeCount } from "./sizes.ts";
 import { writeFinding } from "./write-finding.ts";
 
 /**
@@ -16,7 +16,10 @@ export async function checkCluster(
   { cluster, files, watch, format }: RunningCluster,
   host: Host,
 ): Promise<Checked | undefined> {
-  const comparing = host.t("Comparing the files of {0}", nodesText(cluster.members.length, host.t));
+  const comparing = host.t(
+    "Comparing the files of {0}",
+    formatNodeCount(cluster.members.length, host.t),
+  );
   const differences = await host.withProgressIfLong(comparing, async (signal) => {
     try {
       return (await files?.compareFiles(signal)) ?? [];
@@ -33,7 +36,7 @@ export async function checkCluster(
     const text = differenceText(difference, format);
     return { node, file, text, line: lineOf(difference), firstEntry };
   });
-  for (const each of told) host.output.warn(fileText(each, format));
+  for (const each of told) host.output.warn(formatFileDifference(each, format));
   if (told.length > 0) host.output.info(editedFileHint(host));
   const found = findings.map(({ code, text }) => ({ check: code, text: inNames(text, format) }));
   const { severity, text, offers } = checkSummary(

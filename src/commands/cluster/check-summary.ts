@@ -2,7 +2,7 @@ import type { LogIndex, NodeId } from "../../raft/index.ts";
 import type { Difference } from "../../sources/live/index.ts";
 import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { outputOffer, type CommandOffer } from "../host/host.ts";
-import { nodesText } from "./sizes.ts";
+import { formatNodeCount } from "./sizes.ts";
 
 /** A difference that the comparison of the files has found, in words. */
 export interface FormattedDifference {
@@ -52,13 +52,13 @@ export function checkSummary(
     const text = format.t(
       "No rule was broken in {0} events, and the files of {1} agree.",
       events,
-      nodesText(nodes, format.t),
+      formatNodeCount(nodes, format.t),
     );
     return { severity: "information", text: nodes === 0 ? noViolationText : text, offers: [] };
   }
   return {
     severity: differences.some(isTruth) ? "error" : "warning",
-    text: `${withMore(fileText(difference, format))} ${noViolationText}`,
+    text: `${withMore(formatFileDifference(difference, format))} ${noViolationText}`,
     offers: [...openingOf(difference, format), outputOffer(format)],
   };
 }
@@ -69,7 +69,10 @@ function isTruth({ file }: FormattedDifference): boolean {
 }
 
 /** A sentence that names the node and the file. */
-export function fileText({ node, file, text }: FormattedDifference, format: FormatContext): string {
+export function formatFileDifference(
+  { node, file, text }: FormattedDifference,
+  format: FormatContext,
+): string {
   return format.t("{0}: {1} {2}", format.nameOf(node), file, text);
 }
 

@@ -27,7 +27,7 @@ export async function pickSize(
 ): Promise<SizeItem | undefined> {
   const { t } = host;
   const all = sizes.map((size) => {
-    return { label: nodesText(size, t), description: crashesText(size, t), size };
+    return { label: formatNodeCount(size, t), description: crashesText(size, t), size };
   });
   const active = all.find(({ size }) => size === preferred);
   const common = all.filter((item) => item === active || commonSizes.includes(item.size));
@@ -37,7 +37,7 @@ export async function pickSize(
   return chosen?.size === null ? await host.pickOne({ ...texts, items: all, active }) : chosen;
 }
 
-export function nodesText(count: number, t: Translate): string {
+export function formatNodeCount(count: number, t: Translate): string {
   return count === 1 ? t("1 node") : t("{0} nodes", count);
 }
 

@@ -8,6 +8,8 @@ import {
   defaultTask,
   exampleTask,
   findTask,
+  formatMarksTable,
+  formatSubmissionMarks,
   gradescopeText,
   isFull,
   jsonText,
@@ -16,18 +18,16 @@ import {
   markSubmission,
   missingForClassroom50,
   peopleInZip,
-  singleText,
-  tableText,
   writeResults,
   type MarkedClass,
   type MarkedSubmission,
   type Task,
 } from "../../teaching/marking/index.ts";
 import { errorName } from "../../cluster/index.ts";
-import { unreadText, UsageError, wrongExitCode } from "./failure.ts";
+import { formatReadError, UsageError, wrongExitCode } from "./failure.ts";
 import { refuseUnwritable } from "./out-file.ts";
 import { onlyPath, subcommand } from "./subcommand.ts";
-import { taskAt, taskOfText } from "./task-file.ts";
+import { parseTaskFile, taskAt } from "./task-file.ts";
 import type { Terminal } from "./terminal.ts";
 
 const help = `Usage: raft-lab mark FOLDER [--task FILE] [--answers FILE] [--out FILE] ...
@@ -146,7 +146,7 @@ async function taskFor(
   const found = nearby === undefined ? undefined : await findTask(nearby);
   if (found === undefined) return { task: defaultTask, folder: undefined };
   if (found.problem !== null) throw new UsageError(found.problem);
-  const task = await taskOfText(found.path, found.text);
+  const task = await parseTaskFile(found.path, found.text);
   err(`The task is ${oneLine(found.path)}.\n`);
   return { task, folder: dirname(found.path) };
 }
@@ -163,7 +163,7 @@ async function markAll(
     const ownFiles = taskFile === undefined ? out : [taskFile, ...out];
     marked = await markClass(path, task, { taskFolder, ownFiles, thread: terminal.markingThread });
   } catch (error) {
-    throw new UsageError(unreadText(path, errorName(error)));
+    throw new UsageError(formatReadError(path, errorName(error)));
   }
   const { submissions, notes } = marked;
   if (submissions.length === 0) {
@@ -173,7 +173,7 @@ async function markAll(
     terminal.err(`raft-lab: ${lines.map((line) => oneLine(line)).join("\n")}\n`);
     return nothingToMark;
   }
-  terminal.out(tableText(marked));
+  terminal.out(formatMarksTable(marked));
   const seconds = ((performance.now() - begun) / 1000).toFixed(1);
   terminal.err(`Marked in ${seconds} s.\n`);
   const textFor = (file: string) =>
@@ -194,7 +194,7 @@ async function markOne(
     taskFolder,
     thread: terminal.markingThread,
   });
-  terminal.out(singleText(submission));
+  terminal.out(formatSubmissionMarks(submission));
   const textFor = (file: string) =>
     file === answers
       ? answersCsvText({ submissions: [submission] })
@@ -221,7 +221,7 @@ async function statOf(path: string) {
   try {
     return await stat(path);
   } catch (error) {
-    throw new UsageError(unreadText(path, errorName(error)));
+    throw new UsageError(formatReadError(path, errorName(error)));
   }
 }
 

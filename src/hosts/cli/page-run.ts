@@ -11,7 +11,7 @@ import {
 } from "../../sources/files/node/index.ts";
 import type { LabLog, LineForm } from "../../sources/logs/index.ts";
 import { mayHoldRunAt, openRun } from "../../sources/saved/index.ts";
-import { fail, unreadText, UsageError } from "./failure.ts";
+import { fail, formatReadError, UsageError } from "./failure.ts";
 import type { Terminal } from "./terminal.ts";
 
 const nothingFound = 3;
@@ -29,7 +29,7 @@ export async function runAt(paths: readonly string[], terminal: Terminal): Promi
 
 async function savedRunAt(path: string, terminal: Terminal): Promise<Run | number> {
   const opened = await openRun(path).catch(errorName);
-  if (typeof opened === "string") return fail(terminal, unreadText(path, opened));
+  if (typeof opened === "string") return fail(terminal, formatReadError(path, opened));
   if (opened.kind === "refused") {
     return fail(terminal, `${path} cannot be opened as a run. ${opened.problem.text}`);
   }
@@ -48,7 +48,7 @@ async function runOfLogs(paths: readonly string[], terminal: Terminal): Promise<
   let limit = maxBytesToPlay;
   for (const path of new Set(paths)) {
     const read = await logsToPlay(path, { limit, signal }).catch(errorName);
-    if (typeof read === "string") return fail(terminal, unreadText(path, read));
+    if (typeof read === "string") return fail(terminal, formatReadError(path, read));
     if (read.kind === "tooLarge") {
       const limitText = `${maxBytesToPlay / 1e6} MB`;
       return fail(terminal, `a page can play at most ${limitText} of logs. Name fewer logs`);

@@ -8,8 +8,8 @@ import {
   plainPageName,
   runMetadataOf,
   TooLargeForPage,
-  watchedText,
   wholeRun,
+  withWriteProgress,
   writePage,
   type PageContent,
 } from "../../sources/saved/index.ts";
@@ -88,5 +88,5 @@ function announced(run: Run, { out }: Terminal): PageContent["run"] {
   const text = exportPrivacyNotice({ ...description, events }, inEnglish);
   if (text !== undefined) out(`${oneLine(text)}\n`);
   const written = wholeRun(history, runMetadataOf(run), description.bookmarks);
-  return { name: description.file?.name ?? "", text: watchedText(written) };
+  return { name: description.file?.name ?? "", text: withWriteProgress(written) };
 }

@@ -4,7 +4,7 @@ import { unreachable } from "../../raft/index.ts";
 import { reportScorer } from "../../teaching/checklist/node/index.ts";
 import { reportExtensions, writeReport, type ReportOutcome } from "../../teaching/report/index.ts";
 import { createTranslator } from "../../views/wording/index.ts";
-import { fail, unreadText, UsageError } from "./failure.ts";
+import { fail, formatReadError, UsageError } from "./failure.ts";
 import { labFoldersBelow } from "./folders.ts";
 import { refuseUnwritable } from "./out-file.ts";
 import { onlyPath, subcommand, type ParsedArguments } from "./subcommand.ts";
@@ -127,7 +127,7 @@ function problemOf(
       return folder === undefined ? empty : `${empty}. There are some in ${join(source, folder)}`;
     }
     case "unreadable":
-      return unreadText(source, outcome.reason);
+      return formatReadError(source, outcome.reason);
     case "notWritten":
       return `${out} cannot be written: ${outcome.reason}`;
     case "noBrowser":

@@ -1,20 +1,20 @@
 import { readFile } from "node:fs/promises";
 import { errorName, textOfUserFile } from "../../cluster/index.ts";
 import { openTask, type Task } from "../../teaching/marking/index.ts";
-import { unreadText, UsageError } from "./failure.ts";
+import { formatReadError, UsageError } from "./failure.ts";
 
 /** Reads the task in the file of `--task`. */
 export async function taskAt(path: string): Promise<Task> {
   const bytes = await readFile(path).catch((error: unknown) => {
     const name = errorName(error);
     throw new UsageError(
-      name === "EISDIR" ? `${path} is a folder, not a task file` : unreadText(path, name),
+      name === "EISDIR" ? `${path} is a folder, not a task file` : formatReadError(path, name),
     );
   });
-  return taskOfText(path, textOfUserFile(bytes));
+  return parseTaskFile(path, textOfUserFile(bytes));
 }
 
-export async function taskOfText(path: string, text: string): Promise<Task> {
+export async function parseTaskFile(path: string, text: string): Promise<Task> {
   const result = await openTask({ path, text });
   if (result.kind === "task") return result.task;
   const mistakes = result.problems.map((each) => `${path}:${each.line}: ${each.text}`);

@@ -21,7 +21,7 @@ import {
   oneLine,
   type FoundLines,
 } from "../../sources/files/node/index.ts";
-import { fail, unreadText, UsageError, wrongExitCode } from "./failure.ts";
+import { fail, formatReadError, UsageError, wrongExitCode } from "./failure.ts";
 import { refuseUnwritable } from "./out-file.ts";
 import { subcommand, type ParsedArguments } from "./subcommand.ts";
 import type { Terminal } from "./terminal.ts";
@@ -119,7 +119,9 @@ async function logsAt(
   const logs = new Set<string>();
   let top: string | null = null;
   for (const path of paths) {
-    const found = await stat(path).catch((error: unknown) => unreadText(path, errorName(error)));
+    const found = await stat(path).catch((error: unknown) =>
+      formatReadError(path, errorName(error)),
+    );
     if (typeof found === "string") return found;
     const own = found.isDirectory() ? await logsToLearnFrom(path) : [path];
     for (const log of own) logs.add(resolve(log));

@@ -1,6 +1,6 @@
 import { unreachable } from "../../raft/index.ts";
 import type { HoverPart } from "../../sources/text/index.ts";
-import { sectionText, oneLine } from "../../sources/files/node/index.ts";
+import { formatPaperSection, oneLine } from "../../sources/files/node/index.ts";
 import { escapeMarkdown, fenceAround } from "../../views/wording/index.ts";
 
 // Text from files may contain links, HTML or commands. Show them as plain characters: they must have no
@@ -26,7 +26,7 @@ function markdownPart(part: HoverPart, uriOf: (file: string) => string): string 
     case "code":
       return codeSpan(oneLine(part.text));
     case "section":
-      return `*${escaped(sectionText(part.section))}*`;
+      return `*${escaped(formatPaperSection(part.section))}*`;
     case "place": {
       const { file, range } = part.location;
       // Spaces, brackets and the like would end the link.
@@ -59,7 +59,7 @@ function plainPart(part: HoverPart): string {
     case "place":
       return oneLine(part.text);
     case "section":
-      return sectionText(oneLine(part.section));
+      return formatPaperSection(oneLine(part.section));
     default:
       return unreachable(part);
   }

@@ -3,4 +3,4 @@ export { checkHistory, type HistoryVerdict } from "./check-history.ts";
 export { LoneWrites } from "./lone-writes.ts";
 export type { Operation } from "./operation.ts";
 export { versionedViolation, type VersionedOperation } from "./versioned.ts";
-export { shortText } from "./violation.ts";
+export { truncateMiddle } from "./violation.ts";

@@ -3,7 +3,7 @@ import type { TraceEvent } from "../../trace/index.ts";
 import { cite, type Finding } from "../finding.ts";
 import { withGuesses } from "../verdict.ts";
 import type { ClientQuestion, OperationOutcome } from "./key-history.ts";
-import { shortText } from "./violation.ts";
+import { truncateMiddle } from "./violation.ts";
 
 /** What the messages of one node have shown. */
 interface Sender {
@@ -52,7 +52,7 @@ export class LoneWrites {
       if (!isConfirmedWrite) return;
       const name = this.#nameOf(node);
       const finding = (although: string): Finding => {
-        const text = `${name} confirmed the write of "${shortText(question.value)}" at ${(at.time / 1000).toFixed(3)} s, although ${although}. A leader may confirm a write only when a majority holds its entry`;
+        const text = `${name} confirmed the write of "${truncateMiddle(question.value)}" at ${(at.time / 1000).toFixed(3)} s, although ${although}. A leader may confirm a write only when a majority holds its entry`;
         return {
           ...cite("clients", "acknowledged-is-committed"),
           certainty: guess === undefined ? "proved" : "likely",

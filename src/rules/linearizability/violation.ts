@@ -94,7 +94,7 @@ export function violationText(key: string, operations: readonly Operation[]): st
   const more = operations.length - deeds.length;
   if (more > 0) deeds.push(`and ${more} more`);
   const what = operations.length === 1 ? "Nothing that had been written" : "No order";
-  return `${what} explains the replies to clients about ${shortText(key)}: ${deeds.join(", ")}.`;
+  return `${what} explains the replies to clients about ${truncateMiddle(key)}: ${deeds.join(", ")}.`;
 }
 
 function describeOperation(operation: Operation): string {
@@ -102,13 +102,13 @@ function describeOperation(operation: Operation): string {
   const unknown = ret === null ? ", without a reply" : "";
   switch (op) {
     case "get":
-      return `${client} read ${shortText(result)}`;
+      return `${client} read ${truncateMiddle(result)}`;
     case "put":
-      return `${client} put ${shortText(value)}${unknown}`;
+      return `${client} put ${truncateMiddle(value)}${unknown}`;
     case "append":
-      return `${client} appended ${shortText(value)}${unknown}`;
+      return `${client} appended ${truncateMiddle(value)}${unknown}`;
     case "cas": {
-      const change = `${shortText(value.from)} to ${shortText(value.to)}`;
+      const change = `${truncateMiddle(value.from)} to ${truncateMiddle(value.to)}`;
       if (result === false) return `${client} could not change ${change}`;
       return `${client} ${result === null ? "tried to change" : "changed"} ${change}${unknown}`;
     }
@@ -121,7 +121,7 @@ function describeOperation(operation: Operation): string {
  * Shortens a long text in the middle, because texts differ at their end as often as at their
  * beginning.
  */
-export function shortText(text: string | null): string {
+export function truncateMiddle(text: string | null): string {
   if (text === null) return "no value";
   if (text === "") return '""';
   const shown = visible(text);

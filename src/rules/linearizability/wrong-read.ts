@@ -2,7 +2,7 @@ import { invariant } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { Finding } from "../finding.ts";
 import { valueNeeded, valueWritten, type Exchange } from "./key-history.ts";
-import { shortText } from "./violation.ts";
+import { truncateMiddle } from "./violation.ts";
 
 type Answered = Exchange & Required<Pick<Exchange, "response">>;
 type NameOf = (node: number) => string;
@@ -108,5 +108,5 @@ function timeOf({ response }: Answered): string {
 }
 
 function quoted(text: string): string {
-  return text === "" ? '""' : `"${shortText(text)}"`;
+  return text === "" ? '""' : `"${truncateMiddle(text)}"`;
 }

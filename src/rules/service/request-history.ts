@@ -1,6 +1,6 @@
 import type { Millis } from "../../raft/index.ts";
 import type { RequestHistory } from "../diagnosis.ts";
-import { shortText } from "../linearizability/index.ts";
+import { truncateMiddle } from "../linearizability/index.ts";
 import { answeredTryOf, appliedTimeOf, entryFateOf, stepDownOf } from "./fate.ts";
 import type { ProposedEntry, RequestTry, ServiceHistory, ServiceRequest } from "./history.ts";
 
@@ -95,7 +95,7 @@ export function serverText({ group, node }: Pick<RequestTry, "group" | "node">):
 export function requestText({ clerk, method, values }: ServiceRequest): string {
   const hasKey = ["Get", "Put", "Append"].includes(method);
   const shown = values.map((value, at) =>
-    hasKey && at < 2 ? quotedValue(value) : shortText(value),
+    hasKey && at < 2 ? quotedValue(value) : truncateMiddle(value),
   );
   return `${clerk === 0 ? "" : `clerk ${clerk}'s `}${method}(${shown.join(", ")})`;
 }
@@ -106,14 +106,14 @@ export function formatRequestWithResponse(request: ServiceRequest): string {
   const [value, version, error] = values;
   const returned = `${requestText(request)} returned`;
   if (value === undefined) return returned;
-  if (request.method !== "Get") return `${returned} ${values.map(shortText).join(", ")}`;
+  if (request.method !== "Get") return `${returned} ${values.map(truncateMiddle).join(", ")}`;
   if (error === undefined) return `${returned} ${quotedValue(value)}`;
-  return `${returned} ${error === "OK" ? `${quotedValue(value)}, version ${version}` : shortText(error)}`;
+  return `${returned} ${error === "OK" ? `${quotedValue(value)}, version ${version}` : truncateMiddle(error)}`;
 }
 
 /** The testers' values are often JSON, which has quotes of its own. */
 export function quotedValue(value: string): string {
-  return value === "" || /^[[{]/.test(value) ? shortText(value) : `"${shortText(value)}"`;
+  return value === "" || /^[[{]/.test(value) ? truncateMiddle(value) : `"${truncateMiddle(value)}"`;
 }
 
 export function testTimeText(time: Millis): string {

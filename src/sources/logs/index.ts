@@ -12,17 +12,17 @@ export {
 } from "./result/leader-analysis.ts";
 export {
   byImportance,
-  clustersText,
-  leadershipsText,
+  formatClusterCount,
+  formatIntervalWitnesses,
+  formatLeadershipCount,
   leaderSummaryLines,
   summarizeLeaders,
-  witnessText,
   type LeaderSummary,
 } from "./result/leader-summary.ts";
 export { leadsAtEnd, type Ending, type TimeWithoutLeader } from "./result/endings.ts";
 export { historyGapText } from "./result/gap-text.ts";
 export { formatLogLocation, lineKey } from "./lines/log-location.ts";
-export { signText, type LeaderChangeClue } from "./result/leader-change-clues.ts";
+export { formatLeaderChangeClue, type LeaderChangeClue } from "./result/leader-change-clues.ts";
 export { hoverOfLabLog } from "./editor/hover.ts";
 export { receivesOf, sendOf, wholeLineLocation, type LabLogs } from "./editor/messages.ts";
 export { outlineOfLabLog } from "./editor/outline.ts";
@@ -46,9 +46,9 @@ export { countLine, isOfNode, noLineCounts } from "./lines/line-counts.ts";
 export { charactersAround, linesInSpan, spanAround, type LineSpan } from "./lines/line-span.ts";
 export { Effort, fit, readTemplate } from "./lines/line-template.ts";
 export {
-  boundsText,
   elapsedText,
-  lengthText,
+  formatDurationRange,
+  formatLogDuration,
   logTimeText,
   periodText,
 } from "./lines/format-time.ts";

@@ -35,7 +35,7 @@ export { plainPageName, writePage } from "./node/write-page.ts";
 export { CannotUnpack, type CourseTexts } from "./packed/index.ts";
 export { isNamedAsPage } from "./packed/open-file.ts";
 export { openRunIn, type OpenedRun } from "./reading/index.ts";
-export { runMetadataOf, watchedText, wholeRun, type RunMetadata } from "./writing/index.ts";
+export { runMetadataOf, wholeRun, withWriteProgress, type RunMetadata } from "./writing/index.ts";
 export {
   openClusterHistory,
   type OpenedClusterHistory,

@@ -1,7 +1,7 @@
 import { membersOfCommand } from "../../cluster/index.ts";
 import type { Line } from "./line.ts";
 import { readNodes, type KnownNodeNames } from "./read-nodes.ts";
-import { readCount, readTerms, readTexts } from "./read-values.ts";
+import { readCount, readQuotedCommands, readTerms } from "./read-values.ts";
 import {
   roleNames,
   type Commanded,
@@ -118,7 +118,7 @@ function readCommanded(line: Line, also: string): Commanded | undefined {
 }
 
 function readSomeTexts(line: Line, also: string): readonly string[] | undefined {
-  const commands = readTexts(line);
+  const commands = readQuotedCommands(line);
   return commands?.length === 0 ? line.expected(`${also} or a command like "x=1"`) : commands;
 }
 

@@ -62,7 +62,7 @@ export function readTerms(line: Line): readonly Term[] | undefined {
 
 /** `"x=1" "y=2"`, `1 command`, `50 commands of 5000 bytes`. */
 export function readCommands(line: Line): ScenarioCommands | undefined {
-  const texts = readTexts(line);
+  const texts = readQuotedCommands(line);
   if (texts === undefined) return undefined;
   if (texts.length > 0) return { kind: "these", commands: texts };
   if (wholeOf(line.peek() ?? "") === undefined) {
@@ -77,7 +77,7 @@ export function readCommands(line: Line): ScenarioCommands | undefined {
 }
 
 /** Reads texts in quotes as commands. There may be none. */
-export function readTexts(line: Line): readonly string[] | undefined {
+export function readQuotedCommands(line: Line): readonly string[] | undefined {
   const commands: string[] = [];
   for (;;) {
     const { column } = line;

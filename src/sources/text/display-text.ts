@@ -2,7 +2,7 @@
  * Makes text from a file safe to stand in a sentence. Characters that would break the line or change its
  * direction are escaped (control and format characters, lone surrogates). Long text is cut.
  */
-export function shownText(text: string, limit = 80): string {
+export function sanitizeForDisplay(text: string, limit = 80): string {
   const isLong = text.length > limit;
   const start = isLong ? text.slice(0, limit - 1) : text;
   const escaped = start.replace(
@@ -29,11 +29,11 @@ export function listed(names: readonly string[], limit = 6): string {
  * cursor of a terminal. Programs that parse the JSON still get the same names.
  */
 export function toTerminalSafeJson(value: unknown): string {
-  return shownJsonText(`${JSON.stringify(value, undefined, 2)}\n`);
+  return escapeJsonForTerminal(`${JSON.stringify(value, undefined, 2)}\n`);
 }
 
 /** Does the same for JSON that is already text. It may have comments, and must be indented with spaces. */
-export function shownJsonText(json: string): string {
+export function escapeJsonForTerminal(json: string): string {
   return json.replace(/(?!\n)[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, escapes);
 }
 

@@ -49,4 +49,9 @@ export {
   pageInMhtml,
   type SavedReportFormat,
 } from "./report-format.ts";
-export { listed, shownJsonText, shownText, toTerminalSafeJson } from "./display-text.ts";
+export {
+  escapeJsonForTerminal,
+  listed,
+  sanitizeForDisplay,
+  toTerminalSafeJson,
+} from "./display-text.ts";

@@ -1,4 +1,4 @@
-export { answersText } from "./answers-text.ts";
+export { serializeAnswers } from "./serialize-answers.ts";
 export {
   answerLimits,
   answersFileName,

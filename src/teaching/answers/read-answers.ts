@@ -6,7 +6,7 @@ import {
   type Setting,
   type SettingMistake,
 } from "../../sources/settings/index.ts";
-import { answersVersion } from "./answers-text.ts";
+import { answersVersion } from "./serialize-answers.ts";
 import {
   answerLimits,
   answersFileName,

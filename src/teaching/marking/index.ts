@@ -26,7 +26,7 @@ export { answerSheetOf } from "./results/answer-sheet.ts";
 export { answersCsvText, csvText } from "./results/csv.ts";
 export { jsonText } from "./results/json.ts";
 export { markdownText } from "./results/markdown.ts";
-export { singleText, tableText } from "./results/table.ts";
+export { formatMarksTable, formatSubmissionMarks } from "./results/table.ts";
 export { findTask, isTaskFile } from "./node/find-task.ts";
 export { peopleInZip } from "./node/people-in-zip.ts";
 export { openTask } from "./node/open-task.ts";

@@ -2,9 +2,9 @@ import { textOfUserFile } from "../../cluster/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
 import {
   answersFileName,
-  answersText,
   noAnswers,
   readAnswers,
+  serializeAnswers,
   type PracticeAnswers,
   type ReadAnswers,
 } from "../answers/index.ts";
@@ -99,7 +99,7 @@ export class AnswerStorage {
     const mustWrite = unsaved !== undefined || this.#answers !== before;
     if (found.kind === "unreadable") {
       this.#problem = this.#warnings.unreadable(found.problem);
-      if (mustWrite) await this.#spare.write(answersText(this.#answers));
+      if (mustWrite) await this.#spare.write(serializeAnswers(this.#answers));
       return;
     }
     const [damage] = found.problems;
@@ -130,7 +130,7 @@ export class AnswerStorage {
   }
 
   async #write(isDamaged: boolean): Promise<void> {
-    const text = answersText(this.#answers);
+    const text = serializeAnswers(this.#answers);
     try {
       if (isDamaged && this.#last !== undefined) {
         const copy = (this.#last.copy ??= await this.#backend.keepCopy());

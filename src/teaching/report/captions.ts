@@ -12,7 +12,7 @@ import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { leaderIn, linkName, type ClusterView, type NodeView } from "../../trace/index.ts";
 import { timeText } from "../../views/wording/index.ts";
 import { leaderFallText } from "./fall-texts.ts";
-import { namesText } from "./node-lists.ts";
+import { formatNodeList } from "./node-lists.ts";
 import { type KnownCommit } from "./parts.ts";
 import { connectedComponents } from "./reach.ts";
 import type { Election, ReportDetails, Succession } from "./report-details.ts";
@@ -40,7 +40,7 @@ export function clusterCaption({ view, time }: Moment, format: FormatContext): s
     one: (names: string) => string,
     several: (names: string) => string,
   ): void => {
-    const names = namesText(
+    const names = formatNodeList(
       found.map(({ id }) => id),
       format,
     );
@@ -93,7 +93,9 @@ function cutTexts(view: ClusterView, format: FormatContext): readonly string[] {
   const { t } = format;
   const [first = [], second = [], ...others] = connectedComponents(view);
   if (second.length > 0 && others.length === 0) {
-    return [t("{0} cannot reach {1}.", namesText(first, format), namesText(second, format))];
+    return [
+      t("{0} cannot reach {1}.", formatNodeList(first, format), formatNodeList(second, format)),
+    ];
   }
   if (second.length > 0) return [t("The network is split into {0} parts.", others.length + 2)];
   const ids = [...view.nodes.keys()];
@@ -115,19 +117,19 @@ export function electionText(
     return candidateIds.length === 1
       ? t(
           "{0} starts an election in term {1} but does not win.",
-          namesText(candidateIds, format),
+          formatNodeList(candidateIds, format),
           term,
         )
       : t(
           "{0} are candidates in term {1}, but none of them wins.",
-          namesText(candidateIds, format),
+          formatNodeList(candidateIds, format),
           term,
         );
   }
   const name = format.nameOf(leader.node);
   const rivals = candidateIds.filter((each) => each !== leader.node);
   const others = rivals.length === 0 ? [] : [rivalsText(rivals, term, format)];
-  const voters = namesText(votes.slice(1), format);
+  const voters = formatNodeList(votes.slice(1), format);
   const won =
     votes.length === 0
       ? t("{0} becomes the leader of term {1}.", name, term)
@@ -151,7 +153,7 @@ export function electionText(
 
 function rivalsText(rivals: readonly NodeId[], term: number, format: FormatContext): string {
   const { t } = format;
-  const names = namesText(rivals, format);
+  const names = formatNodeList(rivals, format);
   return rivals.length === 1
     ? t("{0} is also a candidate in term {1}, and loses.", names, term)
     : t("{0} are also candidates in term {1}, and lose.", names, term);
@@ -206,13 +208,13 @@ export function logsCaption(moment: Moment, commit: KnownCommit, format: FormatC
       ? t("All logs are the same and end with entry {0}.", last)
       : t("The longest log ends with entry {0}.", last),
   ];
-  const shorter = namesText(
+  const shorter = formatNodeList(
     behind.map(({ id }) => id),
     format,
   );
   if (behind.length === 1) texts.push(t("The log of {0} is shorter.", shorter));
   if (behind.length > 1) texts.push(t("The logs of {0} are shorter.", shorter));
-  const differing = namesText(
+  const differing = formatNodeList(
     others.map(({ id }) => id),
     format,
   );

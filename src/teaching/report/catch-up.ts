@@ -5,7 +5,13 @@ import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { timeText, type Translate } from "../../views/wording/index.ts";
 import { logsCaption } from "./captions.ts";
 import type { Block, Section } from "./model.ts";
-import { commitAt, whenText, type KnownCommit, type PartMoment, type ToldPart } from "./parts.ts";
+import {
+  commitAt,
+  formatTimeInRun,
+  type KnownCommit,
+  type PartMoment,
+  type ToldPart,
+} from "./parts.ts";
 import { figureOf, paragraph, type Telling } from "./run-sections.ts";
 import {
   findLeaderChangeToReport,
@@ -35,7 +41,7 @@ export function catchUpSection(telling: Telling): Section {
   const { rows, end } = stepsOf(found, details, format);
   const facts = [
     name,
-    whenText(restart, t),
+    formatTimeInRun(restart, t),
     own?.currentTerm ?? 0,
     own ? lastIndex(own.log) : 0,
     goal.index,

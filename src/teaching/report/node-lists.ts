@@ -6,11 +6,11 @@ import { joined } from "../../views/wording/index.ts";
 const maxNames = 6;
 
 /** Lists nodes for a sentence: `node1, node2 and node3`. If there are many, it says only how many. */
-export function namesText(nodes: readonly NodeId[], { t, nameOf }: FormatContext): string {
+export function formatNodeList(nodes: readonly NodeId[], { t, nameOf }: FormatContext): string {
   return listedNames(nodes.map(nameOf).toSorted(inOrder), t);
 }
 
-/** Like `namesText`, for names instead of the ids of nodes. */
+/** Like `formatNodeList`, for names instead of the ids of nodes. */
 export function listedNames(names: readonly string[], t: FormatContext["t"]): string {
   return names.length > maxNames ? t("{0} nodes", names.length) : joined(names, t);
 }

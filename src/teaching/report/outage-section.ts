@@ -2,8 +2,8 @@ import { ballotsOf, outageIn, type HistoryMoment } from "../../run/history/index
 import { invariant, type NodeId } from "../../raft/index.ts";
 import { leaderFallText } from "./fall-texts.ts";
 import type { Section } from "./model.ts";
-import { namesText } from "./node-lists.ts";
-import { momentSortKey, whenText, type PartMoment } from "./parts.ts";
+import { formatNodeList } from "./node-lists.ts";
+import { formatTimeInRun, momentSortKey, type PartMoment } from "./parts.ts";
 import { clusterFigure, paragraph, type Telling } from "./run-sections.ts";
 import { isUnbroken, type ReportDetails } from "./report-details.ts";
 
@@ -23,7 +23,7 @@ export function outageSection(telling: Telling): Section {
   );
   const texts = [
     ...crashTexts(last, telling),
-    t("Of the {0} nodes, that leaves only {1}.", nodes.size, namesText(running, format)),
+    t("Of the {0} nodes, that leaves only {1}.", nodes.size, formatNodeList(running, format)),
     t(
       "While the others are down, {0} asks for votes {1} times, and gets no majority. Its term is then {2}.",
       nameOf(node),
@@ -67,7 +67,7 @@ function crashTexts(moment: PartMoment, { details, format }: Telling): string[] 
   if (fall === undefined || !isUnbroken(fall.part, moment.part)) {
     return [t("Too many nodes have crashed.")];
   }
-  const [name, when] = [nameOf(fall.node), whenText(fall, t)];
+  const [name, when] = [nameOf(fall.node), formatTimeInRun(fall, t)];
   return [
     fall.term === undefined
       ? t("{0} goes down at {1}.", name, when)
@@ -76,7 +76,7 @@ function crashTexts(moment: PartMoment, { details, format }: Telling): string[] 
 }
 
 function timeOf({ part, seq }: PartMoment, { format }: Telling): string {
-  return whenText({ part, time: part.history.timeAt(seq) }, format.t);
+  return formatTimeInRun({ part, time: part.history.timeAt(seq) }, format.t);
 }
 
 function toPartMoment({ history, seq }: HistoryMoment, { parts }: ReportDetails): PartMoment {

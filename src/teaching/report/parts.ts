@@ -114,7 +114,7 @@ export function commitAt({ part, seq }: PartMoment): KnownCommit {
 }
 
 /** A time for a sentence, with its run if there are several. */
-export function whenText(
+export function formatTimeInRun(
   { part, time }: { readonly part: ToldPart; readonly time: Millis },
   t: Translate,
 ): string {
@@ -123,7 +123,7 @@ export function whenText(
 }
 
 /** A caption, with its run if there are several. */
-export function inRunText({ namesRun, run }: ToldPart, caption: string, t: Translate): string {
+export function captionWithRun({ namesRun, run }: ToldPart, caption: string, t: Translate): string {
   return namesRun ? t("Run {0}: {1}", run, caption) : caption;
 }
 

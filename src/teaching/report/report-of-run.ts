@@ -5,12 +5,12 @@ import type { History } from "../../run/history/index.ts";
 import type { FolderView } from "../../sources/files/index.ts";
 import { namesOf, type FormatContext } from "../../views/wording/sentences/index.ts";
 import type { TraceMetadata } from "../../trace/index.ts";
-import { timeText, unseenText } from "../../views/wording/index.ts";
+import { timeText, unobservedStateNote } from "../../views/wording/index.ts";
 import { catchUpSection } from "./catch-up.ts";
 import type { Labels, Report, Section } from "./model.ts";
 import { filesIn, filesOfRun } from "./node-files.ts";
 import { outageSection } from "./outage-section.ts";
-import { startsWithSavedState, whenText, type RunPart, type ToldPart } from "./parts.ts";
+import { formatTimeInRun, startsWithSavedState, type RunPart, type ToldPart } from "./parts.ts";
 import { Figures, type Draw } from "./pictures.ts";
 import { questionsSection } from "./questions.ts";
 import {
@@ -157,7 +157,7 @@ const maxGaps = 6;
 /** Says where the history has gaps. */
 function gapTexts({ parts, last, gaps }: ReportDetails, t: FormatContext["t"]): readonly string[] {
   const when = (part: ToldPart, seq: number) => {
-    return whenText({ part, time: part.history.timeAt(seq) }, t);
+    return formatTimeInRun({ part, time: part.history.timeAt(seq) }, t);
   };
   const texts = parts.flatMap((part, at) => {
     const before = parts[at - 1];
@@ -197,7 +197,8 @@ function leftOutTexts(
   const texts: string[] = [];
   if (problem !== null) texts.push(problem);
   texts.push(...missing);
-  if (about?.run?.kind === "ownNodes" && contradictions.length === 0) texts.push(unseenText(t));
+  if (about?.run?.kind === "ownNodes" && contradictions.length === 0)
+    texts.push(unobservedStateNote(t));
   const { start } = details.history;
   texts.push(...gapTexts(details, t));
   if (

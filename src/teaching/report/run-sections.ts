@@ -1,7 +1,7 @@
 import type { Member } from "../../cluster/index.ts";
 import type { History } from "../../run/history/index.ts";
 import type { FolderView } from "../../sources/files/index.ts";
-import { isOfLinks, isSameWork, linksText } from "../../views/presenter/index.ts";
+import { formatLinkChanges, isOfLinks, isSameWork } from "../../views/presenter/index.ts";
 import { eventText, type FormatContext } from "../../views/wording/sentences/index.ts";
 import { stepTexts } from "../../views/wording/narrator/index.ts";
 import type { TraceMetadata } from "../../trace/index.ts";
@@ -19,10 +19,10 @@ import { firstWrite } from "./first-write.ts";
 import type { Block, Figure, Section } from "./model.ts";
 import { comparisonsOf, type StoredNodeFiles } from "./node-files.ts";
 import {
+  captionWithRun,
   commitAt,
-  inRunText,
+  formatTimeInRun,
   momentSortKey,
-  whenText,
   type PartMoment,
   type ToldPart,
 } from "./parts.ts";
@@ -133,7 +133,7 @@ export function figureOf(
   part: ToldPart,
   picture: PictureToDraw,
 ): Figure {
-  const caption = inRunText(part, picture.caption, format.t);
+  const caption = captionWithRun(part, picture.caption, format.t);
   return figures.of(part).draw({ ...picture, caption });
 }
 
@@ -212,7 +212,7 @@ export function successionSection(telling: Telling): Section {
           name,
           before.term,
         )
-      : t("{0} at {1}.", fallText(fall, format), whenText(fall, t));
+      : t("{0} at {1}.", fallText(fall, format), formatTimeInRun(fall, t));
   const second = t("{0} is elected {1} later, in term {2}.", heir, took, next.term);
   const lost =
     terms === 1
@@ -243,13 +243,13 @@ function interruptedSuccession(
   const texts = [
     fall === null
       ? t("{0} was the leader of term {1}.", name, before.term)
-      : leaderFallText(fall, before.term, whenText(fall, t), telling.format),
+      : leaderFallText(fall, before.term, formatTimeInRun(fall, t), telling.format),
     across === "gap"
       ? t("A part of what happens next is missing.")
       : t("The cluster is stopped before another leader is elected, and is started again."),
     leadsAlready(next)
       ? t("Later, {0} is the leader of term {1}.", heir, next.term)
-      : t("{0} is elected in term {1}, at {2}.", heir, next.term, whenText(next.leader, t)),
+      : t("{0} is elected in term {1}, at {2}.", heir, next.term, formatTimeInRun(next.leader, t)),
   ];
   const ofFall = fall === null ? "" : fallHeading(fall, telling.format);
   const headings =
@@ -276,7 +276,7 @@ function withoutSuccession(telling: Telling): Section {
           : t("The leader does not change for the rest of the run.");
     return { heading: t("After the election"), blocks: last ? [paragraph(text)] : [] };
   }
-  const [name, when] = [nameOf(fall.node), whenText(fall, t)];
+  const [name, when] = [nameOf(fall.node), formatTimeInRun(fall, t)];
   const texts = [
     fall.isScriptEnd
       ? t("The leader, {0}, finishes its script at {1}.", name, when)
@@ -309,10 +309,10 @@ export function outputSection(
   const told = findLeaderChangeToReport(details);
   const fall = told?.fall ?? fallWithoutHeir(details);
   const ofRun = (part: ToldPart) =>
-    nodeOutputs.columns(nodes, part.run, inRunText(part, t("The output of each node"), t));
+    nodeOutputs.columns(nodes, part.run, captionWithRun(part, t("The output of each node"), t));
   if (fall !== undefined) {
     const { part } = fall;
-    const captioned = (text: string) => inRunText(part, text, t);
+    const captioned = (text: string) => captionWithRun(part, text, t);
     const [before, after] = [
       t("Before {0}", fallText(fall, format)),
       t("After {0}", fallText(fall, format)),
@@ -403,7 +403,7 @@ function groupText(group: Group, format: FormatContext): string {
     return format.t("The cluster starts again, and {0} stays down", format.nameOf(event.node));
   if (isFreshStart) return format.t("The cluster starts again, with all its nodes and links");
   const events = group.map((each) => each.event);
-  const text = isOfLinks(events) ? linksText(events, format) : eventText(event, format);
+  const text = isOfLinks(events) ? formatLinkChanges(events, format) : eventText(event, format);
   return event.kind === "failed" ? withoutPaths(text) : text;
 }
 
@@ -430,7 +430,8 @@ export function entriesSection(telling: Telling): Section {
   const commit = commitAt({ part: last, seq: to });
   const caption = logsCaption(history.moment(to), commit, format);
   const write = firstWrite(details);
-  const about = write && inRunText(write.part, t("Node output about entry {0}", write.index), t);
+  const about =
+    write && captionWithRun(write.part, t("Node output about entry {0}", write.index), t);
   return {
     heading: t("The entries"),
     blocks: [

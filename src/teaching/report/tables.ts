@@ -5,8 +5,14 @@ import { findingLines } from "../../views/presenter/index.ts";
 import { entryText, type FormatContext } from "../../views/wording/sentences/index.ts";
 import { roleText, timeText } from "../../views/wording/index.ts";
 import type { Block, Table } from "./model.ts";
-import { namesText } from "./node-lists.ts";
-import { momentSortKey, runCell, whenText, type KnownCommit, type ToldPart } from "./parts.ts";
+import { formatNodeList } from "./node-lists.ts";
+import {
+  formatTimeInRun,
+  momentSortKey,
+  runCell,
+  type KnownCommit,
+  type ToldPart,
+} from "./parts.ts";
 import { findingsOf, type Election, type ReportDetails } from "./report-details.ts";
 
 /** A table has at most this many rows. A sentence below it names what is left out. */
@@ -128,7 +134,7 @@ function electionRow(
   format: FormatContext,
 ): string[] {
   const [first] = candidates;
-  const candidateNames = namesText(
+  const candidateNames = formatNodeList(
     candidates.map(({ node }) => node),
     format,
   );
@@ -212,7 +218,7 @@ function commitTime(
   // After a start, a new leader commits all entries again. The first time may be in a gap.
   if (part === undefined || found === undefined || (part.gaps > 0 && found.term !== term))
     return undefined;
-  return whenText({ part, time: part.history.timeAt(found.seq) }, t);
+  return formatTimeInRun({ part, time: part.history.timeAt(found.seq) }, t);
 }
 
 /** Tells readers who have counted what they submitted why there are more entries. */
@@ -295,7 +301,7 @@ export function findingsBlocks(
       .slice(0, maxFindings)
       .flatMap(({ part, finding }) =>
         findingLines([finding], format).map((line) => [
-          whenText({ part, time: part.history.timeAt(line.seq) }, t),
+          formatTimeInRun({ part, time: part.history.timeAt(line.seq) }, t),
           line.isHint === true ? t("Likely: {0}", line.text) : line.text,
           line.details,
           line.section,

@@ -12,7 +12,7 @@ import type {
   Table,
 } from "./model.ts";
 import { fieldHtml, questionHtml } from "./page/fields.ts";
-import { htmlText as text } from "./page/html-text.ts";
+import { htmlText as text } from "./page/escape-html.ts";
 import { pageHtml } from "./page/page-html.ts";
 
 /**

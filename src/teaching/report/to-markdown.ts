@@ -12,7 +12,7 @@ import type {
   Report,
   Table,
 } from "./model.ts";
-import { typedText } from "./page/html-text.ts";
+import { sanitizeStudentInput } from "./page/escape-html.ts";
 
 /** A report as a Markdown text, which the student goes on editing, and its pictures as separate files. */
 export interface MarkdownReport {
@@ -106,7 +106,7 @@ export function hasAnswers(markdown: string, { labels, sections }: Report): bool
 
 /** The lines of a typed text. Spaces at the start of a line would make it code, or a part of a list. */
 function typedLines(typed: string): readonly string[] {
-  return typedText(typed)
+  return sanitizeStudentInput(typed)
     .split("\n")
     .map((line) =>
       line

@@ -1,7 +1,7 @@
 import type { Translate } from "../../views/wording/index.ts";
 import type { Block, Report, Section } from "./model.ts";
 import { isAnswer, type TypedAnswer, type ReportField } from "./page/fields.ts";
-import { htmlText } from "./page/html-text.ts";
+import { htmlText } from "./page/escape-html.ts";
 
 /**
  * Carries the fields of earlier reports over into a new one. An answer goes only under the very question that

@@ -18,7 +18,7 @@ import {
   timeText,
   violationTexts,
 } from "../wording/index.ts";
-import { isOfLinks, isSameWork, linksText } from "./panel/link-lines.ts";
+import { formatLinkChanges, isOfLinks, isSameWork } from "./panel/link-lines.ts";
 import { eventLineText, lookOf } from "./panel/event-line.ts";
 import { inNames, messageFields, namesOf, type FormatContext } from "../wording/sentences/index.ts";
 
@@ -237,7 +237,7 @@ function eventsText(
   for (const group of inGroups(newestFirst(history, first, seq))) {
     const [newest] = group;
     const text = isOfLinks(group)
-      ? linksText(group, format)
+      ? formatLinkChanges(group, format)
       : eventLineText(newest, messageOf, format);
     const line = `- ${timeText(newest.time)}: ${escapeInline(text)}`;
     left -= line.length + 1;

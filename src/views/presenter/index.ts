@@ -3,7 +3,7 @@ export { findingLines } from "./panel/finding-lines.ts";
 export { NodeOutputLines } from "./node-output/node-output-lines.ts";
 export { NodeOutputPump, type ShownOutput } from "./node-output/node-output-pump.ts";
 export { NodeOutputSession } from "./node-output/node-output-session.ts";
-export { isOfLinks, isSameWork, linksText } from "./panel/link-lines.ts";
+export { formatLinkChanges, isOfLinks, isSameWork } from "./panel/link-lines.ts";
 export { chaptersOf, type Beats } from "./panel/beats.ts";
 export { roleMessageText, sceneMessages } from "./panel/scenes.ts";
 export { PanelPump } from "./panel/panel-pump.ts";

@@ -192,7 +192,7 @@ function actText(
 }
 
 /** Names a line that stands below its location. */
-export function relatedText(
+export function formatSupportingLine(
   { role, file, line, function: name }: SupportingLine,
   t: Translate,
 ): string {
@@ -235,7 +235,7 @@ export function endingText({ complaint }: Diagnosis, t: Translate): string | und
 }
 
 /** The tester's complaint, unless it is the headline. */
-export function laterEndingTexts(diagnosis: Diagnosis, t: Translate): readonly string[] {
+export function complaintBelowHeadline(diagnosis: Diagnosis, t: Translate): readonly string[] {
   const ending = endingText(diagnosis, t);
   return ending !== undefined && hasFact(diagnosis.cause) ? [ending] : [];
 }

@@ -20,12 +20,13 @@ export { withFullStop } from "./full-stop.ts";
 export { logLengthText } from "./log-length-text.ts";
 export { joined, namesOrCount } from "./joined.ts";
 export { escapeMarkdown, fenceAround } from "./markdown.ts";
-export { unseenText } from "./unseen-text.ts";
+export { unobservedStateNote } from "./unobserved-state-note.ts";
 export type { CitedSentence, ForecastSentence } from "./cited-sentence.ts";
 export {
   causeHeading,
   causeText,
   causeTexts,
+  complaintBelowHeadline,
   diagnosisText,
   diagnosisTexts,
   earlierLabel,
@@ -33,11 +34,10 @@ export {
   evidenceHeading,
   evidenceTexts,
   formatSourceLocation,
+  formatSupportingLine,
   hasFact,
   headlineOf,
-  laterEndingTexts,
   reasonsTexts,
-  relatedText,
   repeatsText,
   serviceHeading,
   serviceTexts,

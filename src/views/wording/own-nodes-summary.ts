@@ -9,7 +9,7 @@ import {
   type VerdictGap,
 } from "./summary.ts";
 import { clientRequestsOf, type SummedNodes } from "./summed-nodes.ts";
-import { unseenText } from "./unseen-text.ts";
+import { unobservedStateNote } from "./unobserved-state-note.ts";
 
 /** The summary of a run of a student's own nodes. It never says that they are correct. */
 export function ownNodesSummary(nodes: SummedNodes, t: Translate): OwnNodesSummary {
@@ -49,7 +49,7 @@ function detailLines(nodes: SummedNodes, t: Translate): readonly string[] {
     ...(reached === "" ? [] : [t("Reached: {0}.", reached)]),
     ...(missed === "" ? [] : [t("Not reached: {0}.", missed)]),
     ...limitLines({ gaps, notes: otherMissing(nodes) }, t),
-    unseenText(t),
+    unobservedStateNote(t),
   ];
 }
 

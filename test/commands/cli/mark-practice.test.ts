@@ -3,7 +3,11 @@ import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
-import { answersText, withAnswer, withStudentName } from "../../../src/teaching/answers/index.ts";
+import {
+  serializeAnswers,
+  withAnswer,
+  withStudentName,
+} from "../../../src/teaching/answers/index.ts";
 import { typedIn } from "../../../src/teaching/report/index.ts";
 import { carry } from "../../../src/teaching/report/node/carry.ts";
 import { createTranslator } from "../../../src/views/wording/index.ts";
@@ -98,7 +102,7 @@ test("a class with right, wrong, edited and damaged files gets what its moves an
     ...inFolders({
       "Anna Berg": fileOf("Anna Berg"),
       "Ben Ode": Buffer.from(`\ufeff${fileOf("ODE, ben").replaceAll("\n", "\r\n")}`, "utf16le"),
-      "Cem Aydin": answersText(answering(renamed, "+")),
+      "Cem Aydin": serializeAnswers(answering(renamed, "+")),
       "Dora Fink": fileOf("Dora Fink", { own: [], results: "-+--+" }),
       "Emil Haas": fileOf("Emil Haas", { ours: [], own: [], results: "--" })
         .replace('"puzzles": {}', '"won": true, "points": 8, "puzzles": { "two-leaders": [] }')
@@ -111,7 +115,7 @@ test("a class with right, wrong, edited and damaged files gets what its moves an
       "Kai Oster": fileOf("Kai Oster", { results: "+" }).replace(/\{ "number".*/, "$&, $&, $&"),
       "Lea Pohl": fileOf("Lea Pohl", { own: ["wake n1"] }),
       "Mia Roth": cutOff.slice(0, cutOff.indexOf('{ "number": 3') + 20),
-      "Sven Adler": answersText(withStudentName(answersOf("Tom Bauer"), "Sven Adler")),
+      "Sven Adler": serializeAnswers(withStudentName(answersOf("Tom Bauer"), "Sven Adler")),
       "Nils Sand": fileOf("Nils Sand").replace('"version": 1', '"version": 2'),
     }),
     "Lea Pohl/puzzles/own.raft": customPuzzle.replace("role leader", "role candidate"),
@@ -248,7 +252,7 @@ test("a teacher who has forgotten the task is told that the practice was not mar
 
 test("answers under another student's name are remarked, even if the names share a word", async (t) => {
   const under = (before: string, now: string) =>
-    answersText(withStudentName(answersOf(before), now));
+    serializeAnswers(withStudentName(answersOf(before), now));
   const folder = await folderWith(t, {
     ...practiceTask(),
     ...inFolders({
@@ -298,7 +302,7 @@ test("a report does not call a part of a question wrong that the student has not
   const answers = answersOf("Anna Berg", { results: "" });
   const given = { number: 1, name: answers.name, picks: [["n1"]] };
   const folder = await folderWith(t, {
-    [file]: answersText(withAnswer(answers, "election", given)),
+    [file]: serializeAnswers(withAnswer(answers, "election", given)),
   });
   const out = join(folder, "r.html");
   await run("report", join(folder, file), "--out", out);

@@ -34,7 +34,7 @@ export type NodesVerb =
   | "remove"
   | "talk";
 
-export function textOf(line: Line): string {
+export function formatLine(line: Line): string {
   switch (line.verb) {
     case "once":
       return `sync ${line.nodes.join(" ")} once`;

@@ -1,6 +1,6 @@
 import { paperTiming, rules, usualLimits, type RuleId } from "../../../src/raft/index.ts";
 import { book, type Finding } from "../../../src/rules/index.ts";
-import { textOf, type Line } from "./line.ts";
+import { formatLine, type Line } from "./line.ts";
 import type { World } from "./schedule.ts";
 
 /** The contents of a scenario. */
@@ -27,7 +27,7 @@ export function scenarioText({ world, lines, finding, origin }: Draft): string {
     ...headingsOf(world),
     ...breaks,
   ];
-  return `${[...head, "", `# ${origin}`, ...lines.map(textOf)].join("\n")}\n`;
+  return `${[...head, "", `# ${origin}`, ...lines.map(formatLine)].join("\n")}\n`;
 }
 
 /**

@@ -13,7 +13,13 @@ import {
 } from "../../../sources/files/node/index.ts";
 import type { LeaderAnalysis } from "../../../sources/logs/index.ts";
 import { exampleNames } from "../../../sources/text/index.ts";
-import { fail, limitExceededText, tooManyLinesText, unreadText, UsageError } from "../failure.ts";
+import {
+  fail,
+  formatReadError,
+  limitExceededText,
+  tooManyLinesText,
+  UsageError,
+} from "../failure.ts";
 import { foldersFrom, labFoldersBelow } from "../folders.ts";
 import { isJsonFormat, onlyPath, subcommand } from "../subcommand.ts";
 import type { Terminal } from "../terminal.ts";
@@ -98,7 +104,7 @@ export const checksSubcommand = subcommand({
       terminal.out(checksReport(outcome));
       return outcome.some(({ verdict }) => verdict.kind === "broken") ? 1 : 0;
     } catch (error) {
-      return fail(terminal, unreadText(folder, errorName(error)));
+      return fail(terminal, formatReadError(folder, errorName(error)));
     }
   },
 });
@@ -117,7 +123,7 @@ async function whyNoFolder(folder: string): Promise<string | undefined> {
   try {
     return (await stat(folder)).isDirectory() ? undefined : `${folder} is not a folder`;
   } catch (error) {
-    return unreadText(folder, errorName(error));
+    return formatReadError(folder, errorName(error));
   }
 }
 
@@ -136,7 +142,7 @@ async function checkNamed(
   for (const path of paths) {
     if (path === standardInput) continue;
     await stat(path).catch((error: unknown) => {
-      failures.push(unreadText(path, errorName(error)));
+      failures.push(formatReadError(path, errorName(error)));
     });
   }
   if (failures.length > 0) return fail(terminal, ...failures);
@@ -161,7 +167,7 @@ async function checkFolders(
   if (problem !== undefined) return fail(terminal, problem);
   const failures: string[] = [];
   const failed = (below: string, error: string) => {
-    failures.push(unreadText(join(folder, below), error));
+    failures.push(formatReadError(join(folder, below), error));
   };
   const { folders, unreadable } = recursive
     ? await foldersFrom(folder)

@@ -7,7 +7,7 @@ import {
   type UnreadForm,
   type WhatWasRead,
 } from "../../../sources/logs/index.ts";
-import { listed, shownText } from "../../../sources/text/index.ts";
+import { listed, sanitizeForDisplay } from "../../../sources/text/index.ts";
 import { oneLine, type SkippedFile } from "../../../sources/files/node/index.ts";
 
 /** What was read of printed logs, and those in which too little is understood. */
@@ -88,7 +88,7 @@ function gapText(read: WhatWasRead): string | false {
 
 function unreadFormText({ count, text, file, line }: UnreadForm): string {
   const like = count === 1 ? "" : `, and ${count - 1} more like it`;
-  return `Not understood: "${oneLine(shownText(text.trim(), 160))}" at ${formatLogLocation(file, line)}${like}.`;
+  return `Not understood: "${oneLine(sanitizeForDisplay(text.trim(), 160))}" at ${formatLogLocation(file, line)}${like}.`;
 }
 
 /** Teaching cannot help if every line about Raft was understood for certain. */

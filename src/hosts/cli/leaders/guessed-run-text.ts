@@ -4,13 +4,13 @@ import {
   type LeaderGuessDetails,
   type LeaderHistory,
 } from "../../../sources/logs/index.ts";
-import { shownText } from "../../../sources/text/index.ts";
+import { sanitizeForDisplay } from "../../../sources/text/index.ts";
 import { aligned } from "../../../views/wording/index.ts";
 
 const maxQuoteLength = 160;
 
 /** The leaders of a run whose wording is guessed, each with its line. Without leaders, the lines that look like wins. */
-export function guessedRunText(
+export function formatGuessedLeaders(
   { name, leaderships, runDoubt }: LeaderHistory,
   { quotes }: LeaderGuessDetails,
   maxRows: number,
@@ -24,7 +24,7 @@ export function guessedRunText(
       return [
         ...meaning,
         formatLogLocation(file, line),
-        shownText(text.replaceAll("\t", " "), maxQuoteLength),
+        sanitizeForDisplay(text.replaceAll("\t", " "), maxQuoteLength),
       ];
     }),
   );

@@ -1,14 +1,14 @@
 import { counted } from "../../../cluster/index.ts";
 import { addToGroup, grouped } from "../../../platform/index.ts";
 import {
-  boundsText,
   elapsedText,
   endingTexts,
+  formatDurationRange,
+  formatIntervalWitnesses,
+  formatLeaderChangeClue,
+  formatLogDuration,
   historyGapText,
-  lengthText,
   logTimeText,
-  signText,
-  witnessText,
   type Ending,
   type LeaderAnalysis,
   type LeaderHistory,
@@ -60,7 +60,7 @@ function tableOf(told: LeaderHistory, remarks: Remarks, maxRows: number): readon
   const cells = shown.flatMap((row) => {
     const leadership = leaderships[row];
     if (leadership === undefined) return [];
-    const signs = factsOf(remarks, row).map((sign) => ["", "", "", signText(sign)]);
+    const signs = factsOf(remarks, row).map((sign) => ["", "", "", formatLeaderChangeClue(sign)]);
     return [rowOf(leadership, remarks.endings[row] ?? null, offset), ...signs].map((each) =>
       each.slice(hasTimes ? 0 : 1),
     );
@@ -95,7 +95,7 @@ function notesBetween(
   let row = 0;
   for (const interval of intervals.filter(({ isListed }) => isListed)) {
     while (row < leaderships.length && (leaderships[row]?.from ?? 0) <= interval.from) row++;
-    const text = `${logTimeText(interval.from, offset)}  no leader for ${boundsText(interval.millis, interval.max)}${witnessText(interval)}`;
+    const text = `${logTimeText(interval.from, offset)}  no leader for ${formatDurationRange(interval.millis, interval.max)}${formatIntervalWitnesses(interval)}`;
     addToGroup(notes, interval.row === undefined ? row : interval.row + 1, text);
   }
   for (const texts of notes.values()) {
@@ -189,7 +189,7 @@ function endText({ basis, from, end }: Leadership, ending: Ending | null, offset
   if (ending?.kind === "crashed" || ending?.kind === "silent" || ending?.kind === "lostMajority") {
     const { kind, earliest, latest, noticed } = ending;
     const [min, max] = [(earliest ?? NaN) - (from ?? NaN), latest - (from ?? NaN)];
-    const lasted = min > 0.98 * max ? lengthText(max) : boundsText(min, max);
+    const lasted = min > 0.98 * max ? formatLogDuration(max) : formatDurationRange(min, max);
     const isKnown = basis === "win" && min > 0 && max < 10 * min;
     const when = isKnown
       ? `after ${lasted}`

@@ -29,12 +29,18 @@ import {
 import { isArchive, listed } from "../../../sources/text/index.ts";
 import { readErrorFindings } from "../check/check-folder.ts";
 import { foldersFrom } from "../folders.ts";
-import { accountsText, type LogGroupAnalyses } from "./accounts-text.ts";
+import { formatLeaderTables, type LogGroupAnalyses } from "./leader-tables.ts";
 import { leadersJson } from "./leaders-json.ts";
 import { formatReadSummary, withLogsRead, type LogsRead } from "../check/read-summary.ts";
 import { findingsText } from "../check/check-report.ts";
 import type { Terminal } from "../terminal.ts";
-import { fail, limitExceededText, tooManyLinesText, unreadText, UsageError } from "../failure.ts";
+import {
+  fail,
+  formatReadError,
+  limitExceededText,
+  tooManyLinesText,
+  UsageError,
+} from "../failure.ts";
 import { isJsonFormat, subcommand } from "../subcommand.ts";
 
 const help = `Usage: raft-lab leaders FILE_OR_FOLDER… [--all] [--format text|json]
@@ -90,7 +96,7 @@ async function leaders(
     try {
       named.push(...(await gather(path, gathered)));
     } catch (error) {
-      return fail(terminal, unreadText(path, errorName(error)));
+      return fail(terminal, formatReadError(path, errorName(error)));
     }
   }
   for await (const found of findInArchives("", [...gathered.archives], gathered.options)) {
@@ -117,7 +123,7 @@ async function leaders(
     if (isJson) terminal.err(remarks);
     else {
       const summary = `${leaderSummaryLines(summarizeLeaders(analyses)).join("\n")}\n`;
-      const parts = [summary, accountsText(told, isAll), remarks];
+      const parts = [summary, formatLeaderTables(told, isAll), remarks];
       terminal.out(parts.filter((part) => part !== "").join("\n"));
     }
     return 0;
@@ -179,7 +185,7 @@ async function gather(path: string, gathered: Gathered): Promise<readonly LabLog
     );
   }
   const failed = (below: string, error: string) => {
-    gathered.remarks.add(`${oneLine(unreadText(join(path, below), error))}.\n`);
+    gathered.remarks.add(`${oneLine(formatReadError(join(path, below), error))}.\n`);
   };
   let own: readonly LabLog[] | undefined;
   for await (const found of findInFolders(path, folders, failed, options)) {

@@ -19,7 +19,7 @@ import type { RecordArguments } from "./record-arguments.ts";
 import { feedRecording, type Recording } from "./recording-feed.ts";
 import { recordingJson, recordingText, summaryText } from "./recording-report.ts";
 import type { Terminal } from "../terminal.ts";
-import { buildingLine, isToldAtOnce, seedLine, virtualText } from "./virtual-report.ts";
+import { buildingLine, formatVirtualReport, isToldAtOnce, seedLine } from "./virtual-report.ts";
 
 export type VirtualRecordResult =
   | { readonly kind: "reported"; readonly recording: Recording; readonly exitCode: number | null }
@@ -79,7 +79,7 @@ export async function recordVirtual(
   terminal.out(
     isJson
       ? recordingJson(recorded, fed.chapters, json)
-      : report + virtualText(options, recorded, virtual),
+      : report + formatVirtualReport(options, recorded, virtual),
   );
   const recording = { ...fed, result: recorded, run: virtual.seed === null ? undefined : fed.run };
   return { kind: "reported", recording, exitCode: exitCodeOf(recorded, virtual) };

@@ -26,7 +26,7 @@ import { recordingJson, recordingText, summaryText } from "./recording-report.ts
 import { refuseUnwritable } from "../out-file.ts";
 import { saveOut } from "../save-out.ts";
 import type { Terminal } from "../terminal.ts";
-import { unreadText, UsageError, wrongExitCode } from "../failure.ts";
+import { formatReadError, UsageError, wrongExitCode } from "../failure.ts";
 import { subcommand } from "../subcommand.ts";
 
 const help = `Usage: raft-lab record FOLDER --check [--run NAME] [--minutes N] [--race | --real-time]
@@ -138,7 +138,7 @@ async function goIn({ folder, group }: Pick<RecordArguments, "folder" | "group">
   const lab = await findLab(folder);
   if (lab === undefined) {
     const unread = await access(folder).catch(errorName);
-    if (unread !== undefined) throw new UsageError(unreadText(folder, unread));
+    if (unread !== undefined) throw new UsageError(formatReadError(folder, unread));
     const cause = await obstacleIn(folder);
     if (cause !== undefined)
       throw new UsageError(`the tests in ${folder} cannot be recorded: ${cause}`);

@@ -12,6 +12,7 @@ import { toTerminalSafeJson } from "../../../sources/text/index.ts";
 import {
   causeHeading,
   causeTexts,
+  complaintBelowHeadline,
   counterexampleLines,
   diagnosisText,
   diagnosisTexts,
@@ -20,12 +21,11 @@ import {
   evidenceTexts,
   formatCounterexample,
   formatSourceLocation,
+  formatSupportingLine,
   headlineOf,
   isMarkedIn,
-  laterEndingTexts,
   reasonsTexts,
   recordingSummary,
-  relatedText,
   repeatsText,
   serviceHeading,
   serviceTexts,
@@ -126,7 +126,7 @@ function markedCauseLines(cause: Cause, test: string): readonly string[] {
 function explanationLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly string[] {
   const { test, cause, earlier, lastEvents } = diagnosis;
   const ending = [
-    ...laterEndingTexts(diagnosis, inEnglish),
+    ...complaintBelowHeadline(diagnosis, inEnglish),
     ...symptomTexts(diagnosis, inEnglish),
   ].map(indented);
   const second =
@@ -188,7 +188,7 @@ function notesText({ section, method, test, seconds, repeats }: Listed): string 
 
 function locationLines(location: SourceLocation): readonly string[] {
   const related = (location.related ?? []).map((each) => {
-    return `  ${indented(`${relatedText(each, inEnglish)}: ${each.code.replaceAll("\t", " ")}`)}`;
+    return `  ${indented(`${formatSupportingLine(each, inEnglish)}: ${each.code.replaceAll("\t", " ")}`)}`;
   });
   return [indented(locationWithCode(location)), ...related];
 }

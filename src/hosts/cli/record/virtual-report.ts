@@ -32,7 +32,7 @@ export function seedLine({ seed, hasFailed, endlessLoop, isJudged }: TriedSeed):
 }
 
 /** The end of a report in virtual time: what the result means, and the command for the next step. */
-export function virtualText(
+export function formatVirtualReport(
   options: Pick<RecordArguments, "folder" | "group" | "isRace" | "run">,
   recorded: RecordedTests,
   virtual: VirtualOutcome,

@@ -16,7 +16,7 @@ import {
   type SetupFlags,
 } from "../../../sources/own-nodes/index.ts";
 import { embeddedRunName } from "../../../sources/saved/index.ts";
-import { shownJsonText } from "../../../sources/text/index.ts";
+import { escapeJsonForTerminal } from "../../../sources/text/index.ts";
 import { UsageError, wrongExitCode } from "../failure.ts";
 import { subcommand } from "../subcommand.ts";
 import { readRunArguments, runOptions, type RunArguments } from "./run-arguments.ts";
@@ -139,6 +139,6 @@ async function setupFor(
       ? `raft-lab: ${setupName} was empty, so nothing was started, and a suggested file is printed.\nCheck the suggestion in the file, and run the command again.\n`
       : `raft-lab: this folder has no ${setupName}, so nothing was started. Here is a suggested file.\nCheck it, save it under that name, and run the command again.\n\n`,
   );
-  (isJson ? terminal.err : terminal.out)(shownJsonText(text));
+  (isJson ? terminal.err : terminal.out)(escapeJsonForTerminal(text));
   return exitCodes.wrong;
 }

@@ -1,6 +1,6 @@
 import { commands, l10n, workspace, type LogOutputChannel } from "vscode";
 import {
-  nodesText,
+  formatNodeCount,
   pickSize,
   refuseBusy,
   runningCluster,
@@ -162,7 +162,7 @@ async function start(
   folder: ClusterFolder,
   options: Omit<OpenOptions, "listener" | "signal">,
 ): Promise<RunningCluster | FolderInUse | Refused | undefined> {
-  const title = l10n.t("Starting {0} in {1}", nodesText(options.size, t), folder.shown);
+  const title = l10n.t("Starting {0} in {1}", formatNodeCount(options.size, t), folder.shown);
   let signal: AbortSignal | undefined;
   try {
     return await withProgress(title, async (cancelling, reportProgress) => {

@@ -32,7 +32,9 @@ export async function findLabs(folders: readonly Uri[]): Promise<readonly Studen
 }
 
 /** Says why the tests in these folders, or beside an open file, cannot be recorded; undefined if none are. */
-export async function obstacleText(folders: readonly Uri[]): Promise<string | undefined> {
+export async function explainUnrecordableLabs(
+  folders: readonly Uri[],
+): Promise<string | undefined> {
   for (const folder of folders.length > 0 ? folders : openFolders()) {
     const cause = await obstacleIn(folder.fsPath);
     if (cause === undefined) continue;

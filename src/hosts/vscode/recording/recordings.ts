@@ -28,7 +28,7 @@ import { DebugCommands } from "./debug-commands.ts";
 import { explainRun } from "./explain-run.ts";
 import { FailingSeeds } from "./failing-seeds.ts";
 import { goToCode } from "./go-to-code.ts";
-import { findLabs, obstacleText, type StudentLab } from "./labs.ts";
+import { explainUnrecordableLabs, findLabs, type StudentLab } from "./labs.ts";
 import { Problems } from "./problems.ts";
 import { parseSeedArgument } from "./search-choice.ts";
 import { showFinding } from "./show-finding.ts";
@@ -287,7 +287,7 @@ export class Recordings implements Disposable {
     if ((testsFromArguments(raw, this.tests)?.length ?? 0) > 0) return undefined;
     await this.refresh();
     if (folder !== null || this.tests.length === 0) {
-      const obstacle = await obstacleText(folder === null ? [] : [folder]);
+      const obstacle = await explainUnrecordableLabs(folder === null ? [] : [folder]);
       if (obstacle !== undefined) return obstacle;
     }
     if (this.tests.length > 0) return undefined;

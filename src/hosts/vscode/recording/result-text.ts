@@ -12,7 +12,7 @@ import type { TestRecorded } from "../ui/api.ts";
 import { notify, showDoneStatus, type Offer } from "../ui/notifications.ts";
 import { t } from "../ui/translate.ts";
 
-export interface RecordingResultText {
+export interface RecordingNotificationOptions {
   /** The name of the test, or of the lab if several tests ran. */
   readonly name: string;
   readonly recorded: TestRecorded;
@@ -24,7 +24,7 @@ export interface RecordingResultText {
 }
 
 /** Tells the user the result of a recording. */
-export function showRecordingResult(told: RecordingResultText): void {
+export function showRecordingResult(told: RecordingNotificationOptions): void {
   const { name, recorded, isRepeated, isShown, isInSight = false } = told;
   const { exitCode, findings, diagnoses, run, tests } = recorded;
   const explain = offersToExplain(isShown);
@@ -72,7 +72,7 @@ export function recordingFailureText({
   name,
   recorded,
   isRepeated,
-}: Omit<RecordingResultText, "isShown">): string {
+}: Omit<RecordingNotificationOptions, "isShown">): string {
   const { exitCode, findings, diagnoses, run } = recorded;
   const [diagnosis] = diagnoses;
   if (diagnosis !== undefined) {

@@ -35,7 +35,7 @@ export class VirtualProgress {
   onMessage(message: VirtualRunMessage): void {
     switch (message.kind) {
       case "building":
-        return this.#reportProgress(buildingText(message));
+        return this.#reportProgress(formatBuildProgress(message));
       case "searching":
         this.#count = message.count;
         return this.#reportProgress(countText(message));
@@ -75,7 +75,7 @@ export function seedName(seed: Seed): string {
 
 type MessageOfKind<Kind> = Extract<VirtualRunMessage, { readonly kind: Kind }>;
 
-export function buildingText({ step, fraction }: MessageOfKind<"building">): string {
+export function formatBuildProgress({ step, fraction }: MessageOfKind<"building">): string {
   const percent = Math.floor(100 * fraction);
   switch (step) {
     case "building":

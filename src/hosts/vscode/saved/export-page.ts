@@ -5,8 +5,8 @@ import {
   isNamedAsPage,
   runMetadataOf,
   TooLargeForPage,
-  watchedText,
   wholeRun,
+  withWriteProgress,
   writePage,
 } from "../../../sources/saved/index.ts";
 import { exportPrivacyNotice } from "../../../views/wording/index.ts";
@@ -42,7 +42,7 @@ export async function exportPage(
   const name = description.file?.name ?? fileNameOf(uri);
   try {
     const page = await whileSaving(host, file, (options) => {
-      const content = { run: { name, text: watchedText(written, options) } };
+      const content = { run: { name, text: withWriteProgress(written, options) } };
       return writePage(extension.asAbsolutePath("dist"), content, uri.fsPath);
     });
     if (page === undefined) return undefined;

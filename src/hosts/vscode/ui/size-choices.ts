@@ -1,5 +1,5 @@
 import { l10n } from "vscode";
-import { nodesText } from "../../../commands/index.ts";
+import { formatNodeCount } from "../../../commands/index.ts";
 import { t } from "./translate.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { FolderContents, FoundCluster } from "../../../sources/live/index.ts";
@@ -78,7 +78,7 @@ function presentChoice(
       return [isHeld ? takeOverChoice(contents.size) : continued(contents.size, folder)];
     case "raftosFiles": {
       const { size } = contents;
-      const label = l10n.t("Import {0}", nodesText(size, t));
+      const label = l10n.t("Import {0}", formatNodeCount(size, t));
       const description = l10n.t("the raftos files in {0}", folder);
       return [{ label, description, size }];
     }
@@ -101,11 +101,11 @@ function withDown(
 }
 
 function takeOverChoice(size: number): ContinueOrResetChoice {
-  const description = l10n.t("continue with {0}; nothing is lost", nodesText(size, t));
+  const description = l10n.t("continue with {0}; nothing is lost", formatNodeCount(size, t));
   return { label: l10n.t("Stop It and Start Here"), description, size };
 }
 
 function continued(size: number, folder: string): ContinueOrResetChoice {
-  const label = l10n.t("Continue with {0}", nodesText(size, t));
+  const label = l10n.t("Continue with {0}", formatNodeCount(size, t));
   return { label, description: l10n.t("the cluster in {0}", folder), size };
 }

@@ -2,12 +2,12 @@ import type { PracticeGuide } from "../../../commands/index.ts";
 import {
   answerLimits,
   answersFileName,
-  answersText,
   holdsAnswers,
   includesAllAnswers,
   isAnswersFile,
   noAnswers,
   readAnswers,
+  serializeAnswers,
   type PracticeAnswers,
 } from "../../../teaching/answers/index.ts";
 import { areOfTwoStudents, withLoaded } from "../../../teaching/practice/index.ts";
@@ -45,7 +45,7 @@ export class AnswersFile {
   async download(): Promise<void> {
     const answers = await this.#guide.answersToSubmit();
     if (answers === undefined) return;
-    const text = answersText(answers);
+    const text = serializeAnswers(answers);
     // A tab of its own may not have the answers that were stored in another site's frame.
     const copy = {
       label: this.#host.t("Copy My Answers"),

@@ -1,6 +1,6 @@
 import { lastIndex, lastTerm } from "../../../raft/index.ts";
 import type { Moment } from "../../../trace/index.ts";
-import { linkText, type Link } from "./link.ts";
+import { serializeLink, type Link } from "./link.ts";
 
 /**
  * Six letters and digits for a link's actions and the picture at its moment. If a release changes the simulator
@@ -17,7 +17,7 @@ export function fingerprint({ do: actions, at }: Link, { view, inFlight }: Momen
   const lines = [...nodes, ...flights].map((words) => words.join(" ")).toSorted();
   // FNV-1a
   let hash = 0x81_1c_9d_c5;
-  for (const sign of [linkText({ do: actions, at }), ...lines].join("\n")) {
+  for (const sign of [serializeLink({ do: actions, at }), ...lines].join("\n")) {
     hash = Math.imul(hash ^ (sign.codePointAt(0) ?? 0), 0x01_00_01_93);
   }
   return (hash >>> 0).toString(36).padStart(6, "0").slice(-6);

@@ -1,5 +1,5 @@
 import { storedText, storeText } from "../ui/storage.ts";
-import { linkText, readLink, type Link } from "./link.ts";
+import { readLink, serializeLink, type Link } from "./link.ts";
 
 /** docs/formats.md lists this key. */
 const key = "raftLab.place";
@@ -18,5 +18,5 @@ export function rememberLocation(text: string): void {
   // A slide belongs to its deck.
   if (typeof link === "string" || link.slide === true) return;
   const { lesson, tour, beat, puzzle, questions } = link;
-  storeText(key, linkText({ lesson, tour, beat, puzzle, questions }));
+  storeText(key, serializeLink({ lesson, tour, beat, puzzle, questions }));
 }

@@ -86,7 +86,7 @@ export const timedActionFieldSchema: v.GenericSchema<unknown, TimedAction> = v.p
   ),
 );
 
-export function timedActionText({ time, stepsAtTime, action: done }: TimedAction): string {
+export function serializeTimedAction({ time, stepsAtTime, action: done }: TimedAction): string {
   return [stepsAtTime === 0 ? time : `${time}s${stepsAtTime}`, done.kind, ...wordsOf(done)].join(
     ":",
   );
@@ -148,7 +148,7 @@ export const selectionFieldSchema: v.GenericSchema<unknown, Selection> = splitAt
 );
 
 /** Undefined if the words cannot hold the selection, such as a node that a played log names by its address. */
-export function selectionText(selection: Selection): string | undefined {
+export function serializeSelection(selection: Selection): string | undefined {
   // A selection comes from a schema, which puts its fields in this order.
   const whole = Object.values(selection).join(":");
   return v.safeParse(selectionFieldSchema, whole).success ? whole : undefined;

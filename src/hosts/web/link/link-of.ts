@@ -7,7 +7,7 @@ import {
 import type { Run } from "../../../run/index.ts";
 import type { PanelSession } from "../../../views/presenter/index.ts";
 import { fingerprint } from "./fingerprint.ts";
-import { linkLimits, linkText, readLink, type Link } from "./link.ts";
+import { linkLimits, readLink, serializeLink, type Link } from "./link.ts";
 
 /** What a link needs of the other features. */
 export interface LinkContext extends CommandContext {
@@ -63,7 +63,7 @@ export function linkAt(
   const isTooLarge = last.seq >= linkLimits.events || last.inFlight.size > linkLimits.flights;
   if (end !== undefined && isTooLarge) return "tooLarge";
   const check = fingerprint(link, at === "end" ? last : history.moment(at.seq));
-  const read = readLink(linkText({ ...link, check, select: selection ?? undefined }));
+  const read = readLink(serializeLink({ ...link, check, select: selection ?? undefined }));
   if (typeof read !== "string") return read;
   // The words of a link cannot hold every name that a node of a packed run may have.
   return read === "tooLarge" ? read : "notInPage";

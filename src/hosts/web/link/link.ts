@@ -5,10 +5,10 @@ import {
   countFieldSchema,
   nameFieldSchema,
   selectionFieldSchema,
-  selectionText,
+  serializeSelection,
+  serializeTimedAction,
   splitAt,
   timedActionFieldSchema,
-  timedActionText,
 } from "./link-fields.ts";
 
 const version = 1;
@@ -71,7 +71,7 @@ export type Link = Readonly<v.InferOutput<typeof fields>>;
 export type LinkProblem = "damaged" | "cut" | "newer" | "tooLarge" | keyof Link;
 
 /** `check` comes early and `at` last. So a link that was cut anywhere between them is known to be cut. */
-export function linkText(link: Link): string {
+export function serializeLink(link: Link): string {
   const { lesson, tour, puzzle, questions, check, branch, seed, nodes, timing, select, at } = link;
   const past = typeof at === "object" && (at.time === 0 ? at.seq : `${at.seq}:${at.time}`);
   const values = {
@@ -88,8 +88,8 @@ export function linkText(link: Link): string {
     timing: timing !== "watch" && timing,
     lossy: link.lossy === true && 1,
     without: link.without?.join(","),
-    do: link.do?.map(timedActionText).join(","),
-    select: select && selectionText(select),
+    do: link.do?.map(serializeTimedAction).join(","),
+    select: select && serializeSelection(select),
     slide: link.slide === true && 1,
     play: link.play === true && 1,
     at: at === "end" ? at : past,

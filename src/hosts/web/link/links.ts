@@ -3,7 +3,7 @@ import type { WebContext } from "../window/web-context.ts";
 import { startOpening } from "../window/simulation.ts";
 import { lastLocation, rememberLocation } from "./last-location.ts";
 import { PageAddress, type AddressContext, type BrowserHistory } from "./page-address.ts";
-import { linkText } from "./link.ts";
+import { serializeLink } from "./link.ts";
 
 /** What links need of the other features. */
 export interface LinkedFeatures extends Pick<
@@ -78,7 +78,7 @@ async function copyLink(
     );
     return;
   }
-  const whole = addressWith(linkText({ ...link, ...flags }));
+  const whole = addressWith(serializeLink({ ...link, ...flags }));
   if (!(await host.copied(whole))) {
     await host.askText({
       title: host.t("Copy Link"),

@@ -11,7 +11,13 @@ import type { Run } from "../../../run/index.ts";
 import type { Translate } from "../../../views/wording/index.ts";
 import { fingerprint } from "./fingerprint.ts";
 import { rootOf, startLinkOf, type LinkContext } from "./link-of.ts";
-import { defaultLinkNodeCount, linkLimits, linkText, type Link, type LinkProblem } from "./link.ts";
+import {
+  defaultLinkNodeCount,
+  linkLimits,
+  serializeLink,
+  type Link,
+  type LinkProblem,
+} from "./link.ts";
 
 export interface LinkOpening {
   readonly signal: AbortSignal;
@@ -194,14 +200,14 @@ async function startFor(
 function beginsAs(run: Run, link: Link, context: LinkContext): boolean {
   const { lesson, tour, beat, branch, seed, nodes, timing, lossy, without } = link;
   const wanted = { lesson, tour, beat, branch, seed, nodes, timing, lossy, without };
-  return linkText(startLinkOf(run, context) ?? {}) === linkText(wanted);
+  return serializeLink(startLinkOf(run, context) ?? {}) === serializeLink(wanted);
 }
 
 /** The link of a running cluster ends with a pause that the cluster itself never had. */
 function hasActionsOf({ running }: ShownRun, { do: wanted = [] }: Link): boolean {
-  const done = linkText({ do: [...(running?.cluster.recipe?.actions ?? [])] });
+  const done = serializeLink({ do: [...(running?.cluster.recipe?.actions ?? [])] });
   const isRunning = running?.watch.view.paused === false && wanted.at(-1)?.action.kind === "pause";
-  return done === linkText({ do: isRunning ? wanted.slice(0, -1) : wanted });
+  return done === serializeLink({ do: isRunning ? wanted.slice(0, -1) : wanted });
 }
 
 function isRefused(result: unknown): boolean {

@@ -3,7 +3,7 @@ import type { Run } from "../../../run/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { PanelSession } from "../../../views/presenter/index.ts";
 import { linkAt, linkOf, startLinkOf, type LinkContext, type NoLink } from "./link-of.ts";
-import { linkText, namesNoRun, readLink, type Link } from "./link.ts";
+import { namesNoRun, readLink, serializeLink, type Link } from "./link.ts";
 import { openLink, linkProblemText } from "./open-link.ts";
 
 export interface AddressContext extends LinkContext {
@@ -218,7 +218,7 @@ export class PageAddress {
   /** What no link can hold gets an address without one. */
   #write(how: "push" | "replace", link: Link | NoLink, seen: PageState): void {
     const isNone = typeof link === "string" || namesNoRun(link);
-    const text = isNone ? "" : linkText({ ...link, slide: seen.isSlide });
+    const text = isNone ? "" : serializeLink({ ...link, slide: seen.isSlide });
     this.#entries.write(how, text, this.#nameOf(seen));
     this.#restsUntil += restMillis;
   }

@@ -16,7 +16,11 @@ import {
   type ReportedRun,
 } from "../../../sources/saved/packed/index.ts";
 import type { RunFile } from "../../../sources/saved/reading/index.ts";
-import { runMetadataOf, watchedText, wholeRun } from "../../../sources/saved/writing/index.ts";
+import {
+  runMetadataOf,
+  wholeRun,
+  withWriteProgress,
+} from "../../../sources/saved/writing/index.ts";
 import { onDroppedFile } from "../ui/dropped-files.ts";
 import { chooseFile, download } from "../ui/files.ts";
 import { showNotice } from "../ui/notices.ts";
@@ -128,7 +132,7 @@ async function downloadRun({ host, panel: { run, session } }: WebContext): Promi
     const written = wholeRun(run.history, runMetadataOf(run), session?.bookmarks.items);
     const pieces: string[] = [];
     const pace = new Pace();
-    for (const piece of watchedText(written, options)) {
+    for (const piece of withWriteProgress(written, options)) {
       pieces.push(piece);
       if (pace.isOver) await pace.rest();
     }

@@ -1,11 +1,11 @@
 import {
   boundsOf,
   listed,
-  shownText,
+  sanitizeForDisplay,
   type RelatedLocation,
   type TextRange,
 } from "../../text/index.ts";
-import { nodeOfFileText, type FolderView } from "../documents/folder-view.ts";
+import { formatNodeOfFile, type FolderView } from "../documents/folder-view.ts";
 import { commandRange, termRange, wholeLine } from "../rules/log-lines-rule.ts";
 import { entryAfter, type LineOfLog } from "./align-logs.ts";
 
@@ -25,7 +25,7 @@ export function entryDifference(
   const [other] = others;
   const [ours, theirs] = [entryAfter(own, 0), entryAfter(other, 0)];
   const entry = `Entry ${indexOfLine(other)}`;
-  const nodes = holdersText(others, view);
+  const nodes = formatEntryHolders(others, view);
   if (ours !== undefined && ours.term === theirs?.term) {
     return {
       range: commandRange(log, line, ours),
@@ -43,13 +43,13 @@ export function indexOfLine({ log, line }: LineOfLog): number {
   return log.shape.firstIndex + line;
 }
 
-export function holdersText(lines: readonly LineOfLog[], view: FolderView): string {
-  return listed(lines.map(({ log }) => nodeOfFileText(view, log)).toSorted());
+export function formatEntryHolders(lines: readonly LineOfLog[], view: FolderView): string {
+  return listed(lines.map(({ log }) => formatNodeOfFile(view, log)).toSorted());
 }
 
 export function relatedEntry(location: LineOfLog, view: FolderView): RelatedLocation {
   const { log, line } = location;
-  const message = `Entry ${indexOfLine(location)} on ${nodeOfFileText(view, log)}.`;
+  const message = `Entry ${indexOfLine(location)} on ${formatNodeOfFile(view, log)}.`;
   return { file: log.file, range: wholeLine(log, line), message };
 }
 
@@ -57,5 +57,5 @@ function commandAt(location: LineOfLog): string {
   const { text, lines } = location.log;
   const [from] = boundsOf(text, lines.starts, location.line);
   const { commandStart = 0, commandEnd = 0 } = entryAfter(location, 0) ?? {};
-  return shownText(text.slice(from + commandStart, from + commandEnd));
+  return sanitizeForDisplay(text.slice(from + commandStart, from + commandEnd));
 }

@@ -20,7 +20,7 @@ import {
 } from "./cause.ts";
 import {
   entryDifference,
-  holdersText,
+  formatEntryHolders,
   indexOfLine,
   relatedEntry,
   type RangeDescription,
@@ -200,7 +200,7 @@ function problemOf(deviation: Deviation, view: FolderView): Problem {
 function factOf(deviation: Deviation, view: FolderView): RangeDescription {
   const { kind, log, line, own, theirs, others } = deviation;
   const range = wholeLine(log, line);
-  const nodes = holdersText(others, view);
+  const nodes = formatEntryHolders(others, view);
   const index = indexOfLine(others[0]);
   switch (kind) {
     case "changed":

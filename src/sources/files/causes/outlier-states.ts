@@ -1,5 +1,5 @@
 import { counted } from "../../../cluster/index.ts";
-import { explainedFact, shownText, type Problem } from "../../text/index.ts";
+import { explainedFact, sanitizeForDisplay, type Problem } from "../../text/index.ts";
 import type { LogDocument, StateDocument } from "../documents/documents.ts";
 import type { FolderView } from "../documents/folder-view.ts";
 import { endIndexOf } from "../documents/log-shape.ts";
@@ -74,7 +74,7 @@ function outlierValueProblem(
   const [member] = unwritten.values();
   if (member === undefined || unwritten.size > 1) return problem;
   const { keyStart, valueEnd } = member;
-  const fact = `No entry of this node's log writes ${shownText(text.slice(keyStart, valueEnd))}.`;
+  const fact = `No entry of this node's log writes ${sanitizeForDisplay(text.slice(keyStart, valueEnd))}.`;
   const at = { file, range: rangeIn(text, keyStart, valueEnd) };
   return { ...problem, at, ...explainedFact(withOwner(fact, log, view), meaning) };
 }

@@ -7,7 +7,7 @@ import type {
   StateDocument,
   StorageDocument,
 } from "./documents.ts";
-import { addressOf, shownText } from "../../text/index.ts";
+import { addressOf, sanitizeForDisplay } from "../../text/index.ts";
 import { namesByAddress } from "./members-file.ts";
 
 /** The files of a folder, sorted by kind. The maps find a file by the name of its node. */
@@ -76,13 +76,13 @@ export function ownerOf(view: FolderView, file: { readonly node: string }): stri
 }
 
 /** What a sentence calls the node that wrote the file: `node2`, or else `127.0.0.1_8001`. */
-export function nodeOfFileText(view: FolderView, file: { readonly node: string }): string {
+export function formatNodeOfFile(view: FolderView, file: { readonly node: string }): string {
   return ownerOf(view, file) ?? file.node;
 }
 
 /** What a sentence calls the node at an address that was read from a file. */
 export function addressText(view: FolderView, address: string): string {
-  return view.shownNames.get(address) ?? shownText(address);
+  return view.shownNames.get(address) ?? sanitizeForDisplay(address);
 }
 
 /** The log of a node, found by the name that node outputs use, for example `node1`. */

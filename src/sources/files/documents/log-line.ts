@@ -1,7 +1,7 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { Hash } from "./hash.ts";
 import { JsonScanner, notBlank, type ScannedMember } from "./json-scanner.ts";
-import { shownText } from "../../text/index.ts";
+import { sanitizeForDisplay } from "../../text/index.ts";
 
 /** A line of a `.log`. It does not contain its line number, so it stays the same when the line moves. */
 export type StoredLogLine = StoredEntryLine | BrokenLine;
@@ -115,7 +115,10 @@ export class LogLineReader {
     { valueStart, valueEnd }: ScannedMember,
     what: string,
   ): BrokenLine {
-    const shown = shownText(text.slice(valueStart, Math.min(valueEnd, valueStart + 40)), 24);
+    const shown = sanitizeForDisplay(
+      text.slice(valueStart, Math.min(valueEnd, valueStart + 40)),
+      24,
+    );
     const reason = `is not an entry: ${shown} is ${what}`;
     return broken("malformed", reason, valueStart - from, valueEnd - from, to - from);
   }
@@ -195,7 +198,7 @@ function syntaxError(text: string, from: number, to: number, at: number): Broken
   if (text[at] === undefined || column === 0) {
     return broken("malformed", "is not JSON", 0, length, length);
   }
-  const found = shownText(String.fromCodePoint(text.codePointAt(at) ?? 0), 8);
+  const found = sanitizeForDisplay(String.fromCodePoint(text.codePointAt(at) ?? 0), 8);
   const reason = `is not valid JSON: ${quoted(found)} is unexpected in column ${column + 1}`;
   return broken("malformed", reason, column, length, length);
 }

@@ -1,8 +1,14 @@
 import { counted } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
-import { type Hover, type HoverPart, type Position, listed, shownText } from "../../text/index.ts";
+import {
+  listed,
+  sanitizeForDisplay,
+  type Hover,
+  type HoverPart,
+  type Position,
+} from "../../text/index.ts";
 import { nodeOutputHover } from "./node-output-hover.ts";
-import { howText } from "../rules/committed-rule.ts";
+import { formatCommitEvidence } from "../rules/committed-rule.ts";
 import { hoverOfLabLog } from "../../logs/index.ts";
 import type {
   Document,
@@ -10,7 +16,12 @@ import type {
   StateDocument,
   StorageDocument,
 } from "../documents/documents.ts";
-import { addressText, nodeOfFileText, ownerOf, type FolderView } from "../documents/folder-view.ts";
+import {
+  addressText,
+  formatNodeOfFile,
+  ownerOf,
+  type FolderView,
+} from "../documents/folder-view.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 import { entryOf } from "../documents/log-shape.ts";
 import { wholeLine } from "../rules/log-lines-rule.ts";
@@ -49,7 +60,7 @@ function entryHover(document: LogDocument, line: number, analysis: FolderAnalysi
   const entry = document.shape.entries[line];
   if (entry === undefined) return null;
   const index = document.shape.firstIndex + line;
-  const command = shownText(commandInLine(document, line), 200);
+  const command = sanitizeForDisplay(commandInLine(document, line), 200);
   const isNoOp = entry.writes.length === 0;
   const owner = ownerOf(analysis.view, document);
   return {
@@ -89,7 +100,7 @@ function whereElse(
   const different: string[] = [];
   const missing: string[] = [];
   for (const other of others) {
-    const node = nodeOfFileText(view, other);
+    const node = formatNodeOfFile(view, other);
     const theirs = entryOf(other.shape, index);
     if (theirs === undefined) missing.push(node);
     else if (theirs.term === entry.term && theirs.hash === entry.hash) same.push(node);
@@ -118,7 +129,7 @@ function statusLine(log: LogDocument, index: number, analysis: FolderAnalysis): 
       const how =
         witness === undefined
           ? ""
-          : `, as ${nodeOfFileText(analysis.view, witness.log)} shows: ${howText(witness)}. `;
+          : `, as ${formatNodeOfFile(analysis.view, witness.log)} shows: ${formatCommitEvidence(witness)}. `;
       return [text(`Committed${how}`), section("5.3")];
     }
     case "stale":

@@ -1,7 +1,7 @@
 import type { LogDocument } from "../documents/documents.ts";
 import {
   addressOfFile,
-  nodeOfFileText,
+  formatNodeOfFile,
   ownerOf,
   type FolderView,
 } from "../documents/folder-view.ts";
@@ -41,7 +41,7 @@ export function logFooterOf(file: string, analysis: FolderAnalysis): LogFooter |
   const states = committed(log, analysis);
   const difference = states.filter(({ text }) => text.startsWith(entryMarks.differs));
   const [status] = [...difference, ...behind(log, analysis), ...states];
-  return { node: nodeOfFileText(analysis.view, log), status: status?.text ?? "" };
+  return { node: formatNodeOfFile(analysis.view, log), status: status?.text ?? "" };
 }
 
 function committed(log: LogDocument, analysis: FolderAnalysis): readonly LogCaption[] {
@@ -77,7 +77,7 @@ function behind(log: LogDocument, analysis: FolderAnalysis): readonly LogCaption
     );
   if (ahead === undefined || !log.shape.isWhole) return [];
   const entries = endIndexOf(ahead.shape) - end;
-  return [{ text: `${entries} behind ${nodeOfFileText(analysis.view, ahead)}` }];
+  return [{ text: `${entries} behind ${formatNodeOfFile(analysis.view, ahead)}` }];
 }
 
 function linksOf(log: LogDocument, view: FolderView): readonly LogCaption[] {

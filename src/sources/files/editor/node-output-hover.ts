@@ -1,6 +1,6 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { OutputLineContent } from "../node-output/output-line.ts";
-import { type Hover, type HoverPart, rangeInLine, shownText } from "../../text/index.ts";
+import { rangeInLine, sanitizeForDisplay, type Hover, type HoverPart } from "../../text/index.ts";
 import type { NodeOutputDocument } from "../documents/documents.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 
@@ -111,7 +111,7 @@ function meaningOf(
       return [
         [
           text(
-            `The first line of ${shownText(said.file)} is entry ${said.after + 1}. The earlier entries are in a snapshot, which is sent as a whole. `,
+            `The first line of ${sanitizeForDisplay(said.file)} is entry ${said.after + 1}. The earlier entries are in a snapshot, which is sent as a whole. `,
           ),
           section("7"),
         ],
@@ -132,7 +132,7 @@ function text(words: string): HoverPart {
 }
 
 function code(words: string): HoverPart {
-  return { kind: "code", text: shownText(words) };
+  return { kind: "code", text: sanitizeForDisplay(words) };
 }
 
 function section(name: string): HoverPart {

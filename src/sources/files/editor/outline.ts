@@ -1,7 +1,12 @@
 import { outputLineRange } from "../rules/node-output-rule.ts";
 import { valueText } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
-import { type OutlineItem, boundsOf, type TextRange, shownText } from "../../text/index.ts";
+import {
+  boundsOf,
+  sanitizeForDisplay,
+  type OutlineItem,
+  type TextRange,
+} from "../../text/index.ts";
 import { outlineOfLabLog, type LabLogs } from "../../logs/index.ts";
 import type {
   NodeOutputDocument,
@@ -68,7 +73,7 @@ function termItem(document: LogDocument, run: LineBlock, from: number): OutlineI
 function entryItem(document: LogDocument, line: number): OutlineItem {
   return {
     name: String(document.shape.firstIndex + line),
-    detail: shownText(commandInLine(document, line), 60),
+    detail: sanitizeForDisplay(commandInLine(document, line), 60),
     kind: "entry",
     range: wholeLine(document, line),
     children: [],
@@ -89,7 +94,7 @@ function nodeOutputOutline(document: NodeOutputDocument): readonly OutlineItem[]
   return groupOutputByTermAndRole(document)
     .slice(-itemLimit)
     .map((run) => ({
-      name: shownText(run.key),
+      name: sanitizeForDisplay(run.key),
       detail: timeOf(document, run.first),
       kind: "role",
       range: rangeOfBlock(run, (line) => outputLineRange(document, line)),
@@ -107,8 +112,8 @@ function timeOf({ text, lines }: NodeOutputDocument, line: number): string {
 function stateOutline({ text, object }: StateDocument): readonly OutlineItem[] {
   if (object.kind !== "object") return [];
   return [...object.members.values()].slice(0, 1_000).map((member) => ({
-    name: shownText(text.slice(member.keyStart + 1, member.keyEnd - 1)),
-    detail: shownText(
+    name: sanitizeForDisplay(text.slice(member.keyStart + 1, member.keyEnd - 1)),
+    detail: sanitizeForDisplay(
       text.slice(member.valueStart, Math.min(member.valueEnd, member.valueStart + 60)),
       60,
     ),

@@ -57,7 +57,7 @@ export {
   type ReadSoFar,
 } from "./lab-log-file.ts";
 export { fileNoticeText, isLimitExceededNotice, noticeCodes, type FileNotice } from "./notice.ts";
-export { messageOf, oneLine, sectionText } from "./texts.ts";
+export { formatPaperSection, messageOf, oneLine } from "./texts.ts";
 export { inSlices, Slices } from "./slices.ts";
 export { printOfLine } from "./print-of-line.ts";
 export { updateWalEnds } from "./wal-end.ts";

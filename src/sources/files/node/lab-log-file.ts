@@ -31,7 +31,7 @@ import { LineBudget } from "./line-budget.ts";
 import { LogDecoder } from "./log-decoder.ts";
 import { joinedNotices, type FileNotice, type ReadLog } from "./notice.ts";
 import { peeked } from "./peeked.ts";
-import { SharedTexts } from "./shared-texts.ts";
+import { StringInterner } from "./string-interner.ts";
 import { WordSearch } from "./word-search.ts";
 
 /** The file is read in pieces of this size. Larger ones stay in memory long after they were read. */
@@ -326,7 +326,7 @@ class LogReader implements ReadSoFar {
   readonly #holes = new Holes();
   /** The end of the text that was read. */
   #before = "";
-  readonly #texts = new SharedTexts();
+  readonly #texts = new StringInterner();
   readonly #forms: readonly LineForm[];
   /** For each form, a text that all its lines contain, in Latin-1: one character for each byte. */
   readonly #marks: readonly string[];

@@ -1,7 +1,7 @@
 import { counted } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { LabLog } from "../../logs/index.ts";
-import { listed, shownText } from "../../text/index.ts";
+import { listed, sanitizeForDisplay } from "../../text/index.ts";
 import { byteLimitText, inputLimits } from "./input-limits.ts";
 import { oneLine } from "./texts.ts";
 
@@ -235,7 +235,7 @@ function withCommas(count: number): string {
 }
 
 function columnList(names: readonly string[]): string {
-  return listed(names.map((name) => `"${oneLine(shownText(name, 30))}"`));
+  return listed(names.map((name) => `"${oneLine(sanitizeForDisplay(name, 30))}"`));
 }
 
 const raiseLimit = "Raise the limit, or export a shorter time range.";

@@ -5,14 +5,14 @@ import type { Problem } from "../../text/index.ts";
 
 /** The message of a problem, with the section of the paper as text: a link would need the network. */
 export function messageOf({ text, section }: Pick<Problem, "text" | "section">): string {
-  return oneLine(section === "" ? text : `${text} (${sectionText(section)})`, 4_000);
+  return oneLine(section === "" ? text : `${text} (${formatPaperSection(section)})`, 4_000);
 }
 
 /**
  * Names a part of the Raft paper: `5.4.2` and `§5.4.2` become `Raft §5.4.2`, `Figure 8` becomes
  * `Raft, Figure 8`.
  */
-export function sectionText(section: string): string {
+export function formatPaperSection(section: string): string {
   return /^§?\d/.test(section) ? `Raft §${section.replace("§", "")}` : `Raft, ${section}`;
 }
 

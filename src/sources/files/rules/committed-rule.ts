@@ -2,7 +2,7 @@ import type { Commitment, CommitEvidence } from "./commitment.ts";
 import { commonEnd } from "./comparison.ts";
 import type { NodeOutputDocument, LogDocument } from "../documents/documents.ts";
 import { type Findings, type ProblemKind, rangeInLine } from "../../text/index.ts";
-import { nodeOfFileText, type FolderView } from "../documents/folder-view.ts";
+import { formatNodeOfFile, type FolderView } from "../documents/folder-view.ts";
 import { entryOf } from "../documents/log-shape.ts";
 import { wholeLine } from "./log-lines-rule.ts";
 import { rangeAt } from "./logs-rule.ts";
@@ -89,7 +89,7 @@ function checkLog(
       : "This node committed its own entry too, but only one entry can be committed at an index: check when a leader counts an entry as committed.";
   collector.add(log.file, lost, () => ({
     range: wholeLine(log, index - log.shape.firstIndex),
-    fact: `${nodeOfFileText(view, witness.log)} committed entry ${index} from term ${theirs.term} (${howText(witness)}), but this log has an entry from term ${ours.term} there.`,
+    fact: `${formatNodeOfFile(view, witness.log)} committed entry ${index} from term ${theirs.term} (${formatCommitEvidence(witness)}), but this log has an entry from term ${ours.term} there.`,
     explanation: reason,
     because: [
       {
@@ -102,7 +102,7 @@ function checkLog(
   }));
 }
 
-export function howText({ how, index }: CommitEvidence): string {
+export function formatCommitEvidence({ how, index }: CommitEvidence): string {
   return how === "nodeOutput"
     ? `its output says that all entries up to ${index} are committed`
     : `it has applied the entries up to ${index}`;

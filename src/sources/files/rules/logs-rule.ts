@@ -8,7 +8,7 @@ import {
   type RelatedLocation,
   type TextRange,
 } from "../../text/index.ts";
-import { nodeOfFileText, type FolderView } from "../documents/folder-view.ts";
+import { formatNodeOfFile, type FolderView } from "../documents/folder-view.ts";
 import { entryOf } from "../documents/log-shape.ts";
 import { commandRange, termRange, wholeLine } from "./log-lines-rule.ts";
 
@@ -84,7 +84,7 @@ function checkReconvergence(
     if (other === undefined) continue;
     collector.add(log.file, kinds.matching, () => ({
       range: rangeAt(log, index, termRange),
-      fact: `This log and the log of ${nodeOfFileText(view, other)} both have entry ${index} of term ${term}, yet they differ at index ${differAt}.`,
+      fact: `This log and the log of ${formatNodeOfFile(view, other)} both have entry ${index} of term ${term}, yet they differ at index ${differAt}.`,
       explanation:
         "Logs that share an entry must be identical up to it: a follower must reject AppendEntries if its entry at prevLogIndex does not match prevLogTerm.",
       because: [
@@ -96,7 +96,7 @@ function checkReconvergence(
         {
           file: other.file,
           range: rangeAt(other, differAt, wholeLine),
-          message: `Entry ${differAt} on ${nodeOfFileText(view, other)}.`,
+          message: `Entry ${differAt} on ${formatNodeOfFile(view, other)}.`,
         },
       ],
     }));
@@ -134,7 +134,7 @@ function nodesOf(versions: readonly Version[], view: FolderView): string {
 }
 
 function namesOf(logs: readonly LogDocument[], view: FolderView): string {
-  return listed(logs.map((log) => nodeOfFileText(view, log)));
+  return listed(logs.map((log) => formatNodeOfFile(view, log)));
 }
 
 const relatedLimit = 9;
@@ -150,7 +150,7 @@ function relatedTo(
     .map(({ term, log }) => ({
       file: log.file,
       range: rangeAt(log, index, wholeLine),
-      message: `Entry ${index} of term ${term} on ${nodeOfFileText(view, log)}.`,
+      message: `Entry ${index} of term ${term} on ${formatNodeOfFile(view, log)}.`,
     }));
 }
 

@@ -2,11 +2,11 @@ import { TermLeaders, TermVotes } from "../../../rules/checks/index.ts";
 import type { Vote } from "../node-output/output-facts.ts";
 import type { NodeOutputDocument, StorageDocument } from "../documents/documents.ts";
 import {
+  rangeInLine,
+  sanitizeForDisplay,
   type Findings,
   type ProblemKind,
-  rangeInLine,
   type TextRange,
-  shownText,
 } from "../../text/index.ts";
 import { addressOfFile, addressText, type FolderView } from "../documents/folder-view.ts";
 
@@ -164,7 +164,7 @@ function reportDoubleVote(
   // A correct node saves its vote before it sends it. So a vote that a crash lost was never sent, and the
   // node may vote again after its restart.
   const isSure = first.life === second.life;
-  const both = `${node} votes for ${shownText(second.candidate)} in term ${second.term}, after it voted for ${shownText(first.candidate)}.`;
+  const both = `${node} votes for ${sanitizeForDisplay(second.candidate)} in term ${second.term}, after it voted for ${sanitizeForDisplay(first.candidate)}.`;
   const meaning = isSure
     ? "A node votes only once per term, or two candidates could both win: reset votedFor only when the term increases."
     : "It restarted in between: either the first vote was never sent, or it was sent before votedFor was saved.";
@@ -186,7 +186,7 @@ function reportSavedVoteMismatch(
   if (storage === undefined) return;
   collector.add(file, kinds.twoVotes, () => ({
     range: storage.votedForAt,
-    fact: `The saved vote is for ${addressText(view, storage.votedFor ?? "nobody")} in term ${storage.term}, but in that term ${nodeOutput.node} voted for ${shownText(vote.candidate)}.`,
+    fact: `The saved vote is for ${addressText(view, storage.votedFor ?? "nobody")} in term ${storage.term}, but in that term ${nodeOutput.node} voted for ${sanitizeForDisplay(vote.candidate)}.`,
     explanation: "A node votes only once per term, or two candidates could both win.",
     because: [
       {

@@ -11,7 +11,7 @@ import {
   type RelatedLocation,
   type TextRange,
 } from "../../text/index.ts";
-import { nodeOfFileText, type FolderView } from "../documents/folder-view.ts";
+import { formatNodeOfFile, type FolderView } from "../documents/folder-view.ts";
 import { termRange, wholeLine } from "./log-lines-rule.ts";
 import { positionAt, rangeIn, wholeRange, type ObjectFile } from "../documents/object-file.ts";
 
@@ -160,7 +160,7 @@ export function* checkStateMachineFile(
 function otherLogsText(logs: readonly LogDocument[], view: FolderView): string {
   if (logs.length === 0) return "";
   const [those, verb] = logs.length === 1 ? ["The log", "does"] : ["The logs", "do"];
-  return ` ${those} of ${listed(logs.map((log) => nodeOfFileText(view, log)))} ${verb} produce this state, so this node seems to have applied entries that are now missing from its log.`;
+  return ` ${those} of ${listed(logs.map((log) => formatNodeOfFile(view, log)))} ${verb} produce this state, so this node seems to have applied entries that are now missing from its log.`;
 }
 
 function checkEmptyState(
@@ -265,7 +265,7 @@ function rangeAtEnd(text: string): TextRange {
 }
 
 function explanation(log: LogDocument, { min, max }: StateOrigin, view: FolderView): string {
-  const node = nodeOfFileText(view, log);
+  const node = formatNodeOfFile(view, log);
   const last = log.shape.firstIndex + max - 1;
   return min === max
     ? `Applying the log of ${node} up to entry ${last} produces this state.`

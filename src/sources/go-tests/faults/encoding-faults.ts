@@ -1,7 +1,7 @@
 import type { HiddenFields, ProgramLine, RpcTypeMismatch } from "../../../rules/observed/index.ts";
 import { structsIn } from "../lab/go-declarations.ts";
 import type { StackFrame } from "../output/goroutines.ts";
-import { callsWithText, type GoSourceFile } from "./stack-source.ts";
+import { callsWithStringArgument, type GoSourceFile } from "./stack-source.ts";
 
 /** The mistake behind a panic in the lab's network; undefined for other panics. */
 export function encodingFaultIn(
@@ -62,7 +62,7 @@ function onlyCallTaking(type: string, files: readonly GoSourceFile[]): ProgramLi
     .filter(({ parameters }) => parameters[0]?.type === type)
     .map(({ name }) => name);
   const [call, other] = own
-    .flatMap((file) => callsWithText(file, /\.Call$/))
+    .flatMap((file) => callsWithStringArgument(file, /\.Call$/))
     .filter(({ text }) => handlers.some((name) => text.endsWith(`.${name}`)));
   return other === undefined ? call?.at : undefined;
 }

@@ -1,5 +1,5 @@
 import type { ProgramLine } from "../../../rules/observed/index.ts";
-import { callsWithText, type GoSourceFile } from "./stack-source.ts";
+import { callsWithStringArgument, type GoSourceFile } from "./stack-source.ts";
 
 /**
  * Finds the student's call of `log.Fatal` that has ended the program. Go prints no stack then, so we look for
@@ -37,7 +37,7 @@ function withoutTime(line: string): string {
 const shortestText = 8;
 
 function callsIn(file: GoSourceFile) {
-  return callsWithText(file, /^log\.Fatal(?:f|ln)?$/).flatMap(({ at, text }) => {
+  return callsWithStringArgument(file, /^log\.Fatal(?:f|ln)?$/).flatMap(({ at, text }) => {
     const pieces = text.split(/%[-+#.\d]{0,8}\w|\\./).map((piece) => piece.trim());
     const { length } = pieces.join("");
     return length < shortestText ? [] : [{ file, at, pieces, length }];

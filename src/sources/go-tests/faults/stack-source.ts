@@ -316,7 +316,7 @@ export function programLine(file: GoSourceFile, line: number): ProgramLine {
 }
 
 /** The calls of a file whose function matches the pattern, and whose first argument is a string. */
-export function callsWithText(file: GoSourceFile, called: RegExp) {
+export function callsWithStringArgument(file: GoSourceFile, called: RegExp) {
   return nodesWithin(file.syntax.root).flatMap((node) => {
     const [first] = namedChildren(childAs(node, "arguments"));
     if (first === undefined || !called.test(codeOf(childAs(node, "function")))) return [];

@@ -17,9 +17,9 @@ import { readStackSource } from "../faults/stack-source.ts";
 import { labIn, type GoLab } from "../lab/lab.ts";
 import type { RecordedTest, RecordedTests, RecordOptions } from "../request/recording.ts";
 import {
-  plainRunText,
   recordingName,
   runTests,
+  unrecordedRunNotice,
   type Ran,
   type TestConfig,
 } from "../running/run-tests.ts";
@@ -183,7 +183,7 @@ export async function recordTests(options: RecordOptions, builds?: Built): Promi
     const recorded = {
       exitCode,
       tests: tests.list(output.failed),
-      ...(missing.includes(plainRunText) && { isPlain: true as const }),
+      ...(missing.includes(unrecordedRunNotice) && { isPlain: true as const }),
       messages: reader.messages,
       missing: [
         ...newerGoIn(output.exitOutput),

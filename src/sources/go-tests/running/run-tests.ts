@@ -69,12 +69,12 @@ async function runOnce(
   return goTest(lab, options, [...flags, ...servers.test], config);
 }
 
-export const plainRunText =
+export const unrecordedRunNotice =
   "Nothing is recorded: each server of this lab is a separate process, so Raft Lab records it only in virtual time (Find a Failure in VS Code, --virtual in the terminal).";
 
 export async function realTimeOverlay(lab: GoLab, folder: string): Promise<Overlay> {
   if (!isPlainInRealTime(lab)) return writeOverlay(lab, folder);
-  return { path: await writePlainOverlay(lab, folder), missing: [plainRunText] };
+  return { path: await writePlainOverlay(lab, folder), missing: [unrecordedRunNotice] };
 }
 
 /** Returns the exit code of the first build that fails, or else 0. */

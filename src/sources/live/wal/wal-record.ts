@@ -254,7 +254,12 @@ function configurationIn(value: unknown): Configuration | undefined {
     fields.get("outgoing"),
     fields.get("learners"),
   ];
-  if (fields.size !== 3 || !isTexts(voters) || !isTexts(outgoing) || !isTexts(learners)) {
+  if (
+    fields.size !== 3 ||
+    !isStringArray(voters) ||
+    !isStringArray(outgoing) ||
+    !isStringArray(learners)
+  ) {
     return undefined;
   }
   return { voters, outgoing, learners };
@@ -275,7 +280,7 @@ function sessionIn(value: unknown): SessionMark | undefined {
     : undefined;
 }
 
-function isTexts(value: unknown): value is readonly string[] {
+function isStringArray(value: unknown): value is readonly string[] {
   return Array.isArray(value) && value.every((each) => typeof each === "string");
 }
 

@@ -1,4 +1,4 @@
-import { type Hover, type HoverPart, shownText } from "../../text/index.ts";
+import { sanitizeForDisplay, type Hover, type HoverPart } from "../../text/index.ts";
 import type { LabLog, LabLogLine } from "../runs/document.ts";
 import { sendOf, wholeLineLocation, type LabLogs } from "./messages.ts";
 import { isGuessedRun } from "../leaders/guessed-leaders.ts";
@@ -26,7 +26,7 @@ function meaningOf(log: LabLog, line: number, logs: LabLogs): readonly (readonly
     said.kind === "leads"
       ? analysis?.history.leaderships.find((each) => each.line === line && each.file === log.file)
       : undefined;
-  const text = statementText(said, shownText(writer), ownTerm ?? leadership?.term ?? null);
+  const text = statementText(said, sanitizeForDisplay(writer), ownTerm ?? leadership?.term ?? null);
   if (text === "") return [];
   const notes = [
     ...(leadership?.term != null && !leadership.isTermPrinted

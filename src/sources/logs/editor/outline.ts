@@ -1,6 +1,6 @@
 import { grouped } from "../../../platform/index.ts";
 import { counted } from "../../../cluster/index.ts";
-import { type OutlineItem, listed, shownText } from "../../text/index.ts";
+import { listed, sanitizeForDisplay, type OutlineItem } from "../../text/index.ts";
 import { clustersIn, type LoggedCluster } from "../runs/clusters.ts";
 import { lineRange, type LabLog } from "../runs/document.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
@@ -77,7 +77,7 @@ function itemsOf(
   const first = test?.line ?? statements[0]?.line ?? 0;
   return [
     {
-      name: shownText(test?.name ?? group),
+      name: sanitizeForDisplay(test?.name ?? group),
       detail,
       kind: "role",
       range: { start: lineRange(document, first).start, end: lineRange(document, last).end },
@@ -127,7 +127,7 @@ function termsOf(
 }
 
 function leadersText(leaderships: readonly Leadership[]): string {
-  const leaders = [...new Set(leaderships.map(({ leader }) => shownText(leader)))];
+  const leaders = [...new Set(leaderships.map(({ leader }) => sanitizeForDisplay(leader)))];
   if (leaders.length === 0) return "no leader seen";
   const guessed = leaderships.some(({ isGuess }) => isGuess) ? " (guessed)" : "";
   return `${listed(leaders)} ${leaders.length === 1 ? "leads" : "lead"}${guessed}`;

@@ -1,6 +1,6 @@
 import { addToGroup } from "../../../platform/index.ts";
 import { formatLogLocation } from "../lines/log-location.ts";
-import { shownText } from "../../text/index.ts";
+import { sanitizeForDisplay } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import type { LabLog } from "../runs/document.ts";
 import { leaderNamedIn } from "../runs/node-statement.ts";
@@ -109,9 +109,9 @@ function flawInTerms(run: LoggedCluster): Flaw | null {
 
 function wrongTermText({ leader, term }: Leadership, before: Leadership | undefined): string {
   if (before?.term === term && before.leader !== leader)
-    return `${shownText(before.leader)} and ${shownText(leader)} both seem to lead in term ${term}`;
+    return `${sanitizeForDisplay(before.leader)} and ${sanitizeForDisplay(leader)} both seem to lead in term ${term}`;
   const after = before === undefined ? "" : `, after a leader of term ${before.term}`;
-  return `${shownText(leader)} seems to lead in term ${term}${after}`;
+  return `${sanitizeForDisplay(leader)} seems to lead in term ${term}${after}`;
 }
 
 /** No test of MIT's lab has more nodes. */

@@ -1,5 +1,5 @@
 import type { Millis, Term } from "../../../raft/index.ts";
-import { clockText } from "../runs/clocks.ts";
+import { formatClockSkew } from "../runs/clocks.ts";
 import { clustersIn, type LoggedCluster } from "../runs/clusters.ts";
 import { inputDoubtsOf, lineCountsOf, type LabLog } from "../runs/document.ts";
 import { termOf, type NodeStatement } from "../runs/node-statement.ts";
@@ -69,7 +69,7 @@ export function leaderHistoryOf(cluster: LoggedCluster): LeaderHistory {
     refusals,
     span: from == null || to == null ? null : { from, to },
     offset: first?.offset ?? 0,
-    clocks: wrongClocks.map(clockText),
+    clocks: wrongClocks.map(formatClockSkew),
     ...(doubt !== undefined && { runDoubt: doubt }),
   };
 }

@@ -24,7 +24,7 @@ export function periodText(from: Millis, to: Millis, offset: number): string {
 }
 
 /** `0.25 s`, `90 s`, `60 min` or `24 h`. */
-export function lengthText(millis: Millis): string {
+export function formatLogDuration(millis: Millis): string {
   const seconds = millis / 1000;
   if (seconds < 10) return `${seconds.toFixed(2)} s`;
   if (seconds < 600) return `${Math.round(seconds)} s`;
@@ -38,14 +38,14 @@ export function elapsedText(from: Millis, to: Millis): string {
   const areWholeSeconds = from % 1000 === 0 && to % 1000 === 0;
   if (areWholeSeconds && millis < 10_000)
     return millis === 0 ? "less than 1 s" : `about ${millis / 1000} s`;
-  return millis < 10 ? "less than 0.01 s" : lengthText(millis);
+  return millis < 10 ? "less than 0.01 s" : formatLogDuration(millis);
 }
 
 /**
  * A length between two bounds, rounded outwards: `5 to 13 s`, `1.3 to 2.2 s`, `at most 0.6 s`. If `max` is unknown,
  * or too high to be of use, it is `at least 5 s`.
  */
-export function boundsText(min: Millis, max: Millis | null): string {
+export function formatDurationRange(min: Millis, max: Millis | null): string {
   const high = usefulUpperBound(min, max);
   const width = (high ?? Infinity) - min;
   const [unit, name] =

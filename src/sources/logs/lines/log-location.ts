@@ -1,8 +1,8 @@
-import { shownText } from "../../text/index.ts";
+import { sanitizeForDisplay } from "../../text/index.ts";
 
 /** `n1.log:12`. `line` is counted from 0. */
 export function formatLogLocation(file: string, line: number): string {
-  return `${shownText(file, 1_000)}:${line + 1}`;
+  return `${sanitizeForDisplay(file, 1_000)}:${line + 1}`;
 }
 
 /** The key of a line in a map or a set. */

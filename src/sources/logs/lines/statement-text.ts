@@ -1,4 +1,4 @@
-import { listed, shownText } from "../../text/index.ts";
+import { listed, sanitizeForDisplay } from "../../text/index.ts";
 import type { NodeHealthWarning, Statement } from "./statement.ts";
 
 /** `1.2 s`, `90 s`, `60 min` or `9 h`. */
@@ -21,9 +21,9 @@ export function statementText(
     case "stands":
       return `${node} ${said.isByTag ? "is a candidate" : "starts an election"}${inTerm}.`;
     case "votes":
-      return `${node} votes for ${shownText(said.candidate)}${inTerm}.`;
+      return `${node} votes for ${sanitizeForDisplay(said.candidate)}${inTerm}.`;
     case "counts":
-      return `${node} has received a vote${said.voter === null ? "" : ` from ${shownText(said.voter)}`}${inTerm}.`;
+      return `${node} has received a vote${said.voter === null ? "" : ` from ${sanitizeForDisplay(said.voter)}`}${inTerm}.`;
     case "leads":
       return `${node} becomes leader${inTerm}.`;
     case "actsAsLeader":
@@ -31,24 +31,24 @@ export function statementText(
     case "starts":
       return `${node} starts${inTerm}.`;
     case "isCalled":
-      return `${node} is called ${shownText(said.name)}.`;
+      return `${node} is called ${sanitizeForDisplay(said.name)}.`;
     case "stops":
       return `${node} stops.`;
     case "follows":
       return `${node} ${said.isByTag ? "is" : "becomes"} a follower${inTerm}.`;
     case "seesNotLeading":
-      return `${node} sees that ${shownText(said.member)} does not lead.`;
+      return `${node} sees that ${sanitizeForDisplay(said.member)} does not lead.`;
     case "isAsked":
-      return `${shownText(said.candidate)} asks ${node} for its vote${inTerm}.`;
+      return `${sanitizeForDisplay(said.candidate)} asks ${node} for its vote${inTerm}.`;
     case "answers":
     case "answersMember":
       return `${node} ${said.isGranted ? "gives" : "refuses"} its vote.`;
     case "knowsLeader":
       return said.leader === null
         ? `${node} does not know of a leader${inTerm}.`
-        : `${node} follows ${shownText(said.leader)}${inTerm}.`;
+        : `${node} follows ${sanitizeForDisplay(said.leader)}${inTerm}.`;
     case "names":
-      return `${node} knows these members of its cluster: ${listed(said.nodes.map((each) => shownText(each)))}.`;
+      return `${node} knows these members of its cluster: ${listed(said.nodes.map((each) => sanitizeForDisplay(each)))}.`;
     case "losesQuorum":
       return `${node} does not hear from a majority any more.`;
     case "asks":
@@ -63,15 +63,15 @@ export function statementText(
     case "isConfigured":
       return `${node} prints its election timeout.`;
     case "differsInTime":
-      return `The clocks of ${node} and ${shownText(said.other)} differ by ${secondsText(said.seconds)}.`;
+      return `The clocks of ${node} and ${sanitizeForDisplay(said.other)} differ by ${secondsText(said.seconds)}.`;
     case "refuses":
-      return `${node} refuses its ${said.isPreVote ? "pre-vote" : "vote"}${said.candidate === null ? "" : ` to ${shownText(said.candidate)}`}.`;
+      return `${node} refuses its ${said.isPreVote ? "pre-vote" : "vote"}${said.candidate === null ? "" : ` to ${sanitizeForDisplay(said.candidate)}`}.`;
     case "appends":
       return `${node} stores entry ${said.index}${inTerm}.`;
     case "commits":
       return `${node} knows that all entries up to ${said.index} are committed.`;
     case "applies":
-      return `${node} applies entry ${said.index}${said.command === null ? "" : `: ${shownText(said.command, 40)}`}.`;
+      return `${node} applies entry ${said.index}${said.command === null ? "" : `: ${sanitizeForDisplay(said.command, 40)}`}.`;
     case "restores":
       return `${node} works with a snapshot.`;
     case "testBegins":
@@ -95,9 +95,9 @@ function healthWarningText({ symptom, peer, seconds }: NodeHealthWarning): strin
     case "slowLoop":
       return `has taken ${delay ?? "long"} for one step of its work`;
     case "lostConnection":
-      return `loses contact with ${peer === null ? "another node" : shownText(peer)}`;
+      return `loses contact with ${peer === null ? "another node" : sanitizeForDisplay(peer)}`;
     case "silence":
-      return `hears nothing from ${peer === null ? "the leader" : shownText(peer)}`;
+      return `hears nothing from ${peer === null ? "the leader" : sanitizeForDisplay(peer)}`;
     default:
       return symptom satisfies never;
   }

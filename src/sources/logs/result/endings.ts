@@ -1,6 +1,6 @@
 import { grouped } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
-import { shownText } from "../../text/index.ts";
+import { sanitizeForDisplay } from "../../text/index.ts";
 import type { LeaderClaim } from "../leaders/leader-claim.ts";
 import {
   clearEndOf,
@@ -8,7 +8,7 @@ import {
   type Leadership,
   type LeaderSuccession,
 } from "../leaders/leaderships.ts";
-import { lengthText } from "../lines/format-time.ts";
+import { formatLogDuration } from "../lines/format-time.ts";
 import type { LabLogLine } from "../runs/document.ts";
 import { leaderNamedIn, termOf, type NodeStatement } from "../runs/node-statement.ts";
 import type { Leaderless, LeaderSearch } from "./leaderless.ts";
@@ -157,7 +157,10 @@ function announcedEnd(change: Change, isTransferred: boolean, lines: EndingConte
   const { claim, winner, own, gaveUp, left, deposed, won } = change;
   const timedOut = timeoutsOf(left)[0]?.time ?? Infinity;
   if (own?.at.said.kind === "stops" && gaveUp <= Math.min(timedOut, deposed) + lines.grain) {
-    const evidence = factOf(own.at, `systemd reports the end of ${shownText(own.at.node)}`);
+    const evidence = factOf(
+      own.at,
+      `systemd reports the end of ${sanitizeForDisplay(own.at.node)}`,
+    );
     // The line comes a moment after the signal.
     return own.at.said.isAbrupt
       ? { kind: "crashed", earliest: gaveUp - closing, latest: gaveUp, evidence }
@@ -225,7 +228,12 @@ function unannouncedEnd(change: Change, lines: EndingContext): Found {
     isInTime && claim.basis !== "namedByOthers" ? life.time : -Infinity,
   );
   const shown = (kind: Ending["kind"], at: LabLogLine, text: string): Found => {
-    return { kind, earliest, latest, evidence: factOf(at, shownText(claim.leader) + text) };
+    return {
+      kind,
+      earliest,
+      latest,
+      evidence: factOf(at, sanitizeForDisplay(claim.leader) + text),
+    };
   };
   if (isRestarted && !own.at.isGuess)
     return shown("crashed", own.at, " starts again, and no line shows its stop");
@@ -233,7 +241,7 @@ function unannouncedEnd(change: Change, lines: EndingContext): Found {
   if (isSilent && life.next === Infinity && closed !== undefined)
     return shown("crashed", closed, "'s log ends, and its connections close");
   if (isSilent && gaveUp < life.next + startUp)
-    return shown("silent", life, ` prints nothing for ${lengthText(life.next - life.time)}`);
+    return shown("silent", life, ` prints nothing for ${formatLogDuration(life.next - life.time)}`);
   const isCutOff = own?.how === "lostMajority" && complaint >= Math.max(earliest, over - startUp);
   return { kind: isCutOff ? "lostMajority" : "unknown", earliest, latest };
 }

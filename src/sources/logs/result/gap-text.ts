@@ -1,4 +1,4 @@
-import { shownText } from "../../text/index.ts";
+import { sanitizeForDisplay } from "../../text/index.ts";
 import type { HistoryGap } from "../leaders/gaps.ts";
 import { formatLogLocation } from "../lines/log-location.ts";
 
@@ -16,8 +16,8 @@ export function historyGapText({
   const reasons = {
     terms: `no line shows who led in ${which ?? "the terms before"}, if anybody did`,
     outcome: `no line shows how the ${terms?.from === terms?.to ? "election" : "elections"} in ${which ?? "this place"} ended`,
-    leader: `${shownText(node)} may have led${which === null ? "" : ` in ${which}`}, but no line confirms it`,
-    secondWin: `${shownText(node)} wins again, and no line shows that it lost in between`,
+    leader: `${sanitizeForDisplay(node)} may have led${which === null ? "" : ` in ${which}`}, but no line confirms it`,
+    secondWin: `${sanitizeForDisplay(node)} wins again, and no line shows that it lost in between`,
     unread: "a line seems to report a win, but was not understood",
     nobody: "a node wins, and nothing shows which one",
     level: "the lines about Raft are only warnings, which do not show a win",

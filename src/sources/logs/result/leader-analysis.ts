@@ -1,13 +1,18 @@
 import { grouped } from "../../../platform/index.ts";
 import { counted, resultOf } from "../../../cluster/index.ts";
 import type { Millis } from "../../../raft/index.ts";
-import { shownText } from "../../text/index.ts";
+import { sanitizeForDisplay } from "../../text/index.ts";
 import { guessedLeadersIn, type GuessedLeaders } from "../leaders/guessed-leaders.ts";
 import type { LeaderClaim } from "../leaders/leader-claim.ts";
 import { leaderHistoryOf, type LeaderHistory } from "../leaders/leader-history.ts";
 import { successionOf, type Leadership } from "../leaders/leaderships.ts";
 import { formatLogLocation } from "../lines/log-location.ts";
-import { boundsText, lengthText, logTimeText, periodText } from "../lines/format-time.ts";
+import {
+  formatDurationRange,
+  formatLogDuration,
+  logTimeText,
+  periodText,
+} from "../lines/format-time.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { statementAtLine } from "../runs/document.ts";
 import { unidentifiedNodesIn } from "../runs/unidentified-nodes.ts";
@@ -23,15 +28,15 @@ import {
   type LeaderlessInterval,
 } from "./leaderless.ts";
 import { quotedLinesOf, type QuotedLine } from "./quoted-lines.ts";
-import { misreadingText, runDoubtsOf, uncertainText, type RunDoubt } from "./run-doubts.ts";
+import { formatContradiction, runDoubtsOf, uncertainText, type RunDoubt } from "./run-doubts.ts";
 import {
+  formatLeaderChangeClue,
   LeaderChangeClueFinder,
-  signText,
   type LeaderChangeClue,
   type LineFact,
 } from "./leader-change-clues.ts";
 import { Spans } from "./spans.ts";
-import { stormPaceText, stormsIn } from "./storms.ts";
+import { formatStormRate, stormsIn } from "./storms.ts";
 
 /**
  * The leaders of one run or Raft group, with what a reader wants to know about them. It is plain data.
@@ -351,7 +356,7 @@ function findNotableFact(facts: Facts): NotableFact | null {
 }
 
 function uncertainReading({ cluster, pathOf }: Facts): Remarkable {
-  const why = misreadingText(cluster, pathOf);
+  const why = formatContradiction(cluster, pathOf);
   return why === null ? null : { text: `${uncertainText}: ${why}`, size: 0, row: null };
 }
 
@@ -368,7 +373,7 @@ function twoLeaders({ cluster, history: { leaderships }, pathOf }: Facts): Remar
   const unidentified = resultOf(unidentifiedNodesIn(cluster.statements));
   const isUnsure = [one, other].some(({ isGuess, leader }) => isGuess || unidentified.has(leader));
   const lead = isUnsure ? "both seem to lead" : "both lead";
-  const text = `${shownText(one.leader)} and ${shownText(other.leader)} ${lead} in term ${other.term} (${formatLogLocation(pathOf(other.file), other.line)})`;
+  const text = `${sanitizeForDisplay(one.leader)} and ${sanitizeForDisplay(other.leader)} ${lead} in term ${other.term} (${formatLogLocation(pathOf(other.file), other.line)})`;
   return { text, size: 0, row };
 }
 
@@ -384,8 +389,8 @@ function longWithoutLeader(facts: Facts): Remarkable {
   const isItsEnd =
     ofCluster?.row === row ||
     Math.abs((endings[row]?.noticed ?? Infinity) - interval.from) < notableLeaderlessMillis;
-  const length = ofCluster && boundsText(ofCluster.millis, ofCluster.max);
-  const how = isItsEnd ? `${afterEndingText(facts, row)}${evidenceText(facts, row)}` : "";
+  const length = ofCluster && formatDurationRange(ofCluster.millis, ofCluster.max);
+  const how = isItsEnd ? `${formatEndingClause(facts, row)}${evidenceText(facts, row)}` : "";
   const text = `${formatLeaderlessInterval(ofCluster?.mayHaveHadLeader === false ? { ...interval, nodes: [] } : interval, history.offset, length)}${how}`;
   return { text, size: interval.millis, row: row === -1 ? null : row };
 }
@@ -400,12 +405,12 @@ export const endingTexts = {
 } as const;
 
 /** `, after n2 ended without a stop`; empty if no line shows how the leadership in this row ended. */
-export function afterEndingText(
+export function formatEndingClause(
   { history, endings }: Pick<Facts, "history" | "endings">,
   row: number,
 ): string {
   const { kind = "unknown" } = endings[row] ?? {};
-  const leader = shownText(history.leaderships[row]?.leader ?? "");
+  const leader = sanitizeForDisplay(history.leaderships[row]?.leader ?? "");
   return kind === "unknown" ? "" : `, after ${leader} ${endingTexts[kind]}`;
 }
 
@@ -422,7 +427,7 @@ function evidenceText({ clues, endings }: Facts, row: number): string {
   const isDelay =
     sign?.kind === "slowDisk" || sign?.kind === "lateHeartbeat" || sign?.kind === "slowLoop";
   const fact = isDelay && endings[row]?.kind === "silent" ? sign : (endings[row]?.evidence ?? sign);
-  return fact === undefined ? "" : `; ${signText(fact)}`;
+  return fact === undefined ? "" : `; ${formatLeaderChangeClue(fact)}`;
 }
 
 /** `check` reports this storm, so the short result must not hide it. */
@@ -430,7 +435,7 @@ function guessedStorm(cluster: LoggedCluster): NotableFact | null {
   const storms = resultOf(stormsIn(cluster));
   const found = longestOf(storms.filter(({ isFault }) => isFault || cluster.test === null));
   if (found === undefined) return null;
-  const text = `a leader seems to be elected ${stormPaceText(found)}, ${found.claims.length} times in a row`;
+  const text = `a leader seems to be elected ${formatStormRate(found)}, ${found.claims.length} times in a row`;
   return {
     rank: remarks.length - remarks.indexOf(storm),
     size: found.claims.length,
@@ -444,7 +449,7 @@ function storm(facts: Facts): Remarkable {
   if (found === undefined) return null;
   const { claims, millis } = found;
   const from = claims[0]?.first.at.time ?? 0;
-  const text = `a leader is elected ${stormPaceText(found)}, ${claims.length} times ${periodText(from, from + millis, facts.history.offset)}`;
+  const text = `a leader is elected ${formatStormRate(found)}, ${claims.length} times ${periodText(from, from + millis, facts.history.offset)}`;
   return { text: `${text}${commonClueText(facts)}`, size: claims.length, row: null };
 }
 
@@ -464,7 +469,7 @@ function frequentChanges(facts: Facts): Remarkable {
   const millis = (leaderships.at(-1)?.from ?? NaN) - (leaderships[0]?.from ?? NaN);
   const isOften = changes >= 5 && millis > 0 && millis / changes < 3_600_000;
   if (facts.isOfStudent || !isOften) return null;
-  const text = `a new leadership begins every ${lengthText(millis / changes)} on average${commonClueText(facts)}`;
+  const text = `a new leadership begins every ${formatLogDuration(millis / changes)} on average${commonClueText(facts)}`;
   return { text, size: changes, row: null };
 }
 
@@ -483,7 +488,7 @@ function changeOfLeader(facts: Facts): Remarkable {
     worst?.kind === "unknown" && facts.restart !== undefined && clues[worst.row] === noSigns;
   if (worst === undefined || facts.isOfStudent || isUnwitnessed) return null;
   const { kind, row, earliest, latest, noticed } = worst;
-  const leader = shownText(history.leaderships[row]?.leader ?? "");
+  const leader = sanitizeForDisplay(history.leaderships[row]?.leader ?? "");
   const what =
     kind === "unknown" ? `the leadership of ${leader} ended` : `${leader} ${endingTexts[kind]}`;
   const when = `${latest - (earliest ?? -Infinity) < 1_500 ? "at" : "by"} ${logTimeText(Math.min(latest, noticed), history.offset)}`;
@@ -495,7 +500,7 @@ function changeOfLeader(facts: Facts): Remarkable {
 
 function onlyNodeWasDown({ restart, history, pathOf }: Facts): Remarkable {
   if (restart?.time == null) return null;
-  const text = `${shownText(restart.node)} starts again at ${logTimeText(restart.time, history.offset)} (${formatLogLocation(pathOf(restart.log.file), restart.line)}), and its log cannot show what happened while it was down`;
+  const text = `${sanitizeForDisplay(restart.node)} starts again at ${logTimeText(restart.time, history.offset)} (${formatLogLocation(pathOf(restart.log.file), restart.line)}), and its log cannot show what happened while it was down`;
   return { text, size: 0, row: null };
 }
 

@@ -1,6 +1,6 @@
 import { countWhile, getOrInsert, grouped } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
-import { shownText } from "../../text/index.ts";
+import { sanitizeForDisplay } from "../../text/index.ts";
 import { sameEvent } from "./leaderless.ts";
 import type { LeaderClaim } from "../leaders/leader-claim.ts";
 import type { Leadership } from "../leaders/leaderships.ts";
@@ -29,7 +29,7 @@ export interface LeaderChangeClue extends LineFact {
 }
 
 /** `before it: m2 loses contact with m1 (m2.log:76)`. */
-export function signText({
+export function formatLeaderChangeClue({
   isBefore,
   text,
   file,
@@ -311,7 +311,7 @@ function textOf({ node, said }: ClueLine): string {
   const peer = said.former?.leader ?? null;
   const told: StatementContent =
     said.kind === "names" ? { kind: "hasTrouble", symptom: "silence", peer, seconds: null } : said;
-  return statementText(told, shownText(node), null).slice(0, -1);
+  return statementText(told, sanitizeForDisplay(node), null).slice(0, -1);
 }
 
 function byTime(one: { time: Millis }, other: { time: Millis }): number {

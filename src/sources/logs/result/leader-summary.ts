@@ -1,15 +1,15 @@
 import { counted } from "../../../cluster/index.ts";
 import type { Millis } from "../../../raft/index.ts";
-import { listed, shownText } from "../../text/index.ts";
+import { listed, sanitizeForDisplay } from "../../text/index.ts";
 import {
-  boundsText,
   elapsedText,
+  formatDurationRange,
   logTimeText,
   periodText,
   usefulUpperBound,
 } from "../lines/format-time.ts";
 import {
-  afterEndingText,
+  formatEndingClause,
   longestOf,
   type LeaderAnalysis,
   type ReportedLeaderlessInterval,
@@ -102,7 +102,7 @@ export function byImportance(one: LeaderAnalysis, other: LeaderAnalysis): number
 }
 
 /** `3 leaderships`, or `at least 3 leaderships` if some may be missing. */
-export function leadershipsText(analyses: readonly LeaderAnalysis[]): string {
+export function formatLeadershipCount(analyses: readonly LeaderAnalysis[]): string {
   const count = analyses.reduce((sum, { history }) => sum + history.leaderships.length, 0);
   if (count === 0) return "no known leader";
   const isAtLeast = analyses.some(({ history }) => history.isAtLeast.leaderships);
@@ -110,7 +110,7 @@ export function leadershipsText(analyses: readonly LeaderAnalysis[]): string {
 }
 
 /** What these are, and how many: `run`, `Raft group`, or `history` if they are of both kinds. */
-export function clustersText(analyses: readonly LeaderAnalysis[], more = ""): string {
+export function formatClusterCount(analyses: readonly LeaderAnalysis[], more = ""): string {
   const groups = new Set(analyses.map(({ raftGroup }) => raftGroup));
   const [one, many] =
     !groups.has(null) && groups.size === analyses.length
@@ -123,7 +123,7 @@ export function clustersText(analyses: readonly LeaderAnalysis[], more = ""): st
 
 function leadersText(analyses: readonly LeaderAnalysis[]): string {
   const [first] = analyses;
-  const count = leadershipsText(analyses);
+  const count = formatLeadershipCount(analyses);
   if (first === undefined) return count;
   const spans = analyses.flatMap(({ history }) => history.span ?? []);
   const from = spans.reduce((min, span) => Math.min(min, span.from), Infinity);
@@ -143,12 +143,12 @@ function leadersText(analyses: readonly LeaderAnalysis[]): string {
       ? `; ${titleOf(max)} has the most (${top})`
       : "";
   if (analyses.every(({ raftGroup }) => raftGroup !== null)) {
-    return `${count} of ${clustersText(analyses)}${time}${which}`;
+    return `${count} of ${formatClusterCount(analyses)}${time}${which}`;
   }
   // The clock may begin again with each run.
   const sum = spans.reduce((all, span) => all + Math.max(0, span.to - span.from), 0);
   const together = isTimed ? `, whose Raft lines cover ${elapsedText(0, sum)} in all` : "";
-  return `${count} in ${clustersText(analyses)}${together}${which}`;
+  return `${count} in ${formatClusterCount(analyses)}${together}${which}`;
 }
 
 function spanText(from: Millis, to: Millis, offset: number): string {
@@ -164,7 +164,7 @@ function leaderlessText(analyses: readonly LeaderAnalysis[]): string {
   );
   const { interval, analysis } = longestOf(intervals) ?? {};
   const mayHide = analyses.some(({ mayHideIntervals }) => mayHideIntervals);
-  const length = boundsText(interval?.millis ?? 0, interval?.max ?? null);
+  const length = formatDurationRange(interval?.millis ?? 0, interval?.max ?? null);
   const isOpenEnded = usefulUpperBound(interval?.millis ?? 0, interval?.max ?? null) === null;
   const saysLittle = (interval?.millis ?? 0) < (mayHide ? 1000 : isOpenEnded ? 100 : 0);
   if (
@@ -184,9 +184,9 @@ function leaderlessText(analyses: readonly LeaderAnalysis[]): string {
   const where = analyses.length === 1 ? "" : ` in ${titleOf(analysis)}`;
   const start = `from ${logTimeText(from, offset)}`;
   if (endsWith === "log" && millis < 1000)
-    return `unknown, because the log ends without a known leader${where}, ${start}${witnessText(interval)}`;
+    return `unknown, because the log ends without a known leader${where}, ${start}${formatIntervalWitnesses(interval)}`;
   if (row === undefined)
-    return `${length}${where}, ${start}${endsWith === "log" ? " to the end of the log" : ""}${witnessText(interval)}`;
+    return `${length}${where}, ${start}${endsWith === "log" ? " to the end of the log" : ""}${formatIntervalWitnesses(interval)}`;
   // Only the end of such an interval has a line.
   const end = logTimeText(leaderships[row + 1]?.from ?? from, offset);
   // A wide span of another change may hide a longer time than the one that has surely lasted longest.
@@ -196,11 +196,14 @@ function leaderlessText(analyses: readonly LeaderAnalysis[]): string {
     !isOpenEnded && (mayHide || intervals.some(mayBeLonger))
       ? "; another may have been longer"
       : "";
-  return `${length}${where}, until ${end}${witnessText(interval) || afterEndingText(analysis, row)}${more}`;
+  return `${length}${where}, until ${end}${formatIntervalWitnesses(interval) || formatEndingClause(analysis, row)}${more}`;
 }
 
 /** Whose lines show the interval, if that matters. */
-export function witnessText({ nodes, mayHaveHadLeader }: ReportedLeaderlessInterval): string {
+export function formatIntervalWitnesses({
+  nodes,
+  mayHaveHadLeader,
+}: ReportedLeaderlessInterval): string {
   const who = nodeNamesText(nodes.toSorted());
   return mayHaveHadLeader ? `, as far as ${who} knew; other nodes may have had one` : "";
 }
@@ -212,10 +215,10 @@ function standsOutText(analyses: readonly LeaderAnalysis[]): string {
   if (first?.standsOut == null) return "nothing in the recognised lines";
   if (analyses.length === 1) return first.standsOut.text;
   const alike = others.filter(({ standsOut }) => standsOut?.rank === first.standsOut?.rank);
-  const more = alike.length === 0 ? "" : `. It is similar in ${clustersText(alike, "more ")}`;
+  const more = alike.length === 0 ? "" : `. It is similar in ${formatClusterCount(alike, "more ")}`;
   return `in ${titleOf(first)}, ${first.standsOut.text}${more}`;
 }
 
 function titleOf({ title }: LeaderAnalysis): string {
-  return `"${shownText(title, 200)}"`;
+  return `"${sanitizeForDisplay(title, 200)}"`;
 }

@@ -1,8 +1,8 @@
 import type { Millis, Term } from "../../../raft/index.ts";
-import { listed, shownText } from "../../text/index.ts";
+import { listed, sanitizeForDisplay } from "../../text/index.ts";
 import type { LeaderClaim } from "../leaders/leader-claim.ts";
 import { claimsIn } from "../leaders/claims.ts";
-import { lengthText, logTimeText, periodText } from "../lines/format-time.ts";
+import { formatLogDuration, logTimeText, periodText } from "../lines/format-time.ts";
 import { moment } from "../lines/times.ts";
 import { refused } from "../programs/refusals.ts";
 import {
@@ -189,7 +189,7 @@ class Watch {
 export function formatLeaderlessInterval(
   { nodes, from, millis, endsWith }: Omit<LeaderlessInterval, "first" | "last" | "isFirst">,
   offset: number,
-  length = `${endsWith === "leader" ? "" : "at least "}${lengthText(millis)}`,
+  length = `${endsWith === "leader" ? "" : "at least "}${formatLogDuration(millis)}`,
 ): string {
   const period =
     endsWith === "log"
@@ -203,7 +203,7 @@ export function formatLeaderlessInterval(
 
 export function nodeNamesText(nodes: readonly string[]): string {
   return listed(
-    nodes.map((node) => shownText(node)),
+    nodes.map((node) => sanitizeForDisplay(node)),
     5,
   );
 }

@@ -1,4 +1,4 @@
-import { listed, shownText } from "../../text/index.ts";
+import { listed, sanitizeForDisplay } from "../../text/index.ts";
 import type { GuessedLeaders } from "../leaders/guessed-leaders.ts";
 import { formatLogLocation } from "../lines/log-location.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
@@ -22,7 +22,7 @@ export function runDoubtsOf(
   pathOf: (file: string) => string,
 ): readonly RunDoubt[] {
   const doubts: RunDoubt[] = [];
-  const misreading = guessed === undefined ? misreadingText(cluster, pathOf) : guessed.doubt;
+  const misreading = guessed === undefined ? formatContradiction(cluster, pathOf) : guessed.doubt;
   if (misreading !== null) {
     const detail = `The log cannot be read with certainty: ${misreading}.`;
     doubts.push({ kind: "reading", summary: uncertainText, detail });
@@ -36,7 +36,7 @@ export function runDoubtsOf(
   }
   const ofInput = inputDoubtsOf(cluster.statements);
   if (ofInput.length > 0) {
-    const files = ofInput.map(({ file }) => shownText(file, 200));
+    const files = ofInput.map(({ file }) => sanitizeForDisplay(file, 200));
     const summary = `lines of ${listed(files, 3)} may be missing`;
     const reasons = ofInput.map(({ text }, at) => `Lines of ${files[at]} may be missing. ${text}`);
     doubts.push({ kind: "input", summary, detail: reasons.join(" ") });
@@ -45,7 +45,7 @@ export function runDoubtsOf(
 }
 
 /** How the reading contradicts itself, and in which line; null if it does not. */
-export function misreadingText(
+export function formatContradiction(
   { contradiction }: LoggedCluster,
   pathOf: (file: string) => string,
 ): string | null {

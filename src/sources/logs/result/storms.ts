@@ -41,7 +41,7 @@ export function* stormsIn(cluster: LoggedCluster): Generator<void, readonly Lead
 }
 
 /** `every 600 ms`. */
-export function stormPaceText({ claims, millis }: LeaderStorm): string {
+export function formatStormRate({ claims, millis }: LeaderStorm): string {
   return `every ${Math.round(millis / (claims.length - 1))} ms`;
 }
 

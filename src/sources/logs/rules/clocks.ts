@@ -1,5 +1,5 @@
-import { type Findings, type ProblemKind, shownText } from "../../text/index.ts";
-import { clockText } from "../runs/clocks.ts";
+import { sanitizeForDisplay, type Findings, type ProblemKind } from "../../text/index.ts";
+import { formatClockSkew } from "../runs/clocks.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { secondsText, statementText } from "../lines/statement-text.ts";
 import { locationOfLogLine, related } from "./locations.ts";
@@ -21,9 +21,9 @@ export function checkClockSkew(cluster: LoggedCluster, found: Findings): void {
     found.add(at.log.file, clocks, () => ({
       range: locationOfLogLine(at).range,
       fact: `${sign}.`,
-      explanation: `So ${clockText(wrong)}. Raft Lab compares the logs by corrected times.`,
+      explanation: `So ${formatClockSkew(wrong)}. Raft Lab compares the logs by corrected times.`,
       because: proof.map((each) =>
-        related(each, statementText(each.said, shownText(each.node), null)),
+        related(each, statementText(each.said, sanitizeForDisplay(each.node), null)),
       ),
     }));
   }
@@ -36,7 +36,7 @@ export function checkClockSkew(cluster: LoggedCluster, found: Findings): void {
     told.add(pair);
     found.add(log.file, clocks, () => ({
       range: locationOfLogLine(statement).range,
-      fact: `The clocks of ${node} and ${shownText(said.other)} differ by ${secondsText(said.seconds)}.`,
+      fact: `The clocks of ${node} and ${sanitizeForDisplay(said.other)} differ by ${secondsText(said.seconds)}.`,
       explanation:
         "Raft does not need synchronised clocks, but comparing these logs by timestamp does. Check whether both hosts synchronise their clocks (NTP).",
     }));

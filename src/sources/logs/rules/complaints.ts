@@ -1,8 +1,8 @@
 import { resultOf } from "../../../cluster/index.ts";
 import {
-  listed,
   explainedFact,
-  shownText,
+  listed,
+  sanitizeForDisplay,
   type Findings,
   type ProblemKind,
 } from "../../text/index.ts";
@@ -35,7 +35,7 @@ export function explainComplaints(
     if (failed !== null && complaints.length === 0) {
       found.add(log.file, failure, () => ({
         range: lineRange(log, failed.line),
-        fact: `The tester says that ${shownText(failed.name ?? "a test")} has failed.`,
+        fact: `The tester says that ${sanitizeForDisplay(failed.name ?? "a test")} has failed.`,
         explanation: "No recognised line shows why.",
       }));
     }
@@ -55,10 +55,14 @@ export function explainComplaints(
         const { text } = explainedFact(texts.fact, texts.explanation);
         return {
           range: lineRange(log, line),
-          ...(test == null ? texts : { fact: `${shownText(test)} has failed.`, explanation: text }),
+          ...(test == null
+            ? texts
+            : { fact: `${sanitizeForDisplay(test)} has failed.`, explanation: text }),
           because: lines
             .slice(-maxLines)
-            .map((each) => related(each, statementText(each.said, shownText(each.node), null))),
+            .map((each) =>
+              related(each, statementText(each.said, sanitizeForDisplay(each.node), null)),
+            ),
         };
       });
     }
@@ -137,7 +141,7 @@ function explained(complaint: Complaint, statements: readonly NodeStatement[]): 
     }
     case "agreement": {
       const { explanation, lines } = explainCommandProgress(complaint.command, statements);
-      const command = shownText(complaint.command, 40);
+      const command = sanitizeForDisplay(complaint.command, 40);
       return { fact: `The tester found no agreement on command ${command}.`, explanation, lines };
     }
     case "applied": {
@@ -157,7 +161,10 @@ function explained(complaint: Complaint, statements: readonly NodeStatement[]): 
         lines: [],
       };
     case "other":
-      return { fact: `The tester says: "${shownText(complaint.text.trim(), 200)}".`, lines: [] };
+      return {
+        fact: `The tester says: "${sanitizeForDisplay(complaint.text.trim(), 200)}".`,
+        lines: [],
+      };
     default:
       return complaint satisfies never;
   }

@@ -1,5 +1,5 @@
 import type { Term } from "../../../raft/index.ts";
-import { type Findings, type ProblemKind, shownText } from "../../text/index.ts";
+import { sanitizeForDisplay, type Findings, type ProblemKind } from "../../text/index.ts";
 import {
   formatLeaderlessInterval,
   leaderlessIn,
@@ -8,14 +8,14 @@ import {
   type LeaderlessInterval,
   type Period,
 } from "../result/leaderless.ts";
-import { stormPaceText, stormsIn, type LeaderStorm } from "../result/storms.ts";
+import { formatStormRate, stormsIn, type LeaderStorm } from "../result/storms.ts";
 import { claimsIn } from "../leaders/claims.ts";
 import { successionOf } from "../leaders/leaderships.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import type { LabLog } from "../runs/document.ts";
 import { leaderNamedIn, termOf, type NodeStatement } from "../runs/node-statement.ts";
 import { visitLinesInSteps } from "../runs/nodes.ts";
-import { lengthText } from "../lines/format-time.ts";
+import { formatLogDuration } from "../lines/format-time.ts";
 import type { StatementAtLine } from "../lines/statement.ts";
 import { checkFailingCandidates, maxElectionPauseMillis } from "./lonely-candidates.ts";
 import { lineReference, locationOfLogLine, related } from "./locations.ts";
@@ -157,11 +157,11 @@ function reportStorm(series: LeaderStorm, found: Findings): void {
   if (first === undefined || last === undefined) return;
   found.add(first.log.file, isFault ? storm : excusableStorm, () => ({
     range: locationOfLogLine(first).range,
-    fact: `A leader is elected ${stormPaceText(series)} from here to ${lineReference(last, first)}: ${claims.length} in ${lengthText(millis)}.`,
+    fact: `A leader is elected ${formatStormRate(series)} from here to ${lineReference(last, first)}: ${claims.length} in ${formatLogDuration(millis)}.`,
     explanation:
       "If no node is stopped or cut off, heartbeats come too late for the election timeout, or do not reset it.",
     because: someOf(claims).map(({ leader, term, first: { at } }) =>
-      related(at, `${shownText(leader)} leads${term === null ? "" : ` in term ${term}`}.`),
+      related(at, `${sanitizeForDisplay(leader)} leads${term === null ? "" : ` in term ${term}`}.`),
     ),
   }));
 }
@@ -178,7 +178,7 @@ function reportWithoutLeader(
     const millis = (last.at.time ?? 0) - (first.at.time ?? 0);
     const every =
       millis <= 0 ? " in each term" : ` every ${Math.round(millis / (elections.length - 1))} ms`;
-    const length = millis < leaderlessWarningMillis ? "" : ` for ${lengthText(millis)},`;
+    const length = millis < leaderlessWarningMillis ? "" : ` for ${formatLogDuration(millis)},`;
     const none =
       mayHideWin || elections.some(({ at }) => at.isGuess)
         ? `no recognised line shows a winner of these ${elections.length} elections`
@@ -189,7 +189,7 @@ function reportWithoutLeader(
       explanation:
         "If a majority of the nodes is up and connected, their election timeouts are too similar, or votes are not counted.",
       because: someOf(elections).map(({ at, term }) =>
-        related(at, `${shownText(at.node)} is a candidate in term ${term}.`),
+        related(at, `${sanitizeForDisplay(at.node)} is a candidate in term ${term}.`),
       ),
     };
   });

@@ -1,4 +1,4 @@
-import { shownText, type RelatedLocation } from "../../text/index.ts";
+import { sanitizeForDisplay, type RelatedLocation } from "../../text/index.ts";
 import { lineRange, type LabLogLine } from "../runs/document.ts";
 
 export function locationOfLogLine({ log, line }: LabLogLine) {
@@ -12,5 +12,5 @@ export function related(statement: LabLogLine, message: string): RelatedLocation
 /** Names a line for a message to the user, and its file if `from` is in another file. */
 export function lineReference({ log, line }: LabLogLine, from: LabLogLine): string {
   const text = `line ${line + 1}`;
-  return log === from.log ? text : `${text} of ${shownText(log.file)}`;
+  return log === from.log ? text : `${text} of ${sanitizeForDisplay(log.file)}`;
 }

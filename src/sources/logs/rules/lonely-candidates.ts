@@ -1,5 +1,5 @@
 import type { Millis } from "../../../raft/index.ts";
-import { type Findings, type ProblemKind, shownText } from "../../text/index.ts";
+import { sanitizeForDisplay, type Findings, type ProblemKind } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import type { LabLog } from "../runs/document.ts";
 import {
@@ -80,7 +80,7 @@ export function checkFailingCandidates(
         explanation: reasonIn(refusals, first, isAlone, areLate),
         because: refusals
           .slice(0, maxRefusals)
-          .map((each) => related(each, `${shownText(each.node)} refuses it.`)),
+          .map((each) => related(each, `${sanitizeForDisplay(each.node)} refuses it.`)),
       };
     });
   }

@@ -1,5 +1,5 @@
 import { getOrInsert } from "../../../platform/index.ts";
-import { type Findings, type ProblemKind, shownText } from "../../text/index.ts";
+import { sanitizeForDisplay, type Findings, type ProblemKind } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
 import { visitLines } from "../runs/nodes.ts";
@@ -24,7 +24,7 @@ export function reportSeveralClusters(clusters: readonly LoggedCluster[], found:
       isTold = true;
       found.add(at.log.file, kind, () => ({
         range: locationOfLogLine(at).range,
-        fact: `These logs are from clusters that have no node in common, so they were checked separately: ${shownText(other.group, 100)}; ${shownText(group, 100)}.`,
+        fact: `These logs are from clusters that have no node in common, so they were checked separately: ${sanitizeForDisplay(other.group, 100)}; ${sanitizeForDisplay(group, 100)}.`,
         explanation:
           "If they should be one cluster, it was started twice: each new node must join the first one.",
         because: [related(other.at, `${other.at.node} leads in term ${term}, too.`)],

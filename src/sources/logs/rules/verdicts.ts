@@ -1,5 +1,10 @@
 import { counted } from "../../../cluster/index.ts";
-import { type Details, type Findings, type ProblemKind, shownText } from "../../text/index.ts";
+import {
+  sanitizeForDisplay,
+  type Details,
+  type Findings,
+  type ProblemKind,
+} from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { lineQuote, type LabLog } from "../runs/document.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
@@ -124,7 +129,7 @@ function doubtAbout(
 
 function doubtAboutNodes({ at, others }: Breach, unidentified: ReadonlySet<string>): string | null {
   const line = [at, ...others].find(({ node }) => unidentified.has(node));
-  return line === undefined ? null : `no line shows which node ${shownText(line.node)} is`;
+  return line === undefined ? null : `no line shows which node ${sanitizeForDisplay(line.node)} is`;
 }
 
 function hintTexts({ breach, doubt, more }: Hint): Pick<Details, "fact" | "explanation"> {
@@ -139,6 +144,6 @@ function hintTexts({ breach, doubt, more }: Hint): Pick<Details, "fact" | "expla
 function readingText(statement: NodeStatement): string {
   const { said, node, ownTerm } = statement;
   const quote = lineQuote(statement);
-  const line = quote === null ? "This line" : `The line "${shownText(quote.trim(), 120)}"`;
-  return `${line} was read as: ${statementText(said, shownText(node), ownTerm)}`;
+  const line = quote === null ? "This line" : `The line "${sanitizeForDisplay(quote.trim(), 120)}"`;
+  return `${line} was read as: ${statementText(said, sanitizeForDisplay(node), ownTerm)}`;
 }

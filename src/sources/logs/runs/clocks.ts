@@ -1,6 +1,6 @@
 import { grouped } from "../../../platform/index.ts";
 import type { Millis, Term } from "../../../raft/index.ts";
-import { shownText } from "../../text/index.ts";
+import { sanitizeForDisplay } from "../../text/index.ts";
 import { secondsText } from "../lines/statement-text.ts";
 import { statementsInStep, type NodeStatement } from "./node-statement.ts";
 import { KnownNodes } from "./nodes.ts";
@@ -73,10 +73,10 @@ function* agreeAtFirst(clocks: readonly Statements[]): Generator<void, boolean> 
 }
 
 /** Tells by how much a clock is wrong. */
-export function clockText({ node, ahead }: WrongClock): string {
+export function formatClockSkew({ node, ahead }: WrongClock): string {
   const millis = Math.abs(ahead);
   const by = millis < 100 ? `${Math.round(millis)} ms` : secondsText(millis / 1000);
-  return `the clock of ${shownText(node)} is about ${by} ${ahead > 0 ? "ahead of" : "behind"} those of the other nodes`;
+  return `the clock of ${sanitizeForDisplay(node)} is about ${by} ${ahead > 0 ? "ahead of" : "behind"} those of the other nodes`;
 }
 
 /** The statements of a log whose clock is so far ahead, with the times that a right clock would have shown. */

@@ -1,7 +1,7 @@
 import { addToGroup, countWhile } from "../../../platform/index.ts";
 import type { Millis, Term } from "../../../raft/index.ts";
-import { shownText } from "../../text/index.ts";
-import { lengthText } from "../lines/format-time.ts";
+import { sanitizeForDisplay } from "../../text/index.ts";
+import { formatLogDuration } from "../lines/format-time.ts";
 import { moment } from "../lines/times.ts";
 import { lineCountsOf, type LabLogLine } from "./document.ts";
 import { withoutIdleTimers } from "./idle-timers.ts";
@@ -114,7 +114,7 @@ function fallingTerm([run = []]: readonly Statements[]): Doubt | undefined {
     // A student's nodes often share a clock, and a bug may make a leader from votes that are seconds old.
     const isTooLate = isGuess ? at.log !== led?.log && later > 10 * moment : later > moment;
     if (said.kind !== "leads" || term === ledTerm || !isTooLate) continue;
-    const text = `${shownText(node)} wins term ${term} when term ${ledTerm} has had a leader for ${lengthText(later)}, so clocks differ, or the nodes belong to different clusters`;
+    const text = `${sanitizeForDisplay(node)} wins term ${term} when term ${ledTerm} has had a leader for ${formatLogDuration(later)}, so clocks differ, or the nodes belong to different clusters`;
     return { at, text };
   }
   return undefined;
@@ -147,7 +147,7 @@ function refusalWithoutTry([run = []]: readonly Statements[]): Doubt | undefined
     ({ at, candidate }) => !agreeing.has(at.node) || !agreeing.has(candidate),
   );
   if (found === undefined) return undefined;
-  const text = `${shownText(found.at.node)} refuses ${shownText(found.candidate)} when that node asks for no vote, so their clocks may differ`;
+  const text = `${sanitizeForDisplay(found.at.node)} refuses ${sanitizeForDisplay(found.candidate)} when that node asks for no vote, so their clocks may differ`;
   return { at: found.at, text };
 }
 
@@ -175,7 +175,7 @@ function announcementWithoutWin([run = []]: readonly Statements[]): Doubt | unde
     lines.length > (inTime.get(node)?.length ?? 0) ? lines : [],
   );
   if (at === undefined) return undefined;
-  const text = `${shownText(at.node)} names ${shownText(announcedLeaderIn(at) ?? "")} as leader when another node has won last, so their clocks may differ`;
+  const text = `${sanitizeForDisplay(at.node)} names ${sanitizeForDisplay(announcedLeaderIn(at) ?? "")} as leader when another node has won last, so their clocks may differ`;
   return { at, text };
 }
 
@@ -189,7 +189,10 @@ function secondWin([run = []]: readonly Statements[]): Doubt | undefined {
     if (kind !== "leads") continue;
     const isAgain = win?.said.kind === "leads" && win.node === at.node && termOf(at) === null;
     if (isAgain && hasStood && hasLost && (at.time ?? NaN) - (win?.time ?? NaN) < moment)
-      return { at, text: `${shownText(at.node)} wins twice within a second, without an election` };
+      return {
+        at,
+        text: `${sanitizeForDisplay(at.node)} wins twice within a second, without an election`,
+      };
     [win, hasLost] = [at, false];
   }
   return undefined;
@@ -206,7 +209,7 @@ function unseenLeader([run = []]: readonly Statements[]): Doubt | undefined {
   if (first === -1 || at === undefined || at.log !== run[0]?.log) return undefined;
   return {
     at,
-    text: `${shownText(leaderNamedIn(at) ?? "")} seems to lead, but has no line of its own`,
+    text: `${sanitizeForDisplay(leaderNamedIn(at) ?? "")} seems to lead, but has no line of its own`,
   };
 }
 
@@ -277,7 +280,7 @@ export function* moveWinsBeforeAnnouncements(run: Statements, byFile: NodeRename
             ? time - (at.time ?? 0)
             : -1;
         const text = () =>
-          `${shownText(at.node)} names ${shownText(node)} as leader ${lengthText(early)} before that node wins, so their clocks may differ`;
+          `${sanitizeForDisplay(at.node)} names ${sanitizeForDisplay(node)} as leader ${formatLogDuration(early)} before that node wins, so their clocks may differ`;
         if (early > moment) contradiction ??= { at, text: text() };
         waited = Math.max(waited, early);
         if (early < 0 && waiting.every((other) => other.node !== at.node)) read.push(at);
@@ -308,7 +311,7 @@ function winBelowCandidacy(logs: readonly Statements[]): Doubt | undefined {
       if (said.term >= last || terms.includes(said.term)) continue;
       below.push({
         at,
-        text: `${shownText(node)} wins term ${said.term} as a candidate of term ${last}`,
+        text: `${sanitizeForDisplay(node)} wins term ${said.term} as a candidate of term ${last}`,
       });
     }
   }
@@ -346,7 +349,7 @@ function termReadAsNode(logs: readonly Statements[]): Doubt | undefined {
       ? [{ ...at, node: win.node, said }]
       : [];
   };
-  const text = `${shownText([...names][0] ?? "")} has no line of its own, and its number may be the term`;
+  const text = `${sanitizeForDisplay([...names][0] ?? "")} has no line of its own, and its number may be the term`;
   // One number may be a node and a term by chance.
   const isRepeated = new Set([...wins.values()].map(termOf)).size > 1;
   return unseen[0] && { at: unseen[0], text, reread: isRepeated && asTerm };

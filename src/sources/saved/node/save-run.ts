@@ -2,8 +2,8 @@ import { writeAtomically } from "../../../platform/node/index.ts";
 import type { History } from "../../../run/history/index.ts";
 import type { Bookmark } from "../../../run/index.ts";
 import {
-  watchedText,
   wholeRun,
+  withWriteProgress,
   type RunMetadata,
   type WritingOptions,
 } from "../writing/written-run.ts";
@@ -23,5 +23,8 @@ export async function saveRun(
   options: SaveRunOptions = {},
 ): Promise<void> {
   options.signal?.throwIfAborted();
-  await writeAtomically(path, watchedText(wholeRun(history, about, options.bookmarks), options));
+  await writeAtomically(
+    path,
+    withWriteProgress(wholeRun(history, about, options.bookmarks), options),
+  );
 }

@@ -61,7 +61,7 @@ export function wholeRun(
 }
 
 /** Reports the progress after each piece, and throws once the signal has aborted. */
-export function* watchedText(
+export function* withWriteProgress(
   written: Iterable<WrittenPiece>,
   { progress, signal }: WritingOptions = {},
 ): Generator<string> {

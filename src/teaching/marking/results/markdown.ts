@@ -1,8 +1,8 @@
 import { mainReason, practiceOf, type MarkedClass } from "../marked.ts";
 import { escapeMarkdown } from "../../../views/wording/index.ts";
 import {
-  countsText,
-  likenessText,
+  formatClassCounts,
+  formatDuplicateGroup,
   namesIn,
   pointsOf,
   remarksWithReports,
@@ -31,9 +31,9 @@ export function markdownText(marked: MarkedClass): string {
   });
   const between = heads.map((_, at) => (at === 0 || at === heads.length - 1 ? "---" : ":-:"));
   const table = [heads, between, ...rows].map((row) => `| ${row.join(" | ")} |`);
-  const said = [...likenesses.map((likeness) => likenessText(likeness, names)), ...notes];
+  const said = [...likenesses.map((likeness) => formatDuplicateGroup(likeness, names)), ...notes];
   const paragraphs = said.map((text) => `\n${plain(text)}`);
-  return [`# Marks`, "", countsText(marked), "", ...table, ...paragraphs, ""].join("\n");
+  return [`# Marks`, "", formatClassCounts(marked), "", ...table, ...paragraphs, ""].join("\n");
 }
 
 function plain(text: string): string {

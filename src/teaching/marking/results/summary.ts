@@ -52,7 +52,7 @@ export function namesIn(submissions: readonly MarkedSubmission[]): ReadonlyMap<s
 }
 
 /** `30 submissions: 17 with full marks, 1 to be marked by hand, 5 that cannot be checked.` */
-export function countsText({ submissions }: MarkedClass): string {
+export function formatClassCounts({ submissions }: MarkedClass): string {
   const all = submissions.length;
   const full = submissions.filter(isFull).length;
   const byHand = submissions.filter((each) => each.byHand).length;
@@ -66,7 +66,7 @@ export function countsText({ submissions }: MarkedClass): string {
 }
 
 /** Asks the teacher to talk to these people. There may be a good reason, such as work in pairs. */
-export function likenessText(
+export function formatDuplicateGroup(
   { folders, reason }: Likeness,
   names: ReadonlyMap<string, string>,
 ): string {

@@ -8,9 +8,9 @@ import {
   type MarkedSubmission,
 } from "../marked.ts";
 import {
-  countsText,
+  formatClassCounts,
+  formatDuplicateGroup,
   itemName,
-  likenessText,
   namesIn,
   pointsOf,
   remarksWithReports,
@@ -23,7 +23,7 @@ const maxNameWidth = 26;
 const pointsWidth = "by hand".length;
 
 /** The table of marks for a terminal of 80 columns. Below each submission it says why points are missing. */
-export function tableText(marked: MarkedClass): string {
+export function formatMarksTable(marked: MarkedClass): string {
   const { task, submissions, likenesses, notes } = marked;
   const names = namesIn(submissions);
   const heads = task.requirements.map(({ id }) => id);
@@ -43,14 +43,14 @@ export function tableText(marked: MarkedClass): string {
     ];
     return [row.join("  "), ...reasonLines(submission, names)];
   });
-  const said = [...likenesses.map((likeness) => likenessText(likeness, names)), ...notes];
+  const said = [...likenesses.map((likeness) => formatDuplicateGroup(likeness, names)), ...notes];
   const paragraphs = said.flatMap((text) => ["", ...wrapped(visible(text).split(" "), "")]);
   const head = [padded("submission", width), ...heads, "points".padStart(pointsWidth)].join("  ");
-  return [head, ...lines, ...paragraphs, "", countsText(marked), ""].join("\n");
+  return [head, ...lines, ...paragraphs, "", formatClassCounts(marked), ""].join("\n");
 }
 
 /** One submission, with a line for each requirement. */
-export function singleText(submission: MarkedSubmission): string {
+export function formatSubmissionMarks(submission: MarkedSubmission): string {
   const { requirements, problem, byHand, points, most, uncounted } = submission;
   const lines = requirements.flatMap((each) => {
     const items = each.place === null ? undefined : each.practice?.items;

@@ -1,7 +1,7 @@
 import type { Translate } from "../../../views/wording/index.ts";
 import { earlierHeading, earlierNote } from "../with-typed.ts";
 import { fieldsIn, isSameField, questionHtml, type FieldKey } from "./fields.ts";
-import { htmlText, typedHtml } from "./html-text.ts";
+import { htmlText, typedHtml } from "./escape-html.ts";
 import { htmlTokens } from "./html-tokens.ts";
 
 /**

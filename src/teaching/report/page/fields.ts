@@ -1,4 +1,4 @@
-import { htmlText, typedHtml } from "./html-text.ts";
+import { htmlText, typedHtml } from "./escape-html.ts";
 import { decoded, hasClass, htmlTokens, type HtmlToken } from "./html-tokens.ts";
 
 /** What a student has typed into a report. */

@@ -1,5 +1,5 @@
 import { styles } from "./html-styles.ts";
-import { htmlText } from "./html-text.ts";
+import { htmlText } from "./escape-html.ts";
 import { emptySeal } from "./seal.ts";
 
 /** Forbids all scripts and all requests. */

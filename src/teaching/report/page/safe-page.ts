@@ -1,5 +1,5 @@
 import { isField } from "./fields.ts";
-import { htmlText } from "./html-text.ts";
+import { htmlText } from "./escape-html.ts";
 import { decoded, htmlTokens, type HtmlToken, type OpeningTag } from "./html-tokens.ts";
 import { pageHtml } from "./page-html.ts";
 

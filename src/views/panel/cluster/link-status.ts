@@ -33,7 +33,10 @@ export function linkConditionsOf(picture: Network, { from, to }: Ends): LinkDire
 const noFault = { delay: { min: 0, max: 0 }, loss: 0 };
 
 /** What a user has done to the network, in a few words; empty if nothing. */
-export function faultsText(picture: Network & Pick<Picture, "members">, t: Translate): string {
+export function formatNetworkFaults(
+  picture: Network & Pick<Picture, "members">,
+  t: Translate,
+): string {
   return [cutsText(picture, t), linkFaultsText(picture, t)]
     .filter((text) => text !== "")
     .join(", ");

@@ -64,7 +64,7 @@ export function deafnessOf(
 }
 
 /** Says where messages are late or lost; empty if nowhere. */
-export function disturbedText(picture: Picture, t: Translate): string {
+export function describeLinkFaults(picture: Picture, t: Translate): string {
   if (picture.disturbances.length === 0) return "";
   const nameOf = nameIn(picture);
   const ids = picture.members.map(({ id }) => id);
@@ -97,7 +97,11 @@ export function disturbedText(picture: Picture, t: Translate): string {
 }
 
 /** Says how cut links keep a leader from committing; empty if they do not. */
-export function strandedText(leader: NodePicture, picture: Picture, t: Translate): string {
+export function describeIsolatedLeader(
+  leader: NodePicture,
+  picture: Picture,
+  t: Translate,
+): string {
   const stranding = strandingOf(leader, picture);
   if (stranding === undefined) return "";
   const nameOf = nameIn(picture);
@@ -117,7 +121,7 @@ export function strandedText(leader: NodePicture, picture: Picture, t: Translate
 }
 
 /** Says what further crashes would do. */
-export function crashText(picture: Picture, t: Translate): string {
+export function describeCrashTolerance(picture: Picture, t: Translate): string {
   const spare = spareNodes(picture, configurationOf(picture));
   if (spare < 0) return t("Without a majority, nothing can be committed.");
   const isUneven = picture.cutLinks.length > cutsBetweenSides(picture);

@@ -10,10 +10,10 @@ import {
   type Picture,
 } from "../protocol/protocol.ts";
 import {
-  crashText,
   deafnessOf,
-  disturbedText,
-  strandedText,
+  describeCrashTolerance,
+  describeIsolatedLeader,
+  describeLinkFaults,
   withDeadLinksCut,
 } from "./network-notes.ts";
 import { joined, namesOrCount, withFullStop, type Translate } from "../../wording/index.ts";
@@ -92,9 +92,9 @@ function clusterHeadline(shown: Picture, t: Translate): ClusterHeadline {
     downNote(picture, t),
     ...(leader !== undefined && isPredictable ? majorityNotes(picture, leader, t) : []),
     replaced,
-    ...stale.map((node) => (node === leader ? "" : strandedText(node, picture, t))),
+    ...stale.map((node) => (node === leader ? "" : describeIsolatedLeader(node, picture, t))),
     ...asidesOf(picture, leader, t).map(withFullStop),
-    disturbedText(shown, t),
+    describeLinkFaults(shown, t),
   ];
   if (leader === undefined) return { title: t("No leader."), notes };
   return { title: t("{0} leads", nameOf(leader.id)), term: leader.currentTerm, notes };
@@ -172,11 +172,11 @@ function downNote(picture: Picture, t: Translate): string {
 /** Says what keeps the leader from a majority, or else what further crashes would do. */
 function majorityNotes(picture: Picture, leader: NodePicture, t: Translate): readonly string[] {
   const configuration = configurationOf(picture);
-  const stranded = strandedText(leader, picture, t);
+  const stranded = describeIsolatedLeader(leader, picture, t);
   const joint = isJoint(configuration)
     ? t("The membership is changing: majorities of both the old and the new members are needed.")
     : "";
-  if (stranded === "") return [crashText(picture, t), joint];
+  if (stranded === "") return [describeCrashTolerance(picture, t), joint];
   const succession =
     spareNodes(picture, configuration) < 0
       ? t("No other node can reach a majority.")

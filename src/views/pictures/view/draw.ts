@@ -8,7 +8,7 @@ import {
 } from "../../panel/view/index.ts";
 import type { Drawing, PictureRequest } from "../drawing.ts";
 import { PageElement } from "../page.ts";
-import { svgText } from "../svg-text.ts";
+import { serializeSvg } from "../serialize-svg.ts";
 import { clusterPicture } from "./cluster-picture.ts";
 import { logsPicture } from "./logs-picture.ts";
 import type { PictureSheet } from "./sheet.ts";
@@ -20,7 +20,7 @@ export const drawPicture: Drawing["draw"] = (request) => {
   const width = Math.round(request.width);
   const page: unknown = element;
   if (!(page instanceof PageElement)) throw new Error("another page has taken the place of ours");
-  return { svg: svgText(page, { width, height, title, description }), width, height };
+  return { svg: serializeSvg(page, { width, height, title, description }), width, height };
 };
 
 function nodesOf({ opened }: PictureRequest): string {

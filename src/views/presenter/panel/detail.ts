@@ -12,8 +12,8 @@ import {
 } from "../../../raft/index.ts";
 import {
   entryText,
+  explainCommitStatus,
   messageFields,
-  whyTexts,
   type FormatContext,
 } from "../../wording/sentences/index.ts";
 import { stepTexts } from "../../wording/narrator/index.ts";
@@ -113,7 +113,7 @@ function entryDetail(
       isApplied: isUp && nodeView.lastApplied >= index,
     };
   });
-  return { kind: "entry", index, copies, why: whyTexts(status, format) };
+  return { kind: "entry", index, copies, why: explainCommitStatus(status, format) };
 }
 
 function entryLine(index: LogIndex, entry: Entry, format: FormatContext): EntryLine {

@@ -3,7 +3,7 @@ import type { History } from "../../../run/history/index.ts";
 import { isPlayedLog, maxEventLines, type EventLine, type Source } from "../../panel/index.ts";
 import type { MessageId, TraceEvent } from "../../../trace/index.ts";
 import { inNames, replacementText, type FormatContext } from "../../wording/sentences/index.ts";
-import { isOfLinks, isSameWork, linksText } from "./link-lines.ts";
+import { formatLinkChanges, isOfLinks, isSameWork } from "./link-lines.ts";
 import { iconOfRoutine, eventLineText, lookOf } from "./event-line.ts";
 import { foldsDetails, isDetail } from "./event-details.ts";
 import type { ListedEvents } from "./print-feed.ts";
@@ -162,7 +162,7 @@ export class EventList {
     }
     const links = this.#history.isObserved && isOfLinks([event]) ? this.#linksUpTo(event) : [];
     return links.length > 1 && isOfLinks(links)
-      ? linksText(links, this.#format)
+      ? formatLinkChanges(links, this.#format)
       : eventLineText(event, this.#messageOf, this.#format);
   }
 

@@ -21,7 +21,7 @@ export function isSameWork(one: TraceEvent, other: TraceEvent): boolean {
  * Names the nodes whose links were cut or healed, and no more nodes than necessary: if one node is cut
  * off from all others, only that node.
  */
-export function linksText(links: readonly LinkEvent[], format: FormatContext): string {
+export function formatLinkChanges(links: readonly LinkEvent[], format: FormatContext): string {
   const [first] = links;
   if (links.length === 1 && first !== undefined) return eventText(first, format);
   const nodes: NodeId[] = [];

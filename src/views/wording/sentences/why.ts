@@ -4,7 +4,10 @@ import { joined, type CitedSentence } from "../index.ts";
 import type { FormatContext } from "./format-context.ts";
 
 /** Why an entry is committed or not, and what would change it. */
-export function whyTexts(status: EntryStatus, format: FormatContext): readonly CitedSentence[] {
+export function explainCommitStatus(
+  status: EntryStatus,
+  format: FormatContext,
+): readonly CitedSentence[] {
   const { verdict, copies, isObserved } = status;
   if (isObserved) return observedTexts(status, format);
   return [

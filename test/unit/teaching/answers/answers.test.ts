@@ -3,12 +3,12 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import {
   answerLimits,
-  answersText,
   nameKey,
   nextQuestionNumber,
   noAnswers,
   questionSeed,
   readAnswers,
+  serializeAnswers,
   withAnswer,
   withLesson,
   withSolution,
@@ -49,8 +49,8 @@ function numbersIn({ questions }: PracticeAnswers, kind: string): readonly numbe
 
 test("a stored file of version 1 is read whole, and written again to the byte", () => {
   assert.deepEqual(read(stored), { kind: "answers", answers: annasAnswers(), problems: [] });
-  assert.equal(answersText(annasAnswers()), stored);
-  assert.deepEqual(read(answersText(noAnswers)).answers, noAnswers);
+  assert.equal(serializeAnswers(annasAnswers()), stored);
+  assert.deepEqual(read(serializeAnswers(noAnswers)).answers, noAnswers);
 });
 
 test("a byte order mark, other line ends, UTF-16 and a formatter change nothing", () => {
@@ -153,7 +153,7 @@ test("__proto__ is an id like any other, and a result in the file is ignored", (
   const text = stored.replace('"two-leaders"', '"__proto__"').replace('"safe"', '"constructor"');
   const { answers } = read(text.replace("{", '{ "won": true, "__proto__": { "name": "Eve" },'));
   assert.equal(answers.puzzles.get("__proto__")?.length, 2);
-  assert.deepEqual(read(answersText(answers)), read(text));
+  assert.deepEqual(read(serializeAnswers(answers)), read(text));
 });
 
 test("a number has one answer, the first, under whatever names it is given", () => {
@@ -170,7 +170,7 @@ test("the answers of one kind stay within their limit, and the numbers go on", (
   }
   assert.deepEqual(numbersIn(answers, "safe").slice(-2), [199, 202]);
   const { answers: kept, problems } = read(
-    answersText(answers).replace('{ "number": 202', '{ "number": 201, "picks": [] }, $&'),
+    serializeAnswers(answers).replace('{ "number": 202', '{ "number": 201, "picks": [] }, $&'),
   );
   assert.deepEqual(numbersIn(kept, "safe").slice(-2), [199, 201]);
   assert.match(problems.join(), /more than 200 answers of one kind/);

@@ -4,12 +4,12 @@ import {
   classroom50Text,
   csvText,
   defaultTask,
+  formatMarksTable,
+  formatSubmissionMarks,
   gradescopeText,
   jsonText,
   markdownText,
   missingForClassroom50,
-  singleText,
-  tableText,
   type MarkedClass,
   type MarkedSubmission,
 } from "../../../../src/teaching/marking/index.ts";
@@ -54,7 +54,7 @@ test("a requirement that is met in part has a sign of its own", () => {
     return { id, ...about, ...sign };
   });
   const one = { ...marked, submissions: [submission("Anna", { requirements })] };
-  assert.match(tableText(one), /^Anna +✓ +½ +✗ +– /m);
+  assert.match(formatMarksTable(one), /^Anna +✓ +½ +✗ +– /m);
   assert.match(markdownText(one), /^\| Anna \| ✓ \| ½ \| ✗ \| – \|/m);
 });
 
@@ -81,19 +81,19 @@ test("of several reasons, the one that cost most points comes first, and a table
   });
   const one = { ...marked, submissions: [submission("Eve", { requirements })] };
   assert.match(csvText(one), /,All\. Half\.,/);
-  assert.match(tableText(one), /All\./);
-  assert.doesNotMatch(tableText(one), /Half/);
+  assert.match(formatMarksTable(one), /All\./);
+  assert.doesNotMatch(formatMarksTable(one), /Half/);
 });
 
 test("in Markdown and in a terminal, names stay text", () => {
   const markdown = markdownText(marked);
   assert(markdown.includes(String.raw`\[x\](command:a) \<script\>\\u202e`), markdown);
-  assert(!/[\u202e]/.test(markdown + tableText(marked) + jsonText(marked)));
+  assert(!/[\u202e]/.test(markdown + formatMarksTable(marked) + jsonText(marked)));
   assert.deepEqual(JSON.parse(jsonText(marked)), JSON.parse(JSON.stringify(marked)));
 });
 
 test("the table fits 80 columns, also with wide characters", () => {
-  const lines = tableText(marked).split("\n");
+  const lines = formatMarksTable(marked).split("\n");
   const [head = "", first = ""] = lines;
   for (const line of lines) assert(line.length <= 80, line);
   // Each of these characters is two columns wide.
@@ -156,9 +156,9 @@ test("a submission to be marked by hand shows no points in any form", () => {
   const problem = "To be marked by hand: a PDF.";
   const anna = submission("Anna", { points: 0, requirements: [], problem, byHand: true });
   const one = { task: defaultTask, submissions: [anna], likenesses: [], notes: [] };
-  assert.match(tableText(one), /^Anna +by hand\n[^]*1 to be marked by hand\.\n$/m);
+  assert.match(formatMarksTable(one), /^Anna +by hand\n[^]*1 to be marked by hand\.\n$/m);
   assert.match(markdownText(one), /^\| Anna (?:\| +){5}\| by hand \|/m);
-  assert.equal(singleText(anna), `${problem}\n`);
+  assert.equal(formatSubmissionMarks(anna), `${problem}\n`);
   assert.equal(csvText(one).split("\r\n")[1], `Anna,Anna_1,,10,,,,,,${problem},,`);
   assert.equal(JSON.parse(jsonText(one)).submissions[0].byHand, true);
   const [notice, ...tests] = JSON.parse(gradescopeText(anna, defaultTask)).tests;
@@ -182,10 +182,10 @@ test("every form has a column for each requirement of the task, and the table st
     const met = { verdict: "met", points: 2, most: 2, reason: "So it was.", place: null } as const;
     const anna = submission("A".repeat(40), { requirements: ids.map((id) => ({ id, ...met })) });
     const one = { task, submissions: [anna], likenesses: [], notes: [] };
-    for (const text of [tableText(one), markdownText(one), singleText(anna)]) {
+    for (const text of [formatMarksTable(one), markdownText(one), formatSubmissionMarks(anna)]) {
       assert.equal(text.match(/✓/g)?.length, ids.length);
     }
-    for (const line of tableText(one).split("\n")) assert(line.length <= 80, line);
+    for (const line of formatMarksTable(one).split("\n")) assert(line.length <= 80, line);
     assert(csvText(one).includes(`,of,${ids.join()},reason,`));
     assert.equal(JSON.parse(gradescopeText(anna, task)).tests.length, ids.length);
   }

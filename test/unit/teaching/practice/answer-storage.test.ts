@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  answersText,
   noAnswers,
+  serializeAnswers,
   withAnswer,
   withLesson,
   withSolution,
@@ -25,7 +25,7 @@ test("looking at the answers writes no file", async () => {
 
 test("a file that was saved as Windows-1252 keeps its name when it is written anew", async () => {
   const name = "Jörg Weiß";
-  const shelf = shelfWith(answersText({ ...noAnswers, name }));
+  const shelf = shelfWith(serializeAnswers({ ...noAnswers, name }));
   shelf.encode = (text) => Buffer.from(text, "latin1");
   await shelf.storage().change(watching("reads"));
   assert.deepEqual(
@@ -44,7 +44,7 @@ test("a change keeps what another window has written meanwhile", async () => {
 });
 
 test("answers that cannot be written outlast a reload, and go into the file when they can", async () => {
-  const shelf = shelfWith(answersText(withLesson(noAnswers, "commit")));
+  const shelf = shelfWith(serializeAnswers(withLesson(noAnswers, "commit")));
   shelf.isReadOnly = true;
   await shelf.storage().change(watching("reads"));
   const storage = shelf.storage();
@@ -70,7 +70,7 @@ test("the file of a newer version is left alone, and new answers wait until it i
 });
 
 test("a damaged file is copied before it is written anew, and what could be read stays", async () => {
-  const whole = answersText(withSolution(noAnswers, "two-leaders", ["wake n1"]));
+  const whole = serializeAnswers(withSolution(noAnswers, "two-leaders", ["wake n1"]));
   const torn = whole.slice(0, whole.indexOf('"questions"'));
   const shelf = shelfWith(torn);
   const storage = shelf.storage();

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  answersText,
   noAnswers,
   questionSeed,
+  serializeAnswers,
   withLesson,
   withSolution,
   withStudentName,
@@ -154,7 +154,7 @@ test("a win is stored, ticks its row, and leads to the film with the rule back i
 
 test("a shorter win replaces a longer one, and a longer one replaces only moves that do not win", async () => {
   const student = new Student();
-  student.own.text = answersText(withSolution(noAnswers, first.id, ["wake n3"]));
+  student.own.text = serializeAnswers(withSolution(noAnswers, first.id, ["wake n3"]));
   assert.equal((await student.session.refresh()).isDone(first), false);
   const lengths = [];
   for (const lines of [longWin, shortWin, longWin]) {
@@ -166,7 +166,7 @@ test("a shorter win replaces a longer one, and a longer one replaces only moves 
 
 test("moves that go on after the win count as in marking", async () => {
   const student = new Student();
-  student.own.text = answersText(withSolution(noAnswers, first.id, [...shortWin, "wake n1"]));
+  student.own.text = serializeAnswers(withSolution(noAnswers, first.id, [...shortWin, "wake n1"]));
   assert((await student.session.refresh()).isDone(first));
 });
 
@@ -308,7 +308,7 @@ test("wins and lessons from before a course begin its file, but enter no file th
   assert.equal(later.file.text, null);
   assert((await later.session.begin()).isDone(first));
   assert.deepEqual(later.file.answers, student.own.answers);
-  later.file.text = answersText(noAnswers);
+  later.file.text = serializeAnswers(noAnswers);
   assert.equal((await later.session.begin()).isDone(first), false);
 });
 

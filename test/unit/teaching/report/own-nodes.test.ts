@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { reportOfRun } from "../../../../src/teaching/report/report-of-run.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
-import { unseenText } from "../../../../src/views/wording/index.ts";
+import { unobservedStateNote } from "../../../../src/views/wording/index.ts";
 import { savedOwnRun, type OwnRunPlan } from "../../../support/saved-own-run.ts";
 
 async function reportOf(plan: OwnRunPlan) {
@@ -21,7 +21,7 @@ test("the report of own nodes names the program, and says what was not checked",
   assert.match(JSON.stringify(sections[1]), /the program “my-raft”, on the wire udp/);
   const leftOut = sections.find(({ heading }) => heading === "What this report leaves out");
   assert.deepEqual(leftOut?.blocks, [
-    { kind: "paragraph", text: `No client asked. ${unseenText(inEnglish)}` },
+    { kind: "paragraph", text: `No client asked. ${unobservedStateNote(inEnglish)}` },
   ]);
 });
 

@@ -16,7 +16,7 @@ import {
 } from "../../../../sources/go-tests/index.ts";
 import { threadFor } from "../../ui/thread.ts";
 import type { StudentLab } from "../labs.ts";
-import { buildingText } from "../virtual-progress.ts";
+import { formatBuildProgress } from "../virtual-progress.ts";
 import { resultOfCheck, type CheckedLab, type LabResult } from "./checked-lab.ts";
 
 export type CheckRequest = Pick<CheckTask, "go" | "isReplayOnly" | "millis" | "only" | "way">;
@@ -133,7 +133,7 @@ export class CheckedLabs implements Disposable {
     this.#change(lab, { progress: first, output: "", isReplay, ...(isReplay && { isOld: true }) });
     const onMessage = (message: CheckProgressMessage): void => {
       if (message.kind === "building") {
-        if (message.step !== "tests") this.#change(lab, { progress: buildingText(message) });
+        if (message.step !== "tests") this.#change(lab, { progress: formatBuildProgress(message) });
         return;
       }
       this.#endStart(lab, request);

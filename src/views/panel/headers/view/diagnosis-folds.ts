@@ -3,16 +3,16 @@ import type { Diagnosis, RequestHistory } from "../../../../rules/index.ts";
 import { counterexampleView } from "../../../counterexample/view/index.ts";
 import {
   causeTexts,
+  complaintBelowHeadline,
   diagnosisText,
   earlierLabel,
   endingText,
   formatCounterexample,
   formatSourceLocation,
-  laterEndingTexts,
   reasonsTexts,
   serviceHeading,
   symptomTexts,
-  unseenText,
+  unobservedStateNote,
 } from "../../../wording/index.ts";
 import { canBeDebugged, isOfOwnNodes, virtualSeedOf } from "../../protocol/protocol.ts";
 import { debugButton } from "../../drawing/view/debug-button.ts";
@@ -29,7 +29,7 @@ import {
   renderOwnNodesSummary,
   warningLines,
 } from "./own-nodes-header.ts";
-import { renderSeed, savedText, unrecordedText } from "./run-header.ts";
+import { describeSavedRun, renderSeed, unrecordedText } from "./run-header.ts";
 
 /** A part of a diagnosis that is out of sight until the user opens it. */
 export interface DiagnosisFold {
@@ -120,7 +120,7 @@ const earlierMistake: FoldOf = ({ earlier }, context) => {
 const ending: FoldOf = (diagnosis, context) => {
   const { t } = context;
   const { lastEvents, evidence = [] } = diagnosis;
-  const complaint = laterEndingTexts(diagnosis, t);
+  const complaint = complaintBelowHeadline(diagnosis, t);
   if (complaint.length + lastEvents.length + evidence.length === 0) return undefined;
   const facts = evidence.map(
     ({ text, place }) =>
@@ -159,7 +159,10 @@ const notChecked: FoldOf = (_, { picture: { source }, t }) => {
     const content = renderOwnNodesSummary(source.summary, t);
     return { name: "missing", title: t("What works"), content };
   }
-  const all = [...(source.missing ?? []), ...(isOfOwnNodes(source) ? [unseenText(t)] : [])];
+  const all = [
+    ...(source.missing ?? []),
+    ...(isOfOwnNodes(source) ? [unobservedStateNote(t)] : []),
+  ];
   if (all.length === 0) return undefined;
   const title = t("Not checked ({0})", all.length);
   return { name: "missing", title, content: paragraphs([...new Set(all)]) };
@@ -171,7 +174,7 @@ const aboutRun: FoldOf = (_, context) => {
   const isLiveOwn = about?.kind === "ownNodes" && file === undefined;
   const what = isLiveOwn
     ? html`${t("Your own nodes")} · ${about.wire} · ${nodesFileLink(picture.source, context)}`
-    : html`${file === undefined ? t("Recorded test") : savedText(about, file, t)}${renderSeed(about, t)}`;
+    : html`${file === undefined ? t("Recorded test") : describeSavedRun(about, file, t)}${renderSeed(about, t)}`;
   const unrecorded = unrecordedText(about, t);
   const content = html`${paragraphs(remarks)}
     <p class="muted">${what}</p>

@@ -1,6 +1,10 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { Cause, SourceLocation, SupportingLine } from "../../../../rules/index.ts";
-import { formatSourceLocation, relatedText, type Translate } from "../../../wording/index.ts";
+import {
+  formatSourceLocation,
+  formatSupportingLine,
+  type Translate,
+} from "../../../wording/index.ts";
 import { isMomentKept, nodeAtFault } from "../../cluster/failure.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 import { hostHas, type Picture } from "../../protocol/protocol.ts";
@@ -25,7 +29,7 @@ export function relatedLines(
   { related = [] }: SourceLocation,
   context: DiagnosisViewContext,
 ): unknown {
-  return related.map((each) => codeLine(each, relatedText(each, context.t), context));
+  return related.map((each) => codeLine(each, formatSupportingLine(each, context.t), context));
 }
 
 function codeLine(

@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { OwnNodesSummary } from "../../../../rules/index.ts";
-import { rowStatusText, unseenText, type Translate } from "../../../wording/index.ts";
+import { rowStatusText, unobservedStateNote, type Translate } from "../../../wording/index.ts";
 import {
   hostHas,
   type GuessPicture,
@@ -19,7 +19,7 @@ export function ownNodesHeader(
   const { guesses = [], missing = [], summary, warnings = [] } = source;
   const tested =
     summary === undefined
-      ? renderUncheckedNotes([...missing, unseenText(t)], t)
+      ? renderUncheckedNotes([...missing, unobservedStateNote(t)], t)
       : html`<details class="head-fold missing" open>
           <summary>${t("What works")}</summary>
           ${renderOwnNodesSummary(summary, t)}

@@ -28,7 +28,7 @@ export function savedRunHeader(
 ): TemplateResult {
   const { about: of, without, isObserved, missing = [], logSummary } = source;
   const { name } = file;
-  const about = savedText(of, file, t);
+  const about = describeSavedRun(of, file, t);
   const content = html`
     ${about === "" ? null : html`<p class="muted">${about}${renderSeed(of, t)}</p>`}
     ${againButton(source, t, context)} ${renderIgnoredRules(without, t)}
@@ -72,7 +72,11 @@ function renderLogResult(
 }
 
 /** What kind of run a file holds, and when it took place. Empty if the file says neither. */
-export function savedText(of: RunOrigin | null, { date }: FilePicture, t: Translate): string {
+export function describeSavedRun(
+  of: RunOrigin | null,
+  { date }: FilePicture,
+  t: Translate,
+): string {
   return [...(of ? [ofText(of, t)] : []), ...(date === null ? [] : [whenText(date)])].join(" · ");
 }
 

@@ -1,6 +1,6 @@
 import type { TemplateResult } from "lit";
 import type { Translate } from "../../../wording/index.ts";
-import { faultsText } from "../../cluster/link-status.ts";
+import { formatNetworkFaults } from "../../cluster/link-status.ts";
 import { isLive, type Picture } from "../../protocol/protocol.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 import { actionChip } from "./status-chip.ts";
@@ -13,7 +13,7 @@ export function faultsChip(
   t: Translate,
   { send }: ViewContext,
 ): readonly TemplateResult[] {
-  const text = faultsText(picture, t);
+  const text = formatNetworkFaults(picture, t);
   if (text === "" || !isLive(picture.source) || picture.clock.position !== "live") return [];
   const title = `${t("Heal Everything")} (${heal.key})`;
   return [

@@ -1,7 +1,7 @@
 import { html as template, render, type TemplateResult } from "lit";
 import { seedOf } from "../../../../trace/index.ts";
 import type { PanelModel } from "../../model.ts";
-import { faultsText } from "../../cluster/link-status.ts";
+import { formatNetworkFaults } from "../../cluster/link-status.ts";
 import {
   isGoingOn,
   isOfOwnNodes,
@@ -133,7 +133,7 @@ export class StatusView implements View {
       : sentenceOf(picture, t);
     const event = isAsking ? null : happenedNow(picture, headline);
     const why = reason?.why.map(({ text }) => text) ?? [];
-    const faults = faultsText(picture, t);
+    const faults = formatNetworkFaults(picture, t);
     const parts = [source, clock.position, findings.length, refusal, event, why, runs, faults];
     const seen = [headline, ...parts, clock.seq === clock.count];
     const key = JSON.stringify(seen);

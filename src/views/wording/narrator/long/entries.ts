@@ -1,5 +1,5 @@
 import { lastIndex, lastTerm, termAt, unreachable, type LogIndex } from "../../../../raft/index.ts";
-import { byRule, bySection, endText, indexesText, type Explanation } from "./explanation.ts";
+import { byRule, bySection, indexesText, logEndPhrase, type Explanation } from "./explanation.ts";
 import {
   appendReasonOf,
   logRewriteOf,
@@ -68,7 +68,7 @@ function rejection(
   const refusal = `${id} rejects the AppendEntries from ${from}`;
   const text =
     reason.kind === "lacksPrevious"
-      ? `${refusal}: it lacks the preceding entry, ${prevLogIndex}. Its log ${endText(lastIndex(log), lastTerm(log))}.`
+      ? `${refusal}: it lacks the preceding entry, ${prevLogIndex}. Its log ${logEndPhrase(lastIndex(log), lastTerm(log))}.`
       : `${refusal}: the preceding entry, ${prevLogIndex}, is from term ${reason.ownTerm} in its log but from term ${prevLogTerm} in ${from}'s.`;
   return byRule("previous-entry-matches", text);
 }

@@ -51,7 +51,7 @@ export function whoLeads(state: RaftState): string {
 }
 
 /** For example `ends with entry 7 of term 3`. */
-export function endText(index: LogIndex, term: Term): string {
+export function logEndPhrase(index: LogIndex, term: Term): string {
   return index === 0 ? "is empty" : `ends with entry ${index} of term ${term}`;
 }
 

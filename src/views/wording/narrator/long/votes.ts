@@ -10,7 +10,7 @@ import {
   type NodeId,
   type RaftState,
 } from "../../../../raft/index.ts";
-import { byRule, bySection, endText, millisText, type Explanation } from "./explanation.ts";
+import { byRule, bySection, logEndPhrase, millisText, type Explanation } from "./explanation.ts";
 import {
   metBy,
   termReasonOf,
@@ -149,9 +149,9 @@ function behindText(request: VoteRequest | PreVoteRequest, own: RaftState): stri
 }
 
 function endOfOwn({ log }: RaftState): string {
-  return endText(lastIndex(log), lastTerm(log));
+  return logEndPhrase(lastIndex(log), lastTerm(log));
 }
 
 function endOfTheirs({ lastLogIndex, lastLogTerm }: VoteRequest | PreVoteRequest): string {
-  return endText(lastLogIndex, lastLogTerm);
+  return logEndPhrase(lastLogIndex, lastLogTerm);
 }

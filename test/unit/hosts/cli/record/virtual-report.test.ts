@@ -2,7 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { noCoverage } from "../../../../../src/rules/observed/index.ts";
 import { ProgressLine } from "../../../../../src/hosts/cli/record/progress-line.ts";
-import { seedLine, virtualText } from "../../../../../src/hosts/cli/record/virtual-report.ts";
+import {
+  formatVirtualReport,
+  seedLine,
+} from "../../../../../src/hosts/cli/record/virtual-report.ts";
 import type { WholeSeed } from "../../../../../src/sources/go-tests/index.ts";
 
 const seed: WholeSeed = { number: 7, faults: "own", isRace: true, identity: "k3f9", test: "TestA" };
@@ -28,7 +31,7 @@ function nextStep(exitCode: number, recorded: WholeSeed | null, group?: string):
     millis: 1,
     tests: [],
   };
-  return virtualText(options, result, { seed: recorded, search, notices: [] }).trim();
+  return formatVirtualReport(options, result, { seed: recorded, search, notices: [] }).trim();
 }
 
 test("a seed that fails comes with the command that runs it again", () => {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { lastLocation, rememberLocation } from "../../../../../src/hosts/web/link/last-location.ts";
-import { linkText } from "../../../../../src/hosts/web/link/link.ts";
+import { serializeLink } from "../../../../../src/hosts/web/link/link.ts";
 
 // The unit tests are checked without the types of a browser.
 declare global {
@@ -23,14 +23,14 @@ function locationAfter(addresses: readonly string[], isBlocked = false): string 
   Object.defineProperty(globalThis, "localStorage", { get, configurable: true });
   for (const address of addresses) rememberLocation(address);
   const location = lastLocation();
-  return location && linkText(location);
+  return location && serializeLink(location);
 }
 
 test("the browser keeps the last location, without its moment, its branch or its actions", () => {
   assert.equal(locationAfter(["tour=2", "beat=5"]), "v=1&beat=5");
   assert.equal(locationAfter(["lesson=terms&beat=2&at=9"]), "v=1&lesson=terms&beat=2");
   assert.equal(locationAfter(["beat=5&branch=9&seed=1&do=5:pause"]), "v=1&beat=5");
-  assert.equal(locationAfter(["beat=5", "seed=7&do=5:pause"]), linkText({}));
+  assert.equal(locationAfter(["beat=5", "seed=7&do=5:pause"]), serializeLink({}));
 });
 
 test("a slide and a damaged link are not kept, and without a storage every visitor is new", () => {

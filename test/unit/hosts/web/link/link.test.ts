@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { linkLimits, linkText, readLink } from "../../../../../src/hosts/web/link/link.ts";
+import { linkLimits, readLink, serializeLink } from "../../../../../src/hosts/web/link/link.ts";
 
 function written(text: string): string {
   const link = readLink(text);
-  return typeof link === "string" ? link : linkText(link);
+  return typeof link === "string" ? link : serializeLink(link);
 }
 
 const link = "v=1&check=abc123&seed=7&do=5230s1:crash:n3,6000:pause&select=link:n1:n2&at=40:510.5";
@@ -28,7 +28,7 @@ test("a link is read as it was written, also after a mail program or a chat has 
 test("a link that is typed by hand needs no version, and an exercise may have any name", () => {
   assert.equal(written("lesson=split-vote"), "v=1&lesson=split-vote");
   const puzzle = "week 2/größe&1";
-  assert.deepEqual(readLink(linkText({ puzzle })), { puzzle });
+  assert.deepEqual(readLink(serializeLink({ puzzle })), { puzzle });
 });
 
 test("a text that is no link is damaged", () => {

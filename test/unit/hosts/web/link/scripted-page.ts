@@ -5,7 +5,7 @@ import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { showScenario } from "../../../../../src/commands/scenarios/show-scenario.ts";
 import { PageAddress } from "../../../../../src/hosts/web/link/page-address.ts";
-import { linkText, type Link } from "../../../../../src/hosts/web/link/link.ts";
+import { serializeLink, type Link } from "../../../../../src/hosts/web/link/link.ts";
 import { Run } from "../../../../../src/run/index.ts";
 import { scenarioSource } from "../../../../../src/sources/scenario/index.ts";
 import { scriptedContext } from "../../../commands/scripted-host.ts";
@@ -89,7 +89,7 @@ export async function scriptedPage(
     running: () => commandContext.lab.running ?? assert.fail("no cluster"),
     copy() {
       const { link } = address;
-      return typeof link === "string" ? assert.fail(link) : linkText(link);
+      return typeof link === "string" ? assert.fail(link) : serializeLink(link);
     },
     go(steps: number) {
       state.at += steps;

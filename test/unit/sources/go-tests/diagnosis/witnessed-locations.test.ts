@@ -8,7 +8,10 @@ import type { ProbedStatement } from "../../../../../src/sources/go-tests/lines/
 import { withProbes } from "../../../../../src/sources/go-tests/lines/probes.ts";
 import type { RawAct } from "../../../../../src/sources/go-tests/records/insight-records.ts";
 import type { NodeHappening, TraceEvent } from "../../../../../src/trace/index.ts";
-import { formatSourceLocation, relatedText } from "../../../../../src/views/wording/index.ts";
+import {
+  formatSourceLocation,
+  formatSupportingLine,
+} from "../../../../../src/views/wording/index.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { parsedGo } from "../../../../support/parsed-go.ts";
 
@@ -98,7 +101,7 @@ function runWithout(...skipped: readonly string[]) {
       return clueLocations({ ...cite("observed", rule), ...seen, ...node, ...more }, lines, code)
         .flatMap((location) => [
           formatSourceLocation(location, inEnglish),
-          ...(location.related ?? []).map((each) => relatedText(each, inEnglish)),
+          ...(location.related ?? []).map((each) => formatSupportingLine(each, inEnglish)),
         ])
         .join("; ")
         .replaceAll(/raft\.go:(\d+)/g, (_, line) => `<${labels[Number(line) - 1]}>`);

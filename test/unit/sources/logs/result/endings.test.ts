@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readLogFromChunks } from "../../../../../src/sources/files/node/lab-log-file.ts";
-import { boundsText, summarizeLeaders } from "../../../../../src/sources/logs/index.ts";
+import { formatDurationRange, summarizeLeaders } from "../../../../../src/sources/logs/index.ts";
 import { lab } from "../../files/lab.ts";
 import { a, b, c, consul, etcd, foundIn, wins } from "../operations.ts";
 
@@ -161,7 +161,7 @@ test("bounds are rounded outwards, and an upper one that is of no use is left ou
     [1500, 3_600_000],
   ] as const;
   assert.deepEqual(
-    bounds.map(([min, max]) => boundsText(min, max)),
+    bounds.map(([min, max]) => formatDurationRange(min, max)),
     [
       "1.3 to 2.3 s",
       "5 to 13 s",

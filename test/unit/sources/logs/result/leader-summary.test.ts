@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { signText, summarizeLeaders } from "../../../../../src/sources/logs/index.ts";
+import { formatLeaderChangeClue, summarizeLeaders } from "../../../../../src/sources/logs/index.ts";
 import { lab } from "../../files/lab.ts";
 import { a, b, c, consul, formsOfWins, etcd, foundIn, wins } from "../operations.ts";
 
@@ -9,7 +9,9 @@ type Files = Readonly<Record<string, readonly string[]>>;
 function told(files: Files) {
   const texts = Object.entries(files).map(([file, lines]) => [file, `${lines.join("\n")}\n`]);
   const analyses = lab(Object.fromEntries(texts), formsOfWins).leaderAnalyses();
-  const clues = analyses.flatMap((each) => each.clues.flat().map((sign) => signText(sign)));
+  const clues = analyses.flatMap((each) =>
+    each.clues.flat().map((sign) => formatLeaderChangeClue(sign)),
+  );
   return { ...summarizeLeaders(analyses), clues };
 }
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  faultsText,
+  formatNetworkFaults,
   linkLabel,
   linkState,
 } from "../../../../../src/views/panel/cluster/link-status.ts";
@@ -143,7 +143,7 @@ test("a link says how it is, each way where the two differ", () => {
 });
 
 test("a few words say what there is to heal", () => {
-  const faultsOf = (more: Partial<Picture>) => faultsText(picture(nodes(), more), t);
+  const faultsOf = (more: Partial<Picture>) => formatNetworkFaults(picture(nodes(), more), t);
   assert.equal(faultsOf({}), "");
   assert.equal(faultsOf({ cutLinks: apart(["n1", "n2"], ["n3", "n4", "n5"]) }), "Partitioned");
   assert.equal(faultsOf({ cutLinks: cuts("n1-n2") }), "1 link cut");

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CommitVerdict, Copy, EntryStatus } from "../../../../../src/run/history/index.ts";
-import { whyTexts } from "../../../../../src/views/wording/sentences/why.ts";
+import { explainCommitStatus } from "../../../../../src/views/wording/sentences/why.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/format-context.ts";
 
 const format = { t: inEnglish, nameOf: (id: string) => id };
@@ -13,7 +13,7 @@ function status(verdict: CommitVerdict, copies: readonly Copy[] = [holding]): En
 }
 
 function why(verdict: CommitVerdict, copies?: readonly Copy[]): string {
-  return whyTexts(status(verdict, copies), format)
+  return explainCommitStatus(status(verdict, copies), format)
     .map(({ text, section }) => `${text} ${section}`)
     .join("\n");
 }
@@ -24,7 +24,7 @@ test("§6: while two configurations are joint, both majorities are told", () => 
     outgoing: { held: 2, of: 3, needed: 2 },
   };
   const verdict = { kind: "spreading", leader: "n1", acknowledged: ["n1"] } as const;
-  const told = whyTexts({ ...status(verdict), joint }, format);
+  const told = explainCommitStatus({ ...status(verdict), joint }, format);
   assert.match(told[0]?.text ?? "", /stored on 2 of 5 new members \(3 needed\)/);
   assert.match(told[0]?.text ?? "", /on 2 of 3 old members \(2 needed\): n1/);
   assert.match(told[1]?.text ?? "", /majorities of both the new and the old members/);
@@ -67,7 +67,9 @@ test("why an entry is committed or not is told with the section that says so", (
   assert.match(why({ kind: "leaderLacks", leader: "n2" }), /The leader, n2, has no entry 4/);
   assert.match(why({ kind: "noLeader" }), /There is no leader to commit it\..* §5\.2/);
   const nowhere = { ...status({ kind: "nowhere" }, []), entry: null };
-  assert.deepEqual(whyTexts(nowhere, format), [{ text: "No log has an entry 4.", section: "" }]);
+  assert.deepEqual(explainCommitStatus(nowhere, format), [
+    { text: "No log has an entry 4.", section: "" },
+  ]);
 });
 
 test("of each node without a durable copy it is told why", () => {

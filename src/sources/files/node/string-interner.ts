@@ -4,7 +4,7 @@ import type { Statement } from "../../logs/index.ts";
  * Lets the statements of a log share their names. The engine keeps a whole line in memory for as long as a
  * part of it is used, such as a node's id. That would take more than all statements together.
  */
-export class SharedTexts {
+export class StringInterner {
   readonly #texts = new Map<string, string>();
 
   of(statement: Statement): Statement {

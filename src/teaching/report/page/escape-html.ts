@@ -10,7 +10,7 @@ export function htmlText(plain: string): string {
 
 /** Like `htmlText` for what a student has typed, which may have several lines. */
 export function typedHtml(typed: string): string {
-  return typedText(typed)
+  return sanitizeStudentInput(typed)
     .replace(/[&<>"'\t\u200c\u200d]/g, reference)
     .replaceAll("\n", "<br>");
 }
@@ -19,7 +19,7 @@ export function typedHtml(typed: string): string {
  * A typed text as the report keeps it. Control characters are spelt out, as in `\u202e`. Line ends and tabs
  * stay, and so do the two joiners, which Persian, Indian scripts and emoji need.
  */
-export function typedText(typed: string): string {
+export function sanitizeStudentInput(typed: string): string {
   return typed
     .replace(/\r\n?|[\u2028\u2029]/g, "\n")
     .replace(/[^\n\t\u200c\u200d]+/g, visible)

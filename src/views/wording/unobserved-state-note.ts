@@ -1,7 +1,7 @@
 import type { Translate } from "./translate.ts";
 
 /** This holds for every run of a student's own nodes, so it is listed, but is no reason for a warning. */
-export function unseenText(t: Translate): string {
+export function unobservedStateNote(t: Translate): string {
   return t(
     "Raft Lab cannot see what the nodes save and apply: it checks only their messages and their replies to clients.",
   );

@@ -2,12 +2,12 @@ import { counted } from "../../../cluster/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import {
   byImportance,
-  clustersText,
-  leadershipsText,
+  formatClusterCount,
+  formatLeadershipCount,
   type LeaderAnalysis,
 } from "../../../sources/logs/index.ts";
 import { listed } from "../../../sources/text/index.ts";
-import { guessedRunText } from "./guessed-run-text.ts";
+import { formatGuessedLeaders } from "./guessed-run-text.ts";
 import { leaderHistoryText } from "./leader-history-text.ts";
 
 /** The runs and Raft groups of logs that are checked together. */
@@ -25,7 +25,7 @@ const [maxTables, maxBriefs] = [3, 8];
 const [rowsOfOne, rowsOfSeveral] = [16, 8];
 
 /** The tables of all runs and groups. Unless `isAll`, they are folded to about a screen. */
-export function accountsText(told: readonly LogGroupAnalyses[], isAll: boolean): string {
+export function formatLeaderTables(told: readonly LogGroupAnalyses[], isAll: boolean): string {
   const all = told.flatMap(({ analyses }) => analyses).filter(isWorthTable);
   const isFolded = !isAll && all.reduce((sum, each) => sum + sizeOf(each), 0) > screen;
   const ranked = isFolded ? all.toSorted(byImportance) : all;
@@ -70,7 +70,7 @@ function sizeOf(analysis: LeaderAnalysis): number {
 
 function tableText(analysis: LeaderAnalysis, maxRows: number): string {
   if (analysis.guess !== undefined)
-    return guessedRunText(analysis.history, analysis.guess, maxRows);
+    return formatGuessedLeaders(analysis.history, analysis.guess, maxRows);
   const { name, leaderships, elections, refusals, gaps } = analysis.history;
   const isEmpty = leaderships.length + elections + refusals.size + gaps.length === 0;
   if (!isEmpty || analysis.intervals.some(({ isListed }) => isListed)) {
@@ -87,11 +87,13 @@ function othersText(others: readonly LeaderAnalysis[], all: readonly LeaderAnaly
     .map((each) => {
       const leaders = new Set(each.history.leaderships.map(({ leader }) => oneLine(leader)));
       const names = leaders.size === 0 ? "" : ` (${listed([...leaders], 5)})`;
-      return `${oneLine(each.title)}: ${leadershipsText([each])}${names}${doubtsText([each])}\n`;
+      return `${oneLine(each.title)}: ${formatLeadershipCount([each])}${names}${doubtsText([each])}\n`;
     });
   const rest = others.slice(briefs.size);
   if (rest.length > 0) {
-    lines.push(`… ${clustersText(rest, "more ")}: ${leadershipsText(rest)}${doubtsText(rest)}\n`);
+    lines.push(
+      `… ${formatClusterCount(rest, "more ")}: ${formatLeadershipCount(rest)}${doubtsText(rest)}\n`,
+    );
   }
   return lines.join("");
 }

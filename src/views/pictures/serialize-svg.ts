@@ -38,7 +38,7 @@ export interface SvgFrame {
  * as plain attributes, and invisible elements are left out. There are no ids, so that one document
  * can hold many pictures.
  */
-export function svgText(
+export function serializeSvg(
   root: PageElement,
   { width, height, title, description }: SvgFrame,
 ): string {

@@ -4,7 +4,7 @@ import { nameKey } from "./names.ts";
 export const answersVersion = 1;
 
 /** The text of `raft-practice.json`. Each move and each answer has its own line, in an order that stays. */
-export function answersText({ name, puzzles, questions, lessons }: PracticeAnswers): string {
+export function serializeAnswers({ name, puzzles, questions, lessons }: PracticeAnswers): string {
   const answerText = ({ number, picks, name: then }: GivenAnswer) => {
     const parts = picks.map((part) => `[${part.map(quoted).join(", ")}]`).join(", ");
     const earlier =

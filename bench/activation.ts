@@ -21,9 +21,9 @@ export async function measureActivation(): Promise<number> {
       const env = { ...process.env, RAFT_LAB_ACTIVATION: file };
       const command = ["test/vscode/run.ts", "--version", "newest", "--grep", "activat"];
       await runQuietly(process.execPath, command, { env });
-      const told: unknown = JSON.parse(await readFile(file, "utf8"));
-      if (typeof told !== "object" || told === null || !("millis" in told)) continue;
-      times.push(Number(told.millis));
+      const measured: unknown = JSON.parse(await readFile(file, "utf8"));
+      if (typeof measured !== "object" || measured === null || !("millis" in measured)) continue;
+      times.push(Number(measured.millis));
     }
     if (times.length < starts) throw new Error("VS Code did not tell how long it took");
     return median(times);

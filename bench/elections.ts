@@ -73,7 +73,7 @@ export async function crashLeaders(size: number, crashes: number): Promise<reado
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-elections-"));
   const leaders: Leader[] = [];
   let crashed = 0;
-  let told = (): void => {};
+  let onLeader = (): void => {};
   const cluster = await openCluster({
     folder: join(folder, "raft-lab"),
     size,
@@ -83,11 +83,11 @@ export async function crashLeaders(size: number, crashes: number): Promise<reado
     listener(event) {
       leaders.push(...leaderOf(event));
       if (event.kind === "crashed") crashed = event.time;
-      told();
+      onLeader();
     },
   });
   const next = async (count: number): Promise<Leader | undefined> => {
-    while (leaders.length < count) await new Promise<void>((resolve) => (told = resolve));
+    while (leaders.length < count) await new Promise<void>((resolve) => (onLeader = resolve));
     return leaders[count - 1];
   };
   try {

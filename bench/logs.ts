@@ -62,9 +62,9 @@ async function measure(): Promise<void> {
   await editor.show(open, first);
   await editor.ask("textDocument/foldingRange", open);
   printFigure("logs_first_answer", performance.now() - start);
-  await told(editor, open, 1);
+  await waitForDiagnostics(editor, open, 1);
   printFigure("logs_first_diagnostics", performance.now() - start);
-  for (const uri of uris) await told(editor, uri, 1);
+  for (const uri of uris) await waitForDiagnostics(editor, uri, 1);
   printFigure("logs_all_diagnostics", performance.now() - start);
   delays.disable();
   printFigure("logs_hold_most", delays.max / 1e6);
@@ -99,7 +99,7 @@ async function measure(): Promise<void> {
   printFigure("logs_memory_mb", process.memoryUsage().rss / 1e6);
 }
 
-async function told(editor: TestEditor, uri: string, count: number): Promise<void> {
+async function waitForDiagnostics(editor: TestEditor, uri: string, count: number): Promise<void> {
   while (editor.diagnostics(uri).length < count) await setTimeout(1);
 }
 

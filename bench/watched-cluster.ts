@@ -32,7 +32,7 @@ export class WatchedCluster {
   readonly #sessions: ClientSessions;
   readonly #submissions = new Set<AbortController>();
   isVisible = true;
-  #told = 0;
+  #sentCharacters = 0;
 
   private constructor(folder: string, source: LiveSource, failed: (error: unknown) => void) {
     const cluster = source.control;
@@ -86,8 +86,8 @@ export class WatchedCluster {
   }
 
   /** The length of all updates for the panel so far, in characters. */
-  get told(): number {
-    return this.#told;
+  get sentCharacters(): number {
+    return this.#sentCharacters;
   }
 
   /**
@@ -121,7 +121,7 @@ export class WatchedCluster {
 
   /** Writes each update as JSON, as VS Code does, so that the same work is measured. */
   #post(update: PanelUpdate): Promise<void> {
-    this.#told += JSON.stringify(update).length;
+    this.#sentCharacters += JSON.stringify(update).length;
     return Promise.resolve();
   }
 }

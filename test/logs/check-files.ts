@@ -3,13 +3,13 @@ import { LabFolder } from "../../src/sources/files/index.ts";
 import type { Files } from "./written-cluster.ts";
 
 /** A problem, and the file in which it is reported. */
-export interface Told {
+export interface ReportedProblem {
   readonly file: string;
   readonly problem: Problem;
 }
 
 /** The problems that the log language finds in a folder. */
-export function checkFiles(files: Files): readonly Told[] {
+export function checkFiles(files: Files): readonly ReportedProblem[] {
   return [...read(files).allProblems()].flatMap(([file, problems]) =>
     problems.map((problem) => ({ file, problem })),
   );
@@ -53,17 +53,17 @@ function read(files: Files): LabFolder {
 }
 
 /** True for errors and warnings, which a user must mend or understand. False for mere information. */
-export function isAboveInformation({ problem }: Told): boolean {
+export function isAboveInformation({ problem }: ReportedProblem): boolean {
   return problem.severity === "error" || problem.severity === "warning";
 }
 
 /** The name of the problem in tables: `log-matching`, or `logs-diverge (warning)`. */
-export function codeOf({ problem: { code, severity } }: Told): string {
+export function codeOf({ problem: { code, severity } }: ReportedProblem): string {
   return severity === "error" ? code : `${code} (${severity})`;
 }
 
 /** The problem as a line for the terminal. */
-export function toldText({ file, problem }: Told): string {
+export function formatReportedProblem({ file, problem }: ReportedProblem): string {
   const line = problem.at.range.start.line + 1;
   return `${file}:${line}: ${problem.severity} ${problem.code}: ${problem.text}`;
 }

@@ -20,7 +20,7 @@ import {
   isAtChange,
   problemsOf,
 } from "./check-change.ts";
-import { toldText } from "./check-files.ts";
+import { formatReportedProblem } from "./check-files.ts";
 import type { Files } from "./written-cluster.ts";
 import { writeRun } from "./written-runs.ts";
 
@@ -150,7 +150,7 @@ function printMiss(title: string, changes: readonly Change[], problems: readonly
   if (!values.misses) return;
   console.log(title, ...changes.map(({ kind, file, line }) => `${kind} ${file}:${line + 1}`));
   for (const problem of problems.slice(0, 3)) {
-    console.log(`  ${toldText({ file: problem.at.file, problem })}`);
+    console.log(`  ${formatReportedProblem({ file: problem.at.file, problem })}`);
   }
 }
 

@@ -112,10 +112,10 @@ function rowText({ bug, seen, note }: Row): string {
     ...Object.entries(seen.errors),
     ...Object.entries(seen.warnings).map(([code, seed]) => [`${code} (warning at the end)`, seed]),
   ];
-  const told = codes.map(
+  const reported = codes.map(
     ([code, seed]) => `${code} ${seed === 0 ? "in its scenario" : `by seed ${seed}`}`,
   );
-  return `seen    ${head}\n          ${told.join(", ")}`;
+  return `seen    ${head}\n          ${reported.join(", ")}`;
 }
 
 function isSeen(value: unknown): value is Seen {

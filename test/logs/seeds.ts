@@ -14,10 +14,10 @@ import {
   checkFiles,
   codeOf,
   entryStatusesIn,
+  formatReportedProblem,
   isAboveInformation,
-  toldText,
+  type ReportedProblem,
   type ShownEntryStatus,
-  type Told,
 } from "./check-files.ts";
 import type { Files } from "./written-cluster.ts";
 import { writeRun } from "./written-runs.ts";
@@ -42,18 +42,18 @@ const shown = new Set<string>();
 for (let seed = first; seed < first + seeds; seed++) {
   const { end, middles, torn } = writeRun(seed);
   if (end === null) throw new Error(`seed ${seed} does not end`);
-  for (const told of checked("end", end))
-    if (isAboveInformation(told)) report(seed, "at its end", told);
+  for (const reported of checked("end", end))
+    if (isAboveInformation(reported)) report(seed, "at its end", reported);
   for (const files of middles) {
     for (const status of entryStatusesIn(files, end)) tally(status, seed);
-    for (const told of checked("middle", files)) {
-      if (told.problem.severity === "error") report(seed, "in the middle", told);
+    for (const reported of checked("middle", files)) {
+      if (reported.problem.severity === "error") report(seed, "in the middle", reported);
     }
   }
   for (const { file, files } of torn) {
-    for (const told of checked("torn", files)) {
-      if (told.problem.severity === "error" && !isOfTearing(file, told)) {
-        report(seed, `with ${file} cut off`, told);
+    for (const reported of checked("torn", files)) {
+      if (reported.problem.severity === "error" && !isOfTearing(file, reported)) {
+        report(seed, `with ${file} cut off`, reported);
       }
     }
   }
@@ -82,24 +82,24 @@ if (json !== undefined) {
 console.log(figuresLine(figures));
 process.exitCode = wrong === 0 ? 0 : 1;
 
-function checked(moment: (typeof moments)[number], files: Files): readonly Told[] {
+function checked(moment: (typeof moments)[number], files: Files): readonly ReportedProblem[] {
   folders[moment]++;
   for (const text of files.values()) characters += text.length;
   const begin = performance.now();
-  const told = checkFiles(files);
+  const reported = checkFiles(files);
   checking += performance.now() - begin;
-  for (const each of told) {
+  for (const each of reported) {
     const counts: Map<string, number> = codes[moment];
     counts.set(codeOf(each), (counts.get(codeOf(each)) ?? 0) + 1);
   }
-  return told;
+  return reported;
 }
 
 /**
  * True if the problem follows from the cut: it is reported in the file that was cut off, or in another file
  * of the same node.
  */
-function isOfTearing(file: string, { file: other, problem: { code } }: Told): boolean {
+function isOfTearing(file: string, { file: other, problem: { code } }: ReportedProblem): boolean {
   if (other === file) return ["torn-line", "malformed-file", "empty-file"].includes(code);
   return stemOf(other) === stemOf(file) && code === "state-not-from-log";
 }
@@ -124,12 +124,12 @@ function stemOf(file: string): string {
 }
 
 /** Counts a false alarm. Prints only the first of each kind in a folder. */
-function report(seed: number, when: string, told: Told): void {
+function report(seed: number, when: string, reported: ReportedProblem): void {
   wrong++;
-  const kind = `${seed} ${when} ${codeOf(told)}`;
+  const kind = `${seed} ${when} ${codeOf(reported)}`;
   if (shown.size < 20 && !shown.has(kind)) {
     shown.add(kind);
-    console.log(`seed ${seed}, ${when}: ${toldText(told)}`);
+    console.log(`seed ${seed}, ${when}: ${formatReportedProblem(reported)}`);
   }
 }
 

@@ -6,7 +6,7 @@
  * Plays the scenarios first. Then runs at least `atLeast` seeds, and goes on until there is an error, but
  * runs at most LIMIT seeds. Prints one line of JSON: see Seen in sabotage.ts.
  */
-import { checkFiles, isAboveInformation, type Told } from "./check-files.ts";
+import { checkFiles, isAboveInformation, type ReportedProblem } from "./check-files.ts";
 import { momentsOf, scenarioByHand } from "./scenarios-by-hand.ts";
 import type { Files } from "./written-cluster.ts";
 import { writeRun } from "./written-runs.ts";
@@ -42,14 +42,14 @@ function play(name: string): void {
 }
 
 function take(files: Files, at: number, isEnd: boolean): void {
-  for (const told of checkFiles(files)) {
-    const { severity, code } = told.problem;
-    if (severity === "error") errors[code] ??= note(told, at);
-    else if (isEnd && isAboveInformation(told)) warnings[code] ??= note(told, at);
+  for (const reported of checkFiles(files)) {
+    const { severity, code } = reported.problem;
+    if (severity === "error") errors[code] ??= note(reported, at);
+    else if (isEnd && isAboveInformation(reported)) warnings[code] ??= note(reported, at);
   }
 }
 
-function note({ file, problem: { code, text } }: Told, at: number): number {
+function note({ file, problem: { code, text } }: ReportedProblem, at: number): number {
   examples[code] ??= `${file}: ${text}`;
   return at;
 }

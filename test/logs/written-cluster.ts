@@ -65,7 +65,7 @@ class WrittenNode {
   readonly #addresses: ReadonlyMap<NodeId, string>;
   readonly #nodeOutput: NodeOutput;
   readonly #begin: number;
-  readonly #told: string[] = [];
+  readonly #outputLines: string[] = [];
   readonly #state = new StateFile();
   #disk: Persistent = { currentTerm: 0, votedFor: null, log: emptyLog };
   /** Changes that the disk has received but not yet saved. */
@@ -79,7 +79,7 @@ class WrittenNode {
   }
 
   take(event: NodeEvent): void {
-    this.#told.push(this.#nodeOutput.lines(event, this.#begin + event.time));
+    this.#outputLines.push(this.#nodeOutput.lines(event, this.#begin + event.time));
     switch (event.kind) {
       case "started":
         this.#saving = [];
@@ -109,7 +109,7 @@ class WrittenNode {
       [`${stem}.log`, slice(log, 1).map(logLine).join("")],
       [`${stem}.storage`, storageText({ term, votedFor: vote })],
       ...(state === null ? [] : [[`${stem}.state_machine`, state] as const]),
-      [`${this.#member.name}.log`, this.#told.join("")],
+      [`${this.#member.name}.log`, this.#outputLines.join("")],
     ];
   }
 

@@ -39,11 +39,11 @@ function assertReadAndRight({ events, findings, messages, warnings }: Ended): vo
   assert.deepEqual(new Set(leaders), new Set(shown.map(({ node, number }) => `${node} ${number}`)));
   const committed = events.flatMap((event) => (event.kind === "committed" ? [event.index] : []));
   const applied = printed("applies entry ").map(({ number }) => number);
-  const [told, real] = [Math.max(...committed), Math.max(...applied)];
+  const [reported, real] = [Math.max(...committed), Math.max(...applied)];
   // An entry may be applied too late for a message to tell of it, and Maelstrom has its placeholder.
   assert.ok(
-    Math.abs(told - real) <= 1,
-    `the messages commit ${told} entries, and the nodes apply ${real}`,
+    Math.abs(reported - real) <= 1,
+    `the messages commit ${reported} entries, and the nodes apply ${real}`,
   );
 }
 

@@ -28,15 +28,15 @@ test("a page at rest draws by itself only while the cluster's time moves", async
 
 test("a page tells its host once that it is unattended, and once that the user is back", async () => {
   const preview = await openLive();
-  const told = async () =>
+  const reported = async () =>
     (await preview.requests()).filter((request) => JSON.stringify(request).includes("attention"));
   await rest(preview, 50_000);
-  assert.deepEqual(await told(), []);
+  assert.deepEqual(await reported(), []);
   await rest(preview, 20_000);
   await rest(preview, 20_000);
   await preview.page.keyboard.press("Shift");
   await preview.page.keyboard.press("Shift");
-  assert.deepEqual(await told(), [
+  assert.deepEqual(await reported(), [
     { kind: "attention", isUnattended: true },
     { kind: "attention", isUnattended: false },
   ]);

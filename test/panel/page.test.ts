@@ -196,11 +196,11 @@ test("the event at which one stands is in sight, in the list or, where there is 
         const { event } = opened.picture;
         assert(event !== null);
         const isListed = await page.locator(".events").isVisible();
-        const told = page.locator(isListed ? ".event.is-now" : ".status-event");
-        assert.match(await told.innerText(), new RegExp(event.text.replaceAll(/\W+/g, ".+")));
+        const shown = page.locator(isListed ? ".event.is-now" : ".status-event");
+        assert.match(await shown.innerText(), new RegExp(event.text.replaceAll(/\W+/g, ".+")));
         const [list, row] = [
           await page.locator(".events-list").boundingBox(),
-          await told.boundingBox(),
+          await shown.boundingBox(),
         ];
         assert(row !== null);
         if (isListed) assert(list !== null && row.y + row.height <= list.y + list.height);
@@ -217,8 +217,8 @@ test("in the past one chip says so and leads back, and live one says that", asyn
   ] as const) {
     await withPage(sample, async ({ page }) => {
       const chips = await page.locator(".chip").allInnerTexts();
-      const told = chips.map((text) => text.replaceAll(/\s+/g, " ").trim());
-      assert.deepEqual(told, [...first, "no rule broken"]);
+      const shown = chips.map((text) => text.replaceAll(/\s+/g, " ").trim());
+      assert.deepEqual(shown, [...first, "no rule broken"]);
     });
   }
 });
@@ -246,10 +246,10 @@ test("a run whose beginning is no longer kept says so where its timeline begins"
     await withPage(
       "normal-past",
       async ({ page, post }) => {
-        const told = page.locator(".timeline-picture text:visible", { hasText: beginning });
-        assert.equal(await told.count(), 0);
+        const shown = page.locator(".timeline-picture text:visible", { hasText: beginning });
+        assert.equal(await shown.count(), 0);
         await post({ ...opened, picture: { ...opened.picture, timeline } });
-        await told.waitFor();
+        await shown.waitFor();
         const why = "The first 1234 events are no longer kept.";
         assert.equal(await page.locator(".timeline-picture title", { hasText: why }).count(), 1);
       },
@@ -276,9 +276,9 @@ test("a run that comes after another has its own timeline and its own events", a
       await showSample(preview, live);
       assert((await shownSeconds(preview)) > 4);
       await page.getByRole("button", { name: "Show All" }).click();
-      const told = await page.locator(".event .event-text").allInnerTexts();
+      const shown = await page.locator(".event .event-text").allInnerTexts();
       assert.deepEqual(
-        told,
+        shown,
         live.opened.picture.events.map(({ text }) => text),
       );
       assert.deepEqual(preview.errors, []);

@@ -484,7 +484,7 @@ test("outside text stays text", async () => {
     "name",
     "says",
     "asked",
-    "told",
+    "response",
     "label",
     "description",
     "move",

@@ -66,11 +66,11 @@ test("the tabs of the inspector have room for the rules where it is narrowest", 
 
 test("a node, an entry and the cluster are told what will change them, and when", async () => {
   const text = async (selection: Selection | null) => {
-    let told = "";
+    let shown = "";
     await withPage("election-past", selection, 1600, async ({ page }) => {
-      told = await page.locator(".outlook").innerText();
+      shown = await page.locator(".outlook").innerText();
     });
-    return told;
+    return shown;
   };
   assert.match(await text(null), /^What happens next in the cluster\n/);
   assert.match(await text({ kind: "node", node: "n1" }), /^What happens next\n.*node1/);

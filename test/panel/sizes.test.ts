@@ -143,7 +143,7 @@ function hiddenIn(page: Page): Promise<readonly string[]> {
       return found !== null && element.closest(".region") === found.closest(".region");
     };
     const hidden = (): readonly string[] => {
-      const told: string[] = [];
+      const shown: string[] = [];
       const stage = document.querySelector<HTMLElement>(".stage");
       const hasRing = stage?.dataset["ring"] !== "none";
       const hasRows = stage?.dataset["inspector"] !== "table";
@@ -151,22 +151,22 @@ function hiddenIn(page: Page): Promise<readonly string[]> {
       const marks = [...document.querySelectorAll(".ring .node-outline")];
       const toolbar = document.querySelector(".toolbar");
       if (toolbar === null || toolbar.scrollWidth > toolbar.clientWidth) {
-        told.push("the end of the toolbar");
+        shown.push("the end of the toolbar");
       }
-      if (rows.length === 0) told.push("every row");
+      if (rows.length === 0) shown.push("every row");
       for (const [at, row] of rows.entries())
-        if (hasRows && !isSeen(row)) told.push(`row ${at + 1}`);
-      if (hasRing && marks.length !== rows.length) told.push("every mark on the ring");
+        if (hasRows && !isSeen(row)) shown.push(`row ${at + 1}`);
+      if (hasRing && marks.length !== rows.length) shown.push("every mark on the ring");
       for (const [at, mark] of marks.entries()) {
-        if (hasRing && !isSeen(mark)) told.push(`mark ${at + 1}`);
+        if (hasRing && !isSeen(mark)) shown.push(`mark ${at + 1}`);
       }
       for (const text of document.querySelectorAll("text.log-table-empty")) {
         const isWritten = text.textContent !== "" && getComputedStyle(text).display !== "none";
-        if (hasRows && isWritten && !isSeen(text)) told.push(`“${text.textContent}”`);
+        if (hasRows && isWritten && !isSeen(text)) shown.push(`“${text.textContent}”`);
       }
       const leader = document.querySelector(".log-table-row.is-leading .row-label .node");
-      if (leader === null || (hasRows && !isSeen(leader))) told.push("the leader");
-      return told;
+      if (leader === null || (hasRows && !isSeen(leader))) shown.push("the leader");
+      return shown;
     };
     const frame = () => new Promise((next) => requestAnimationFrame(next));
     // The page notices a new size only in its next frames.

@@ -23,16 +23,16 @@ async function recorded(task: Partial<RecordingTask>) {
   const { date: made } = run.description;
   // Even a coarse clock must show that the run began after its source was made.
   await setTimeout(50);
-  const told = await run
+  const result = await run
     .start(new AbortController().signal)
     .finally(() => delete process.env["RAFT_BREAK"]);
-  return { run, told, output, made };
+  return { run, told: result, output, made };
 }
 
 test("a recording has its verdict, and only the name of an ordered test as its title", async () => {
-  const { run, told, output } = await recorded({ names: ["TestOrdered"] });
+  const { run, told: result, output } = await recorded({ names: ["TestOrdered"] });
   assert.deepEqual(
-    told?.tests.map(({ name }) => name),
+    result?.tests.map(({ name }) => name),
     [agree],
   );
   assert.deepEqual(run.description.about, { kind: "recording", test: "TestOrdered" });
@@ -42,13 +42,13 @@ test("a recording has its verdict, and only the name of an ordered test as its t
 
 test("of repeated runs, the one that breaks a rule is fed, with its own date and its findings", async () => {
   const repeat = { times: 10, millis: 600_000, atOnce: 1 };
-  const { run, told, made } = await recorded({ repeat, names: ["TestOther", agree] });
+  const { run, told: result, made } = await recorded({ repeat, names: ["TestOther", agree] });
   assert.deepEqual(run.description.about, { kind: "recording", test: agree });
   assert(Number(run.description.date) > Number(made));
   const codes = run.history.findings.map(({ code }) => code);
   assert(codes.includes("entries-are-saved"), codes.join());
   assert.deepEqual(
     codes,
-    told?.findings.map(({ check }) => check),
+    result?.findings.map(({ check }) => check),
   );
 });

@@ -335,15 +335,15 @@ describe("variants of the lab", { concurrency: 2, timeout: 600_000 }, () => {
       };
       const run = new Run(recordingSource(task, () => {}));
       const begun: string[] = [];
-      const told = await run.start(new AbortController().signal, {
+      const result = await run.start(new AbortController().signal, {
         onEvent: (event) => void (event.kind === "testBegan" && begun.push(event.name)),
       });
       const { about, diagnoses = [], remarks = [] } = run.description;
       // Three nodes that never sleep may fail on a busy machine, so the outcome is not fixed.
-      assert.deepEqual(diagnoses, told?.diagnoses);
-      assert(!told?.findings.some(({ text }) => text.includes("never waits")));
+      assert.deepEqual(diagnoses, result?.diagnoses);
+      assert(!result?.findings.some(({ text }) => text.includes("never waits")));
       assert.deepEqual([begun, about], [[election], { kind: "recording", test: election }]);
-      assert.equal(told?.virtual?.seed, null);
+      assert.equal(result?.virtual?.seed, null);
       assert.match(
         remarks.join(),
         /that of one run in real time\. Seed 1-.* may sometimes run forever/,

@@ -309,10 +309,10 @@ test("a lab that cannot have virtual time says so, and is searched in real time"
     keep: 100,
   };
   const source = recordingSource({ ...task, search }, (each) => messages.push(each));
-  const told = await new Run(source).start(new AbortController().signal);
-  assert.deepEqual([told?.exitCode, told?.virtual?.seed], [0, null]);
+  const result = await new Run(source).start(new AbortController().signal);
+  assert.deepEqual([result?.exitCode, result?.virtual?.seed], [0, null]);
   assert.match(
-    told?.virtual?.notices[0]?.text ?? "",
+    result?.virtual?.notices[0]?.text ?? "",
     /raftlabOpen.* So the tests run in real time\.$/,
   );
   assert.deepEqual(messages.at(-1), { kind: "passed", runs: 1 });

@@ -1,6 +1,6 @@
 import { afterAnswer, ClientSessions, type ClientAnswer } from "../../src/cluster/index.ts";
 import { nanoid } from "nanoid";
-import { connectClient, type Client, type Told } from "./connect-client.ts";
+import { connectClient, type Client, type ClientResponse } from "./connect-client.ts";
 
 export interface ClusterClientOptions {
   /**
@@ -59,15 +59,17 @@ export class ClusterClient {
   }
 
   /** Asks one node. If the node cannot be reached or goes away, the response is `unanswered`. */
-  async #ask(question: (client: Client, id: string) => Promise<Told>): Promise<Told> {
+  async #ask(
+    question: (client: Client, id: string) => Promise<ClientResponse>,
+  ): Promise<ClientResponse> {
     const port = this.#port ?? this.#nextPort();
     const connection = this.#connect(port);
     try {
       const client = await connection;
-      const told = await Promise.race([question(client, `r${++this.#asked}`), silence()]);
-      this.#port = told.answer.kind === "committed" ? port : told.leaderPort;
+      const response = await Promise.race([question(client, `r${++this.#asked}`), silence()]);
+      this.#port = response.answer.kind === "committed" ? port : response.leaderPort;
       if (this.#port === undefined) await pause();
-      return told;
+      return response;
     } catch {
       // Another request may have opened a new connection meanwhile.
       if (this.#connections.get(port) === connection) this.#connections.delete(port);

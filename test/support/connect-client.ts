@@ -21,14 +21,14 @@ export interface Client {
    * Asks the node to store a command, and resolves with its response. Rejects if the connection breaks first.
    * Then we do not know whether the command was or will be committed.
    */
-  request(id: ActionId, command: string, session?: ClientSession): Promise<Told>;
+  request(id: ActionId, command: string, session?: ClientSession): Promise<ClientResponse>;
   /** Reads the value of a name, or all values if `name` is null. Rejects as `request` does. */
-  read(id: ActionId, name: string | null): Promise<Told>;
+  read(id: ActionId, name: string | null): Promise<ClientResponse>;
   close(): void;
 }
 
 /** The response to a client, with the leader's port if the node knows it. */
-export type Told = Pick<ResponseFrame, "answer" | "leaderPort">;
+export type ClientResponse = Pick<ResponseFrame, "answer" | "leaderPort">;
 
 /** Connects to a node. Rejects if no node listens on the port, or if the node does not accept our token. */
 export async function connectClient(options: ClientOptions): Promise<Client> {
@@ -38,7 +38,7 @@ export async function connectClient(options: ClientOptions): Promise<Client> {
 }
 
 interface Waiting {
-  readonly answer: (told: Told) => void;
+  readonly answer: (response: ClientResponse) => void;
   readonly fail: (error: Error) => void;
 }
 
@@ -62,16 +62,16 @@ class SocketClient implements Client {
     return this.#socket;
   }
 
-  request(id: ActionId, command: string, session?: ClientSession): Promise<Told> {
+  request(id: ActionId, command: string, session?: ClientSession): Promise<ClientResponse> {
     const request = { kind: "request", id, command } as const;
     return this.#ask(session === undefined ? request : { ...request, session });
   }
 
-  read(id: ActionId, name: string | null): Promise<Told> {
+  read(id: ActionId, name: string | null): Promise<ClientResponse> {
     return this.#ask({ kind: "read", id, name });
   }
 
-  async #ask(frame: ClientFrame): Promise<Told> {
+  async #ask(frame: ClientFrame): Promise<ClientResponse> {
     const { id } = frame;
     let socket = await this.connect();
     if (socket.readyState !== socket.OPEN) {
@@ -79,7 +79,7 @@ class SocketClient implements Client {
       socket = await this.connect();
     }
     if (this.#waiting.has(id)) throw new Error(`a request called ${id} is under way`);
-    const answered = new Promise<Told>((answer, fail) => {
+    const answered = new Promise<ClientResponse>((answer, fail) => {
       this.#waiting.set(id, { answer, fail });
     });
     sendText(socket, encodeFrame(frame));

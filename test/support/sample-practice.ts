@@ -70,8 +70,8 @@ export function sampleBoard(nodes: number, messages: number): Board {
     nodes: Array.from({ length: nodes }, (_, at) => node(at)),
     messages: Array.from({ length: messages }, (_, at) => message(at)),
     requests: [
-      { asked: "x=1", told: "committed at index 2" },
-      { asked: "x=2", told: null },
+      { asked: "x=1", response: "committed at index 2" },
+      { asked: "x=2", response: null },
     ],
   };
 }

@@ -24,7 +24,7 @@ async function sentence(panel: Frame): Promise<string> {
 /**
  * Waits until the sentence of status matches `wanted`. Returns its first group, or else the whole match.
  */
-function told(panel: Frame, wanted: RegExp): Promise<string> {
+function waitForText(panel: Frame, wanted: RegExp): Promise<string> {
   return until(
     `the sentence to say ${wanted}`,
     async () => {
@@ -66,7 +66,7 @@ suite(`faults in VS Code ${version}, by clicks`, () => {
   after(() => workbench.close());
 
   test("two nodes are cut off from three: the old leader commits nothing, a new one is elected, and after healing its conflicting entries are replaced", async () => {
-    const old = await told(
+    const old = await waitForText(
       panel,
       /^(node\d) leads .* entries yet\. The cluster can survive 2 crashes/,
     );
@@ -75,13 +75,13 @@ suite(`faults in VS Code ${version}, by clicks`, () => {
     await panel.locator(ring(neighbour(id))).click({ modifiers: ["Shift"] });
     await workbench.picture("faults-chosen");
     await panel.locator(".group-bar button", { hasText: "Cut Off" }).click();
-    await told(panel, new RegExp(`${old} .*cut off with node\\d`));
+    await waitForText(panel, new RegExp(`${old} .*cut off with node\\d`));
 
     // The old leader accepts the entry, because it does not know that there is a new leader.
     await panel.locator(ring(id)).click();
     await panel.locator('.inspector [data-command="submitEntryToNode"]').click();
     await workbench.answer("lost=1");
-    const next = await told(panel, new RegExp(`^(?!${old})(node\\d) leads`));
+    const next = await waitForText(panel, new RegExp(`^(?!${old})(node\\d) leads`));
     assert.match(await sentence(panel), new RegExp(`${old} is a stale leader`));
     await panel.locator(".inspector-region .codicon-close").first().click();
     await submitInBox(panel, "kept=1");
@@ -94,7 +94,7 @@ suite(`faults in VS Code ${version}, by clicks`, () => {
     await panel.locator('.chip[data-command="healEverything"]').click();
     await counted(panel, ".ring .hull", 0);
     await counted(panel, conflicts, 0);
-    const healed = await told(panel, /^(node\d) leads .* can survive 2 crashes/);
+    const healed = await waitForText(panel, /^(node\d) leads .* can survive 2 crashes/);
     assert.doesNotMatch(await sentence(panel), /stale leader/);
     assert.notEqual(healed, old, `${next} was elected`);
     await workbench.picture("faults-healed");
@@ -109,7 +109,7 @@ suite(`faults in VS Code ${version}, by clicks`, () => {
     await workbench.answer("0.02");
     // At the old speed, the requests would arrive before the page shows them.
     await panel.locator('.toolbar [data-command="setSpeed"]', { hasText: "0.02" }).waitFor();
-    const candidate = neighbour(idOf(await told(panel, /^(node\d) leads/)));
+    const candidate = neighbour(idOf(await waitForText(panel, /^(node\d) leads/)));
     await panel.locator(ring(candidate)).click();
     // Until the details show the candidate, the menu belongs to the node that was selected before.
     await panel.locator(".inspector h2", { hasText: candidate.replace("n", "node") }).waitFor();
@@ -127,7 +127,7 @@ suite(`faults in VS Code ${version}, by clicks`, () => {
     await panel.locator('.toolbar [data-command="playOrPause"]').click();
     await panel.locator('.toolbar [data-command="setSpeed"]').click();
     await workbench.choose("1 ×");
-    await told(panel, /^node\d leads/);
+    await waitForText(panel, /^node\d leads/);
   });
 });
 
@@ -168,7 +168,7 @@ suite(`faults in VS Code ${version}, with keys alone`, repetition(), () => {
   test("the leader is cut off with its neighbour, another is elected, and Shift+H heals everything", async () => {
     await workbench.startCluster(5);
     const panel = await workbench.panel();
-    const old = await told(panel, /^(node\d) leads .* can survive 2 crashes/);
+    const old = await waitForText(panel, /^(node\d) leads .* can survive 2 crashes/);
     await until("a node with the focus", async () => {
       await workbench.press("Tab");
       return (await panel.locator(".ring [data-node]:focus").count()) > 0 ? true : undefined;
@@ -183,10 +183,10 @@ suite(`faults in VS Code ${version}, with keys alone`, repetition(), () => {
     await workbench.press("Shift+Space");
     await panel.locator(".group-bar", { hasText: "2 of 5 nodes" }).waitFor();
     await workbench.press("Enter");
-    await told(panel, new RegExp(`^(?!${old})(node\\d) leads`));
+    await waitForText(panel, new RegExp(`^(?!${old})(node\\d) leads`));
     await workbench.picture("faults-keys");
     await workbench.press("Shift+H");
     await counted(panel, ".ring .hull", 0);
-    await told(panel, /can survive 2 crashes/);
+    await waitForText(panel, /can survive 2 crashes/);
   });
 });

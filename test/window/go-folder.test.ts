@@ -36,7 +36,7 @@ suite(`the folder of Go in VS Code ${version}`, () => {
   after(() => workbench.close());
 
   /** Looks in the list of all notifications, because VS Code shows no toast for one that follows three others. */
-  async function told(hasText: string): Promise<Locator> {
+  async function waitForText(hasText: string): Promise<Locator> {
     const list = workbench.page.locator(".notifications-center");
     const row = list.locator(".monaco-list-row", { hasText });
     return await until(`the notification ${hasText}`, async () => {
@@ -47,7 +47,7 @@ suite(`the folder of Go in VS Code ${version}`, () => {
   }
 
   const offer = async (text: string) =>
-    (await told(text)).getByRole("button", { name: "Choose Go's Folder" });
+    (await waitForText(text)).getByRole("button", { name: "Choose Go's Folder" });
 
   async function findFailure(): Promise<void> {
     await workbench.openFile("src/raft/test_test.go");
@@ -77,7 +77,7 @@ suite(`the folder of Go in VS Code ${version}`, () => {
     await choose(workbench.workspace);
     await (await offer("workspace contains no working Go")).click();
     await choose(dirname(go.path));
-    const confirmation = await told(`now run with Go ${go.version}`);
+    const confirmation = await waitForText(`now run with Go ${go.version}`);
 
     await confirmation.getByRole("button", { name: "Open Settings" }).click();
     const link = workbench.page.locator(".settings-editor a", { hasText: "Choose Go's Folder" });
@@ -85,7 +85,7 @@ suite(`the folder of Go in VS Code ${version}`, () => {
     await workbench.picture("go-setting");
     await link.click();
     await choose(future);
-    await told("now run with Go 1.99.0");
+    await waitForText("now run with Go 1.99.0");
 
     await workbench.palette("View: Close All Editors");
     await link.waitFor({ state: "hidden" });

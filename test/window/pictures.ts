@@ -137,7 +137,7 @@ async function branchScenes(): Promise<void> {
   await workbench.palette("Raft Lab: Start Simulation");
   await workbench.choose("5 nodes");
   const panel = await workbench.panel();
-  await told(panel, /^node\d leads/);
+  await waitForText(panel, /^node\d leads/);
   await closeSideBar();
   await submit(panel, "x=1");
   await take("branch-origin");
@@ -149,7 +149,7 @@ async function branchScenes(): Promise<void> {
   await panel.locator(".ring [data-node]", { hasText: leader }).click();
   await panel.locator('.toolbar [data-command="crashNode"]').click();
   await panel.locator('.toolbar [data-command="playOrPause"]').click();
-  await told(panel, new RegExp(`^(?!${leader})node\\d leads`));
+  await waitForText(panel, new RegExp(`^(?!${leader})node\\d leads`));
   await panel.locator(".difference").waitFor();
   await take("branch");
 }
@@ -182,16 +182,16 @@ async function recordingScenes(): Promise<void> {
 async function panelScenes(): Promise<void> {
   await workbench.startCluster(5);
   const panel = await workbench.panel();
-  await told(panel, /^node\d leads/);
+  await waitForText(panel, /^node\d leads/);
   await closeSideBar();
   for (const entry of ["x=1", 'name="Ada"', "y=[1, 2]"]) await submit(panel, entry);
   const leader = /^(node\d)/.exec(await sentence(panel))?.[1] ?? "node1";
   await panel.locator(".ring [data-node]", { hasText: leader }).click();
   await take("leader");
   await panel.locator('.toolbar [data-command="crashNode"]').click();
-  await told(panel, /No leader/);
+  await waitForText(panel, /No leader/);
   await panel.locator(".inspector-region .codicon-close").first().click();
-  await told(panel, new RegExp(`^(?!${leader})node\\d leads`));
+  await waitForText(panel, new RegExp(`^(?!${leader})node\\d leads`));
   for (const entry of ["z=1", "z=2", "z=3"]) await submit(panel, entry);
   await panel.locator(".ring [data-node]", { hasText: leader }).click();
   await panel.locator('.toolbar [data-command="restartNode"]').first().click();
@@ -213,7 +213,7 @@ async function panelScenes(): Promise<void> {
   await take("crash");
   await panel.locator(".chip.past").click();
   await panel.locator('.toolbar [data-command="playOrPause"]').click();
-  await told(panel, /leads/);
+  await waitForText(panel, /leads/);
   await take("timeline");
   await membersScene(panel);
 }
@@ -223,7 +223,7 @@ async function faultsScene(): Promise<void> {
   if (!isWanted("faults")) return;
   await workbench.startCluster(5);
   const panel = await workbench.panel();
-  await told(panel, /^node\d leads/);
+  await waitForText(panel, /^node\d leads/);
   await closeSideBar();
   for (const entry of ["x=1", 'name="Ada"']) await submit(panel, entry);
   const leader = Number(/^node(\d)/.exec(await sentence(panel))?.[1]);
@@ -232,7 +232,7 @@ async function faultsScene(): Promise<void> {
   }
   await take("faults-choosing");
   await panel.locator(".group-bar button", { hasText: "Cut Off" }).click();
-  await told(panel, /is a stale leader/);
+  await waitForText(panel, /is a stale leader/);
   await submit(panel, "y=2");
   await panel.locator('.toolbar [data-command="playOrPause"]').click();
   await take("faults-partition");
@@ -241,7 +241,7 @@ async function faultsScene(): Promise<void> {
   await panel.locator('.ring [data-link="n1 n2"]').dispatchEvent("click");
   await panel.locator('.inspector [data-command="disturbNetwork"]').click();
   await workbench.choose("Slow");
-  await told(panel, /Messages between node1 and node2/);
+  await waitForText(panel, /Messages between node1 and node2/);
   await take("faults-link");
   await workbench.palette("Raft Lab: Stop Raft Cluster");
   await panel.locator(".chip", { hasText: "Stopped" }).waitFor({ timeout: 40_000 });
@@ -254,15 +254,15 @@ async function scenarioScenes(): Promise<void> {
   await take("scenario-text");
   await workbench.page.locator('.title [aria-label*="Play Lesson"]').click();
   const panel = await workbench.panel();
-  await told(panel, /is a candidate in|are candidates in/);
+  await waitForText(panel, /is a candidate in|are candidates in/);
   await panel.locator('.toolbar [data-command="playOrPause"]').click();
   await take("scenario-under-way");
   await panel.locator('.toolbar [data-command="playOrPause"]').click();
-  await told(panel, /is broken/);
+  await waitForText(panel, /is broken/);
   await take("scenario-lesson");
   await workbench.openFile("failing.raft");
   await workbench.palette("Raft Lab: Play Lesson");
-  await told(await workbench.panel(), /^The scenario fails/m);
+  await waitForText(await workbench.panel(), /^The scenario fails/m);
   await take("scenario-failing");
 }
 
@@ -276,12 +276,12 @@ async function runScenes(): Promise<void> {
   };
   await workbench.startCluster(5);
   let panel = await workbench.panel();
-  await told(panel, /^node\d leads/);
+  await waitForText(panel, /^node\d leads/);
   await closeSideBar();
   for (const entry of ["x=1", 'name="Ada"']) await submit(panel, entry);
   await panel.locator('.toolbar [data-command="crashNode"]').click();
   await workbench.choose("leader");
-  await told(panel, /^node\d leads/);
+  await waitForText(panel, /^node\d leads/);
   await submit(panel, "z=1");
   await save("my-cluster.rafttrace");
   await workbench.palette("Raft Lab: Stop Raft Cluster");
@@ -298,7 +298,7 @@ async function runScenes(): Promise<void> {
   await take("run-torn");
   await workbench.openFile(lesson);
   await workbench.palette("Raft Lab: Play Lesson");
-  await told(await workbench.panel(), /is broken/);
+  await waitForText(await workbench.panel(), /is broken/);
   await save("lesson.rafttrace");
   await workbench.openFile("lesson.rafttrace", "Raft Cluster");
   await runPanel("lesson");
@@ -403,7 +403,7 @@ async function nodeOutputsScene(): Promise<void> {
   for (const nodes of [3, 9]) {
     await workbench.startCluster(nodes);
     const panel = await workbench.panel();
-    await told(panel, / leads/);
+    await waitForText(panel, / leads/);
     await closeSideBar();
     await workbench.palette("Raft Lab: Show Node Output");
     const nodeOutputs = await workbench.nodeOutputs();
@@ -454,7 +454,7 @@ function sentence(panel: Frame): Promise<string> {
     .catch(() => "");
 }
 
-async function told(panel: Frame, wanted: RegExp): Promise<void> {
+async function waitForText(panel: Frame, wanted: RegExp): Promise<void> {
   await until(
     String(wanted),
     async () => (wanted.test(await sentence(panel)) ? true : undefined),

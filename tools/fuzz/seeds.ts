@@ -36,7 +36,7 @@ if (options.out !== null) await mkdir(options.out, { recursive: true });
 const tasks = options.profiles.flatMap((profile) => tasksOf(profile));
 const digests = tasks.map((): readonly string[] => []);
 let totals = nothing;
-let lastTold = started;
+let lastReported = started;
 let next = 0;
 await Promise.all(Array.from({ length: options.threads }, work));
 
@@ -91,8 +91,8 @@ async function work(): Promise<void> {
     digests[at] = done.digests;
     totals = sumOf(totals, done.totals);
     for (const text of done.totals.troubled) console.log(text);
-    if (performance.now() - lastTold < reportMillis) continue;
-    lastTold = performance.now();
+    if (performance.now() - lastReported < reportMillis) continue;
+    lastReported = performance.now();
     const all = options.count * options.profiles.length;
     console.error(`${totals.seeds} of ${all} seeds, ${totals.troubled.length} with findings`);
   }

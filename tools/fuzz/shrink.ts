@@ -20,7 +20,7 @@ const maxSeeds = 1000;
 
 const { failing, lastSeed, out, json } = readArguments();
 const started = performance.now();
-let lastTold = started;
+let lastReported = started;
 let { seed } = failing;
 let shrunk = shrinkSeed(failing, { onProgress: printProgress });
 while (shrunk.kind !== "scenario" && seed < lastSeed) {
@@ -58,8 +58,8 @@ function resultOf(result: Shrunk): string {
 }
 
 function printProgress({ nodes, stimuli, plays }: Progress): void {
-  if (performance.now() - lastTold < 1000) return;
-  lastTold = performance.now();
+  if (performance.now() - lastReported < 1000) return;
+  lastReported = performance.now();
   console.error(`seed ${seed}: ${nodes} nodes and ${stimuli} steps are left after ${plays} runs`);
 }
 

@@ -1,5 +1,11 @@
 import type { Millis } from "../../src/raft/index.ts";
-import { allLines, lineOf, told, type Figure16, type MeasuredLine } from "./figure-16.ts";
+import {
+  allLines,
+  lineOf,
+  publishedMillis,
+  type Figure16,
+  type MeasuredLine,
+} from "./figure-16.ts";
 import { fractionOver, longest, mean, median, shortest } from "./measure.ts";
 import { percentText, timeText } from "./text.ts";
 
@@ -37,7 +43,7 @@ const claims: readonly Claim[] = [
   {
     name: "median155",
     about: "150–155 ms: median",
-    paper: timeText(told.median155),
+    paper: timeText(publishedMillis.median155),
     measure: (figure) => median(lineOf(figure, 150, 155)),
     text: timeText,
     min: 200,
@@ -46,7 +52,7 @@ const claims: readonly Claim[] = [
   {
     name: "longest200",
     about: "150–200 ms: longest",
-    paper: timeText(told.longest200),
+    paper: timeText(publishedMillis.longest200),
     measure: (figure) => longest(lineOf(figure, 150, 200)),
     text: timeText,
     min: 250,
@@ -55,7 +61,7 @@ const claims: readonly Claim[] = [
   {
     name: "mean24",
     about: "12–24 ms: mean",
-    paper: timeText(told.mean24),
+    paper: timeText(publishedMillis.mean24),
     measure: (figure) => mean(lineOf(figure, 12, 24)),
     text: timeText,
     min: 28,
@@ -64,7 +70,7 @@ const claims: readonly Claim[] = [
   {
     name: "longest24",
     about: "12–24 ms: longest",
-    paper: timeText(told.longest24),
+    paper: timeText(publishedMillis.longest24),
     measure: (figure) => longest(lineOf(figure, 12, 24)),
     text: timeText,
     min: 60,

@@ -15,15 +15,20 @@ export interface Line {
  * The values that §9.3 gives in words, in milliseconds: for timeouts of 150–155 ms, of 150–200 ms,
  * and of 12–24 ms.
  */
-export const told = { median155: 287, longest200: 513, mean24: 35, longest24: 152 } as const;
+export const publishedMillis = {
+  median155: 287,
+  longest200: 513,
+  mean24: 35,
+  longest24: 152,
+} as const;
 
 /** The upper plot: each line has more randomness than the one before. */
 const upperLines: readonly Line[] = [
   { timeouts: { min: 150, max: 150 }, median: 40_800, longest: null },
   { timeouts: { min: 150, max: 151 }, median: 1198, longest: null },
-  { timeouts: { min: 150, max: 155 }, median: told.median155, longest: null },
+  { timeouts: { min: 150, max: 155 }, median: publishedMillis.median155, longest: null },
   { timeouts: { min: 150, max: 175 }, median: 141, longest: null },
-  { timeouts: { min: 150, max: 200 }, median: 146, longest: told.longest200 },
+  { timeouts: { min: 150, max: 200 }, median: 146, longest: publishedMillis.longest200 },
   { timeouts: { min: 150, max: 300 }, median: 171, longest: null },
 ];
 
@@ -32,7 +37,7 @@ const upperLines: readonly Line[] = [
  * upper plot.
  */
 const lowerLines: readonly Line[] = [
-  { timeouts: { min: 12, max: 24 }, median: 30, longest: told.longest24 },
+  { timeouts: { min: 12, max: 24 }, median: 30, longest: publishedMillis.longest24 },
   { timeouts: { min: 25, max: 50 }, median: 43, longest: null },
   { timeouts: { min: 50, max: 100 }, median: 67, longest: null },
   { timeouts: { min: 100, max: 200 }, median: 120, longest: null },

@@ -1,5 +1,5 @@
 import type { Millis } from "../../src/raft/index.ts";
-import { allLines, lineOf, told, type Figure16 } from "./figure-16.ts";
+import { allLines, lineOf, publishedMillis, type Figure16 } from "./figure-16.ts";
 import type { ClaimVerdict } from "./check-claims.ts";
 import { fractionOver, longest, median, type Measured, type Series } from "./measure.ts";
 import { percentText, thousands, timeText } from "./text.ts";
@@ -93,7 +93,7 @@ function verdictTable(verdicts: readonly ClaimVerdict[]): string {
 function variationTable(variations: readonly Variation[]): string {
   return table(
     ["", "150–155 ms: median", "150–200 ms: longest", "12–24 ms: mean", "12–24 ms: longest"],
-    [{ name: "**the paper**", ...told }, ...variations].map(
+    [{ name: "**the paper**", ...publishedMillis }, ...variations].map(
       ({ name, median155, longest200, mean24, longest24 }) => {
         return [name, ...[median155, longest200, mean24, longest24].map(timeText)];
       },

@@ -1,5 +1,5 @@
 import type { Millis } from "../../src/raft/index.ts";
-import type { told } from "./figure-16.ts";
+import type { publishedMillis } from "./figure-16.ts";
 import { longest, mean, measure, median, type Measured, type Series } from "./measure.ts";
 import type { Conditions } from "./trial.ts";
 
@@ -11,7 +11,9 @@ export const assumed: Conditions = {
 };
 
 /** The values that §9.3 gives, measured again under other conditions. */
-export type Variation = { readonly name: string } & Readonly<Record<keyof typeof told, Millis>>;
+export type Variation = { readonly name: string } & Readonly<
+  Record<keyof typeof publishedMillis, Millis>
+>;
 
 const varied: readonly { readonly name: string; readonly conditions: Conditions }[] = [
   { name: "a write takes 0 to 7 ms", conditions: assumed },

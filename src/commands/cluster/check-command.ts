@@ -31,18 +31,18 @@ export async function checkCluster(
   if (differences === undefined) return undefined;
   const { findings, eventCount: events } = watch;
   for (const finding of findings) writeFinding(host.output, finding, format);
-  const told = differences.map(({ node, file, difference }) => {
+  const formatted = differences.map(({ node, file, difference }) => {
     const firstEntry = watch.logFileBeginsAfter(node) + 1;
     const text = differenceText(difference, format);
     return { node, file, text, line: lineOf(difference), firstEntry };
   });
-  for (const each of told) host.output.warn(formatFileDifference(each, format));
-  if (told.length > 0) host.output.info(editedFileHint(host));
+  for (const each of formatted) host.output.warn(formatFileDifference(each, format));
+  if (formatted.length > 0) host.output.info(editedFileHint(host));
   const found = findings.map(({ code, text }) => ({ check: code, text: inNames(text, format) }));
   const { severity, text, offers } = checkSummary(
     {
       findings: found.map((finding) => finding.text),
-      differences: told,
+      differences: formatted,
       events,
       nodes: files === null ? 0 : cluster.members.length,
     },
@@ -52,7 +52,7 @@ export async function checkCluster(
   host.notify(severity, text, offers);
   return {
     findings: found,
-    differences: told.map(({ node, file, text: what }) => ({ node, file, text: what })),
+    differences: formatted.map(({ node, file, text: what }) => ({ node, file, text: what })),
     events,
   };
 }

@@ -15,8 +15,8 @@ export function writeFinding(
 ): void {
   const { code, section, text, because, at } = finding;
   const proof = [...because, at].map((event) => `\n    ${proofText(event, format)}`).join("");
-  const told = inNames(text, format);
-  const head = format.t("Finding ({0}): {1} The events that prove it:", code, told);
+  const formatted = inNames(text, format);
+  const head = format.t("Finding ({0}): {1} The events that prove it:", code, formatted);
   const consequence = format.t("Why it matters ({0}): {1}", section, detailsOf(finding));
   output.error(`${head}${proof}\n    ${consequence}`);
 }

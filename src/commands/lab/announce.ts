@@ -21,10 +21,10 @@ export function announce({ host, lab, panel }: CommandContext): { dispose(): voi
   lab.onDidFind(({ running, what }) => {
     // A bug of a student gives many findings, and their notifications would cover the panel that lists them.
     if (running.history.isObserved && panel.isVisible && panel.run === running.run) return;
-    const told = inNames(what.text, running.format);
+    const formatted = inNames(what.text, running.format);
     if (what.certainty === "proved") {
-      announcer.notify("error", host.t("A rule of Raft is broken: {0}", told));
-    } else announcer.notify("warning", host.t("A rule of Raft may be broken: {0}", told));
+      announcer.notify("error", host.t("A rule of Raft is broken: {0}", formatted));
+    } else announcer.notify("warning", host.t("A rule of Raft may be broken: {0}", formatted));
   });
   return { dispose: () => announcer.clear() };
 }

@@ -13,9 +13,9 @@ export class Emitter<Value> {
   fire(value: Value): void {
     for (const listener of this.#listeners) this.#due.push([listener, value]);
     for (let due = this.#due.shift(); due !== undefined; due = this.#due.shift()) {
-      const [listener, told] = due;
+      const [listener, queuedValue] = due;
       try {
-        if (this.#listeners.has(listener)) listener(told);
+        if (this.#listeners.has(listener)) listener(queuedValue);
       } catch (error) {
         // A view that fails must stop neither the cluster nor the other views. The host reports the error.
         queueMicrotask(() => {

@@ -114,9 +114,9 @@ export async function recipeAt(
   }
   if (recipe !== undefined) return recipeUntil(recipe, seq);
   const { history, members } = run;
-  const told = new NodesSoFar();
+  const tracker = new NodesSoFar();
   for (let at = history.start.seq; at < seq; at += atOnce) {
-    told.take(history.events(at, Math.min(at + atOnce, seq)));
+    tracker.take(history.events(at, Math.min(at + atOnce, seq)));
     await new Promise((goOn) => setTimeout(goOn, 0));
   }
   const known = history.knownMembers(members);
@@ -124,7 +124,7 @@ export async function recipeAt(
     history,
     seq,
     { members: history.membersAt(seq, members), known },
-    told,
+    tracker,
   );
   const timing = history.moment(seq).timing ?? paperTiming;
   return recipeFrom(past, { seed, timing, weather: weatherAt(history, seq) });

@@ -69,7 +69,7 @@ export class ClosedLogs {
   /** The files that were not looked at, because there are too many. */
   readonly #unseen = new Set<string>();
   /** The last notices, as text. */
-  #told = "[null,[]]";
+  #reportedNoticesKey = "[null,[]]";
   #isListed = false;
   #timer: NodeJS.Timeout | undefined;
   /** When the timer ends, by `performance.now()`. */
@@ -178,9 +178,9 @@ export class ClosedLogs {
     const known = new Set(this.#folder.files);
     const logs = read.filter(({ file }) => !this.#host.isOpen(file));
     const forgotten = gone.filter((file) => known.has(file) && !this.#host.isOpen(file));
-    const told = JSON.stringify([this.notice, this.notices]);
-    if (logs.length + forgotten.length === 0 && told === this.#told) return;
-    this.#told = told;
+    const noticesKey = JSON.stringify([this.notice, this.notices]);
+    if (logs.length + forgotten.length === 0 && noticesKey === this.#reportedNoticesKey) return;
+    this.#reportedNoticesKey = noticesKey;
     for (const log of logs) this.#folder.put(log);
     for (const file of forgotten) this.#folder.delete(file);
     this.#host.changed();

@@ -112,7 +112,7 @@ export class FollowedLab {
   readonly #unfinished = new Set<string>();
   readonly #applying = new Map<string, Promise<void>>();
   #checking: Promise<void> | undefined;
-  #told = new Set<string>();
+  #publishedFiles = new Set<string>();
   /** Counts the changes to `folder`, so that `ready` notices a change that comes while it works. */
   #edition = 0;
   #pollTimer: NodeJS.Timeout | undefined;
@@ -246,7 +246,7 @@ export class FollowedLab {
     this.#watcher?.close();
     clearTimeout(this.#pollTimer);
     this.#closedLogs?.close();
-    return this.#told;
+    return this.#publishedFiles;
   }
 
   #edit(file: string, edit: (document: OpenDocument) => void): void {
@@ -550,13 +550,13 @@ export class FollowedLab {
       (file) => this.freshnessOf(file) === "conflict",
     );
     for (const file of conflicts) notices.set(file, { kind: "changedOnDisk" });
-    const told = new Set([...checked.keys(), ...notices.keys()]);
-    for (const file of new Set([...told, ...this.#told])) {
+    const publishedFiles = new Set([...checked.keys(), ...notices.keys()]);
+    for (const file of new Set([...publishedFiles, ...this.#publishedFiles])) {
       // The problems of the text on disk would underline the wrong lines of an edited text.
       const found = conflicts.includes(file) ? [] : (checked.get(file) ?? []);
       this.#listener.checked(file, found, notices.get(file) ?? null);
     }
-    this.#told = told;
+    this.#publishedFiles = publishedFiles;
     this.#listener.checkedAll();
     this.#listener.highlightsChanged();
     this.#closedLogs?.compareWith(open?.file ?? (this.#isChecked ? "" : null));

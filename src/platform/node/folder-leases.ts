@@ -18,7 +18,7 @@ export interface FolderLease {
    * a new folder may have its old name.
    */
   look(): Promise<void>;
-  readonly told: FolderListener;
+  readonly listener: FolderListener;
 }
 
 /** Thrown when a folder that we held is no longer ours. */
@@ -76,7 +76,7 @@ export function setFolderLease(folder: string, lease: FolderLease | undefined): 
 
 /** Reports that we cannot use this file yet. */
 export function reportWaitingForFile(path: string): void {
-  findFolderLease(path)?.told.waitsFor(basename(path));
+  findFolderLease(path)?.listener.waitsFor(basename(path));
 }
 
 /**
@@ -84,7 +84,7 @@ export function reportWaitingForFile(path: string): void {
  * the result is no longer needed, which ends the work.
  */
 export function reportBytesRead(path: string, bytes: number): void {
-  findFolderLease(path)?.told.hasRead(bytes);
+  findFolderLease(path)?.listener.hasRead(bytes);
 }
 
 /** The path of the folder, written as it is in the paths of its files. */

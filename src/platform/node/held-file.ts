@@ -33,15 +33,15 @@ export async function retryWhileHeld<T>(
   { timeoutMillis = heldTimeoutMillis.default, signal, isDenied }: RetryOptions = {},
 ): Promise<T> {
   let waited = 0;
-  let isTold = false;
+  let isReported = false;
   for (let pause = 10; ; pause = Math.min(2 * pause, maxPauseMillis)) {
     try {
       return await act();
     } catch (error) {
       if (!isHolding(error) || waited >= timeoutMillis || (await isDenied?.())) throw error;
     }
-    if (waited >= quietMillis && !isTold) {
-      isTold = true;
+    if (waited >= quietMillis && !isReported) {
+      isReported = true;
       reportWaitingForFile(path);
     }
     await timers.setTimeout(pause, undefined, { signal });

@@ -183,8 +183,8 @@ export class Checker {
     known.add(about);
     // If the trace begins in the middle of a run, the state before it has no real events. Such events are no
     // proof.
-    const told = because.filter(({ seq }) => seq >= this.#first);
-    const proof = [...new Set(told)].toSorted((one, other) => one.seq - other.seq);
+    const recordedEvents = because.filter(({ seq }) => seq >= this.#first);
+    const proof = [...new Set(recordedEvents)].toSorted((one, other) => one.seq - other.seq);
     const cited = cite("trace", check.id);
     const details = blame(check.id, this.#omittedRules);
     const finding: Finding = {

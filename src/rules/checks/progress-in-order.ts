@@ -37,7 +37,7 @@ export const progressInOrder: Check = {
      * `flightLimit`.
      */
     const flights: (Sent | undefined)[] = [];
-    const told = new Map<NodeId, Acknowledgements>();
+    const byLeader = new Map<NodeId, Acknowledgements>();
 
     function acknowledges(event: Sent, index: LogIndex, report: ReportCheckFinding): void {
       flights[event.id % flightLimit] = event;
@@ -62,7 +62,7 @@ export const progressInOrder: Check = {
         }
         if (message.kind !== "AppendEntries") return;
         const { term, to, prevLogIndex } = message;
-        const known = told.get(node);
+        const known = byLeader.get(node);
         const acknowledged = known?.term === term ? known.byFollower.get(to) : undefined;
         if (acknowledged === undefined || prevLogIndex >= acknowledged.index) return;
         report({
@@ -79,9 +79,9 @@ export const progressInOrder: Check = {
         const { message } = event;
         if (message.kind !== "AppendEntriesReply" || !message.outcome.success) return;
         const { term, from, outcome } = message;
-        let known = told.get(node);
+        let known = byLeader.get(node);
         if (known === undefined || known.term < term) {
-          told.set(node, (known = { term, byFollower: new Map() }));
+          byLeader.set(node, (known = { term, byFollower: new Map() }));
         }
         const index = outcome.matchIndex;
         const before = known.byFollower.get(from);
@@ -92,7 +92,7 @@ export const progressInOrder: Check = {
       /** If a node leaves the cluster and comes back, the leader knows nothing about it any more. */
       configurationChanged({ node }) {
         const { before } = tracker;
-        const known = told.get(node);
+        const known = byLeader.get(node);
         if (before === undefined || known === undefined) return;
         const members = membersIn(before.configuration);
         for (const follower of known.byFollower.keys()) {

@@ -81,11 +81,11 @@ function byUse(one: Operation, other: Operation): number {
 }
 
 /** The maximum number of operations in an explanation. */
-const toldLimit = 8;
+const maxListedOperations = 8;
 
 /** Tells in one sentence what happened. The operations must be in the order of their calls. */
 export function violationText(key: string, operations: readonly Operation[]): string {
-  const deeds = operations.slice(0, toldLimit).map((operation, i) => {
+  const deeds = operations.slice(0, maxListedOperations).map((operation, i) => {
     const before = operations[i - 1];
     if (before === undefined) return describeOperation(operation);
     const isAfter = before.ret === null || before.ret < operation.call;

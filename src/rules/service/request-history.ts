@@ -17,13 +17,13 @@ export function requestHistoryOf(request: ServiceRequest, history: ServiceHistor
   const last = (hasReturned(request, history) && answeredTryOf(request)) || tries.at(-1);
   const proposing = tries.filter((tried) => tried.entries.length > 0 && tried !== last);
   const first = new Set(proposing.slice(0, maxAttempts - 1));
-  const told = tries.filter((tried) => first.has(tried) || tried === last);
-  const steps = told.map((tried) => {
+  const listed = tries.filter((tried) => first.has(tried) || tried === last);
+  const steps = listed.map((tried) => {
     const number = tries.length + omitted > 1 ? `try ${tried.number} ` : "";
     const text = `${number}at ${testTimeText(tried.time)}: ${tryText(tried, history)}`;
     return { text, ...(tried.seq !== undefined && { seq: tried.seq }) };
   });
-  const others = tries.length + omitted - told.length;
+  const others = tries.length + omitted - listed.length;
   if (others > 0)
     steps.push({
       text: othersText(

@@ -161,9 +161,9 @@ export function clusterCommit({ view }: Moment): LogIndex {
  */
 export function entriesThatCount(moment: Moment): (index: LogIndex) => Entry | undefined {
   const nodes = [...moment.view.nodes.values()].toSorted(newerLogFirst);
-  const told = leaderIn(moment.view);
-  const isDeposed = nodes.some(({ log }) => lastTerm(log) > (told?.currentTerm ?? 0));
-  const leader = isDeposed ? undefined : told;
+  const authority = leaderIn(moment.view);
+  const isDeposed = nodes.some(({ log }) => lastTerm(log) > (authority?.currentTerm ?? 0));
+  const leader = isDeposed ? undefined : authority;
   const knowing = nodes.toSorted((one, other) => other.commitIndex - one.commitIndex);
   return (index) => {
     // The node that knows of the newest commit may have removed old entries, which others still have.
@@ -201,8 +201,8 @@ export function configurationIn({ view }: Moment): Configuration {
   const knowing = [...view.nodes.values()]
     .filter(({ life, configuration }) => life.kind === "running" && hasVoters({ configuration }))
     .toSorted(newerLogFirst);
-  const told = knowing.find(({ id }) => id === leader?.id) ?? knowing[0];
-  return told?.configuration ?? simpleConfiguration([...view.nodes.keys()]);
+  const authority = knowing.find(({ id }) => id === leader?.id) ?? knowing[0];
+  return authority?.configuration ?? simpleConfiguration([...view.nodes.keys()]);
 }
 
 function copyAt(node: NodeId, index: LogIndex, counts: Entry | null, moment: Moment): Copy {
@@ -286,6 +286,8 @@ function firstOwnEntry({ log, currentTerm }: NodeView): LogIndex | null {
 function acknowledgedBy(leader: NodeView, index: LogIndex, moment: Moment): readonly NodeId[] {
   const role = moment.states.get(leader.id)?.role;
   const progress = role?.kind === "leader" ? role.progress : [];
-  const told = progress.filter(({ matchIndex }) => matchIndex >= index).map(({ peer }) => peer);
-  return leader.savedIndex >= index ? [leader.id, ...told] : told;
+  const authority = progress
+    .filter(({ matchIndex }) => matchIndex >= index)
+    .map(({ peer }) => peer);
+  return leader.savedIndex >= index ? [leader.id, ...authority] : authority;
 }

@@ -29,7 +29,7 @@ export class Members {
   readonly #changes: Change[] = [];
   /** The nodes that were added since the last test began. */
   readonly #met = new Set<NodeId>();
-  #told: { readonly first: readonly Member[]; readonly count: number } | undefined;
+  #cached: { readonly first: readonly Member[]; readonly count: number } | undefined;
   #members: readonly Member[] = [];
 
   constructor(changes: readonly Change[] = []) {
@@ -84,11 +84,12 @@ export class Members {
   at(seq: number, first: readonly Member[]): readonly Member[] {
     const count = firstIndexAfter(this.#changes, (change) => change.seq > seq);
     // A reader that goes through the run asks at each change, so we go on from the last result.
-    const told = this.#told?.first === first && this.#told.count <= count ? this.#told : undefined;
-    let members = told === undefined ? first : this.#members;
-    for (const change of this.#changes.slice(told?.count ?? 0, count))
+    const cached =
+      this.#cached?.first === first && this.#cached.count <= count ? this.#cached : undefined;
+    let members = cached === undefined ? first : this.#members;
+    for (const change of this.#changes.slice(cached?.count ?? 0, count))
       members = membersAfter(members, change);
-    this.#told = { first, count };
+    this.#cached = { first, count };
     this.#members = members;
     return members;
   }

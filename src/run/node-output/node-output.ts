@@ -52,7 +52,7 @@ export class NodeOutput {
   readonly #commands = new Map<string, string>();
   readonly #reads = new Map<string, string>();
   /** The last entry that was sent to each peer. If an entry is sent again, it gets no second line. */
-  readonly #toldUpTo = new Map<NodeId, LogIndex>();
+  readonly #reportedUpTo = new Map<NodeId, LogIndex>();
   readonly #replacements: NodeReplacementTracker;
   #term: Term;
   #role: Role["kind"];
@@ -117,7 +117,7 @@ export class NodeOutput {
     if (event.kind === "termChanged") this.#term = event.term;
     if (event.kind === "roleChanged") {
       this.#role = event.role;
-      this.#toldUpTo.clear();
+      this.#reportedUpTo.clear();
     }
     if (event.kind === "failed" || event.kind === "appeared") this.#role = "follower";
   }
@@ -345,8 +345,8 @@ export class NodeOutput {
       case "AppendEntries": {
         const { entries, prevLogIndex } = message;
         const last = prevLogIndex + entries.length;
-        if (entries.length === 0 || last <= (this.#toldUpTo.get(message.to) ?? 0)) return [];
-        this.#toldUpTo.set(message.to, last);
+        if (entries.length === 0 || last <= (this.#reportedUpTo.get(message.to) ?? 0)) return [];
+        this.#reportedUpTo.set(message.to, last);
         return [`sends ${peer} ${span(prevLogIndex + 1, entries.length)}`];
       }
       case "AppendEntriesReply":

@@ -36,5 +36,5 @@ export {
   type HighlightsParameters,
   type LineInterval,
 } from "./editor/requests.ts";
-export { checksOn, type TraceCheckResult } from "./told-events.ts";
+export { checksOn, type TraceCheckResult } from "./trace-checks.ts";
 export { logsSource } from "./logs-source.ts";

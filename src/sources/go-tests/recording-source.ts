@@ -88,7 +88,7 @@ async function inRealTime(
     onMessage({ kind: "brokenRules", diagnoses });
   const source = oneRunSource({ ...tests, names, onOutput, onBrokenRules });
   const result = await source.feed(into, signal);
-  return signal.aborted ? undefined : told(result, 1);
+  return signal.aborted ? undefined : toTestsResult(result, 1);
 }
 
 /** If virtual time is unavailable, a search repeats the tests in real time, and a seed runs its test once. */
@@ -107,7 +107,7 @@ async function inVirtualTime(
   if (result.kind === "whichTest") throw new Error("the seed names none of the chosen tests");
   const { virtual } = result;
   if (result.kind === "ran")
-    return { ...told(result.recorded, virtual.search?.seeds ?? 1), virtual };
+    return { ...toTestsResult(result.recorded, virtual.search?.seeds ?? 1), virtual };
   const atOnce = realTimeWorkerCount();
   const isRepeated = search !== undefined && !result.isOnce;
   const repeat = isRepeated ? { times: search.seeds, millis: search.millis, atOnce } : null;
@@ -115,7 +115,7 @@ async function inVirtualTime(
   return real && { ...real, virtual };
 }
 
-function told({ findings, ...result }: RecordedTests, run: number): TestsResult {
+function toTestsResult({ findings, ...result }: RecordedTests, run: number): TestsResult {
   return { ...result, findings: findings.map(exportedFinding), run };
 }
 
@@ -160,10 +160,10 @@ async function untilFailure(
   }
   if (ended.last === undefined || options.signal.aborted) return undefined;
   const { run, result, output } = ended.last;
-  if (!isWrong(result)) return told(result, passed);
+  if (!isWrong(result)) return toTestsResult(result, passed);
   onMessage({ kind: "output", text: output });
   await feedRound(ended.last, names, into, options.signal);
-  return told(result, run);
+  return toTestsResult(result, run);
 }
 
 /** Undefined if the run was stopped. */

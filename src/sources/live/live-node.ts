@@ -92,8 +92,8 @@ export class LiveNode {
       if (begun.kind === "failed") {
         this.#phase = { kind: "down" };
         const { failure } = begun;
-        const told = { kind: "failed", failure, action: joining?.action ?? action } as const;
-        this.#around.recorder.node(this.member.id, told);
+        const failed = { kind: "failed", failure, action: joining?.action ?? action } as const;
+        this.#around.recorder.node(this.member.id, failed);
       } else {
         this.#phase = { kind: "up", life: begun.life };
         begun.life.begin(action, this.#imported);

@@ -101,11 +101,11 @@ export class MemberChanges {
    */
   remove(action: ActionId, id: NodeId): void {
     this.#departing.set(id, action);
-    const told = this.#lent.roster.depart(id).catch((error: unknown) => {
+    const departure = this.#lent.roster.depart(id).catch((error: unknown) => {
       this.#around.fileFailed(id, clusterFileName, error);
     });
     this.#trackPending(
-      told.then(() => this.#around.clock.act(() => this.#proposeRemove(action, id))),
+      departure.then(() => this.#around.clock.act(() => this.#proposeRemove(action, id))),
     );
   }
 

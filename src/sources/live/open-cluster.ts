@@ -145,7 +145,7 @@ export async function openCluster(options: OpenOptions): Promise<LiveCluster> {
     signal,
     askedToStop: options.askedToStop,
     stopsHolder: options.stopsHolder,
-    told: {
+    listener: {
       waitsFor,
       wroteAgain,
       hasRead: (bytes) => {
@@ -173,11 +173,11 @@ export async function openCluster(options: OpenOptions): Promise<LiveCluster> {
       imported,
       unlock,
       listener,
-      fileFailed: (...told) => {
+      fileFailed: (...args) => {
         // After a cancelled start, a file that was not written is no problem to report. If even the folder is
         // gone, `folderLost` reports that.
-        const isWithoutFolder = lost !== undefined || isAbsence(told[2]);
-        if (!signal.aborted && !isWithoutFolder) fileFailed(...told);
+        const isWithoutFolder = lost !== undefined || isAbsence(args[2]);
+        if (!signal.aborted && !isWithoutFolder) fileFailed(...args);
       },
       extensions,
       quickElections,
@@ -208,7 +208,7 @@ class ReadProgress {
   readonly #progress: (share: number) => void;
   #total = 0;
   #done = 0;
-  #told = 0;
+  #reported = 0;
 
   constructor({ signal, progress = () => {} }: Pick<OpenOptions, "signal" | "progress">) {
     this.#signal = signal;
@@ -228,8 +228,8 @@ class ReadProgress {
     this.#done += bytes;
     if (this.#total === 0) return;
     const percent = Math.min(Math.floor((100 * this.#done) / this.#total), 100);
-    if (percent === this.#told) return;
-    this.#told = percent;
+    if (percent === this.#reported) return;
+    this.#reported = percent;
     this.#progress(percent / 100);
   }
 }

@@ -59,10 +59,10 @@ export function* traceOf(
   const analyses = yield* analyseLeadersInSteps(clusters);
   for (const cluster of clusters) yield* writer.take(cluster, analyses.get(cluster), proofs);
   const { events, lines, gaps, ends, clocks } = writer;
-  const told = [...analyses.values()];
+  const reported = [...analyses.values()];
   const isGuessed = clusters.some(isGuessedRun);
   const answer = [
-    ...leaderSummaryLines(summarizeLeaders(told)),
+    ...leaderSummaryLines(summarizeLeaders(reported)),
     ...(isGuessed ? [guessedPictureText] : []),
   ];
   return { events, lines, logSummary: { answer, gaps, ends, clocks } };
@@ -95,10 +95,10 @@ class Writer implements TraceInProgress {
     const { test, group } = whole;
     if (whole.statements.length === 0) return;
     this.#isGuessed = isGuessedRun(whole);
-    const told = analysis?.history.leaderships ?? [];
+    const reported = analysis?.history.leaderships ?? [];
     const { statements, leaderships } = this.#isGuessed
-      ? guessedLinesOf(whole, told, proofs)
-      : { statements: whole.statements, leaderships: told };
+      ? guessedLinesOf(whole, reported, proofs)
+      : { statements: whole.statements, leaderships: reported };
     const cluster = this.#isGuessed ? { ...whole, statements } : whole;
     this.#statement = undefined;
     this.#cluster({

@@ -20,10 +20,10 @@ export function beatsOf(
   const beats: Beat[] = [];
   let drawn: Pick<Beat, "drawn"> = {};
   let coming: Pick<Beat, "chapter" | "marks"> = {};
-  const add = (seq: number, time: Millis, told: Omit<Beat, "seq" | "time">): void => {
+  const add = (seq: number, time: Millis, content: Omit<Beat, "seq" | "time">): void => {
     const elapsed = time - (beats.at(-1)?.time ?? 0);
     const pace = drawn.drawn && { playMillis: Math.min(elapsed * slowness, maxPlayMillis) };
-    beats.push({ seq, time, ...drawn, ...pace, ...coming, ...told });
+    beats.push({ seq, time, ...drawn, ...pace, ...coming, ...content });
     coming = {};
   };
   for (const [at, { step, seq, time }] of starts.entries()) {

@@ -100,7 +100,7 @@ function confirmedLost(
 ): Feat | undefined {
   for (const confirmed of all) {
     const leader = leaders.findLast(
-      ({ currentTerm, log }) => currentTerm >= confirmed.toldIn && !logHolds(log, confirmed),
+      ({ currentTerm, log }) => currentTerm >= confirmed.confirmedIn && !logHolds(log, confirmed),
     );
     if (leader !== undefined) return { kind: "confirmedLost", leader, ...confirmed };
   }

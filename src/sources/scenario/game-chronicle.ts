@@ -63,7 +63,7 @@ export interface EntryWithIndex {
 export interface ConfirmedCommand extends EntryWithIndex {
   readonly entry: Extract<Entry, { kind: "command" }>;
   /** The current term of the node that told the client. */
-  readonly toldIn: Term;
+  readonly confirmedIn: Term;
 }
 
 /** An entry that a node has committed, first in the term `committedIn`. */
@@ -256,7 +256,11 @@ export class GameChronicle {
     if (answer.kind !== "committed" || request.operation.kind !== "submit") return;
     const { index, term } = answer;
     const entry = { kind: "command", term, command: request.operation.command } as const;
-    this.confirmed.push({ index, entry, toldIn: this.#cluster.stateOf(node)?.currentTerm ?? term });
+    this.confirmed.push({
+      index,
+      entry,
+      confirmedIn: this.#cluster.stateOf(node)?.currentTerm ?? term,
+    });
   }
 
   #noteLog(node: NodeId, log: Log, first: LogIndex): void {

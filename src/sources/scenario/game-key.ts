@@ -50,7 +50,7 @@ export function historyKey(condition: WinCondition, chronicle: GameChronicle): s
     case "breaks":
       return [...chronicle.pastFacts].toSorted().join();
     case "confirmedLost":
-      return chronicle.confirmed.map(({ toldIn }) => toldIn).join();
+      return chronicle.confirmed.map(({ confirmedIn }) => confirmedIn).join();
     default:
       return "";
   }

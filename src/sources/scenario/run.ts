@@ -58,7 +58,7 @@ export class ScenarioRun {
     () => 0,
   );
   readonly #wentWrong: (events: number) => void;
-  #told = 0;
+  #reported = 0;
 
   /** `wentWrong` is called at every failure, with the number of events up to it. */
   constructor(scenario: Scenario, cluster: ScenarioCluster, wentWrong: (events: number) => void) {
@@ -334,9 +334,9 @@ export class ScenarioRun {
   /** Reports nodes that stopped because of a bug, even if the line says nothing about them. */
   #reportFailedNodes(line: number): void {
     if (this.#scenario.breaks.length > 0) return;
-    for (const { node, why } of this.#cluster.witness.failed.slice(this.#told)) {
+    for (const { node, why } of this.#cluster.witness.failed.slice(this.#reported)) {
       this.#fail(line, `${node} violated an invariant: ${why}`);
-      this.#told++;
+      this.#reported++;
     }
   }
 

@@ -56,16 +56,16 @@ export function computeBranchPoint(
   run: ReadableHistory,
   seq: number,
   { members, known }: Pick<BranchPoint, "members" | "known">,
-  told: NodesSoFar = new NodesSoFar().take(run.events(run.start.seq, seq)),
+  tracked: NodesSoFar = new NodesSoFar().take(run.events(run.start.seq, seq)),
 ): BranchPoint {
   const rest = restOfStep(run.events(seq, seq + maxStepEvents));
   const moment = run.moment(seq + rest.length);
-  const starts = [...told.nodes.values()].flatMap(({ started }) => started ?? []);
+  const starts = [...tracked.nodes.values()].flatMap(({ started }) => started ?? []);
   const founders = foundersIn(starts, [...moment.states.values()]) ?? members.map(({ id }) => id);
   const nodes = members.map(({ id }): readonly [NodeId, NodeAtBranchPoint] => {
     const view = moment.view.nodes.get(id);
     if (view !== undefined) {
-      return [id, nodeAtBranchPoint(run, view, moment, told.nodes.get(id))];
+      return [id, nodeAtBranchPoint(run, view, moment, tracked.nodes.get(id))];
     }
     // In a cluster that is older than the trace, a first member has something on its disk. Before the
     // node starts, we cannot know what.
@@ -112,26 +112,26 @@ export class NodesSoFar {
   }
 
   #take(event: NodeEvent): void {
-    let told = this.nodes.get(event.node);
-    if (told === undefined || event.kind === "started") {
-      told = event.kind === "started" ? { started: event, clockError: 0 } : { clockError: 0 };
-      this.nodes.set(event.node, told);
+    let tracked = this.nodes.get(event.node);
+    if (tracked === undefined || event.kind === "started") {
+      tracked = event.kind === "started" ? { started: event, clockError: 0 } : { clockError: 0 };
+      this.nodes.set(event.node, tracked);
     }
     // The event `sent` has the time of the network, not that of the node's clock.
-    if (event.kind !== "sent") told.clockError = clockOf(event) - event.time;
+    if (event.kind !== "sent") tracked.clockError = clockOf(event) - event.time;
     switch (event.kind) {
       case "saving":
-        told.writing = event;
+        tracked.writing = event;
         break;
       case "saved":
-        if (told.writing !== undefined) told.written = told.writing;
-        told.writing = undefined;
+        if (tracked.writing !== undefined) tracked.written = tracked.writing;
+        tracked.writing = undefined;
         break;
       case "crashPlanned":
-        told.plannedCrash = event.action;
+        tracked.plannedCrash = event.action;
         break;
       case "crashed":
-        told.hasCrashedMidWrite = event.midWrite === true;
+        tracked.hasCrashedMidWrite = event.midWrite === true;
         break;
       default:
     }
@@ -142,23 +142,23 @@ function nodeAtBranchPoint(
   run: ReadableHistory,
   view: NodeView,
   { states, snapshots }: Moment,
-  told: KnownFromEvents = { clockError: 0 },
+  tracked: KnownFromEvents = { clockError: 0 },
 ): NodeAtBranchPoint {
-  const { clockError, plannedCrash, writing } = told;
+  const { clockError, plannedCrash, writing } = tracked;
   const state = states.get(view.id);
   if (state === undefined) {
-    const disk = diskAfter(run, told, told.written);
+    const disk = diskAfter(run, tracked, tracked.written);
     const snapshot = snapshots.get(view.id);
     const failure = failureOf(view, { isDiskKnown: disk !== undefined, snapshot });
     const down = {
       life: { kind: "down" },
-      disk: crashedDisk(disk ?? diskOf(view, snapshot), told),
+      disk: crashedDisk(disk ?? diskOf(view, snapshot), tracked),
       clockError,
     } as const;
     return failure === undefined ? down : { ...down, failure };
   }
   // If the disk was still writing, we regard that write as finished.
-  const disk = diskAfter(run, told, writing ?? told.written) ?? savedOf(state);
+  const disk = diskAfter(run, tracked, writing ?? tracked.written) ?? savedOf(state);
   const { lastApplied } = view;
   const life = { kind: "up", state, lastApplied, hasSaved: writing !== undefined } as const;
   return { life: plannedCrash === undefined ? life : { ...life, plannedCrash }, disk, clockError };

@@ -55,7 +55,7 @@ export class SimulatedCluster implements Cluster {
   /** The cluster's time at the real time `#realNow`. */
   #time: Millis = 0;
   #realNow = 0;
-  #told: Millis = 0;
+  #reportedTime: Millis = 0;
   #callOff = (): void => {};
   #begun = (): void => {};
 
@@ -96,11 +96,11 @@ export class SimulatedCluster implements Cluster {
 
   /** The current time. The listeners have received every event up to this time. */
   readTime(): Millis {
-    if (this.#phase !== "playing") return this.#told;
+    if (this.#phase !== "playing") return this.#reportedTime;
     this.#advanceTime();
     const { now, nextTime = Number.POSITIVE_INFINITY } = this.#simulator;
-    this.#told = Math.max(this.#told, now, Math.min(this.#time, nextTime));
-    return this.#told;
+    this.#reportedTime = Math.max(this.#reportedTime, now, Math.min(this.#time, nextTime));
+    return this.#reportedTime;
   }
 
   /** The position at which an action would take effect now. */
@@ -204,7 +204,7 @@ export class SimulatedCluster implements Cluster {
     if (isPaused || this.#standsStill) return;
     // If the slice was too short for everything that was due, the cluster gets slower and does not catch
     // up later.
-    if (nextTime <= this.#time) this.#time = Math.max(now, this.#told);
+    if (nextTime <= this.#time) this.#time = Math.max(now, this.#reportedTime);
     const wait = Math.ceil((nextTime - this.#time) / speed);
     this.#goOnIn(Math.min(Math.max(wait, 0), maxWaitMillis));
   }

@@ -17,7 +17,7 @@ export interface Inquiry {
 }
 
 /** The strength that the rules know, and the choice with which they have got facts. */
-interface Told {
+interface Reported {
   strength?: Inquiry["strength"];
   choice?: Inquiry["choice"];
 }
@@ -26,7 +26,7 @@ interface Told {
 export class AssumptionReporter {
   readonly #stated = new Map<string, ClusterAssumption>();
   /** By name and subject. Each message asks several times, and a joined key would take much longer. */
-  readonly #told = new Map<AssumptionName, Map<string, Told>>();
+  readonly #reported = new Map<AssumptionName, Map<string, Reported>>();
   #updates: TranslationFact[] = [];
 
   /** The assumptions that we could not make, as sentences for the user. Of each name, the first is the cause. */
@@ -39,13 +39,13 @@ export class AssumptionReporter {
 
   state(name: AssumptionName, subject: string, inquiry: Inquiry): void {
     const { strength, choice, isOpen = false } = inquiry;
-    const subjects = getOrInsert(this.#told, name, () => new Map());
-    const told = getOrInsert(subjects, subject, () => ({}));
-    const before = told.choice;
+    const subjects = getOrInsert(this.#reported, name, () => new Map());
+    const reported = getOrInsert(subjects, subject, () => ({}));
+    const before = reported.choice;
     const isChosen = !isOpen && choice !== undefined && choice !== before;
-    if (isChosen) told.choice = choice;
-    else if (told.strength === strength) return;
-    told.strength = strength;
+    if (isChosen) reported.choice = choice;
+    else if (reported.strength === strength) return;
+    reported.strength = strength;
     const assumption = { name, subject, strength, ...inquiry.describe() };
     this.#stated.set(`${name} ${subject}`, assumption);
     this.#updates.push({ kind: "read", assumption, isRevised: isChosen && before !== undefined });

@@ -56,37 +56,37 @@ export class NodeStates {
 
   /** A node sends a request. `showsLog` is false if the trace learns its log in a better way. */
   request({ from, shown: request }: TracedCall, showsLog: boolean): void {
-    const told = this.of(from);
-    if (request.kind === "RequestVote" && isCandidacy(request.term, from, told)) {
-      this.turn(from, told, request.term, "candidate");
-      this.#vote(from, told, from);
+    const state = this.of(from);
+    if (request.kind === "RequestVote" && isCandidacy(request.term, from, state)) {
+      this.turn(from, state, request.term, "candidate");
+      this.#vote(from, state, from);
     }
-    if (request.kind === "AppendEntries" && request.term >= told.term) {
-      this.turn(from, told, request.term, "leader");
-      this.follow(from, told, from);
+    if (request.kind === "AppendEntries" && request.term >= state.term) {
+      this.turn(from, state, request.term, "leader");
+      this.follow(from, state, from);
       if (showsLog && request.prevLogIndex !== undefined) {
-        this.change(from, told.log.merge(request.prevLogIndex + 1, request.entries));
+        this.change(from, state.log.merge(request.prevLogIndex + 1, request.entries));
       }
-      if (!told.isCommitRead) this.commit(from, told, request.leaderCommit ?? 0);
+      if (!state.isCommitRead) this.commit(from, state, request.leaderCommit ?? 0);
     }
   }
 
   reply({ from, to, shown: request }: TracedCall, reply: Reply, showsLog: boolean): void {
-    const told = this.of(to);
+    const state = this.of(to);
     const term = Math.max(reply.term ?? 0, reply.isGranted === true ? request.term : 0);
-    if (term > told.term) this.turn(to, told, term, "follower");
-    if (request.kind === "RequestVote" && reply.isGranted === true && request.term === told.term) {
-      this.#vote(to, told, from);
+    if (term > state.term) this.turn(to, state, term, "follower");
+    if (request.kind === "RequestVote" && reply.isGranted === true && request.term === state.term) {
+      this.#vote(to, state, from);
     }
-    if (request.kind === "AppendEntries" && request.term === told.term && term === told.term) {
-      if (told.role !== "leader") this.turn(to, told, term, "follower");
-      this.follow(to, told, from);
+    if (request.kind === "AppendEntries" && request.term === state.term && term === state.term) {
+      if (state.role !== "leader") this.turn(to, state, term, "follower");
+      this.follow(to, state, from);
       if (reply.isGranted === true && request.prevLogIndex !== undefined) {
         const last = request.prevLogIndex + request.entries.length;
         if (showsLog) {
-          this.change(to, told.log.merge(request.prevLogIndex + 1, request.entries));
+          this.change(to, state.log.merge(request.prevLogIndex + 1, request.entries));
         }
-        if (!told.isCommitRead) this.commit(to, told, Math.min(request.leaderCommit ?? 0, last));
+        if (!state.isCommitRead) this.commit(to, state, Math.min(request.leaderCommit ?? 0, last));
       }
     }
   }
@@ -96,46 +96,46 @@ export class NodeStates {
     if (appended.length > 0) this.#node(node, { kind: "appended", first, entries: appended });
   }
 
-  commit(node: NodeNumber, told: TracedState, index: number): void {
-    if (index <= told.commit) return;
-    told.commit = index;
+  commit(node: NodeNumber, state: TracedState, index: number): void {
+    if (index <= state.commit) return;
+    state.commit = index;
     this.#node(node, { kind: "committed", index });
   }
 
-  turn(node: NodeNumber, told: TracedState, term: number, role: Role["kind"]): void {
+  turn(node: NodeNumber, state: TracedState, term: number, role: Role["kind"]): void {
     // A message in a newer term was sent before the node unlocked, so its variables are not read yet.
-    if (term > told.term) this.enter(node, told, term);
-    else if (told.isRoleRead) return;
-    if (told.role === role) return;
-    told.role = role;
+    if (term > state.term) this.enter(node, state, term);
+    else if (state.isRoleRead) return;
+    if (state.role === role) return;
+    state.role = role;
     this.#node(node, { kind: "roleChanged", role, term });
   }
 
-  enter(node: NodeNumber, told: TracedState, term: Term): void {
-    [told.term, told.vote] = [term, null];
+  enter(node: NodeNumber, state: TracedState, term: Term): void {
+    [state.term, state.vote] = [term, null];
     this.#node(node, { kind: "termChanged", term });
-    this.follow(node, told, null);
+    this.follow(node, state, null);
   }
 
-  #vote(node: NodeNumber, told: TracedState, candidate: NodeNumber): void {
-    if (told.vote === candidate) return;
-    told.vote = candidate;
-    this.#node(node, { kind: "voted", candidate: this.#idOf(candidate), term: told.term });
+  #vote(node: NodeNumber, state: TracedState, candidate: NodeNumber): void {
+    if (state.vote === candidate) return;
+    state.vote = candidate;
+    this.#node(node, { kind: "voted", candidate: this.#idOf(candidate), term: state.term });
   }
 
-  follow(node: NodeNumber, told: TracedState, leader: NodeNumber | null): void {
-    if (told.leader === leader) return;
-    told.leader = leader;
+  follow(node: NodeNumber, state: TracedState, leader: NodeNumber | null): void {
+    if (state.leader === leader) return;
+    state.leader = leader;
     const leaderId = leader === null ? null : this.#idOf(leader);
     this.#node(node, { kind: "leaderKnown", leaderId });
   }
 
   of(node: NodeNumber): TracedState {
-    let told = this.nodes.get(node);
-    if (told === undefined) {
+    let state = this.nodes.get(node);
+    if (state === undefined) {
       const log = new StudentLog(this.#hasRepeats);
       const numbers = { term: 0, commit: 0, applied: 0, logStart: 0 };
-      told = {
+      state = {
         ...numbers,
         ...noVariables,
         role: "follower",
@@ -144,9 +144,9 @@ export class NodeStates {
         saved: "0 0 0",
         log,
       };
-      this.nodes.set(node, told);
+      this.nodes.set(node, state);
     }
-    return told;
+    return state;
   }
 }
 

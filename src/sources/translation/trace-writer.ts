@@ -138,9 +138,9 @@ export class TraceWriter {
       case "applied":
         return this.#apply(fact.node, fact.index, fact.command);
       case "restored": {
-        const told = this.#states.of(fact.node);
-        this.#states.commit(fact.node, told, fact.index);
-        told.applied = fact.index;
+        const traced = this.#states.of(fact.node);
+        this.#states.commit(fact.node, traced, fact.index);
+        traced.applied = fact.index;
         this.#node(fact.node, { kind: "restored", index: fact.index });
       }
     }
@@ -169,11 +169,11 @@ export class TraceWriter {
         break;
       }
       case "variablesEnded":
-        for (const [node, told] of this.#states.nodes) {
-          const changes = [...told.variables.keys()].map((name) => [name, null] as const);
+        for (const [node, traced] of this.#states.nodes) {
+          const changes = [...traced.variables.keys()].map((name) => [name, null] as const);
           if (changes.length > 0)
             onRead(node, {}, this.#node(node, { kind: "variablesChanged", changes }));
-          Object.assign(told, noVariables);
+          Object.assign(traced, noVariables);
         }
         break;
       default:
@@ -185,7 +185,7 @@ export class TraceWriter {
   /** Where we recognise them, the node's own variables say what its term, role and commit index are. */
   #read(insight: Extract<Insight, { kind: "variablesChanged" }>, onRead: OnRead): void {
     const { kind, node, changes, writes = [], counting } = insight;
-    const told = this.#states.of(node);
+    const traced = this.#states.of(node);
     const indexShift = counting.commonShift;
     const event = this.#node(node, {
       kind,
@@ -193,25 +193,25 @@ export class TraceWriter {
       ...(writes.length > 0 && { writes }),
       ...(indexShift !== undefined && { indexShift }),
     });
-    told.variables = variablesAfter(told.variables, changes);
-    const recognised = recogniseVariables(told.variables);
-    if (!isKilled(told.variables)) {
-      onRead(node, { ...recognised, votedFor: voteIn(told.variables), indexShift }, event);
+    traced.variables = variablesAfter(traced.variables, changes);
+    const recognised = recogniseVariables(traced.variables);
+    if (!isKilled(traced.variables)) {
+      onRead(node, { ...recognised, votedFor: voteIn(traced.variables), indexShift }, event);
     }
     const { role, currentTerm, commitIndex } = recognised;
-    told.isRoleRead = false;
+    traced.isRoleRead = false;
     if (role !== undefined && currentTerm !== undefined && currentTerm.value >= 0) {
       // A node that did not save its term really goes back to an older one.
-      if (currentTerm.value < told.term) this.#states.enter(node, told, currentTerm.value);
-      this.#states.turn(node, told, currentTerm.value, role.value);
-      if (role.value === "leader") this.#states.follow(node, told, node);
-      else if (told.leader === node) this.#states.follow(node, told, null);
-      told.isRoleRead = true;
+      if (currentTerm.value < traced.term) this.#states.enter(node, traced, currentTerm.value);
+      this.#states.turn(node, traced, currentTerm.value, role.value);
+      if (role.value === "leader") this.#states.follow(node, traced, node);
+      else if (traced.leader === node) this.#states.follow(node, traced, null);
+      traced.isRoleRead = true;
     }
     const index = commitIndex && counting.commitIndexOf(commitIndex.value);
-    told.isCommitRead = index !== undefined;
-    if (index === undefined || index === told.commit) return;
-    told.commit = index;
+    traced.isCommitRead = index !== undefined;
+    if (index === undefined || index === traced.commit) return;
+    traced.commit = index;
     this.#node(node, { kind: "committed", index });
   }
 
@@ -277,32 +277,32 @@ export class TraceWriter {
   #save(node: NodeNumber, state: ObservedState): void {
     const { log } = state;
     if (log === undefined) return;
-    const told = this.#states.of(node);
-    const saved = told.log.save(log, state.entries, state);
+    const traced = this.#states.of(node);
+    const saved = traced.log.save(log, state.entries, state);
     if (saved === undefined) return;
     this.#hasSavedLogs = true;
     const { placed, change } = saved;
     const { start, startTerm } = placed;
     if (state.isCounted) state.placed = placed;
-    if (start > told.logStart) {
-      told.logStart = start;
+    if (start > traced.logStart) {
+      traced.logStart = start;
       this.#node(node, { kind: "compacted", index: start, term: startTerm, logStart: start });
     }
     this.#states.change(node, change);
-    const index = told.log.lastIndex;
-    const term = told.log.entryAt(index)?.term ?? startTerm;
-    const mark = `${told.term} ${index} ${term}`;
+    const index = traced.log.lastIndex;
+    const term = traced.log.entryAt(index)?.term ?? startTerm;
+    const mark = `${traced.term} ${index} ${term}`;
     // Students save the same state again and again. We write one event for it.
-    if (mark === told.saved) return;
-    told.saved = mark;
-    this.#node(node, { kind: "saved", currentTerm: told.term, index, term });
+    if (mark === traced.saved) return;
+    traced.saved = mark;
+    this.#node(node, { kind: "saved", currentTerm: traced.term, index, term });
   }
 
   #apply(node: NodeNumber, index: number, command: string): void {
-    const told = this.#states.of(node);
-    this.#states.commit(node, told, index);
-    told.applied = Math.max(told.applied, index);
-    const entry = told.log.entryAt(index) ?? { kind: "command", term: told.term, command };
+    const traced = this.#states.of(node);
+    this.#states.commit(node, traced, index);
+    traced.applied = Math.max(traced.applied, index);
+    const entry = traced.log.entryAt(index) ?? { kind: "command", term: traced.term, command };
     this.#node(node, { kind: "applied", first: index, entries: [entry] });
   }
 

@@ -59,15 +59,15 @@ function noteOf({ state, disk, isWriting }: GameNode, t: Translate): string {
 function clientRequestOf(request: GameRequest, t: Translate): BoardRequest {
   const { operation } = request;
   const node = nodeName(request.node);
-  const told = formatResponse(request, t);
+  const response = formatResponse(request, t);
   if (operation.kind === "read")
-    return { asked: t("Read {0} from {1}", operation.name, node), told };
+    return { asked: t("Read {0} from {1}", operation.name, node), response };
   const command = formatShortCommand(operation.command);
   const asked =
     operation.by === null
       ? t("Submit {0} to {1}", command, node)
       : t("{0} submits {1} to {2}", operation.by.name, command, node);
-  return { asked, told };
+  return { asked, response };
 }
 
 function formatResponse({ operation, answer }: GameRequest, t: Translate): string | null {

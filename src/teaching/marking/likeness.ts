@@ -114,10 +114,10 @@ export function likenessesIn(
     folders,
     reason: "Their node output has the same times, to the millisecond.",
   }));
-  const isTold = (folders: readonly string[]) =>
+  const isReported = (folders: readonly string[]) =>
     alike.some((group) => folders.every((folder) => group.folders.includes(folder)));
   for (const [mark, folders] of byMark) {
-    if (folders.length < 2 || folders.length > maxSize || isTold(folders)) continue;
+    if (folders.length < 2 || folders.length > maxSize || isReported(folders)) continue;
     alike.push({ folders, reason: reasons.get(mark) ?? "" });
   }
   return alike;

@@ -150,12 +150,14 @@ function responseDifference(
   { without, kept }: RuleOutcomes<Board>,
   t: Translate,
 ): RuleDifference | undefined {
-  const request = kept.requests.find(({ told }, at) => told !== without.requests[at]?.told);
+  const request = kept.requests.find(
+    ({ response }, at) => response !== without.requests[at]?.response,
+  );
   if (request === undefined) return undefined;
   const text =
-    request.told === null
+    request.response === null
       ? t("The client gets no reply yet.")
-      : t("The client is told: {0}.", request.told);
+      : t("The client is told: {0}.", request.response);
   return { text, spots: [] };
 }
 

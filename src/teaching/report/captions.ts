@@ -167,11 +167,11 @@ export function electionSince(from: Millis, election: Election): Election {
 /** Says how one leader replaced another, as far as a picture that begins at `from` shows it. */
 export function successionText(
   details: ReportDetails,
-  told: Succession,
+  change: Succession,
   from: Millis,
   format: FormatContext,
 ): string {
-  const { before, next, fall } = told;
+  const { before, next, fall } = change;
   const name = format.nameOf(before.leader.node);
   const all = details.elections.filter(({ term }) => term > before.term && term < next.term);
   const start = fall ?? all[0]?.candidates[0];

@@ -10,7 +10,7 @@ import {
   formatTimeInRun,
   type KnownCommit,
   type PartMoment,
-  type ToldPart,
+  type ReportedPart,
 } from "./parts.ts";
 import { figureOf, paragraph, type Telling } from "./run-sections.ts";
 import {
@@ -144,7 +144,7 @@ function lacksSubmitted(found: Return, details: ReportDetails): boolean {
 }
 
 /** A part, and those that go on from it in the same run. */
-function partsFrom(first: ToldPart, { parts }: ReportDetails): readonly ToldPart[] {
+function partsFrom(first: ReportedPart, { parts }: ReportDetails): readonly ReportedPart[] {
   return parts.slice(parts.indexOf(first)).filter((part) => isUnbroken(first, part));
 }
 

@@ -1,12 +1,12 @@
 import type { LogIndex, NodeId } from "../../raft/index.ts";
 import type { ActionId, TraceEvent } from "../../trace/index.ts";
-import type { ToldPart } from "./parts.ts";
+import type { ReportedPart } from "./parts.ts";
 import type { ReportDetails } from "./report-details.ts";
 
 /** An entry that a client asked for, and the events that brought it to every node. */
 export interface Write {
   readonly index: LogIndex;
-  readonly part: ToldPart;
+  readonly part: ReportedPart;
   /** The numbers (`seq`) of the events about this entry, oldest first. */
   readonly events: readonly number[];
 }
@@ -26,7 +26,7 @@ export function firstWrite({ parts }: ReportDetails): Write | undefined {
   return undefined;
 }
 
-function firstWriteIn(part: ToldPart): Write | undefined {
+function firstWriteIn(part: ReportedPart): Write | undefined {
   const { history, from, to } = part;
   let asked: Requested | undefined;
   for (let at = from; at < to; at += pieceSize) {

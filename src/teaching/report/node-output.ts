@@ -39,22 +39,22 @@ export function outputExcerptOf(
   { t }: Pick<FormatContext, "t">,
 ): readonly ExcerptLine[] {
   const kept = chosen(unlike(lines), maxLines);
-  const told: ExcerptLine[] = [];
+  const excerpt: ExcerptLine[] = [];
   let left: ReportOutputLine[] = [];
   const close = (): void => {
     // One or two lines take no more room than the note that they are missing.
-    if (left.length <= 2) told.push(...left.map((line) => ({ kind: "line", ...line }) as const));
-    else told.push({ kind: "gap", text: moreLinesText(left.length, t) });
+    if (left.length <= 2) excerpt.push(...left.map((line) => ({ kind: "line", ...line }) as const));
+    else excerpt.push({ kind: "gap", text: moreLinesText(left.length, t) });
     left = [];
   };
   for (const line of lines) {
     if (kept.has(line)) {
       close();
-      told.push({ kind: "line", ...line });
+      excerpt.push({ kind: "line", ...line });
     } else left.push(line);
   }
   close();
-  return told;
+  return excerpt;
 }
 
 export function moreLinesText(count: number, t: FormatContext["t"]): string {

@@ -16,7 +16,7 @@ export interface RunPart {
 }
 
 /** A part as the report shows it: from the moment `from` to the moment `to`. */
-export interface ToldPart extends RunPart {
+export interface ReportedPart extends RunPart {
   readonly from: number;
   readonly to: number;
   /** Add this to a moment of the part to compare it with those of other parts. */
@@ -33,22 +33,22 @@ export interface ToldPart extends RunPart {
 
 /** A moment in one of the reported parts. */
 export interface PartMoment {
-  readonly part: ToldPart;
+  readonly part: ReportedPart;
   readonly seq: number;
 }
 
 /** Puts the parts of one cluster, oldest first, in sequence. `spanOf` says what is reported of each. */
-export function toldParts(
+export function toReportedParts(
   parts: readonly RunPart[],
-  spanOf: (history: History) => Pick<ToldPart, "from" | "to">,
-): readonly ToldPart[] {
+  spanOf: (history: History) => Pick<ReportedPart, "from" | "to">,
+): readonly ReportedPart[] {
   const namesRun = parts.some(({ run }) => run !== parts[0]?.run);
   let [offset, gaps, committedBefore] = [0, 0, 0];
   let committedTerm: Term | undefined;
   return parts.map((part) => {
     const { history, isAfterGap } = part;
     if (isAfterGap) gaps++;
-    const told = {
+    const reported = {
       ...part,
       ...spanOf(history),
       offset,
@@ -58,11 +58,11 @@ export function toldParts(
       namesRun,
     };
     offset += history.count + 1;
-    for (const { commitIndex, log } of history.moment(told.to).view.nodes.values()) {
+    for (const { commitIndex, log } of history.moment(reported.to).view.nodes.values()) {
       if (commitIndex <= committedBefore) continue;
       [committedBefore, committedTerm] = [commitIndex, termAt(log, commitIndex)];
     }
-    return told;
+    return reported;
   });
 }
 
@@ -115,7 +115,7 @@ export function commitAt({ part, seq }: PartMoment): KnownCommit {
 
 /** A time for a sentence, with its run if there are several. */
 export function formatTimeInRun(
-  { part, time }: { readonly part: ToldPart; readonly time: Millis },
+  { part, time }: { readonly part: ReportedPart; readonly time: Millis },
   t: Translate,
 ): string {
   const text = timeText(time, 10);
@@ -123,11 +123,15 @@ export function formatTimeInRun(
 }
 
 /** A caption, with its run if there are several. */
-export function captionWithRun({ namesRun, run }: ToldPart, caption: string, t: Translate): string {
+export function captionWithRun(
+  { namesRun, run }: ReportedPart,
+  caption: string,
+  t: Translate,
+): string {
   return namesRun ? t("Run {0}: {1}", run, caption) : caption;
 }
 
 /** The cell of a table's column Run. It is empty if there is only one run. */
-export function runCell({ namesRun, run }: ToldPart): string {
+export function runCell({ namesRun, run }: ReportedPart): string {
   return namesRun ? String(run) : "";
 }

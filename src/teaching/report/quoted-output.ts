@@ -6,7 +6,7 @@ import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import { bareTimeText, roleText } from "../../views/wording/index.ts";
 import { outputExcerptOf, inColumns, isImportant, type ReportOutputLine } from "./node-output.ts";
 import type { OutputExcerpt, ExcerptLine, OutputColumns } from "./model.ts";
-import { momentSortKey, type PartMoment, type ToldPart } from "./parts.ts";
+import { momentSortKey, type PartMoment, type ReportedPart } from "./parts.ts";
 import type { ReportDetails } from "./report-details.ts";
 import { withoutPaths } from "./without-paths.ts";
 
@@ -93,7 +93,7 @@ export class QuotedOutput {
   }
 
   /** The output about these events of a part, in order of time. */
-  of(part: ToldPart, events: readonly number[], caption: string): readonly OutputExcerpt[] {
+  of(part: ReportedPart, events: readonly number[], caption: string): readonly OutputExcerpt[] {
     const wanted = new Set(events.map((seq) => momentSortKey({ part, seq })));
     const lines = this.#lines.filter(({ order }) => wanted.has(order)).map(({ line }) => line);
     if (lines.length === 0) return [];
@@ -111,7 +111,7 @@ export class QuotedOutput {
 }
 
 function linesOf(
-  part: ToldPart,
+  part: ReportedPart,
   format: FormatContext,
   hasOwnLines: boolean,
 ): readonly LineAtMoment[] {
@@ -119,14 +119,14 @@ function linesOf(
   const reader = new NodeOutputLines(history, members, { keep: Infinity, hasOwnLines });
   reader.read(() => false);
   const crowd = crowdIn(history);
-  return reader.between(reader.start, reader.end).flatMap((told) => {
-    const { seq, time, node, term, role, sign } = told;
+  return reader.between(reader.start, reader.end).flatMap((outputLine) => {
+    const { seq, time, node, term, role, sign } = outputLine;
     if (seq < from || seq >= to) return [];
-    if (hasOwnLines && told.text.startsWith(addedLinePrefix)) return [];
+    if (hasOwnLines && outputLine.text.startsWith(addedLinePrefix)) return [];
     const status = format.t("term {0}, {1}", term, roleText(role, format.t));
-    const text = sign === "down" || hasOwnLines ? withoutPaths(told.text) : told.text;
+    const text = sign === "down" || hasOwnLines ? withoutPaths(outputLine.text) : outputLine.text;
     const said = { time: bareTimeText(time, 1), node: format.nameOf(node), status, text };
-    const line = { ...said, isImportant: isImportant(told) };
+    const line = { ...said, isImportant: isImportant(outputLine) };
     return [{ order: momentSortKey({ part, seq }), run, isOfCrowd: crowd.has(seq), line }];
   });
 }

@@ -18,10 +18,10 @@ import {
 import {
   isKeptDown,
   momentSortKey,
-  toldParts,
+  toReportedParts,
   type PartMoment,
+  type ReportedPart,
   type RunPart,
-  type ToldPart,
 } from "./parts.ts";
 import { connectedComponents } from "./reach.ts";
 
@@ -64,7 +64,7 @@ export interface Fall extends NodeMoment {
 
 /** An event, and the part that has it. */
 export interface Incident {
-  readonly part: ToldPart;
+  readonly part: ReportedPart;
   readonly event: TraceEvent;
   /** True if the event stands for a start of the whole cluster, which ends all faults but a crash that it names. */
   readonly isFreshStart?: true;
@@ -74,9 +74,9 @@ export interface Incident {
  * What the report covers: one run, or all runs of a cluster. `history`, `from` and `to` are those of its last part.
  * The other fields are the events that decide what its sections say.
  */
-export interface ReportDetails extends Pick<ToldPart, "history" | "from" | "to"> {
-  readonly parts: readonly ToldPart[];
-  readonly last: ToldPart;
+export interface ReportDetails extends Pick<ReportedPart, "history" | "from" | "to"> {
+  readonly parts: readonly ReportedPart[];
+  readonly last: ReportedPart;
   /** The number of gaps: before the first part, between the parts, and after the last one. */
   readonly gaps: number;
   /** If the run is a recording of tests, the one test that the report is about; undefined for other runs. */
@@ -104,7 +104,7 @@ const pieceSize = 4096;
 
 /** Reads the parts once, oldest first. If a run is a recording of several tests, the report is about one of them. */
 export function collectReportDetails(runs: readonly RunPart[], lacksEnd: boolean): ReportDetails {
-  const parts = toldParts(runs, (history) => {
+  const parts = toReportedParts(runs, (history) => {
     const test = testToReport(history);
     return {
       from: Math.max(test?.seq ?? 0, history.start.seq),
@@ -125,7 +125,7 @@ export function collectReportDetails(runs: readonly RunPart[], lacksEnd: boolean
     from,
     to,
     test: testToReport(history),
-    ...reader.told(gaps),
+    ...reader.result(gaps),
   };
 }
 
@@ -164,17 +164,17 @@ class Reader {
   readonly #incidents: Incident[] = [];
   readonly #installed = new Map<NodeId, LogIndex>();
   readonly #applied = new Map<NodeId, LogIndex>();
-  #part: ToldPart;
+  #part: ReportedPart;
   #newestWonTerm: Term = -1;
   /** True when the network was in several parts and is whole again. */
   #isWhole = false;
   #parted: PartMoment | null = null;
 
-  constructor(first: ToldPart) {
+  constructor(first: ReportedPart) {
     this.#part = first;
   }
 
-  read(part: ToldPart): void {
+  read(part: ReportedPart): void {
     const { history, from, to } = part;
     const before = this.#part;
     this.#part = part;
@@ -187,7 +187,7 @@ class Reader {
   }
 
   /** No election goes on from the part before. */
-  #breakOff(before: ToldPart): void {
+  #breakOff(before: ReportedPart): void {
     for (const election of this.#elections.values()) election.grants.length = 0;
     const part = this.#part;
     const { nodes, cutLinks } = before.history.moment(before.to).view;
@@ -222,7 +222,7 @@ class Reader {
   }
 
   /** `gaps` is the number of all gaps of the history. */
-  told(
+  result(
     gaps: number,
   ): Omit<ReportDetails, "parts" | "last" | "gaps" | "history" | "from" | "to" | "test"> {
     const all = [...this.#elections]
@@ -435,7 +435,7 @@ export interface Won extends Election {
 }
 
 /** Whether two parts are of the same run, and nothing is missing between them. */
-export function isUnbroken(one: ToldPart, other: ToldPart): boolean {
+export function isUnbroken(one: ReportedPart, other: ReportedPart): boolean {
   return one.run === other.run && one.gaps === other.gaps;
 }
 

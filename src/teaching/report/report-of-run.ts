@@ -10,7 +10,7 @@ import { catchUpSection } from "./catch-up.ts";
 import type { Labels, Report, Section } from "./model.ts";
 import { filesIn, filesOfRun } from "./node-files.ts";
 import { outageSection } from "./outage-section.ts";
-import { formatTimeInRun, startsWithSavedState, type RunPart, type ToldPart } from "./parts.ts";
+import { formatTimeInRun, startsWithSavedState, type ReportedPart, type RunPart } from "./parts.ts";
 import { Figures, type Draw } from "./pictures.ts";
 import { questionsSection } from "./questions.ts";
 import {
@@ -28,7 +28,7 @@ import { scriptSections } from "./script-sections.ts";
 import { collectReportDetails, type ReportDetails } from "./report-details.ts";
 import { summaryOf } from "./summary.ts";
 import { findingsBlocks } from "./tables.ts";
-import { toldByTask, type ToldRun } from "./tasks.ts";
+import { reportContentByTask, type RunReportContent } from "./tasks.ts";
 import { QuotedOutput } from "./quoted-output.ts";
 
 /** A run, and the other data that its report needs. */
@@ -78,26 +78,30 @@ export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
   const { title, name, t, questions = [], leftOut = [] } = options;
   const { about } = run;
   const drawn = { count: 0 };
-  const told = toldByTask(run, (each) => toldRun(each, options, drawn), t);
+  const content = reportContentByTask(run, (each) => runContent(each, options, drawn), t);
   const format: FormatContext = { t, nameOf: (id) => id };
   const sections = [
     questionsSection(questions, t),
-    ...told.sections,
+    ...content.sections,
     ...(options.practice === undefined ? [] : [options.practice]),
-    omissionsSection([...told.leftOut, ...leftOut], format),
+    omissionsSection([...content.leftOut, ...leftOut], format),
   ] satisfies readonly Section[];
   return {
     title: title ?? t("Raft lab report"),
     name: name ?? null,
     date: about === null || about.date === null ? null : dateText(about.date),
-    summary: told.summary,
+    summary: content.summary,
     labels: labelsIn(t),
     sections: sections.filter(({ blocks }) => blocks.length > 0),
   };
 }
 
 /** `drawn` counts the figures of the whole report. */
-function toldRun(run: RunToReport, { t, draw }: ReportOptions, drawn: { count: number }): ToldRun {
+function runContent(
+  run: RunToReport,
+  { t, draw }: ReportOptions,
+  drawn: { count: number },
+): RunReportContent {
   const { history, members: first, about, saved } = run;
   const details = collectReportDetails(partsToReport(run), saved?.lacksEnd ?? false);
   const format = { t, nameOf: namesIn(details) };
@@ -156,7 +160,7 @@ const maxGaps = 6;
 
 /** Says where the history has gaps. */
 function gapTexts({ parts, last, gaps }: ReportDetails, t: FormatContext["t"]): readonly string[] {
-  const when = (part: ToldPart, seq: number) => {
+  const when = (part: ReportedPart, seq: number) => {
     return formatTimeInRun({ part, time: part.history.timeAt(seq) }, t);
   };
   const texts = parts.flatMap((part, at) => {

@@ -24,7 +24,7 @@ import {
   formatTimeInRun,
   momentSortKey,
   type PartMoment,
-  type ToldPart,
+  type ReportedPart,
 } from "./parts.ts";
 import type { Figures, PictureSpan, PictureToDraw } from "./pictures.ts";
 import {
@@ -130,7 +130,7 @@ function sourceText(
 /** Draws a moment of a part. */
 export function figureOf(
   { figures, format }: Telling,
-  part: ToldPart,
+  part: ReportedPart,
   picture: PictureToDraw,
 ): Figure {
   const caption = captionWithRun(part, picture.caption, format.t);
@@ -190,10 +190,10 @@ export function firstElectionSection(telling: Telling): Section {
 export function successionSection(telling: Telling): Section {
   const { details, format } = telling;
   const { t, nameOf } = format;
-  const told = findLeaderChangeToReport(details);
-  if (told === undefined) return withoutSuccession(telling);
-  if (told.across !== "nothing") return interruptedSuccession(telling, told);
-  const { before, next, fall } = told;
+  const change = findLeaderChangeToReport(details);
+  if (change === undefined) return withoutSuccession(telling);
+  if (change.across !== "nothing") return interruptedSuccession(telling, change);
+  const { before, next, fall } = change;
   const [name, heir] = [nameOf(before.leader.node), nameOf(next.leader.node)];
   const start =
     fall ?? details.elections.find(({ term }) => term > before.term)?.candidates[0] ?? next.leader;
@@ -227,7 +227,7 @@ export function successionSection(telling: Telling): Section {
       paragraph([first, ...(fall === null ? [] : [second]), lost].join(" ").trim()),
       ...(reasons.length === 0 ? [] : [{ kind: "list", items: reasons } as const]),
       ...electionFigures(telling, next, start, ({ from }) =>
-        successionText(details, told, from, format),
+        successionText(details, change, from, format),
       ),
     ],
   };
@@ -306,9 +306,9 @@ export function outputSection(
   const nodes = [
     ...new Set([...members.map(({ id }) => id), ...details.history.moment(to).view.nodes.keys()]),
   ].map(nameOf);
-  const told = findLeaderChangeToReport(details);
-  const fall = told?.fall ?? fallWithoutHeir(details);
-  const ofRun = (part: ToldPart) =>
+  const change = findLeaderChangeToReport(details);
+  const fall = change?.fall ?? fallWithoutHeir(details);
+  const ofRun = (part: ReportedPart) =>
     nodeOutputs.columns(nodes, part.run, captionWithRun(part, t("The output of each node"), t));
   if (fall !== undefined) {
     const { part } = fall;
@@ -317,7 +317,7 @@ export function outputSection(
       t("Before {0}", fallText(fall, format)),
       t("After {0}", fallText(fall, format)),
     ];
-    const heir = told?.fall === fall ? told.next.leader.part : part;
+    const heir = change?.fall === fall ? change.next.leader.part : part;
     const blocks = [
       ...nodeOutputs.columns(nodes, part.run, captioned(before), { to: fall }),
       ...nodeOutputs.columns(nodes, part.run, captioned(after), { from: fall }),

@@ -46,13 +46,13 @@ function leaderTexts(details: ReportDetails, format: FormatContext): readonly st
         ? t("{0} is the leader when the run begins.", name)
         : t("{0} is the leader of term {1}.", name, first.term),
   ];
-  const told = findLeaderChangeToReport(details);
-  if (told?.fall === null || told === undefined) return texts;
-  const { before, next, fall } = told;
+  const change = findLeaderChangeToReport(details);
+  if (change?.fall === null || change === undefined) return texts;
+  const { before, next, fall } = change;
   const took = timeText(next.leader.time - fall.time, 10);
   const [old, heir] = [nameOf(before.leader.node), nameOf(next.leader.node)];
   const goesDown = fallText(fall, format);
-  if (told.across !== "nothing") {
+  if (change.across !== "nothing") {
     return [
       ...texts,
       t("{0} as leader, and {1} is the leader of term {2}.", goesDown, heir, next.term),

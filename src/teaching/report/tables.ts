@@ -11,7 +11,7 @@ import {
   momentSortKey,
   runCell,
   type KnownCommit,
-  type ToldPart,
+  type ReportedPart,
 } from "./parts.ts";
 import { findingsOf, type Election, type ReportDetails } from "./report-details.ts";
 
@@ -78,8 +78,8 @@ export function electionsTable(
     .toSorted((one, other) => momentSortKey(one.nodeMoment) - momentSortKey(other.nodeMoment));
   // If there are too many elections, only those with a winner are shown.
   const won = held.filter(({ leader }) => leader !== null);
-  const told = held.length <= maxRows ? held : won.slice(-maxRows);
-  if (told.length === 0) return [];
+  const shown = held.length <= maxRows ? held : won.slice(-maxRows);
+  if (shown.length === 0) return [];
   const table = withRuns(
     {
       kind: "table",
@@ -92,15 +92,15 @@ export function electionsTable(
         { title: t("Start"), looks: "number" },
         { title: t("Duration"), looks: "number" },
       ],
-      rows: told.map((election) => electionRow(election, election.without, format)),
+      rows: shown.map((election) => electionRow(election, election.without, format)),
     },
-    told.map(({ nodeMoment }) => nodeMoment.part),
+    shown.map(({ nodeMoment }) => nodeMoment.part),
     format,
   );
-  if (told.length === held.length) return [table];
-  const count = held.length - told.length;
+  if (shown.length === held.length) return [table];
+  const count = held.length - shown.length;
   const text =
-    told.length === won.length && count > 1
+    shown.length === won.length && count > 1
       ? format.t("The table leaves out {0} elections without a known winner.", count)
       : leftOutText(count, format);
   return [table, { kind: "paragraph", text }];
@@ -109,7 +109,7 @@ export function electionsTable(
 /** Adds a first column with the run of each row, if the report covers several runs. */
 export function withRuns(
   table: Table,
-  parts: readonly (ToldPart | undefined)[],
+  parts: readonly (ReportedPart | undefined)[],
   { t }: FormatContext,
 ): Table {
   const cells = parts.map((part) => (part === undefined ? "" : runCell(part)));
@@ -210,7 +210,7 @@ export function entriesTable(
 function commitTime(
   index: LogIndex,
   term: Term,
-  parts: readonly ToldPart[],
+  parts: readonly ReportedPart[],
   { t }: FormatContext,
 ): string | undefined {
   const part = parts.findLast(({ committedBefore }) => committedBefore < index);
@@ -236,11 +236,11 @@ function hiddenText(
 
 /** Leaves out columns without any value. */
 function withoutEmptyColumns({ columns, rows, ...table }: Table): Table {
-  const isTold = columns.map((_, at) => rows.some((row) => row[at] !== ""));
+  const isShown = columns.map((_, at) => rows.some((row) => row[at] !== ""));
   return {
     ...table,
-    columns: columns.filter((_, at) => isTold[at]),
-    rows: rows.map((row) => row.filter((_, at) => isTold[at])),
+    columns: columns.filter((_, at) => isShown[at]),
+    rows: rows.map((row) => row.filter((_, at) => isShown[at])),
   };
 }
 

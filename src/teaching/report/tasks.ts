@@ -4,7 +4,7 @@ import type { Translate } from "../../views/wording/index.ts";
 import type { Section } from "./model.ts";
 
 /** What a report says about a run. */
-export interface ToldRun {
+export interface RunReportContent {
   readonly sections: readonly Section[];
   readonly summary: string;
   readonly leftOut: readonly string[];
@@ -14,25 +14,25 @@ interface WithFiles {
   readonly files: FolderView | null;
 }
 
-/** Reports the tasks of the raftos lab one after the other, each under its number. Any other run is told as it is. */
-export function toldByTask<Run>(
+/** Reports the tasks of the raftos lab one after the other, each under its number. Any other run is reported as it is. */
+export function reportContentByTask<Run>(
   last: NoInfer<Run> &
     WithFiles & { readonly earlierTasks?: readonly { readonly task: number; readonly run: Run }[] },
-  describe: (run: NoInfer<Run> & WithFiles) => ToldRun,
+  describe: (run: NoInfer<Run> & WithFiles) => RunReportContent,
   t: Translate,
-): ToldRun {
+): RunReportContent {
   const { files, earlierTasks = [] } = last;
   const tasks = files?.nodeOutputs.flatMap(({ file }) => taskNumberOfOutputFile(file) ?? []) ?? [];
   if (files === null || earlierTasks.length === 0 || tasks.length === 0) return describe(last);
   const lastTask = Math.max(...tasks);
   const earlier = earlierTasks.map(({ task }) => task);
-  const told = [...earlierTasks, { task: lastTask, run: last }].map(({ task, run }) => {
+  const contents = [...earlierTasks, { task: lastTask, run: last }].map(({ task, run }) => {
     return underNumber(task, describe({ ...run, files: filesOfTask(task, earlier, files) }), t);
   });
   return {
-    sections: told.flatMap(({ sections }) => sections),
-    summary: told.map(({ summary }) => summary).join(" "),
-    leftOut: told.flatMap(({ leftOut }) => leftOut),
+    sections: contents.flatMap(({ sections }) => sections),
+    summary: contents.map(({ summary }) => summary).join(" "),
+    leftOut: contents.flatMap(({ leftOut }) => leftOut),
   };
 }
 
@@ -48,7 +48,11 @@ function filesOfTask(task: number, earlier: readonly number[], all: FolderView):
   return { ...all, nodeOutputs };
 }
 
-function underNumber(task: number, { sections, summary, leftOut }: ToldRun, t: Translate): ToldRun {
+function underNumber(
+  task: number,
+  { sections, summary, leftOut }: RunReportContent,
+  t: Translate,
+): RunReportContent {
   const numbered = (text: string) => t("Task {0}: {1}", task, text);
   return {
     sections: sections.map((section) => ({ ...section, heading: numbered(section.heading) })),

@@ -114,10 +114,10 @@ function tableHtml({ caption, columns, rows }: Table): string {
 }
 
 function nodeOutputHtml({ caption, lines }: OutputExcerpt, labels: Labels): string {
-  const told = lines.filter((line) => line.kind === "line");
+  const textLines = lines.filter((line) => line.kind === "line");
   // Some output has no times or no terms. The table then has no column for them.
   const parts = (["time", "node", "status"] as const).filter((part) => {
-    return told.some((line) => line[part] !== "");
+    return textLines.some((line) => line[part] !== "");
   });
   const rows = lines.map((line) => {
     if (line.kind === "gap") return gapRow(line.text, parts.length + 2);

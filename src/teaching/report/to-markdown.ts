@@ -152,9 +152,9 @@ function tableText({ caption, columns, rows }: Table): readonly string[] {
 }
 
 function nodeOutputText({ caption, lines }: OutputExcerpt): readonly string[] {
-  const told = lines.filter((line) => line.kind === "line");
+  const textLines = lines.filter((line) => line.kind === "line");
   const widthOf = (part: "time" | "node" | "status") =>
-    Math.max(0, ...told.map((line) => visible(line[part]).length));
+    Math.max(0, ...textLines.map((line) => visible(line[part]).length));
   const widths = { time: widthOf("time"), node: widthOf("node"), status: widthOf("status") };
   const shown = lines.map((line) => {
     if (line.kind === "gap") return `  … ${visible(line.text)}`;

@@ -23,8 +23,8 @@ export function paperBeats(
     const durationMillis = timeAt(seq) - timeAt(before?.seq);
     // A question takes the large type, so the title then begins the text.
     const [first = "", ...others] = text;
-    const told = asked === undefined ? text : [`${title}. ${first}`, ...others];
-    const paragraphs = answered === undefined ? told : [...told, answered.why];
+    const texts = asked === undefined ? text : [`${title}. ${first}`, ...others];
+    const paragraphs = answered === undefined ? texts : [...texts, answered.why];
     return {
       seq,
       time: timeAt(seq),

@@ -83,8 +83,8 @@ const breathMillis = 1500;
 export function* recordTour(seed = tourSeed): Generator<void, RecordedTour> {
   const simulator = new Simulator({ seed, size, timing, weather });
   const recording = new Recording(simulator);
-  const told = yield* play(recording);
-  return { seed, members: simulator.members, timing, events: recording.events, ...told };
+  const played = yield* play(recording);
+  return { seed, members: simulator.members, timing, events: recording.events, ...played };
 }
 
 /** What happens in the tour, in order. */

@@ -11,13 +11,13 @@ import { tourTexts } from "./tour-texts.ts";
 export function tourSources(t: Translate): readonly RunSource[] {
   return Object.values(tourTexts).map((text, at, all) => {
     const source = scenarioSource({ text, keep: Infinity });
-    const told = (beats: readonly Beat[]) =>
+    const toTourBeats = (beats: readonly Beat[]) =>
       (at === all.length - 1 ? beats : beats.slice(0, -1)).map((beat) => translated(beat, t));
     return {
       ...source,
       async feed(into, signal) {
         const describe: typeof into.describe = (change) =>
-          into.describe({ ...change, ...(change.beats && { beats: told(change.beats) }) });
+          into.describe({ ...change, ...(change.beats && { beats: toTourBeats(change.beats) }) });
         const { kind } = await source.feed({ ...into, describe }, signal);
         invariant(kind === "played", "the scenarios of the tour can be read");
       },

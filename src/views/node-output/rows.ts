@@ -95,13 +95,13 @@ function cellOf(
   lines: readonly NumberedLine[],
   lanes: Map<NodeId, NodeAfterLine>,
 ): Cell {
-  const told = lines.map((line): LineInColumn => {
+  const inColumn = lines.map((line): LineInColumn => {
     const before = lanes.get(node);
     const lane = laneAfter(line, before);
     lanes.set(node, lane);
     return { line, lane, isNewTerm: before?.term !== line.term };
   });
-  return { node, lines: told, lane: lanes.get(node) ?? null };
+  return { node, lines: inColumn, lane: lanes.get(node) ?? null };
 }
 
 /**

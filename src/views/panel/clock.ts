@@ -23,15 +23,15 @@ const easing = 0.2;
  * the host sent, because a node may have crashed there. While it runs, it goes back only if the user travels back.
  */
 export class DisplayClock {
-  #told: ClockPicture | null = null;
+  #received: ClockPicture | null = null;
   /** The cluster's time at real time 0, if the cluster had always run at its present speed. */
   #offset = 0;
   #drawn = Number.NEGATIVE_INFINITY;
-  #toldAt = 0;
+  #receivedAt = 0;
 
   /** `now` is real time in milliseconds, from any origin. */
   sync(clock: ClockPicture, now: number): void {
-    const before = this.#told;
+    const before = this.#received;
     const isJump = before !== null && clock.time < before.time;
     const goesOn =
       before !== null &&
@@ -47,19 +47,20 @@ export class DisplayClock {
     } else {
       // The update came late, or the host fell behind. The clock slows down gently, so that
       // messages still move.
-      this.#offset += (offset - this.#offset) * easing * Math.min(1, 50 / (now - this.#toldAt + 1));
+      this.#offset +=
+        (offset - this.#offset) * easing * Math.min(1, 50 / (now - this.#receivedAt + 1));
     }
-    this.#told = clock;
-    this.#toldAt = now;
+    this.#received = clock;
+    this.#receivedAt = now;
   }
 
   /** The cluster's time to draw at real time `now`. */
   at(now: number, isAtRest = false): number {
-    const told = this.#told;
-    if (told === null) return 0;
-    const isEven = told.runs && told.isStepped !== true;
-    const time = isEven ? this.#offset + (now - renderDelayMillis) * told.speed : told.time;
-    const limit = told.time + (isAtRest ? maxAheadMillis * told.speed : 0);
+    const received = this.#received;
+    if (received === null) return 0;
+    const isEven = received.runs && received.isStepped !== true;
+    const time = isEven ? this.#offset + (now - renderDelayMillis) * received.speed : received.time;
+    const limit = received.time + (isAtRest ? maxAheadMillis * received.speed : 0);
     this.#drawn = Math.max(this.#drawn, Math.min(time, limit));
     return this.#drawn;
   }

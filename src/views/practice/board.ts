@@ -55,7 +55,7 @@ export interface BoardMessage {
 export interface BoardRequest {
   readonly asked: string;
   /** Null while the client waits. */
-  readonly told: string | null;
+  readonly response: string | null;
 }
 
 /** Something in the picture that can be clicked or pointed at. */

@@ -66,8 +66,8 @@ export function explanationOf(explained: ExplainedMoment, t: FormatContext["t"])
   const heading = `## ${t("The last events before this moment")}`;
   const room = explanationLimit - fixed.length - heading.length - 8;
   const events = eventsText(history, matter, format, room);
-  const told = events === "" ? [] : [`${heading}\n\n${events}`];
-  const text = [...head, ...leaders, ...told, ...messages].join("\n\n");
+  const section = events === "" ? [] : [`${heading}\n\n${events}`];
+  const text = [...head, ...leaders, ...section, ...messages].join("\n\n");
   return `${shortened(text, explanationLimit - 1)}\n`;
 }
 
@@ -124,7 +124,7 @@ function diagnosedText(
   // Students paste this text into forums, where their course forbids code. So it names the lines only.
   const formatLocations = ({ places }: Cause) =>
     listOf(places.map((location) => formatSourceLocation(location, t)));
-  const told = (label: string, mistake: Cause, paper = "") => {
+  const section = (label: string, mistake: Cause, paper = "") => {
     const [fact = "", ...reasons] = causeTexts(mistake, t);
     return [
       `**${label}** ${escapeInline(fact + paper)}`,
@@ -132,7 +132,7 @@ function diagnosedText(
       ...formatLocations(mistake),
     ];
   };
-  const second = earlier === undefined ? [] : told(earlierLabel(earlier, t), earlier);
+  const second = earlier === undefined ? [] : section(earlierLabel(earlier, t), earlier);
   const facts = listOf(evidenceTexts(diagnosis, t));
   const calls = [
     ...violationTexts(diagnosis, t),
@@ -151,7 +151,7 @@ function diagnosedText(
   const paper = cause.section === "" ? "" : ` (${t("Raft paper {0}", cause.section)})`;
   const whose =
     (diagnosis.service ?? diagnosis.library) === undefined ? label : causeHeading(diagnosis, t);
-  return [how, ...told(whose, cause, paper), ...ending, ...second, ...evidence];
+  return [how, ...section(whose, cause, paper), ...ending, ...second, ...evidence];
 }
 
 function othersText(others: readonly Diagnosis[], { t }: FormatContext): readonly string[] {
@@ -252,8 +252,8 @@ function* newestFirst(history: History, first: number, last: number): Iterable<T
   const messageOf = (id: MessageId) => history.journey(id)?.message;
   for (let to = last; to > first; to -= scanBatchSize) {
     for (const event of history.events(Math.max(first, to - scanBatchSize), to).toReversed()) {
-      const isTold = lookOf(event, messageOf) !== null && !isLostAtOnce(event, history);
-      if (isTold || event.seq + 1 === last) yield event;
+      const isListed = lookOf(event, messageOf) !== null && !isLostAtOnce(event, history);
+      if (isListed || event.seq + 1 === last) yield event;
     }
   }
 }

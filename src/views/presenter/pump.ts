@@ -41,8 +41,8 @@ export class Pump<Update> {
    * When the page last got an update, or when we last looked for one while the run went on by
    * itself.
    */
-  #told = Number.NEGATIVE_INFINITY;
-  #toldClosed = "";
+  #sentAt = Number.NEGATIVE_INFINITY;
+  #lastClosedJson = "";
 
   constructor(options: PumpOptions<Update>) {
     this.#options = options;
@@ -56,7 +56,7 @@ export class Pump<Update> {
 
   /** The page has lost everything, so it needs the next update in any case. */
   reset(): void {
-    this.#toldClosed = "";
+    this.#lastClosedJson = "";
     this.#hasFailed = false;
     // This update was sent to the page before. It no longer matters whether that page gets it.
     this.#inFlight = undefined;
@@ -73,7 +73,7 @@ export class Pump<Update> {
     if (this.#isEnded || this.#hasFailed) return;
     const { now, isVisible, restMillis } = this.#options;
     if (!isVisible()) return;
-    const wait = Math.max(0, this.#told + restMillis() - now());
+    const wait = Math.max(0, this.#sentAt + restMillis() - now());
     this.#timer = setTimeout(() => {
       this.#timer = undefined;
       this.#pump().catch((error: unknown) => {
@@ -92,8 +92,8 @@ export class Pump<Update> {
     const subject = subjectNow();
     const update = subject === undefined ? this.#closed() : subject.next(isRequested);
     if (update === "later") return this.requestUpdate();
-    if (subject !== undefined) this.#toldClosed = "";
-    if (update !== undefined || subject?.runs === true) this.#told = now();
+    if (subject !== undefined) this.#lastClosedJson = "";
+    if (update !== undefined || subject?.runs === true) this.#sentAt = now();
     if (update !== undefined) {
       this.#inFlight = update;
       await post(update);
@@ -104,9 +104,9 @@ export class Pump<Update> {
 
   #closed(): Update | undefined {
     const update = this.#options.closed();
-    const told = JSON.stringify(update);
-    if (told === this.#toldClosed) return undefined;
-    this.#toldClosed = told;
+    const json = JSON.stringify(update);
+    if (json === this.#lastClosedJson) return undefined;
+    this.#lastClosedJson = json;
     return update;
   }
 }

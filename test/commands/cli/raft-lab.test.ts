@@ -318,7 +318,7 @@ test("what a file says cannot move the cursor of a terminal", async (t) => {
 
 test("a wrong command is told, and ends with 2", async (t) => {
   const folder = await folderWith(t, { "a.txt": "" });
-  for (const [args, told] of [
+  for (const [args, reported] of [
     [[], /name a command/],
     [["chekc", folder], /unknown command chekc/],
     [["check"], /name a FOLDER/],
@@ -336,7 +336,7 @@ test("a wrong command is told, and ends with 2", async (t) => {
   ] as const) {
     const { code, out, err } = await run(...args);
     assert.equal(code, 2, args.join(" "));
-    assert.match(err, told);
+    assert.match(err, reported);
     assert.equal(out, "");
   }
   assert.deepEqual(await spawned("check"), await run("check"));

@@ -110,9 +110,9 @@ test("each mistake is told with what to do, and writes nothing", async () => {
     [[savedRun, "--out", out, "--task", savedRun], 2, /version-2\.rafttrace:2: /],
   ];
   for (const [args, code, says] of cases) {
-    const told = await report(...args);
-    assert.deepEqual([told.code, told.out], [code, ""], args.join(" "));
-    assert.match(told.err, says);
+    const reported = await report(...args);
+    assert.deepEqual([reported.code, reported.out], [code, ""], args.join(" "));
+    assert.match(reported.err, says);
   }
   assert(!(await readdir(folder)).some((name) => name.startsWith("none.html")));
   const help = await report("--help");

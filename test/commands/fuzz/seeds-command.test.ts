@@ -33,8 +33,16 @@ test("traces and histories are written so that others can read them, by any numb
   const json = join(folder, "figures.json");
   const out = join(folder, "runs");
   const wanted = ["3", "--seed", "5", "--profile", "replays", "--digest"];
-  const { code, out: told } = await run(...wanted, "--out", out, "--threads", "2", "--json", json);
-  assert.equal(code, 0, told);
+  const { code, out: reported } = await run(
+    ...wanted,
+    "--out",
+    out,
+    "--threads",
+    "2",
+    "--json",
+    json,
+  );
+  assert.equal(code, 0, reported);
   const names = (await readdir(out)).toSorted();
   const both = ["5", "6", "7"].flatMap((seed) =>
     ["history.jsonl", "rafttrace"].map((end) => `replays-${seed}.${end}`),
@@ -48,7 +56,7 @@ test("traces and histories are written so that others can read them, by any numb
   assert.equal(checkHistory(history.operations, { steps: 100_000 }).kind, "linearizable");
 
   const alone = await run(...wanted, "--threads", "1");
-  const [one, other] = [told, alone.out].map((text) => /digest=\w+/.exec(text)?.[0]);
+  const [one, other] = [reported, alone.out].map((text) => /digest=\w+/.exec(text)?.[0]);
   assert(one !== undefined && one === other);
   const figures: unknown = JSON.parse(await readFile(json, "utf8"));
   assert(typeof figures === "object" && figures !== null && "seeds" in figures);

@@ -3,7 +3,7 @@ import type { Millis } from "../../../src/raft/index.ts";
 import type { Ending, LeaderAnalysis, Leadership } from "../../../src/sources/logs/index.ts";
 import type { OperatorForm } from "./operator-forms.ts";
 import { realNodeNames } from "./real-nodes.ts";
-import type { ToldAboutRun } from "./told-about-run.ts";
+import type { LeadersOutput } from "./leaders-output.ts";
 import type { TimeWindow, TrueFault, TrueLeadership, TrueRun } from "./true-run.ts";
 
 /** What the product says about one run in one form, held against the truth. */
@@ -44,7 +44,7 @@ interface CheckedForm extends Pick<OperatorForm, "clocks" | "isLossy"> {
 /** The product may give its times by any node's clock. */
 export function checkRun(
   truth: TrueRun,
-  { analyses, printed }: ToldAboutRun,
+  { analyses, printed }: LeadersOutput,
   { clocks = {}, isLossy, window }: CheckedForm = {},
 ): RunVerdict {
   const longest = printed.split("\n")[1] ?? "";
@@ -104,12 +104,12 @@ function matched(
 ): { rows: ReadonlyMap<TrueLeadership, Row>; invented: readonly Row[] } {
   const rows = new Map<TrueLeadership, Row>();
   const invented: Row[] = [];
-  const told = analyses.flatMap(({ history, endings }) =>
+  const reported = analyses.flatMap(({ history, endings }) =>
     history.leaderships.map((each, index) => ({ ...each, ending: endings[index] ?? null })),
   );
   const winsFirst = (one: Row, other: Row) =>
     Number(other.basis === "win") - Number(one.basis === "win");
-  for (const row of told.toSorted(winsFirst)) {
+  for (const row of reported.toSorted(winsFirst)) {
     const { from, basis, term } = row;
     const distanceTo = (real: TrueLeadership) => {
       if (from === null) return term === real.term ? 0 : Infinity;

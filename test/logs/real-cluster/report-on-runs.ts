@@ -5,7 +5,7 @@ import { grouped } from "../../../src/platform/index.ts";
 import { checkRun, type CheckedEnd, type RunVerdict } from "./check-run.ts";
 import { readSavedRealRun } from "./saved-run.ts";
 import type { OperatorForm } from "./operator-forms.ts";
-import { toldAbout } from "./told-about-run.ts";
+import { runLeadersCommand } from "./leaders-output.ts";
 import { disagreementsWithApi, trueRunOf } from "./true-run.ts";
 
 interface CheckedRun extends RunVerdict {
@@ -38,13 +38,15 @@ export async function reportOnRuns(
     for (const form of forms) {
       const location = join(written, `${index + 1}-${name}`, form.name);
       mkdirSync(location, { recursive: true });
-      const told = await toldAbout(form.write(run, location)).catch((error: unknown) => {
-        console.log(`  ${form.name}: ${String(error)}`);
-        return { analyses: [], printed: "" };
-      });
-      const verdict = checkRun(truth, told, { ...form, window: form.windowOf?.(run) });
+      const reported = await runLeadersCommand(form.write(run, location)).catch(
+        (error: unknown) => {
+          console.log(`  ${form.name}: ${String(error)}`);
+          return { analyses: [], printed: "" };
+        },
+      );
+      const verdict = checkRun(truth, reported, { ...form, window: form.windowOf?.(run) });
       const lacksResult =
-        verdict.result !== "given" && (form.isLossy !== true || told.printed === "");
+        verdict.result !== "given" && (form.isLossy !== true || reported.printed === "");
       checked.push({ ...verdict, program: truth.program, form: form.name, lacksResult });
     }
     console.log(`  ${checked[0]?.form}: ${checked[0]?.longest}`);

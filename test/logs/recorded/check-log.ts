@@ -2,19 +2,19 @@ import type { Millis } from "../../../src/raft/index.ts";
 import { numberOfNode, type TrueLeader, type TrueTest } from "./true-tests.ts";
 
 /** The parts of the JSON of `leaders` and of `check` that are checked. */
-export interface ToldAboutLog {
+export interface LogCommandOutput {
   readonly answer: readonly string[];
-  readonly runs: readonly ToldRun[];
+  readonly runs: readonly ReportedRun[];
   readonly findings: readonly { readonly severity: string; readonly code: string }[];
 }
 
-interface ToldRun {
+interface ReportedRun {
   readonly name: string;
   readonly doubt: string | null;
-  readonly leaders: readonly ToldLeader[];
+  readonly leaders: readonly ReportedLeader[];
 }
 
-interface ToldLeader {
+interface ReportedLeader {
   readonly node: string;
   readonly term: number | null;
   readonly line: number;
@@ -22,7 +22,7 @@ interface ToldLeader {
 
 /** Holds the result for a log against its recording. "There may be more" does not excuse a false statement. */
 export function checkLog(
-  { answer, runs, findings }: ToldAboutLog,
+  { answer, runs, findings }: LogCommandOutput,
   log: string,
   tests: readonly TrueTest[],
 ) {
@@ -83,12 +83,12 @@ function timesOfLines(log: string, tests: readonly TrueTest[]): ReadonlyMap<numb
  * without a term fits no leadership that begins after its line.
  */
 function paired(
-  rows: readonly ToldLeader[],
+  rows: readonly ReportedLeader[],
   truth: readonly TrueLeader[],
   times: ReadonlyMap<number, Millis>,
-): ReadonlySet<ToldLeader> {
+): ReadonlySet<ReportedLeader> {
   /** For each number of true leaderships, the best set among the rows so far. */
-  let best: (readonly ToldLeader[])[] = [];
+  let best: (readonly ReportedLeader[])[] = [];
   for (const row of rows) {
     const next: typeof best = [[]];
     for (const [at, { node, term, since }] of truth.entries()) {

@@ -3,13 +3,13 @@ import { test } from "node:test";
 import { Driver } from "../../../src/driver/index.ts";
 import { emptyLog, paperTiming, type Persistent } from "../../../src/raft/index.ts";
 import { Words } from "../../embedding/list-of-words.ts";
-import { ToldWorld } from "./told-world.ts";
+import { RecordingWorld } from "./recording-world.ts";
 
 // Tests the driver with another state machine than Raft Lab's.
 
 /** A node that is the only one in its cluster, and leads. */
-function leading(saved: Persistent): { world: ToldWorld; driver: Driver; words: Words } {
-  const world = new ToldWorld();
+function leading(saved: Persistent): { world: RecordingWorld; driver: Driver; words: Words } {
+  const world = new RecordingWorld();
   const words = new Words();
   const given = { id: "n1", members: ["n1"], timing: paperTiming, seed: 1, saved, action: null };
   const driver = new Driver({ ...given, application: words, world });

@@ -12,31 +12,31 @@ import {
   type NodeId,
   type Persistent,
 } from "../../../src/raft/index.ts";
-import { ToldWorld } from "./told-world.ts";
+import { RecordingWorld } from "./recording-world.ts";
 
 const members = ["n1", "n2", "n3"];
 
 test("a leader whose disk is at work goes on being heard by who is sent a snapshot", () => {
   const { world, driver } = sendingSnapshot();
   driver.request([{ id: "b", command: '{"x": 9}' }]);
-  world.told.length = 0;
+  world.calls.length = 0;
   world.time = world.wakeTime;
   driver.wake();
-  assert.deepEqual(world.told, ["AppendEntries to n2", "InstallSnapshot to n3"]);
+  assert.deepEqual(world.calls, ["AppendEntries to n2", "InstallSnapshot to n3"]);
 });
 
 test("the state machine is restored only once the snapshot is saved, and before what follows it", () => {
   const { world, driver } = started({ currentTerm: 1, votedFor: null, log: logOf(commands(5)) });
-  world.told.length = 0;
+  world.calls.length = 0;
   // All entries that the snapshot replaces are already on this disk, so nothing else would have to
   // wait.
   driver.receive(1, snapshotUpTo(4));
   driver.receive(2, heartbeat(5));
   world.finishWork();
-  assert.deepEqual(world.told, ["save"]);
+  assert.deepEqual(world.calls, ["save"]);
   world.sync();
   assert.deepEqual(
-    world.told.slice(1).filter((each) => !each.endsWith("n2")),
+    world.calls.slice(1).filter((each) => !each.endsWith("n2")),
     ["restore", "apply"],
   );
 });
@@ -46,9 +46,9 @@ test("two snapshots that one write of the disk holds are restored in their order
   driver.request([{ id: "a", command: "{}" }]);
   // The first snapshot is still being written when two more arrive.
   for (const [at, index] of [4, 6, 8].entries()) driver.receive(at + 1, snapshotUpTo(index));
-  assert(!world.told.includes("restore"));
+  assert(!world.calls.includes("restore"));
   world.sync();
-  assert.equal(world.told.filter((each) => each === "restore").length, 3);
+  assert.equal(world.calls.filter((each) => each === "restore").length, 3);
   driver.compact("c");
   assert.equal(driver.state.snapshot?.index, 8);
 });
@@ -57,15 +57,15 @@ function started(
   saved: Persistent,
   nodes: readonly NodeId[] = members,
   snapshots?: SnapshotPolicy,
-): { readonly world: ToldWorld; readonly driver: Driver } {
-  const world = new ToldWorld();
+): { readonly world: RecordingWorld; readonly driver: Driver } {
+  const world = new RecordingWorld();
   const given = { id: "n1", members: nodes, timing: paperTiming, seed: 1, saved, action: null };
   const policy = snapshots === undefined ? {} : { snapshots };
   return { world, driver: new Driver({ ...given, ...policy, world }) };
 }
 
 /** n1 leads. n2 keeps up, but n3 needs entries that n1 has only in a snapshot. */
-function sendingSnapshot(): { readonly world: ToldWorld; readonly driver: Driver } {
+function sendingSnapshot(): { readonly world: RecordingWorld; readonly driver: Driver } {
   const { world, driver } = started({ currentTerm: 0, votedFor: null, log: emptyLog });
   world.time = world.wakeTime;
   driver.wake();
@@ -118,7 +118,7 @@ function heartbeat(leaderCommit: number): Message {
 }
 
 /** A single node that leads, and has applied x=1. */
-function single(): { readonly world: ToldWorld; readonly driver: Driver } {
+function single(): { readonly world: RecordingWorld; readonly driver: Driver } {
   const { world, driver } = started({ currentTerm: 0, votedFor: null, log: emptyLog }, ["n1"]);
   world.time = world.wakeTime;
   driver.wake();

@@ -13,14 +13,14 @@ import {
   type Persistent,
   type RaftState,
 } from "../../../src/raft/index.ts";
-import { ToldWorld } from "./told-world.ts";
+import { RecordingWorld } from "./recording-world.ts";
 
 const x1: Entry = { kind: "command", term: 1, command: '{"x": 1}' };
 const x2: Entry = { kind: "command", term: 1, command: '{"x": 2}' };
 
 function started(members: readonly string[], saved: Persistent = nothingSaved): RaftState {
   const given = { id: "n1", members, timing: paperTiming, seed: 1, action: null };
-  return new Driver({ ...given, saved, world: new ToldWorld() }).state;
+  return new Driver({ ...given, saved, world: new RecordingWorld() }).state;
 }
 
 /** A driver that takes over a node that has already run for a while. */
@@ -28,8 +28,8 @@ function takenOver(
   state: RaftState,
   disk: Persistent,
   { lastApplied = 0, hasSaved = false }: Partial<TakenOver> = {},
-): { readonly driver: Driver; readonly world: ToldWorld } {
-  const world = new ToldWorld();
+): { readonly driver: Driver; readonly world: RecordingWorld } {
+  const world = new RecordingWorld();
   const { id, timing } = state;
   const given = { id, members: [], timing, seed: 1, action: null, saved: disk, world };
   const driver = new Driver({ ...given, takenOver: { state, lastApplied, hasSaved } });
@@ -57,9 +57,9 @@ test("what was committed and not applied is applied, as far as it is saved", () 
   const state: RaftState = { ...started(["n1", "n2"], saved), commitIndex: 2, savedIndex: 1 };
   const disk = { ...saved, log: truncateFrom(saved.log, 2) };
   const { world } = takenOver(state, disk);
-  assert.deepEqual(world.told, ["save"]);
+  assert.deepEqual(world.calls, ["save"]);
   world.sync();
-  assert.deepEqual(world.told, ["save", "apply"]);
+  assert.deepEqual(world.calls, ["save", "apply"]);
 });
 
 test("what the disk lacks is saved before the node promises anything", () => {
@@ -78,14 +78,14 @@ test("what the disk lacks is saved before the node promises anything", () => {
   );
   const position = { prevLogIndex: 2, prevLogTerm: 2, entries: [], leaderCommit: 0 };
   driver.receive(1, { kind: "AppendEntries", from: "n2", to: "n1", term: 3, ...position });
-  assert.deepEqual(world.told, ["save"]);
+  assert.deepEqual(world.calls, ["save"]);
   world.sync();
-  assert.deepEqual(world.told, ["save", "AppendEntriesReply to n2"]);
+  assert.deepEqual(world.calls, ["save", "AppendEntriesReply to n2"]);
 });
 
 test("a disk that has all is given nothing", () => {
   const saved = { currentTerm: 1, votedFor: null, log: logOf([x1, x2]) };
-  assert.deepEqual(takenOver(started(["n1", "n2"], saved), saved).world.told, []);
+  assert.deepEqual(takenOver(started(["n1", "n2"], saved), saved).world.calls, []);
 });
 
 test("a write that was under way is done, and counts", () => {
@@ -117,8 +117,8 @@ test("a snapshot that had come takes the place of the state machine, once it is 
     { currentTerm: 1, votedFor: null, log: logOf([x1]) },
     { lastApplied: 1 },
   );
-  assert.deepEqual(world.told, ["save"]);
+  assert.deepEqual(world.calls, ["save"]);
   world.sync();
-  assert.deepEqual(world.told, ["save", "restore"]);
+  assert.deepEqual(world.calls, ["save", "restore"]);
   assert.equal(lastIndex(state.log), 5);
 });

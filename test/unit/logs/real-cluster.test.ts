@@ -4,19 +4,22 @@ import { fileURLToPath } from "node:url";
 import type { Ending, LeaderAnalysis, Leadership } from "../../../src/sources/logs/index.ts";
 import { checkRun } from "../../logs/real-cluster/check-run.ts";
 import { readSavedRealRun, withClockAhead } from "../../logs/real-cluster/saved-run.ts";
-import { toldAbout } from "../../logs/real-cluster/told-about-run.ts";
+import { runLeadersCommand } from "../../logs/real-cluster/leaders-output.ts";
 import { disagreementsWithApi, trueRunOf } from "../../logs/real-cluster/true-run.ts";
 
 // `npm run trial -- logs:etcd` makes such a run, and checks it in all forms.
 const folder = fileURLToPath(new URL("../../fixtures/real-clusters/etcd", import.meta.url));
 const run = readSavedRealRun(folder);
 const truth = trueRunOf(run);
-const told = await toldAbout(folder);
+const reported = await runLeadersCommand(folder);
 const [killed, paused, stopped, alone] = [0, 1, 2, 3];
 const at = (time: string) => Date.parse(`2026-12-28T${time}Z`);
 
-function mistakesWith(change: (account: LeaderAnalysis) => LeaderAnalysis, printed = told.printed) {
-  return checkRun(truth, { analyses: told.analyses.map(change), printed }).mistakes.map(
+function mistakesWith(
+  change: (account: LeaderAnalysis) => LeaderAnalysis,
+  printed = reported.printed,
+) {
+  return checkRun(truth, { analyses: reported.analyses.map(change), printed }).mistakes.map(
     ({ kind }) => kind,
   );
 }

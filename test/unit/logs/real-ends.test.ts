@@ -8,7 +8,7 @@ import { visibleNamesIn } from "../../support/visible-names.ts";
 import { checkRun } from "../../logs/real-cluster/check-run.ts";
 import { readSavedRealRun } from "../../logs/real-cluster/saved-run.ts";
 import { operatorForms } from "../../logs/real-cluster/operator-forms.ts";
-import { toldAbout } from "../../logs/real-cluster/told-about-run.ts";
+import { runLeadersCommand } from "../../logs/real-cluster/leaders-output.ts";
 import { trueRunOf } from "../../logs/real-cluster/true-run.ts";
 
 // Logs of three real nodes each. `truth.txt` says what was done to them.
@@ -42,16 +42,16 @@ function unpacked(t: TestContext, program: string): string {
 for (const [program, [kinds, longest]] of Object.entries(runs)) {
   test(`each span contains the truth about a real cluster of ${program}, and each kind of end is right`, async (t) => {
     const folder = unpacked(t, program);
-    const told = await toldAbout(folder);
-    const verdict = checkRun(trueRunOf(readSavedRealRun(folder)), told);
+    const reported = await runLeadersCommand(folder);
+    const verdict = checkRun(trueRunOf(readSavedRealRun(folder)), reported);
     assert.deepEqual(verdict.mistakes, []);
-    const endings = told.analyses.flatMap((account) =>
+    const endings = reported.analyses.flatMap((account) =>
       account.endings.flatMap((each) => each ?? []),
     );
     assert.equal(endings.map(({ kind }) => kind).join(" "), kinds);
     assert.match(verdict.longest, longest);
     assert.match(
-      told.printed,
+      reported.printed,
       /^Stands out: (?:n\d ended without a stop|n\d lost the majority|a new leadership) /m,
     );
   });
@@ -77,8 +77,8 @@ for (const [program, name, what] of lossyCases) {
     const folder = unpacked(t, program);
     const run = readSavedRealRun(folder);
     const form = operatorForms.find((each) => each.name === name) ?? assert.fail(name);
-    const told = await toldAbout(form.write(run, mkdtempSync(join(folder, "form-"))));
-    const { result, mistakes } = checkRun(trueRunOf(run), told, {
+    const reported = await runLeadersCommand(form.write(run, mkdtempSync(join(folder, "form-"))));
+    const { result, mistakes } = checkRun(trueRunOf(run), reported, {
       ...form,
       window: form.windowOf?.(run),
     });

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkLog, type ToldAboutLog } from "../../logs/recorded/check-log.ts";
+import { checkLog, type LogCommandOutput } from "../../logs/recorded/check-log.ts";
 import type { TrueTest } from "../../logs/recorded/true-tests.ts";
 
 // The checker of `npm run trial -- logs:recorded` must notice each kind of false statement.
@@ -14,11 +14,11 @@ const leaders = [1, 2, 0].map((node, at) => ({
 
 /** `S1@1 S2@2 | S0@3` is two runs. */
 function check(
-  told: string,
-  findings: ToldAboutLog["findings"] = [],
+  reported: string,
+  findings: LogCommandOutput["findings"] = [],
   prints: TrueTest["prints"] = [],
 ) {
-  const runs = told.split(" | ").map((run) => ({
+  const runs = reported.split(" | ").map((run) => ({
     name: "",
     doubt: null,
     leaders: run.split(" ").map((row, at) => ({
@@ -38,8 +38,8 @@ test("a list may leave out leaders and terms", () => {
 });
 
 test("a wrong node, term, order or border is false, and so is a row that comes twice", () => {
-  for (const told of ["S2@1", "S1@4", "S0@? S1@?", "S1@1 | S2@2", "S1@1 S1@1"]) {
-    assert.equal(check(told).falsehoods.length, 1, told);
+  for (const reported of ["S2@1", "S1@4", "S0@? S1@?", "S1@1 | S2@2", "S1@1 S1@1"]) {
+    assert.equal(check(reported).falsehoods.length, 1, reported);
   }
 });
 

@@ -7,8 +7,8 @@ import {
   checkFiles,
   codeOf,
   entryStatusesIn,
+  formatReportedProblem,
   isAboveInformation,
-  toldText,
 } from "../../logs/check-files.ts";
 import { momentsOf, scenarioByHand } from "../../logs/scenarios-by-hand.ts";
 import { unseen } from "../../logs/unseen.ts";
@@ -29,17 +29,21 @@ function ended(run: (typeof runs)[number]): Files {
 
 longTest("of a run that ended well nothing is told above information", () => {
   for (const run of runs) {
-    const told = checkFiles(ended(run)).filter(isAboveInformation).map(toldText);
-    assert.deepEqual(told, [], `npm run trial -- logs:seeds 1 --seed ${run.seed}`);
+    const reported = checkFiles(ended(run)).filter(isAboveInformation).map(formatReportedProblem);
+    assert.deepEqual(reported, [], `npm run trial -- logs:seeds 1 --seed ${run.seed}`);
   }
 });
 
 longTest("in the middle of a run nothing is told but that logs differ", () => {
   const codes = new Set<string>();
   for (const { seed, middles } of runs) {
-    for (const told of middles.flatMap(checkFiles).filter(isAboveInformation)) {
-      codes.add(codeOf(told));
-      assert.equal(codeOf(told), "logs-diverge (warning)", `seed ${seed}: ${toldText(told)}`);
+    for (const reported of middles.flatMap(checkFiles).filter(isAboveInformation)) {
+      codes.add(codeOf(reported));
+      assert.equal(
+        codeOf(reported),
+        "logs-diverge (warning)",
+        `seed ${seed}: ${formatReportedProblem(reported)}`,
+      );
     }
   }
   assert(codes.size > 0, "no run was looked at while its logs differed");
@@ -64,9 +68,14 @@ longTest("a file that is cut off is told of, and nothing else is blamed for it",
   for (const { seed, torn } of runs) {
     for (const { file, files } of torn) {
       const stem = file.replace(/\.[a-z_]+$/, "");
-      for (const told of checkFiles(files).filter(({ problem }) => problem.severity === "error")) {
-        codes.add(codeOf(told));
-        assert(told.file.startsWith(stem), `seed ${seed}, ${file} cut off: ${toldText(told)}`);
+      for (const reported of checkFiles(files).filter(
+        ({ problem }) => problem.severity === "error",
+      )) {
+        codes.add(codeOf(reported));
+        assert(
+          reported.file.startsWith(stem),
+          `seed ${seed}, ${file} cut off: ${formatReportedProblem(reported)}`,
+        );
       }
     }
   }
@@ -164,7 +173,7 @@ longTest("no moment of a scenario that is played by hand is told of without a bu
   for (const scenario of new Set(played)) {
     for (const files of momentsOf(scenario)) {
       const errors = checkFiles(files).filter(({ problem }) => problem.severity === "error");
-      assert.deepEqual(errors.map(toldText), [], scenario.title);
+      assert.deepEqual(errors.map(formatReportedProblem), [], scenario.title);
     }
   }
 });

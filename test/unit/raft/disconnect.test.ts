@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { paperTiming } from "../../../src/raft/index.ts";
-import { told } from "../views/wording/narrator/long/explained.ts";
+import { inputTexts } from "../views/wording/narrator/long/explained.ts";
 import { follower, following, leader, messagesIn, now, receive, step } from "./cases.ts";
 
 // When the process of a leader has ended, its followers wait only for the random part of their
@@ -61,8 +61,8 @@ test("a leader that has a lease keeps it: the node has promised to vote for nobo
 test("it is told why the timeout is short", () => {
   const node = following();
   const random = node.state.electionDeadline - now - min;
-  assert.deepEqual(told(node, disconnect), [
+  assert.deepEqual(inputTexts(node, disconnect), [
     `§5.2 A knows that B is down, so it waits only for the random part of its election timeout: ${random} ms. That makes a split vote unlikely.`,
   ]);
-  assert.deepEqual(told(node, disconnect), []);
+  assert.deepEqual(inputTexts(node, disconnect), []);
 });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { paperTiming, simpleConfiguration } from "../../../src/raft/index.ts";
-import { told } from "../views/wording/narrator/long/explained.ts";
+import { inputTexts } from "../views/wording/narrator/long/explained.ts";
 import { following, leader, messagesIn, now, receive, step } from "./cases.ts";
 
 // A user can end the election timeout of a node. The node then behaves as if it had heard no
@@ -84,14 +84,14 @@ test("a leader that has a lease keeps it: the node has promised to vote for nobo
 });
 
 test("it is told that a user did it", () => {
-  assert.deepEqual(told(following(), timeOut), [
+  assert.deepEqual(inputTexts(following(), timeOut), [
     "§5.2 A starts an election for term 3: the user forced it to time out.",
   ]);
-  assert.deepEqual(told(following({ extensions: careful }), timeOut), [
+  assert.deepEqual(inputTexts(following({ extensions: careful }), timeOut), [
     "dissertation §9.6 The user forced A to time out. Before it starts an election, it asks who would vote for it.",
   ]);
   const extensions = { preVote: false, checkQuorum: true, lease: { clockDrift: 0.1 } };
-  assert.deepEqual(told(following({ extensions }), timeOut), [
+  assert.deepEqual(inputTexts(following({ extensions }), timeOut), [
     "dissertation §6.4.1 A does not start an election: it has promised not to vote for anyone else while its leader's lease lasts.",
   ]);
 });

@@ -24,7 +24,7 @@ export function reproduceFinding(text: string, wanted: Finding): Finding | null 
  * follow all rules. If they ignore none, it shows a bug: `check` finds something until the bug is
  * mended.
  */
-export function isAsTold(text: string, check: string): boolean {
+export function behavesAsDescribed(text: string, check: string): boolean {
   const parsed = parseScenario(text);
   if (parsed.kind === "problems") return false;
   const { scenario } = parsed;

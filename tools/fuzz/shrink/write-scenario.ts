@@ -1,5 +1,5 @@
 import type { Finding } from "../../../src/rules/index.ts";
-import { isAsTold, reproduceFinding } from "./check-scenario.ts";
+import { behavesAsDescribed, reproduceFinding } from "./check-scenario.ts";
 import type { Line } from "./line.ts";
 import { linesOf } from "./lines-of.ts";
 import { scenarioText } from "./scenario-text.ts";
@@ -40,7 +40,7 @@ export function writeScenario(
   const finding = reproduceFinding(textOf(lines), wanted);
   if (finding === null) return null;
   const text = textOf(lines, finding);
-  return isAsTold(text, finding.code) && isFit(text)
+  return behavesAsDescribed(text, finding.code) && isFit(text)
     ? { text, finding, steps: lines.length, runs }
     : null;
 }

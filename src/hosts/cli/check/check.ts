@@ -236,13 +236,16 @@ function exitCodeOf(outcome: CheckReport, below: readonly string[], { err }: Ter
 /** Why nothing was checked, and what to do about it. */
 function nothingChecked(outcome: CheckReport, below: readonly string[]): string {
   const { findings, skipped } = outcome;
-  const isTold = formatReadSummary(outcome) !== "";
+  const hasReadSummary = formatReadSummary(outcome) !== "";
   const sentences = [
-    isTold || findings.length > 0
+    hasReadSummary || findings.length > 0
       ? "nothing was checked, for the reasons above."
       : `nothing was checked: no log here has Raft lines that Raft Lab recognises, and no file has a name like ${exampleNames.join(", ")}.`,
   ];
-  if (!isTold && (skipped.length > 0 || findings.some(({ code }) => code === "unknown-lines"))) {
+  if (
+    !hasReadSummary &&
+    (skipped.length > 0 || findings.some(({ code }) => code === "unknown-lines"))
+  ) {
     sentences.push('To teach Raft Lab the wording of your logs, run "raft-lab teach FILES".');
   }
   const [first] = below;

@@ -17,9 +17,9 @@ export function formatGuessedLeaders(
 ): string {
   const rows = aligned(
     quotes.map(({ file, line, text }, row) => {
-      const told = leaderships[row];
-      const meaning = told
-        ? [`${oneLine(told.leader)} leads`, `term ${told.term ?? "unknown"}`]
+      const leadership = leaderships[row];
+      const meaning = leadership
+        ? [`${oneLine(leadership.leader)} leads`, `term ${leadership.term ?? "unknown"}`]
         : [];
       return [
         ...meaning,

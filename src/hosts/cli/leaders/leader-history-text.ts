@@ -26,11 +26,11 @@ type Remarks = Pick<LeaderAnalysis, "clues" | "endings" | "intervals" | "standsO
  * `maxRows`, a line stands for each series that is left out.
  */
 export function leaderHistoryText(
-  told: LeaderHistory,
+  history: LeaderHistory,
   remarks: Remarks,
   maxRows = Infinity,
 ): string {
-  const { name, leaderships, elections, refusals, span, clocks, isAtLeast } = told;
+  const { name, leaderships, elections, refusals, span, clocks, isAtLeast } = history;
   const hours = span === null ? 0 : (span.to - span.from) / 3_600_000;
   const rate = hours >= 1 ? `, ${(elections / hours).toFixed(1)} an hour` : "";
   const why = [...refusals].map(([reason, count]) => {
@@ -39,24 +39,24 @@ export function leaderHistoryText(
   const all = [
     ...(name === "" ? [] : [oneLine(name)]),
     ...(leaderships.length === 0 ? ["No recognised line shows a leader."] : []),
-    ...tableOf(told, remarks, maxRows),
+    ...tableOf(history, remarks, maxRows),
     ...guessText(leaderships),
     elections === 0
       ? "Elections: none in the recognised lines"
       : `Elections: ${isAtLeast.elections ? "at least " : ""}${elections}${rate}`,
     ...why,
     ...clocks.map((text) => `Times were corrected: ${text}`),
-    ...(told.runDoubt === undefined ? [] : [oneLine(told.runDoubt)]),
+    ...(history.runDoubt === undefined ? [] : [oneLine(history.runDoubt)]),
   ];
   return `${all.join("\n")}\n`;
 }
 
 /** The rows of the leaderships, with the signs below them, and gaps and times without a leader in between. */
-function tableOf(told: LeaderHistory, remarks: Remarks, maxRows: number): readonly string[] {
-  const { leaderships, offset } = told;
+function tableOf(history: LeaderHistory, remarks: Remarks, maxRows: number): readonly string[] {
+  const { leaderships, offset } = history;
   const hasTimes = leaderships.some(({ from }) => from !== null);
-  const notes = notesBetween(told, remarks);
-  const shown = shownRows(told, remarks, maxRows);
+  const notes = notesBetween(history, remarks);
+  const shown = shownRows(history, remarks, maxRows);
   const cells = shown.flatMap((row) => {
     const leadership = leaderships[row];
     if (leadership === undefined) return [];
@@ -69,7 +69,7 @@ function tableOf(told: LeaderHistory, remarks: Remarks, maxRows: number): readon
   const lines: string[] = [];
   let [next, position] = [0, 0];
   for (const row of [...shown, leaderships.length]) {
-    if (row > next) lines.push(...(notes.get(next) ?? []), foldText(told, remarks, next, row));
+    if (row > next) lines.push(...(notes.get(next) ?? []), foldText(history, remarks, next, row));
     const size = 1 + factsOf(remarks, row).length;
     lines.push(...(notes.get(row) ?? []), ...rows.slice(position, position + size));
     [next, position] = [row + 1, position + size];
@@ -127,15 +127,20 @@ function shownRows(
 }
 
 /** Stands for the rows from `from` up to `to`, without that one. */
-function foldText(told: LeaderHistory, { intervals }: Remarks, from: number, to: number): string {
-  const rows = told.leaderships.slice(from, to);
+function foldText(
+  history: LeaderHistory,
+  { intervals }: Remarks,
+  from: number,
+  to: number,
+): string {
+  const rows = history.leaderships.slice(from, to);
   const counts = [...grouped(rows, ({ leader }) => leader)]
     .toSorted(([, one], [, other]) => other.length - one.length)
     .map(([leader, { length }]) => `${oneLine(leader)} (${length})`);
   const [first, last] = [rows[0], rows.at(-1)];
   const terms =
     first?.term == null || last?.term == null ? "" : `, terms ${first.term} to ${last.term}`;
-  const gaps = told.gaps.filter(({ before }) => before > from && before < to).length;
+  const gaps = history.gaps.filter(({ before }) => before > from && before < to).length;
   const hidden = intervals.filter(
     (each) => each.isListed && each.from >= (first?.from ?? NaN) && each.from < (last?.from ?? NaN),
   ).length;

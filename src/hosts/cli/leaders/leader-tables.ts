@@ -25,14 +25,14 @@ const [maxTables, maxBriefs] = [3, 8];
 const [rowsOfOne, rowsOfSeveral] = [16, 8];
 
 /** The tables of all runs and groups. Unless `isAll`, they are folded to about a screen. */
-export function formatLeaderTables(told: readonly LogGroupAnalyses[], isAll: boolean): string {
-  const all = told.flatMap(({ analyses }) => analyses).filter(isWorthTable);
+export function formatLeaderTables(groups: readonly LogGroupAnalyses[], isAll: boolean): string {
+  const all = groups.flatMap(({ analyses }) => analyses).filter(isWorthTable);
   const isFolded = !isAll && all.reduce((sum, each) => sum + sizeOf(each), 0) > screen;
   const ranked = isFolded ? all.toSorted(byImportance) : all;
   const tables = new Set(isFolded ? ranked.slice(0, maxTables) : ranked);
   const foldedRows = tables.size === 1 ? rowsOfOne : rowsOfSeveral;
   const maxRows = isFolded ? foldedRows : Infinity;
-  const texts = told.flatMap(({ files, analyses }) => {
+  const texts = groups.flatMap(({ files, analyses }) => {
     const shown = analyses.filter((each) => tables.has(each));
     if (shown.length === 0) return [];
     const heading =

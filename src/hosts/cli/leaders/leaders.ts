@@ -109,7 +109,7 @@ async function leaders(
   const together = named.map((log) => withInputDoubts(log, gathered.unread));
   const groups = [together, ...gathered.groups].filter((logs) => logs.length > 0);
   let read: LogsRead = { read: emptyReadStatistics, skipped: gathered.skipped };
-  const told = groups.flatMap((logs): readonly LogGroupAnalyses[] => {
+  const analysedGroups = groups.flatMap((logs): readonly LogGroupAnalyses[] => {
     const clusters = clustersIn(logs);
     read = withLogsRead(read, { read: whatWasRead(logs, clusters), skipped: [] }, (file) => file);
     const analyses = analyseLeaders(clusters);
@@ -117,13 +117,13 @@ async function leaders(
     return analyses.length === 0 ? [] : [{ files, analyses }];
   });
   const remarks = [...gathered.remarks, formatReadSummary(read)].join("");
-  const analyses = told.flatMap((each) => each.analyses);
+  const analyses = analysedGroups.flatMap((each) => each.analyses);
   if (isJson) terminal.out(leadersJson(analyses));
   if (analyses.length > 0) {
     if (isJson) terminal.err(remarks);
     else {
       const summary = `${leaderSummaryLines(summarizeLeaders(analyses)).join("\n")}\n`;
-      const parts = [summary, formatLeaderTables(told, isAll), remarks];
+      const parts = [summary, formatLeaderTables(analysedGroups, isAll), remarks];
       terminal.out(parts.filter((part) => part !== "").join("\n"));
     }
     return 0;

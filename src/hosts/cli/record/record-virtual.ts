@@ -19,7 +19,12 @@ import type { RecordArguments } from "./record-arguments.ts";
 import { feedRecording, type Recording } from "./recording-feed.ts";
 import { recordingJson, recordingText, summaryText } from "./recording-report.ts";
 import type { Terminal } from "../terminal.ts";
-import { buildingLine, formatVirtualReport, isToldAtOnce, seedLine } from "./virtual-report.ts";
+import {
+  buildingLine,
+  formatVirtualReport,
+  isImmediateNotice,
+  seedLine,
+} from "./virtual-report.ts";
 
 export type VirtualRecordResult =
   | { readonly kind: "reported"; readonly recording: Recording; readonly exitCode: number | null }
@@ -120,7 +125,7 @@ function messagePrinter(
       case "seed":
         return write(`${searched}Recording seed ${seedText(message.seed)} in virtual time.\n`);
       case "notice":
-        return isToldAtOnce(message.notice)
+        return isImmediateNotice(message.notice)
           ? write(`${oneLine(message.notice.text)}\n`)
           : undefined;
       default:

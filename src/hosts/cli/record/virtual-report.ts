@@ -14,7 +14,7 @@ import type { RecordArguments } from "./record-arguments.ts";
 const offeredSeeds = "1000";
 
 /** Whether a notice is about how the tests will run. The others are about the result, and end the report. */
-export function isToldAtOnce({ about }: VirtualNotice): boolean {
+export function isImmediateNotice({ about }: VirtualNotice): boolean {
   return about === "realTime" || about === "otherGo";
 }
 
@@ -38,7 +38,7 @@ export function formatVirtualReport(
   virtual: VirtualOutcome,
 ): string {
   const lines = [
-    ...virtual.notices.filter((each) => !isToldAtOnce(each)).map(({ text }) => text),
+    ...virtual.notices.filter((each) => !isImmediateNotice(each)).map(({ text }) => text),
     ...nextSteps(options, recorded, virtual),
   ];
   return lines.length === 0 ? "" : `\n${lines.map((line) => `${oneLine(line)}\n`).join("")}`;

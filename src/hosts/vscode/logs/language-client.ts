@@ -39,7 +39,7 @@ export class LanguageClient implements Disposable {
   #pause: NodeJS.Timeout | undefined;
   #isClosed = false;
   /** True if the user has been told that the server crashes again and again. */
-  #isTold = false;
+  #hasReportedFailure = false;
 
   constructor(extension: ExtensionContext, channel: LogOutputChannel, lab: Lab, load = loadServer) {
     this.#extension = extension;
@@ -65,7 +65,7 @@ export class LanguageClient implements Disposable {
   async restart(): Promise<void> {
     const old = this.#server;
     this.#server = undefined;
-    this.#isTold = false;
+    this.#hasReportedFailure = false;
     await old?.then((server) => server.stop(stopTimeoutMillis)).catch(() => {});
     await this.#start();
   }
@@ -128,8 +128,8 @@ export class LanguageClient implements Disposable {
       "The Raft Lab language server crashed five times in a row. Node files are not checked until it restarts in a minute.",
     );
     this.#channel.warn(text);
-    if (this.#isTold) return;
-    this.#isTold = true;
+    if (this.#hasReportedFailure) return;
+    this.#hasReportedFailure = true;
     const now = { label: l10n.t("Start Now"), command: "raftLab.restartLanguageServer" } as const;
     notify("warning", text, [now, offerOutput()]);
   }

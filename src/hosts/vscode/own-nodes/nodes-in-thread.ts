@@ -229,9 +229,11 @@ export class NodesInThread implements RunSource, HostedCluster {
       series: this.#lastSeries,
     };
     // The summary explains a known error of the library.
-    const told = result.warnings.filter(({ kind, node }) => kind === "traceback" && node === null);
-    const isTold = (text: string) => told.some((each) => each.text === text);
-    const warnings = (this.#description.warnings ?? []).filter(({ text }) => !isTold(text));
+    const reported = result.warnings.filter(
+      ({ kind, node }) => kind === "traceback" && node === null,
+    );
+    const isReported = (text: string) => reported.some((each) => each.text === text);
+    const warnings = (this.#description.warnings ?? []).filter(({ text }) => !isReported(text));
     this.#describe({ summary: ownNodesSummary(nodes, t), warnings });
   }
 

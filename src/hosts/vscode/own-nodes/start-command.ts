@@ -183,12 +183,12 @@ function warningTeller(
   channel: Pick<LogOutputChannel, "warn">,
   isPanelInSight: () => boolean,
 ): (warning: OwnNodesWarning) => void {
-  const told = new Set<OwnNodesWarning["kind"]>();
+  const reportedKinds = new Set<OwnNodesWarning["kind"]>();
   return ({ kind, text, lastLines }) => {
     channel.warn([text, ...lastLines].join("\n    "));
-    if (told.has(kind)) return;
-    told.add(kind);
-    if (told.size === 1 && isPanelInSight()) return;
+    if (reportedKinds.has(kind)) return;
+    reportedKinds.add(kind);
+    if (reportedKinds.size === 1 && isPanelInSight()) return;
     const offer = { label: l10n.t("Show Node Output"), command: "raftLab.followAccounts" } as const;
     notify("warning", text, kind === "forgetful" ? [] : [offer]);
   };

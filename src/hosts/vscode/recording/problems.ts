@@ -91,7 +91,7 @@ export class Problems {
   async add(finding: Finding, test: LabTest, run: Run): Promise<void> {
     const { code, section, places: locations = [], at } = finding;
     const key = keyOf(test, code, locations);
-    const told = {
+    const content = {
       key,
       code,
       text: textOf(finding),
@@ -99,7 +99,7 @@ export class Problems {
       section,
       locations,
     };
-    if (!this.#seen.has(key)) await this.#put({ ...told, seq: at.seq + 1 }, test, run);
+    if (!this.#seen.has(key)) await this.#put({ ...content, seq: at.seq + 1 }, test, run);
   }
 
   /** Shows the diagnosis of each failed test, in place of the finding that is its cause. */
@@ -116,8 +116,17 @@ export class Problems {
       const key = keyOf(test, check, locations);
       const text = diagnosisLines(diagnosis).join("\n");
       const severity = DiagnosticSeverity.Error;
-      const told = { key, code: check, text, severity, section, locations, seq, isDiagnosis: true };
-      await this.#put(told, test, run);
+      const content = {
+        key,
+        code: check,
+        text,
+        severity,
+        section,
+        locations,
+        seq,
+        isDiagnosis: true,
+      };
+      await this.#put(content, test, run);
     }
   }
 
@@ -163,10 +172,10 @@ export class Problems {
     this.#collection.dispose();
   }
 
-  async #put(told: ProblemContent, test: LabTest, run: Run): Promise<void> {
+  async #put(content: ProblemContent, test: LabTest, run: Run): Promise<void> {
     const { item, lab } = test;
     if (item.uri === undefined || item.range === undefined) return;
-    const { key, code, text, severity, section, locations, seq, isDiagnosis = false } = told;
+    const { key, code, text, severity, section, locations, seq, isDiagnosis = false } = content;
     const id = ++this.#count;
     this.#seen.set(key, id);
     const ofTest = new Location(item.uri, item.range);

@@ -87,9 +87,9 @@ export async function record(
   const building = setTimeout(() => {
     if (!show.hasBegun && isPlain(config)) reportProgress(l10n.t("Go is building the test"));
   }, longBuildMillis);
-  let told: TestsResult | undefined;
+  let result: TestsResult | undefined;
   try {
-    told = await run.start(signal, {
+    result = await run.start(signal, {
       onEvent: (event) => show.take(event),
       onFinding: (finding) => show.find(finding),
     });
@@ -97,13 +97,13 @@ export async function record(
     if (!signal.aborted) throw error;
   } finally {
     clearTimeout(building);
-    show.end(told?.exitCode ?? null);
+    show.end(result?.exitCode ?? null);
   }
-  const diagnoses = [...(told?.diagnoses ?? []), ...report.brokenRules];
-  await report.end(told ?? null, told && (await recorder.note({ ...told, diagnoses })));
-  if (told !== undefined) report.conclude(verdictLines(summaryOfTests(told), t));
-  await problems.diagnose(told?.diagnoses ?? [], tests, run);
-  return told;
+  const diagnoses = [...(result?.diagnoses ?? []), ...report.brokenRules];
+  await report.end(result ?? null, result && (await recorder.note({ ...result, diagnoses })));
+  if (result !== undefined) report.conclude(verdictLines(summaryOfTests(result), t));
+  await problems.diagnose(result?.diagnoses ?? [], tests, run);
+  return result;
 }
 
 function onMessage(

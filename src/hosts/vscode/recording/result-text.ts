@@ -24,8 +24,8 @@ export interface RecordingNotificationOptions {
 }
 
 /** Tells the user the result of a recording. */
-export function showRecordingResult(told: RecordingNotificationOptions): void {
-  const { name, recorded, isRepeated, isShown, isInSight = false } = told;
+export function showRecordingResult(options: RecordingNotificationOptions): void {
+  const { name, recorded, isRepeated, isShown, isInSight = false } = options;
   const { exitCode, findings, diagnoses, run, tests } = recorded;
   const explain = offersToExplain(isShown);
   if (diagnoses.length > 0 && isInSight) {
@@ -35,12 +35,12 @@ export function showRecordingResult(told: RecordingNotificationOptions): void {
   }
   if (diagnoses.length > 0 || findings.some(({ isHint }) => !isHint)) {
     const problems: Offer = { label: l10n.t("Show Problems"), command: showProblems };
-    return notify("warning", recordingFailureText(told), [problems, ...explain]);
+    return notify("warning", recordingFailureText(options), [problems, ...explain]);
   }
   if (exitCode !== 0 && tests.length === 0 && recorded.isPlain !== true) {
     return notify("warning", l10n.t("Go could not build or start {0}.", name), [offerTestOutput()]);
   }
-  if (exitCode !== 0) return notify("warning", recordingFailureText(told), explain);
+  if (exitCode !== 0) return notify("warning", recordingFailureText(options), explain);
   if (isRepeated) {
     const text = l10n.t("{0} did not fail in {1} runs. The last run:", name, run);
     return notify("information", `${text} ${briefOfTests(recorded)}`, offersForGaps(recorded));

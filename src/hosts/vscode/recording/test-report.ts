@@ -136,10 +136,10 @@ export class TestReport {
 
   async #reportVerdict(test: LabTest, result: TestsResult, known: KnownComplaint): Promise<void> {
     const { item, name, lab } = test;
-    const told = result.tests.find((each) => each.name === name);
+    const recordedTest = result.tests.find((each) => each.name === name);
     const ending = this.#endings.get(name);
-    const outcome = ending?.kind ?? told?.outcome;
-    const millis = ending?.millis ?? told?.millis;
+    const outcome = ending?.kind ?? recordedTest?.outcome;
+    const millis = ending?.millis ?? recordedTest?.millis;
     const diagnosis = [...result.diagnoses, ...this.#brokenRules].find(
       (each) => each.test === name,
     );

@@ -48,7 +48,7 @@ export class VirtualProgress {
           this.#count = undefined;
           this.#reportProgress(l10n.t("running in real time"));
         }
-        if (isToldAtOnce(message.notice)) {
+        if (isImmediateNotice(message.notice)) {
           const offers = message.needsOtherGo === true ? [offerGoFolder()] : [];
           notify("warning", message.notice.text, [...offers, offerTestOutput()]);
         }
@@ -60,7 +60,7 @@ export class VirtualProgress {
 }
 
 /** These notices change what the user waits for, so they do not wait for the result. */
-function isToldAtOnce(notice: VirtualNotice): boolean {
+function isImmediateNotice(notice: VirtualNotice): boolean {
   return isAboutRealTime(notice) || ["otherTester", "packageVariables"].includes(notice.about);
 }
 

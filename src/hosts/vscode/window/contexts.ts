@@ -8,7 +8,7 @@ import { Throttle } from "../ui/throttle.ts";
 export class Contexts implements Disposable {
   readonly #lab: Lab;
   readonly #throttle = new Throttle(50, () => this.#refresh());
-  readonly #told = new Map<ContextKey, boolean>();
+  readonly #lastValues = new Map<ContextKey, boolean>();
   /** Undefined until the panel is loaded. */
   #panel: ClusterPanel | undefined;
   #hadRun = false;
@@ -38,8 +38,8 @@ export class Contexts implements Disposable {
     this.#hadRun ||= panel?.session !== undefined;
     const contexts = contextsNow(this.#lab, panel, this.#hadRun);
     for (const key of contextKeys) {
-      if (this.#told.get(key) === contexts[key]) continue;
-      this.#told.set(key, contexts[key]);
+      if (this.#lastValues.get(key) === contexts[key]) continue;
+      this.#lastValues.set(key, contexts[key]);
       void commands.executeCommand("setContext", key, contexts[key]);
     }
   }

@@ -29,7 +29,7 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
   readonly #view: TreeView<Member>;
   readonly #throttle = new Throttle(throttleMillis, () => this.#refresh());
   /** The rows that VS Code has got since it last asked for the list of nodes. */
-  readonly #told = new Map<string, NodeRow>();
+  readonly #shownRows = new Map<string, NodeRow>();
   /** The cluster whose nodes VS Code shows. */
   #listed: RunningCluster | undefined;
   /** The nodes that VS Code shows. */
@@ -58,7 +58,7 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
     if (parent !== undefined) return [];
     this.#listed = this.#lab.running;
     this.#members = this.#listed?.cluster.members ?? [];
-    this.#told.clear();
+    this.#shownRows.clear();
     this.#endPending();
     return [...this.#members];
   }
@@ -67,7 +67,7 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
   // already.
   getTreeItem(member: Member): TreeItem {
     const row = this.#rowOf(member);
-    this.#told.set(member.id, row);
+    this.#shownRows.set(member.id, row);
     if (this.#pending === "rows") this.#endPending();
     const tooltip = new MarkdownString(row.tooltip);
     tooltip.isTrusted = false;
@@ -106,7 +106,7 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
     const members = running?.cluster.members ?? this.#members;
     if (this.#listed !== running || this.#members !== members) return this.#announce(undefined);
     const rows = new Map(members.map((member) => [member.id, this.#rowOf(member)]));
-    const changed = new Set(changedNodes(this.#told, rows));
+    const changed = new Set(changedNodes(this.#shownRows, rows));
     if (changed.size > 0) this.#announce(members.filter(({ id }) => changed.has(id)));
   }
 

@@ -35,7 +35,7 @@ export function statusOf({ view, leader: newest, format }: StatusSource): Status
     : leader === undefined
       ? "circle-slash"
       : "raftlab-crown";
-  const told = [
+  const sentences = [
     leader === undefined
       ? l10n.t("Raft: no leader")
       : l10n.t("Raft: {0} is the leader in term {1}", format.nameOf(leader.id), leader.currentTerm),
@@ -46,8 +46,8 @@ export function statusOf({ view, leader: newest, format }: StatusSource): Status
   ];
   return {
     text: `$(${icon}) ${plainText(parts.join(" · "))}`,
-    tooltip: told.join("\n"),
-    accessibleLabel: told.join(", "),
+    tooltip: sentences.join("\n"),
+    accessibleLabel: sentences.join(", "),
   };
 }
 

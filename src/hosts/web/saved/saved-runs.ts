@@ -13,7 +13,7 @@ import {
   openPackedRun,
   openRunFile,
   runsOfReport,
-  type ReportedRun,
+  type EmbeddedRun,
 } from "../../../sources/saved/packed/index.ts";
 import type { RunFile } from "../../../sources/saved/reading/index.ts";
 import {
@@ -70,7 +70,7 @@ async function openFile(file: File, context: WebContext): Promise<void> {
 /** Opens one run of a report, and leaves a notice that leads to the others. */
 async function chooseRun(
   report: string,
-  runs: readonly ReportedRun[],
+  runs: readonly EmbeddedRun[],
   context: WebContext,
 ): Promise<void> {
   const { host } = context;
@@ -92,8 +92,8 @@ async function chooseRun(
 }
 
 function labelOf(
-  { name, partId }: ReportedRun,
-  runs: readonly ReportedRun[],
+  { name, partId }: EmbeddedRun,
+  runs: readonly EmbeddedRun[],
   { host }: WebContext,
 ): string {
   if (partId === undefined) return name;

@@ -88,9 +88,10 @@ function linesToTry(errors: readonly Problem[], view: FolderView): readonly Outp
 
 function errorsWithout({ output, line }: OutputLine, view: FolderView): ReadonlySet<string> {
   const { lines, isEnded } = output.lines;
-  const told = lines[line];
+  const parsed = lines[line];
   // Without a start, the lines after it would continue the node's earlier life. So only its term is left out.
-  const neutral = told?.said.kind === "started" ? { ...told, term: 0 } : readOutputLine("", 0, 0);
+  const neutral =
+    parsed?.said.kind === "started" ? { ...parsed, term: 0 } : readOutputLine("", 0, 0);
   const facts = factsOf(lines.with(line, neutral).slice(0, isEnded ? undefined : -1));
   const nodeOutputs = view.nodeOutputs.map((each) => (each === output ? { ...each, facts } : each));
   const found = new Findings();

@@ -127,8 +127,8 @@ export function* readDocument(
       const earlier = before?.kind === "nodeOutput" ? before.lines : noLines<ParsedOutputLine>();
       const lines = yield* readLines(earlier, text, readOutputLine);
       // A last line without a newline may be incomplete, so it is not used yet.
-      const told = lines.isEnded ? lines.lines : lines.lines.slice(0, -1);
-      return { kind, file, node, text, lines, facts: factsOf(told) };
+      const completeLines = lines.isEnded ? lines.lines : lines.lines.slice(0, -1);
+      return { kind, file, node, text, lines, facts: factsOf(completeLines) };
     }
     case "storage": {
       const object = readObjectFile(text);

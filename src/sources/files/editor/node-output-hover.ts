@@ -12,15 +12,15 @@ export function nodeOutputHover(
   line: number,
   { view }: FolderAnalysis,
 ): Hover | null {
-  const told = lines.lines[line];
-  if (told === undefined) return null;
-  const meaning = meaningOf(told.said, told.term !== null, view.names);
+  const parsed = lines.lines[line];
+  if (parsed === undefined) return null;
+  const meaning = meaningOf(parsed.said, parsed.term !== null, view.names);
   const when: readonly Line[] =
-    told.term === null || told.role === null
+    parsed.term === null || parsed.role === null
       ? []
-      : [[text(`${node} is ${roleText[told.role]} in term ${told.term}.`)]];
+      : [[text(`${node} is ${roleText[parsed.role]} in term ${parsed.term}.`)]];
   if (meaning.length === 0 && when.length === 0) return null;
-  return { range: rangeInLine(line, 0, told.length), lines: [...when, ...meaning] };
+  return { range: rangeInLine(line, 0, parsed.length), lines: [...when, ...meaning] };
 }
 
 const roleText = {

@@ -75,11 +75,11 @@ function kindOfStatus(status: StoredEntryStatus): TokenKind | undefined {
 }
 
 function nodeOutputTokens(document: NodeOutputDocument, line: number): readonly Token[] {
-  const told = document.lines.lines[line];
-  if (told === undefined) return [];
+  const parsed = document.lines.lines[line];
+  if (parsed === undefined) return [];
   // Roles need no token: the grammar gives each of the three roles its own colour.
-  const head = told.term === null ? [] : [token(line, told.termAt, "term")];
-  const node = nodeIn(told);
+  const head = parsed.term === null ? [] : [token(line, parsed.termAt, "term")];
+  const node = nodeIn(parsed);
   return node === undefined ? head : [...head, token(line, node, "node")];
 }
 

@@ -66,8 +66,8 @@ export interface ReplacementInOutput {
 /** Goes through the lines once. Skips lines without a term, because they prove nothing. */
 export function factsOf(lines: readonly ParsedOutputLine[]): OutputFacts {
   const facts = new Gathered();
-  for (const [line, told] of lines.entries()) {
-    if (told.term !== null) facts.add(line, told, told.term);
+  for (const [line, parsed] of lines.entries()) {
+    if (parsed.term !== null) facts.add(line, parsed, parsed.term);
   }
   return facts;
 }

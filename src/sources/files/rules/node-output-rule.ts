@@ -124,10 +124,11 @@ function checkFollowedLeaders(view: FolderView, collector: Findings): void {
 
 function checkTerms(nodeOutput: NodeOutputDocument, collector: Findings): void {
   for (const { line, from } of nodeOutput.facts.termFalls) {
-    const told = nodeOutput.lines.lines[line];
+    const parsed = nodeOutput.lines.lines[line];
     collector.add(nodeOutput.file, kinds.falling, () => ({
-      range: told === undefined ? outputLineRange(nodeOutput, line) : spanRange(line, told.termAt),
-      fact: `The node's term falls from ${from} to ${told?.term ?? 0}, but a term never decreases.`,
+      range:
+        parsed === undefined ? outputLineRange(nodeOutput, line) : spanRange(line, parsed.termAt),
+      fact: `The node's term falls from ${from} to ${parsed?.term ?? 0}, but a term never decreases.`,
       explanation:
         "A node adopts a term only if it is newer than its own, and rejects messages from older terms.",
     }));

@@ -115,7 +115,8 @@ export class CheckPlan {
     const open = unresolvedPastBugs(check)
       .flatMap(({ tests, failure: { way } }) => tests.map((test) => ({ test, way })))
       .filter(
-        ({ test, way }) => (way === "own" || way === "harsh") && !hasToldEnough(test, way, check),
+        ({ test, way }) =>
+          (way === "own" || way === "harsh") && !hasEnoughFailures(test, way, check),
       );
     const turn = this.#turns.neediest((test) => Number(open.some((each) => each.test === test)));
     return open.find(({ test }) => test === turn?.test);
@@ -124,7 +125,7 @@ export class CheckPlan {
   #mostTelling(check: LabCheck): Planned | undefined {
     const suspects = unresolvedPastBugs(check).flatMap(({ tests }) => tests);
     const turn = this.#turns.neediest((test) => {
-      if (hasToldEnough(test, this.#mode, check)) return 0;
+      if (hasEnoughFailures(test, this.#mode, check)) return 0;
       return (searching.test(test) ? 3 : 1) * (suspects.includes(test) ? 4 : 1);
     });
     if (turn === undefined) return undefined;
@@ -134,7 +135,7 @@ export class CheckPlan {
     });
     // Harsh seeds still find bugs that the short test misses, such as a race between a check and a lock.
     const mayBeHarsh = this.#mode === "own" && this.#hasHarshFaults && !hasFailed;
-    const isHarsh = mayBeHarsh && count % 3 === 2 && !hasToldEnough(test, "harsh", check);
+    const isHarsh = mayBeHarsh && count % 3 === 2 && !hasEnoughFailures(test, "harsh", check);
     return { test, way: isHarsh ? "harsh" : this.#mode };
   }
 }
@@ -148,7 +149,7 @@ function knownSymptoms(test: string, mode: RunMode, { failures }: LabCheck): rea
   );
 }
 
-function hasToldEnough(test: string, mode: RunMode, { tests, failures }: LabCheck): boolean {
+function hasEnoughFailures(test: string, mode: RunMode, { tests, failures }: LabCheck): boolean {
   const runs = tests.find(({ name }) => name === test)?.runs[mode] ?? 0;
   const failed = runsIn(
     failures.filter((each) => each.test === test && each.way === mode && each.isRefused),

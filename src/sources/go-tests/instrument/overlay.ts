@@ -60,7 +60,10 @@ export async function writeOverlay(lab: GoLab, folder: string): Promise<Overlay>
   }
   await addRaft(patched, lab.folder, lab.module);
   await addWitness(patched, lab);
-  return { path: await write(patched, lab, folder), missing: [...missing, ...told(patched)] };
+  return {
+    path: await write(patched, lab, folder),
+    missing: [...missing, ...missingNotesOf(patched)],
+  };
 }
 
 /** Writes the overlay with which the lab builds without the recorder; undefined if it needs none. */
@@ -158,7 +161,7 @@ async function write(
   return overlay;
 }
 
-function told(patched: ReadonlyMap<string, Patched>): readonly string[] {
+function missingNotesOf(patched: ReadonlyMap<string, Patched>): readonly string[] {
   const texts = [...patched.values()].map(({ text }) => text ?? "");
   const has = (call: string): boolean => texts.some((text) => text.includes(`raftlab.${call}(`));
   const missing = [...patched.values()].flatMap((each) => each.missing);

@@ -71,7 +71,7 @@ export interface LockOptions {
   readonly machine?: Machine;
   /** Called once, if another process has taken the folder from us. That can happen while a laptop sleeps. */
   readonly lost?: (error: FolderLost) => void;
-  readonly told?: FolderListener;
+  readonly listener?: FolderListener;
   /** How long we wait for the response of a process that we cannot look for. */
   readonly responseTimeoutMillis?: number;
   /**
@@ -102,7 +102,7 @@ const markFile = ".running.json";
  * @throws FolderInUse
  */
 export async function lockFolder(folder: string, options: LockOptions = {}): Promise<Unlock> {
-  const { machine = await thisMachine(), lost = () => {}, told = nobodyListens } = options;
+  const { machine = await thisMachine(), lost = () => {}, listener = nobodyListens } = options;
   const {
     responseTimeoutMillis: millis = responseTimeoutMillis,
     signal,
@@ -114,7 +114,7 @@ export async function lockFolder(folder: string, options: LockOptions = {}): Pro
   if (hasFolderLease(folder))
     throw new FolderInUse(machine.processId, paths.process, { holder: "canBeAsked" });
   // No `await` stands between this and the check. Otherwise two callers here could both get the folder.
-  setFolderLease(folder, { confirm: () => undefined, look: () => Promise.resolve(), told });
+  setFolderLease(folder, { confirm: () => undefined, look: () => Promise.resolve(), listener });
   ownMarks.add(mark.id);
   const release = (): void => {
     ownMarks.delete(mark.id);
@@ -138,7 +138,7 @@ export async function lockFolder(folder: string, options: LockOptions = {}): Pro
       mark,
       machine,
       lost,
-      told,
+      listener,
       asked,
     });
     setFolderLease(folder, lease);

@@ -33,7 +33,7 @@ export interface RenewingLeaseOptions {
   readonly mark: RunningMark;
   readonly machine: Machine;
   readonly lost: (error: FolderLost) => void;
-  readonly told: FolderListener;
+  readonly listener: FolderListener;
   /** Called for each request to stop. */
   readonly asked: () => Promise<void>;
 }
@@ -55,7 +55,7 @@ const renewMillis = 10_000;
 
 /** Our lease on a folder. The folder is ours as long as the mark in it is ours. */
 export class RenewingLease implements FolderLease {
-  readonly told: FolderListener;
+  readonly listener: FolderListener;
   readonly #options: RenewingLeaseOptions;
   readonly #timer: NodeJS.Timeout;
   #beats = 0;
@@ -69,7 +69,7 @@ export class RenewingLease implements FolderLease {
   #isOver = false;
 
   constructor(options: RenewingLeaseOptions) {
-    this.told = options.told;
+    this.listener = options.listener;
     this.#options = options;
     this.#sureAt = options.machine.now();
     this.#renewedAt = this.#sureAt;

@@ -96,7 +96,7 @@ export class RaftosFiles implements WalFollower {
   #isDue = false;
   #writing: Promise<void> | undefined;
   /** The number of changes that we have got so far. */
-  #told = 0;
+  #changeCount = 0;
   /** The callers that wait for the files. Each waits until the files hold the first `since` changes. */
   #waiting: { readonly since: number; readonly resolve: () => void }[] = [];
   /** The timer for the next write. Under load, the files lag a little behind. */
@@ -193,7 +193,7 @@ export class RaftosFiles implements WalFollower {
   async settled(): Promise<void> {
     if (this.#writing === undefined && this.#later === undefined && !this.#isBehind) return;
     const settled = new Promise<void>((resolve) => {
-      this.#waiting.push({ since: this.#told, resolve });
+      this.#waiting.push({ since: this.#changeCount, resolve });
     });
     // If the timer is running, write now instead.
     this.#begin();
@@ -229,7 +229,7 @@ export class RaftosFiles implements WalFollower {
 
   #write(): void {
     if (this.#closed) return;
-    this.#told++;
+    this.#changeCount++;
     const wait = this.#stateFile?.untilNext ?? 0;
     if (wait > 0 && this.#waiting.length === 0) this.#beginAfter(wait);
     else this.#begin();
@@ -260,7 +260,7 @@ export class RaftosFiles implements WalFollower {
       this.#isDue = false;
       this.#isBehind = false;
       const content = this.#contentNow();
-      const told = this.#told;
+      const changeCount = this.#changeCount;
       if (storage !== undefined) this.#notify(await this.#writeStorage(storage));
       if (this.#held.has(paths.storage)) {
         if (log !== undefined) this.#brokenLog ??= this.#logFile?.content.log ?? emptyLog;
@@ -277,8 +277,8 @@ export class RaftosFiles implements WalFollower {
       // The new state is not in its file yet. A caller that has begun to wait meanwhile gets it in
       // the next round.
       if (wait > 0) continue;
-      const done = this.#waiting.filter(({ since }) => since <= told);
-      this.#waiting = this.#waiting.filter(({ since }) => since > told);
+      const done = this.#waiting.filter(({ since }) => since <= changeCount);
+      this.#waiting = this.#waiting.filter(({ since }) => since > changeCount);
       for (const { resolve } of done) resolve();
     }
     this.#writing = undefined;

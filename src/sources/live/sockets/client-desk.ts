@@ -57,7 +57,7 @@ export class ClientDesk {
     if (open === undefined) return;
     this.#pendingRequests.delete(action);
     const leaderPort = "leaderId" in answer ? this.#portOf(answer.leaderId ?? "") : null;
-    const told = { kind: "answer", id: open.id, answer } as const;
-    open.connection.send(leaderPort === null ? told : { ...told, leaderPort });
+    const frame = { kind: "answer", id: open.id, answer } as const;
+    open.connection.send(leaderPort === null ? frame : { ...frame, leaderPort });
   }
 }

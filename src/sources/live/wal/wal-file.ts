@@ -325,7 +325,7 @@ export class WalFile implements FollowedWal {
     if (isSame && (await this.#isWhole())) return;
     const kept = found === null ? null : await moveAsideIfExists(this.#path);
     await this.#replace(this.#saved, this.#logFile);
-    findFolderLease(this.#path)?.told.wroteAgain(basename(this.#path), kept?.keptAs ?? null);
+    findFolderLease(this.#path)?.listener.wroteAgain(basename(this.#path), kept?.keptAs ?? null);
   }
 
   /**

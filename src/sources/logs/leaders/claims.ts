@@ -48,7 +48,7 @@ export function* weighedClaimsIn(
     if (position % statementsInStep === statementsInStep - 1) yield;
   }
   const isConfirmed = isConfirmedAmong(claims.all);
-  const twice = mayBeToldTwice(claims.all, statements);
+  const twice = possibleDuplicateClaims(claims.all, statements);
   const stale = new Set(
     claims.all.filter((claim, at) => mayHaveLedBefore(claim, claims.all[at - 1])),
   );
@@ -118,7 +118,7 @@ function mayHaveLedBefore(
 }
 
 /** One node may lead under its address and under the name of its file. Returns the claims of one of the names. */
-function mayBeToldTwice(
+function possibleDuplicateClaims(
   claims: readonly LeaderClaim[],
   statements: readonly NodeStatement[],
 ): ReadonlySet<LeaderClaim> {

@@ -57,12 +57,13 @@ export function* guessedLeadersIn(
     flaw ??= onlyOneNode(runs);
     const location = flaw?.at && ` (${formatLogLocation(pathOf(flaw.at.file), flaw.at.line)})`;
     const doubt = flaw && flaw.text + (location ?? "");
-    for (const run of runs) found.set(run, { leaderships: flaw ? [] : toldLeadersOf(run), doubt });
+    for (const run of runs)
+      found.set(run, { leaderships: flaw ? [] : reportedLeadersOf(run), doubt });
   }
   return found;
 }
 
-function toldLeadersOf(run: LoggedCluster): readonly Leadership[] {
+function reportedLeadersOf(run: LoggedCluster): readonly Leadership[] {
   const { leaderships, claims } = successionOf(run);
   const leaders = new Set<string>();
   const haveTerms = leaderships.some((row) => row.term !== null && row.basis === "win");
@@ -101,7 +102,7 @@ function flawInTerms(run: LoggedCluster): Flaw | null {
     before = at;
   }
   // A leader whose term is unknown has had a term, too.
-  const at = toldLeadersOf(run).find(({ term }, row) => term !== null && term <= row);
+  const at = reportedLeadersOf(run).find(({ term }, row) => term !== null && term <= row);
   return at === undefined
     ? null
     : { text: `too many nodes seem to lead before term ${at.term}`, at };

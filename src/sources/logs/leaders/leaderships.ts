@@ -114,10 +114,11 @@ function* findSuccession({ statements, test }: Lines): Generator<void, LeaderSuc
     const isLast = row === claims.length - 1 || (claim.term !== null && claim.term === lastTerm);
     const successor = successors[row] ?? null;
     while ((gaps[nextGap]?.before ?? Infinity) <= row) nextGap++;
-    const told = endOf(claim, successor, isLast, course);
+    const loggedEnd = endOf(claim, successor, isLast, course);
     // After a gap, the node's lines may be those of a later leadership.
     const isBeyondGap = (claim.end ?? claim.last).position >= (gaps[nextGap]?.position ?? Infinity);
-    const sure = told.kind === "replaced" && isBeyondGap ? { ...told, afterwards: null } : told;
+    const sure =
+      loggedEnd.kind === "replaced" && isBeyondGap ? { ...loggedEnd, afterwards: null } : loggedEnd;
     const gap = gapsBefore.get(claims[row + 1] ?? null) ?? gapsBefore.get(successor);
     const end = gap === undefined ? sure : endBeforeGap(claim, sure, gap, course);
     // If the next term is missing, a late win may be of that term.

@@ -10,18 +10,18 @@ export interface PlayedLines {
 }
 
 /**
- * The picture of a guessed run says no more than the text. It has the leaders that are `told`, and the lines that
+ * The picture of a guessed run says no more than the text. It has the leaders that are `reported`, and the lines that
  * prove an error, whose `lineKey` is in `proofs`. These lines lose their times, because a clock's unit is a guess, too.
  */
 export function guessedLinesOf(
   run: LoggedCluster,
-  told: readonly Leadership[],
+  reported: readonly Leadership[],
   proofs: ReadonlySet<string>,
 ): PlayedLines {
   const accused = successionOf(run).leaderships.filter(({ file, line }) =>
     proofs.has(lineKey(file, line)),
   );
-  const rows = new Map([...told, ...accused].map((row) => [lineKey(row.file, row.line), row]));
+  const rows = new Map([...reported, ...accused].map((row) => [lineKey(row.file, row.line), row]));
   const statements = run.statements.flatMap((at): readonly NodeStatement[] => {
     const key = lineKey(at.log.file, at.line);
     const row = rows.get(key);

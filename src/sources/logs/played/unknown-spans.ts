@@ -24,8 +24,8 @@ export function unknownSpansOf(
   analysis: LeaderAnalysis | undefined,
   { times, shift, ahead }: { times: readonly Millis[]; shift: Millis; ahead: StatementLookahead },
 ) {
-  const { gaps: told = [], leaderships = [] } = analysis?.history ?? {};
-  const gaps = told.map((gap): UnknownSpan => {
+  const { gaps: reported = [], leaderships = [] } = analysis?.history ?? {};
+  const gaps = reported.map((gap): UnknownSpan => {
     const [from = 0, to = 0] = gap.positions.map((position) => times[position]);
     return { from, to, text: historyGapText(gap) };
   });

@@ -86,9 +86,9 @@ export function leadershipEndingOf(
 ): Ending | null {
   const { departures, claims, leaderships, clues, deciding, grain, clockError } = lines;
   const [claim, next] = [claims[row], claims[row + 1]];
-  const told = leaderships[row]?.end.kind;
+  const endKind = leaderships[row]?.end.kind;
   // A late win of an old term says nothing about the leader of the newer one.
-  if (claim === undefined || told === "hidden" || claim.mayBeOlder === true) return null;
+  if (claim === undefined || endKind === "hidden" || claim.mayBeOlder === true) return null;
   // Warnings do not show how often the node that they name has won and lost in between.
   if (!lines.showsWins && claim.basis === "namedByOthers") return null;
   const left = departures.get(claim) ?? [];
@@ -105,7 +105,11 @@ export function leadershipEndingOf(
   const announced = announcedEnd(change, isTransferred, lines);
   const found = announced ?? unannouncedEnd(change, lines);
   // The last leader leads on, though a minority has left it.
-  if ((told === "leadsOn" || told === "unread") && found.kind === "unknown" && needed < deciding)
+  if (
+    (endKind === "leadsOn" || endKind === "unread") &&
+    found.kind === "unknown" &&
+    needed < deciding
+  )
     return null;
 
   const latest = found.latest + grain + clockError;

@@ -241,11 +241,11 @@ function* analysisOf(
     changes.length < leaderships.length - 1 ||
     (intervals.at(-1)?.endsWith !== "log" && !isShutDown && !isLedToEnd(leaderships.at(-1)));
   yield;
-  const told = { history, title, raftGroup, clues, endings, intervals, mayHideIntervals };
+  const facts = { history, title, raftGroup, clues, endings, intervals, mayHideIntervals };
   const { ofNodes } = leaderless;
   return {
-    ...told,
-    standsOut: findNotableFact({ ...told, cluster, isOfStudent, restart, ofNodes, pathOf }),
+    ...facts,
+    standsOut: findNotableFact({ ...facts, cluster, isOfStudent, restart, ofNodes, pathOf }),
   };
 }
 

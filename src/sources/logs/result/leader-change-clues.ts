@@ -186,18 +186,24 @@ export class LeaderChangeClueFinder {
     const isOwn =
       last !== undefined || (basis !== "namedByOthers" && led.position !== end?.position);
     const next = own[count]?.time ?? Infinity;
-    const told = { log, line, time: (isOwn ? printedAt : null) ?? -Infinity, next, isHole: false };
+    const logged = {
+      log,
+      line,
+      time: (isOwn ? printedAt : null) ?? -Infinity,
+      next,
+      isHole: false,
+    };
     const printed = statementAtLine(log, line)?.statement;
-    if (last === undefined || printed?.time == null) return told;
-    const [holes, shift] = [log.holes ?? [], told.time - printed.time];
+    if (last === undefined || printed?.time == null) return logged;
+    const [holes, shift] = [log.holes ?? [], logged.time - printed.time];
     const until = countWhile(holes, ({ from }) => from + shift <= time && from + shift < next);
     const hole = holes
       .slice(Math.max(0, until - maxLinesPerSide), until)
       .findLast(({ source }) =>
         source === "" ? this.#firsts.get(log)?.size === 1 : printed.source.includes(source),
       );
-    if (hole === undefined || printed.time - hole.from > sameEvent) return told;
-    const [from, to] = [Math.max(told.time, hole.from + shift), Math.min(next, hole.to + shift)];
+    if (hole === undefined || printed.time - hole.from > sameEvent) return logged;
+    const [from, to] = [Math.max(logged.time, hole.from + shift), Math.min(next, hole.to + shift)];
     return { log, line: hole.line, time: from, next: to, isHole: true };
   }
 
@@ -309,9 +315,9 @@ function kindOf(said: StatementContent): LeaderChangeClue["kind"] | null {
 
 function textOf({ node, said }: ClueLine): string {
   const peer = said.former?.leader ?? null;
-  const told: StatementContent =
+  const logged: StatementContent =
     said.kind === "names" ? { kind: "hasTrouble", symptom: "silence", peer, seconds: null } : said;
-  return statementText(told, sanitizeForDisplay(node), null).slice(0, -1);
+  return statementText(logged, sanitizeForDisplay(node), null).slice(0, -1);
 }
 
 function byTime(one: { time: Millis }, other: { time: Millis }): number {

@@ -50,7 +50,7 @@ function startOf(claim: LeaderClaim | undefined): Millis {
 }
 
 /** A leader that was not cut off learns of its successor within this time. */
-const soonTold: Millis = 100;
+const maxLearningDelayMillis: Millis = 100;
 
 /** What has made the lines. */
 type Teller = "program" | "student" | "calmTest" | "test";
@@ -68,7 +68,7 @@ function mayBeOnPurpose(claims: readonly LeaderClaim[], teller: Teller): boolean
   const forced = claims.filter(({ end, last }, at) => {
     const hasCrashed = end?.how === "stopped" || end?.how === "restarted";
     const ledUntil = (end?.how === "steppedDown" ? end : last).at.time ?? NaN;
-    return hasCrashed || ledUntil - startOf(claims[at + 1]) > soonTold;
+    return hasCrashed || ledUntil - startOf(claims[at + 1]) > maxLearningDelayMillis;
   });
   return 3 * forced.length >= claims.length;
 }

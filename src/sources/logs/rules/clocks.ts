@@ -27,13 +27,13 @@ export function checkClockSkew(cluster: LoggedCluster, found: Findings): void {
       ),
     }));
   }
-  const told = new Set<string>();
+  const reported = new Set<string>();
   for (const statement of cluster.statements) {
     const { node, said, log } = statement;
     if (said.kind !== "differsInTime") continue;
     const pair = [node, said.other].toSorted().join(" ");
-    if (told.has(pair)) continue;
-    told.add(pair);
+    if (reported.has(pair)) continue;
+    reported.add(pair);
     found.add(log.file, clocks, () => ({
       range: locationOfLogLine(statement).range,
       fact: `The clocks of ${node} and ${sanitizeForDisplay(said.other)} differ by ${secondsText(said.seconds)}.`,

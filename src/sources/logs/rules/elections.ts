@@ -68,19 +68,19 @@ export function* checkElections(cluster: LoggedCluster, found: Findings): Genera
   yield;
   const { gaps, leaderships } = successionOf(cluster);
   const mayHideWin = gaps.length > 0 || leaderships.every(({ basis }) => basis !== "win");
-  const told = new Set<string>();
-  const toldSeries: (readonly NodeStatement[])[] = [];
+  const reportedKeys = new Set<string>();
+  const reportedSeries: (readonly NodeStatement[])[] = [];
   for (const series of seriesIn(elections)) {
     const candidates = new Set(series.map(({ at }) => at.node));
     if (!series.every(({ at }) => telling.has(at.log))) continue;
     if (candidates.size === 1 && cluster.test === null) continue;
-    for (const candidate of candidates) told.add(candidate);
+    for (const candidate of candidates) reportedKeys.add(candidate);
     reportWithoutLeader(series, mayHideWin, found);
-    toldSeries.push(series.map(({ at }) => at));
+    reportedSeries.push(series.map(({ at }) => at));
   }
   if (cluster.test !== null) return;
-  const lonely = checkFailingCandidates(cluster, { told, telling, mayHideWin }, found);
-  const periods = periodSpans([...toldSeries, ...lonely].map(periodOf));
+  const lonely = checkFailingCandidates(cluster, { reportedKeys, telling, mayHideWin }, found);
+  const periods = periodSpans([...reportedSeries, ...lonely].map(periodOf));
   const { ofCluster, ofNodes } = yield* leaderlessIn(cluster.statements);
   for (const interval of [...ofCluster, ...ofNodes]) {
     // The first node of a cluster waits until the others are started.

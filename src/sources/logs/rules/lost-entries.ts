@@ -13,15 +13,15 @@ const empty: ProblemKind = { rule: "began-empty", severity: "warning" };
  * it had confirmed, or that begins anew while its cluster goes on.
  */
 export function* checkLostEntries(cluster: LoggedCluster, found: Findings): Generator<void, void> {
-  const told = new Set<string>();
+  const reported = new Set<string>();
   const lacking = new Set(
     cluster.statements.filter((each) => isStatementOf(each, "lacks")).map(({ node }) => node),
   );
   yield* visitLinesInSteps(cluster, (statement, _term, { term, since }) => {
     const { node, log } = statement;
-    if (told.has(node)) return;
+    if (reported.has(node)) return;
     if (isStatementOf(statement, "lacks")) {
-      told.add(node);
+      reported.add(node);
       const { committed, last } = statement.said;
       found.add(log.file, lost, () => ({
         range: locationOfLogLine(statement).range,
@@ -35,7 +35,7 @@ export function* checkLostEntries(cluster: LoggedCluster, found: Findings): Gene
     // An address may get a new node, but an id of etcd stays with its data.
     if (!isStart(statement) || term < 2 || since === null || lacking.has(node)) return;
     if (!/^[\da-f]{9,16}$/.test(statementAtLine(log, statement.line)?.statement.node ?? "")) return;
-    told.add(node);
+    reported.add(node);
     found.add(log.file, empty, () => ({
       range: locationOfLogLine(statement).range,
       fact: `${node} starts without data, though it was in term ${term} before (${lineReference(since, statement)}), and the others go on.`,

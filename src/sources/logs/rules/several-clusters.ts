@@ -13,15 +13,15 @@ const kind: ProblemKind = { rule: "several-clusters", severity: "information" };
  */
 export function reportSeveralClusters(clusters: readonly LoggedCluster[], found: Findings): void {
   const wins = new Map<string, { readonly at: NodeStatement; readonly group: string }>();
-  let isTold = false;
+  let isReported = false;
   for (const { group, ...cluster } of clusters.filter(({ isApart }) => isApart)) {
     visitLines(cluster, (at, term) => {
-      if (at.said.kind !== "leads" || isTold) return;
+      if (at.said.kind !== "leads" || isReported) return;
       // Consul and Nomad run on the same hosts, but on other ports. Nobody takes them for one cluster.
       const port = /:(\d{1,5})$/.exec(at.node)?.[1] ?? "";
       const other = getOrInsert(wins, `${term} ${port}`, () => ({ at, group }));
       if (other.group === group) return;
-      isTold = true;
+      isReported = true;
       found.add(at.log.file, kind, () => ({
         range: locationOfLogLine(at).range,
         fact: `These logs are from clusters that have no node in common, so they were checked separately: ${sanitizeForDisplay(other.group, 100)}; ${sanitizeForDisplay(group, 100)}.`,

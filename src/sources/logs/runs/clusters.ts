@@ -107,7 +107,7 @@ export function* clustersInSteps(
   const dated = firstDated(logs);
   const areMixed = mixPrograms(logs);
   const [ofStudents, nameless] = [new Set<LabLog>(), new Set<LabLog>()];
-  const toldClocks = new Map<LabLog | undefined, Millis>();
+  const reportedClocks = new Map<LabLog | undefined, Millis>();
   /** For the first file of a log, the file from which it may go on. */
   const undecided = new Map<LabLog, LabLog>();
   for (const { files, mayFollow } of logsOfNodes(logs)) {
@@ -145,7 +145,7 @@ export function* clustersInSteps(
         name,
         group,
         set.some(isOfStudent),
-        toldClocks,
+        reportedClocks,
         naming,
       );
       const isOneOfMany = title !== "" && title !== replicaSet;
@@ -223,19 +223,19 @@ function* runsOfSection(
 
 /**
  * The clusters in logs that belong together. `name` is their name if they are only one cluster. A log in
- * `toldClocks` was already said to have a wrong clock. Its time zone holds for the further Raft groups, too.
+ * `reportedClocks` was already said to have a wrong clock. Its time zone holds for the further Raft groups, too.
  */
 function* clustersOfLogs(
   printed: readonly Statements[],
   name: string,
   group: string,
   isOfStudent: boolean,
-  toldClocks: Map<LabLog | undefined, Millis>,
+  reportedClocks: Map<LabLog | undefined, Millis>,
   { files, aliases }: Record<"files" | "aliases", NodeRenames>,
 ): Generator<void, readonly LoggedCluster[]> {
   const spelt = isOfStudent ? yield* withOneSpelling(printed) : printed;
   const areWhole = group === "" || group === metaGroup || group === replicaSet;
-  const { logs, untold, ...clocks } = yield* onOneClock(spelt, areWhole, toldClocks);
+  const { logs, untold, ...clocks } = yield* onOneClock(spelt, areWhole, reportedClocks);
   if (isOfStudent) {
     // Without a date, the parts of one file may also be short runs, in each of which only one node printed.
     const isUnsure = logs.length > spelt.length && !logs.every(hasDate);

@@ -144,7 +144,7 @@ export class Processes {
     const process = source.processes.get(programOf(source, statement));
     if (process === undefined) return [];
     const { service } = process;
-    if (service === null) return this.#toldBySystemd(process.label, said, time);
+    if (service === null) return this.#reportedBySystemd(process.label, said, time);
     const isOfProcess = statement.group === everyGroup;
     service.time = time ?? service.time;
     const isNew = service.process !== process;
@@ -196,7 +196,11 @@ export class Processes {
     latest.push(process);
   }
 
-  #toldBySystemd(label: string, said: StatementContent, time: Millis | null): readonly InGroup[] {
+  #reportedBySystemd(
+    label: string,
+    said: StatementContent,
+    time: Millis | null,
+  ): readonly InGroup[] {
     const [only, other] = this.#latest.get(label) ?? [];
     if (only?.service == null || other !== undefined) return [];
     // The journal may show another time zone than the program does.

@@ -51,14 +51,15 @@ export function* zonesOf(clocks: readonly (readonly NodeStatement[])[], areWhole
 /** A student's nodes run on one host, and print too many lines for a moment to prove anything. */
 function timesOf(lines: readonly NodeStatement[]): Times {
   const times: Times = new Map();
-  const told = new Map<string, Term | null>();
+  const reported = new Map<string, Term | null>();
   for (const { time, said, isGuess } of lines) {
     const term = "term" in said ? said.term : null;
-    if (said.kind === "follows" || said.kind === "leads" || said.kind === "names") told.clear();
+    if (said.kind === "follows" || said.kind === "leads" || said.kind === "names") reported.clear();
     // A node without a leader tries and complains again and again, whatever the others do.
-    const isRepeat = told.get(said.kind) === term && !("leader" in said && said.leader !== null);
+    const isRepeat =
+      reported.get(said.kind) === term && !("leader" in said && said.leader !== null);
     if (time === null || isGuess || isRepeat) continue;
-    told.set(said.kind, term);
+    reported.set(said.kind, term);
     // A clock of whole seconds leaves the tick open.
     for (let late = 0; late < (time % 1000 === 0 ? 1000 : tick); late += tick)
       times.set(time - (time % tick) + late, term);

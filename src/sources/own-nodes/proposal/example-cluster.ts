@@ -13,7 +13,7 @@ export function exampleClusterOf(
 ): readonly ProgramParameters[] {
   const groups: ShownNode[][] = [];
   for (const example of examples.filter(({ hasValues }) => hasValues)) {
-    const node = { example, told: nodeArgumentsOf(example.parameters, wire, undefined) };
+    const node = { example, nodeArguments: nodeArgumentsOf(example.parameters, wire, undefined) };
     const group = groups.at(-1);
     if (group?.every((other) => areTwoNodes(node, other)) === true) group.push(node);
     else groups.push([node]);
@@ -31,25 +31,31 @@ export function exampleClusterOf(
 
 interface ShownNode {
   readonly example: ProgramParameters;
-  readonly told: NodeArguments;
+  readonly nodeArguments: NodeArguments;
 }
 
 function areTwoNodes(one: ShownNode, other: ShownNode): boolean {
   if (one.example.file !== other.example.file || isNamed(one) !== isNamed(other)) return false;
   if (!isNamed(one)) return wordsOf(one) !== wordsOf(other);
   // Nodes on several computers may have the same port.
-  return (one.told.id ?? one.told.port) !== (other.told.id ?? other.told.port);
+  return (
+    (one.nodeArguments.id ?? one.nodeArguments.port) !==
+    (other.nodeArguments.id ?? other.nodeArguments.port)
+  );
 }
 
 function isNamed(node: ShownNode | undefined): boolean {
-  return (node?.told.id ?? node?.told.port) !== undefined;
+  return (node?.nodeArguments.id ?? node?.nodeArguments.port) !== undefined;
 }
 
-function wordsOf({ told }: ShownNode): string {
-  return told.words.join(" ");
+function wordsOf({ nodeArguments }: ShownNode): string {
+  return nodeArguments.words.join(" ");
 }
 
-function byPortOrId({ told: one }: ShownNode, { told: other }: ShownNode): number {
+function byPortOrId(
+  { nodeArguments: one }: ShownNode,
+  { nodeArguments: other }: ShownNode,
+): number {
   const byPort = (one.port ?? 0) - (other.port ?? 0);
   return byPort || (one.id ?? "").localeCompare(other.id ?? "", "en", { numeric: true });
 }

@@ -13,7 +13,7 @@ import { inferCommonTemplate } from "./common-template.ts";
 
 export interface NodesGuess extends FoundNodes {
   /** What the first node is told. */
-  readonly told: NodeArguments;
+  readonly nodeArguments: NodeArguments;
   /** The file with the commands that were followed, if there is one. */
   readonly example: string | undefined;
   /** The examples differ from node to node, but there are more nodes than examples. */
@@ -34,26 +34,36 @@ export function findNodes(
   const listed = hasAddresses ? findFixedNodes(program, files, values) : undefined;
   const config =
     listed?.file.kind === "config" ? posix.relative(starts[0].folder, listed.file.path) : undefined;
-  const told = nodeArgumentsOf(parameters, wire, config);
+  const nodeArguments = nodeArgumentsOf(parameters, wire, config);
   const shown = examples.map((each) => nodeArgumentsOf(each.parameters, wire, config));
-  const inList = told.hasPeers ? undefined : listed;
+  const inList = nodeArguments.hasPeers ? undefined : listed;
   const fixed = hasAddresses
     ? (portsOfScripts(program) ?? portsOfList(inList) ?? portsOfExamples(shown, example))
     : undefined;
   const ofScripts = starts.length > 1 ? starts.length : undefined;
   const ofExamples = shown.length > 1 ? shown.length : defaultOwnNodeCount(wire);
-  const count = Math.min(fixed?.ports.length ?? told.count ?? ofScripts ?? ofExamples, maxOwnNodes);
+  const count = Math.min(
+    fixed?.ports.length ?? nodeArguments.count ?? ofScripts ?? ofExamples,
+    maxOwnNodes,
+  );
   const lines = Array.from(
     { length: Math.min(count, Math.max(shown.length, starts.length)) },
     (_, node) =>
-      commandLineOf([...(starts[node] ?? starts[0]).words, ...(shown[node] ?? told).words]),
+      commandLineOf([
+        ...(starts[node] ?? starts[0]).words,
+        ...(shown[node] ?? nodeArguments).words,
+      ]),
   );
   const shared = inferCommonTemplate(lines);
   const lacksExamples = shared === undefined && lines.length < count;
   const commands = shared === undefined ? lines.slice(0, lacksExamples ? 1 : count) : [shared];
-  const usesId = JSON.stringify([commands, told.environment, told.input]).includes("{id}");
-  const ids = usesId ? idsOf(told, shown, inList, count, firstIdIn(program)) : undefined;
-  return { count, commands, ids, fixed, told, example, lacksExamples };
+  const usesId = JSON.stringify([
+    commands,
+    nodeArguments.environment,
+    nodeArguments.input,
+  ]).includes("{id}");
+  const ids = usesId ? idsOf(nodeArguments, shown, inList, count, firstIdIn(program)) : undefined;
+  return { count, commands, ids, fixed, nodeArguments, example, lacksExamples };
 }
 
 function portsOfScripts({ main, scripts }: NodeProgram): FoundNodes["fixed"] {
@@ -76,7 +86,7 @@ function portsOfExamples(shown: readonly NodeArguments[], path = ""): FoundNodes
 }
 
 function idsOf(
-  told: NodeArguments,
+  nodeArguments: NodeArguments,
   shown: readonly NodeArguments[],
   list: FixedNodes | undefined,
   count: number,
@@ -89,9 +99,11 @@ function idsOf(
   if (new Set(ofExamples).size >= count) return ofExamples.slice(0, count);
   // A program may take the position in its list, and not the name.
   const fits = (name: string) =>
-    told.id === undefined ? !told.hasNumberAsId || /^\d{1,3}$/.test(name) : name === told.id;
+    nodeArguments.id === undefined
+      ? !nodeArguments.hasNumberAsId || /^\d{1,3}$/.test(name)
+      : name === nodeArguments.id;
   if (list?.firstId === undefined && list?.names?.some(fits) === true) return list.names;
-  return [list?.firstId ?? told.id ?? defaultFirst];
+  return [list?.firstId ?? nodeArguments.id ?? defaultFirst];
 }
 
 /** A program that looks up its port as in `PORTS[NODE_ID - 1]` counts its nodes from 1. */

@@ -86,19 +86,19 @@ async function proposalFor(
     program.scripts.slice(1).map((main) => programStartOf({ ...program, main }, known, project)),
   );
   const nodes = findNodes(program, wire, [start, ...otherStarts], known.files);
-  const { told, fixed, example, commands } = nodes;
+  const { nodeArguments, fixed, example, commands } = nodes;
   const [command = ""] = commands;
   const folder =
     inferCommonTemplate([start, ...otherStarts].map((each) => each.folder)) ?? start.folder;
-  const environment = { ...start.environment, ...told.environment };
+  const environment = { ...start.environment, ...nodeArguments.environment };
   const usesFolder = JSON.stringify([command, environment]).includes("{folder}");
-  const lacksAddresses = (wire === "grpc" || wire === "http") && !told.hasPeers && !fixed;
+  const lacksAddresses = (wire === "grpc" || wire === "http") && !nodeArguments.hasPeers && !fixed;
   const obstacle = whyNoDetour(wire, start.words, program.code);
   const advice = [
     program.wire === undefined ? unknownWire : undefined,
     start.advice,
-    told.unknown.length > 0
-      ? `Replace each ? below: no value was found for ${told.unknown.join(", ")}.`
+    nodeArguments.unknown.length > 0
+      ? `Replace each ? below: no value was found for ${nodeArguments.unknown.join(", ")}.`
       : undefined,
     nodes.lacksExamples
       ? `The commands in ${example ?? program.main.path} differ from node to node, and only the first is used. List the nodes in "nodes", each with its "command".`
@@ -106,7 +106,7 @@ async function proposalFor(
     lacksAddresses
       ? `It is not clear how a node finds the others. Pass {peers} to it, or add "address".`
       : undefined,
-    fixed && !told.hasPeers && obstacle !== undefined
+    fixed && !nodeArguments.hasPeers && obstacle !== undefined
       ? `The nodes may call each other directly, bypassing Raft Lab. ${obstacle} Give them their addresses with {peers} or {all}, in the command or in "files".`
       : undefined,
   ].filter((sentence) => sentence !== undefined);
@@ -115,9 +115,9 @@ async function proposalFor(
   const keys: readonly (ProposedKey | false)[] = [
     ["wire", wire, program.wire && wireReasons[wire]],
     commands.length === 1 && ["command", command, `Starts one node. ${source}`],
-    told.input !== "" && [
+    nodeArguments.input !== "" && [
       "input",
-      told.input,
+      nodeArguments.input,
       "The answers to what the program asks when it starts.",
     ],
     ...nodeKeysOf(nodes, source),

@@ -30,20 +30,21 @@ export class NodeStateRecorder {
 
   request(call: TracedCall): void {
     const { from, shown } = call;
-    const told = this.#states.of(from);
+    const nodeState = this.#states.of(from);
     if (shown.kind === "RequestVote" && this.#restarted.has(from)) {
       if (shown.lastLogIndex === 0) this.#cut(from, 1);
-      if (shown.term <= told.term) this.#states.enter(from, told, Math.max(shown.term - 1, 0));
+      if (shown.term <= nodeState.term)
+        this.#states.enter(from, nodeState, Math.max(shown.term - 1, 0));
       this.#restarted.delete(from);
     }
-    this.#states.request(call, shown.term >= told.term && this.#prepare(from, call));
+    this.#states.request(call, shown.term >= nodeState.term && this.#prepare(from, call));
   }
 
   reply(call: TracedCall, reply: Reply): void {
     const { to, shown } = call;
     if (shown.kind === "PreVote") return;
-    const told = this.#states.of(to);
-    const isCurrent = shown.term >= Math.max(told.term, reply.term ?? 0);
+    const nodeState = this.#states.of(to);
+    const isCurrent = shown.term >= Math.max(nodeState.term, reply.term ?? 0);
     if (shown.kind === "AppendEntries" && isCurrent && this.#restarted.has(to)) {
       if (reply.isGranted === true) this.#restarted.delete(to);
       else if (shown.prevLogIndex) this.#cut(to, shown.prevLogIndex);
@@ -56,8 +57,9 @@ export class NodeStateRecorder {
   }
 
   #cut(node: NodeNumber, first: LogIndex): void {
-    const told = this.#states.of(node);
-    if (first <= told.log.lastIndex) this.#states.change(node, told.log.replace(first, []));
+    const nodeState = this.#states.of(node);
+    if (first <= nodeState.log.lastIndex)
+      this.#states.change(node, nodeState.log.replace(first, []));
   }
 
   /** Makes the node's log reach up to the entries of the request. Returns whether they can be added. */

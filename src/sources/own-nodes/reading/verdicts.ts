@@ -324,10 +324,10 @@ export class MessageVerdicts {
     const errors = all.filter(({ certainty }) => certainty === "proved");
     // What comes after the first error cannot have caused it.
     const first = errors.reduce((time, { at }) => Math.min(time, at.time), Infinity);
-    const isToldFirst = others.some((each) => errors.includes(each) && each.at.time === first);
+    const isReportedFirst = others.some((each) => errors.includes(each) && each.at.time === first);
     const isEarly = ({ at, rule }: Finding) => {
       return (
-        at.time <= first + (isToldFirst && earlyCommits.includes(rule) ? maxHeartbeatMillis : 0)
+        at.time <= first + (isReportedFirst && earlyCommits.includes(rule) ? maxHeartbeatMillis : 0)
       );
     };
     const [proved, suspects] = [errors.filter(isEarly), this.#findings.filter(isEarly)];

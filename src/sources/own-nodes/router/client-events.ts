@@ -21,7 +21,7 @@ export function clientRequestHappening({ action: id, operation }: SightedQuestio
 }
 
 /** The event in which the client gets the response, or stops waiting for it. */
-export function toldHappening(
+export function clientResponseHappening(
   {
     question: { action, operation },
     outcome,

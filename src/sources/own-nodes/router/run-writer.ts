@@ -8,7 +8,7 @@ import type {
   TraceEvent,
 } from "../../../trace/index.ts";
 import type { MessageReader, MessageReaderContext } from "../reading/index.ts";
-import { clientRequestHappening, toldHappening } from "./client-events.ts";
+import { clientRequestHappening, clientResponseHappening } from "./client-events.ts";
 import { deathFinding } from "./death-finding.ts";
 import { ProgressWatch } from "./progress-watch.ts";
 import type { SightedQuestion, Sighting } from "./sighting.ts";
@@ -134,8 +134,12 @@ export class RunWriter {
       }
       case "told": {
         const { question, outcome } = sighting;
-        const at = this.#atNode(this.#idOf(question.node), toldHappening(sighting, this.#nodes));
-        for (const told of this.#responseHandlers.get(question) ?? []) told(outcome, at);
+        const at = this.#atNode(
+          this.#idOf(question.node),
+          clientResponseHappening(sighting, this.#nodes),
+        );
+        for (const onResponse of this.#responseHandlers.get(question) ?? [])
+          onResponse(outcome, at);
         this.#responseHandlers.delete(question);
         if (question.operation.kind === "write" && outcome.kind === "ok")
           this.#progress.noteSuccess();

@@ -4,7 +4,7 @@ export {
   openPackedRun,
   openRunFile,
   runsOfReport,
-  type ReportedRun,
+  type EmbeddedRun,
 } from "./open-file.ts";
 export { pageDataId, pageDataOf, type CourseTexts, type PageData } from "./page-data.ts";
 export { CannotUnpack } from "./unpack.ts";

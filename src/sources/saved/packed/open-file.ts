@@ -43,12 +43,12 @@ export async function openRunFile(file: RunFile, given: OpenRunOptions = {}): Pr
 }
 
 /** A saved run in a report. `partId` is undefined unless it is a part of a cluster's history. */
-export interface ReportedRun extends EmbeddedFile {
+export interface EmbeddedRun extends EmbeddedFile {
   readonly partId: HistoryPartId | undefined;
 }
 
 /** The saved runs that a lab report carries; empty for any other file. `openRunFile` opens the first of them. */
-export async function runsOfReport(file: RunFile): Promise<readonly ReportedRun[]> {
+export async function runsOfReport(file: RunFile): Promise<readonly EmbeddedRun[]> {
   const isReport = detectReportFormat(await firstBytes(file, formatDetectionBytes)) !== null;
   if (!isReport || file.size > carryLimits.fileBytes) return [];
   const runs = embeddedFiles(await firstBytes(file, file.size)).filter(isEmbeddedRun);

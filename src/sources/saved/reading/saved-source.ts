@@ -159,7 +159,7 @@ class RunReader {
     this.#lines++;
     const event = this.#decoder.take(line);
     const [problem] = this.#decoder.problems;
-    this.#problem = problem === undefined ? this.#excess(event) : this.#told(problem);
+    this.#problem = problem === undefined ? this.#excess(event) : this.#toRunProblem(problem);
     if (this.#problem !== undefined) return;
     if (event !== undefined) this.#follow(this.#asToday(event));
     else {
@@ -229,7 +229,11 @@ class RunReader {
     } catch (error) {
       // Every line was valid by itself, but together they describe something impossible.
       if (!(error instanceof InvariantViolation)) throw error;
-      this.#problem = this.#told({ kind: "damaged", line: this.#lines, text: error.message });
+      this.#problem = this.#toRunProblem({
+        kind: "damaged",
+        line: this.#lines,
+        text: error.message,
+      });
     }
   }
 
@@ -264,7 +268,7 @@ class RunReader {
   #end(name: string): SavedRunReadResult {
     this.#decoder.end();
     const [first] = this.#decoder.problems;
-    let problem = this.#problem ?? (first && this.#told(first)) ?? null;
+    let problem = this.#problem ?? (first && this.#toRunProblem(first)) ?? null;
     if (this.#decoder.from !== undefined && problem?.kind !== "tooLarge")
       this.#checker ??= this.#begin();
     if (this.#checker === undefined) {
@@ -299,7 +303,7 @@ class RunReader {
     return about !== null && (about.date ?? 0) > lastDate ? { ...about, date: null } : about;
   }
 
-  #told({ kind, line, text }: TraceProblem): RunProblem {
+  #toRunProblem({ kind, line, text }: TraceProblem): RunProblem {
     return { kind, line, text: sentences[kind](line, text, this.#checker !== undefined) };
   }
 }

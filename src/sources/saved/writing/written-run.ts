@@ -142,8 +142,8 @@ function noteOf(finding: Finding, isObserved: boolean): readonly Note[] {
   if (!isObserved) return [];
   const { check, section, isHint, method } = exportedFinding(finding);
   const proof = because.map((event) => event.seq);
-  const told = { check, text, section, isHint, method, because: proof };
-  return [{ seq, lines: (encoder) => encoder.finding(told) }];
+  const fields = { check, text, section, isHint, method, because: proof };
+  return [{ seq, lines: (encoder) => encoder.finding(fields) }];
 }
 
 /** The text of the next events, after everything that the encoder has written before. `findings` are about them. */

@@ -38,7 +38,7 @@ export function leaderEvidenceIn(view: FolderView): RequirementEvidence {
 
 /** Whether a leader crashed, and another node became leader after it. */
 export function crashIn(view: FolderView): RequirementEvidence {
-  const own = crashToldIn(view);
+  const own = crashInNodeOutput(view);
   if (own !== undefined) return own;
   const changes = changesIn(view);
   const followed = changes.find(({ next }) => next !== null);
@@ -57,7 +57,7 @@ export function crashIn(view: FolderView): RequirementEvidence {
   if (only !== undefined) {
     return missed(`${only.leader} was the only leader, and it never disappeared.`, only.place);
   }
-  const changed = changeToldIn(view);
+  const changed = leaderChangeInLogs(view);
   if (changed !== undefined) return changed;
   if (view.nodeOutputs.length > 0) return missed("No leader was elected, so none could crash.");
   const log = view.logs.find(({ shape }) => shape.lastTerm > (shape.entries[0]?.term ?? Infinity));
@@ -68,7 +68,7 @@ export function crashIn(view: FolderView): RequirementEvidence {
 }
 
 /** Checks the logs of other programs. They tell which nodes led, but not why a leader was replaced. */
-function changeToldIn(view: FolderView): RequirementEvidence | undefined {
+function leaderChangeInLogs(view: FolderView): RequirementEvidence | undefined {
   const leaderships = leadershipsIn(view);
   const [first] = leaderships;
   if (first === undefined) return undefined;
@@ -98,7 +98,7 @@ function locationOf({ file, line }: Leadership): SubmissionLocation {
  * Checks the node outputs that Raft Lab wrote. They have a time and a term in each line. Undefined if none names
  * a leader.
  */
-function crashToldIn(view: FolderView): RequirementEvidence | undefined {
+function crashInNodeOutput(view: FolderView): RequirementEvidence | undefined {
   const turns = turnsIn(view);
   const [first] = turns;
   if (first === undefined) return undefined;

@@ -55,8 +55,8 @@ export function lineRows(model: OpenModel, arrangement: Arrangement): unknown {
 /** A text that changes only if the row must be drawn again. */
 function signatureOf({ time, cells }: Row, { moment, now }: RowContext): string {
   const parts = cells.map(({ node, lines, lane }) => {
-    const told = lines.map(({ line }) => `${line.at}${stateOf(line, moment, now)}`);
-    return `${node} ${told.join(" ")} ${lane?.what} ${lane?.term}`;
+    const lineKeys = lines.map(({ line }) => `${line.at}${stateOf(line, moment, now)}`);
+    return `${node} ${lineKeys.join(" ")} ${lane?.what} ${lane?.term}`;
   });
   return `${time} ${parts.join(" | ")}`;
 }

@@ -80,7 +80,7 @@ export function linkState(picture: Network, { from, to }: Ends): LinkState {
 /** What happens to messages in this direction, in a few words. */
 export function formatLinkConditions({ isCut, delay, loss }: LinkDirection, t: Translate): string {
   if (isCut) return t("cut: no messages get through");
-  const told = [
+  const texts = [
     ...(delay.max === 0
       ? []
       : [
@@ -90,7 +90,7 @@ export function formatLinkConditions({ isCut, delay, loss }: LinkDirection, t: T
         ]),
     ...(loss === 0 ? [] : [t("{0}% lost", Math.round(loss * 100))]),
   ];
-  return told.length === 0 ? t("normal") : told.join(", ");
+  return texts.length === 0 ? t("normal") : texts.join(", ");
 }
 
 /** What a screen reader says of a link. */

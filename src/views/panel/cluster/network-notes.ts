@@ -48,7 +48,7 @@ export function deafnessOf(
   if (leader === undefined || sidesOf(picture).length > 0) return [];
   const nameOf = nameIn(picture);
   const leading = nameOf(leader.id);
-  const told = picture.nodes.flatMap((node) => {
+  const notes = picture.nodes.flatMap((node) => {
     const { id, life } = node;
     if (id === leader.id || life !== "running") return [];
     const isDeaf = linkConditionsOf(picture, { from: leader.id, to: id }).isCut;
@@ -60,7 +60,7 @@ export function deafnessOf(
       ? [t("{0} gets no replies from {1}", leading, nameOf(id))]
       : [];
   });
-  return told.length > 2 ? [t("{0} nodes have a cut link to {1}", told.length, leading)] : told;
+  return notes.length > 2 ? [t("{0} nodes have a cut link to {1}", notes.length, leading)] : notes;
 }
 
 /** Says where messages are late or lost; empty if nowhere. */

@@ -96,11 +96,11 @@ export function timePicture(
     laneNotes(context, t),
     legend.element,
   );
-  return { element, height: height + legend.height, description: toldOf(picture, window) };
+  return { element, height: height + legend.height, description: describeSpan(picture, window) };
 }
 
 /** What happened in this part of the run. Commands and commits are left out, because there are many. */
-function toldOf({ source, timeline }: Picture, { from, to }: TimeSpan): string {
+function describeSpan({ source, timeline }: Picture, { from, to }: TimeSpan): string {
   return timeline.marks
     .filter(
       ({ kind, time }) => kind !== "submit" && kind !== "commit" && time >= from && time <= to,

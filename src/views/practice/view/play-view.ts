@@ -114,12 +114,12 @@ function clientsView(
   t: Translate,
 ): TemplateResult | typeof nothing {
   if (requests.length === 0) return nothing;
-  const line = ({ asked, told }: BoardRequest) =>
+  const line = ({ asked, response }: BoardRequest) =>
     html`<li>
       ${iconView("account")}
       <span
         >${asked}:
-        ${told === null ? html`<span class="muted">${t("no reply yet")}</span>` : html`<b>${told}</b>`}</span
+        ${response === null ? html`<span class="muted">${t("no reply yet")}</span>` : html`<b>${response}</b>`}</span
       >
     </li>`;
   return html`<section class="clients" tabindex="0" aria-label=${t("Clients")}>

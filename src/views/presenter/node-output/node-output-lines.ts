@@ -129,9 +129,9 @@ export class NodeOutputLines {
       this.#writers.set(event.node, new NodeOutput(event.node, members));
     }
     if (event.node !== null) {
-      const told = this.#writers.get(event.node)?.linesFor(event) ?? [];
+      const newLines = this.#writers.get(event.node)?.linesFor(event) ?? [];
       const isShown = !this.#hasOwnLines || event.kind === "printed";
-      return isShown ? this.#appendLines(told) : this.#appendLifecycleLines(told);
+      return isShown ? this.#appendLines(newLines) : this.#appendLifecycleLines(newLines);
     }
     if (event.kind !== "nodeAdded") return;
     const { member: id, name, address } = event;
@@ -141,9 +141,9 @@ export class NodeOutputLines {
     this.#writers.set(id, new NodeOutput(id, members));
   }
 
-  #appendLifecycleLines(told: readonly NodeOutputLine[]): void {
+  #appendLifecycleLines(newLines: readonly NodeOutputLine[]): void {
     if (!this.#showsEnds) return;
-    for (const line of told) {
+    for (const line of newLines) {
       const { sign, node, text } = line;
       if (sign === "down") this.#ended.add(node);
       const isRestart = sign === "started" && this.#ended.has(node);
@@ -152,8 +152,8 @@ export class NodeOutputLines {
     }
   }
 
-  #appendLines(told: readonly NodeOutputLine[]): void {
-    for (const line of told) this.#lines.push({ ...line, at: this.#end++ });
+  #appendLines(newLines: readonly NodeOutputLine[]): void {
+    for (const line of newLines) this.#lines.push({ ...line, at: this.#end++ });
     if (this.#lines.length > this.#maxLines * 1.1) this.#lines = this.#lines.slice(-this.#maxLines);
   }
 }

@@ -38,14 +38,14 @@ export interface PanelMoment {
 const lineLimits = { usually: 600, most: 900 };
 
 /**
- * The part of a run's node output that one page shows, and what that page has been told. This class
+ * The part of a run's node output that one page shows, and what that page has been sent. This class
  * uses neither VS Code nor the page itself.
  */
 export class NodeOutputSession {
   readonly #options: NodeOutputSessionOptions;
   readonly #lines: NodeOutputLines;
   /** The numbers of the lines that the page has; null if it has none yet, or needs others. */
-  #told: { readonly from: number; readonly to: number } | null = null;
+  #sent: { readonly from: number; readonly to: number } | null = null;
   /** The line in the middle of those that the page shows; null if the page follows the newest line. */
   #around: number | null = null;
   #moment: number | null = null;
@@ -70,25 +70,25 @@ export class NodeOutputSession {
 
   /** The page has lost everything, so the next update holds everything. */
   reset(): void {
-    this.#told = null;
+    this.#sent = null;
   }
 
   /** The next update for the page; undefined if nothing has changed. */
   nextUpdate({ seq, isPast }: PanelMoment): NodeOutputUpdate | undefined {
     const moment = isPast ? seq : null;
     if (moment !== this.#moment) this.#travelled(moment);
-    const told = this.#told;
+    const sent = this.#sent;
     const lines = this.#lines;
-    if (told === null || (this.#around === null && lines.end - told.from > lineLimits.most)) {
+    if (sent === null || (this.#around === null && lines.end - sent.from > lineLimits.most)) {
       return this.#open(seq);
     }
-    const to = this.#around === null ? lines.end : told.to;
-    this.#told = { from: told.from, to };
+    const to = this.#around === null ? lines.end : sent.to;
+    this.#sent = { from: sent.from, to };
     const metadata = this.#metadataAt(seq);
     const text = JSON.stringify(metadata);
-    if (to === told.to && text === this.#metadata) return undefined;
+    if (to === sent.to && text === this.#metadata) return undefined;
     this.#metadata = text;
-    return { kind: "changed", metadata, lines: lines.between(told.to, to) };
+    return { kind: "changed", metadata, lines: lines.between(sent.to, to) };
   }
 
   /** Makes sure that the page has the line of the shown moment. */
@@ -99,21 +99,21 @@ export class NodeOutputSession {
       return;
     }
     const now = this.#lines.after(moment) - 1;
-    const isThere = this.#told !== null && now >= this.#told.from && now < this.#told.to;
+    const isThere = this.#sent !== null && now >= this.#sent.from && now < this.#sent.to;
     if (!isThere && now >= this.#lines.start) this.#centreOn(now);
   }
 
   #centreOn(at: number | null): void {
     const isNewest = at === null || at + lineLimits.usually / 2 >= this.#lines.end;
     this.#around = isNewest ? null : at;
-    this.#told = null;
+    this.#sent = null;
   }
 
   #open(seq: number): NodeOutputUpdate {
     const lines = this.#lines;
     const to = Math.min(lines.end, (this.#around ?? lines.end) + lineLimits.usually / 2);
     const from = Math.max(lines.start, to - lineLimits.usually);
-    this.#told = { from, to };
+    this.#sent = { from, to };
     const metadata = this.#metadataAt(seq);
     this.#metadata = JSON.stringify(metadata);
     const { strings = {} } = this.#options;
@@ -125,7 +125,7 @@ export class NodeOutputSession {
     const { history, hasFiles, hasOwnLines = false, lacksPrints = false } = this.#options;
     const moment = history.moment(seq);
     const { heartbeatMillis } = moment.timing ?? paperTiming;
-    const { from, to } = this.#told ?? { from: 0, to: 0 };
+    const { from, to } = this.#sent ?? { from: 0, to: 0 };
     return {
       nodes: this.#members(seq, from, to).map((member) => nodeOf(member, moment)),
       moment: this.#moment,

@@ -24,7 +24,7 @@ const eventsAhead = 500;
 /** What has happened up to the moment that one panel shows: as rows, and as a count of the entries. */
 export class EpisodeFeed {
   readonly #options: EpisodeFeedOptions;
-  readonly #told = new Remembered<EpisodeParts>();
+  readonly #sent = new Remembered<EpisodeParts>();
   /** The rows that the user has opened. */
   readonly #opened = new Set<number>();
   /** At this moment, the user has closed the row that had opened by itself. */
@@ -48,14 +48,14 @@ export class EpisodeFeed {
 
   whole(): EpisodeParts {
     this.#inputs = this.#inputsNow();
-    return this.#told.record(this.#parts());
+    return this.#sent.record(this.#parts());
   }
 
   change(): Partial<EpisodeParts> {
     const inputs = this.#inputsNow();
     if (inputs.every((input, at) => input === this.#inputs[at])) return {};
     this.#inputs = inputs;
-    return this.#told.changes(this.#parts());
+    return this.#sent.changes(this.#parts());
   }
 
   #inputsNow(): readonly unknown[] {

@@ -26,8 +26,8 @@ export class EventList {
   /** The findings of the checks, by the `seq` of the event that showed them. */
   readonly #findingsBySeq = new Map<number, Finding>();
   #findingCount = 0;
-  /** The panel has been told the lines up to this moment. */
-  #toldTo = 0;
+  /** The panel has been sent the lines up to this moment. */
+  #sentUpTo = 0;
   /** The moments of the lines that the panel has. */
   #moments: readonly number[] = [];
 
@@ -38,15 +38,15 @@ export class EventList {
   }
 
   get listed(): ListedEvents {
-    return { moments: this.#moments, end: this.#toldTo };
+    return { moments: this.#moments, end: this.#sentUpTo };
   }
 
   /** All lines around the moment. Later events are included only if the moment is in the past. */
   whole(seq: number, isPast: boolean): readonly EventLine[] {
     this.#readFindings();
     const before = this.#newestLines(0, seq);
-    this.#toldTo = this.#reach(seq, isPast);
-    const after = this.#history.events(seq, this.#toldTo).flatMap((event) => this.#line(event));
+    this.#sentUpTo = this.#reach(seq, isPast);
+    const after = this.#history.events(seq, this.#sentUpTo).flatMap((event) => this.#line(event));
     const lines = [...before, ...after];
     this.#moments = lines.map((line) => line.seq);
     return lines;
@@ -55,9 +55,9 @@ export class EventList {
   /** The lines that are new since the last call. If there are many, only the newest of them. */
   change(seq: number, isPast: boolean): readonly EventLine[] {
     this.#readFindings();
-    const from = this.#toldTo;
-    this.#toldTo = Math.max(from, this.#reach(seq, isPast));
-    const lines = this.#newestLines(from, this.#toldTo);
+    const from = this.#sentUpTo;
+    this.#sentUpTo = Math.max(from, this.#reach(seq, isPast));
+    const lines = this.#newestLines(from, this.#sentUpTo);
     this.#moments = [...this.#moments, ...lines.map((line) => line.seq)].slice(-maxEventLines);
     return lines;
   }
@@ -85,7 +85,7 @@ export class EventList {
     return { seq, time: event.time, icon: iconOfRoutine(event), text, section: "" };
   }
 
-  /** The moment up to which the panel is told lines. */
+  /** The moment up to which the panel is sent lines. */
   #reach(seq: number, isPast: boolean): number {
     if (!isPast) return seq;
     let left = linesAfter;

@@ -18,8 +18,8 @@ export class FlightFeed {
   readonly #history: History;
   readonly #format: FormatContext;
   /** The messages that the panel shows as on their way, or as lost a short while ago. */
-  #told = new Map<MessageId, "flying" | "lost">();
-  #toldTo = 0;
+  #sent = new Map<MessageId, "flying" | "lost">();
+  #sentUpTo = 0;
 
   constructor(history: History, format: FormatContext) {
     this.#history = history;
@@ -32,8 +32,8 @@ export class FlightFeed {
   }
 
   whole(moment: Moment, time: Millis): readonly FlightPicture[] {
-    this.#told = new Map();
-    this.#toldTo = moment.seq;
+    this.#sent = new Map();
+    this.#sentUpTo = moment.seq;
     const flights: FlightPicture[] = [];
     for (const id of moment.inFlight.keys()) this.#report(id, moment, flights);
     for (const [id, { lost }] of moment.lost) {
@@ -44,31 +44,31 @@ export class FlightFeed {
 
   /**
    * What has changed since the last call. A message may have been sent and have ended since then,
-   * so it is told with its end. If a message arrived on time, only `landed` tells its end.
+   * so it is sent with its end. If a message arrived on time, only `landed` tells its end.
    */
   change(moment: Moment, time: Millis): Pick<PictureChange, "flights" | "landed"> {
     const flights: FlightPicture[] = [];
     const landed: MessageId[] = [];
-    for (const [id, was] of this.#told) {
+    for (const [id, was] of this.#sent) {
       if (moment.inFlight.has(id)) continue;
       const lost = moment.lost.get(id)?.lost;
       if (lost !== undefined && lost.time >= time - this.#lostShown) {
         if (was === "flying") this.#report(id, moment, flights);
         continue;
       }
-      this.#told.delete(id);
+      this.#sent.delete(id);
       const journey = this.#history.journey(id);
       if (was === "flying" && journey !== undefined && !isOnTime(journey)) {
         flights.push(flightPicture(journey, moment.seq, this.#format));
       }
       landed.push(id);
     }
-    const fresh = this.#history.sentBetween(this.#toldTo, moment.seq, maxFlightsPerUpdate);
+    const fresh = this.#history.sentBetween(this.#sentUpTo, moment.seq, maxFlightsPerUpdate);
     for (const { id } of fresh) this.#report(id, moment, flights);
     for (const id of moment.inFlight.keys()) {
-      if (!this.#told.has(id)) this.#report(id, moment, flights);
+      if (!this.#sent.has(id)) this.#report(id, moment, flights);
     }
-    this.#toldTo = moment.seq;
+    this.#sentUpTo = moment.seq;
     return {
       ...(flights.length === 0 ? {} : { flights }),
       ...(landed.length === 0 ? {} : { landed }),
@@ -89,8 +89,8 @@ export class FlightFeed {
     if (journey === undefined) return;
     const picture = flightPicture(journey, seq, this.#format);
     flights.push(picture);
-    if (picture.end === null) this.#told.set(id, "flying");
-    else if (picture.end.how !== "received") this.#told.set(id, "lost");
+    if (picture.end === null) this.#sent.set(id, "flying");
+    else if (picture.end.how !== "received") this.#sent.set(id, "lost");
   }
 }
 

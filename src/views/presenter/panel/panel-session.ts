@@ -121,7 +121,7 @@ export class PanelSession {
   readonly #prints: PrintFeed;
   readonly #runs: RunList;
   readonly #aids: Aids;
-  readonly #told = new Remembered<SmallParts>();
+  readonly #sent = new Remembered<SmallParts>();
   #window: LogTableWindow = { first: null, columns: defaultColumns };
   #selection: Selection | null = null;
   /** True from `select` until the page has told its own selection. */
@@ -131,7 +131,7 @@ export class PanelSession {
   /** The variable whose changes the page lists. */
   #variable: string | null = null;
   #debugging: DebuggingPicture | undefined;
-  /** The last moment that the panel was told; undefined if the panel needs the whole picture. */
+  /** The last moment that the panel was sent; undefined if the panel needs the whole picture. */
   #moment: Moment | undefined;
   /** The question whose future the panel was not told. */
   #withheld: Beat | undefined;
@@ -459,7 +459,7 @@ export class PanelSession {
     // The prints go between these lines, so the lines are made first.
     const events = this.#events.whole(moment.seq, isPast);
     return {
-      ...this.#told.record(this.#smallParts(moment)),
+      ...this.#sent.record(this.#smallParts(moment)),
       timing: moment.timing ?? paperTiming,
       nodes: this.#members(moment).map(({ id }) => this.#node(id, moment)),
       flights: this.#flights.whole(moment, time),
@@ -483,7 +483,7 @@ export class PanelSession {
     const hasFindings = this.#findingCount !== history.findings.length;
     this.#findingCount = history.findings.length;
     return {
-      ...this.#told.changes(this.#smallParts(moment)),
+      ...this.#sent.changes(this.#smallParts(moment)),
       ...this.#flights.change(moment, time),
       ...this.#episodes.change(),
       ...(nodes.length === 0 ? {} : { nodes }),

@@ -1,6 +1,6 @@
-/** The parts of a picture, as the panel was last told them. */
+/** The parts of a picture, as they were last sent to the panel. */
 export class Remembered<Parts extends object> {
-  readonly #told = new Map<string, string>();
+  readonly #sent = new Map<string, string>();
 
   /** Returns all parts, and records them as sent. */
   record(parts: Parts): Parts {
@@ -16,8 +16,8 @@ export class Remembered<Parts extends object> {
     const changes: Partial<Parts> = { ...parts };
     for (const name in parts) {
       const text = JSON.stringify(parts[name]);
-      if (text === this.#told.get(name)) delete changes[name];
-      this.#told.set(name, text);
+      if (text === this.#sent.get(name)) delete changes[name];
+      this.#sent.set(name, text);
     }
     return changes;
   }

@@ -149,8 +149,8 @@ export class Scenes {
         call?.end !== undefined && call.end.time + clientTravelMillis <= time
           ? call.end
           : undefined;
-      const told = end?.isConfirmed === true ? "confirmed" : "failed";
-      const state = call === undefined ? "idle" : end === undefined ? "waiting" : told;
+      const outcome = end?.isConfirmed === true ? "confirmed" : "failed";
+      const state = call === undefined ? "idle" : end === undefined ? "waiting" : outcome;
       // A single client that waits for nothing would send its next command to the leader.
       const isFree = names.length < 2 && state !== "waiting";
       const first = name === (names[0] ?? "") ? (own[0]?.node ?? "n1") : null;

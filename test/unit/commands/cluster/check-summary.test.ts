@@ -12,7 +12,7 @@ import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 const format = { t: inEnglish, nameOf: (id: string) => id.replace("n", "node") };
 
 /** A difference in a file of the second node. */
-function told(ending: string, difference: Difference, firstEntry = 1): FormattedDifference {
+function formatted(ending: string, difference: Difference, firstEntry = 1): FormattedDifference {
   const text = differenceText(difference, format);
   const file = `127.0.0.1_8001.${ending}`;
   return { node: "n2", file, text, line: lineOf(difference), firstEntry };
@@ -26,7 +26,7 @@ function summary(findings: readonly string[], ...differences: readonly Formatted
   return { severity, text, labels: offers.map(({ label }) => label), offers };
 }
 
-const edited = told("log", { kind: "otherLine", line: 3 });
+const edited = formatted("log", { kind: "otherLine", line: 3 });
 
 test("a check that finds nothing says what it has looked at", () => {
   const { severity, text, labels } = summary([]);
@@ -46,13 +46,13 @@ test("an edited log is told with its file and line, and a button that goes there
 });
 
 test("a log that begins after entry 9 is opened at the entry that stands in the line", () => {
-  const { labels, offers } = summary([], told("log", { kind: "otherLine", line: 3 }, 10));
+  const { labels, offers } = summary([], formatted("log", { kind: "otherLine", line: 3 }, 10));
   assert.equal(labels[0], "Open Line 3");
   assert.deepEqual(offers[0]?.argument, { node: "n2", index: 12 });
 });
 
 test("of several files the first is named, and how many others there are", () => {
-  const vote = told("storage", { kind: "otherVote", term: 2, votedFor: null });
+  const vote = formatted("storage", { kind: "otherVote", term: 2, votedFor: null });
   const { text, labels } = summary([], vote, edited, edited);
   assert.match(
     text,
@@ -68,13 +68,13 @@ test("a broken rule comes before any file", () => {
 });
 
 test("a damaged wal is an error, for its node does not start again", () => {
-  const { severity, text } = summary([], told("wal", { kind: "damaged", line: 5 }));
+  const { severity, text } = summary([], formatted("wal", { kind: "damaged", line: 5 }));
   assert.equal(severity, "error");
   assert.match(text, /^node2: 127\.0\.0\.1_8001\.wal is damaged at line 5\. /);
 });
 
 test("a file that is gone cannot be opened", () => {
-  const { text, labels } = summary([], told("log", { kind: "gone" }));
+  const { text, labels } = summary([], formatted("log", { kind: "gone" }));
   assert.match(text, /^node2: 127\.0\.0\.1_8001\.log is missing\. No rule was broken/);
   assert.deepEqual(labels, ["Show Output"]);
 });

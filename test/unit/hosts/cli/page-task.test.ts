@@ -31,11 +31,11 @@ async function packedIn(folder: string) {
 }
 
 test("the page has the puzzles and questions, and neither solutions nor comments nor the rest of the task", async (t) => {
-  const told = `# secret\nstory Seat #4 is free.\n${customPuzzle.replace("nodes 3", "nodes 3 # secret")}`;
+  const withStory = `# secret\nstory Seat #4 is free.\n${customPuzzle.replace("nodes 3", "nodes 3 # secret")}`;
   const folder = await folderWith(t, {
     ...plain,
     "lab.jsonc": `// secret\n${practiceTask({ leader: 2 })["lab.jsonc"]?.replace("{", '{ "questions": ["secret"],')}`,
-    "puzzles/own.raft": `${told}solution # secret\n${customMoves.join("\n")}\n`.replaceAll(
+    "puzzles/own.raft": `${withStory}solution # secret\n${customMoves.join("\n")}\n`.replaceAll(
       "\n",
       "\r\n",
     ),

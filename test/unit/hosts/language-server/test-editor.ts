@@ -48,8 +48,8 @@ export class TestEditor {
 
   private constructor(connection: ProtocolConnection) {
     this.connection = connection;
-    connection.onNotification("textDocument/publishDiagnostics", (told: Published) => {
-      this.published.push(told);
+    connection.onNotification("textDocument/publishDiagnostics", (reported: Published) => {
+      this.published.push(reported);
     });
     connection.onNotification("window/logMessage", ({ message }: { message: string }) => {
       this.errors.push(message);

@@ -19,13 +19,13 @@ import { caseCount } from "../../../support/case-count.ts";
 const scenarios = join(import.meta.dirname, "../../../../scenarios");
 const broken = readdirSync(scenarios).filter((name) => name.startsWith("without-"));
 
-interface PoorlyTold {
+interface MinimalEventChecker {
   readonly checker: Checker;
   readonly take: (event: TraceEvent) => void;
 }
 
 /** A checker with this check only. It gets only the events that the check needs. */
-function poorly(check: Check): PoorlyTold {
+function poorly(check: Check): MinimalEventChecker {
   const recorded: ReadonlySet<EventKind> = new Set(check.needs);
   const checker = new Checker([check], undefined, recorded);
   return {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { condensedProblems, LabFolder } from "../../../../src/sources/files/index.ts";
-import { nodeOutput, lab, log, one, three, told, two } from "./lab.ts";
+import { lab, log, nodeOutput, one, problemLabels, three, two } from "./lab.ts";
 import { longTest } from "../../../support/long-test.ts";
 
 // The cost of a file may grow only in proportion to its length. The tests compare costs with each
@@ -114,25 +114,27 @@ for (const [name, size, files] of cases) {
 longTest("a million brackets are read to their end", () => {
   const deep = `${"[".repeat(500_000)}${"]".repeat(500_000)}`;
   const short = `{"term": 1, "command": {"x": ${deep.slice(2, -2)}}}`;
-  assert.deepEqual(told(lab({ [one.log]: `${short}\n` }).problems(one.log)), []);
-  assert.deepEqual(told(lab({ [one.state]: `{"x": ${deep}}` }).problems(one.state)), []);
+  assert.deepEqual(problemLabels(lab({ [one.log]: `${short}\n` }).problems(one.log)), []);
+  assert.deepEqual(problemLabels(lab({ [one.state]: `{"x": ${deep}}` }).problems(one.state)), []);
   const open = lab({ [one.state]: `{"x": ${"[".repeat(1_000_000)}` });
-  assert.deepEqual(told(open.problems(one.state)), ["1 malformed-file error"]);
+  assert.deepEqual(problemLabels(open.problems(one.state)), ["1 malformed-file error"]);
 });
 
 test("a line of ten million characters is told of, and the lines around it are read", () => {
   const text = `${log("1:1")}{"term": 1, "command": {"x": "${"a".repeat(10_000_000)}"}}\n?\n`;
-  assert.deepEqual(toldOfLong(text), ["2 long-line information", "3 malformed-line error"]);
+  assert.deepEqual(problemsOfLong(text), ["2 long-line information", "3 malformed-line error"]);
 });
 
-function toldOfLong(text: string): readonly string[] {
-  return told(lab({ [one.log]: text }).problems(one.log));
+function problemsOfLong(text: string): readonly string[] {
+  return problemLabels(lab({ [one.log]: text }).problems(one.log));
 }
 
 test("a state or storage of very many characters is told of, and not read", () => {
   const text = `{"x": "${"a".repeat(4_200_000)}"}`;
   for (const file of [one.state, one.storage]) {
-    assert.deepEqual(told(lab({ [file]: text }).problems(file)), ["1 long-line information"]);
+    assert.deepEqual(problemLabels(lab({ [file]: text }).problems(file)), [
+      "1 long-line information",
+    ]);
   }
 });
 

@@ -35,9 +35,9 @@ for (const set of sets) {
       const found = [...folder.allProblems()].flatMap(([file, problems]) =>
         problems.filter(isAbove).map((problem) => ({ file, problem })),
       );
-      const told = new Set(found.map(({ file, problem }) => textOf(file, problem)));
+      const reported = new Set(found.map(({ file, problem }) => textOf(file, problem)));
       const wanted = new Set(expected.filter(isAbove).flatMap(textsOf));
-      assert.deepEqual([...told].toSorted(), [...wanted].toSorted());
+      assert.deepEqual([...reported].toSorted(), [...wanted].toSorted());
     });
   }
 }

@@ -42,16 +42,16 @@ export const three = {
 };
 
 /** Problems as `LINE CODE SEVERITY`, lines from 1, in order. */
-export function told(problems: readonly Problem[]): readonly string[] {
+export function problemLabels(problems: readonly Problem[]): readonly string[] {
   return problems.map(({ at, code, severity }) => `${at.range.start.line + 1} ${code} ${severity}`);
 }
 
-export function toldOf(text: string, file = one.log): readonly string[] {
-  return told(lab({ [file]: text }).problems(file));
+export function problemLabelsOfText(text: string, file = one.log): readonly string[] {
+  return problemLabels(lab({ [file]: text }).problems(file));
 }
 
 /** All errors and warnings of all files, as `FILE:LINE CODE`. */
-export function toldOfAll(folder: LabFolder): readonly string[] {
+export function problemLabelsOfFolder(folder: LabFolder): readonly string[] {
   return [...folder.allProblems()].flatMap(([file, problems]) =>
     problems
       .filter(({ severity }) => severity === "error" || severity === "warning")
@@ -64,7 +64,7 @@ export function only(folder: LabFolder, file: string, code: string): Problem {
   const [problem] = found;
   if (problem === undefined || found.length > 1) {
     throw new Error(
-      `${found.length} problems ${code}: ${JSON.stringify(told(folder.problems(file)))}`,
+      `${found.length} problems ${code}: ${JSON.stringify(problemLabels(folder.problems(file)))}`,
     );
   }
   return problem;

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { LabFolder } from "../../../../src/sources/files/index.ts";
 import type { TokenKind } from "../../../../src/sources/text/index.ts";
 import { JsonScanner } from "../../../../src/sources/files/documents/json-scanner.ts";
-import { nodeOutput, lab, log, one, told, toldOfAll, two } from "./lab.ts";
+import { lab, log, nodeOutput, one, problemLabels, problemLabelsOfFolder, two } from "./lab.ts";
 
 // Tests texts that look like a certain thing but may be something else.
 
@@ -23,7 +23,7 @@ test("what comes after a gap in indexes is not compared", () => {
     [one.log]: line(1, 1) + line(2, 2) + line(4, 4),
     [two.log]: line(1, 1) + line(2, 2) + line(3, 3),
   });
-  assert.deepEqual(toldOfAll(folder), [`${one.log}:3 index-gap`]);
+  assert.deepEqual(problemLabelsOfFolder(folder), [`${one.log}:3 index-gap`]);
 });
 
 test("an empty command sets nothing, whatever the next one sets", () => {
@@ -38,9 +38,10 @@ test("the least that explains a state is what is known to be committed", () => {
 
 test("no name ever leaves a state", () => {
   const text = '{"term": 1, "command": {"a": 1}}\n{"term": 1, "command": {"b": 2}}\n';
-  assert.deepEqual(told(lab({ [one.log]: text, [one.state]: '{"b": 2}' }).problems(one.state)), [
-    "1 state-not-from-log error",
-  ]);
+  assert.deepEqual(
+    problemLabels(lab({ [one.log]: text, [one.state]: '{"b": 2}' }).problems(one.state)),
+    ["1 state-not-from-log error"],
+  );
 });
 
 test("a node's output without its log makes no other log's entries committed", () => {
@@ -62,7 +63,10 @@ test("a majority of logs does not make an entry committed", () => {
 
 test("two outputs of one node are of one leader", () => {
   const leads = nodeOutput("3 leader LEADER IS NOW NODE 1");
-  assert.deepEqual(toldOfAll(lab({ "node1.log": leads, "task3_node1.txt": leads })), []);
+  assert.deepEqual(
+    problemLabelsOfFolder(lab({ "node1.log": leads, "task3_node1.txt": leads })),
+    [],
+  );
 });
 
 test("two names for one address are believed neither", () => {
@@ -71,9 +75,9 @@ test("two names for one address are believed neither", () => {
     [one.log]: log("1:1 2:2"),
     [two.log]: log("1:1 3:3"),
   };
-  assert.equal(told(lab(files).problems(two.log)).at(-1), "2 committed-overwritten error");
+  assert.equal(problemLabels(lab(files).problems(two.log)).at(-1), "2 committed-overwritten error");
   const both = lab({ ...files, "node2.log": nodeOutput("3 leader LEADER => 127.0.0.1:8000") });
-  assert.deepEqual(told(both.problems(two.log)), ["2 logs-diverge warning"]);
+  assert.deepEqual(problemLabels(both.problems(two.log)), ["2 logs-diverge warning"]);
 });
 
 test("zero is zero, whatever its sign", () => {

@@ -41,18 +41,18 @@ for (const code of ["EBUSY", "EPERM", "EACCES"]) {
     const holder = fileHolder(t, folder, code);
     for (const ending of [...derived, "wal"]) {
       holder.hold(`${stem}.${ending}`, 300);
-      const { files, notices, told } = await open(t, folder);
+      const { files, notices, laterNotices } = await open(t, folder);
       await files.close();
-      assert.deepEqual([notices, told], [[], []]);
+      assert.deepEqual([notices, laterNotices], [[], []]);
     }
-    const { files, told } = await open(t, folder);
+    const { files, laterNotices } = await open(t, folder);
     files.apply(entries("1a"));
     for (const [at, ending] of derived.entries()) {
       holder.hold(`${stem}.${ending}`, 300);
       await files.save([voted(at + 2, "n1"), written(at + 2, `${at + 2}b`)]);
       files.apply(entries(`${at + 2}b`));
       await files.settled();
-      assert.deepEqual([await hasCaughtUp(folder), told], [true, []]);
+      assert.deepEqual([await hasCaughtUp(folder), laterNotices], [true, []]);
     }
     assert.equal(await content(folder, "log"), lines("1a 2b 3b 4b"));
   });

@@ -12,12 +12,12 @@ test("a node goes on without a notice if Git gives its files CRLF at any point o
     for (const folder of [plain, converted]) {
       if (folder === converted) await checkOutWithCrlf(folder);
       const before = await differencesIn(folder);
-      const { files, notices, told } = await open(t, folder);
+      const { files, notices, laterNotices } = await open(t, folder);
       await files.save(save);
       await files.close();
       const [log, names] = [await content(folder, "log"), (await readdir(folder)).toSorted()];
       const after = await differencesIn(folder);
-      results.push({ before, notices, told, saved: files.saved, log, names, after });
+      results.push({ before, notices, told: laterNotices, saved: files.saved, log, names, after });
     }
     assert.deepEqual(results[1], results[0]);
   }

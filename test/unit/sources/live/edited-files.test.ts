@@ -119,7 +119,7 @@ for (const [what, edit] of Object.entries(edits)) {
       assert.notEqual(text, node.texts.log);
       await save(pathOf(node.folder, "log"), text, saving);
       await node.storeAll(2);
-      assert.deepEqual(node.opened.told, [differs("log")]);
+      assert.deepEqual(node.opened.laterNotices, [differs("log")]);
       assert.equal(await content(node.folder, "log.differs"), text);
       await node.assertWhole();
     });
@@ -133,7 +133,7 @@ for (const ending of ["storage", "state_machine"] as const) {
     await save(pathOf(node.folder, ending), "mine");
     await save(pathOf(node.folder, `${ending}.differs`), "older");
     await node.storeAll(2);
-    assert.deepEqual(node.opened.told, [differs(ending, "-2")]);
+    assert.deepEqual(node.opened.laterNotices, [differs(ending, "-2")]);
     assert.equal(await content(node.folder, `${ending}.differs-2`), "mine");
     await node.assertWhole();
   });
@@ -147,7 +147,7 @@ test("a version that is brought back again and again is kept once", async (t) =>
   }
   await node.storeAll(1);
   assert.deepEqual(
-    node.opened.told,
+    node.opened.laterNotices,
     ["", "-2", "", ""].map((count) => differs("log", count)),
   );
   assert.deepEqual((await keptIn(node.folder)).toSorted(), ["mine", "theirs"]);
@@ -162,7 +162,7 @@ test("an edited file stays as it is until its node writes to it", async (t) => {
   await node.opened.files.save([voted(4, null)]);
   await node.opened.files.settled();
   assert.equal(await content(node.folder, "log"), text);
-  assert.deepEqual(node.opened.told, []);
+  assert.deepEqual(node.opened.laterNotices, []);
   // A comparison of the files meanwhile reports the line.
   assert.deepEqual(await differencesIn(node.folder), [
     { node: "n1", file: `${stem}.log`, difference: { kind: "otherLine", line: 2 } },
@@ -175,7 +175,7 @@ test("a file that is deleted while its node runs is written anew", async (t) => 
   for (const ending of endings) await rm(pathOf(node.folder, ending));
   await node.storeAll(1);
   assert.deepEqual(
-    node.opened.told,
+    node.opened.laterNotices,
     ["storage", "log", "state_machine"].map((ending) => completed(ending)),
   );
   await node.assertWhole();
@@ -192,7 +192,7 @@ test("a file that is saved unchanged, or only touched, is gone on with", async (
   await node.storeAll(1);
   await chmod(pathOf(node.folder, "log"), 0o640);
   await node.storeAll(1);
-  assert.deepEqual(node.opened.told, []);
+  assert.deepEqual(node.opened.laterNotices, []);
   await node.assertWhole();
 });
 
@@ -240,7 +240,7 @@ test("an editor that fills an emptied file over the first entry is noticed", asy
   assert.equal((await content(folder, "log")).slice(0, 4), "mine");
   // The file is written again with the next entry, and this time nobody edits it meanwhile.
   await node.storeAll(1);
-  assert.deepEqual(node.opened.told, [differs("log")]);
+  assert.deepEqual(node.opened.laterNotices, [differs("log")]);
   await node.assertWhole();
 });
 
@@ -250,7 +250,7 @@ test("an edited log file is written anew before the wal loses what stands in it"
   await save(pathOf(node.folder, "log"), "mine");
   await node.compact(3);
   await node.storeAll(1);
-  assert.deepEqual(node.opened.told, [differs("log")]);
+  assert.deepEqual(node.opened.laterNotices, [differs("log")]);
   await node.assertWhole();
 });
 
@@ -263,7 +263,7 @@ for (const saving of ["inPlace", "byRenaming"] as const) {
     // First an edit in the part that the wal still has.
     await save(pathOf(node.folder, "log"), before.replace('"a": 6', '"a": 9'), saving);
     await node.storeAll(1);
-    assert.deepEqual(node.opened.told, [differs("log")]);
+    assert.deepEqual(node.opened.laterNotices, [differs("log")]);
     await node.assertWhole();
 
     // Then an edit in the beginning, which only this file has.
@@ -272,7 +272,7 @@ for (const saving of ["inPlace", "byRenaming"] as const) {
     await node.storeAll(1);
     const keptAs = `${stem}.log.differs-2`;
     assert.equal(await readFile(join(node.folder, keptAs), "utf8"), edited);
-    const [, second, ...others] = node.opened.told;
+    const [, second, ...others] = node.opened.laterNotices;
     assert.deepEqual(others, []);
     // After a rename our old file is still open, so its text is not lost. On Windows an open file
     // cannot be replaced.
@@ -299,7 +299,7 @@ test("a log file that somebody has touched can begin anew after a snapshot", asy
   ] as const;
   for (const [text, before] of cases) {
     const folder = await newNode(t);
-    const { files, told } = await open(t, folder);
+    const { files, laterNotices } = await open(t, folder);
     if (text === null) await rm(pathOf(folder, "log"));
     else await save(pathOf(folder, "log"), text);
     // A leader sends a snapshot before this node has any entry.
@@ -310,7 +310,7 @@ test("a log file that somebody has touched can begin anew after a snapshot", asy
     await files.save([written(10, "2x")]);
     await files.settled();
     const begins = { kind: "logFileBegins", file: `${stem}.log`, after: 9, keptAs: null };
-    assert.deepEqual(told, [...before, begins]);
+    assert.deepEqual(laterNotices, [...before, begins]);
     if (text === "mine") assert.equal(await content(folder, "log.differs"), text);
     assert.equal(await content(folder, "log"), lines("2x"));
   }
@@ -353,7 +353,7 @@ longTest(
         }
         await node.assertWhole();
         assert.deepEqual(
-          node.opened.told.map(({ kind }) => kind),
+          node.opened.laterNotices.map(({ kind }) => kind),
           told,
         );
         // The same text is kept only once. An empty file may be one that an editor is about to fill.

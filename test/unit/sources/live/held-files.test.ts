@@ -31,7 +31,9 @@ test("a file that is held for half a minute is replaced all the same, and that i
   const folder = await folderFor(t);
   const told: string[] = [];
   t.after(
-    await lockFolder(folder, { told: { ...nobodyListens, waitsFor: (file) => told.push(file) } }),
+    await lockFolder(folder, {
+      listener: { ...nobodyListens, waitsFor: (file) => told.push(file) },
+    }),
   );
   const waited = countWaiting(t);
   for (const [seconds, expected] of [

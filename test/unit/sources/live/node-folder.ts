@@ -37,7 +37,7 @@ export function snapshotChange(snapshot: Snapshot, logStart: number): Change {
 export interface Opened {
   readonly files: NodeFiles;
   readonly notices: readonly Notice[];
-  readonly told: readonly Notice[];
+  readonly laterNotices: readonly Notice[];
 }
 
 export async function open(t: TestContext, folder: string): Promise<Opened> {
@@ -56,12 +56,12 @@ export async function tryToOpen(
 ): Promise<
   ({ readonly kind: "opened" } & Opened) | { readonly kind: "failed"; readonly failure: Failure }
 > {
-  const told: Notice[] = [];
+  const laterNotices: Notice[] = [];
   const options = { folder, cluster: owner.cluster, addressOf, fileFailed };
-  const opened = await openNodeFiles(member, options, (notice) => told.push(notice));
+  const opened = await openNodeFiles(member, options, (notice) => laterNotices.push(notice));
   if (opened.kind === "failed") return opened;
   const { files } = opened;
-  return { kind: "opened", files, notices: files.notices, told };
+  return { kind: "opened", files, notices: files.notices, laterNotices };
 }
 
 export async function newNode(t: TestContext): Promise<string> {

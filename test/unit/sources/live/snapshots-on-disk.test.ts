@@ -53,7 +53,7 @@ test("a node's own snapshot shortens its wal, and its log file keeps every entry
 
 test("where a snapshot brought what a node never had, its log file begins after it", async (t) => {
   const folder = await newNode(t);
-  const { files, told } = await open(t, folder);
+  const { files, laterNotices } = await open(t, folder);
   for (const { save, restored, applied } of life) {
     await files.save(save);
     if (restored !== undefined) files.restore(restored);
@@ -61,7 +61,7 @@ test("where a snapshot brought what a node never had, its log file begins after 
   }
   await files.settled();
   const begins = { kind: "logFileBegins", file: `${stem}.log`, after: 9 };
-  assert.deepEqual(told, [{ ...begins, keptAs: `${stem}.log.differs` }]);
+  assert.deepEqual(laterNotices, [{ ...begins, keptAs: `${stem}.log.differs` }]);
   assert.equal(await content(folder, "log"), lines("2 2x 2y"));
   assert.equal(await content(folder, "log.differs"), lines("1 1a 1 1b 1c 1d 1g"));
   assert.equal(await content(folder, "state_machine"), '{"a": 2, "b": 1, "c": 1, "x": 1, "y": 1}');

@@ -17,7 +17,7 @@ async function running(t: TestContext, limits = {}) {
     const error = errors.shift();
     if (error !== undefined) throw error;
   };
-  setFolderLease(lab.folder, { confirm: look, look, told: nobodyListens });
+  setFolderLease(lab.folder, { confirm: look, look, listener: nobodyListens });
   t.after(() => setFolderLease(lab.folder, undefined));
   await lab.start();
   return { lab, errors, leader: await lab.elect() };

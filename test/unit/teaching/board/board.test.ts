@@ -236,7 +236,7 @@ test("the board shows the disk of a node that is down, unsaved votes, messages a
     ["n3 Append entry 2 of term 2", "n2 Append entry 3 of term 2 (x=1)"],
   );
   assert.deepEqual(requests, [
-    { asked: "alice submits x=1 to node1", told: "no reply: the node crashed" },
+    { asked: "alice submits x=1 to node1", response: "no reply: the node crashed" },
   ]);
 });
 

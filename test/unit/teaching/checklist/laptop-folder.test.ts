@@ -43,9 +43,9 @@ test("a cluster that Git has given CRLF goes on, without a notice or an error", 
   await first.cluster.close();
   await checkOutWithCrlf(folder);
   const second = await Lab.open(t, folder, { size: 3 });
-  const told = () => second.events.filter(({ kind }) => kind === "noticed" || kind === "failed");
+  const notices = () => second.events.filter(({ kind }) => kind === "noticed" || kind === "failed");
   assert.deepEqual(
-    told().filter((each) => !JSON.stringify(each).includes("portMoved")),
+    notices().filter((each) => !JSON.stringify(each).includes("portMoved")),
     [],
   );
   await second.write('{"x": 2}');

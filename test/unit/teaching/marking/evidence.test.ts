@@ -25,13 +25,13 @@ function checked(files: Readonly<Record<string, string>>, task: Partial<Task> = 
 const a = "127.0.0.1:8000";
 const b = "127.0.0.1:8001";
 
-function told(...leaders: readonly string[]): string {
+function nodeOutput(...leaders: readonly string[]): string {
   return leaders.map((leader) => `LEADER => ${leader}\n`).join("");
 }
 
 test("the scripts of the raftos lab tell whether a leader went away, and whether another followed", () => {
   const crash = (...leaders: readonly string[]) =>
-    checked({ "task2_node1.txt": told(...leaders) })["crash"];
+    checked({ "task2_node1.txt": nodeOutput(...leaders) })["crash"];
   assert.equal(crash(a, a, "None", b, b), "met");
   assert.equal(crash(a, "None", "None"), "half");
   assert.equal(crash(a, "None", a), "half");

@@ -65,12 +65,18 @@ longTest("the files of a run give the same marks as the run itself", async () =>
       history.take(event);
     };
     runSeed(seed, take, { isFixed: true });
-    const told = { about: null, members: [], verdicts: new Map(), bookmarks: [], problem: null };
+    const metadata = {
+      about: null,
+      members: [],
+      verdicts: new Map(),
+      bookmarks: [],
+      problem: null,
+    };
     const run = await finishedRun(
       { about: null, recorded: "everything" },
       history.events(0, history.count),
     );
-    const opened = { kind: "run", run, history, ...told } as const;
+    const opened = { kind: "run", run, history, ...metadata } as const;
     const marks = (evidence: Pick<Evidence, "lab" | "run">) => {
       const task = { ...defaultTask, nodes: 1, entries: 40 };
       return checkSubmission({ folder: "", ...evidence }, task)

@@ -3,27 +3,27 @@ import { test } from "node:test";
 import { History, outageIn } from "../../../../src/run/history/index.ts";
 import { MilestoneFinder } from "../../../../src/sources/saved/cluster-history/milestone-finder.ts";
 import { parseScenario, runScenario } from "../../../../src/sources/scenario/index.ts";
-import { defaultLab, ToldRun } from "./told-run.ts";
+import { defaultLab, ReportedRun } from "./reported-run.ts";
 
-function paragraphsOf(run: ToldRun): readonly string[] {
+function paragraphsOf(run: ReportedRun): readonly string[] {
   const section = run.report().sections.find(({ heading }) => heading === "No majority, no leader");
   return section?.blocks.flatMap((block) => (block.kind === "paragraph" ? block.text : [])) ?? [];
 }
 
 test("the report tells the second crash, the failed elections, and the way back", () => {
-  const run = new ToldRun(3, 9).elect();
+  const run = new ReportedRun(3, 9).elect();
   const first = run.leader ?? "";
   run.act({ kind: "crash", node: first }).elect(first);
   run.act({ kind: "crash", node: run.leader ?? "" }).run(15_000);
-  const [told = "", end] = paragraphsOf(run);
+  const [text = "", end] = paragraphsOf(run);
   const [, before, attempts, after] =
     /^node\d, the leader of term (\d+), crashes at .* Of the 3 nodes, that leaves only node\d\. While the others are down, node\d asks for votes (\d+) times, .* Its term is then (\d+)\.$/.exec(
-      told,
-    ) ?? assert.fail(told);
+      text,
+    ) ?? assert.fail(text);
   assert.equal(Number(before) + Number(attempts), Number(after));
   assert.equal(end, "The report shows no leader after that.");
   run.act({ kind: "restart", node: first }).elect();
-  assert.equal(paragraphsOf(run)[0], told);
+  assert.equal(paragraphsOf(run)[0], text);
   assert.match(paragraphsOf(run)[1] ?? "", new RegExp(`node${run.leader?.slice(1)} is the leader`));
   assert.deepEqual(paragraphsOf(defaultLab()), []);
 });

@@ -7,7 +7,7 @@ import type { Report } from "../../../../src/teaching/report/model.ts";
 import type { Draw } from "../../../../src/teaching/report/pictures.ts";
 import { reportOfFiles } from "../../../../src/teaching/report/report-of-files.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
-import { blocksOf, textOf } from "./told-run.ts";
+import { blocksOf, textOf } from "./reported-run.ts";
 
 const sets = join(import.meta.dirname, "../../../fixtures/raftos-sets");
 

@@ -6,7 +6,7 @@ import { LabFolder } from "../../../../src/sources/files/index.ts";
 import type { Report } from "../../../../src/teaching/report/model.ts";
 import { labQuestions } from "../../../../src/teaching/report/index.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
-import { blocksOf, defaultLab, textOf, ToldRun } from "./told-run.ts";
+import { blocksOf, defaultLab, ReportedRun, textOf } from "./reported-run.ts";
 import { longTest } from "../../../support/long-test.ts";
 
 const defaultRun = defaultLab();
@@ -54,7 +54,7 @@ test("the default lab has its figures in order, each with what it shows", () => 
 });
 
 test("a node that was down while others elected a leader is no candidate of that election", () => {
-  const run = new ToldRun(3, 9).elect();
+  const run = new ReportedRun(3, 9).elect();
   const first = run.leader ?? "";
   run.act({ kind: "crash", node: first }).elect(first);
   const second = run.leader ?? "";
@@ -78,7 +78,7 @@ const electionsIn = (report: Report) =>
   blocksOf(report, "table").find(({ caption }) => caption === "Elections")?.rows ?? [];
 
 test("a candidate's next election is shown, even if only its vote tells of it", () => {
-  const run = new ToldRun(3, 9).act({ kind: "partition", groups: [["n1"], ["n2"], ["n3"]] });
+  const run = new ReportedRun(3, 9).act({ kind: "partition", groups: [["n1"], ["n2"], ["n3"]] });
   run.run(10_000).act({ kind: "healAll" }).elect();
   // The messages of another program show no change of the role when a candidate tries again.
   const seen = new History();
@@ -115,7 +115,7 @@ test("it begins with what happened, in a few sentences", () => {
 });
 
 test("a vote that came too late did not help the winner", () => {
-  const run = new ToldRun(5, 3).elect();
+  const run = new ReportedRun(5, 3).elect();
   const [table] = blocksOf(run.report(), "table").filter(({ caption }) => caption === "Elections");
   const votes = table?.columns.findIndex(({ title }) => title === "Votes") ?? -1;
   assert.deepEqual(
@@ -143,7 +143,7 @@ test("each entry has its leader and the time at which it was committed", () => {
 });
 
 test("if many elections fail, those with a winner are shown, and the others are counted", () => {
-  const run = new ToldRun(3, 9).elect();
+  const run = new ReportedRun(3, 9).elect();
   const [one = "", other = "", third = ""] = run.simulator.members.map(({ id }) => id);
   run.act({ kind: "partition", groups: [[one], [other], [third]] }).run(120_000);
   const report = run.act({ kind: "healAll" }).run(20_000).report();
@@ -248,7 +248,7 @@ test("a crash before the cluster was last started is shown from the node files",
     "node1.log": "2026-12-19 10:00:05.000 | term 1 | leader    | crashed\n",
     "node2.log": "2026-12-19 10:00:09.000 | term 2 | leader    | LEADER IS NOW NODE 2\n",
   });
-  assert.deepEqual(columnsOf(new ToldRun(3, 4).elect().report({ files })), [
+  assert.deepEqual(columnsOf(new ReportedRun(3, 4).elect().report({ files })), [
     { node1: ["crashed"], node2: [] },
     { node1: [], node2: ["LEADER IS NOW NODE 2"] },
   ]);
@@ -277,7 +277,7 @@ test("it shows how the restarted node got the entries that it missed", () => {
 });
 
 test("a node with a conflicting entry has caught up only when that entry is replaced", () => {
-  const run = new ToldRun(3, 9).elect();
+  const run = new ReportedRun(3, 9).elect();
   const first = run.leader ?? "";
   const others = run.simulator.members.map(({ id }) => id).filter((id) => id !== first);
   run.act({ kind: "partition", groups: [[first], others] });
@@ -311,7 +311,7 @@ test("the questions stay the same when the student submits more", () => {
 });
 
 test("a log that begins with a snapshot of the leader stands beside the others entry by entry", () => {
-  const run = new ToldRun(3, 9).elect().submit("a=1");
+  const run = new ReportedRun(3, 9).elect().submit("a=1");
   const leader = run.leader ?? "";
   const late = run.simulator.members.find(({ id }) => id !== leader)?.id ?? "";
   run.act({ kind: "crash", node: late }).submit("b=2").submit("c=3");
@@ -338,7 +338,7 @@ test("a log that begins with a snapshot of the leader stands beside the others e
 
 test("every run gets the questions of the lab, and none is answered", () => {
   const questions = Object.values(labQuestions(inEnglish));
-  for (const run of [defaultRun, new ToldRun(3, 4).run(100)])
+  for (const run of [defaultRun, new ReportedRun(3, 4).run(100)])
     assert.deepEqual(blocksOf(run.report(), "questions"), [{ kind: "questions", questions }]);
   assert(questions.every((text) => text.endsWith("?")));
 });
@@ -356,14 +356,14 @@ test("of a run whose beginning was not kept, the first leader is known, and its 
 });
 
 test("a run in which nobody crashes says so, and a run without a leader, too", () => {
-  const calm = textOf(new ToldRun(3, 4).elect().report());
+  const calm = textOf(new ReportedRun(3, 4).elect().report());
   assert.match(calm, /The leader does not change for the rest of the run\./);
-  const none = textOf(new ToldRun(3, 4).run(100).report());
+  const none = textOf(new ReportedRun(3, 4).run(100).report());
   assert.match(none, /No leader was elected in this run\./);
 });
 
 test("a crash after which nobody can be elected is told as that", () => {
-  const run = new ToldRun(3, 4).elect();
+  const run = new ReportedRun(3, 4).elect();
   const first = run.leader ?? "";
   const other = run.simulator.members.find(({ id }) => id !== first)?.id ?? "";
   run.act({ kind: "crash", node: other }).act({ kind: "crash", node: first }).run(20_000);
@@ -371,7 +371,7 @@ test("a crash after which nobody can be elected is told as that", () => {
 });
 
 test("a partition has a picture of its own, with a leader on each side", () => {
-  const run = new ToldRun(5, 4).elect();
+  const run = new ReportedRun(5, 4).elect();
   const old = run.leader ?? "";
   const others = run.simulator.members.map(({ id }) => id).filter((id) => id !== old);
   run.act({ kind: "partition", groups: [[old], others] }).elect(old);
@@ -382,13 +382,13 @@ test("a partition has a picture of its own, with a leader on each side", () => {
 });
 
 longTest("with 25 nodes and many entries a report stays short, and says what it leaves out", () => {
-  const run = new ToldRun(25, 5).elect();
+  const run = new ReportedRun(25, 5).elect();
   for (let at = 0; at < 60; at++) run.submit(`x=${at}`);
   const report = run.report();
   const lines = [
     ...blocksOf(report, "nodeOutput"),
     ...blocksOf(report, "output").flatMap(({ columns }) => columns),
-  ].map(({ lines: told }) => told.length);
+  ].map(({ lines: shown }) => shown.length);
   assert(Math.max(...lines) < 60, `${Math.max(...lines)} lines`);
   assert(blocksOf(report, "table").every(({ rows }) => rows.length <= 30));
   assert.match(textOf(report), /The table leaves out entries \d+ to \d+\./);
@@ -401,7 +401,7 @@ test("of a student's program only what was recorded is told: one test, no files,
   const about = { date: null, run: { kind: "recording", test: "TestBackup3B" } } as const;
   const verdicts = new Map();
   const run = { history: recorded, members: [], about, verdicts };
-  const report = new ToldRun(3, 1).report(run);
+  const report = new ReportedRun(3, 1).report(run);
   const text = textOf(report);
   assert.match(text, /This is a recording of the test \w+ of a Raft implementation in Go\./);
   assert.deepEqual(blocksOf(report, "files"), []);
@@ -410,7 +410,7 @@ test("of a student's program only what was recorded is told: one test, no files,
 });
 
 test("where a node fails, the report names the file and not the folder of its user", () => {
-  const run = new ToldRun(3, 4).elect();
+  const run = new ReportedRun(3, 4).elect();
   const error = "EACCES: permission denied, open '/home/anna/lab/127.0.0.1_8000.wal'";
   const failure = { kind: "disk", file: "127.0.0.1_8000.wal", error } as const;
   const { count, end } = run.history;
@@ -435,7 +435,7 @@ test("a report says so if the beginning of its run is forgotten", () => {
 });
 
 test("a node that missed a submitted entry is shown, and not an earlier one that missed only empty entries", () => {
-  const run = new ToldRun(3, 9).elect();
+  const run = new ReportedRun(3, 9).elect();
   const first = run.leader ?? "";
   run.act({ kind: "crash", node: first }).elect(first);
   const second = run.leader ?? "";

@@ -29,7 +29,7 @@ import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { Sittings } from "../../../support/sittings.ts";
-import { blocksOf } from "./told-run.ts";
+import { blocksOf } from "./reported-run.ts";
 
 const named = (node: string) => node.replace("n", "node");
 const partsOf = async ({ folder }: Sittings) => {
@@ -215,7 +215,7 @@ test("nothing is written into a folder that another process has taken", async (c
   let isLost = false;
   const confirm = () =>
     isLost ? Promise.reject(new FolderLost({ kind: "taken", host: null })) : undefined;
-  setFolderLease(lab.folder, { confirm, look: async () => confirm(), told: nobodyListens });
+  setFolderLease(lab.folder, { confirm, look: async () => confirm(), listener: nobodyListens });
   context.after(() => setFolderLease(lab.folder, undefined));
   await lab.start();
   await lab.elect();
@@ -232,7 +232,7 @@ test("a write that fails once loses nothing", async (context) => {
   let failures = 0;
   // The storage asks the hold before each write, so this makes a write fail.
   const confirm = () => (failures-- > 0 ? assert.fail("the file is busy") : undefined);
-  setFolderLease(lab.folder, { confirm, look: async () => {}, told: nobodyListens });
+  setFolderLease(lab.folder, { confirm, look: async () => {}, listener: nobodyListens });
   context.after(() => setFolderLease(lab.folder, undefined));
   await lab.start();
   await lab.elect();

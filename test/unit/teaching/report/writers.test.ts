@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { Report } from "../../../../src/teaching/report/model.ts";
 import { toHtml } from "../../../../src/teaching/report/to-html.ts";
 import { toMarkdown } from "../../../../src/teaching/report/to-markdown.ts";
-import { defaultLab } from "./told-run.ts";
+import { defaultLab } from "./reported-run.ts";
 
 /**
  * Texts that a user may have typed. Each would do something if it were taken for more than text.

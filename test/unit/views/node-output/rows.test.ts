@@ -20,15 +20,15 @@ const columns = { nodes: ["n1", "n2", "n3"], closeMillis: 300, before: [] };
 function drawn(rows: readonly Row[]): readonly string[] {
   return rows.map(({ time, cells }) => {
     const texts = cells.map(
-      ({ lines: told }) => told.map(({ line }) => line.text).join(", ") || "·",
+      ({ lines: output }) => output.map(({ line }) => line.text).join(", ") || "·",
     );
     return `${time ?? ""}: ${texts.join(" | ")}`;
   });
 }
 
 test("what happens within a short time stands at the same height", () => {
-  const told = lines("0 n1 a", "10 n1 b", "100 n2 c", "250 n3 d", "400 n2 e", "5000 n1 f");
-  assert.deepEqual(drawn(rowsOf(told, columns)), [
+  const output = lines("0 n1 a", "10 n1 b", "100 n2 c", "250 n3 d", "400 n2 e", "5000 n1 f");
+  assert.deepEqual(drawn(rowsOf(output, columns)), [
     "0: a, b | c | d",
     "400: · | e | ·",
     "5000: f | · | ·",
@@ -36,8 +36,15 @@ test("what happens within a short time stands at the same height", () => {
 });
 
 test("a crash and an election begin a new height, beside their time", () => {
-  const told = lines("0 n1 a", "0 n1 b", "200 n1 crashed", "210 n3 c", "350 n2 stands", "360 n3 d");
-  assert.deepEqual(drawn(rowsOf(told, columns)), [
+  const output = lines(
+    "0 n1 a",
+    "0 n1 b",
+    "200 n1 crashed",
+    "210 n3 c",
+    "350 n2 stands",
+    "360 n3 d",
+  );
+  assert.deepEqual(drawn(rowsOf(output, columns)), [
     "0: a, b | · | ·",
     "200: crashed | · | c",
     "350: · | stands | d",
@@ -45,20 +52,20 @@ test("a crash and an election begin a new height, beside their time", () => {
 });
 
 test("nodes that crash together stand side by side", () => {
-  const told = lines("0 n1 crashed", "2 n2 crashed", "4 n3 crashed");
-  assert.deepEqual(drawn(rowsOf(told, columns)), ["0: crashed | crashed | crashed"]);
+  const output = lines("0 n1 crashed", "2 n2 crashed", "4 n3 crashed");
+  assert.deepEqual(drawn(rowsOf(output, columns)), ["0: crashed | crashed | crashed"]);
 });
 
 test("every line stands in a row once, and in each column they keep their order", () => {
-  const told = lines(
+  const output = lines(
     ...Array.from({ length: 300 }, (_, at) => `${at * 37} n${(at % 7) % 3 || 3} line ${at}`),
   );
-  const rows = rowsOf(told, columns);
+  const rows = rowsOf(output, columns);
   for (const node of columns.nodes) {
     const column = rows.flatMap(({ cells }) => cells.filter((cell) => cell.node === node));
     assert.deepEqual(
       column.flatMap((cell) => cell.lines.map(({ line }) => line.at)),
-      told.filter((line) => line.node === node).map(({ at }) => at),
+      output.filter((line) => line.node === node).map(({ at }) => at),
     );
   }
   assert.equal(new Set(rows.map(({ key }) => key)).size, rows.length);
@@ -67,8 +74,8 @@ test("every line stands in a row once, and in each column they keep their order"
 test("a column goes on to show what its node is where it says nothing", () => {
   const [before] = lines("0 n2 stands");
   assert(before);
-  const told = lines("10 n1 crashed", "900 n3 a", "1800 n3 b");
-  const rows = rowsOf(told, { ...columns, before: [before] });
+  const output = lines("10 n1 crashed", "900 n3 a", "1800 n3 b");
+  const rows = rowsOf(output, { ...columns, before: [before] });
   assert.deepEqual(
     rows.map(({ cells }) => cells.map(({ lane }) => lane?.what ?? null)),
     [
@@ -80,13 +87,13 @@ test("a column goes on to show what its node is where it says nothing", () => {
 });
 
 test("a node that crashed is down until it starts, whatever is told of it", () => {
-  const told = lines(
+  const output = lines(
     "0 n1 crashed",
     "0 n1 never answered the request to write x",
     "900 n2 a",
     "1800 n1 up",
   );
-  const all = told.map((line) =>
+  const all = output.map((line) =>
     line.text === "up" ? { ...line, sign: "started" as const } : line,
   );
   const what = rowsOf(all, columns).map(({ cells }) => cells[0]?.lane?.what);
@@ -95,9 +102,9 @@ test("a node that crashed is down until it starts, whatever is told of it", () =
 
 test("a term is named at its first line in a column", () => {
   const terms = [3, 4, 4];
-  const told = lines("0 n1 a", "0 n1 b", "0 n1 c");
+  const output = lines("0 n1 a", "0 n1 b", "0 n1 c");
   const [row] = rowsOf(
-    told.map((line, at) => ({ ...line, term: terms[at] ?? 0 })),
+    output.map((line, at) => ({ ...line, term: terms[at] ?? 0 })),
     columns,
   );
   assert.deepEqual(
@@ -107,6 +114,6 @@ test("a term is named at its first line in a column", () => {
 });
 
 test("merged, each line has a row, and a time is told once", () => {
-  const told = lines("0 n1 a", "0 n1 b", "5 n2 c");
-  assert.deepEqual(drawn(rowsByTime(told, columns)), ["0: a", ": b", "5: c"]);
+  const output = lines("0 n1 a", "0 n1 b", "5 n2 c");
+  assert.deepEqual(drawn(rowsByTime(output, columns)), ["0: a", ": b", "5: c"]);
 });

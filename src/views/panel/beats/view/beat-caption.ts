@@ -45,6 +45,6 @@ export function guessText({ guess }: BeatPicture, t: Translate): string {
   const { chosen, answer } = guess;
   if (answer === null) return t("You guessed “{0}”. Let us see.", chosen ?? "");
   if (chosen === answer) return t("You were right: “{0}”.", answer);
-  const told = t("The answer is “{0}”.", answer);
-  return chosen === null ? told : `${t("You guessed “{0}”.", chosen)} ${told}`;
+  const answerText = t("The answer is “{0}”.", answer);
+  return chosen === null ? answerText : `${t("You guessed “{0}”.", chosen)} ${answerText}`;
 }

@@ -96,14 +96,14 @@ export class BeatView {
       .map((line) => `${line}.`);
     this.#lines = lines;
     const choices = beat.choices.map(({ text }) => text).join(", ");
-    const told = [
+    const announcement = [
       guessText(beat, t),
       beat.text.replaceAll("**", ""),
       choices,
       ...beat.paragraphs,
       ...changedLines,
     ];
-    this.#spoken.textContent = told.filter((text) => text !== "").join(" ");
+    this.#spoken.textContent = announcement.filter((text) => text !== "").join(" ");
   }
 
   #chapters({ chapters, at, count, of }: BeatPicture, title: string, t: Translate): TemplateResult {

@@ -100,10 +100,11 @@ export function recordingHeader(
 ): TemplateResult {
   const { about, group, remarks = [] } = source;
   const name = about?.kind === "recording" ? about.test : "";
-  const told = html`${complaint === undefined ? null : html`<p>${complaint}</p>`}
+  const details = html`${complaint === undefined ? null : html`<p>${complaint}</p>`}
   ${unrecorded(t, about)}`;
   const content = html`<p class="muted">${outcomeText(outcome, t)}${renderSeed(about, t)}</p>
-    ${outcome === null ? null : againButton(source, t, context)} ${told} ${remarks.map(remarkLine)}`;
+    ${outcome === null ? null : againButton(source, t, context)} ${details}
+    ${remarks.map(remarkLine)}`;
   const close = t("Close the Test");
   const title = testTitle(name, group, t);
   return renderHeader({ label: t("Recording"), name: title, content, close }, context);

@@ -48,9 +48,9 @@ export class ReadableTable {
       ...columns.map((column) => String(column.copies)),
       ...(hasValues ? [""] : []),
     ];
-    const told = JSON.stringify([heads, rows, copies]);
-    if (told === this.#written) return;
-    this.#written = told;
+    const key = JSON.stringify([heads, rows, copies]);
+    if (key === this.#written) return;
+    this.#written = key;
     const table = html(
       "table",
       "",

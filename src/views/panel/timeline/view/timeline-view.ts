@@ -72,7 +72,7 @@ export class TimelineView implements View {
   #zoom: Zoom | null = null;
   #shownRun: PanelModel["run"] | undefined;
   #drawn: Drawn | null = null;
-  #told = "";
+  #announced = "";
   #clock: Pick<ClockPicture, "position" | "time"> | null = null;
 
   constructor({ send }: ViewContext) {
@@ -250,8 +250,8 @@ export class TimelineView implements View {
     const { timeline, clock } = picture;
     const shown = Math.round(clock.runs ? Math.floor(time / 1000) * 1000 : time);
     const key = `${shown} ${clock.seq && !clock.runs ? clock.seq : 0} ${clock.position}`;
-    if (key === this.#told) return;
-    this.#told = key;
+    if (key === this.#announced) return;
+    this.#announced = key;
     const [min, max] = [Math.round(timeline.start), Math.round(Math.max(timeline.end, clock.end))];
     set(this.#svg, {
       "aria-valuemin": min,

@@ -54,7 +54,7 @@ export class StatusView implements View {
   #drawn = "";
   #inputs: readonly unknown[] = [];
   #fitted = "";
-  #told = "";
+  #announced = "";
   #isWaiting = false;
   /** Undefined until the user has chosen. */
   #openFold: string | null | undefined;
@@ -165,13 +165,13 @@ export class StatusView implements View {
   }
 
   #speak(text: string): void {
-    if (text === this.#told) return;
-    this.#told = text;
+    if (text === this.#announced) return;
+    this.#announced = text;
     if (this.#isWaiting) return;
     this.#isWaiting = true;
     setTimeout(() => {
       this.#isWaiting = false;
-      this.#spoken.textContent = this.#told;
+      this.#spoken.textContent = this.#announced;
     }, announceMillis);
   }
 

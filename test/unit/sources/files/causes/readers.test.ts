@@ -4,7 +4,7 @@ import { checkSubmission, defaultTask } from "../../../../../src/teaching/markin
 import { reportOfFiles } from "../../../../../src/teaching/report/report-of-files.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { checkTextOf, firstLocationsIn } from "../../../../logs/first-locations.ts";
-import { blocksOf } from "../../../teaching/report/told-run.ts";
+import { blocksOf } from "../../../teaching/report/reported-run.ts";
 import { lab, log, members, nodeOutput, one, three, two } from "../lab.ts";
 
 // Tests what `check`, the report and the marks say about one changed line.

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { nodeOutput, lab, log, members, one, toldOfAll } from "../lab.ts";
+import { lab, log, members, nodeOutput, one, problemLabelsOfFolder } from "../lab.ts";
 import { readMembers } from "../../../../../src/sources/files/documents/members-file.ts";
 
 const node = (number: number) => ({ name: `node${number}`, address: `127.0.0.1:${7999 + number}` });
@@ -31,12 +31,15 @@ test("a mark at the start of the file is no part of it", () => {
 test("a file that is no JSON is told where there are node outputs and logs to match", () => {
   const text = members.replace("]", ",]");
   const nodeOutputs = { "cluster.json": text, "node1.log": nodeOutput("1 leader crashed") };
-  const told = (files: Readonly<Record<string, string>>) =>
-    toldOfAll(lab(files)).filter((each) => each.startsWith("cluster.json"));
-  assert.deepEqual(told({ ...nodeOutputs, [one.log]: log("1:1") }), [
+  const reported = (files: Readonly<Record<string, string>>) =>
+    problemLabelsOfFolder(lab(files)).filter((each) => each.startsWith("cluster.json"));
+  assert.deepEqual(reported({ ...nodeOutputs, [one.log]: log("1:1") }), [
     "cluster.json:1 malformed-file",
   ]);
-  assert.deepEqual(told({ ...nodeOutputs, "cluster.json": members, [one.log]: log("1:1") }), []);
+  assert.deepEqual(
+    reported({ ...nodeOutputs, "cluster.json": members, [one.log]: log("1:1") }),
+    [],
+  );
   // The file may belong to another program.
-  assert.deepEqual(told(nodeOutputs), []);
+  assert.deepEqual(reported(nodeOutputs), []);
 });

@@ -64,10 +64,10 @@ test("after a line that cannot be read an entry has a term and no more", () => {
 });
 
 test("terms and nodes are shown in node outputs and storages; roles are left to the grammar", () => {
-  const told = nodeOutput("3 follower votes for node2", "3 leader LEADER => 127.0.0.1:8000");
+  const output = nodeOutput("3 follower votes for node2", "3 leader LEADER => 127.0.0.1:8000");
   const stored = '{"term": 3, "voted_for": "127.0.0.1:8001"}';
-  const folder = lab({ "node1.log": told, [one.storage]: stored, "cluster.json": members });
-  assert.deepEqual(tokensOf(folder, "node1.log", told), [
+  const folder = lab({ "node1.log": output, [one.storage]: stored, "cluster.json": members });
+  assert.deepEqual(tokensOf(folder, "node1.log", output), [
     "1 term 3",
     "1 node node2",
     "2 term 3",

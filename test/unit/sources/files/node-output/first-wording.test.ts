@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { readOutputLine } from "../../../../../src/sources/files/node-output/output-line.ts";
 import { everyLine } from "../every-line.ts";
-import { nodeOutput, lab, told } from "../lab.ts";
+import { lab, nodeOutput, problemLabels } from "../lab.ts";
 
 const fixture = join(import.meta.dirname, "../../../../fixtures/node-output/first-wording.log");
 const first = await readFile(fixture, "utf8");
@@ -37,7 +37,9 @@ test("a file in which both wordings follow each other is checked as one", () => 
         deletion,
       ];
       const folder = lab({ "node1.log": nodeOutput(...lines.map((line) => `2 follower ${line}`)) });
-      assert.deepEqual(told(folder.problems("node1.log")), ["5 committed-overwritten error"]);
+      assert.deepEqual(problemLabels(folder.problems("node1.log")), [
+        "5 committed-overwritten error",
+      ]);
     }
   }
 });

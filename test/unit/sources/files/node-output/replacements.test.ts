@@ -9,7 +9,9 @@ import { LabFolder } from "../../../../../src/sources/files/index.ts";
  * The findings for nodes of which each has a log with entries of these terms, and a node's output that
  * says this.
  */
-function told(...nodes: readonly (readonly [terms: string, says: string])[]): readonly string[] {
+function reported(
+  ...nodes: readonly (readonly [terms: string, says: string])[]
+): readonly string[] {
   const folder = new LabFolder();
   const members = nodes.map((_, at) => ({
     name: `node${at + 1}`,
@@ -45,40 +47,40 @@ const leader = ["1 2 2", `started with 3 entries; ${committed} 3; `] as const;
 
 test("a log that does not show yet what replaced its entries is no sign of a lost entry", () => {
   const says = `started with 3 entries; deletes entry 2 and all that follow it; stores entries 2 to 3; ${committed} 3; `;
-  assert.deepEqual(told(["1 1 1", says], leader), []);
+  assert.deepEqual(reported(["1 1 1", says], leader), []);
 });
 
 test("a log that a crash kept from showing it is none either", () => {
   const says = `started with 3 entries; deletes entry 2 and all that follow it; stores entries 2 to 3; ${committed} 3; `;
   const restarted = `${says}crashed; started with 3 entries; deletes entry 2 and all that follow it; `;
-  assert.deepEqual(told(["1 1 1", says + "crashed; started with 3 entries; "], leader), []);
-  assert.deepEqual(told(["1 2 2", restarted], leader), []);
+  assert.deepEqual(reported(["1 1 1", says + "crashed; started with 3 entries; "], leader), []);
+  assert.deepEqual(reported(["1 2 2", restarted], leader), []);
 });
 
 test("a log that has grown since shows what replaced its entries", () => {
   const says = `started with 3 entries; deletes entry 2 and all that follow it; stores entries 2 to 4; ${committed} 3; `;
-  const problems = told(["1 1 1 1", says], leader);
+  const problems = reported(["1 1 1 1", says], leader);
   assert(problems.includes("127.0.0.1_8000.log:2 committed-overwritten"), problems.join());
 });
 
 test("without a replacement the log shows what was committed", () => {
   const says = `started with 0 entries; stores entries 1 to 3; ${committed} 3; `;
-  const problems = told(["1 1 1", says], leader);
+  const problems = reported(["1 1 1", says], leader);
   assert(problems.includes("127.0.0.1_8000.log:2 committed-overwritten"), problems.join());
 });
 
 test("a node that drops in one life what it knew to be committed in it is told of", () => {
   const says = `started with 0 entries; stores entries 1 to 3; ${committed} 3; deletes entry 3 and all that follow it; `;
-  assert.deepEqual(told(["1 2 2", says]), ["node1.log:4 committed-overwritten"]);
+  assert.deepEqual(reported(["1 2 2", says]), ["node1.log:4 committed-overwritten"]);
 });
 
 test("a commit index never falls while a node runs, but a node that starts has to learn it anew", () => {
   const before = `started with 3 entries; ${committed} 3; `;
-  assert.deepEqual(told(["1 2 2", `${before}${committed} 2; `]), [
+  assert.deepEqual(reported(["1 2 2", `${before}${committed} 2; `]), [
     "node1.log:3 committed-overwritten",
   ]);
   assert.deepEqual(
-    told(["1 2 2", `${before}crashed; started with 3 entries; ${committed} 2; `]),
+    reported(["1 2 2", `${before}crashed; started with 3 entries; ${committed} 2; `]),
     [],
   );
 });
@@ -88,6 +90,6 @@ test("a last line that is not ended says nothing yet", () => {
     "1",
     `started with 1 entry; LEADER => ${address}${end}`,
   ];
-  assert.deepEqual(told(leads("127.0.0.1:8001", "; "), leads("127.0.0.1:800", "")), []);
-  assert.equal(told(leads("127.0.0.1:8001", "; "), leads("127.0.0.1:8000", "; ")).length, 1);
+  assert.deepEqual(reported(leads("127.0.0.1:8001", "; "), leads("127.0.0.1:800", "")), []);
+  assert.equal(reported(leads("127.0.0.1:8001", "; "), leads("127.0.0.1:8000", "; ")).length, 1);
 });

@@ -1,6 +1,16 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { hovered, lab, log, members, nodeOutput, one, three, toldOfAll, two } from "../lab.ts";
+import {
+  hovered,
+  lab,
+  log,
+  members,
+  nodeOutput,
+  one,
+  problemLabelsOfFolder,
+  three,
+  two,
+} from "../lab.ts";
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -22,7 +32,7 @@ const cluster: Texts = {
 };
 
 function foundWith(changed: Texts): readonly string[] {
-  return toldOfAll(lab({ ...cluster, ...changed }));
+  return problemLabelsOfFolder(lab({ ...cluster, ...changed }));
 }
 
 test("the hover calls a changed entry neither committed nor about to be overwritten", () => {
@@ -100,22 +110,22 @@ function withWalEnd(index: number, term: number, changed: Texts = {}) {
 }
 
 test("entries past the end of the wal get one warning", () => {
-  assert.deepEqual(toldOfAll(withWalEnd(2, 1)), [`${two.log}:3 entry-not-in-wal`]);
+  assert.deepEqual(problemLabelsOfFolder(withWalEnd(2, 1)), [`${two.log}:3 entry-not-in-wal`]);
 });
 
 test("a follower may be ahead of its leader, with its wal or without one", () => {
-  assert.deepEqual(toldOfAll(withWalEnd(4, 1)), []);
+  assert.deepEqual(problemLabelsOfFolder(withWalEnd(4, 1)), []);
   assert.deepEqual(foundWith({ [two.log]: longer }), []);
 });
 
 test("entries that the wal has just replaced, or that another log has, were not added", () => {
-  assert.deepEqual(toldOfAll(withWalEnd(3, 2)), []);
-  assert.deepEqual(toldOfAll(withWalEnd(2, 1, { [three.log]: longer })), []);
+  assert.deepEqual(problemLabelsOfFolder(withWalEnd(3, 2)), []);
+  assert.deepEqual(problemLabelsOfFolder(withWalEnd(2, 1, { [three.log]: longer })), []);
 });
 
 test("a wal is never held against a newer text of its log", () => {
   const folder = withWalEnd(4, 1);
   folder.set(two.log, longer + log("1:5"));
   folder.setWalEnd(two.log, longer, { index: 4, term: 1 });
-  assert.deepEqual(toldOfAll(folder), []);
+  assert.deepEqual(problemLabelsOfFolder(folder), []);
 });

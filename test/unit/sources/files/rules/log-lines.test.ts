@@ -1,21 +1,21 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { problemLimit } from "../../../../../src/sources/text/index.ts";
-import { lab, log, one, only, told, toldOf } from "../lab.ts";
+import { lab, log, one, only, problemLabels, problemLabelsOfText } from "../lab.ts";
 
 const entry = '{"term": 1, "command": {"x": 1}}';
 
 test("a log as raftos writes it has nothing wrong, whatever library it was written with", () => {
-  assert.deepEqual(toldOf(""), []);
-  assert.deepEqual(toldOf(log("1:1 1:2 3:3")), []);
-  assert.deepEqual(toldOf('{"term":2,"command":{"a\\/b":"\\u00eb"}}\n'), []);
-  assert.deepEqual(toldOf(`${entry}\r\n${entry}\r\n`), []);
-  assert.deepEqual(toldOf(`\ufeff${entry}\n`), []);
-  assert.deepEqual(toldOf('{"command": {}, "term": 1}\n'), []);
+  assert.deepEqual(problemLabelsOfText(""), []);
+  assert.deepEqual(problemLabelsOfText(log("1:1 1:2 3:3")), []);
+  assert.deepEqual(problemLabelsOfText('{"term":2,"command":{"a\\/b":"\\u00eb"}}\n'), []);
+  assert.deepEqual(problemLabelsOfText(`${entry}\r\n${entry}\r\n`), []);
+  assert.deepEqual(problemLabelsOfText(`\ufeff${entry}\n`), []);
+  assert.deepEqual(problemLabelsOfText('{"command": {}, "term": 1}\n'), []);
 });
 
 test("a gap in terms is nothing wrong", () => {
-  assert.deepEqual(toldOf(log("1:1 48:2 9007199254740991:3")), []);
+  assert.deepEqual(problemLabelsOfText(log("1:1 48:2 9007199254740991:3")), []);
 });
 
 test("a term that falls is told where it falls", () => {
@@ -32,26 +32,32 @@ test("a term that falls is told where it falls", () => {
 test("a last line is torn wherever it is cut", () => {
   for (let length = 1; length < entry.length; length++) {
     assert.deepEqual(
-      toldOf(`${entry}\n${entry.slice(0, length)}`),
+      problemLabelsOfText(`${entry}\n${entry.slice(0, length)}`),
       ["2 torn-line error"],
       entry.slice(0, length),
     );
   }
-  assert.deepEqual(toldOf(`${entry}\n${entry}`), ["2 missing-final-newline information"]);
-  assert.deepEqual(toldOf('{"term": 1, "command": {"x": "\\u00'), ["1 torn-line error"]);
-  assert.deepEqual(toldOf('{"term": 1, "command": {"x": tr'), ["1 torn-line error"]);
-  assert.deepEqual(toldOf('{"term": 1, "command": {"x": -'), ["1 torn-line error"]);
+  assert.deepEqual(problemLabelsOfText(`${entry}\n${entry}`), [
+    "2 missing-final-newline information",
+  ]);
+  assert.deepEqual(problemLabelsOfText('{"term": 1, "command": {"x": "\\u00'), [
+    "1 torn-line error",
+  ]);
+  assert.deepEqual(problemLabelsOfText('{"term": 1, "command": {"x": tr'), ["1 torn-line error"]);
+  assert.deepEqual(problemLabelsOfText('{"term": 1, "command": {"x": -'), ["1 torn-line error"]);
 });
 
 test("a line that is cut in the middle of the log is malformed, and so is a blank one", () => {
-  assert.deepEqual(toldOf(`${entry.slice(0, 9)}\n${entry}\n`), ["1 malformed-line error"]);
-  assert.deepEqual(toldOf(`${entry}\n\n${entry}\n`), ["2 malformed-line error"]);
+  assert.deepEqual(problemLabelsOfText(`${entry.slice(0, 9)}\n${entry}\n`), [
+    "1 malformed-line error",
+  ]);
+  assert.deepEqual(problemLabelsOfText(`${entry}\n\n${entry}\n`), ["2 malformed-line error"]);
 });
 
 test("blank lines at the end of a log get one warning", () => {
-  assert.deepEqual(toldOf("\n"), ["1 malformed-line warning"]);
-  assert.deepEqual(toldOf("\n\n\n"), ["1 malformed-line warning"]);
-  assert.deepEqual(toldOf(`${entry}\r\n\r\n  `), ["2 malformed-line warning"]);
+  assert.deepEqual(problemLabelsOfText("\n"), ["1 malformed-line warning"]);
+  assert.deepEqual(problemLabelsOfText("\n\n\n"), ["1 malformed-line warning"]);
+  assert.deepEqual(problemLabelsOfText(`${entry}\r\n\r\n  `), ["2 malformed-line warning"]);
 });
 
 for (const [name, line] of [
@@ -75,8 +81,8 @@ for (const [name, line] of [
   ["what comes after", `${entry} # comment`],
 ] as const) {
   test(`a line is malformed: ${name}`, () => {
-    assert.deepEqual(toldOf(`${line}\n`), ["1 malformed-line error"]);
-    assert.deepEqual(toldOf(`${line}\r\n${entry}\n`), ["1 malformed-line error"]);
+    assert.deepEqual(problemLabelsOfText(`${line}\n`), ["1 malformed-line error"]);
+    assert.deepEqual(problemLabelsOfText(`${line}\r\n${entry}\n`), ["1 malformed-line error"]);
   });
 }
 
@@ -90,33 +96,36 @@ test("what is told of a line shows control characters escaped", () => {
 });
 
 test("of a key that stands there twice the last counts", () => {
-  assert.deepEqual(toldOf('{"term": 0, "command": 1, "term": 1, "command": {}}\n'), []);
+  assert.deepEqual(
+    problemLabelsOfText('{"term": 0, "command": 1, "term": 1, "command": {}}\n'),
+    [],
+  );
 });
 
 test("NaN and Infinity are information", () => {
   const line = '{"term": 1, "command": {"x": [NaN, Infinity, -Infinity]}}\n';
-  assert.deepEqual(toldOf(line), ["1 odd-number information"]);
+  assert.deepEqual(problemLabelsOfText(line), ["1 odd-number information"]);
 });
 
 test("a log of MessagePack is told once, with what to do", () => {
   const packed = Buffer.from("82a47465726d01a7636f6d6d616e6481a17801", "hex");
   const text = `${packed.toString("utf8")}\n${packed.toString("utf8")}\n`;
-  assert.deepEqual(toldOf(text), ["1 messagepack error"]);
-  assert.deepEqual(toldOf(packed.toString("latin1")), ["1 messagepack error"]);
+  assert.deepEqual(problemLabelsOfText(text), ["1 messagepack error"]);
+  assert.deepEqual(problemLabelsOfText(packed.toString("latin1")), ["1 messagepack error"]);
   const { text: message } = only(lab({ [one.log]: text }), one.log, "messagepack");
   assert.match(message, /JSONSerializer/);
 });
 
 test("indexes, where a log has them, have no gap", () => {
   const line = (index: number) => `{"index": ${index}, "term": 1, "command": {}}\n`;
-  assert.deepEqual(toldOf([5, 6, 7].map(line).join("")), []);
-  assert.deepEqual(toldOf([1, 2, 4, 5].map(line).join("")), ["3 index-gap error"]);
-  assert.deepEqual(toldOf([1, 2, 2].map(line).join("")), ["3 index-gap error"]);
+  assert.deepEqual(problemLabelsOfText([5, 6, 7].map(line).join("")), []);
+  assert.deepEqual(problemLabelsOfText([1, 2, 4, 5].map(line).join("")), ["3 index-gap error"]);
+  assert.deepEqual(problemLabelsOfText([1, 2, 2].map(line).join("")), ["3 index-gap error"]);
 });
 
 test("a line too long to be read is information, and is not read", () => {
   const line = `{"term": 1, "command": {"x": "${"a".repeat(1024 * 1024)}"}}\n`;
-  assert.deepEqual(toldOf(`${line}${entry}\n`), ["1 long-line information"]);
+  assert.deepEqual(problemLabelsOfText(`${line}${entry}\n`), ["1 long-line information"]);
 });
 
 test("of very many problems the errors are told first, and the rest is summed up", () => {
@@ -132,7 +141,7 @@ test("of very many problems the errors are told first, and the rest is summed up
 test("problems come in order of position", () => {
   const text = `${log("2:1")}${log("1:2")}?\n{"term": 1, "command": {"x": NaN}}`;
   assert.deepEqual(
-    told(lab({ [one.log]: text }).problems(one.log)),
+    problemLabels(lab({ [one.log]: text }).problems(one.log)),
     [
       "2 term-decreases error",
       "3 malformed-line error",

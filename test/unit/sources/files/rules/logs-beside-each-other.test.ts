@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { lab, log, one, only, three, told, toldOfAll, two } from "../lab.ts";
+import { lab, log, one, only, problemLabels, problemLabelsOfFolder, three, two } from "../lab.ts";
 
 test("logs of which one is the beginning of the other have nothing wrong", () => {
   const folder = lab({ [one.log]: log("1:1 1:2 2:3"), [two.log]: log("1:1"), [three.log]: "" });
-  assert.deepEqual(toldOfAll(folder), []);
+  assert.deepEqual(problemLabelsOfFolder(folder), []);
 });
 
 test("the same entries are the same however they are written", () => {
@@ -13,7 +13,7 @@ test("the same entries are the same however they are written", () => {
     [two.log]: '{"term":1,"command":{"a":{"y":[1,2.0],"x":"\u00eb\\/"}}}\r\n',
     [three.log]: '\ufeff{ "command" : {"a":{"x":0,"x":"\\u00EB/","y":[1e0,2]}} , "term" : 1 }\n',
   });
-  assert.deepEqual(toldOfAll(folder), []);
+  assert.deepEqual(problemLabelsOfFolder(folder), []);
 });
 
 for (const [name, first, second] of [
@@ -33,7 +33,10 @@ for (const [name, first, second] of [
   test(`another command at the same index and term is told in both logs: ${name}`, () => {
     const line = (value: string) => `{"term": 1, "command": {"x": ${value}}}\n`;
     const folder = lab({ [one.log]: line(first), [two.log]: line(second) });
-    assert.deepEqual(toldOfAll(folder), [`${one.log}:1 log-matching`, `${two.log}:1 log-matching`]);
+    assert.deepEqual(problemLabelsOfFolder(folder), [
+      `${one.log}:1 log-matching`,
+      `${two.log}:1 log-matching`,
+    ]);
     const problem = only(folder, one.log, "log-matching");
     assert.deepEqual(problem.because[0]?.file, two.log);
     assert.equal(problem.section, "§5.3");
@@ -46,7 +49,7 @@ test("another term at the same index is a warning, and it says which nodes agree
     [two.log]: log("1:1 2:2"),
     [three.log]: log("1:1 3:2"),
   });
-  assert.deepEqual(told(folder.problems(two.log)), ["2 logs-diverge warning"]);
+  assert.deepEqual(problemLabels(folder.problems(two.log)), ["2 logs-diverge warning"]);
   const problem = only(folder, two.log, "logs-diverge");
   assert.match(
     problem.text,
@@ -60,7 +63,7 @@ test("another term at the same index is a warning, and it says which nodes agree
 
 test("logs that meet again after they differed contradict the property of log matching", () => {
   const folder = lab({ [one.log]: log("1:1 2:2 4:4 4:5"), [two.log]: log("1:1 3:2 4:4 4:5") });
-  assert.deepEqual(told(folder.problems(one.log)), [
+  assert.deepEqual(problemLabels(folder.problems(one.log)), [
     "2 logs-diverge warning",
     "3 log-matching error",
   ]);
@@ -78,7 +81,7 @@ test("what follows from another command in the same term is not told again, howe
     [four]: rest,
   });
   assert.deepEqual(
-    toldOfAll(folder),
+    problemLabelsOfFolder(folder),
     [one.log, two.log, three.log, four].map((file) => `${file}:2 log-matching`),
   );
   const { text: message, because } = only(folder, one.log, "log-matching");
@@ -94,7 +97,10 @@ test("a log that begins later is not said to have differed before", () => {
     [two.log]: line(1, 1) + line(2, 2),
     [three.log]: line(3, 4),
   });
-  assert.deepEqual(toldOfAll(folder), [`${one.log}:2 logs-diverge`, `${two.log}:2 logs-diverge`]);
+  assert.deepEqual(problemLabelsOfFolder(folder), [
+    `${one.log}:2 logs-diverge`,
+    `${two.log}:2 logs-diverge`,
+  ]);
 });
 
 test("what comes after a line that cannot be read is not compared", () => {
@@ -102,7 +108,7 @@ test("what comes after a line that cannot be read is not compared", () => {
     [one.log]: `${log("1:1")}?\n${log("1:2 1:3")}`,
     [two.log]: log("1:1 1:2 1:3"),
   });
-  assert.deepEqual(toldOfAll(folder), [`${one.log}:2 malformed-line`]);
+  assert.deepEqual(problemLabelsOfFolder(folder), [`${one.log}:2 malformed-line`]);
 });
 
 test("logs are compared by index where they have one, however far apart they begin", () => {
@@ -113,13 +119,16 @@ test("logs are compared by index where they have one, however far apart they beg
     [two.log]: line(6, 7),
     [three.log]: line(9_007_199_254_740_000, 1),
   });
-  assert.deepEqual(toldOfAll(folder), [`${one.log}:2 log-matching`, `${two.log}:1 log-matching`]);
+  assert.deepEqual(problemLabelsOfFolder(folder), [
+    `${one.log}:2 log-matching`,
+    `${two.log}:1 log-matching`,
+  ]);
 });
 
 test("a storage of an earlier term than the log's last entry is told", () => {
   const storage = '{"term": 2, "voted_for": null}';
   const folder = lab({ [one.log]: log("1:1 3:2"), [one.storage]: storage });
-  assert.deepEqual(toldOfAll(folder), [`${one.storage}:1 storage-behind-log`]);
+  assert.deepEqual(problemLabelsOfFolder(folder), [`${one.storage}:1 storage-behind-log`]);
   const problem = only(folder, one.storage, "storage-behind-log");
   assert.deepEqual(problem.at.range.start, { line: 0, character: 9 });
   assert.equal(problem.because[0]?.range.start.line, 1);
@@ -133,7 +142,7 @@ test("a storage of another node's earlier term, or without a vote, is nothing wr
     [two.storage]: '{"term": 9, "voted_for": null}',
     [three.storage]: '{"term": 0}',
   });
-  assert.deepEqual(toldOfAll(folder), []);
+  assert.deepEqual(problemLabelsOfFolder(folder), []);
 });
 
 for (const [name, text, code] of [
@@ -149,27 +158,32 @@ for (const [name, text, code] of [
   ["MessagePack", "\ufffd\ufffdterm\u0001", "messagepack"],
 ] as const) {
   test(`a storage that says nothing is told: ${name}`, () => {
-    assert.deepEqual(toldOfAll(lab({ [one.storage]: text })), [`${one.storage}:1 ${code}`]);
+    assert.deepEqual(problemLabelsOfFolder(lab({ [one.storage]: text })), [
+      `${one.storage}:1 ${code}`,
+    ]);
   });
 }
 
 test("an empty state is told if something was applied, as far as can be known", () => {
-  assert.deepEqual(toldOfAll(lab({ [one.log]: "", [one.state]: "" })), []);
-  assert.deepEqual(toldOfAll(lab({ [one.state]: "" })), []);
+  assert.deepEqual(problemLabelsOfFolder(lab({ [one.log]: "", [one.state]: "" })), []);
+  assert.deepEqual(problemLabelsOfFolder(lab({ [one.state]: "" })), []);
   const asked = lab({ [one.log]: log("1:1"), [one.state]: "" });
-  assert.deepEqual(told(asked.problems(one.state)), ["1 empty-file information"]);
+  assert.deepEqual(problemLabels(asked.problems(one.state)), ["1 empty-file information"]);
   const lost = lab({ [one.log]: log("1:1 1:2"), [one.state]: "" });
-  assert.deepEqual(told(lost.problems(one.state)), ["1 empty-file error"]);
+  assert.deepEqual(problemLabels(lost.problems(one.state)), ["1 empty-file error"]);
 });
 
 test("a state that some first entries of the log come to has nothing wrong", () => {
   const text = log("1:1 1:2 1:3");
   for (const value of [1, 2, 3]) {
-    assert.deepEqual(toldOfAll(lab({ [one.log]: text, [one.state]: `{"x":${value}}` })), []);
+    assert.deepEqual(
+      problemLabelsOfFolder(lab({ [one.log]: text, [one.state]: `{"x":${value}}` })),
+      [],
+    );
   }
-  assert.deepEqual(toldOfAll(lab({ [one.log]: text, [one.state]: "{}" })), []);
+  assert.deepEqual(problemLabelsOfFolder(lab({ [one.log]: text, [one.state]: "{}" })), []);
   const noOp = `{"term": 1, "command": {}}\n${text}`;
-  assert.deepEqual(toldOfAll(lab({ [one.log]: noOp, [one.state]: '{"x": 3}' })), []);
+  assert.deepEqual(problemLabelsOfFolder(lab({ [one.log]: noOp, [one.state]: '{"x": 3}' })), []);
 });
 
 test("a state that no first entries of the log come to is told, with whose log explains it", () => {
@@ -179,7 +193,7 @@ test("a state that no first entries of the log come to is told, with whose log e
     [two.log]: log("1:1 1:2 1:3 1:4"),
     [three.log]: log("1:1 1:2 1:3"),
   });
-  assert.deepEqual(toldOfAll(folder), [`${one.state}:1 state-not-from-log`]);
+  assert.deepEqual(problemLabelsOfFolder(folder), [`${one.state}:1 state-not-from-log`]);
   const problem = only(folder, one.state, "state-not-from-log");
   assert.deepEqual(
     problem.because.map(({ file, range }) => `${file}:${range.start.line + 1}`),
@@ -188,34 +202,37 @@ test("a state that no first entries of the log come to is told, with whose log e
 });
 
 test("a state is not checked against a log that is not there, or cannot be read to its end", () => {
-  assert.deepEqual(toldOfAll(lab({ [one.state]: '{"x": 4}', [two.log]: log("1:1") })), []);
+  assert.deepEqual(
+    problemLabelsOfFolder(lab({ [one.state]: '{"x": 4}', [two.log]: log("1:1") })),
+    [],
+  );
   const folder = lab({ [one.log]: `${log("1:1")}?\n${log("1:4")}`, [one.state]: '{"x": 4}' });
-  assert.deepEqual(toldOfAll(folder), [`${one.log}:2 malformed-line`]);
+  assert.deepEqual(problemLabelsOfFolder(folder), [`${one.log}:2 malformed-line`]);
 });
 
 test("a state on the way of a node of raftos that starts anew is information", () => {
   const line = (name: string, value: number) => `{"term": 1, "command": {"${name}": ${value}}}\n`;
   const text = line("a", 1) + line("b", 1) + line("a", 2) + line("b", 2);
   const folder = lab({ [one.log]: text, [one.state]: '{"a": 1, "b": 2}' });
-  assert.deepEqual(told(folder.problems(one.state)), ["1 state-not-from-log information"]);
+  assert.deepEqual(problemLabels(folder.problems(one.state)), ["1 state-not-from-log information"]);
   const wrong = lab({ [one.log]: text, [one.state]: '{"a": 1, "b": 3}' });
-  assert.deepEqual(told(wrong.problems(one.state)), ["1 state-not-from-log error"]);
+  assert.deepEqual(problemLabels(wrong.problems(one.state)), ["1 state-not-from-log error"]);
 });
 
 test("a state is checked against the files as they are now, whatever they were", () => {
   const folder = lab({ [one.log]: log("1:1 1:2"), [one.state]: '{"x": 2}' });
-  assert.deepEqual(toldOfAll(folder), []);
+  assert.deepEqual(problemLabelsOfFolder(folder), []);
   folder.set(one.log, log("1:1 1:3"));
-  assert.deepEqual(toldOfAll(folder), [`${one.state}:1 state-not-from-log`]);
+  assert.deepEqual(problemLabelsOfFolder(folder), [`${one.state}:1 state-not-from-log`]);
   folder.set(two.log, log("1:1"));
-  assert.deepEqual(toldOfAll(folder), [`${one.state}:1 state-not-from-log`]);
+  assert.deepEqual(problemLabelsOfFolder(folder), [`${one.state}:1 state-not-from-log`]);
   folder.set(one.state, '{"x": 3}');
-  assert.deepEqual(toldOfAll(folder), []);
+  assert.deepEqual(problemLabelsOfFolder(folder), []);
   folder.delete(one.log);
   folder.set(one.state, '{"x": 4}');
-  assert.deepEqual(toldOfAll(folder), []);
+  assert.deepEqual(problemLabelsOfFolder(folder), []);
   folder.set(one.log, log("1:1 1:2"));
-  assert.deepEqual(toldOfAll(folder), [`${one.state}:1 state-not-from-log`]);
+  assert.deepEqual(problemLabelsOfFolder(folder), [`${one.state}:1 state-not-from-log`]);
 });
 
 test("two nodes that applied different entries contradict each other", () => {
@@ -225,7 +242,7 @@ test("two nodes that applied different entries contradict each other", () => {
     [two.log]: log("1:1 3:3"),
     [two.state]: '{"x": 3}',
   });
-  assert.deepEqual(told(folder.problems(one.log)), [
+  assert.deepEqual(problemLabels(folder.problems(one.log)), [
     "2 logs-diverge warning",
     "2 committed-overwritten error",
   ]);
@@ -238,8 +255,8 @@ test("an entry at the index of a committed one is wrong if a later leader made i
     [one.storage]: '{"term": 2, "voted_for": null}',
     [two.log]: log(`1:1 ${term}:3`),
   });
-  assert.deepEqual(told(lab(files(2)).problems(two.log)), ["2 logs-diverge warning"]);
-  assert.deepEqual(told(lab(files(3)).problems(two.log)), [
+  assert.deepEqual(problemLabels(lab(files(2)).problems(two.log)), ["2 logs-diverge warning"]);
+  assert.deepEqual(problemLabels(lab(files(3)).problems(two.log)), [
     "2 logs-diverge warning",
     "2 committed-overwritten error",
   ]);

@@ -22,7 +22,7 @@ function folderOf(lines: readonly string[], forms: LabFolder["forms"] = []): Lab
 }
 
 /** The rows and the gaps between them, in short. */
-function told(...lines: readonly string[]): string {
+function reported(...lines: readonly string[]): string {
   const [history] = leaderHistoriesIn(folderOf(lines).view().labLogs);
   assert(history !== undefined);
   const rows = history.leaderships.map(({ leader, term, end }) => `${leader} ${term} ${end.kind}`);
@@ -44,23 +44,29 @@ const wins = (node: string, term: number) => [
 const winsWithoutTerm = (node: string) => [`${node} starts an election`, `${node} becomes leader`];
 
 test("terms that no election explains are a gap, which hides the end before it", () => {
-  assert.equal(told(...wins("S0", 1), ...wins("S1", 4)), "S0 1 hidden, (terms 2-3), S1 4 leadsOn");
   assert.equal(
-    told(...wins("S0", 1), "S1 becomes follower in term 3"),
+    reported(...wins("S0", 1), ...wins("S1", 4)),
+    "S0 1 hidden, (terms 2-3), S1 4 leadsOn",
+  );
+  assert.equal(
+    reported(...wins("S0", 1), "S1 becomes follower in term 3"),
     "S0 1 unclear, (terms 2-3)",
   );
 });
 
 test("elections that failed leave no gap, also if they are printed without a term", () => {
   const whole = "S0 1 replaced, S1 4 leadsOn";
-  assert.equal(told(...wins("S0", 1), stands("S1", 2), stands("S1", 3), ...wins("S1", 4)), whole);
+  assert.equal(
+    reported(...wins("S0", 1), stands("S1", 2), stands("S1", 3), ...wins("S1", 4)),
+    whole,
+  );
   const tries = ["S1 starts an election", "S1 starts an election"];
-  assert.equal(told(...wins("S0", 1), ...tries, ...wins("S1", 4)), whole);
+  assert.equal(reported(...wins("S0", 1), ...tries, ...wins("S1", 4)), whole);
 });
 
 test("a leader's own line shows its end in spite of a gap, if it has the next term", () => {
   const until = (term: number) => {
-    return told(...wins("S0", 1), `S0 becomes follower in term ${term}`, ...wins("S1", 5));
+    return reported(...wins("S0", 1), `S0 becomes follower in term ${term}`, ...wins("S1", 5));
   };
   assert.match(until(2), /^S0 1 steppedDown, \(terms/);
   assert.match(until(4), /^S0 1 hidden, \(terms/);
@@ -75,14 +81,14 @@ test("an election is a gap if its lines speak for a win", () => {
   ];
   for (const sign of signs) {
     const lines = [...wins("S0", 1), stands("S1", 2), ...sign, ...wins("S1", 3)];
-    assert.equal(told(...lines), "S0 1 hidden, (outcome 2-2), S1 3 leadsOn", sign[0]);
+    assert.equal(reported(...lines), "S0 1 hidden, (outcome 2-2), S1 3 leadsOn", sign[0]);
   }
 });
 
 test("a candidate that gives up is no gap if every node has lines by then", () => {
   const lines = [...wins("S0", 1), "S2 votes for S0 in term 1", stands("S1", 2)];
   assert.equal(
-    told(...lines, "S1 becomes follower in term 2", ...wins("S1", 3)),
+    reported(...lines, "S1 becomes follower in term 2", ...wins("S1", 3)),
     "S0 1 replaced, S1 3 leadsOn",
   );
 });
@@ -90,20 +96,20 @@ test("a candidate that gives up is no gap if every node has lines by then", () =
 test("terms without lines are a gap also if only wins are read, because a node may have no lines", () => {
   const win = (node: string, term: number) => `${node} becomes leader in term ${term}`;
   assert.equal(
-    told(win("S0", 1), win("S1", 4), win("S2", 5)),
+    reported(win("S0", 1), win("S1", 4), win("S2", 5)),
     "S0 1 hidden, (terms 2-3), S1 4 replaced, S2 5 leadsOn",
   );
-  assert.match(told(win("S0", 1), win("S1", 4)), /\(terms 2-3\)/);
+  assert.match(reported(win("S0", 1), win("S1", 4)), /\(terms 2-3\)/);
 });
 
 test("starts without a term explain their terms, also if the term follows the win", () => {
   const lines = [...wins("S0", 1), "S1 starts an election", ...winsWithoutTerm("S1")];
-  assert.equal(told(...lines, "S1 sends heartbeat in term 3"), "S0 1 replaced, S1 3 leadsOn");
+  assert.equal(reported(...lines, "S1 sends heartbeat in term 3"), "S0 1 replaced, S1 3 leadsOn");
 });
 
 test("votes for a node whose log begins later are a gap, though it stands for that term again", () => {
   const votes = ["S1 votes for S0 in term 1", "S2 votes for S0 in term 1"];
-  assert.match(told(...votes, ...wins("S1", 2), stands("S0", 1)), /^\(outcome 1-1\), S1 2/);
+  assert.match(reported(...votes, ...wins("S1", 2), stands("S0", 1)), /^\(outcome 1-1\), S1 2/);
 });
 
 test("a gap begins with the last line about the leadership before it", () => {
@@ -116,7 +122,7 @@ test("a gap begins with the last line about the leadership before it", () => {
 test("lasting heartbeats with a term close a gap, and so do followers that name the candidate", () => {
   const beat = "S1 sends heartbeat in term 2";
   const between = (...lines: readonly string[]) =>
-    told(...wins("S0", 1), ...lines, ...wins("S1", 3));
+    reported(...wins("S0", 1), ...lines, ...wins("S1", 3));
   const closed = "S0 1 replaced, S1 2 reelected, S1 3 leadsOn";
   assert.equal(between(beat, beat), closed);
   assert.equal(between(stands("S1", 2), "S2 received heartbeat from leader S1 term 2"), closed);
@@ -126,16 +132,16 @@ test("lasting heartbeats with a term close a gap, and so do followers that name 
 test("heartbeats of a node that never won are a gap, unless the terms leave no room", () => {
   const beat = "S2 sends heartbeats";
   assert.equal(
-    told(...winsWithoutTerm("S0"), beat, ...winsWithoutTerm("S1")),
+    reported(...winsWithoutTerm("S0"), beat, ...winsWithoutTerm("S1")),
     "S0 null hidden, (leader), S1 null leadsOn",
   );
-  assert.equal(told(...wins("S0", 1), beat, ...wins("S1", 2)), "S0 1 replaced, S1 2 leadsOn");
+  assert.equal(reported(...wins("S0", 1), beat, ...wins("S1", 2)), "S0 1 replaced, S1 2 leadsOn");
 });
 
 test("a second win without a loss is a gap, and a leadership if a vote comes before it", () => {
   const win = "S0 becomes leader";
-  assert.equal(told(win, win), "S0 null hidden, (secondWin)");
-  assert.equal(told(win, "S1 votes for S0", win), "S0 null reelected, S0 null leadsOn");
+  assert.equal(reported(win, win), "S0 null hidden, (secondWin)");
+  assert.equal(reported(win, "S1 votes for S0", win), "S0 null reelected, S0 null leadsOn");
 });
 
 const unreadWin = "at long last the crown goes to our new leader, hooray for 2";
@@ -143,10 +149,10 @@ const unreadWin = "at long last the crown goes to our new leader, hooray for 2";
 test("an unread line about a win is a gap if it has an election of its own", () => {
   const [first, last] = [winsWithoutTerm("S0"), winsWithoutTerm("S1")];
   assert.equal(
-    told(...first, "S2 starts an election", unreadWin, ...last),
+    reported(...first, "S2 starts an election", unreadWin, ...last),
     "S0 null hidden, (unread), S1 null unread",
   );
-  assert.equal(told(...first, unreadWin, ...last), "S0 null replaced, S1 null unread");
+  assert.equal(reported(...first, unreadWin, ...last), "S0 null replaced, S1 null unread");
 });
 
 test("with a gap the summary says at least, quotes the commonest unread form, and says where to describe it", () => {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { leaderSummaryLines, summarizeLeaders } from "../../../../../src/sources/logs/index.ts";
-import { hovered, lab, toldOfAll } from "../../files/lab.ts";
+import { hovered, lab, problemLabelsOfFolder } from "../../files/lab.ts";
 import { a, b, formsOfWins, foundIn, wins } from "../operations.ts";
 
 const elected = (node: number, term: number) =>
@@ -54,7 +54,7 @@ test("one misread test takes the leaders of the whole log away", () => {
 });
 
 test("two leaders of one term are still an error", () => {
-  assert.deepEqual(toldOfAll(lab({ "out.log": elected(0, 4) + elected(1, 4) })), [
+  assert.deepEqual(problemLabelsOfFolder(lab({ "out.log": elected(0, 4) + elected(1, 4) })), [
     "out.log:4 election-safety",
   ]);
 });

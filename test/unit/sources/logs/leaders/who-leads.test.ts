@@ -53,7 +53,7 @@ test("the current node is the writer, and the current leader is not", () => {
 });
 
 /** What the lines of one file say, each as its node and its kind. */
-function toldIn(file: string, ...lines: readonly string[]): readonly string[] {
+function reportedIn(file: string, ...lines: readonly string[]): readonly string[] {
   const folder = new LabFolder();
   folder.set(file, `${lines.join("\n")}\n`, "labLog");
   return clustersIn(folder.view().labLogs)
@@ -64,24 +64,26 @@ function toldIn(file: string, ...lines: readonly string[]): readonly string[] {
 test("an announcement of a leader is its win, except in the log of another node", () => {
   const announcement = "Node 2 is the new leader";
   assert.equal(
-    toldIn("all.log", "Node 1 steps down", "Node 3 steps down", announcement)[2],
+    reportedIn("all.log", "Node 1 steps down", "Node 3 steps down", announcement)[2],
     "node 2 leads",
   );
-  assert.equal(toldIn("node2.log", "Starting an election", announcement)[1], "node 2 leads");
-  assert.equal(toldIn("node1.log", "Starting an election", announcement)[1], "node 1 knowsLeader");
+  assert.equal(reportedIn("node2.log", "Starting an election", announcement)[1], "node 2 leads");
+  assert.equal(
+    reportedIn("node1.log", "Starting an election", announcement)[1],
+    "node 1 knowsLeader",
+  );
 });
 
 test("a line about an entry also shows the leader in its tag", () => {
-  assert.deepEqual(toldIn("all.log", "[S1 Leader T3] applies 5", "[S2 Follower T3] applies 5"), [
-    "S1 actsAsLeader",
-    "S1 applies",
-    "S2 applies",
-  ]);
+  assert.deepEqual(
+    reportedIn("all.log", "[S1 Leader T3] applies 5", "[S2 Follower T3] applies 5"),
+    ["S1 actsAsLeader", "S1 applies", "S2 applies"],
+  );
 });
 
 test("a candidate's tag counts once in a term", () => {
   const lines = ["T3] starts an election", "T3] appends a note", "T4] appends a note", "T4] waits"];
-  assert.deepEqual(toldIn("all.log", ...lines.map((line) => `[S1 Candidate ${line}`)), [
+  assert.deepEqual(reportedIn("all.log", ...lines.map((line) => `[S1 Candidate ${line}`)), [
     "S1 stands",
     "S1 stands",
   ]);

@@ -32,7 +32,7 @@ function historiesOf(lines: readonly string[]) {
 }
 
 /** Each leadership as `group: leader term from-to end`, with its times in seconds. */
-function told(...lines: readonly string[]): readonly string[] {
+function reported(...lines: readonly string[]): readonly string[] {
   const second = (time: number | null) => (time === null ? "" : (time - start) / 1000);
   return historiesOf(lines).flatMap(({ name, leaderships }) => {
     return leaderships.map(({ leader, term, from, end }) => {
@@ -111,8 +111,8 @@ const lives: Readonly<Record<string, readonly [string, string, string, string]>>
 
 for (const [program, [win, who, stop, restart]] of Object.entries(lives)) {
   test(`a leader of ${program} leads until its process stops, and never until it starts again`, () => {
-    assert.deepEqual(told(win, stop, restart), [`${who} 0-60 stopped`]);
-    assert.deepEqual(told(win, restart), [`${who} 0-600 restarted`]);
+    assert.deepEqual(reported(win, stop, restart), [`${who} 0-60 stopped`]);
+    assert.deepEqual(reported(win, restart), [`${who} 0-600 restarted`]);
   });
 }
 
@@ -122,7 +122,7 @@ test("a region of TiKV that starts in its old term has not stepped down", () => 
     tikv(600, "became follower at term 6", ofRegion(20)),
     tikv(600, "newRaft", `["last term"=5] [term=6] ${ofRegion(20)}`),
   ];
-  assert.deepEqual(told(...lines), ["region 20: 21 6 0-600 restarted"]);
+  assert.deepEqual(reported(...lines), ["region 20: 21 6 0-600 restarted"]);
 });
 
 test("a stop ends the leaderships of all groups of its process, and of no other process", () => {
@@ -132,7 +132,7 @@ test("a stop ends the leaderships of all groups of its process, and of no other 
     `tikv-2  | ${tikv(2, "became leader at term 6", ofRegion(40))}`,
     `tikv-1  | ${tikv(60, "receive signal 15, stopping server...")}`,
   ];
-  assert.deepEqual(told(...lines), [
+  assert.deepEqual(reported(...lines), [
     "region 20: 21 6 0-60 stopped",
     "region 30: 31 6 1-60 stopped",
     "region 40: 41 6 2- leadsOn",
@@ -146,12 +146,12 @@ test("the etcd inside PD stops when it is closed", () => {
     pd(1, "raft.go:765", "a1a1a1a1a1a1a1a1 became leader at term 3"),
     pd(5, "etcd.go:360", "closing etcd server"),
   ];
-  assert.deepEqual(told(...lines), ["a1a1a1a1a1a1a1a1 3 1-5 stopped"]);
+  assert.deepEqual(reported(...lines), ["a1a1a1a1a1a1a1a1 3 1-5 stopped"]);
 });
 
 test("the start of a node whose log was appended is no restart of the node before it", () => {
   const lines = [tikv(60, "became leader at term 6", ofRegion(20)), tikv(0, "Welcome to TiKV")];
-  assert.deepEqual(told(...lines), ["region 20: 21 6 60- leadsOn"]);
+  assert.deepEqual(reported(...lines), ["region 20: 21 6 60- leadsOn"]);
 });
 
 test("a stop has no time if the journal may show another time zone", () => {
@@ -159,7 +159,7 @@ test("a stop has no time if the journal may show another time zone", () => {
     journal(7200, "etcd[901]", etcd(0, `${a} became leader at term 6`)),
     journal(7260, "systemd[1]", "etcd.service: Main process exited, code=killed, status=9/KILL"),
   ];
-  assert.deepEqual(told(...lines), [`${a} 6 0- stopped`]);
+  assert.deepEqual(reported(...lines), [`${a} 6 0- stopped`]);
 });
 
 test("two members on one host are not one member that restarts", () => {
@@ -167,13 +167,13 @@ test("two members on one host are not one member that restarts", () => {
     journal(0, "etcd[901]", etcd(0, `${a} became leader at term 6`)),
     journal(5, "etcd[902]", etcd(5, `raft.node: ${b} elected leader ${a} at term 6`)),
   ];
-  assert.deepEqual(told(...lines), [`${a} 6 0- leadsOn`]);
+  assert.deepEqual(reported(...lines), [`${a} 6 0- leadsOn`]);
 });
 
 test("the signal that rotates the log of MongoDB is no stop", () => {
   const win = mongo(0, 21450, "Election succeeded, assuming primary role", '"term":6');
   assert.deepEqual(
-    told(
+    reported(
       mongo(0, 4615611, "MongoDB starting", '"pid":7'),
       win,
       mongo(60, 23377, "Received signal", '"signal":10'),
@@ -190,11 +190,11 @@ test("a program that only starts and stops does not show that it uses Raft", () 
 test("a server of NATS is called by its name or its file, and never by its process", () => {
   const wins = (second: number, process: number) =>
     nats(second, "Self is new JetStream cluster metadata leader", process);
-  assert.deepEqual(told(nats(0, "  Name:     east-2"), wins(1, 1)), [
+  assert.deepEqual(reported(nats(0, "  Name:     east-2"), wins(1, 1)), [
     "group _meta_: east-2 ? 1- leadsOn",
   ]);
   const loses = nats(20, "JetStream cluster no metadata leader", 70);
-  assert.deepEqual(told(wins(0, 70), wins(10, 71), loses), []);
+  assert.deepEqual(reported(wins(0, 70), wins(10, 71), loses), []);
 });
 
 test("each win that Consul announces is one leadership, also after the library's own line", () => {
@@ -202,13 +202,13 @@ test("each win that Consul announces is one leadership, also after the library's
     return (second: number) => hashicorp(second, `agent.server: cluster leadership ${word}`);
   });
   assert(acquired !== undefined && lost !== undefined);
-  assert.deepEqual(told(acquired(0), lost(5), acquired(9)), [
+  assert.deepEqual(reported(acquired(0), lost(5), acquired(9)), [
     "beta ? 0-5 steppedDown",
     "beta ? 9- leadsOn",
   ]);
   const role = (second: number, state: string) =>
     hashicorp(second, `agent.server.raft: entering ${state} state: node="Node at a:8300 [A]"`);
-  assert.deepEqual(told(role(0, "leader"), role(1, "follower"), acquired(2), lost(3)), [
+  assert.deepEqual(reported(role(0, "leader"), role(1, "follower"), acquired(2), lost(3)), [
     "a:8300 ? 0-1 steppedDown",
   ]);
 });
@@ -217,20 +217,24 @@ test("a follower names its leader, and says when it has lost it", () => {
   const heartbeat = `["msg type"=MsgHeartbeat] [message_term=7] [term=6] ${ofRegion(20)}`;
   const follows = tikv(0, "became follower at term 7", ofRegion(20));
   const higher = "received a message with higher term from 22";
-  assert.deepEqual(told(tikv(0, higher, heartbeat), follows), ["region 20: 22 7 0- leadsOn"]);
+  assert.deepEqual(reported(tikv(0, higher, heartbeat), follows), ["region 20: 22 7 0- leadsOn"]);
   assert.deepEqual(
-    told(tikv(0, higher, heartbeat.replace("Heartbeat", "AppendResponse")), follows),
+    reported(tikv(0, higher, heartbeat.replace("Heartbeat", "AppendResponse")), follows),
     [],
   );
   const member = (second: number, host: string, state: string) =>
     mongo(second, 21215, "Member is in new state", `"hostAndPort":"${host}","newState":"${state}"`);
   assert.deepEqual(
-    told(member(0, "a:1", "PRIMARY"), member(5, "c:1", "SECONDARY"), member(9, "a:1", "SECONDARY")),
+    reported(
+      member(0, "a:1", "PRIMARY"),
+      member(5, "c:1", "SECONDARY"),
+      member(9, "a:1", "SECONDARY"),
+    ),
     ["replica set: a:1 ? 0-9 lost"],
   );
   const detects = rabbit(0, `${queue}: detected a new leader {'%2F_mail',rabbit@a} in term 6`);
   const misses = rabbit(9, `${queue}: Leader monitor down with shutdown, setting election timeout`);
-  assert.deepEqual(told(detects, misses), [`${queue}: rabbit@a 6 0-9 lost`]);
+  assert.deepEqual(reported(detects, misses), [`${queue}: rabbit@a 6 0-9 lost`]);
 });
 
 test("a pre-vote of TiKV is no vote, in text and in JSON", () => {
@@ -283,7 +287,7 @@ test("Consul, Nomad and Vault in one file are three clusters", () => {
     hashicorp(2, 'storage.raft: entering leader state: leader="Node at a:8201 [Leader]"'),
     hashicorp(9, "core: vault is sealed"),
   ];
-  assert.deepEqual(told(...lines), [
+  assert.deepEqual(reported(...lines), [
     "Consul: a:8300 ? 0- leadsOn",
     "Nomad: beta ? 1- leadsOn",
     "Vault: a:8201 ? 2-9 stopped",
@@ -299,5 +303,5 @@ test("the lines of containers are put in the order of time, though Docker prints
     raft("east", 30, "entering follower state: leader=west:4647"),
     raft("west", 20, "entering leader state:"),
   ];
-  assert.deepEqual(told(...lines), ["east:4647 ? 0-20 replaced", "west:4647 ? 20- leadsOn"]);
+  assert.deepEqual(reported(...lines), ["east:4647 ? 0-20 replaced", "west:4647 ? 20- leadsOn"]);
 });

@@ -12,7 +12,7 @@ const seconds = (time: number | null) =>
   time === null ? "?" : Math.round(time - Date.UTC(2025, 2, 2, 10)) / 1000;
 
 /** `end` is the kind of the first leadership's end, and the two times between which it lies. */
-function told(files: Files) {
+function reported(files: Files) {
   const texts = Object.entries(files).map(([file, lines]) => [file, textOf(lines)]);
   const analyses = lab(Object.fromEntries(texts)).leaderAnalyses();
   const ending = analyses[0]?.endings[0];
@@ -50,7 +50,9 @@ function cluster(
 }
 
 test("a killed leader has ended just before its connections close", () => {
-  const { end, leaderless, standsOut } = told(cluster([starts(70, a, 2)], [loses(60.2, "EOF")]));
+  const { end, leaderless, standsOut } = reported(
+    cluster([starts(70, a, 2)], [loses(60.2, "EOF")]),
+  );
   assert.equal(end, "crashed 59.3 60.2");
   assert.match(
     leaderless,
@@ -63,24 +65,24 @@ test("a killed leader has ended just before its connections close", () => {
 });
 
 test("a leader whose log ends has crashed only if its connections close", () => {
-  assert.equal(told(cluster([], [loses(60.2, "EOF")])).end, "crashed 59.3 60.2");
-  assert.equal(told(cluster([], [loses(60.2, "i/o timeout")])).end, "unknown 59 60.2");
+  assert.equal(reported(cluster([], [loses(60.2, "EOF")])).end, "crashed 59.3 60.2");
+  assert.equal(reported(cluster([], [loses(60.2, "i/o timeout")])).end, "unknown 59 60.2");
 });
 
 test("a timeout bounds the end only if it is printed", () => {
-  assert.equal(told(cluster([starts(70, a, 2)])).end, "crashed 59 60.7");
-  assert.equal(told(cluster([starts(70, a, 2)], [], [])).end, "crashed 1.1 61.5");
+  assert.equal(reported(cluster([starts(70, a, 2)])).end, "crashed 59 60.7");
+  assert.equal(reported(cluster([starts(70, a, 2)], [], [])).end, "crashed 1.1 61.5");
 });
 
 test("a line that is not about Raft is a sign of life, but not one of the next process", () => {
   const lines = [compacts(40), compacts(58), compacts(69), starts(70, a, 2)];
-  assert.equal(told(cluster(lines, [], [])).end, "crashed 58 61.5");
+  assert.equal(reported(cluster(lines, [], [])).end, "crashed 58 61.5");
   const atOnce = [compacts(40), compacts(60.5), starts(61.2, a, 2)];
-  assert.equal(told(cluster(atOnce, [], [])).end, "crashed 40 61.2");
+  assert.equal(reported(cluster(atOnce, [], [])).end, "crashed 40 61.2");
 });
 
 test("a connection that was lost long before does not end the leadership", () => {
-  assert.equal(told(cluster([starts(70, a, 2)], [loses(50, "EOF")])).end, "crashed 59 60.7");
+  assert.equal(reported(cluster([starts(70, a, 2)], [loses(50, "EOF")])).end, "crashed 59 60.7");
 });
 
 test("a paused leader has not lost the majority, whatever it prints when it runs again", () => {
@@ -88,7 +90,7 @@ test("a paused leader has not lost the majority, whatever it prints when it runs
     compacts(60),
     etcd(75, `${a} stepped down to follower since quorum is not active`),
   ]);
-  const { end, standsOut } = told(files);
+  const { end, standsOut } = reported(files);
   assert.equal(end, "silent 60 60.7");
   assert.match(standsOut, /a fell silent at .*; a prints nothing for 15 s \(a\.log:6\)/);
   assert.deepEqual(foundIn(files), []);
@@ -96,7 +98,7 @@ test("a paused leader has not lost the majority, whatever it prints when it runs
 
 test("a leader that prints on while it is missed is not silent", () => {
   const lines = [60, 61, 62, 62.4].map((at) => compacts(at));
-  const { end } = told(cluster([...lines, etcd(75, `${a} became follower at term 3`)]));
+  const { end } = reported(cluster([...lines, etcd(75, `${a} became follower at term 3`)]));
   assert.equal(end, "unknown 61 61.5");
 });
 
@@ -106,8 +108,8 @@ test("one follower that leaves the last leader does not end it, but two do", () 
     etcd(30, `${node} became pre-candidate at term 2`),
   ];
   const files = { "a.log": wins(1.1, a, 2, b), "b.log": asks(b) };
-  assert.equal(told({ ...files, "c.log": [follows(c)] }).end, null);
-  assert.equal(told({ ...files, "c.log": asks(c) }).end, "unknown 1.1 30");
+  assert.equal(reported({ ...files, "c.log": [follows(c)] }).end, null);
+  assert.equal(reported({ ...files, "c.log": asks(c) }).end, "unknown 1.1 30");
 });
 
 const journal = (at: number, source: string, text: string) =>
@@ -117,7 +119,7 @@ test("a process that systemd saw die was not stopped", () => {
   const kindAfter = (status: string) => {
     const won = journal(10, "etcd[9]", `${a} became leader at term 2`);
     const exited = journal(30, "systemd[1]", `etcd.service: Main process exited, ${status}`);
-    return told({ "host.log": [won, exited] }).end?.split(" ")[0];
+    return reported({ "host.log": [won, exited] }).end?.split(" ")[0];
   };
   assert.equal(kindAfter("code=killed, status=9/KILL"), "crashed");
   assert.equal(kindAfter("code=killed, status=15/TERM"), "stopped");
@@ -130,7 +132,7 @@ test("a leader of hashicorp/raft that leads on after it has met a newer term end
     consul(20, "failed to contact: server-id=n2 time=2.5s"),
     consul(20, "failed to contact quorum of nodes, stepping down"),
   ];
-  assert.equal(told({ "one.log": lines }).end, "lostMajority 17 20");
+  assert.equal(reported({ "one.log": lines }).end, "lostMajority 17 20");
 });
 
 test("a log that is read in pieces has the same holes as its whole text", async () => {
@@ -179,7 +181,7 @@ const missesFirst = (at: number) =>
   consul(at, "heartbeat timeout reached, starting election: last-leader=h1:8300");
 
 test("in an excerpt, the start of a leader that only others name is no sign that it still led", () => {
-  const { end } = told({
+  const { end } = reported({
     "n1.log": [consul(9, "initial configuration: index=1"), enters(9, "h1", "Follower")],
     "n2.log": [missesFirst(10), enters(10, "h2", "Candidate"), enters(10.1, "h2", "Leader")],
   });
@@ -187,7 +189,7 @@ test("in an excerpt, the start of a leader that only others name is no sign that
 });
 
 test("if an excerpt begins where a leader meets a newer term, that term may have had a leader", () => {
-  const { leaders, leaderless } = told({
+  const { leaders, leaderless } = reported({
     "n1.log": [
       consul(1, 'peer has newer term, stopping replication: peer="{Voter n2 h2:8300}"'),
       enters(20, "h1", "Candidate"),
@@ -208,7 +210,7 @@ test("warnings give no end for a leader that only others name", () => {
     "heartbeat timeout reached, starting election: last-leader=h4:8300",
   );
   assert.equal(
-    told({ "n2.log": [refuses, missesFirst(10)], "n3.log": [missesFirst(11), missesNext] }).end,
+    reported({ "n2.log": [refuses, missesFirst(10)], "n3.log": [missesFirst(11), missesNext] }).end,
     null,
   );
 });
@@ -217,7 +219,7 @@ const losesMajority = (at: number) =>
   consul(at, "failed to contact quorum of nodes, stepping down");
 
 test("a leader that gives up while another one leads is not told as its successor", () => {
-  const { leaders } = told({
+  const { leaders } = reported({
     "n1.log": [losesMajority(9), enters(9, "h1", "Follower")],
     "n2.log": [enters(1, "h2", "Candidate"), enters(1.1, "h2", "Leader")],
   });
@@ -227,7 +229,7 @@ test("a leader that gives up while another one leads is not told as its successo
 test("warnings give no time without a leader, because they name the next one late", () => {
   const refuses = (at: number, from: string) =>
     consul(at, `rejecting vote request since we have a leader: from=${from}:8300 leader=h2:8300`);
-  const { leaderless } = told({
+  const { leaderless } = reported({
     "n1.log": [
       losesMajority(1),
       refuses(50, "h3"),
@@ -242,7 +244,7 @@ test("warnings give no time without a leader, because they name the next one lat
 });
 
 test("an excerpt that begins with a win may begin in a longer time without a leader", () => {
-  const { leaderless } = told({
+  const { leaderless } = reported({
     "a.log": [...wins(1, a, 7, b), starts(70, a, 7)],
     "b.log": [loses(60.2, "EOF"), ...wins(61.5, b, 8, c)],
   });

@@ -6,7 +6,7 @@ import { a, b, c, consul, formsOfWins, etcd, foundIn, wins } from "../operations
 
 type Files = Readonly<Record<string, readonly string[]>>;
 
-function told(files: Files) {
+function reported(files: Files) {
   const texts = Object.entries(files).map(([file, lines]) => [file, `${lines.join("\n")}\n`]);
   const analyses = lab(Object.fromEntries(texts), formsOfWins).leaderAnalyses();
   const clues = analyses.flatMap((each) =>
@@ -48,7 +48,7 @@ const paused = {
 };
 
 test("a paused leader is told with the delay that it reports afterwards", () => {
-  assert.deepEqual(told(paused), {
+  assert.deepEqual(reported(paused), {
     leaders:
       "Leaders: 2 leaderships (a and b) in 23 s of Raft lines, from 2025-03-02 10:00:01 to 10:00:24.",
     leaderless:
@@ -74,7 +74,7 @@ const withoutMajority = [
 ];
 
 test("a leader that loses its majority is told with the lost connections, and the time without a leader", () => {
-  const { leaderless, standsOut, clues } = told({ "a.log": withoutMajority });
+  const { leaderless, standsOut, clues } = reported({ "a.log": withoutMajority });
   assert.equal(
     leaderless,
     `Longest time without a leader: 133 to 144 s, until 2025-03-02 10:02:24, as far as ${a} knew; other nodes may have had one.`,
@@ -112,7 +112,7 @@ test("a leader that is stopped is told with its signal, and not with the connect
     elected(8, a, b, 3),
     inactive(8.3, b),
   ];
-  assert.deepEqual(told({ "a.log": lines }).clues, [`before it: ${a} stops (a.log:3)`]);
+  assert.deepEqual(reported({ "a.log": lines }).clues, [`before it: ${a} stops (a.log:3)`]);
 });
 
 test("the log of a node that was down cannot show the time without a leader", () => {
@@ -126,7 +126,7 @@ test("the log of a node that was down cannot show the time without a leader", ()
     raft(201, `${b} became candidate at term 3`),
     raft(203, `${b} became leader at term 3`),
   ];
-  const { leaderless, standsOut } = told({ "b.log": lines });
+  const { leaderless, standsOut } = reported({ "b.log": lines });
   assert.match(leaderless, /: unknown, because the (?:lines do not show when|history has a gap)/);
   assert.match(standsOut, /starts again at 2025-03-02 10:03:20 \(b\.log:2\)/);
 });
@@ -135,7 +135,7 @@ test("one node that is cut off is no time without a leader, if the leader leads 
   const asks = times(20).map((at) => etcd(10 + 10 * at, `${b} became pre-candidate at term 2`));
   const follows = (seconds: number) =>
     etcd(seconds, `raft.node: ${b} elected leader ${a} at term 2`);
-  const { leaderless, standsOut } = told({
+  const { leaderless, standsOut } = reported({
     "a.log": wins(0, a, 2, b),
     "b.log": [follows(0.1), ...asks, follows(210)],
   });
@@ -153,7 +153,7 @@ test("a follower that never prints its leader has no time without one", () => {
     consul(12 * at, `entering candidate state: ${node} [Candidate]" term=${3 + at}`),
     consul(12 * at + 1, `entering follower state: ${node} [Follower]" leader=`),
   ]);
-  const { leaderless, clues } = told({ "three.log": lines });
+  const { leaderless, clues } = reported({ "three.log": lines });
   assert.match(leaderless, /: unknown, because the log ends without a known leader/);
   assert.equal(clues[0], "before it: 10.0.0.3:8300 hears nothing from 10.0.0.1:8300 (three.log:1)");
 });
@@ -167,10 +167,10 @@ test("a student's time without a leader is told only if wins are described, and 
     line(5, `S2 starts election for term ${term}`),
     line(5.5, `S2 becomes leader in term ${term}`),
   ];
-  assert.match(told({ "out.log": run(3) }).leaderless, /: 0\.5 to 5\.5 s, until 10:00:05/);
-  assert.match(told({ "out.log": run(9) }).leaderless, /: unknown, because/);
+  assert.match(reported({ "out.log": run(3) }).leaderless, /: 0\.5 to 5\.5 s, until 10:00:05/);
+  assert.match(reported({ "out.log": run(9) }).leaderless, /: unknown, because/);
   const withoutTimes = run(3).map((each) => each.slice(13));
-  assert.match(told({ "out.log": withoutTimes }).leaderless, /because the lines have no time/);
+  assert.match(reported({ "out.log": withoutTimes }).leaderless, /because the lines have no time/);
 });
 
 const tikv = (seconds: number, text: string) =>
@@ -187,7 +187,7 @@ test("the result for many Raft groups names the one that stands out, with the he
     ),
     region(51, 20, "became follower at term 7"),
   ];
-  const { leaders, standsOut } = told({ "tikv.log": lines });
+  const { leaders, standsOut } = reported({ "tikv.log": lines });
   assert.match(leaders, /^Leaders: (?:at least )?3 leaderships of 3 Raft groups in 51 s /);
   assert.match(
     standsOut,
@@ -203,10 +203,10 @@ test("frequent changes are told with their commonest sign, but an old complaint 
       ...wins(100 * at + 100, a, 2 + at, b),
     ]);
   assert.equal(
-    told({ "a.log": lines(3) }).standsOut,
+    reported({ "a.log": lines(3) }).standsOut,
     "Stands out: a new leadership begins every 100 s on average; at 6 changes the log shows a slow disk (first at a.log:5).",
   );
-  assert.deepEqual(told({ "a.log": lines(50) }).clues, []);
+  assert.deepEqual(reported({ "a.log": lines(50) }).clues, []);
 });
 
 test("of a test that is run several times, the result names the run that has failed", () => {
@@ -221,7 +221,7 @@ test("of a test that is run several times, the result names the run that has fai
     ...run("--- FAIL: TestInitialElection3A (3.02s)"),
   ];
   assert.match(
-    told({ "out.log": lines }).standsOut,
+    reported({ "out.log": lines }).standsOut,
     /^Stands out: in "initial election \(3A\), from out\.log:5", the test has failed/,
   );
 });
@@ -238,7 +238,7 @@ test("followers that come back may elect a leader in a low term, and it is still
     141,
     `${c} [logterm: 2, index: 9, vote: 0] cast MsgVote for ${b} [logterm: 2, index: 9] at term 3`,
   );
-  const { leaders, leaderless } = told({
+  const { leaders, leaderless } = reported({
     "a.log": [...start(0, a, 0), ...withoutMajority.slice(0, -1), elected(143, a, b, 16)],
     "b.log": [
       ...start(0, b, 0),
@@ -266,7 +266,7 @@ test("followers that come back may elect a leader in a low term, and it is still
 test("a log that ends in an election gives no all-clear", () => {
   const lines = [...wins(1, a, 2, b), etcd(30, `${a} became candidate at term 3`)];
   assert.match(
-    told({ "a.log": lines }).leaderless,
+    reported({ "a.log": lines }).leaderless,
     /unknown, because the log ends without a known leader, from 2025-03-02 10:00:30/,
   );
 });
@@ -274,7 +274,7 @@ test("a log that ends in an election gives no all-clear", () => {
 test("nobody leads between a leader that gives up and the winner of the next term, though no line is printed", () => {
   const until = (term: number) => {
     const lines = [...wins(1, a, 2, b), etcd(10, `${a} became follower at term 2`)];
-    return told({ "a.log": lines, "b.log": wins(550, b, term, a) }).leaderless;
+    return reported({ "a.log": lines, "b.log": wins(550, b, term, a) }).leaderless;
   };
   assert.match(until(3), / 539 (?:to 550 )?s, until 2025-03-02 10:09:10/);
   assert.doesNotMatch(until(5), /5\d\d s/);
@@ -284,7 +284,10 @@ test("Consul and Nomad in one journal are two Raft groups of one run", () => {
   const win = (port: number) =>
     consul(1, `entering leader state: leader="Node at a:${port} [Leader]"`);
   const lines = [win(8300), win(4647).replace("agent.server", "nomad")];
-  assert.match(told({ "journal.log": lines }).leaders, /^Leaders: 2 leaderships of 2 Raft groups/);
+  assert.match(
+    reported({ "journal.log": lines }).leaders,
+    /^Leaders: 2 leaderships of 2 Raft groups/,
+  );
 });
 
 test("the log of a follower that votes in each term counts the elections exactly", () => {

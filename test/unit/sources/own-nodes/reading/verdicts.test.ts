@@ -458,8 +458,8 @@ test("an early commit is the cause of what a client was told just before, and no
   talk.t(2, 0, "append_entries_res", { term: 1, success: false });
   talk.lose(0, 1, "append_entries", appendOf(1, [6, 1], ["x"], 7));
   assert.doesNotMatch(talk.findings.map(({ text }) => text).join(), /refusal/);
-  const told = { ...cite("clients", "answers-are-linearizable"), text: "", at, because: [] };
-  assert.equal(causeIn(talk, [{ ...told, certainty: "proved" }]), "only-success-is-counted");
+  const reported = { ...cite("clients", "answers-are-linearizable"), text: "", at, because: [] };
+  assert.equal(causeIn(talk, [{ ...reported, certainty: "proved" }]), "only-success-is-counted");
 });
 
 test("a former leader that sends in a newer term gets no advice on locks", () => {

@@ -16,9 +16,9 @@ test("a message arrives before it is read, and keeps the router's id in the trac
   assert.equal(sent.fate, "arrived");
   assert.deepEqual(nodes.eventsOf("sent"), []);
   await nodes.settled();
-  const told = [...nodes.eventsOf("sent"), ...nodes.eventsOf("received")];
+  const reported = [...nodes.eventsOf("sent"), ...nodes.eventsOf("received")];
   assert.deepEqual(
-    told.map(({ node, id }) => [node, id]),
+    reported.map(({ node, id }) => [node, id]),
     [
       ["a", sent.id],
       ["b", sent.id],

@@ -125,9 +125,9 @@ const mistakes: readonly (readonly [object, line: number, RegExp])[] = [
 
 test("each mistake is told once, with its line", () => {
   for (const [keys, line, sentence] of mistakes) {
-    const told = mistakesOf(readSetup(fileOf(keys), project));
-    assert(told.startsWith(`${setupName}:${line}: `) && !told.includes("\n"), told);
-    assert.match(told, sentence);
+    const reported = mistakesOf(readSetup(fileOf(keys), project));
+    assert(reported.startsWith(`${setupName}:${line}: `) && !reported.includes("\n"), reported);
+    assert.match(reported, sentence);
   }
   assert.match(
     mistakesOf(readSetup('{\n"wire": "udp"\n"nodes": 3}', project)),

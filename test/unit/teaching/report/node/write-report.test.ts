@@ -20,7 +20,7 @@ import {
   labQuestions,
   saveAnswers,
 } from "../../../../../src/teaching/report/index.ts";
-import { ToldRun } from "../told-run.ts";
+import { ReportedRun } from "../reported-run.ts";
 
 const folder = await mkdtemp(join(tmpdir(), "report-"));
 after(() => rm(folder, { recursive: true, force: true }));
@@ -30,10 +30,10 @@ await cp(join(import.meta.dirname, "../../../../released/225f3d1/1-kept-run/raft
   recursive: true,
 });
 /** A run without a leader has few pictures, so its report is quickly made. */
-const short = new ToldRun(3, 4).run(10);
+const short = new ReportedRun(3, 4).run(10);
 const source = await saved(short, "short.rafttrace");
 
-async function saved({ history, simulator }: ToldRun, name: string, date = 0): Promise<string> {
+async function saved({ history, simulator }: ReportedRun, name: string, date = 0): Promise<string> {
   const path = join(folder, name);
   await saveRun(history, path, { members: simulator.members, date, run: { kind: "live" } });
   return path;
@@ -98,7 +98,7 @@ longTest(
 );
 
 test("no path of the computer is in the packed data, but what a client submitted stays", async () => {
-  const run = new ToldRun(3, 4).elect().submit('text={"error": "/usr/bin/env"}');
+  const run = new ReportedRun(3, 4).elect().submit('text={"error": "/usr/bin/env"}');
   const error = "EACCES: permission denied, open 'C:\\Users\\anna\\lab\\x.wal'";
   const { count: seq, end: time } = run.history;
   const failure = { kind: "disk", file: "x.wal", error } as const;
@@ -203,12 +203,12 @@ test("a report of release 0.2.0, and one that was changed by hand, lose nothing"
 longTest(
   "an answered report is kept beside a new one about another run, but not about the same",
   async () => {
-    const run = new ToldRun(3, 4).run(10);
+    const run = new ReportedRun(3, 4).run(10);
     const request = { questions: ["A?"], folder: lab };
     await type((await write("done.html", request)).out, { "A?": "a" });
     const longer = await saved(run.run(3000), "longer.rafttrace", 1);
     assert.equal((await write("done.html", { ...request, source: longer })).keptAs, null);
-    const other = await saved(new ToldRun(5, 5).run(10), "other.rafttrace");
+    const other = await saved(new ReportedRun(5, 5).run(10), "other.rafttrace");
     const { keptAs } = await write("done.html", { ...request, source: other });
     const kept = await embeddedIn(await readFile(keptAs ?? assert.fail(), "utf8"));
     assert.equal(kept["run.rafttrace"], await readFile(longer, "utf8"));

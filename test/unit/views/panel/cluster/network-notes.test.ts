@@ -102,23 +102,23 @@ test("a link that is cut one way is told by who hears whom", () => {
 test("late and lost messages are told by where they are", () => {
   const noDelay = { min: 0, max: 0 };
   const late = { delay: { min: 300, max: 900 }, loss: 0 };
-  const told = (...disturbances: Picture["disturbances"]) =>
+  const notesWith = (...disturbances: Picture["disturbances"]) =>
     sentence(picture(nodes(), { disturbances })).replace(/^.*crashes\. ?/, "");
   assert.equal(
-    told({ from: null, to: null, ...late }),
+    notesWith({ from: null, to: null, ...late }),
     "Messages on all links: delayed by 300 to 900 ms.",
   );
   assert.equal(
-    told({ from: "n1", to: "n2", delay: noDelay, loss: 0.2 }),
+    notesWith({ from: "n1", to: "n2", delay: noDelay, loss: 0.2 }),
     "Messages between node1 and node2: 20% lost.",
   );
   assert.equal(
-    told({ from: "n1", to: "n2", ...late }, { from: "n3", to: "n2", ...late }),
+    notesWith({ from: "n1", to: "n2", ...late }, { from: "n3", to: "n2", ...late }),
     "2 links are slow or lose messages.",
   );
   // One link is an exception from the rule for all others.
   assert.equal(
-    told({ from: null, to: null, ...late }, { from: "n1", to: "n2", delay: noDelay, loss: 0 }),
+    notesWith({ from: null, to: null, ...late }, { from: "n1", to: "n2", delay: noDelay, loss: 0 }),
     "10 links are slow or lose messages.",
   );
 });

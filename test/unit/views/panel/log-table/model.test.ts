@@ -248,28 +248,28 @@ function brackets(of: typeof termBrackets, model: LogTableModel): readonly strin
   return of(model, inEnglish).map(({ from, to, texts }) => `${from + 1}-${to} ${texts[0]}`);
 }
 
-type Told = Partial<NodePicture> & { readonly log: string };
+type NodeSpec = Partial<NodePicture> & { readonly log: string };
 
-function leads(log: string, commitIndex: number, currentTerm = Number(log.at(-1) ?? 1)): Told {
+function leads(log: string, commitIndex: number, currentTerm = Number(log.at(-1) ?? 1)): NodeSpec {
   return { log, commitIndex, currentTerm, role: "leader", peers: {} };
 }
 
-function follows(log: string, commitIndex: number): Told {
+function follows(log: string, commitIndex: number): NodeSpec {
   return { log, commitIndex, currentTerm: Number(log.at(-1) ?? 1) };
 }
 
-function node(id: string, { log, ...told }: Told): NodePicture {
+function node(id: string, { log, ...spec }: NodeSpec): NodePicture {
   return pictured(id, {
     lastLogIndex: log.length,
     lastLogTerm: Number(log.at(-1) ?? 0),
     savedIndex: log.length,
-    lastApplied: told.commitIndex ?? 0,
-    ...told,
+    lastApplied: spec.commitIndex ?? 0,
+    ...spec,
   });
 }
 
-function logTableOf(logs: Readonly<Record<string, Told>>, first = 1): LogTableModel {
-  const nodes = Object.entries(logs).map(([id, told]) => node(id, told));
+function logTableOf(logs: Readonly<Record<string, NodeSpec>>, first = 1): LogTableModel {
+  const nodes = Object.entries(logs).map(([id, spec]) => node(id, spec));
   const rows = Object.fromEntries(
     Object.entries(logs).map(([id, { log }]) => [id, Array.from(log.slice(first - 1), Number)]),
   );

@@ -94,7 +94,7 @@ test("a cell is named by index, term, node and status", () => {
   const [row, other] = model.rows;
   assert(row !== undefined && other !== undefined);
   const t = createTranslator({});
-  const told = cellLabel(model, row, 0, { name: "n1", t });
-  assert.equal(told, "index 13, x=1, term 3, on n1: uncommitted, not durable");
+  const label = cellLabel(model, row, 0, { name: "n1", t });
+  assert.equal(label, "index 13, x=1, term 3, on n1: uncommitted, not durable");
   assert.equal(cellLabel(model, other, 1, { name: "n2", t }), "index 14, on n2: missing");
 });

@@ -98,7 +98,7 @@ test("the lines are those of the files, in the order of time", () => {
   );
 });
 
-test("a long past is read in slices, and nothing is told twice", () => {
+test("a long past is read in slices, and nothing is sent twice", () => {
   const run = new Run().submit(20);
   const lines = new NodeOutputLines(run.history, run.simulator.members);
   let slices = 1;
@@ -129,7 +129,7 @@ test("node output whose beginning is forgotten still knows the term and who lead
   assert(leading.every(({ term, role }) => term > 0 && role === "leader"));
 });
 
-test("the page is told everything, then what is new, and nothing while nothing is", () => {
+test("the page is sent everything, then what is new, and nothing while nothing is", () => {
   const run = new Run();
   const session = run.session();
   session.read(never);
@@ -146,7 +146,7 @@ test("the page is told everything, then what is new, and nothing while nothing i
   assert.equal(second.metadata.nodes.find(({ id }) => id === crashed)?.what, "down");
 });
 
-test("a page that was loaded anew is told everything again", () => {
+test("a page that was loaded anew is sent everything again", () => {
   const run = new Run();
   const session = run.session();
   session.read(never);

@@ -110,7 +110,7 @@ test("a cluster with only heartbeats gets twenty updates a second, and thirty af
   assert((await updatesIn(1000)) >= 28);
 });
 
-test("a first change after a rest is told at once", async (t) => {
+test("a first change after a rest is sent at once", async (t) => {
   const { state, pass, happen } = pumped(t);
   await pass(500);
   happen();
@@ -118,7 +118,7 @@ test("a first change after a rest is told at once", async (t) => {
   assert.equal(state.posted.length, 1);
 });
 
-test("when nothing happens nothing is told, and no timer runs", async (t) => {
+test("when nothing happens nothing is sent, and no timer runs", async (t) => {
   const { state, pass, happen } = pumped(t);
   happen();
   await pass(2000);
@@ -138,7 +138,7 @@ test("no update is sent before the page has taken the one before", async (t) => 
   assert.equal(state.posted.length, 2);
 });
 
-test("nothing is told while nobody sees it, and everything once somebody does", async (t) => {
+test("nothing is sent while nobody sees it, and everything once somebody does", async (t) => {
   const { state, pump, pass, happen } = pumped(t);
   state.isVisible = false;
   happen();
@@ -150,7 +150,7 @@ test("nothing is told while nobody sees it, and everything once somebody does", 
   assert.equal(state.posted.length, 1);
 });
 
-test("a past that is played is told on and on, by the time that passed", async (t) => {
+test("a past that is played is sent on and on, by the time that passed", async (t) => {
   const { state, pump, pass } = pumped(t);
   state.isPlaying = true;
   pump.requestUpdate();
@@ -165,7 +165,7 @@ test("a past that is played is told on and on, by the time that passed", async (
   assert.equal(state.ticks.length, length);
 });
 
-test("while a live cluster runs, the time is told though nothing happens", async (t) => {
+test("while a live cluster runs, the time is sent though nothing happens", async (t) => {
   const { state, pump, pass } = pumped(t);
   state.isLive = true;
   pump.requestUpdate();
@@ -195,7 +195,7 @@ test("between the heartbeats of a cluster at rest, the time alone is sent four t
   assert.equal(state.posted.length, 4);
 });
 
-test("that there is nothing to see is told once, and again to a page that forgot", async (t) => {
+test("that there is nothing to see is sent once, and again to a page that forgot", async (t) => {
   const { state, pump, pass } = pumped(t);
   state.hasSession = false;
   pump.requestUpdate();
@@ -222,7 +222,7 @@ test("a page that was closed before it took an update does not keep the next pag
   assert.equal(state.posted.length, 2);
 });
 
-test("a session that fails is told of once, and tried again by a page that begins anew", async (t) => {
+test("a session that fails is reported once, and tried again by a page that begins anew", async (t) => {
   const { state, pump, pass, happen } = pumped(t);
   state.isBroken = true;
   for (let at = 0; at < 10; at++) {

@@ -285,7 +285,7 @@ test("a picture shows the moment that is shown, or another, and the panel stays 
   assert(next === undefined || next.kind === "changed", "the page is told no other moment");
 });
 
-test("a panel that was hidden, or has loaded anew, is told everything", () => {
+test("a panel that was hidden, or has loaded anew, is sent everything", () => {
   const session = sessionAfter(runOf(1));
   opened(session.nextUpdate());
   session.reset();
@@ -294,7 +294,7 @@ test("a panel that was hidden, or has loaded anew, is told everything", () => {
   opened(session.nextUpdate());
 });
 
-test("a message that came and went between two updates is told, with its end", () => {
+test("a message that came and went between two updates is sent, with its end", () => {
   const { events, simulator } = runOf(3, 300);
   const history = new History();
   const session = sessionOf(history, simulator.members);
@@ -454,7 +454,7 @@ test("from a calm cluster that is paused, a step back goes back by a heartbeat a
   assert.match(before.event?.text ?? "", /heartbeat|match/);
 });
 
-test("the timing is told once it is known", () => {
+test("the timing is sent once it is known", () => {
   const timing = { electionTimeoutMillis: { min: 1000, max: 2000 }, heartbeatMillis: 300 };
   const slow = new Simulator({ seed: 3, size: 3, timing, weather: fairWeather });
   const history = new History();
@@ -471,7 +471,7 @@ test("the timing is told once it is known", () => {
   assert.notEqual(session.nextUpdate()?.kind, "opened");
 });
 
-test("what a check finds is told when it is found", () => {
+test("what a check finds is sent when it is found", () => {
   const run = runOf(2);
   const history = historyOf(run.events);
   const session = sessionOf(history, run.simulator.members);
@@ -591,7 +591,7 @@ test("the command of an entry is there to be copied, whole and as it stood at th
   assert.equal(session.commandAt(2), undefined);
 });
 
-test("the stop of a tour is told when it changes", () => {
+test("the stop of a tour is sent when it changes", () => {
   const { events, simulator } = runOf(1);
   let stop: BeatPicture | null = null;
   const source: Source = guidedSource(1);

@@ -25,7 +25,7 @@ class Window {
   readonly #session: Session;
   readonly #clock = new DisplayClock();
   #onTheirWay: { readonly at: number; readonly clock: ClockPicture }[] = [];
-  #told: ClockPicture | null = null;
+  #sent: ClockPicture | null = null;
   #ticked = 0;
   #last = Number.NEGATIVE_INFINITY;
   frames = 0;
@@ -57,14 +57,14 @@ class Window {
     const arrived = this.#onTheirWay.filter(({ at }) => at <= this.now);
     this.#onTheirWay = this.#onTheirWay.slice(arrived.length);
     for (const { clock } of arrived) {
-      this.#told = clock;
+      this.#sent = clock;
       this.#clock.sync(clock, this.now);
     }
-    if (this.#told === null) return;
+    if (this.#sent === null) return;
     const time = this.#clock.at(this.now);
-    assert(time <= this.#told.time, `${where}: ${time} is drawn, ${this.#told.time} is known`);
+    assert(time <= this.#sent.time, `${where}: ${time} is drawn, ${this.#sent.time} is known`);
     assert(time >= this.#last, `${where}: ${time} is drawn after ${this.#last}`);
-    if (!this.#told.runs) assert.equal(time, this.#told.time, `${where}: it stands elsewhere`);
+    if (!this.#sent.runs) assert.equal(time, this.#sent.time, `${where}: it stands elsewhere`);
     this.#last = time;
     this.frames++;
   }

@@ -142,8 +142,8 @@ const cases: readonly (readonly [Coming, ...string[]])[] = [
 for (const [coming, ...expected] of cases) {
   test(expected.join(" "), () => {
     const lines = forecastTexts([coming], format);
-    const told = lines.map(({ at, text }) => (at === null ? text : `${at}: ${text}`));
-    assert.deepEqual(told, expected);
+    const texts = lines.map(({ at, text }) => (at === null ? text : `${at}: ${text}`));
+    assert.deepEqual(texts, expected);
     for (const { section } of lines) assert.match(section, /^(?:dissertation )?§/);
   });
 }

@@ -24,12 +24,12 @@ test("§6: while two configurations are joint, both majorities are told", () => 
     outgoing: { held: 2, of: 3, needed: 2 },
   };
   const verdict = { kind: "spreading", leader: "n1", acknowledged: ["n1"] } as const;
-  const told = explainCommitStatus({ ...status(verdict), joint }, format);
-  assert.match(told[0]?.text ?? "", /stored on 2 of 5 new members \(3 needed\)/);
-  assert.match(told[0]?.text ?? "", /on 2 of 3 old members \(2 needed\): n1/);
-  assert.match(told[1]?.text ?? "", /majorities of both the new and the old members/);
+  const texts = explainCommitStatus({ ...status(verdict), joint }, format);
+  assert.match(texts[0]?.text ?? "", /stored on 2 of 5 new members \(3 needed\)/);
+  assert.match(texts[0]?.text ?? "", /on 2 of 3 old members \(2 needed\): n1/);
+  assert.match(texts[1]?.text ?? "", /majorities of both the new and the old members/);
   assert.deepEqual(
-    told.map(({ section }) => section),
+    texts.map(({ section }) => section),
     ["§6", "§6"],
   );
 });
@@ -74,7 +74,7 @@ test("why an entry is committed or not is told with the section that says so", (
 
 test("of each node without a durable copy it is told why", () => {
   const lacks = { kind: "lacks", isCut: false, isComing: false, nextIndex: null } as const;
-  const told = why({ kind: "noLeader" }, [
+  const texts = why({ kind: "noLeader" }, [
     { node: "n1", isUp: true, what: { kind: "saving" } },
     { node: "n2", isUp: false, what: { kind: "saving" } },
     { node: "n3", isUp: true, what: { kind: "conflicts", term: 1 } },
@@ -84,15 +84,15 @@ test("of each node without a durable copy it is told why", () => {
     { node: "n7", isUp: true, what: { ...lacks, nextIndex: 3 } },
     { node: "n8", isUp: true, what: { ...lacks, isCut: true, nextIndex: 3 } },
   ]);
-  assert.match(told, /not on any disk yet/);
-  assert.match(told, /n1 is still saving it/);
-  assert.match(told, /n2 went down before saving it/);
-  assert.match(told, /n3 has a different entry there, from term 1/);
-  assert.match(told, /n4 is down and does not have it\. §5\.5/);
-  assert.match(told, /n5 does not have it\. /);
-  assert.match(told, /on its way to n6/);
-  assert.match(told, /n7 does not have it yet; its nextIndex is 3/);
-  assert.match(told, /n8 does not have it: its link from the leader is cut\./);
+  assert.match(texts, /not on any disk yet/);
+  assert.match(texts, /n1 is still saving it/);
+  assert.match(texts, /n2 went down before saving it/);
+  assert.match(texts, /n3 has a different entry there, from term 1/);
+  assert.match(texts, /n4 is down and does not have it\. §5\.5/);
+  assert.match(texts, /n5 does not have it\. /);
+  assert.match(texts, /on its way to n6/);
+  assert.match(texts, /n7 does not have it yet; its nextIndex is 3/);
+  assert.match(texts, /n8 does not have it: its link from the leader is cut\./);
 });
 
 test("nodes that lack an entry for the same reason share a sentence", () => {
@@ -102,13 +102,13 @@ test("nodes that lack an entry for the same reason share a sentence", () => {
     isUp,
     what: { ...lacks, ...what },
   });
-  const told = why({ kind: "noLeader" }, [
+  const texts = why({ kind: "noLeader" }, [
     ...["n1", "n2", "n3"].map(copyOf(true, { isCut: true })),
     ...["n4", "n5"].map(copyOf(false, { isCut: true })),
     ...["n6", "n7"].map(copyOf(true, { isComing: true })),
     ...["n8", "n9"].map(copyOf(true, {})),
   ]);
-  const lines = told.split("\n").filter((line) => /n[1-9]/.test(line));
+  const lines = texts.split("\n").filter((line) => /n[1-9]/.test(line));
   assert.deepEqual(lines, [
     "n1, n2 and n3 do not have it: their links from the leader are cut. §5.3",
     "n4 and n5 are down and do not have it. §5.5",

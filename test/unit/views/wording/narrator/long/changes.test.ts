@@ -23,7 +23,7 @@ import {
   step,
   voteRequest,
 } from "../../../../raft/cases.ts";
-import { told, toldOf } from "./explained.ts";
+import { inputTexts, messageTexts } from "./explained.ts";
 
 // Tests the explanations of leaders that hand over or give up, of changes of members, of snapshots
 // and of reads.
@@ -34,14 +34,14 @@ const { max } = paperTiming.electionTimeoutMillis;
  * The peers acknowledge the whole log of A, one after the other. Returns the explanation of the
  * reply that commits it, or else of the last one.
  */
-function toldOfCommit(node: RaftNode, ...others: readonly string[]): readonly string[] {
+function commitTexts(node: RaftNode, ...others: readonly string[]): readonly string[] {
   saved(node);
   const messages = (others.length === 0 ? peersOf(node) : others).map((peer) =>
     acknowledgement(peer, node.state.currentTerm, lastIndex(node.state.log)),
   );
   let last: readonly string[] = [];
   for (const message of messages) {
-    last = toldOf(node, message);
+    last = messageTexts(node, message);
     if (last.some((text) => text.includes("commits"))) return last;
   }
   return last;
@@ -52,7 +52,7 @@ test("dissertation §6.2: a leader that hears no majority for an election timeou
   const { state } = settledLeader("1", 2, { members: members(5) });
   const node = RaftNode.at({ ...state, extensions });
   receive(node, acknowledgement("B", 2, 2), now + max);
-  assert.deepEqual(told(node, { kind: "wake" }, now + max + 1), [
+  assert.deepEqual(inputTexts(node, { kind: "wake" }, now + max + 1), [
     "dissertation §6.2 A steps down: in the last 300 ms it has heard from only 2 of 5 nodes, counting itself, and it needs 3.",
   ]);
 });
@@ -61,25 +61,25 @@ test("dissertation §3.10: a leadership is handed over once the other has the wh
   const node = settledLeader("1", 2);
   propose(node, "x");
   const transfer = { kind: "transfer", to: "C" } as const;
-  assert.deepEqual(told(node, transfer), [
+  assert.deepEqual(inputTexts(node, transfer), [
     "dissertation §3.10 A will transfer leadership once C has entry 3, and accepts no commands until then.",
   ]);
-  const caughtUp = toldOf(node, acknowledgement("C", 2, 3));
+  const caughtUp = messageTexts(node, acknowledgement("C", 2, 3));
   assert.equal(
     caughtUp.at(-1),
     "dissertation §3.10 A tells C to start an election at once: C's log is now up to date.",
   );
   assert.equal(
-    toldOf(node, voteRequest("C", 3, "1 2 2"))[1],
+    messageTexts(node, voteRequest("C", 3, "1 2 2"))[1],
     "dissertation §3.10 That ends the transfer to C: the election decides who leads next.",
   );
-  assert.deepEqual(told(settledLeader("1", 2), transfer), [
+  assert.deepEqual(inputTexts(settledLeader("1", 2), transfer), [
     "dissertation §3.10 A tells C to start an election at once: C's log is up to date.",
   ]);
 });
 
 test("dissertation §3.10: why a leadership is not handed over", () => {
-  const reason = (node: RaftNode, to: string) => told(node, { kind: "transfer", to })[0];
+  const reason = (node: RaftNode, to: string) => inputTexts(node, { kind: "transfer", to })[0];
   const follows = follower("1", 2, { role: { kind: "follower", leaderId: "B" } });
   const start = "dissertation §3.10 A";
   assert.equal(reason(follows, "C"), `${start} cannot transfer leadership: B is the leader.`);
@@ -90,7 +90,7 @@ test("dissertation §3.10: why a leadership is not handed over", () => {
   );
   const node = settledLeader("1", 2);
   reason(node, "C");
-  assert.deepEqual(told(node, { kind: "wake" }, now + max), [
+  assert.deepEqual(inputTexts(node, { kind: "wake" }, now + max), [
     `${start} gives up the transfer and stays leader: C did not start an election within 300 ms.`,
   ]);
 });
@@ -98,27 +98,27 @@ test("dissertation §3.10: why a leadership is not handed over", () => {
 test("§6: a node is added by way of a joint configuration, and each step says why", () => {
   const node = settledLeader("1", 2);
   const add = { kind: "changeMembership", add: ["D"], remove: [], as: "voters" } as const;
-  assert.deepEqual(told(node, add), [
+  assert.deepEqual(inputTexts(node, add), [
     "dissertation §4.2.1 A sends its log to D first. A new member may vote only once it has caught up, so that it does not delay commits.",
   ]);
-  assert.deepEqual(told(node, add), [
+  assert.deepEqual(inputTexts(node, add), [
     "§6 A does not change the membership: another change is in progress, and only one is allowed at a time.",
   ]);
-  toldOfCommit(node);
-  const joint = toldOf(node, acknowledgement("D", 2, lastIndex(node.state.log)));
+  commitTexts(node);
+  const joint = messageTexts(node, acknowledgement("D", 2, lastIndex(node.state.log)));
   assert.equal(
     joint.at(-1),
     "§6 From entry 4 on, A needs a majority of the new members (A, B, C and D) and a majority of the old (A, B and C).",
   );
-  assert.deepEqual(toldOfCommit(node, "B", "C", "D"), [
+  assert.deepEqual(commitTexts(node, "B", "C", "D"), [
     "§5.3 A commits entry 4: it is from its own term 2 and is stored on 3 of 4 new members and 3 of 3 old members.",
     "§6 The joint configuration is committed, so A uses only the new one from now on: A, B, C and D.",
   ]);
   assert.equal(
-    toldOfCommit(node, "B", "C", "D").at(-1),
+    commitTexts(node, "B", "C", "D").at(-1),
     "§6 The membership change is complete: the new configuration, entry 5, is committed.",
   );
-  assert.deepEqual(told(node, add), [
+  assert.deepEqual(inputTexts(node, add), [
     "§6 A has nothing to change: the cluster already has these members.",
   ]);
 });
@@ -126,9 +126,9 @@ test("§6: a node is added by way of a joint configuration, and each step says w
 test("§6: a leader that is removed goes once the configuration without it is committed", () => {
   const node = settledLeader("1", 2);
   step(node, { kind: "changeMembership", add: [], remove: ["A"], as: "voters" });
-  toldOfCommit(node);
+  commitTexts(node);
   assert.equal(
-    toldOfCommit(node).at(-1),
+    commitTexts(node).at(-1),
     "§6 A steps down: the configuration without it, entry 4, is committed.",
   );
 });
@@ -136,15 +136,15 @@ test("§6: a leader that is removed goes once the configuration without it is co
 test("§6: a node that is to be added and says nothing is left out again", () => {
   const node = settledLeader("1", 2);
   step(node, { kind: "changeMembership", add: ["D"], remove: [], as: "voters" });
-  toldOfCommit(node);
-  assert.deepEqual(told(node, { kind: "wake" }, now + 10 * max + 1), [
+  commitTexts(node);
+  assert.deepEqual(inputTexts(node, { kind: "wake" }, now + 10 * max + 1), [
     "§6 A removes D, which did not respond.",
   ]);
 });
 
 test("§6: why the membership is not changed", () => {
   const reason = (node: RaftNode, remove: readonly string[]) =>
-    told(node, { kind: "changeMembership", add: [], remove, as: "voters" })[0];
+    inputTexts(node, { kind: "changeMembership", add: [], remove, as: "voters" })[0];
   const start = "§6 A does not change the membership";
   const follows = follower("1", 2, { role: { kind: "follower", leaderId: "B" } });
   assert.equal(reason(follows, ["C"]), `${start}: B is the leader.`);
@@ -170,12 +170,12 @@ test("§6: a follower goes by the newest configuration in its log, and back when
     leaderCommit: 0,
   };
   assert.equal(
-    toldOf(node, request).at(-1),
+    messageTexts(node, request).at(-1),
     "§6 A uses A and B as the voters from now on: entry 2 of its log lists them, and takes effect even before it is committed.",
   );
   const other: Message = { ...request, from: "C", term: 3, entries: [{ kind: "noOp", term: 3 }] };
   assert.equal(
-    toldOf(node, other).at(-1),
+    messageTexts(node, other).at(-1),
     "§6 A uses A, B and C as the voters from now on: entry 2, which listed other members, is no longer in its log.",
   );
 });
@@ -201,7 +201,7 @@ function part(lastIncludedIndex: LogIndex, offset: number, data: string, term = 
 
 test("§7: what a node makes of a snapshot that its leader sends", () => {
   const made = (written: string, message: Message) =>
-    toldOf(follower(written, 3, { role: { kind: "follower", leaderId: "B" } }), message);
+    messageTexts(follower(written, 3, { role: { kind: "follower", leaderId: "B" } }), message);
   assert.deepEqual(made("1 1", part(4, 0, "all.")), [
     "§7 A installs the snapshot up to entry 4 and discards its whole log: its log ended with entry 2.",
   ]);
@@ -225,7 +225,7 @@ test("§7: what a node makes of a snapshot that its leader sends", () => {
 test("§7: a snapshot of what is committed already is ignored", () => {
   const role = { kind: "follower", leaderId: "B" } as const;
   const node = follower("1 2 2", 3, { commitIndex: 3, role });
-  assert.deepEqual(toldOf(node, part(2, 0, "all.")), [
+  assert.deepEqual(messageTexts(node, part(2, 0, "all.")), [
     "§7 A ignores the snapshot up to entry 2: its commit index is already 3, and the snapshot would set it back.",
   ]);
 });
@@ -234,24 +234,24 @@ test("§7: a node's own snapshot shortens its log, and is sent where entries are
   const node = settledLeader("1 1 1", 2);
   const compact = { kind: "compact", index: 3, data: "abc", keep: 1 } as const;
   const start = "A now has a snapshot of its state up to entry";
-  assert.deepEqual(told(node, compact), [`§7 ${start} 3, and its log starts at entry 3.`]);
-  assert.deepEqual(told(node, compact), [
+  assert.deepEqual(inputTexts(node, compact), [`§7 ${start} 3, and its log starts at entry 3.`]);
+  assert.deepEqual(inputTexts(node, compact), [
     "§7 A keeps its snapshot up to entry 3: the new one, up to entry 3, adds nothing.",
   ]);
-  assert.deepEqual(told(settledLeader("1 1 1", 2), { ...compact, keep: 9 }), [
+  assert.deepEqual(inputTexts(settledLeader("1 1 1", 2), { ...compact, keep: 9 }), [
     `§7 ${start} 3. It keeps its log for followers that lag behind.`,
   ]);
 });
 
 test("§8: a leader answers reads once it knows what is committed, and that it still leads", () => {
   const node = leader("1", 2);
-  const ask = (id: string) => told(node, { kind: "read", ids: [id] });
+  const ask = (id: string) => inputTexts(node, { kind: "read", ids: [id] });
   assert.deepEqual(ask("a"), [
     "§8 A delays the read until an entry from term 2 is committed: until then, it does not know which entries earlier leaders committed.",
   ]);
   saved(node);
   assert.equal(
-    toldOf(node, acknowledgement("B", 2, 2)).at(-1),
+    messageTexts(node, acknowledgement("B", 2, 2)).at(-1),
     "§8 An entry from term 2 is committed, so A knows that a read must see everything up to entry 2.",
   );
   assert.deepEqual(ask("b"), [
@@ -259,11 +259,11 @@ test("§8: a leader answers reads once it knows what is committed, and that it s
   ]);
   const reply = acknowledgement("B", 2, 2);
   assert(reply.kind === "AppendEntriesReply");
-  assert.deepEqual(toldOf(node, { ...reply, round: 1 }), [
+  assert.deepEqual(messageTexts(node, { ...reply, round: 1 }), [
     "§8 A answers a read: a majority has answered its new heartbeats, so it is still the leader.",
   ]);
   assert.equal(
-    told(node, { kind: "wake" }, now + max).at(-1),
+    inputTexts(node, { kind: "wake" }, now + max).at(-1),
     "dissertation §6.4 A gives up on a read: no leader was confirmed within 300 ms.",
   );
 });
@@ -271,7 +271,7 @@ test("§8: a leader answers reads once it knows what is committed, and that it s
 test("dissertation §6.4: who need not ask anybody answers at once", () => {
   const read = { kind: "read", ids: ["a"] } as const;
   const alone = settledLeader("1", 2, { members: ["A"] });
-  assert.deepEqual(told(alone, read), [
+  assert.deepEqual(inputTexts(alone, read), [
     "dissertation §6.4 A answers at once: it is a majority by itself.",
   ]);
 });
@@ -279,31 +279,31 @@ test("dissertation §6.4: who need not ask anybody answers at once", () => {
 test("dissertation §6.4: a follower asks its leader how far it must have applied", () => {
   const node = follower("1", 2);
   const read = { kind: "read", ids: ["a"] } as const;
-  assert.deepEqual(told(node, read), [
+  assert.deepEqual(inputTexts(node, read), [
     "dissertation §6.4 A cannot serve the read: it is not the leader and knows of none.",
   ]);
   append(node, "1", "");
-  assert.deepEqual(told(node, read), [
+  assert.deepEqual(inputTexts(node, read), [
     "dissertation §6.4 A asks its leader, B, which entries it must apply before it answers.",
   ]);
   const reply: Message = { kind: "ReadIndexReply", from: "B", to: "A", term: 2, id: "a", index: 1 };
-  assert.deepEqual(toldOf(node, reply), [
+  assert.deepEqual(messageTexts(node, reply), [
     "dissertation §6.4 A answers the read once it has applied entry 1, which was B's commit index.",
   ]);
-  assert.deepEqual(toldOf(node, reply), [
+  assert.deepEqual(messageTexts(node, reply), [
     "dissertation §6.4 The reply from B comes too late: A has given up on the read.",
   ]);
   step(node, read);
-  assert.deepEqual(toldOf(node, { ...reply, index: null }), [
+  assert.deepEqual(messageTexts(node, { ...reply, index: null }), [
     "dissertation §6.4 A cannot answer the read: B is not the leader.",
   ]);
   step(node, read);
   assert.equal(
-    toldOf(node, voteRequest("C", 3, "1"), now + max).at(-1),
+    messageTexts(node, voteRequest("C", 3, "1"), now + max).at(-1),
     "dissertation §6.4 A gives up on a read: the client must ask the current leader.",
   );
   const asked: Message = { kind: "ReadIndex", from: "C", to: "A", term: 3, id: "b" };
-  assert.deepEqual(toldOf(node, asked), [
+  assert.deepEqual(messageTexts(node, asked), [
     "dissertation §6.4 A cannot serve the read: it is not the leader and knows of none.",
   ]);
 });

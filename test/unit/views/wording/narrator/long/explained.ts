@@ -13,10 +13,10 @@ export function explained(node: RaftNode, input: Input, at = now): readonly Expl
 }
 
 /** The explanations as text, each after its section of the paper. */
-export function told(node: RaftNode, input: Input, at = now): readonly string[] {
+export function inputTexts(node: RaftNode, input: Input, at = now): readonly string[] {
   return explained(node, input, at).map(({ section, text }) => `${section} ${text}`.trim());
 }
 
-export function toldOf(node: RaftNode, message: Message, at = now): readonly string[] {
-  return told(node, { kind: "receive", message }, at);
+export function messageTexts(node: RaftNode, message: Message, at = now): readonly string[] {
+  return inputTexts(node, { kind: "receive", message }, at);
 }

@@ -161,15 +161,15 @@ longTest(
       const { replies } = stepOf(seen);
       if (replies.length === 0 || isVoteGiven(replies)) continue;
       refused++;
-      const told = rulesOf(seen).filter((rule) => rule !== "newer-terms-are-adopted");
-      assert(told.length > 0, `no reason at ${seen.where}`);
-      if (told.includes("old-terms-are-refused")) {
-        assert(told.length === 1 && seen.message.term < seen.before.currentTerm, seen.where);
+      const cited = rulesOf(seen).filter((rule) => rule !== "newer-terms-are-adopted");
+      assert(cited.length > 0, `no reason at ${seen.where}`);
+      if (cited.includes("old-terms-are-refused")) {
+        assert(cited.length === 1 && seen.message.term < seen.before.currentTerm, seen.where);
         continue;
       }
-      assert(isVoteGiven(stepOf(seen, told).replies), `${told.join(", ")} at ${seen.where}`);
-      for (const rule of told) {
-        const others = told.filter((each) => each !== rule);
+      assert(isVoteGiven(stepOf(seen, cited).replies), `${cited.join(", ")} at ${seen.where}`);
+      for (const rule of cited) {
+        const others = cited.filter((each) => each !== rule);
         assert(!isVoteGiven(stepOf(seen, others).replies), `${rule} at ${seen.where}`);
       }
     }

@@ -16,7 +16,7 @@ import { leaderIn } from "../../../../src/trace/index.ts";
 const timing = { electionTimeoutMillis: { min: 1200, max: 4800 }, heartbeatMillis: 600 };
 
 /** A simulated cluster for which a report is made. */
-export class ToldRun {
+export class ReportedRun {
   readonly history = new History();
   readonly simulator: Simulator;
   readonly #checker = new Checker(checks, (finding) => this.history.addFinding(finding));
@@ -82,8 +82,8 @@ export class ToldRun {
 }
 
 /** The default lab: a leader, entries, its crash, the next leader, more entries, and its return. */
-export function defaultLab(): ToldRun {
-  const run = new ToldRun(3, 9).elect().submit("x=1").submit("y=2");
+export function defaultLab(): ReportedRun {
+  const run = new ReportedRun(3, 9).elect().submit("x=1").submit("y=2");
   const first = run.leader ?? "";
   run.act({ kind: "crash", node: first }).elect(first).submit("z=3");
   return run.act({ kind: "restart", node: first }).run(4000);

@@ -54,7 +54,7 @@ const aboutTheEnd: ReadonlySet<BookRuleId> = new Set<BookRuleId>([
  * A node's output does not contain the entries themselves. So the log of a node counts as empty until that last
  * start.
  */
-function toldEvents(view: FolderView, witnesses: readonly CommitEvidence[]): FileEvents {
+function eventsFromFiles(view: FolderView, witnesses: readonly CommitEvidence[]): FileEvents {
   const { nodeOutputs, logs } = view;
   const lives = nodeOutputs.flatMap((nodeOutput) => livesOf(nodeOutput));
   const disks = logs.map((log) => {
@@ -66,15 +66,15 @@ function toldEvents(view: FolderView, witnesses: readonly CommitEvidence[]): Fil
     return { node, log: logIn(log), applied, committed: Math.max(known, applied), term };
   });
   const starts = disks.flatMap(({ node, log, committed, term }) => {
-    return told(node, startOf(log, committed, term ?? lastTerm(log)));
+    return parsed(node, startOf(log, committed, term ?? lastTerm(log)));
   });
   const commits = disks.flatMap(({ node, committed: index }) => {
-    return index === 0 ? [] : told(node, { kind: "committed", index });
+    return index === 0 ? [] : parsed(node, { kind: "committed", index });
   });
   const applications = disks.flatMap(({ node, log, applied }) => {
     return applied === 0
       ? []
-      : told(node, { kind: "applied", first: 1, entries: slice(log, 1, applied) });
+      : parsed(node, { kind: "applied", first: 1, entries: slice(log, 1, applied) });
   });
   const events = [...lives, ...starts, ...commits, ...applications].map(
     ({ node, happening }, seq) => {
@@ -112,7 +112,7 @@ export interface TraceCheckResult extends Pick<BookRule, "claim" | "section"> {
  * verdicts say so.
  */
 export function checksOn(lab: LabFolder): readonly TraceCheckResult[] {
-  const { events, recorded, ended } = toldEvents(lab.view(), lab.witnesses());
+  const { events, recorded, ended } = eventsFromFiles(lab.view(), lab.witnesses());
   const runChecks = (some: readonly Check[], kinds: ReadonlySet<EventKind>) => {
     const checker = new Checker(some, undefined, kinds);
     for (const event of events) checker.take(event);
@@ -155,7 +155,7 @@ interface FileHappening {
   readonly happening: NodeHappening;
 }
 
-function told(node: NodeId, ...happenings: readonly NodeHappening[]): readonly FileHappening[] {
+function parsed(node: NodeId, ...happenings: readonly NodeHappening[]): readonly FileHappening[] {
   return happenings.map((happening) => ({ node, happening }));
 }
 
@@ -166,7 +166,7 @@ function livesOf({ node, lines }: NodeOutputDocument): readonly FileHappening[] 
   return whole.flatMap((line) => {
     const happenings = happeningsIn(line, before);
     before = line;
-    return told(node, ...happenings);
+    return parsed(node, ...happenings);
   });
 }
 

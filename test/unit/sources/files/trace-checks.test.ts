@@ -14,7 +14,7 @@ import { writeRun } from "../../../logs/written-runs.ts";
 import { lab, log, one, two } from "./lab.ts";
 
 /** The results of the checks for these files, grouped by their kind. */
-function told(folder: LabFolder): Readonly<Record<RuleVerdict["kind"], readonly string[]>> {
+function reported(folder: LabFolder): Readonly<Record<RuleVerdict["kind"], readonly string[]>> {
   const all = checksOn(folder);
   const of = (kind: RuleVerdict["kind"]) =>
     all.filter(({ verdict }) => verdict.kind === kind).map(({ id }) => id);
@@ -50,7 +50,7 @@ longTest("the files of a correct cluster are checked by what they tell, at any m
     const { end, middles } = writeRun(seed);
     assert(end !== null);
     for (const files of [end, ...middles]) {
-      const { holds, broken, notJudged } = told(folderOf(files));
+      const { holds, broken, notJudged } = reported(folderOf(files));
       assert.deepEqual(broken, [], `seed ${seed}`);
       if (files !== end) continue;
       assert.deepEqual(holds, checkedByFiles);
@@ -73,7 +73,7 @@ function brokenWithout(rule: Rule["id"], wanted: string): boolean {
       (event) => {
         cluster.take(event);
         if (isFound || event.kind !== "committed" || ++changes % 20 !== 0) return;
-        isFound = told(folderOf(cluster.files())).broken.includes(wanted);
+        isFound = reported(folderOf(cluster.files())).broken.includes(wanted);
       },
       { isFixed: true, ignoring: [rule], checks: [] },
     );
@@ -103,10 +103,13 @@ test("a node's output in which less is committed than before is found, unless th
     "commit index is now 3",
     "commit index is now 2",
   ];
-  assert.deepEqual(told(lab({ "node1.log": nodeOutput(started, all, less) })).broken, [
+  assert.deepEqual(reported(lab({ "node1.log": nodeOutput(started, all, less) })).broken, [
     "commit-never-goes-back",
   ]);
-  assert.deepEqual(told(lab({ "node1.log": nodeOutput(started, all, started, less) })).broken, []);
+  assert.deepEqual(
+    reported(lab({ "node1.log": nodeOutput(started, all, started, less) })).broken,
+    [],
+  );
 });
 
 test("what is committed is compared where a file begins behind a snapshot, too (§7)", () => {
@@ -130,13 +133,13 @@ test("what is committed is compared where a file begins behind a snapshot, too (
       ),
     });
   };
-  assert.deepEqual(told(files("1:3 1:4")).holds, checkedByOutput);
-  assert.deepEqual(told(files("1:3 2:5")).broken, ["commits-agree"]);
+  assert.deepEqual(reported(files("1:3 1:4")).holds, checkedByOutput);
+  assert.deepEqual(reported(files("1:3 2:5")).broken, ["commits-agree"]);
 });
 
 test("logs alone are compared, and of what no node output tells it is said that it is missing", () => {
   const same = lab({ [one.log]: log("1:5 1:6"), [two.log]: log("1:5") });
-  assert.deepEqual(told(same).holds, ["log-matching"]);
+  assert.deepEqual(reported(same).holds, ["log-matching"]);
   assert.deepEqual(verdictOf(same, "commits-agree"), {
     kind: "notJudged",
     missing: ["committed"],
@@ -151,7 +154,7 @@ test("logs alone are compared, and of what no node output tells it is said that 
 });
 
 test("of an empty folder nothing can be checked", () => {
-  assert.deepEqual(told(new LabFolder()).holds, []);
+  assert.deepEqual(reported(new LabFolder()).holds, []);
 });
 
 test("raftos's output has no terms, but its files tell how each node stands at the end", () => {
@@ -161,12 +164,12 @@ test("raftos's output has no terms, but its files tell how each node stands at t
     (name) => [name, readFileSync(join(folder, name), "utf8")] as const,
   );
   const holding = ["log-matching", "state-machine-safety", "commits-agree", "terms-in-order"];
-  assert.deepEqual(told(folderOf(new Map(files))).holds, holding);
+  assert.deepEqual(reported(folderOf(new Map(files))).holds, holding);
   const [first, ...others] = files.filter(([name]) => name.endsWith(".state_machine"));
   assert(first !== undefined && others.length > 0);
   const less = new Map(files);
   less.delete(first[0]);
-  assert.deepEqual(told(folderOf(less)).holds, ["log-matching", "terms-in-order"]);
+  assert.deepEqual(reported(folderOf(less)).holds, ["log-matching", "terms-in-order"]);
 });
 
 test("state machines prove that their nodes applied different entries", () => {
@@ -176,14 +179,14 @@ test("state machines prove that their nodes applied different entries", () => {
     [two.log]: log("1:5 2:7"),
     [two.state]: '{"x": 7}',
   };
-  assert.deepEqual(told(lab(files)).broken, ["state-machine-safety", "commits-agree"]);
+  assert.deepEqual(reported(lab(files)).broken, ["state-machine-safety", "commits-agree"]);
   // This state needs only the entry that both logs have.
-  assert.deepEqual(told(lab({ ...files, [two.state]: '{"x": 5}' })).broken, []);
+  assert.deepEqual(reported(lab({ ...files, [two.state]: '{"x": 5}' })).broken, []);
 });
 
 test("a storage of an older term than the last entry is found", () => {
   const storage = (term: number) => JSON.stringify({ term, voted_for: null });
   const files = (term: number) => lab({ [one.log]: log("1:5 3:6"), [one.storage]: storage(term) });
-  assert.deepEqual(told(files(3)).holds, ["log-matching", "terms-in-order"]);
-  assert.deepEqual(told(files(2)).broken, ["terms-in-order"]);
+  assert.deepEqual(reported(files(3)).holds, ["log-matching", "terms-in-order"]);
+  assert.deepEqual(reported(files(2)).broken, ["terms-in-order"]);
 });

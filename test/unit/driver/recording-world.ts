@@ -6,10 +6,10 @@ import type { NodeHappening } from "../../../src/trace/index.ts";
  * A world that records, in order, what a node sends and what its state machine gets. The test acts
  * as its disk.
  */
-export class ToldWorld implements World {
+export class RecordingWorld implements World {
   time = 0;
   wakeTime = 0;
-  readonly told: string[] = [];
+  readonly calls: string[] = [];
   readonly responses: string[] = [];
   readonly happened: NodeHappening[] = [];
   readonly #writes: (() => void)[] = [];
@@ -22,20 +22,20 @@ export class ToldWorld implements World {
     this.wakeTime = time;
   }
   send({ kind, to }: Message): void {
-    this.told.push(`${kind} to ${to}`);
+    this.calls.push(`${kind} to ${to}`);
   }
   save(_changes: unknown, saved: () => void): void {
-    this.told.push("save");
+    this.calls.push("save");
     this.#writes.push(saved);
   }
   work<T>(steps: Generator<void, T>, done: (result: T) => void): void {
     this.#works.push(beginWork(steps, done));
   }
   apply(): void {
-    this.told.push("apply");
+    this.calls.push("apply");
   }
   restore(): void {
-    this.told.push("restore");
+    this.calls.push("restore");
   }
   record(happening: NodeHappening): void {
     this.happened.push(happening);
@@ -46,7 +46,7 @@ export class ToldWorld implements World {
     this.responses.push(`${action} ${response.kind}${value}`);
   }
   stopped(): void {
-    this.told.push("stopped");
+    this.calls.push("stopped");
   }
   /** The disk and the state machine finish everything that they were given. */
   sync(): void {

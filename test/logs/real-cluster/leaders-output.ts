@@ -12,14 +12,14 @@ import {
 } from "../../../src/sources/logs/index.ts";
 
 /** What `raft-lab leaders` makes of a path. */
-export interface ToldAboutRun {
+export interface LeadersOutput {
   readonly analyses: readonly LeaderAnalysis[];
   /** The text that the command itself prints. */
   readonly printed: string;
 }
 
 /** Rejects if the plain data is not the data from which the command prints its first line. */
-export async function toldAbout(path: string): Promise<ToldAboutRun> {
+export async function runLeadersCommand(path: string): Promise<LeadersOutput> {
   let printed = "";
   const print = (text: string) => void (printed += text);
   await leadersSubcommand.start([path], { out: print, err: print, version: async () => "" });

@@ -300,7 +300,7 @@ function backtrack(step: Step, from: NodeId, refusal: Refusal): void {
     return recordPeerContact(step, peer);
   }
 
-  const hint = whereToTry(step, refusal);
+  const hint = nextIndexHint(step, refusal);
   const earlier = Math.max(matchIndex + 1, Math.min(hint, refusal.prevLogIndex));
   const probed = { ...peer, nextIndex: earlier, isProbing: true, underWay: 0 };
   setPeerProgress(step, sendTo(step, { ...probed, heard: heardNow(step, peer) }));
@@ -310,7 +310,7 @@ function backtrack(step: Step, from: NodeId, refusal: Refusal): void {
  * The next index to try. If our log has entries of the conflicting term, we try after the last of them. If
  * not, we try the position where that term begins in the peer's log.
  */
-function whereToTry(step: Step, { conflictTerm, conflictIndex }: Refusal): LogIndex {
+function nextIndexHint(step: Step, { conflictTerm, conflictIndex }: Refusal): LogIndex {
   const { log } = step.state;
   if (conflictTerm === null) return conflictIndex;
   const after = firstIndexFromTerm(log, conflictTerm + 1);

@@ -40,7 +40,7 @@ export interface ServiceDiagnosis {
   readonly answer?: { readonly statement: number; readonly place: SourceLocation } | undefined;
 }
 
-/** One call of a client, and its tries. A try has a moment if the trace has its group. */
+/** One call of a client, and its attempts. An attempt has a moment if the trace has its group. */
 export interface RequestHistory {
   readonly text: string;
   readonly steps: readonly { readonly text: string; readonly seq?: number | undefined }[];

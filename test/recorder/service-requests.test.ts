@@ -69,7 +69,7 @@ test("without a check for duplicates, the two entries of one Append are named", 
     found.stories[0] ?? "",
     /^clerk 1's Append\("k", "b;"\) returned \(T to T\)\ntry N at T: node N made it entry 2 in term 1, which was committed; it answered with \{Err: OK, Text: a;b;\}\ntry N at T: node N made it entry 3 /,
   );
-  // Each try leads to the event of its response, and the diagnosis to that of the wrong one.
+  // Each attempt leads to the event of its response, and the diagnosis to that of the wrong one.
   const { service, seq } = found.diagnosis;
   const moments = [...(service?.requests[0]?.steps ?? []).slice(0, 2).map((step) => step.seq), seq];
   assert.deepEqual(

@@ -5,7 +5,7 @@ import { testsInTap } from "../../tools/tap.mjs";
  * @property {number} passed
  * @property {number} failed
  * @property {number} skipped
- * @property {number} repeated how many tests ran a second time; see second-tries.mjs
+ * @property {number} repeated how many tests ran a second time; see retried-tests.mjs
  * @property {string | undefined} [obstacle] why no test could run on this machine
  *
  * @typedef {object} Verdict

@@ -1,7 +1,7 @@
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import Mocha from "mocha";
-import { retriesOf, secondTries } from "../runner/second-tries.mjs";
+import { retriedTests, retriesOf } from "../runner/retried-tests.mjs";
 import type { SuiteResults } from "../support/results.ts";
 
 /**
@@ -46,7 +46,7 @@ function resultsOf(mocha: Mocha): Promise<SuiteResults> {
       .on("retry", (test, error: Error) => {
         const stack = error.stack ?? error.message;
         results.repeated.push({ title: test.fullTitle(), stack });
-        console.error(`↻ ${test.fullTitle()}\n${secondTries.get(test.fullTitle())}\n${stack}`);
+        console.error(`↻ ${test.fullTitle()}\n${retriedTests.get(test.fullTitle())}\n${stack}`);
       })
       .on("fail", (test, error: Error) => {
         const stack = error.stack ?? error.message;

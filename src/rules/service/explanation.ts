@@ -1,6 +1,6 @@
 import type { FindingParts } from "../finding.ts";
 import type { RuleFoundIn } from "../book.ts";
-import type { CodeExit, RequestTry, ServiceRequest } from "./history.ts";
+import type { CodeExit, RequestAttempt, ServiceRequest } from "./history.ts";
 
 /** Why the tester has rejected a service, in terms of its requests. */
 export interface ServiceExplanation extends Pick<FindingParts, "fact" | "cause" | "advice"> {
@@ -13,8 +13,8 @@ export interface ServiceExplanation extends Pick<FindingParts, "fact" | "cause" 
   readonly isAbandoned?: boolean;
   /** The requests whose histories show it. */
   readonly requests: readonly ServiceRequest[];
-  /** The try that has given the wrong response, or that waits. */
-  readonly tried: RequestTry | undefined;
+  /** The attempt that has given the wrong response, or that waits. */
+  readonly tried: RequestAttempt | undefined;
   /** Where the wrong response was given. */
   readonly exit?: CodeExit | undefined;
   /** True if the servers have answered rightly, and the clerk has made the mistake. */

@@ -1,5 +1,5 @@
 import type { LogIndex, Millis } from "../../raft/index.ts";
-import type { ProposedEntry, RequestTry, ServiceGroup, ServiceRequest } from "./history.ts";
+import type { ProposedEntry, RequestAttempt, ServiceGroup, ServiceRequest } from "./history.ts";
 
 /** `open`: no node has applied its index. `unknown`: the commands do not show which entry was applied there. */
 export type EntryFate = "committed" | "replaced" | "open" | "unknown";
@@ -19,15 +19,15 @@ export function entryFateOf(entry: ProposedEntry, group: ServiceGroup): EntryFat
   return hasTwin === true ? "unknown" : "committed";
 }
 
-/** An entry that a request has become, with its try. */
+/** An entry that a request has become, with its attempt. */
 export interface TriedEntry {
   readonly entry: ProposedEntry;
-  readonly tried: RequestTry;
+  readonly tried: RequestAttempt;
 }
 
-/** Each index once: a try that is sent again may get the index of the entry that it replaces. */
-export function committedEntriesOf({ tries }: ServiceRequest): readonly TriedEntry[] {
-  const all = tries.flatMap((tried) => tried.entries.map((entry) => ({ entry, tried })));
+/** Each index once: an attempt that is sent again may get the index of the entry that it replaces. */
+export function committedEntriesOf({ attempts }: ServiceRequest): readonly TriedEntry[] {
+  const all = attempts.flatMap((tried) => tried.entries.map((entry) => ({ entry, tried })));
   const committed = all.filter(
     ({ entry, tried }) => entryFateOf(entry, tried.group) === "committed",
   );
@@ -35,23 +35,23 @@ export function committedEntriesOf({ tries }: ServiceRequest): readonly TriedEnt
   return [...new Map(committed.map((each) => [keyOf(each), each])).values()];
 }
 
-/** The try whose reply the caller has got last. */
-export function answeredTryOf({ tries }: ServiceRequest): RequestTry | undefined {
-  const heard = tries.filter(({ returned }) => returned?.isOk === true);
+/** The attempt whose reply the caller has got last. */
+export function lastAnsweredAttempt({ attempts }: ServiceRequest): RequestAttempt | undefined {
+  const heard = attempts.filter(({ returned }) => returned?.isOk === true);
   return heard.toSorted((one, other) => timeBack(one) - timeBack(other)).at(-1);
 }
 
-function timeBack({ returned }: RequestTry): Millis {
+function timeBack({ returned }: RequestAttempt): Millis {
   return returned?.time ?? 0;
 }
 
-/** When the service at the try's node got the entry, or a snapshot that covers it; undefined if it has not. */
-export function appliedTimeOf({ life }: RequestTry, index: LogIndex): Millis | undefined {
+/** When the service at the attempt's node got the entry, or a snapshot that covers it; undefined if it has not. */
+export function appliedTimeOf({ life }: RequestAttempt, index: LogIndex): Millis | undefined {
   return life?.applied.get(index) ?? life?.loads.find((load) => load.index >= index)?.time;
 }
 
-/** When the try's node learnt that it no longer leads in the entry's term. */
-export function stepDownOf({ group, node, time, life }: RequestTry, { term }: ProposedEntry) {
+/** When the attempt's node learnt that it no longer leads in the entry's term. */
+export function stepDownOf({ group, node, time, life }: RequestAttempt, { term }: ProposedEntry) {
   return group.turns.find((turn) => {
     const isOver = turn.term > term || (turn.term === term && !turn.isLeader && turn.time > time);
     return turn.node === node && isOver && turn.time < (life?.until ?? Infinity);

@@ -6,11 +6,11 @@ export interface ServiceHistory {
   readonly requests: readonly ServiceRequest[];
   /** When the test failed. What comes later is only its shutdown. */
   readonly end: Millis;
-  /** False if the recording has no call of `Start`. Then we cannot tell that a try became no entry. */
+  /** False if the recording has no call of `Start`. Then we cannot tell that an attempt became no entry. */
   readonly hasStarts: boolean;
 }
 
-/** One call of a clerk, such as a Put, with all its tries. */
+/** One call of a clerk, such as a Put, with all its attempts. */
 export interface ServiceRequest {
   /** Counted from 1; 0 if the test or another server makes the call without a clerk. */
   readonly clerk: number;
@@ -21,8 +21,8 @@ export interface ServiceRequest {
   readonly order: number;
   /** Go's number of the goroutine that has made the call; 0 if it is not known. */
   readonly goroutine: number;
-  readonly tries: RequestTry[];
-  /** How many more tries it had. A clerk may try thousands of times. */
+  readonly attempts: RequestAttempt[];
+  /** How many more attempts it had. A clerk may try thousands of times. */
   omitted: number;
   response?: {
     readonly time: Millis;
@@ -41,7 +41,7 @@ export interface CodeExit {
 }
 
 /** One call of a server for a request. */
-export interface RequestTry {
+export interface RequestAttempt {
   readonly id: number;
   /** Counted from 1. */
   number: number;
@@ -54,11 +54,11 @@ export interface RequestTry {
   life?: ServerLife;
   goroutine?: number;
   readonly entries: ProposedEntry[];
-  /** Another goroutine has called `Start` meanwhile, perhaps for this try. */
+  /** Another goroutine has called `Start` meanwhile, perhaps for this attempt. */
   mayHaveEntry?: true;
   /** The handler has returned. */
   reply?: { readonly time: Millis; readonly fields: string };
-  /** The first function that has returned for this try: `Submit`, or else the handler. */
+  /** The first function that has returned for this attempt: `Submit`, or else the handler. */
   exit?: CodeExit;
   /** The caller has got the reply, or has learnt that none will come. */
   returned?: { readonly time: Millis; readonly isOk: boolean };
@@ -73,7 +73,7 @@ export interface ProposedEntry {
   /** As a service gets it from `applyCh`, but without its maps and slices. */
   readonly command: string;
   readonly request: ServiceRequest | undefined;
-  /** True if the try's own goroutine has called `Start`, and false if only the key and the value fit. */
+  /** True if the attempt's own goroutine has called `Start`, and false if only the key and the value fit. */
   readonly isSure: boolean;
 }
 

@@ -6,7 +6,7 @@ export { entryFateOf } from "./fate.ts";
 export type {
   CodeExit,
   ProposedEntry,
-  RequestTry,
+  RequestAttempt,
   ServerLife,
   ServiceGroup,
   ServiceHistory,

@@ -1,29 +1,29 @@
 import type { Millis } from "../../raft/index.ts";
 import type { RequestHistory } from "../diagnosis.ts";
 import { truncateMiddle } from "../linearizability/index.ts";
-import { answeredTryOf, appliedTimeOf, entryFateOf, stepDownOf } from "./fate.ts";
-import type { ProposedEntry, RequestTry, ServiceHistory, ServiceRequest } from "./history.ts";
+import { appliedTimeOf, entryFateOf, lastAnsweredAttempt, stepDownOf } from "./fate.ts";
+import type { ProposedEntry, RequestAttempt, ServiceHistory, ServiceRequest } from "./history.ts";
 
-/** Of the tries that became entries, a history lists the first ones and the last. */
+/** Of the attempts that became entries, a history lists the first ones and the last. */
 const maxAttempts = 4;
 
 /** The network alone does not take this long. */
 const slowReply: Millis = 100;
 
-/** What has become of a request until the test failed. Tries that became no entry are only counted. */
+/** What has become of a request until the test failed. Attempts that became no entry are only counted. */
 export function requestHistoryOf(request: ServiceRequest, history: ServiceHistory): RequestHistory {
   const { time, response, omitted } = request;
-  const tries = request.tries.filter((tried) => tried.time <= history.end);
-  const last = (hasReturned(request, history) && answeredTryOf(request)) || tries.at(-1);
-  const proposing = tries.filter((tried) => tried.entries.length > 0 && tried !== last);
+  const attempts = request.attempts.filter((tried) => tried.time <= history.end);
+  const last = (hasReturned(request, history) && lastAnsweredAttempt(request)) || attempts.at(-1);
+  const proposing = attempts.filter((tried) => tried.entries.length > 0 && tried !== last);
   const first = new Set(proposing.slice(0, maxAttempts - 1));
-  const listed = tries.filter((tried) => first.has(tried) || tried === last);
+  const listed = attempts.filter((tried) => first.has(tried) || tried === last);
   const steps = listed.map((tried) => {
-    const number = tries.length + omitted > 1 ? `try ${tried.number} ` : "";
-    const text = `${number}at ${testTimeText(tried.time)}: ${tryText(tried, history)}`;
+    const number = attempts.length + omitted > 1 ? `try ${tried.number} ` : "";
+    const text = `${number}at ${testTimeText(tried.time)}: ${attemptText(tried, history)}`;
     return { text, ...(tried.seq !== undefined && { seq: tried.seq }) };
   });
-  const others = tries.length + omitted - listed.length;
+  const others = attempts.length + omitted - listed.length;
   if (others > 0)
     steps.push({
       text: othersText(
@@ -49,7 +49,7 @@ function othersText(count: number, haveEntries: boolean): string {
     : `no entry is known for ${count} other tries`;
 }
 
-function tryText(tried: RequestTry, history: ServiceHistory): string {
+function attemptText(tried: RequestAttempt, history: ServiceHistory): string {
   const node = serverText(tried);
   if (tried.life === undefined) return `it did not reach ${node}`;
   const entries = tried.entries.map((entry) => entryText(entry, tried, history.end));
@@ -57,12 +57,12 @@ function tryText(tried: RequestTry, history: ServiceHistory): string {
   return `${node} ${entries.join(", and ") || none}; ${replyText(tried, history.end)}`;
 }
 
-/** Whether the try has surely become no entry. */
-export function isWithoutEntry(tried: RequestTry, { hasStarts }: ServiceHistory): boolean {
+/** Whether the attempt has surely become no entry. */
+export function isWithoutEntry(tried: RequestAttempt, { hasStarts }: ServiceHistory): boolean {
   return hasStarts && tried.entries.length === 0 && tried.mayHaveEntry !== true;
 }
 
-function entryText(entry: ProposedEntry, tried: RequestTry, end: Millis): string {
+function entryText(entry: ProposedEntry, tried: RequestAttempt, end: Millis): string {
   const made = `${entry.isSure ? "" : "probably "}made it entry ${entry.index} in term ${entry.term}`;
   const fate = entryFateOf(entry, tried.group);
   if (fate === "unknown") return made;
@@ -77,7 +77,7 @@ function entryText(entry: ProposedEntry, tried: RequestTry, end: Millis): string
   return `${made}, which was ${fate === "open" ? "not committed" : "replaced"}${down}`;
 }
 
-function replyText({ time, reply, returned, life }: RequestTry, end: Millis): string {
+function replyText({ time, reply, returned, life }: RequestAttempt, end: Millis): string {
   const { until = Infinity } = life ?? {};
   if (reply === undefined || reply.time > Math.min(end, until)) {
     return until <= end ? `the node was shut down at ${testTimeText(until)}` : "it has not replied";
@@ -87,7 +87,7 @@ function replyText({ time, reply, returned, life }: RequestTry, end: Millis): st
   return returned?.isOk === false ? `${answered}, but the reply was lost` : answered;
 }
 
-export function serverText({ group, node }: Pick<RequestTry, "group" | "node">): string {
+export function serverText({ group, node }: Pick<RequestAttempt, "group" | "node">): string {
   return group.name === "" ? `node ${node}` : `node ${node} of group ${group.name}`;
 }
 

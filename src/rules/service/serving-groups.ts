@@ -1,5 +1,5 @@
-import { answeredTryOf } from "./fate.ts";
-import type { RequestTry, ServiceHistory, ServiceRequest } from "./history.ts";
+import { lastAnsweredAttempt } from "./fate.ts";
+import type { RequestAttempt, ServiceHistory, ServiceRequest } from "./history.ts";
 import { quotedValue, testTimeText } from "./request-history.ts";
 
 /** The last changes say most. */
@@ -15,7 +15,7 @@ export function servingGroupsText(
   const until = Math.max(...requests.map(({ response }) => response?.time ?? history.end));
   const firsts = history.requests
     .filter(({ values, response }) => values[0] === key && (response?.time ?? Infinity) <= until)
-    .flatMap((request) => answeredTryOf(request) ?? [])
+    .flatMap((request) => lastAnsweredAttempt(request) ?? [])
     .filter(({ group }) => group.name !== "")
     .toSorted((one, other) => replyTime(one) - replyTime(other))
     .filter(({ group }, at, all) => group.name !== all[at - 1]?.group.name);
@@ -27,6 +27,6 @@ export function servingGroupsText(
     : `The key ${quotedValue(key)} was served by ${turns.join(", then by ")}.`;
 }
 
-function replyTime({ reply }: RequestTry): number {
+function replyTime({ reply }: RequestAttempt): number {
   return reply?.time ?? 0;
 }

@@ -1,7 +1,7 @@
 import type { Millis } from "../../raft/index.ts";
 import type { ServiceExplanation } from "./explanation.ts";
 import { appliedTimeOf, committedEntriesOf, entryFateOf, stepDownOf } from "./fate.ts";
-import type { RequestTry, ServiceHistory, ServiceRequest } from "./history.ts";
+import type { RequestAttempt, ServiceHistory, ServiceRequest } from "./history.ts";
 import { hasReturned, requestText, serverText, testTimeText } from "./request-history.ts";
 
 /** A right service may take this long to notice what has become of its entry. The tester allows a second. */
@@ -11,7 +11,7 @@ const timeoutMillis: Millis = 500;
 const lastAbandoned = 3;
 
 /** A network that only loses calls does not lose so many in a row. */
-const lastTries = 10;
+const lastAttempts = 10;
 
 type Reason = Pick<ServiceExplanation, "fact" | "perhaps" | "advice" | "waitsForRaft"> & {
   /** Of all calls that wait, one with the lowest rank says most. */
@@ -31,7 +31,7 @@ export function waitingCallIn(
     (each) => each.time <= end - timeoutMillis && !hasReturned(each, history),
   );
   const found = open.flatMap((request) => {
-    const waiting = request.tries.filter(({ life, time, reply, returned }) => {
+    const waiting = request.attempts.filter(({ life, time, reply, returned }) => {
       const isHeard = (life?.until ?? Infinity) > end || awaitsShutdown;
       const isOpen = Math.min(reply?.time ?? Infinity, returned?.time ?? Infinity) > end;
       return life !== undefined && isHeard && isOpen && time <= end - timeoutMillis;
@@ -40,7 +40,7 @@ export function waitingCallIn(
     const reason = tried ? reasonOfHandler(tried, end) : reasonOfClerk(request, end);
     if (reason === undefined) return [];
     const goroutine = tried?.goroutine ?? request.goroutine;
-    return [{ ...reason, request, tried: tried ?? request.tries.at(-1), goroutine }];
+    return [{ ...reason, request, tried: tried ?? request.attempts.at(-1), goroutine }];
   });
   const [first] = found.toSorted((one, other) => one.rank - other.rank);
   if (first === undefined) return undefined;
@@ -55,7 +55,7 @@ export function waitingCallIn(
   };
 }
 
-function reasonOfHandler(tried: RequestTry, end: Millis): Reason {
+function reasonOfHandler(tried: RequestAttempt, end: Millis): Reason {
   const waits = `still waits at ${serverText(tried)}`;
   const { until = Infinity } = tried.life ?? {};
   if (until <= end) {
@@ -104,7 +104,7 @@ function reasonOfHandler(tried: RequestTry, end: Millis): Reason {
   return { rank: 6, fact: `${waits}: ${its} ${state[fate]}`, waitsForRaft: true };
 }
 
-function appliedCausesOf({ life }: RequestTry, index: number): readonly string[] {
+function appliedCausesOf({ life }: RequestAttempt, index: number): readonly string[] {
   const late = "the call began to listen only after Start, when its entry had already been applied";
   const missed = "the service does not wake this call";
   return life?.applied.has(index + 1) === true
@@ -114,14 +114,17 @@ function appliedCausesOf({ life }: RequestTry, index: number): readonly string[]
 
 /** No handler keeps the request, so the clerk itself goes on and on. */
 function reasonOfClerk(request: ServiceRequest, end: Millis): Reason | undefined {
-  const { clerk, tries, omitted } = request;
-  const last = tries.at(-1);
+  const { clerk, attempts, omitted } = request;
+  const last = attempts.at(-1);
   if (clerk === 0) return undefined;
   if (last === undefined)
     return { rank: 7, fact: "has not returned, and has called no node of Raft" };
-  const count = tries.length + omitted;
+  const count = attempts.length + omitted;
   const fact = `has not returned after ${count === 1 ? "1 try" : `${count} tries`}`;
-  if (count >= lastTries && tries.slice(-lastTries).every(({ life }) => life === undefined)) {
+  if (
+    count >= lastAttempts &&
+    attempts.slice(-lastAttempts).every(({ life }) => life === undefined)
+  ) {
     const group = last.group.name === "" ? "" : ` of group ${last.group.name}`;
     return { rank: 5, fact: `${fact}, and its last ones have reached no node${group}` };
   }
@@ -135,7 +138,7 @@ function reasonOfClerk(request: ServiceRequest, end: Millis): Reason | undefined
     return { rank: 8, fact: `${fact}, and no node is known to lead`, waitsForRaft: true };
   }
   const leads = `${serverText({ ...last, node: leader.node })} has led since ${testTimeText(leader.time)}`;
-  if (tries.some(({ entries }) => entries.length > 0)) {
+  if (attempts.some(({ entries }) => entries.length > 0)) {
     return {
       rank: 8,
       fact: `${fact}: ${leads}, but has committed none of them`,

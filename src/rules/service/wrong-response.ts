@@ -1,12 +1,12 @@
 import type { ServiceExplanation } from "./explanation.ts";
 import {
-  answeredTryOf,
   appliedTimeOf,
   committedEntriesOf,
   entryFateOf,
+  lastAnsweredAttempt,
   type TriedEntry,
 } from "./fate.ts";
-import type { RequestTry, ServiceHistory, ServiceRequest } from "./history.ts";
+import type { RequestAttempt, ServiceHistory, ServiceRequest } from "./history.ts";
 import { contradictionIn } from "./operations.ts";
 import {
   formatRequestWithResponse,
@@ -57,7 +57,7 @@ function responseOrder({ response }: ServiceRequest): number {
 }
 
 function responseOf(wrong: ServiceRequest) {
-  const tried = answeredTryOf(wrong);
+  const tried = lastAnsweredAttempt(wrong);
   return {
     rule: "answers-are-linearizable",
     tried,
@@ -80,7 +80,7 @@ function contradictionText(part: Part, wrong: ServiceRequest): string {
 /** Since 2025 a server keeps no table of duplicates. It refuses a Put that is sent again, and the clerk must know. */
 function retriedPut(part: Part): Insight | undefined {
   for (const wrong of part.filter(({ response }) => response?.values[0] === "ErrVersion")) {
-    const tried = answeredTryOf(wrong);
+    const tried = lastAnsweredAttempt(wrong);
     const earlier = committedEntriesOf(wrong).find((each) => each.tried !== tried);
     if (wrong.method !== "Put" || earlier === undefined || tried === undefined) continue;
     return {
@@ -105,13 +105,13 @@ function repeatedWrite(part: Part, wrong: ServiceRequest): Insight | undefined {
   });
   if (write !== undefined) {
     const fact = `clerk ${wrong.clerk}'s Get returned a value that has ${quotedValue(write.values[1] ?? "")} more than once, although it was appended once`;
-    return { wrong, fact, ...repetitionOf(write, answeredTryOf(wrong)) };
+    return { wrong, fact, ...repetitionOf(write, lastAnsweredAttempt(wrong)) };
   }
   const put = part.find((each) => {
     const isRead = each.method === "Put" && read.startsWith(each.values[1] ?? "");
     return isRead && part.length > 1 && hasWriteBetween(committedEntriesOf(each), part);
   });
-  return put && { wrong, ...repetitionOf(put, answeredTryOf(wrong)) };
+  return put && { wrong, ...repetitionOf(put, lastAnsweredAttempt(wrong)) };
 }
 
 function hasWriteBetween([first, ...later]: readonly TriedEntry[], part: Part): boolean {
@@ -124,7 +124,7 @@ function hasWriteBetween([first, ...later]: readonly TriedEntry[], part: Part): 
   });
 }
 
-function repetitionOf(write: ServiceRequest, reader: RequestTry | undefined): Partial<Insight> {
+function repetitionOf(write: ServiceRequest, reader: RequestAttempt | undefined): Partial<Insight> {
   const entries = committedEntriesOf(write);
   const [first, last] = [entries[0], entries.at(-1)];
   if (first === undefined || last === undefined) return {};
@@ -165,7 +165,7 @@ function unbackedResponse(
   last: ServiceRequest,
   history: ServiceHistory,
 ): Insight | undefined {
-  const reader = answeredTryOf(last);
+  const reader = lastAnsweredAttempt(last);
   const lags = part.flatMap(committedEntriesOf).some(({ entry, tried }) => {
     const applied = reader && appliedTimeOf(reader, entry.index);
     return tried.group === reader?.group && (applied ?? Infinity) > (reader.reply?.time ?? 0);
@@ -183,18 +183,18 @@ function unbackedResponse(
 
 /** Says why the response to a request has no committed entry behind it; undefined if it has one, or may have. */
 function unbacked(request: ServiceRequest, history: ServiceHistory) {
-  const { method, tries, response } = request;
-  const tried = answeredTryOf(request);
+  const { method, attempts, response } = request;
+  const tried = lastAnsweredAttempt(request);
   if (response === undefined || tried?.reply === undefined) return undefined;
   const [node, entry] = [serverText(tried), tried.entries.at(-1)];
   if (entry === undefined) {
-    // A right service answers a retry from its table of duplicates, if an earlier try is committed.
-    const isLost = (each: RequestTry) =>
+    // A right service answers a retry from its table of duplicates, if an earlier attempt is committed.
+    const isLost = (each: RequestAttempt) =>
       isWithoutEntry(each, history) ||
       (each.entries.length > 0 &&
         each.entries.every((own) => ["open", "replaced"].includes(entryFateOf(own, each.group))));
-    if (!isWithoutEntry(tried, history) || !tries.every(isLost)) return undefined;
-    const cause = `${node} answered this ${method}, but it became no ${tries.some(({ entries }) => entries.length > 0) ? "committed " : ""}entry`;
+    if (!isWithoutEntry(tried, history) || !attempts.every(isLost)) return undefined;
+    const cause = `${node} answered this ${method}, but it became no ${attempts.some(({ entries }) => entries.length > 0) ? "committed " : ""}entry`;
     const advice =
       "A leader may be cut off without knowing it, so a read needs the log or a majority, too";
     return { cause, ...(method === "Get" && { advice }) };
@@ -214,7 +214,7 @@ function unbacked(request: ServiceRequest, history: ServiceHistory) {
 
 /** The node that has answered knows the write only from a snapshot. */
 function forgottenWrite(part: Part, wrong: ServiceRequest): Insight | undefined {
-  const reader = answeredTryOf(wrong);
+  const reader = lastAnsweredAttempt(wrong);
   const load = reader?.life?.loads.findLast(({ time }) => time <= (reader.reply?.time ?? 0));
   if (reader === undefined || load === undefined) return undefined;
   const covered = part

@@ -46,7 +46,7 @@ function isEnough(version: string, minimum: string): boolean {
  * version. An older Go tries, but it cannot read a version with three numbers. Its last releases also refuse
  * 1.22, in which loop variables have another meaning.
  */
-export function triesToBuild(version: string, minimum: string): boolean {
+export function acceptsGoModVersion(version: string, minimum: string): boolean {
   if (isEnough(version, minimum)) return true;
   const isLenient = isEnough(version, minGoVersionForOverlays) && !isEnough(version, "1.21");
   return isLenient && minimum.split(".").length === 2 && !isEnough(minimum, "1.22");
@@ -64,7 +64,7 @@ export async function goFor({ shape, minimumGo }: GoLab, hint?: string): Promise
   if (shape === "processes" && process.platform === "win32") return { kind: "windows" };
   const go = await findGo(hint);
   if (go === undefined) return { kind: "missing" };
-  return { kind: triesToBuild(go.version, minimumGo) ? "found" : "old", go };
+  return { kind: acceptsGoModVersion(go.version, minimumGo) ? "found" : "old", go };
 }
 
 const program = process.platform === "win32" ? "go.exe" : "go";

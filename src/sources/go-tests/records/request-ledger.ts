@@ -3,7 +3,7 @@ import type { Millis } from "../../../raft/index.ts";
 import type { ServiceFact } from "../../../rules/observed/index.ts";
 import {
   entryFateOf,
-  type RequestTry,
+  type RequestAttempt,
   type ServerLife,
   type ServiceGroup,
   type ServiceHistory,
@@ -19,8 +19,8 @@ type RecordOf<Kind> = Extract<RawRecord, { readonly kind: Kind }>;
 type Proposed = Extract<RecordOf<"request">, { readonly step: "proposed" }>;
 
 /** A try that has not ended. */
-interface OpenTry {
-  readonly tried: RequestTry;
+interface OpenAttempt {
+  readonly tried: RequestAttempt;
   readonly method: string;
   /** Undefined until we know whose try it is. */
   request?: ServiceRequest;
@@ -45,9 +45,9 @@ export class RequestLedger {
   readonly #began: number;
   readonly #gob = new GobDecoder();
   readonly #requests = new Map<number, ServiceRequest>();
-  readonly #open = new Map<number, OpenTry>();
+  readonly #open = new Map<number, OpenAttempt>();
   /** The tries whose events may still come, by the id of their action. */
-  readonly #traced = new Map<string, RequestTry>();
+  readonly #traced = new Map<string, RequestAttempt>();
   readonly #lives = new Map<number, ServerLife>();
   /** The newest life of each node. */
   readonly #newest = new Map<string, ServerLife>();
@@ -181,7 +181,7 @@ export class RequestLedger {
   #ask(id: number, asked: Pick<ServiceRequest, "clerk" | "goroutine" | "method" | "values">) {
     const { clerk, goroutine, method, values } = asked;
     const when = { time: this.#now, order: this.#order++ };
-    const request = { clerk, goroutine, method, values, ...when, tries: [], omitted: 0 };
+    const request = { clerk, goroutine, method, values, ...when, attempts: [], omitted: 0 };
     this.#requests.set(id, request);
     this.#size += bytesOfRecord + values.join("").length;
     return request;
@@ -191,24 +191,24 @@ export class RequestLedger {
     const member = method.startsWith("Raft.") ? undefined : this.#members.atEnd(end);
     if (member === undefined) return;
     const fields = () => fieldsTextOf(this.#valueOf(data.bytes));
-    this.#openTry(id, member, method.slice(method.lastIndexOf(".") + 1), fields);
+    this.#openAttempt(id, member, method.slice(method.lastIndexOf(".") + 1), fields);
   }
 
-  #openTry(id: number, { group, node }: GroupMember, method: string, fields: () => string) {
+  #openAttempt(id: number, { group, node }: GroupMember, method: string, fields: () => string) {
     const tried = { id, number: 1, group: this.#groupOf(group), node, time: this.#now, fields };
-    const open: OpenTry = { tried: { ...tried, entries: [] }, method };
+    const open: OpenAttempt = { tried: { ...tried, entries: [] }, method };
     this.#open.set(id, open);
     return open;
   }
 
-  #add(open: OpenTry, request: ServiceRequest): void {
-    const { tries } = request;
+  #add(open: OpenAttempt, request: ServiceRequest): void {
+    const { attempts } = request;
     open.request = request;
-    open.tried.number = tries.push(open.tried) + request.omitted;
-    if (tries.length <= maxAttempts) return void (this.#size += bytesOfRecord);
-    const isOver = ({ returned }: RequestTry) => returned !== undefined;
-    const idle = tries.findIndex((each) => isOver(each) && each.entries.length === 0);
-    const [dropped] = tries.splice(idle === -1 ? maxAttempts / 2 : idle, 1);
+    open.tried.number = attempts.push(open.tried) + request.omitted;
+    if (attempts.length <= maxAttempts) return void (this.#size += bytesOfRecord);
+    const isOver = ({ returned }: RequestAttempt) => returned !== undefined;
+    const idle = attempts.findIndex((each) => isOver(each) && each.entries.length === 0);
+    const [dropped] = attempts.splice(idle === -1 ? maxAttempts / 2 : idle, 1);
     this.#traced.delete(`client-${dropped?.id}`);
     request.omitted++;
   }
@@ -237,7 +237,7 @@ export class RequestLedger {
   }
 
   #arrive(
-    { tried, method, request }: OpenTry,
+    { tried, method, request }: OpenAttempt,
     life: ServerLife | undefined,
   ): readonly ServiceFact[] {
     if (life !== undefined) tried.life = life;
@@ -252,7 +252,7 @@ export class RequestLedger {
     return [{ kind: "clientCalled", node, id, command }];
   }
 
-  #reply(tried: RequestTry, fields: string, isRefusal: boolean): readonly ServiceFact[] {
+  #reply(tried: RequestAttempt, fields: string, isRefusal: boolean): readonly ServiceFact[] {
     tried.reply = { time: this.#now, fields };
     const response = tried.group.name === this.#shown ? responseTo(tried, isRefusal) : undefined;
     return response
@@ -266,15 +266,15 @@ export class RequestLedger {
     this.#hasStarts = true;
     const submit = this.#requests.get(id);
     const facts: ServiceFact[] = [];
-    if (submit?.method === "Submit" && submit.tries.length === 0) {
-      const made = this.#openTry(id, member, submit.method, () => submit.values.join());
+    if (submit?.method === "Submit" && submit.attempts.length === 0) {
+      const made = this.#openAttempt(id, member, submit.method, () => submit.values.join());
       this.#add(made, submit);
       facts.push(...this.#arrive(made, life));
     }
     if (!isLeader) return facts;
     const own = this.#open.get(id);
     const isSure = own !== undefined && own.tried.life === life;
-    const open = isSure ? own : this.#fittingTry(life, command);
+    const open = isSure ? own : this.#fittingAttempt(life, command);
     const entry = { index, term, command, request: open?.request, isSure };
     open?.tried.entries.push(entry);
     addToGroup(this.#groupOf(member.group).proposed, index, entry);
@@ -283,7 +283,7 @@ export class RequestLedger {
   }
 
   /** A service may hand a request to another goroutine, which calls `Start`. Then only the values tie the two. */
-  #fittingTry(life: ServerLife | undefined, command: string): OpenTry | undefined {
+  #fittingAttempt(life: ServerLife | undefined, command: string): OpenAttempt | undefined {
     const waiting = [...this.#open.values()].filter(({ tried }) => {
       return tried.life === life && tried.reply === undefined && tried.entries.length === 0;
     });
@@ -319,7 +319,10 @@ function saysWrongLeader(reply: FieldValue): boolean {
 }
 
 /** The reply in the words of a trace; undefined if neither the reply nor its entry says what it means. */
-function responseTo({ entries, group, life }: RequestTry, isRefusal: boolean): Answer | undefined {
+function responseTo(
+  { entries, group, life }: RequestAttempt,
+  isRefusal: boolean,
+): Answer | undefined {
   const entry = entries.at(-1);
   const isApplied = entry?.isSure === true && life?.applied.has(entry.index) === true;
   const fate = isApplied ? entryFateOf(entry, group) : undefined;

@@ -8,7 +8,7 @@ import type { Translate } from "../translate.ts";
 export interface FormattedServiceDiagnosis {
   /** Whether to look at the Raft or at the service; empty in the Raft lab itself. */
   readonly whose: string;
-  /** The calls that show the bug, each with its tries, and what was checked. */
+  /** The calls that show the bug, each with its attempts, and what was checked. */
   readonly calls: {
     readonly heading: string;
     readonly histories: ServiceDiagnosis["requests"];

@@ -5,7 +5,7 @@ import {
   requestHistoryOf,
   servingGroupsText,
   waitingCallIn,
-  type RequestTry,
+  type RequestAttempt,
   type ServiceGroup,
   type ServiceRequest,
 } from "../../../../src/rules/service/index.ts";
@@ -18,7 +18,7 @@ const steppedDown = { node: 0, time: 2000, term: 2, isLeader: false };
 function put(
   turns: ServiceGroup["turns"],
   applied?: string,
-  more: Partial<RequestTry> = {},
+  more: Partial<RequestAttempt> = {},
   name = "",
 ) {
   const committed = new Map([[1, "{first}"]]);
@@ -44,7 +44,7 @@ function put(
     time: 1000,
     order: 0,
     goroutine: 7,
-    tries: [tried],
+    attempts: [tried],
     omitted: 0,
   };
   return request;
@@ -125,8 +125,8 @@ test("a clerk that all nodes refuse waits for Raft only if no node leads", () =>
   );
 });
 
-test("a history says that a try has made no entry only if no other call of Start may be its own", () => {
-  const stepOf = (more: Partial<RequestTry>) => {
+test("a history says that an attempt has made no entry only if no other call of Start may be its own", () => {
+  const stepOf = (more: Partial<RequestAttempt>) => {
     const request = put([led], undefined, { entries: [], ...more });
     return requestHistoryOf(request, historyOf(request)).steps[0]?.text;
   };
@@ -154,10 +154,10 @@ test("the groups that have served a key are named in their order", () => {
   );
 });
 
-test("a response without an entry is wrong only if no earlier try was committed", () => {
+test("a response without an entry is wrong only if no earlier attempt was committed", () => {
   const causeWith = (applied?: string) => {
     const request = put([led], applied);
-    request.tries.push(...put([led], applied, refused).tries);
+    request.attempts.push(...put([led], applied, refused).attempts);
     const response = {
       time: 1001,
       order: 1,
@@ -172,8 +172,8 @@ test("a response without an entry is wrong only if no earlier try was committed"
 
 test("a clerk that keeps calling a group that is gone does not wait for Raft", () => {
   const request = put([led, steppedDown], undefined, refused, "7");
-  const { life: _, ...lost } = request.tries[0] ?? assert.fail();
-  request.tries.push(...Array.from({ length: 10 }, () => lost));
+  const { life: _, ...lost } = request.attempts[0] ?? assert.fail();
+  request.attempts.push(...Array.from({ length: 10 }, () => lost));
   assert.equal(
     said([request]),
     "open: has not returned after 11 tries, and its last ones have reached no node of group 7",

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { newerGoIn } from "../../../../../src/sources/go-tests/running/go-environment.ts";
-import { triesToBuild } from "../../../../../src/sources/go-tests/lab/go.ts";
+import { acceptsGoModVersion } from "../../../../../src/sources/go-tests/lab/go.ts";
 import { TesterOutput } from "../../../../../src/sources/go-tests/output/tester-output.ts";
 
 test("a Go before 1.21 tries a lab that asks for up to 1.21, and a later Go tries no newer lab", () => {
   const asked = ["1.16", "1.20", "1.21", "1.21.5", "1.22", "1.99"];
-  const triedBy = (version: string) => asked.filter((each) => triesToBuild(version, each));
+  const triedBy = (version: string) => asked.filter((each) => acceptsGoModVersion(version, each));
   assert.deepEqual(triedBy("1.15.2"), []);
   assert.deepEqual(triedBy("1.19.8"), ["1.16", "1.20", "1.21"]);
   assert.deepEqual(triedBy("1.21.0"), ["1.16", "1.20", "1.21"]);

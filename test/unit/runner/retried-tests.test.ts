@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { root } from "../../../tools/npm.mjs";
-import { retriesOf, secondTries } from "../../runner/second-tries.mjs";
+import { retriedTests, retriesOf } from "../../runner/retried-tests.mjs";
 import { testsBelow } from "../../runner/test-files.mjs";
 
 /** The titles of the tests inside VS Code, each after the title of its suite. */
@@ -14,9 +14,9 @@ const titles = testsBelow("test/vscode/suite").flatMap((file) => {
 });
 
 test("only the few tests on the list run a second time, and only once", () => {
-  assert(secondTries.size <= 5 && titles.length > 50);
+  assert(retriedTests.size <= 5 && titles.length > 50);
   const again = titles.filter((title) => retriesOf(title) > 0);
-  assert.deepEqual(again.toSorted(), [...secondTries.keys()].toSorted());
+  assert.deepEqual(again.toSorted(), [...retriedTests.keys()].toSorted());
   for (const title of again) assert.equal(retriesOf(title), 1);
 });
 

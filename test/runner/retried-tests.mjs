@@ -9,7 +9,7 @@ const lateFocus =
  *
  * @type {ReadonlyMap<string, string>} the title of the suite and of the test → the cause
  */
-export const secondTries = new Map([
+export const retriedTests = new Map([
   ["Export Picture the menu of the logs exports the logs, and Open shows them", lateFocus],
   ["while the panel shows the past a menu of the panel does so, too", lateFocus],
 ]);
@@ -20,5 +20,5 @@ export const secondTries = new Map([
  * @param {string} title of the suite and of the test
  */
 export function retriesOf(title) {
-  return secondTries.has(title) ? 1 : 0;
+  return retriedTests.has(title) ? 1 : 0;
 }

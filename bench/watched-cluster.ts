@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ClientSessions, type Action } from "../src/cluster/index.ts";
 import { runningRetention, type History } from "../src/run/history/index.ts";
-import { Run, submit, type Submitted, type Watch } from "../src/run/index.ts";
+import { Run, submit, type RunWatcher, type Submitted } from "../src/run/index.ts";
 import { openLiveSource, type LiveSource, type OpenOptions } from "../src/sources/live/index.ts";
 import { runMetadataOf, RunStorage } from "../src/sources/saved/index.ts";
 import type { PanelUpdate } from "../src/views/panel/index.ts";
@@ -20,7 +20,7 @@ const timeoutMillis = 30_000;
  * checks, the history, the panel's session with its updates, and the file of the last run.
  */
 export class WatchedCluster {
-  readonly watch: Watch;
+  readonly watch: RunWatcher;
   readonly history: History;
   /** Holds the files of the nodes and of the last run. */
   readonly folder: string;

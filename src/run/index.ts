@@ -14,5 +14,5 @@ export {
   type RunSource,
 } from "./source.ts";
 export { submit, type Submitted } from "./submit.ts";
-export { Watch } from "./watch.ts";
+export { RunWatcher } from "./run-watcher.ts";
 export { Packer, Unpacker, type Pack } from "./packed-events.ts";

@@ -6,7 +6,7 @@ import type { ActionId, TraceEvent } from "../trace/index.ts";
 import { History, type HistoryOptions } from "./history/index.ts";
 import type { ActionOutcome } from "./outcomes.ts";
 import type { Beginning, Control, Description, RunInput, RunSource } from "./source.ts";
-import { Watch } from "./watch.ts";
+import { RunWatcher } from "./run-watcher.ts";
 
 export interface RunOptions {
   /** How much of its past the run keeps. */
@@ -34,7 +34,7 @@ export class Run<Result = unknown> {
   #description: Description;
   #members: readonly Member[];
   #history: History;
-  #watch: Watch;
+  #watcher: RunWatcher;
   #listener: RunListener = {};
   #signal: AbortSignal | undefined;
   #actions = 0;
@@ -48,7 +48,7 @@ export class Run<Result = unknown> {
     this.#members = continues?.run.members ?? source.members ?? [];
     this.#history = continues?.run.history.fork(continues.seq) ?? new History(retention);
     this.#firstEvent = this.#history.count;
-    this.#watch = this.#newWatch();
+    this.#watcher = this.#createWatcher();
   }
 
   get description(): Description {
@@ -66,13 +66,13 @@ export class Run<Result = unknown> {
   }
 
   /** The present state, for code that waits for something. */
-  get watch(): Watch {
-    return this.#watch;
+  get watch(): RunWatcher {
+    return this.#watcher;
   }
 
   /** False when the source has ended, or was told to end. */
   get isGoingOn(): boolean {
-    return !this.#watch.isEnded && this.#signal?.aborted !== true;
+    return !this.#watcher.isEnded && this.#signal?.aborted !== true;
   }
 
   /** Lets the source make the run. Settles when the run has ended, as `RunSource.feed` does. */
@@ -86,7 +86,7 @@ export class Run<Result = unknown> {
       return await source.feed(this.#input(), signal);
     } finally {
       this.#listener = {};
-      this.#watch.end();
+      this.#watcher.end();
     }
   }
 
@@ -94,7 +94,7 @@ export class Run<Result = unknown> {
   perform(action: Action, signal: AbortSignal): Promise<ActionOutcome> {
     invariant(this.control !== undefined, "only a run with a control takes actions");
     const id: ActionId = `action ${this.#firstEvent}.${++this.#actions}`;
-    const outcome = this.#watch.outcomes.of(id, signal);
+    const outcome = this.#watcher.outcomes.of(id, signal);
     this.control.act(id, action);
     return outcome;
   }
@@ -105,7 +105,7 @@ export class Run<Result = unknown> {
       begin: (beginning) => this.#begin(beginning),
       take: (event) => {
         this.#history.take(event);
-        this.#watch.take(event, this.#history.view);
+        this.#watcher.take(event, this.#history.view);
         this.#listener.onEvent?.(event);
       },
       note: (finding) => this.#addSourceFinding(finding),
@@ -120,13 +120,13 @@ export class Run<Result = unknown> {
     if (from === undefined && landed === undefined) return;
     const beginning = { ...(from && { from }), ...(landed && { landed }) };
     this.#history = new History({ ...this.#retention, ...beginning });
-    this.#watch = this.#newWatch();
+    this.#watcher = this.#createWatcher();
   }
 
-  #newWatch(): Watch {
+  #createWatcher(): RunWatcher {
     const from = this.#history.moment(this.#history.count);
     const recorded = this.#bringsFindings ? null : this.#description.recorded;
-    return new Watch((finding) => this.#reportFinding(finding), from, recorded);
+    return new RunWatcher((finding) => this.#reportFinding(finding), from, recorded);
   }
 
   /** Leaves out events that are named by number and no longer kept. */

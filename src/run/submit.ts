@@ -15,11 +15,11 @@ import {
 } from "../raft/index.ts";
 import { leaderIn, type Refusal } from "../trace/index.ts";
 import type { ActionOutcome } from "./outcomes.ts";
-import type { Watch } from "./watch.ts";
+import type { RunWatcher } from "./run-watcher.ts";
 
 /** The part of a running cluster that a submission needs. */
 export interface SubmitTarget {
-  readonly watch: Watch;
+  readonly watch: RunWatcher;
   readonly sessions: ClientSessions;
   /** The nodes of an observed run know no sessions. They would store a repeated command twice. */
   readonly history?: { readonly isObserved: boolean };

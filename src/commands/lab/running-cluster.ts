@@ -3,12 +3,12 @@ import type { Millis } from "../../raft/index.ts";
 import { runningRetention, type History } from "../../run/history/index.ts";
 import {
   Run,
-  type Control,
   type ActionOutcome,
+  type Control,
   type RunListener,
   type RunOptions,
   type RunSource,
-  type Watch,
+  type RunWatcher,
 } from "../../run/index.ts";
 import type { LiveCluster } from "../../sources/live/index.ts";
 import type { Recipe, RunPosition } from "../../sources/simulator/index.ts";
@@ -45,7 +45,7 @@ export interface RunningCluster {
   readonly isOwnProgram: boolean;
   readonly isSimulated: boolean;
   /** Short for `run.watch` and `run.history`. */
-  readonly watch: Watch;
+  readonly watch: RunWatcher;
   readonly history: History;
   readonly format: FormatContext;
   /** The sessions of clients. With them, an entry that is submitted twice is stored only once. */

@@ -2,14 +2,14 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ActionOutcome } from "../../../src/run/outcomes.ts";
 import { submit, type Submission, type Submitted } from "../../../src/run/submit.ts";
-import { Watch } from "../../../src/run/watch.ts";
+import { RunWatcher } from "../../../src/run/run-watcher.ts";
 import { ClientSessions } from "../../../src/cluster/index.ts";
 import { emptyLog, paperTiming, type NodeId } from "../../../src/raft/index.ts";
 import type { NodeHappening } from "../../../src/trace/index.ts";
 
 /** A cluster of three that gives these responses to submissions, one after the other. */
 function cluster(...outcomes: (ActionOutcome | "silence")[]) {
-  const watch = new Watch(() => {});
+  const watch = new RunWatcher(() => {});
   const asked: (NodeId | null)[] = [];
   const marks: string[] = [];
   let names = 0;

@@ -12,7 +12,7 @@ import { encodingFaultIn, hiddenFieldsOf, replyByValueIn } from "./encoding-faul
 import { fatalCallIn, lastLoggedIn } from "./fatal-calls.ts";
 import { GoReports, type GoAccess, type GoReport } from "../output/go-reports.ts";
 import type { StackFrame } from "../output/goroutines.ts";
-import { HangWatch, type Sight } from "./hang-watch.ts";
+import { HangDetector, type Sight } from "./hang-detector.ts";
 import { FinalStackDump, type StackDump } from "./final-stack-dump.ts";
 import { LastSteps } from "./last-steps.ts";
 import type { TestEndObservation } from "./test-end-observation.ts";
@@ -29,7 +29,7 @@ export class FaultFinder {
   /** The pairs of lines whose race is already reported in this test. */
   readonly #races = new Set<string>();
   /** Undefined between two tests. */
-  #watch: HangWatch | undefined;
+  #watch: HangDetector | undefined;
   #beginnings = new LogBeginnings();
   #steps = new LastSteps();
   /** The stacks at the first call of `Fatal` in this test, or else those of the watchdog's last dump. */
@@ -88,7 +88,7 @@ export class FaultFinder {
 
   take(fact: ObservedFact): void {
     if (fact.kind === "testBegan") {
-      this.#watch = new HangWatch(this.#code);
+      this.#watch = new HangDetector(this.#code);
       this.#beginnings = new LogBeginnings();
       this.#races.clear();
       [this.#steps, this.#dump] = [new LastSteps(), undefined];

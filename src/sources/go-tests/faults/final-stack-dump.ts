@@ -3,7 +3,7 @@ import type { Millis } from "../../../raft/index.ts";
 import type { CallWait, Hang, ProgramLine, Wait } from "../../../rules/observed/index.ts";
 import { goroutinesIn, type StackFrame } from "../output/goroutines.ts";
 import type { RawRecord } from "../records/records.ts";
-import type { LifeAtStackDump } from "./hang-watch.ts";
+import type { LifeAtStackDump } from "./hang-detector.ts";
 import { numberedNodesText, type TestEndObservation } from "./test-end-observation.ts";
 import type { StackSource } from "./stack-source.ts";
 import { occupationsIn, stallsIn, type Occupation, type RecordedLives } from "./stalls.ts";

@@ -1,5 +1,5 @@
 /**
- * The part of the Go side that looks for nodes that hang. `hang-watch.ts` checks what it writes.
+ * The part of the Go side that looks for nodes that hang. `hang-detector.ts` checks what it writes.
  *
  * To take the stacks, Go stops all goroutines. So the watchdog looks only while the tester leaves the network
  * alone, and it rests much longer than a look takes. It never touches a node, so it causes no data race.

@@ -13,13 +13,13 @@ import {
   type ObservedFact,
 } from "../../translation/index.ts";
 import { FaultFinder } from "../faults/fault-finder.ts";
-import type { Sight } from "../faults/hang-watch.ts";
+import type { Sight } from "../faults/hang-detector.ts";
 import { InsightReader, type InsightSource } from "../records/insight-reader.ts";
 import { isRawInsight, type RawInsight } from "../records/insight-records.ts";
 import { Interpreter } from "../records/interpreter.ts";
 import { RecordDecoder, type RawRecord } from "../records/records.ts";
 import { complaintsIn } from "../output/tester-output.ts";
-import { FloodWatch } from "./flood-watch.ts";
+import { FloodDetector } from "./flood-detector.ts";
 
 export interface ReaderOptions {
   readonly onEvent: (event: TraceEvent) => void;
@@ -67,7 +67,7 @@ interface InvalidApply {
 export class RecordingReader {
   readonly #options: ReaderOptions;
   readonly #decoder = new RecordDecoder();
-  readonly #flood = new FloodWatch();
+  readonly #flood = new FloodDetector();
   readonly #interpreter: Interpreter;
   readonly #insight: InsightReader;
   readonly #writer: TraceWriter;

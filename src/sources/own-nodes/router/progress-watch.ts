@@ -6,7 +6,7 @@ import type { TraceEvent } from "../../../trace/index.ts";
 const maxValues = 20;
 
 /** Collects the evidence that the nodes work. The rules only look for evidence that they do not. */
-export class ProgressWatch {
+export class ProgressMonitor {
   readonly #seen: { -readonly [Key in keyof OwnNodesProgress]: OwnNodesProgress[Key] } = {
     hasCopied: false,
     hasSentWrite: false,

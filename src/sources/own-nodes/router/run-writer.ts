@@ -10,7 +10,7 @@ import type {
 import type { MessageReader, MessageReaderContext } from "../reading/index.ts";
 import { clientRequestHappening, clientResponseHappening } from "./client-events.ts";
 import { deathFinding } from "./death-finding.ts";
-import { ProgressWatch } from "./progress-watch.ts";
+import { ProgressMonitor } from "./progress-watch.ts";
 import type { SightedQuestion, Sighting } from "./sighting.ts";
 
 export interface RunOutput {
@@ -25,7 +25,7 @@ export class RunWriter {
   readonly #output: RunOutput;
   readonly #checker: ClientHistoryChecker;
   readonly #loneWrites: LoneWrites;
-  readonly #progress = new ProgressWatch();
+  readonly #progress = new ProgressMonitor();
   readonly #clientFindings: Finding[] = [];
   readonly #deaths: Finding[] = [];
   readonly #responseHandlers = new Map<

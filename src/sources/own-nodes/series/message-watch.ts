@@ -11,7 +11,7 @@ interface Progress {
 }
 
 /** Follows the messages of Raft, so that a step can wait for its condition. */
-export class MessageWatch {
+export class MessageWatcher {
   readonly #expected = new Set<(sent: Sent) => boolean>();
   readonly #leaders = new Map<NodeId, Progress>();
   /** The votes that have reached each candidate in its newest election. */

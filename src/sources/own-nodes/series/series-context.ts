@@ -4,7 +4,7 @@ import type { Millis, NodeId } from "../../../raft/index.ts";
 import { RandomGenerator } from "../../simulator/index.ts";
 import { setupName } from "../setup/index.ts";
 import type { AimId } from "./aims.ts";
-import { MessageWatch } from "./message-watch.ts";
+import { MessageWatcher } from "./message-watch.ts";
 import type { SeriesStep } from "./series-step.ts";
 import { Workload, type SeriesControl } from "./workload.ts";
 
@@ -26,7 +26,7 @@ export class SeriesContext {
   readonly control: SeriesControl;
   readonly random: RandomGenerator;
   readonly clients: Workload;
-  readonly messages = new MessageWatch();
+  readonly messages = new MessageWatcher();
   readonly reached = new Set<AimId>();
   readonly remarks = new Set<string>();
   readonly #options: SeriesContextOptions;

@@ -6,7 +6,7 @@ import { submitEntry } from "../../../../src/commands/cluster/submit-command.ts"
 import { slice } from "../../../../src/raft/index.ts";
 import { leaderIn } from "../../../../src/trace/index.ts";
 import { until } from "../../../support/until.ts";
-import { Watch } from "../../../../src/run/index.ts";
+import { RunWatcher } from "../../../../src/run/index.ts";
 import { inEnglish, namesOf } from "../../../../src/views/wording/sentences/index.ts";
 import { SampleCluster } from "../../../support/sample-pictures.ts";
 import { scriptedContext, ScriptedHost } from "../scripted-host.ts";
@@ -16,7 +16,7 @@ test("an entry that was submitted to a cut-off leader is said to be replaced aft
   const cluster = new SampleCluster(3, 4);
   const { simulator, history } = cluster;
   const { members } = simulator;
-  const watch = new Watch(() => {});
+  const watch = new RunWatcher(() => {});
   simulator.subscribe((event) => watch.take(event));
   let actions = 0;
   const running = {

@@ -5,7 +5,7 @@ import { experiments } from "../../../../src/commands/simulation/experiments.ts"
 import { leaveOutRule } from "../../../../src/commands/simulation/leave-out-rule.ts";
 import { rules, slice, type NodeId, type RuleId } from "../../../../src/raft/index.ts";
 import { History } from "../../../../src/run/history/index.ts";
-import { Watch } from "../../../../src/run/index.ts";
+import { RunWatcher } from "../../../../src/run/index.ts";
 import { Simulator, weatherOf } from "../../../../src/sources/simulator/index.ts";
 import { leaderIn } from "../../../../src/trace/index.ts";
 import { PanelSession, sessionOptionsOf } from "../../../../src/views/presenter/index.ts";
@@ -16,7 +16,7 @@ import { scriptedContext, ScriptedHost } from "../scripted-host.ts";
 /** A student at a simulation as the command starts it. */
 class Student {
   readonly history = new History();
-  readonly watch = new Watch(() => {});
+  readonly watch = new RunWatcher(() => {});
   readonly #simulator: Simulator;
 
   constructor(rule: RuleId, seed: number) {

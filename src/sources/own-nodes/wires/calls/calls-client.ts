@@ -28,7 +28,7 @@ import {
 import type { RelayPorts } from "./relay-ports.ts";
 import type { ListeningPort } from "./listening-ports.ts";
 import { normalizeReply, saysPending } from "./reply-forms.ts";
-import type { ValueWatch } from "./value-watch.ts";
+import type { TrialValueWatcher } from "./value-watch.ts";
 
 const rememberedWrites = 50_000;
 
@@ -55,7 +55,7 @@ export class CallsClient implements WireClient {
     nodes: readonly { readonly endpoint: ListeningPort; readonly port2: number }[],
     callees: Callees,
     relays: RelayPorts,
-    watch: ValueWatch,
+    watch: TrialValueWatcher,
   ) {
     this.learning = new CallsLearning(calls, {
       ids: callees.ids,

@@ -9,7 +9,7 @@ import { RelayPorts } from "./relay-ports.ts";
 import { GrpcMethods } from "./grpc-methods.ts";
 import type { ProjectText } from "./likely-calls/index.ts";
 import { PortReservations, type ListeningPort } from "./listening-ports.ts";
-import { ValueWatch } from "./value-watch.ts";
+import { TrialValueWatcher } from "./value-watch.ts";
 
 export type CallsSetup = Pick<Setup, "wire" | "nodes" | "project" | "proto" | "client">;
 
@@ -32,7 +32,7 @@ export async function openCallsWire(
   code: readonly (CodeText & ProjectText)[] = [],
 ): Promise<Wire> {
   const obstacles = setup.nodes.map(({ command }) => whyNoDetour(setup.wire, command, code));
-  const switchboard = new ValueWatch(router);
+  const switchboard = new TrialValueWatcher(router);
   const methods = await methodsOf(setup);
   const calls = clientCallsOf(setup, methods, code);
   const held = new PortReservations();

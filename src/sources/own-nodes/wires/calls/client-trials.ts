@@ -10,7 +10,7 @@ import {
 import type { ClientCall } from "./client-calls.ts";
 import type { ClientResult, KeyAndValue } from "./client-request.ts";
 import { findValueLocation, normalizeReply, saysPending } from "./reply-forms.ts";
-import type { ValueSpread, ValueWatch } from "./value-watch.ts";
+import type { TrialValueWatcher, ValueSpread } from "./value-watch.ts";
 
 /** The manual states the first two. */
 export const trialLimits = {
@@ -30,7 +30,7 @@ export const trialLimits = {
 
 export interface TrialWorld extends LearningView {
   readonly ids: readonly string[];
-  readonly watch: ValueWatch;
+  readonly watch: TrialValueWatcher;
   ask(
     node: number,
     call: ClientCall,

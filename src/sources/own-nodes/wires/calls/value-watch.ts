@@ -12,7 +12,7 @@ export interface ValueSpread {
 }
 
 /** Stands before the router, and looks for the values of trial writes in the messages between the nodes. */
-export class ValueWatch implements Switchboard {
+export class TrialValueWatcher implements Switchboard {
   readonly #next: Switchboard;
   readonly #watched = new Map<string, ValueSpread & { readonly leader: number }>();
   readonly #requests = new Map<number, number>();

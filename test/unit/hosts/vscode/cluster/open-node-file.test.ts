@@ -15,7 +15,7 @@ const vscode = await import("vscode");
 const { openNodeFile, openStoredFile } =
   await import("../../../../../src/hosts/vscode/cluster/open-node-file.ts");
 const { settingDefaults } = await import("../../../../../src/hosts/vscode/ui/manifest.ts");
-const { Watch } = await import("../../../../../src/run/watch.ts");
+const { RunWatcher } = await import("../../../../../src/run/run-watcher.ts");
 
 /** The line at which the log of a node opens for an entry, counted from 0. */
 async function lineFor(index: number, happenings: readonly NodeHappening[]): Promise<number> {
@@ -26,7 +26,7 @@ async function lineFor(index: number, happenings: readonly NodeHappening[]): Pro
       line = options.selection.line;
     },
   });
-  const watch = new Watch(() => {});
+  const watch = new RunWatcher(() => {});
   for (const [seq, each] of happenings.entries()) watch.take({ seq, time: 0, node: "n1", ...each });
   const member = { id: "n1", name: "node1", address: "127.0.0.1:8000" };
   const cluster = { known: [member], members: [member] };

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ObservedFact } from "../../../../../src/sources/translation/facts.ts";
-import { HangWatch } from "../../../../../src/sources/go-tests/faults/hang-watch.ts";
+import { HangDetector } from "../../../../../src/sources/go-tests/faults/hang-detector.ts";
 import { StackSource } from "../../../../../src/sources/go-tests/faults/stack-source.ts";
 import { parsedFiles } from "../../../../support/parsed-go.ts";
 
@@ -48,7 +48,9 @@ function watched(
   stacks: readonly string[],
   { isForeign = false, fact = [] as readonly ObservedFact[] } = {},
 ) {
-  const watch = new HangWatch(new StackSource(parsedFiles([["/lab/kvraft/server.go", service]])));
+  const watch = new HangDetector(
+    new StackSource(parsedFiles([["/lab/kvraft/server.go", service]])),
+  );
   const head = { process: 1, micros: 0 };
   const member = { life: 7, isForeign };
   watch.see({ ...head, kind: "made", node: 1, address: 0x1000, size: 64, member });

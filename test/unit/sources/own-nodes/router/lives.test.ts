@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { detailsOf, raftosExcuse } from "../../../../../src/rules/index.ts";
 import { StartFailure } from "../../../../../src/sources/own-nodes/index.ts";
 import { CallsLearning } from "../../../../../src/sources/own-nodes/wires/calls/calls-learning.ts";
-import { ValueWatch } from "../../../../../src/sources/own-nodes/wires/calls/value-watch.ts";
+import { TrialValueWatcher } from "../../../../../src/sources/own-nodes/wires/calls/value-watch.ts";
 import { openRun, runMetadataOf, saveRun } from "../../../../../src/sources/saved/index.ts";
 import { causeHeading } from "../../../../../src/views/wording/index.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
@@ -129,7 +129,7 @@ test("a death after a trial call is a hint, and that of a node without one stays
     },
     {
       ids: ["a", "b", "c"],
-      watch: new ValueWatch({ pass: () => 0, warn() {}, print() {} }),
+      watch: new TrialValueWatcher({ pass: () => 0, warn() {}, print() {} }),
       ask(node, _call, _words, signal) {
         asked.push(node);
         return new Promise((resolve) =>

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { Action } from "../../../../../src/cluster/index.ts";
 import { History, runningRetention } from "../../../../../src/run/history/index.ts";
 import { charactersOf, paperTiming, slice } from "../../../../../src/raft/index.ts";
-import { Watch } from "../../../../../src/run/index.ts";
+import { RunWatcher } from "../../../../../src/run/index.ts";
 import { fairWeather, Simulator } from "../../../../../src/sources/simulator/index.ts";
 import { leaderIn } from "../../../../../src/trace/index.ts";
 import { runsFewerCases } from "../../../../support/case-count.ts";
@@ -21,7 +21,7 @@ function watched(snapshotEntries: number, history = new History(runningRetention
     snapshots: { entries: snapshotEntries, keep: 8 },
     ignoring: ["up-to-date-log"],
   });
-  const watch = new Watch((finding) => history.addFinding(finding));
+  const watch = new RunWatcher((finding) => history.addFinding(finding));
   simulator.subscribe((event) => {
     history.take(event);
     watch.take(event, history.view);

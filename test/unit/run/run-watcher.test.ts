@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Finding } from "../../../src/rules/index.ts";
-import { Watch } from "../../../src/run/watch.ts";
+import { RunWatcher } from "../../../src/run/run-watcher.ts";
 import { emptyLog, paperTiming } from "../../../src/raft/index.ts";
 import { leaderIn, type NodeHappening } from "../../../src/trace/index.ts";
 
 function watching() {
   const findings: Finding[] = [];
-  const watch = new Watch((finding) => findings.push(finding));
+  const watch = new RunWatcher((finding) => findings.push(finding));
   let seq = 0;
   const happen = (node: string, happening: NodeHappening) =>
     watch.take({ seq: seq++, time: seq, node, ...happening });

@@ -56,7 +56,7 @@ const dumpsFor = {
 const recentMillis: Millis = 5000;
 
 /** Watches one test for a node that hangs. */
-export class HangWatch {
+export class HangDetector {
   readonly #code: StackSource;
   #lives: PlacedLife[] = [];
   #lasting: readonly Lasting[] = [];

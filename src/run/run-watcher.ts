@@ -12,7 +12,7 @@ import {
 import { Outcomes } from "./outcomes.ts";
 
 /** The present of a run: the current view, the findings of the checks, and the actions that have not ended. */
-export class Watch {
+export class RunWatcher {
   readonly outcomes = new Outcomes();
   readonly #checker: Checker | undefined;
   readonly #waiting = new Set<() => void>();

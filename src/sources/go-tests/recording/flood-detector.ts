@@ -4,7 +4,7 @@ import type { RawRecord } from "../records/records.ts";
 const flood = { requests: 20_000, millis: 10_000 };
 
 /** Notices nodes that send without a pause. They write a recording much faster than we can read it. */
-export class FloodWatch {
+export class FloodDetector {
   #since = { requests: 0, micros: 0 };
 
   /** `requests` counts all requests between nodes so far. Returns a text for the user if they are a flood. */

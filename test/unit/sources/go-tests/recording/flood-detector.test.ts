@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { FloodWatch } from "../../../../../src/sources/go-tests/recording/flood-watch.ts";
+import { FloodDetector } from "../../../../../src/sources/go-tests/recording/flood-detector.ts";
 
 /** The first text about 50,000 requests that are `pause` microseconds apart. */
 function floodIn(pause: number, applyEvery = Infinity): string | undefined {
-  const watch = new FloodWatch();
+  const watch = new FloodDetector();
   for (let requests = 1; requests <= 50_000; requests++) {
     const kind = requests % applyEvery === 0 ? "applied" : "call";
     const text = watch.take({ kind, micros: requests * pause }, requests);

@@ -175,8 +175,12 @@ function plainRuns({ lab, options }: Solution, test: string, more = {}) {
 }
 
 /** As in a search, every second seed has harsh faults. */
-function seedOf({ wholeSeedOf, program }: Build, test: string, number: number) {
-  return wholeSeedOf(program, { number, faults: number % 2 === 1 ? "own" : "harsh", test }, false);
+function seedOf({ completeSeedOf, program }: Build, test: string, number: number) {
+  return completeSeedOf(
+    program,
+    { number, faults: number % 2 === 1 ? "own" : "harsh", test },
+    false,
+  );
 }
 
 async function searchMode(build: Build, test: string, more = {}): Promise<Mode> {

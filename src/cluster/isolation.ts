@@ -46,20 +46,20 @@ function partitionGroups(
   members: readonly NodeId[],
   cut: ReadonlySet<string>,
 ): readonly (readonly NodeId[])[] | undefined {
-  const isWhole = (one: NodeId, other: NodeId): boolean =>
+  const isConnected = (one: NodeId, other: NodeId): boolean =>
     one === other || (!cut.has(linkName(one, other)) && !cut.has(linkName(other, one)));
   const isCut = (one: NodeId, other: NodeId): boolean =>
     cut.has(linkName(one, other)) && cut.has(linkName(other, one));
   const groups: NodeId[][] = [];
   for (const id of members) {
-    const group = groups.find(([first = id]) => isWhole(first, id));
+    const group = groups.find(([first = id]) => isConnected(first, id));
     if (group === undefined) groups.push([id]);
     else group.push(id);
   }
   const groupOf = (id: NodeId) => groups.find((group) => group.includes(id));
   const isClear = members.every((one) =>
     members.every((other) =>
-      groupOf(one) === groupOf(other) ? isWhole(one, other) : isCut(one, other),
+      groupOf(one) === groupOf(other) ? isConnected(one, other) : isCut(one, other),
     ),
   );
   return isClear ? groups : undefined;

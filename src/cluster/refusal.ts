@@ -104,7 +104,7 @@ export function happeningOf(
     case "healLink":
       return { kind: "linkHealed", from: action.from, to: action.to, action: id };
     case "partition":
-      return { kind: "partitioned", groups: wholeGroups(action.groups, members), action: id };
+      return { kind: "partitioned", groups: completeGroups(action.groups, members), action: id };
     case "healAll":
       return { kind: "allHealed", action: id };
     case "disturb": {
@@ -123,7 +123,7 @@ export function happeningOf(
 }
 
 /** Completes the groups of a partition: each member that is in no group gets a group of its own. */
-function wholeGroups(
+function completeGroups(
   groups: readonly (readonly NodeId[])[],
   members: readonly NodeId[],
 ): readonly (readonly NodeId[])[] {

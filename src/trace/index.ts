@@ -45,10 +45,10 @@ export { endOfString, readJson } from "./json.ts";
 export {
   cutLinksAmong,
   findLinkFault,
+  healthyLinks,
   isSplit,
   linkName,
   linksAfter,
-  wholeLinks,
   type Links,
 } from "./links.ts";
 export {

@@ -9,7 +9,7 @@ export interface Links {
   readonly disturbances: readonly Disturbance[];
 }
 
-export const wholeLinks: Links = { cutLinks: new Set(), disturbances: [] };
+export const healthyLinks: Links = { cutLinks: new Set(), disturbances: [] };
 
 export function linkName(from: NodeId, to: NodeId): string {
   return `${from} → ${to}`;
@@ -52,7 +52,7 @@ export function linksAfter(links: Links, happening: ClusterHappening): Links {
     case "partitioned":
       return { disturbances, cutLinks: linksBetween(happening.groups) };
     case "allHealed":
-      return wholeLinks;
+      return healthyLinks;
     case "disturbed": {
       const { from, to, delay, loss } = happening;
       return { cutLinks, disturbances: disturbedBy(disturbances, { from, to, delay, loss }) };

@@ -21,7 +21,7 @@ import {
   type Term,
 } from "../raft/index.ts";
 import { scriptEndAction, type Failure, type NodeEvent, type TraceEvent } from "./event.ts";
-import { linksAfter, wholeLinks, type Links } from "./links.ts";
+import { healthyLinks, linksAfter, type Links } from "./links.ts";
 import { unmentioned, type LoggedFact, type LoggedNode } from "./logged.ts";
 import { variablesAfter, type Variables } from "./variables.ts";
 
@@ -81,7 +81,7 @@ export const emptyView: ClusterView = {
   nodes: new Map(),
   paused: false,
   speed: 1,
-  ...wholeLinks,
+  ...healthyLinks,
 };
 
 export function viewAfter(view: ClusterView, event: TraceEvent): ClusterView {

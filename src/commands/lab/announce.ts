@@ -6,8 +6,8 @@ import type { CommandContext } from "./command.ts";
 /** Notifies the user of problems that the nodes report, and of what the checks find. */
 export function announce({ host, lab, panel }: CommandContext): { dispose(): void } {
   const announcer = new Announcer((severity, text, more) => {
-    const whole = more === 0 ? text : host.t("{0} (And {1} more.)", text, more);
-    host.notify(severity, whole, [outputOffer(host)]);
+    const message = more === 0 ? text : host.t("{0} (And {1} more.)", text, more);
+    host.notify(severity, message, [outputOffer(host)]);
   });
   lab.onDidHappen(({ running, what }) => {
     if (what.kind !== "noticed" && what.kind !== "failed") return;

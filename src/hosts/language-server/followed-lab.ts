@@ -443,14 +443,14 @@ export class FollowedLab {
   #applyOpenFileRead(file: string, document: OpenDocument, found: LabFile): void {
     if (found.kind === "notice" && !isUnreadable(found)) return void this.#unfinished.delete(file);
     if (!this.#isSettled(file, document.onDisk, found) || found.kind === "notice") return;
-    this.#update(file, document, () => document.readFromDisk(document.onDisk.whole));
+    this.#update(file, document, () => document.readFromDisk(document.onDisk.settledText));
   }
 
   /** Whether this reading of a file counts. If not, the file is read again later. */
   #isSettled(file: string, settling: Settling, found: LabFile): boolean {
     const now = Date.now();
     const { text, modified } = found.kind === "text" ? found : { text: null, modified: now };
-    if (text !== settling.whole && now - modified < this.#timing.settleMillis) {
+    if (text !== settling.settledText && now - modified < this.#timing.settleMillis) {
       this.#hasRecentChange = true;
     }
     const left = settling.see(text, now, modified);

@@ -10,18 +10,18 @@ export type Text = string | null;
  */
 export class Settling {
   readonly #settleMillis: number;
-  #whole: Text;
+  #settledText: Text;
   #since: number | null = null;
 
   /** `whole` is the text that counts now. An unfinished text counts after `settleMillis` milliseconds. */
   constructor(whole: Text, settleMillis: number) {
-    this.#whole = whole;
+    this.#settledText = whole;
     this.#settleMillis = settleMillis;
   }
 
   /** The text that counts now. */
-  get whole(): Text {
-    return this.#whole;
+  get settledText(): Text {
+    return this.#settledText;
   }
 
   /**
@@ -29,7 +29,7 @@ export class Settling {
    * written long ago counts at once.
    */
   see(text: Text, now: number, modified = now): number {
-    if (now - modified >= this.#settleMillis || !isUnfinished(this.#whole, text)) {
+    if (now - modified >= this.#settleMillis || !isUnfinished(this.#settledText, text)) {
       return this.#settle(text);
     }
     this.#since ??= now;
@@ -38,7 +38,7 @@ export class Settling {
   }
 
   #settle(text: Text): 0 {
-    this.#whole = text;
+    this.#settledText = text;
     this.#since = null;
     return 0;
   }

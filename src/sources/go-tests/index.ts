@@ -75,7 +75,7 @@ export type {
   VirtualOutcome,
   VirtualRunMessage,
 } from "./request/search.ts";
-export { seedIn, seedText, type Seed, type WholeSeed } from "./request/seed.ts";
+export { seedIn, seedText, type CompleteSeed, type Seed } from "./request/seed.ts";
 export { searchJob } from "./search/search-job.ts";
 export type { TriedSeed } from "./search/try-seed.ts";
 export { virtualSource, type VirtualTask } from "./virtual-source.ts";

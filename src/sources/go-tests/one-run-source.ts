@@ -5,12 +5,12 @@ import type { TraceEvent } from "../../trace/index.ts";
 import type { Builds } from "./running/builds.ts";
 import { recordTests } from "./recording/record-tests.ts";
 import type { RecordedTests, RecordOptions } from "./request/recording.ts";
-import { seedText, type WholeSeed } from "./request/seed.ts";
+import { seedText, type CompleteSeed } from "./request/seed.ts";
 
 type OneRunOptions = Omit<RecordOptions, "onEvent" | "onFinding" | "rest" | "signal"> & {
   /** The names of the tests that `run` matches. The run has one of them as its title. */
   readonly names?: readonly string[];
-  readonly seed?: WholeSeed;
+  readonly seed?: CompleteSeed;
 };
 
 /** One run of the tests. `builds` lets tests that run again and again start sooner. */
@@ -53,7 +53,7 @@ export class DescribingInput {
   #complaint: { readonly complaint?: string } = {};
 
   /** Without `names`, any name is a title. */
-  constructor(into: RunInput, names: readonly string[] | undefined, seed?: WholeSeed) {
+  constructor(into: RunInput, names: readonly string[] | undefined, seed?: CompleteSeed) {
     this.#into = into;
     this.#seed = seed === undefined ? {} : { seed: seedText(seed) };
     this.#names = names;

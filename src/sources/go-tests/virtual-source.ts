@@ -27,7 +27,7 @@ import {
   tryEachTest,
   type SearchEnvironment,
 } from "./search/search-seeds.ts";
-import type { Seed, WholeSeed } from "./request/seed.ts";
+import type { CompleteSeed, Seed } from "./request/seed.ts";
 import { SeedTally } from "./search/tally.ts";
 import {
   brokenRuleNotice,
@@ -42,7 +42,7 @@ import {
   seedPassedNotice,
   shortTestNotice,
 } from "./search/virtual-notices.ts";
-import { testsMatching, wholeSeedOf } from "./running/virtual-program.ts";
+import { completeSeedOf, testsMatching } from "./running/virtual-program.ts";
 import { memoryTestsAmong } from "./virtual/index.ts";
 
 export interface VirtualTask extends Pick<
@@ -102,7 +102,7 @@ class VirtualRun {
   readonly #builds: Builds;
   readonly #into: RunInput;
   readonly #notices: VirtualNotice[] = [];
-  #seed: WholeSeed | null = null;
+  #seed: CompleteSeed | null = null;
   #count: SearchCount | null = null;
 
   constructor(task: VirtualTask, builds: Builds, into: RunInput, signal: AbortSignal) {
@@ -141,7 +141,7 @@ class VirtualRun {
       if (test === undefined || other !== undefined) return { kind: "whichTest", tests };
       if (ofMemory.includes(test)) return this.#forMemory([test]);
       if ((seed.identity ?? program.identity) !== program.identity) this.#notify(otherGoNotice);
-      return this.#replay(wholeSeedOf(program, { ...seed, test }, isRace));
+      return this.#replay(completeSeedOf(program, { ...seed, test }, isRace));
     }
     const [test] = tests;
     if (test === undefined) return this.#realTime(true);
@@ -149,7 +149,7 @@ class VirtualRun {
     if (others.length === 0) return this.#forMemory(ofMemory);
     if (aim.kind === "once" && tests.length === 1) {
       const drawn = { number: randomSeedNumber(), faults: "own", test } as const;
-      return this.#replay(wholeSeedOf(program, drawn, isRace));
+      return this.#replay(completeSeedOf(program, drawn, isRace));
     }
     const result = await this.#search({ lab, program, isRace, environment, tests: others }, aim);
     const havePassed = result.kind === "ran" && this.#seed === null && !signal.aborted;
@@ -175,7 +175,7 @@ class VirtualRun {
       return count;
     };
     const failures: TriedSeed[] = [];
-    const loops = new Map<string, { readonly text: string; readonly seed: WholeSeed }>();
+    const loops = new Map<string, { readonly text: string; readonly seed: CompleteSeed }>();
     const onTried = (tried: TriedSeed): void => {
       if (tried.endlessLoop === null) tally.add(tried);
       else loops.set(tried.seed.test, { text: tried.endlessLoop, seed: tried.seed });
@@ -210,7 +210,7 @@ class VirtualRun {
   }
 
   /** Records a seed, and compares the run with `found` of the search, or else with the seed's last run. */
-  async #replay(seed: WholeSeed, found?: TriedSeed): Promise<VirtualResult> {
+  async #replay(seed: CompleteSeed, found?: TriedSeed): Promise<VirtualResult> {
     const { signal, ...options } = this.#options;
     const before = found ?? (await loadSeedRun(options.folder, seed));
     this.#seed = seed;
@@ -265,7 +265,7 @@ class VirtualRun {
   }
 
   /** A loop that waits for a deadline without sleeping never ends in virtual time, but it does in real time. */
-  #realTimeFor(tests: readonly string[], loop: string, seed: WholeSeed): VirtualResult {
+  #realTimeFor(tests: readonly string[], loop: string, seed: CompleteSeed): VirtualResult {
     const notice = neverWaitsNotice(loop, tests, true, seed);
     this.#notify(notice);
     this.#into.describe({ diagnoses: [], verdict: { outcome: null }, remarks: [notice.text] });

@@ -1,8 +1,8 @@
 import {
   findLinkFault,
+  healthyLinks,
   linkName,
   linksAfter,
-  wholeLinks,
   type ActionId,
   type ClusterHappening,
   type DropReason,
@@ -45,7 +45,7 @@ export class LiveNetwork {
   readonly #flying = new Map<MessageId, Flying>();
   /** The messages that are in a socket, by their texts. */
   readonly #texts = new Map<string, MessageFrame>();
-  #links: Links = wholeLinks;
+  #links: Links = healthyLinks;
   /** For each link: when its newest message arrives. The next message does not overtake it, as over TCP. */
   readonly #newest = new Map<string, Millis>();
   /** When the last heartbeats or replies were sent, and how long they take. */

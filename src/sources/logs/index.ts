@@ -74,7 +74,7 @@ export {
   type InputDoubt,
   type LabLog,
 } from "./runs/document.ts";
-export { mayBeOfEarlierRun, ofEarlierRuns } from "./runs/whole-logs.ts";
+export { mayBeOfEarlierRun, ofEarlierRuns } from "./runs/rotated-logs.ts";
 export { hasTwinAmong, mayHoldOneNode, sideBySide } from "./runs/side-by-side.ts";
 export { traceOf, type LoggedTrace } from "./trace.ts";
 export {

@@ -3,9 +3,9 @@ import type { Message, Millis, NodeId } from "../../raft/index.ts";
 import type { Agenda } from "./agenda.ts";
 import {
   findLinkFault,
+  healthyLinks,
   linkName,
   linksAfter,
-  wholeLinks,
   type ActionId,
   type ClusterHappening,
   type Links,
@@ -54,7 +54,7 @@ export class SimulatedNetwork {
   slowness: readonly Slowness[] = [];
   readonly #options: SimulatedNetworkOptions;
   readonly #flights = new Map<MessageId, Flight>();
-  #links: Links = wholeLinks;
+  #links: Links = healthyLinks;
   readonly #replayBuffer: { readonly id: MessageId; readonly message: Message }[] = [];
   #made = 0;
 

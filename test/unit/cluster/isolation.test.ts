@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { isolationOf, type Action } from "../../../src/cluster/index.ts";
-import { linkName, linksAfter, wholeLinks, type Links } from "../../../src/trace/index.ts";
+import { healthyLinks, linkName, linksAfter, type Links } from "../../../src/trace/index.ts";
 
 const members = ["n1", "n2", "n3", "n4", "n5"];
 
@@ -21,10 +21,10 @@ function after(links: Links, action: Action): Links {
 }
 
 const parted = (...groups: readonly (readonly string[])[]): Links =>
-  after(wholeLinks, { kind: "partition", groups });
+  after(healthyLinks, { kind: "partition", groups });
 
 test("a node is isolated by one partition", () => {
-  assert.deepEqual(isolationOf(["n2"], members, wholeLinks), [
+  assert.deepEqual(isolationOf(["n2"], members, healthyLinks), [
     { kind: "partition", groups: [["n1", "n3", "n4", "n5"], ["n2"]] },
   ]);
 });
@@ -43,7 +43,7 @@ test("nodes that are cut off one group after the other leave no majority", () =>
 });
 
 test("single links that are cut stay so, one way or both", () => {
-  const links = after(wholeLinks, { kind: "cutLink", from: "n4", to: "n5" });
+  const links = after(healthyLinks, { kind: "cutLink", from: "n4", to: "n5" });
   const actions = isolationOf(["n1"], members, links);
   assert.equal(actions.length, 8);
   const { cutLinks } = actions.reduce(after, links);
@@ -53,5 +53,5 @@ test("single links that are cut stay so, one way or both", () => {
 
 test("for a node that nobody can reach nothing is to be done", () => {
   assert.deepEqual(isolationOf(["n1"], members, parted(["n1"], ["n2", "n3", "n4", "n5"])), []);
-  assert.deepEqual(isolationOf(["n1"], ["n1"], wholeLinks), []);
+  assert.deepEqual(isolationOf(["n1"], ["n1"], healthyLinks), []);
 });

@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   findLinkFault,
+  healthyLinks,
   linkName,
   linksAfter,
-  wholeLinks,
   type ClusterHappening,
   type Disturbance,
   type Links,
@@ -24,7 +24,7 @@ function lossy(from: string | null, to: string | null, loss: number) {
 }
 
 function after(...happened: readonly ClusterHappening[]): Links {
-  return happened.reduce(linksAfter, wholeLinks);
+  return happened.reduce(linksAfter, healthyLinks);
 }
 
 /** The loss of messages on each of some links; undefined for a link that is not disturbed. */
@@ -61,10 +61,10 @@ test("a link can be as usual while all others are disturbed", () => {
 
 test("what is over leaves nothing behind", () => {
   const one: Disturbance = { from: "n1", to: "n2", ...nothing };
-  assert.deepEqual(after(lossy("n1", "n2", 0.5), lossy("n1", "n2", 0)), wholeLinks);
-  assert.deepEqual(after({ kind: "disturbed", ...one, action }), wholeLinks);
+  assert.deepEqual(after(lossy("n1", "n2", 0.5), lossy("n1", "n2", 0)), healthyLinks);
+  assert.deepEqual(after({ kind: "disturbed", ...one, action }), healthyLinks);
   const others = after(lossy("n3", "n1", 0.5), lossy("n1", "n2", 0));
   assert.equal(others.disturbances.length, 1);
   const all = [cut("n1", "n2"), partitioned("n1", "n2"), lossy(null, null, 1)];
-  assert.deepEqual(after(...all, { kind: "allHealed", action }), wholeLinks);
+  assert.deepEqual(after(...all, { kind: "allHealed", action }), healthyLinks);
 });

@@ -1,6 +1,6 @@
 import { EventEmitter, type Memento } from "vscode";
 import { fieldsOf } from "../../../commands/index.ts";
-import { seedIn, seedText, type WholeSeed } from "../../../sources/go-tests/index.ts";
+import { seedIn, seedText, type CompleteSeed } from "../../../sources/go-tests/index.ts";
 
 /** All that `raftLab.runSeedAgain` needs to make a run again. It is that command's argument. */
 export interface LabSeed {
@@ -13,7 +13,7 @@ export interface LabSeed {
   readonly group?: string;
 }
 
-export function labSeed(folder: string, seed: WholeSeed, group: string | undefined): LabSeed {
+export function labSeed(folder: string, seed: CompleteSeed, group: string | undefined): LabSeed {
   return { folder, test: seed.test, seed: seedText(seed), ...(group !== undefined && { group }) };
 }
 

@@ -34,7 +34,7 @@ export function failureOf(test: string, output: string): string {
 }
 
 /** Hands on text as whole lines, even if it arrives in pieces. */
-export class WholeLines {
+export class LineBuffer {
   readonly #take: (line: string) => void;
   #rest = "";
 

@@ -7,7 +7,7 @@ import {
 } from "../../../sources/go-tests/index.ts";
 import { seedMessageContext } from "../ui/manifest.ts";
 import { diagnosisLines } from "./diagnosis-lines.ts";
-import { failureOf, parseFailureLocation, WholeLines } from "./go-output.ts";
+import { failureOf, LineBuffer, parseFailureLocation } from "./go-output.ts";
 import { goFilesOf, type StudentLab } from "./labs.ts";
 import { locationOf } from "./editor-location.ts";
 import { recordingFailureText } from "./result-text.ts";
@@ -28,7 +28,7 @@ export class TestReport {
   readonly #run: TestRun;
   readonly #tests: readonly LabTest[];
   readonly #files: ReadonlyMap<string, Uri>;
-  readonly #lines = new WholeLines((line) => this.#take(line));
+  readonly #lines = new LineBuffer((line) => this.#take(line));
   readonly #isOnce: boolean;
   readonly #begun = new Set<string>();
   readonly #endings = new Map<string, Ending>();

@@ -1,7 +1,11 @@
 import { l10n, TestMessage, type CancellationToken, type TestRun } from "vscode";
 import { addToOpenRuns } from "../../../commands/index.ts";
 import type { Run } from "../../../run/index.ts";
-import { digestOfLab, type TestsResult, type WholeSeed } from "../../../sources/go-tests/index.ts";
+import {
+  digestOfLab,
+  type CompleteSeed,
+  type TestsResult,
+} from "../../../sources/go-tests/index.ts";
 import { errorText } from "../../../platform/node/index.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import { withProgress } from "../ui/progress.ts";
@@ -35,7 +39,7 @@ export type TestsEnded = TestsResult | Refused | undefined;
 /** How a run in virtual time was made in this window. */
 export interface SeedOrigin {
   readonly lab: StudentLab;
-  readonly seed: WholeSeed;
+  readonly seed: CompleteSeed;
   readonly again: LabSeed;
   /** The lab's `digestOfLab` when Go built it. */
   readonly digest: string;

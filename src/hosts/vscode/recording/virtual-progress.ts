@@ -2,11 +2,11 @@ import { l10n } from "vscode";
 import { unreachable } from "../../../raft/index.ts";
 import {
   seedText,
+  type CompleteSeed,
   type SearchCount,
   type Seed,
   type VirtualNotice,
   type VirtualRunMessage,
-  type WholeSeed,
 } from "../../../sources/go-tests/index.ts";
 import { notify } from "../ui/notifications.ts";
 import { offerGoFolder } from "./go-folder.ts";
@@ -16,7 +16,7 @@ import { offerTestOutput } from "./result-text.ts";
 export class VirtualProgress {
   readonly #reportProgress: (message: string) => void;
   #count: SearchCount | undefined;
-  #seed: WholeSeed | undefined;
+  #seed: CompleteSeed | undefined;
 
   constructor(reportProgress: (message: string) => void) {
     this.#reportProgress = reportProgress;
@@ -28,7 +28,7 @@ export class VirtualProgress {
   }
 
   /** The seed that is recorded; undefined until that begins. */
-  get seed(): WholeSeed | undefined {
+  get seed(): CompleteSeed | undefined {
     return this.#seed;
   }
 

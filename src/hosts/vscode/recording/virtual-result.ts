@@ -1,10 +1,10 @@
 import { l10n } from "vscode";
 import type {
+  CompleteSeed,
   SearchCount,
   TestsResult,
   VirtualNotice,
   VirtualOutcome,
-  WholeSeed,
 } from "../../../sources/go-tests/index.ts";
 import { notify, showDoneStatus, type Offer } from "../ui/notifications.ts";
 import type { LabSeed } from "./failing-seeds.ts";
@@ -107,7 +107,7 @@ export function showStoppedSearch(
   notify("information", sentences.join(" "), [offerRealRun(same)]);
 }
 
-function failingText(seed: WholeSeed, search: SearchCount | null): string {
+function failingText(seed: CompleteSeed, search: SearchCount | null): string {
   return search === null || search.seeds === 1
     ? l10n.t("{0} fails with seed {1}.", seed.test, seedName(seed))
     : l10n.t(

@@ -101,7 +101,7 @@ export function rangeIn(text: string, start: number, end: number): TextRange {
 }
 
 /** The first line of a text. It is enough to mark a problem of the whole file. */
-export function wholeRange(text: string): TextRange {
+export function firstLineRange(text: string): TextRange {
   const newline = text.indexOf("\n");
   const end = newline === -1 ? text.length : newline;
   return { start: { line: 0, character: 0 }, end: { line: 0, character: end } };

@@ -54,7 +54,10 @@ export function withExportLineNumbers(
 }
 
 /** One log with all lines of the export, which has the logs of the nodes as its parts. */
-export function wholeExport(read: readonly ReadLog[], notice: FileNotice | null): ReadLog | null {
+export function mergeExportedLogs(
+  read: readonly ReadLog[],
+  notice: FileNotice | null,
+): ReadLog | null {
   const logs = read.map(({ document }) => document);
   const [first] = logs;
   if (first === undefined) return null;

@@ -19,7 +19,7 @@ import {
 } from "../../logs/index.ts";
 import { detectReportFormat, formatDetectionBytes } from "../../text/index.ts";
 import { splitConcatenatedLog } from "../documents/concatenated-logs.ts";
-import { wholeExport, withExportLineNumbers } from "./exported-logs.ts";
+import { mergeExportedLogs, withExportLineNumbers } from "./exported-logs.ts";
 import { detectExportFormat, type RowsFormat } from "./exports/export-format.ts";
 import { ExportQuery } from "./exports/export-query.ts";
 import { ExportSize } from "./exports/export-size.ts";
@@ -225,7 +225,7 @@ async function readExport(
     if (limits.budget.isExceeded) return read;
     if (read !== null) parts.push(withExportLineNumbers(read, log));
   }
-  return wholeExport(parts, notice) ?? (notice && unreadLog(name, forms, notice));
+  return mergeExportedLogs(parts, notice) ?? (notice && unreadLog(name, forms, notice));
 }
 
 async function readText(

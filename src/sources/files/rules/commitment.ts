@@ -5,7 +5,7 @@ import { logOfName, type FolderView } from "../documents/folder-view.ts";
 import { entryOf } from "../documents/log-shape.ts";
 import { rangeInLine, type TextLocation } from "../../text/index.ts";
 import type { StateOrigin } from "../documents/state-from-log.ts";
-import { wholeRange } from "../documents/object-file.ts";
+import { firstLineRange } from "../documents/object-file.ts";
 
 /** Evidence that a node knew the first entries of its own log to be committed. */
 export interface CommitEvidence {
@@ -73,7 +73,7 @@ function stateWitnesses(view: FolderView, explanations: Explanations): readonly 
     // The node applied these entries to reach its state, and a node applies only committed entries.
     if (explained === undefined || log === undefined || explained.min === 0) return [];
     const index = log.shape.firstIndex + explained.min - 1;
-    const location = { file, range: wholeRange(text) };
+    const location = { file, range: firstLineRange(text) };
     return [{ log, index, term: termKnown(view, log), how: "stateMachine", location } as const];
   });
 }

@@ -13,7 +13,7 @@ import {
 } from "../../text/index.ts";
 import { formatNodeOfFile, type FolderView } from "../documents/folder-view.ts";
 import { termRange, wholeLine } from "./log-lines-rule.ts";
-import { positionAt, rangeIn, wholeRange, type ObjectFile } from "../documents/object-file.ts";
+import { firstLineRange, positionAt, rangeIn, type ObjectFile } from "../documents/object-file.ts";
 
 const kinds = {
   empty: { rule: "empty-file", severity: "error" },
@@ -37,7 +37,7 @@ export function checkStorageFile(
   const { file, text, object, storage } = document;
   if (object.kind === "empty") {
     collector.add(file, kinds.emptyStorage, () => ({
-      range: wholeRange(text),
+      range: firstLineRange(text),
       ...(view.isOfRaftLab
         ? { fact: "This file is empty, but it should contain the node's term and vote." }
         : {
@@ -55,7 +55,7 @@ export function checkStorageFile(
   );
   if (object.kind === "object" && storage === undefined) {
     collector.add(file, kinds.malformed, () => ({
-      range: wholeRange(text),
+      range: firstLineRange(text),
       fact: "This file has no valid term and vote.",
       explanation:
         'It should contain {"term": 1, "voted_for": "HOST:PORT" or null}, with a term of 0 or more.',
@@ -127,7 +127,7 @@ export function* checkStateMachineFile(
 
   if (isReplay(object.members, log.shape.entries)) {
     collector.add(file, kinds.replay, () => ({
-      range: wholeRange(text),
+      range: firstLineRange(text),
       fact: "Applying this node's log from the start never produces this state.",
       explanation:
         "Raftos passes through such a state after a restart, because it replays the log on top of its old state: some keys are back at earlier values, and others are not.",
@@ -150,7 +150,7 @@ export function* checkStateMachineFile(
     view,
   );
   collector.add(file, kinds.notFromLog, () => ({
-    range: wholeRange(text),
+    range: firstLineRange(text),
     fact: `Applying this node's log (${entries}) from the start never produces this state.`,
     explanation: `A node applies only entries from its log, so either the log has lost entries, or one of the two files was edited or comes from another run.${others}`,
     because: related,
@@ -179,7 +179,7 @@ function checkEmptyState(
     ? ""
     : "Raftos empties the file before it writes to it, so a crash in between leaves it empty. ";
   collector.add(file, isSure ? kinds.empty : kinds.perhapsEmpty, () => ({
-    range: wholeRange(text),
+    range: firstLineRange(text),
     fact: `This file is empty, although this node's log has ${counted(count, "entry", "entries")}.`,
     explanation: `${reason}The node rebuilds it from the log when it starts.`,
     because: [lineOf(log, count - 1, "The last entry of the log.")],
@@ -201,7 +201,7 @@ function checkObject(
     case "object":
       if (object.isStrict) return;
       collector.add(file, kinds.odd, () => ({
-        range: wholeRange(text),
+        range: firstLineRange(text),
         fact: "This file contains NaN or Infinity.",
         explanation:
           "Python writes these, but they are not valid JSON, so other programs cannot read the file. Submit an ordinary number or a string instead.",
@@ -211,7 +211,7 @@ function checkObject(
       return;
     case "messagePack":
       collector.add(file, kinds.packed, () => ({
-        range: wholeRange(text),
+        range: firstLineRange(text),
         fact: "This file is in MessagePack, the default format of raftos, and cannot be read as text.",
         explanation:
           "Call raftos.configure({'serializer': raftos.serializers.JSONSerializer, …}) before raftos.register(…), and start with new files.",
@@ -242,7 +242,7 @@ function checkObject(
       );
       return;
     case "notAnObject":
-      malformed(file, wholeRange(text), "This file is not a JSON object.", form, collector);
+      malformed(file, firstLineRange(text), "This file is not a JSON object.", form, collector);
       return;
     default:
       unreachable(object);

@@ -9,7 +9,7 @@ import {
 } from "../../../rules/lab-check/index.ts";
 import { digestOfLab } from "../debugging/lab-digest.ts";
 import { scriptIn, scriptText } from "../request/script.ts";
-import { seedIn, seedText, shortSeed, type WholeSeed } from "../request/seed.ts";
+import { seedIn, seedText, shortSeed, type CompleteSeed } from "../request/seed.ts";
 import { seedTrier, type SeedEnvironment } from "../search/try-seed.ts";
 import { roundPlayer, type PlayedRound, type Round } from "../short/play-rounds.ts";
 import { findViolation } from "../short/round-trace.ts";
@@ -70,7 +70,7 @@ export function shortRunner(
   };
 }
 
-export function seedOfRound({ number, script }: Round, identity: string): WholeSeed {
+export function seedOfRound({ number, script }: Round, identity: string): CompleteSeed {
   return { ...shortSeed(number, scriptText(script)), identity };
 }
 

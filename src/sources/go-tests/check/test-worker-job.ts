@@ -10,8 +10,8 @@ import {
 import { digestOfLab } from "../debugging/lab-digest.ts";
 import { TesterOutput } from "../output/tester-output.ts";
 import { recordTests } from "../recording/record-tests.ts";
-import { seedText, type WholeSeed } from "../request/seed.ts";
-import { wholeSeedOf, type VirtualProgram } from "../running/virtual-program.ts";
+import { seedText, type CompleteSeed } from "../request/seed.ts";
+import { completeSeedOf, type VirtualProgram } from "../running/virtual-program.ts";
 import { seedTrier, type SeedEnvironment } from "../search/try-seed.ts";
 import type { TestWorkerRequest } from "./check-plan.ts";
 import { endedRunIn, uncheckedRulesIn } from "./ended-runs.ts";
@@ -102,11 +102,11 @@ async function obeyerOf(checkEnvironment: CheckEnvironment, link: WorkerLink) {
 
   if (program === null) return inRealTime;
   const trySeed = await seedTrier({ ...checkEnvironment, program }, signal);
-  const sayFailed = (seed: WholeSeed, mode: RunMode) =>
+  const sayFailed = (seed: CompleteSeed, mode: RunMode) =>
     link.send({ kind: "failed", failed: { test: seed.test, way: mode, seed: seedText(seed) } });
 
   const withSeed = async (
-    seed: WholeSeed,
+    seed: CompleteSeed,
     { test, way, known }: TestWorkerRequest,
   ): Promise<RequestOutcome> => {
     const tried = await trySeed(seed, () => sayFailed(seed, way));
@@ -132,13 +132,13 @@ async function obeyerOf(checkEnvironment: CheckEnvironment, link: WorkerLink) {
     const { test, way, isRealTime, number } = request;
     if (isRealTime) return inRealTime(request);
     const faults = way === "harsh" ? "harsh" : "own";
-    return withSeed(wholeSeedOf(program, { test, number, faults }, way === "race"), request);
+    return withSeed(completeSeedOf(program, { test, number, faults }, way === "race"), request);
   };
 }
 
 /** Records a seed that has failed. Undefined if it has no result. */
 export async function diagnoseSeed(
-  seed: WholeSeed,
+  seed: CompleteSeed,
   mode: RunMode,
   { lab, go, program, environment }: CheckEnvironment & SeedEnvironment,
   signal: AbortSignal,

@@ -1,5 +1,5 @@
 import type { Millis } from "../../../raft/index.ts";
-import type { WholeSeed } from "./seed.ts";
+import type { CompleteSeed } from "./seed.ts";
 
 /** Seeds run in virtual time until one fails, until `seeds` have run, or until `millis` have passed. */
 export interface Search {
@@ -75,14 +75,14 @@ export type VirtualRunMessage =
   /** Comes a few times a second. */
   | { readonly kind: "searching"; readonly count: SearchCount; readonly perSecond: number }
   /** This seed runs now, and is recorded. After a search, it is the one that has failed. */
-  | { readonly kind: "seed"; readonly seed: WholeSeed }
+  | { readonly kind: "seed"; readonly seed: CompleteSeed }
   /** With `needsOtherGo`, the notice says that virtual time does not fit this Go. */
   | { readonly kind: "notice"; readonly notice: VirtualNotice; readonly needsOtherGo?: true };
 
 /** What a result says about virtual time. */
 export interface VirtualOutcome {
   /** The seed of the recorded run. Null after a search without a failure, and in real time. */
-  readonly seed: WholeSeed | null;
+  readonly seed: CompleteSeed | null;
   /** Null if no search has run. */
   readonly search: SearchCount | null;
   /** All notices that were sent as messages, in their order. */

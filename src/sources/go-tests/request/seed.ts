@@ -21,13 +21,13 @@ export interface Seed {
 }
 
 /** A seed of which nothing is left out. */
-export interface WholeSeed extends Seed {
+export interface CompleteSeed extends Seed {
   readonly identity: string;
   readonly test: string;
 }
 
 /** What a program that is already built must know of a seed. */
-export type RunnableSeed = Pick<WholeSeed, "faults" | "number" | "script" | "test">;
+export type RunnableSeed = Pick<CompleteSeed, "faults" | "number" | "script" | "test">;
 
 export function seedText({ number, faults, isRace, identity, test, script }: Seed): string {
   const head = `${number}${faults === "harsh" && script === undefined ? "h" : ""}${isRace ? "r" : ""}`;
@@ -62,7 +62,7 @@ export function seedIn(text: string): Seed | undefined {
   };
 }
 
-export function shortSeed(number: number, script: string): Omit<WholeSeed, "identity"> {
+export function shortSeed(number: number, script: string): Omit<CompleteSeed, "identity"> {
   return { number, faults: "harsh", isRace: false, test: shortTest, script };
 }
 

@@ -12,7 +12,12 @@ import { runProcess } from "../lab/run-process.ts";
 import { newerGoIn } from "./go-environment.ts";
 import { buildFlags, runGo, type Ran, type TestConfig } from "./run-tests.ts";
 import type { VirtualNotice } from "../request/search.ts";
-import { goIdentityHash, shortSeed, type RunnableSeed, type WholeSeed } from "../request/seed.ts";
+import {
+  goIdentityHash,
+  shortSeed,
+  type CompleteSeed,
+  type RunnableSeed,
+} from "../request/seed.ts";
 import { sharesLocks } from "../short/shared-locks.ts";
 import { shortOverlayFor } from "../short/short-overlay.ts";
 import { roundTraceFileName } from "../short/round-trace.ts";
@@ -230,11 +235,11 @@ export async function testsMatching(
 }
 
 /** The seed as this program runs it. */
-export function wholeSeedOf(
+export function completeSeedOf(
   program: VirtualProgram,
   seed: RunnableSeed,
   isRace: boolean,
-): WholeSeed {
+): CompleteSeed {
   if (seed.script !== undefined)
     return { ...shortSeed(seed.number, seed.script), identity: program.identity };
   const faults = program.hasHarshFaults ? seed.faults : "own";

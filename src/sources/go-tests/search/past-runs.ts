@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { readdir, readFile, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { writeAtomically } from "../../../platform/node/index.ts";
-import { seedText, type WholeSeed } from "../request/seed.ts";
+import { seedText, type CompleteSeed } from "../request/seed.ts";
 import { keepingFolder } from "../virtual/index.ts";
 
 /** What is remembered of the run of a seed, so that a later run can be compared with it. */
@@ -16,7 +16,7 @@ export interface PastRun {
 const maxRuns = 200;
 
 /** Saves a run in the user's cache. Without a cache, a later run says that it has nothing to compare with. */
-export async function saveSeedRun(lab: string, seed: WholeSeed, run: PastRun): Promise<void> {
+export async function saveSeedRun(lab: string, seed: CompleteSeed, run: PastRun): Promise<void> {
   try {
     const folder = await runsFolder();
     const text = `${run.hasFailed ? "failed" : "passed"}\n${run.schedule}`;
@@ -28,7 +28,7 @@ export async function saveSeedRun(lab: string, seed: WholeSeed, run: PastRun): P
 }
 
 /** The run of this seed that was saved for the lab in this folder; undefined if there is none. */
-export async function loadSeedRun(lab: string, seed: WholeSeed): Promise<PastRun | undefined> {
+export async function loadSeedRun(lab: string, seed: CompleteSeed): Promise<PastRun | undefined> {
   const text = await runsFolder()
     .then((folder) => readFile(join(folder, nameOf(lab, seed)), "utf8"))
     .catch(() => "");
@@ -41,7 +41,7 @@ function runsFolder(): Promise<string> {
   return keepingFolder("runs", process.env);
 }
 
-function nameOf(lab: string, seed: WholeSeed): string {
+function nameOf(lab: string, seed: CompleteSeed): string {
   return createHash("sha256")
     .update(`${lab}\n${seedText(seed)}`)
     .digest("hex")

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { isPresence, type ThreadChannel } from "../../../platform/node/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import type { RunnableSeed } from "../request/seed.ts";
-import { wholeSeedOf } from "../running/virtual-program.ts";
+import { completeSeedOf } from "../running/virtual-program.ts";
 import { seedTrier, type SeedEnvironment, type TriedSeed } from "./try-seed.ts";
 import { searchTurn, Turns } from "./turns.ts";
 
@@ -43,7 +43,7 @@ export async function searchJob(
   const trySeed = await seedTrier(worker, link.signal);
   const seeds = plan.kind === "share" ? seedsOfShare(worker, plan) : seedsNotTaken(worker, plan);
   for await (const next of seeds) {
-    const tried = await trySeed(wholeSeedOf(program, next, isRace));
+    const tried = await trySeed(completeSeedOf(program, next, isRace));
     if (tried === undefined) return;
     link.send(tried);
     if (endsSearch(tried) && plan.kind === "share") return;

@@ -3,12 +3,12 @@ import { joinCoverage, noCoverage } from "../../../rules/observed/index.ts";
 import type { RecordedTest, RecordedTests } from "../request/recording.ts";
 import type { SearchCount } from "../request/search.ts";
 import type { TriedSeed } from "./try-seed.ts";
-import type { WholeSeed } from "../request/seed.ts";
+import type { CompleteSeed } from "../request/seed.ts";
 
 /** How many seeds had a hint, and the first of them. */
 export interface Hinted {
   readonly seeds: number;
-  readonly first: WholeSeed;
+  readonly first: CompleteSeed;
 }
 
 /** Adds up the seeds of a search. Its memory grows with the tests, not with the seeds. */

@@ -12,7 +12,7 @@ import { complaintsIn, TesterOutput } from "../output/tester-output.ts";
 import { followFile } from "../recording/follow-file.ts";
 import { readerFor } from "../recording/service-reader.ts";
 import type { InsightSource } from "../records/insight-reader.ts";
-import type { WholeSeed } from "../request/seed.ts";
+import type { CompleteSeed } from "../request/seed.ts";
 import { recordingName } from "../running/run-tests.ts";
 import { runSeed, type VirtualProgram } from "../running/virtual-program.ts";
 import { RecordingBudget, type Depth } from "./recording-budget.ts";
@@ -29,7 +29,7 @@ export interface SeedEnvironment {
 
 /** A seed that has run to its end. */
 export interface TriedSeed {
-  readonly seed: WholeSeed;
+  readonly seed: CompleteSeed;
   /** Whether the tester has failed it, or a rule is broken. */
   readonly hasFailed: boolean;
   /** Whether the tester has failed it. Under harsh faults, a tester that only gives up has not. */
@@ -82,7 +82,7 @@ export async function seedTrier(seedEnvironment: SeedEnvironment, signal: AbortS
     source: { raft, all: raft, tests: "", statements: program.statements },
   };
   const budget = new RecordingBudget(lab.folder !== lab.raftFolder);
-  const tryAt = async (seed: WholeSeed, depth: Depth, onRefused?: () => void) => {
+  const tryAt = async (seed: CompleteSeed, depth: Depth, onRefused?: () => void) => {
     const folder = await mkdtemp(join(seedEnvironment.folder, "seed-"));
     const begin = performance.now();
     const ran = await runAt(depth, seed, { ...seedEnvironment, folder }, known, signal);
@@ -96,7 +96,7 @@ export async function seedTrier(seedEnvironment: SeedEnvironment, signal: AbortS
     budget.spend(seed, { depth, messages: tried.messages, running, reading });
     return { tried, needsReading: depth === "nothing" && isSuspect(ran) };
   };
-  return async (seed: WholeSeed, onRefused?: () => void): Promise<TriedSeed | undefined> => {
+  return async (seed: CompleteSeed, onRefused?: () => void): Promise<TriedSeed | undefined> => {
     const first = await tryAt(seed, budget.depthOf(seed), onRefused);
     if (first?.needsReading !== true) return first?.tried;
     const again = await tryAt(seed, budget.readDepthOf(seed));
@@ -114,7 +114,7 @@ interface Known {
 
 /** A seed that has run, and is not checked yet. */
 interface SeedRun {
-  readonly seed: WholeSeed;
+  readonly seed: CompleteSeed;
   /** The path of its recording; null if it has none. */
   readonly recording: string | null;
   readonly exitCode: number;
@@ -125,7 +125,7 @@ interface SeedRun {
 
 async function runAt(
   depth: Depth,
-  seed: WholeSeed,
+  seed: CompleteSeed,
   { lab, program, folder, environment }: SeedEnvironment,
   { code }: Known,
   signal: AbortSignal,

@@ -1,5 +1,5 @@
 import type { SearchCount, VirtualNotice } from "../request/search.ts";
-import { seedText, type WholeSeed } from "../request/seed.ts";
+import { seedText, type CompleteSeed } from "../request/seed.ts";
 import type { Hinted } from "./tally.ts";
 import { complaintsIn } from "../output/tester-output.ts";
 
@@ -20,7 +20,7 @@ export function neverWaitsNotice(
   loop: string,
   tests: readonly string[],
   isRun: boolean,
-  seed: WholeSeed,
+  seed: CompleteSeed,
 ): VirtualNotice {
   const names = tests.length > 3 ? `${tests.length} tests` : tests.join(", ");
   const sentences = [

@@ -38,7 +38,7 @@ import { walWithSnapshot, type Joined, type UnusableSnapshot } from "./wal-and-s
 import {
   encodeWalInChunks,
   encodingChanges,
-  wholeLogFile,
+  uncompactedLogFileBeginning,
   type EncodedRecords,
   type RecoveredWal,
   type Recovery,
@@ -142,7 +142,7 @@ export class WalFile implements FollowedWal {
     if ((await readFileStamp(path)) !== null) throw new Error(`${path} exists`);
     await writeAtomically(
       path,
-      encodeWalInChunks(owner, saved, wholeLogFile, { length: 0, nextNumber: 0 }),
+      encodeWalInChunks(owner, saved, uncompactedLogFileBeginning, { length: 0, nextNumber: 0 }),
     );
   }
 
@@ -322,7 +322,7 @@ export class WalFile implements FollowedWal {
   async #mend(): Promise<void> {
     const found = await readFileStamp(this.#path);
     const isSame = found !== null && found.id === this.#id && found.bytes === this.#length;
-    if (isSame && (await this.#isWhole())) return;
+    if (isSame && (await this.#isIntact())) return;
     const kept = found === null ? null : await moveAsideIfExists(this.#path);
     await this.#replace(this.#saved, this.#logFile);
     findFolderLease(this.#path)?.listener.wroteAgain(basename(this.#path), kept?.keptAs ?? null);
@@ -332,7 +332,7 @@ export class WalFile implements FollowedWal {
    * Tells whether the file still has what it held at the last look. If somebody has cut it since, our
    * writes have made it as long as before, but with zeros in between.
    */
-  async #isWhole(): Promise<boolean> {
+  async #isIntact(): Promise<boolean> {
     const before = this.#lastCheckedLength;
     this.#lastCheckedLength = this.#length;
     if (before === this.#length) return true;

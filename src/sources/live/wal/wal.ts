@@ -105,7 +105,7 @@ export function* encodingChanges(
 }
 
 /** The value for a wal that still holds all entries, so that we could write the whole `.log` again. */
-export const wholeLogFile: LogFileBeginning = { after: 0, bytes: 0, crc: 0 };
+export const uncompactedLogFileBeginning: LogFileBeginning = { after: 0, bytes: 0, crc: 0 };
 
 /** The header with which a wal begins. */
 export function encodeHeader({ node, cluster }: WalOwner, version = walVersion): string {
@@ -207,7 +207,7 @@ export class WalReader {
   readonly #owner: WalOwner;
   readonly #known: Log;
   #saved: Persistent = nothingSaved;
-  #logFile = wholeLogFile;
+  #logFile = uncompactedLogFileBeginning;
   /** True if the next record must be a `StartRecord`, as the header says. */
   #isStartDue = false;
   #earlierLog: Log | null = null;

@@ -2,19 +2,19 @@ import { grouped } from "../../../platform/index.ts";
 import { parseRotatedLogName } from "../../text/index.ts";
 import type { LabLog } from "./document.ts";
 import { withoutLinesOfNobody } from "./mixed-lines.ts";
-import { wholeLogs, type WholeLog } from "./whole-logs.ts";
+import { groupRotatedLogs, type RotatedLog } from "./rotated-logs.ts";
 
 /**
  * Joins rotated files, and splits those that hold several nodes: an export, or files that were joined with `cat`.
  * Most lines do not name their node, so the log of each node must be read by itself.
  */
-export function logsOfNodes(logs: readonly LabLog[]): readonly WholeLog[] {
+export function logsOfNodes(logs: readonly LabLog[]): readonly RotatedLog[] {
   const nameOf = (log?: LabLog) => parseRotatedLogName(log?.file ?? "").whole;
   const isQuiet = (log: LabLog) => log.statements.length === 0 && log.healthWarnings.length > 0;
   const quiet = grouped(logs.filter(isQuiet), nameOf);
-  const wholes = wholeLogs(logs.filter((log) => !isQuiet(log)));
+  const wholes = groupRotatedLogs(logs.filter((log) => !isQuiet(log)));
   const byName = grouped(wholes, ({ files }) => nameOf(files[0]));
-  return wholes.flatMap(({ files, mayFollow }): WholeLog | WholeLog[] => {
+  return wholes.flatMap(({ files, mayFollow }): RotatedLog | RotatedLog[] => {
     const split = files
       .flatMap((whole) => whole.parts?.map((part) => ({ ...whole, ...part, whole })) ?? whole)
       .map(withoutLinesOfNobody);

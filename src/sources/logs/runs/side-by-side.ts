@@ -1,6 +1,6 @@
 import { addToGroup } from "../../../platform/index.ts";
 import type { LabLog } from "./document.ts";
-import { isOfStudent } from "./whole-logs.ts";
+import { isOfStudent } from "./rotated-logs.ts";
 import { isAboutWriter } from "../lines/statement.ts";
 
 /** The printed logs in one folder. Its path has slashes, and is empty for the folder that the user named. */

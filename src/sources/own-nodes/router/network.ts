@@ -1,9 +1,9 @@
 import { draw, type Millis, type NodeId } from "../../../raft/index.ts";
 import {
   findLinkFault,
+  healthyLinks,
   linkName,
   linksAfter,
-  wholeLinks,
   type ActionId,
   type ClusterHappening,
   type DropReason,
@@ -48,7 +48,7 @@ export class RouterNetwork {
   /** The last request that was repeated. Its sender has not sent it, so it must not get a reply. */
   #repeated: MessageId | undefined;
   #flightBytes = 0;
-  #links: Links = wholeLinks;
+  #links: Links = healthyLinks;
   #generator: number;
   #count = 0;
 

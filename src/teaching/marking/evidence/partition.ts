@@ -1,5 +1,5 @@
 import type { OpenedRun } from "../../../sources/saved/index.ts";
-import { isSplit, linksAfter, wholeLinks, type Links } from "../../../trace/index.ts";
+import { healthyLinks, isSplit, linksAfter, type Links } from "../../../trace/index.ts";
 import { met, missed, partly, type RequirementEvidence } from "./requirement-evidence.ts";
 
 type History = Extract<OpenedRun, { readonly kind: "run" }>["history"];
@@ -33,7 +33,7 @@ function partitionOf(history: History): "none" | "split" | "healed" {
     else if (event.kind === "testBegan") {
       // Each test has a new cluster, so its whole network heals nothing.
       nodes.clear();
-      [links, wasSplit] = [wholeLinks, false];
+      [links, wasSplit] = [healthyLinks, false];
     } else {
       const before = links;
       links = linksAfter(before, event);

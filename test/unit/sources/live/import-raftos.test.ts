@@ -12,7 +12,7 @@ import {
 import { RaftosFiles } from "../../../../src/sources/live/raftos/raftos-files.ts";
 import { decodeLogLine, decodeStorage } from "../../../../src/sources/live/raftos/raftos-decode.ts";
 import type { FollowedWal } from "../../../../src/sources/live/wal-follower.ts";
-import { wholeLogFile } from "../../../../src/sources/live/wal/wal.ts";
+import { uncompactedLogFileBeginning } from "../../../../src/sources/live/wal/wal.ts";
 import { codePoint } from "../../../support/code-point.ts";
 import { folderFor } from "./folders.ts";
 import { entries } from "./logs.ts";
@@ -368,5 +368,9 @@ test("any text gives a result, never an error", () => {
 });
 
 function walOf(imported: readonly Entry[]): FollowedWal {
-  return { log: logOf(imported), logFile: wholeLogFile, logFileLost: () => Promise.resolve() };
+  return {
+    log: logOf(imported),
+    logFile: uncompactedLogFileBeginning,
+    logFileLost: () => Promise.resolve(),
+  };
 }

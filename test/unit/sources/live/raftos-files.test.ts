@@ -19,7 +19,7 @@ import {
   type OpenedRaftosFiles,
 } from "../../../../src/sources/live/raftos/raftos-files.ts";
 import type { LogFileBeginning } from "../../../../src/sources/live/wal-follower.ts";
-import { wholeLogFile } from "../../../../src/sources/live/wal/wal.ts";
+import { uncompactedLogFileBeginning } from "../../../../src/sources/live/wal/wal.ts";
 import type { Notice } from "../../../../src/trace/index.ts";
 import { codePoint } from "../../../support/code-point.ts";
 import { caseCount } from "../../../support/case-count.ts";
@@ -53,7 +53,7 @@ async function openFiles(t: TestContext, folder: string, start: Start): Promise<
   const lost = { count: 0 };
   const wal = {
     log: start.saved.log,
-    logFile: start.logFile ?? wholeLogFile,
+    logFile: start.logFile ?? uncompactedLogFileBeginning,
     async logFileLost() {
       lost.count++;
     },

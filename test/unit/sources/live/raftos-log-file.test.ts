@@ -14,7 +14,7 @@ import {
 import { extendLogFileBeginning } from "../../../../src/sources/live/raftos/log-file-beginning.ts";
 import { RaftosLogFile } from "../../../../src/sources/live/raftos/raftos-log-file.ts";
 import { logLine } from "../../../../src/sources/live/raftos/raftos-format.ts";
-import { wholeLogFile } from "../../../../src/sources/live/wal/wal.ts";
+import { uncompactedLogFileBeginning } from "../../../../src/sources/live/wal/wal.ts";
 import { folderFor } from "./folders.ts";
 
 function entriesOf(count: number, name: string): readonly Entry[] {
@@ -27,9 +27,13 @@ test("a log file is cut at the right line, although many entries before are gone
   const path = join(await folderFor(t), "127.0.0.1_8000.log");
   const before = logOf(entriesOf(2500, "x"));
   const options = { earlierLog: null, lost: () => assert.fail("nothing is lost"), onNotice() {} };
-  const file = await RaftosLogFile.open(path, { ...options, log: before, beginning: wholeLogFile });
+  const file = await RaftosLogFile.open(path, {
+    ...options,
+    log: before,
+    beginning: uncompactedLogFileBeginning,
+  });
   t.after(() => file.close());
-  const beginning = await extendLogFileBeginning(wholeLogFile, before, 2000);
+  const beginning = await extendLogFileBeginning(uncompactedLogFileBeginning, before, 2000);
   let whole = before;
   for (const [keep, name] of [
     [2500, "more"],
@@ -46,7 +50,7 @@ test("a log file is cut at the right line, although many entries before are gone
 
 test("the beginning has the length and the checksum of all lines whose entries are gone", async () => {
   const log = logOf(entriesOf(2500, "x"));
-  const first = await extendLogFileBeginning(wholeLogFile, log, 1234);
+  const first = await extendLogFileBeginning(uncompactedLogFileBeginning, log, 1234);
   const second = await extendLogFileBeginning(first, compacted(log, 1234), 2001);
   const text = slice(log, 1, 2001).map(logLine).join("");
   assert.deepEqual(second, { after: 0, bytes: text.length, crc: crc32(text) });

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { emptyLog } from "../../../../src/raft/index.ts";
 import { RaftosFiles } from "../../../../src/sources/live/raftos/raftos-files.ts";
 import { RaftosStateFile } from "../../../../src/sources/live/raftos/raftos-state-file.ts";
-import { wholeLogFile } from "../../../../src/sources/live/wal/wal.ts";
+import { uncompactedLogFileBeginning } from "../../../../src/sources/live/wal/wal.ts";
 import { until } from "../../../support/until.ts";
 import { folderFor } from "./folders.ts";
 
@@ -40,7 +40,7 @@ test("a state that waits is written soon, though nothing more happens", async (t
     },
     saved: nothing,
     earlierLog: null,
-    wal: { log: emptyLog, logFile: wholeLogFile, logFileLost: async () => {} },
+    wal: { log: emptyLog, logFile: uncompactedLogFileBeginning, logFileLost: async () => {} },
     onNotice: () => {},
     addressOf: (id) => id,
     onError: (file, error) => assert.fail(`${file}: ${String(error)}`),

@@ -30,7 +30,7 @@ import { timelineHatch, TimelineLanes } from "./lanes.ts";
 import { bandWidths } from "./leader-bar.ts";
 import { TimelineLegend } from "./legend.ts";
 import { TimelinePrints } from "./prints.ts";
-import { WholeRun } from "./whole-run.ts";
+import { TimelineOverview } from "./overview.ts";
 import type { TimelineLanesContext, TimelineOverviewContext } from "./context.ts";
 import { loadOf, timelineShape, type TimelineShape } from "./shape.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
@@ -60,7 +60,7 @@ export class TimelineView implements View {
   readonly #svg = svg("svg", { role: "slider", tabindex: 0, class: "timeline-picture" });
   readonly #clip = svg("rect", { y: 0 });
   readonly #gaps = new TimelineGaps();
-  readonly #run = new WholeRun(this.#gaps.element);
+  readonly #run = new TimelineOverview(this.#gaps.element);
   readonly #lanes = new TimelineLanes();
   readonly #legend = new TimelineLegend();
   readonly #live = html("button", "timeline-live");

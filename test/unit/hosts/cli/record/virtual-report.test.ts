@@ -6,12 +6,18 @@ import {
   formatVirtualReport,
   seedLine,
 } from "../../../../../src/hosts/cli/record/virtual-report.ts";
-import type { WholeSeed } from "../../../../../src/sources/go-tests/index.ts";
+import type { CompleteSeed } from "../../../../../src/sources/go-tests/index.ts";
 
-const seed: WholeSeed = { number: 7, faults: "own", isRace: true, identity: "k3f9", test: "TestA" };
+const seed: CompleteSeed = {
+  number: 7,
+  faults: "own",
+  isRace: true,
+  identity: "k3f9",
+  test: "TestA",
+};
 
 /** The last two lines of the report. */
-function nextStep(exitCode: number, recorded: WholeSeed | null, group?: string): string {
+function nextStep(exitCode: number, recorded: CompleteSeed | null, group?: string): string {
   const options = { folder: "raft", run: "3A", isRace: false, group };
   const result = {
     exitCode,

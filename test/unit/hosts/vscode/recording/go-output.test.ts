@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   failureOf,
+  LineBuffer,
   parseFailureLocation,
-  WholeLines,
 } from "../../../../../src/hosts/vscode/recording/go-output.ts";
 
 const output = `Test (3B): basic agreement ...
@@ -51,7 +51,7 @@ test("a location is a file with a line, as t.Fatalf or the compiler names it", (
 
 test("a text is handed on as whole lines, even if it arrives in pieces", () => {
   const lines: string[] = [];
-  const text = new WholeLines((line) => void lines.push(line));
+  const text = new LineBuffer((line) => void lines.push(line));
   for (const piece of ["Test (3A", "): x ...\r\n  ... Pas", "sed\n", "\nok"]) text.add(piece);
   assert.deepEqual(lines, ["Test (3A): x ...", "  ... Passed", ""]);
   text.end();

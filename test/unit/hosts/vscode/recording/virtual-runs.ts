@@ -1,14 +1,14 @@
 import { noCoverage } from "../../../../../src/rules/observed/index.ts";
 import type {
+  CompleteSeed,
   SearchCount,
   TestsResult,
   VirtualNotice,
   VirtualOutcome,
-  WholeSeed,
 } from "../../../../../src/sources/go-tests/index.ts";
 import { diagnosis } from "../../../../support/diagnoses.ts";
 
-export const seed: WholeSeed = {
+export const seed: CompleteSeed = {
   number: 4711,
   faults: "harsh",
   isRace: false,

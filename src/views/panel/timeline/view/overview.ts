@@ -17,7 +17,7 @@ const markGap = 13;
  * The upper part of the timeline. It shows the whole run: who led, what happened, and which
  * part of it the lanes show.
  */
-export class WholeRun {
+export class TimelineOverview {
   readonly element = svg("g");
   readonly #caption = svg("text", { class: "timeline-caption", "text-anchor": "end" });
   /** The time at which the kept part of the run begins, if earlier events were dropped. */

@@ -12,7 +12,7 @@ import {
 import { nodeNumberInPath } from "./writers.ts";
 
 /** The files that are parts of one log, the oldest part first. */
-export interface WholeLog {
+export interface RotatedLog {
   readonly files: readonly LabLog[];
   /** A file from which this log may go on, if the lines do not decide it. */
   readonly mayFollow: LabLog | undefined;
@@ -34,7 +34,7 @@ const shortPause: Millis = 60_000;
  * also be the log of node 1, or that of an earlier run. So the lines of each part must go on from those of the
  * part before. Files with other names are one log if their lines leave no doubt.
  */
-export function wholeLogs(logs: readonly LabLog[]): readonly WholeLog[] {
+export function groupRotatedLogs(logs: readonly LabLog[]): readonly RotatedLog[] {
   if (logs.length === 1) return [{ files: logs, mayFollow: undefined }];
   const all = logs.map(edgesOf).toSorted(olderFirst);
   const chains = new Map(logs.map((log) => [log, [log]]));
@@ -75,7 +75,7 @@ export function wholeLogs(logs: readonly LabLog[]): readonly WholeLog[] {
 export function ofEarlierRuns(logs: readonly LabLog[]): ReadonlySet<LabLog> {
   if (logs.every(mayBeOfEarlierRun) || !logs.some(mayBeOfEarlierRun)) return new Set();
   return new Set(
-    wholeLogs(logs).flatMap(({ files }) => (files.every(mayBeOfEarlierRun) ? files : [])),
+    groupRotatedLogs(logs).flatMap(({ files }) => (files.every(mayBeOfEarlierRun) ? files : [])),
   );
 }
 

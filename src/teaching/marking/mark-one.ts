@@ -14,7 +14,12 @@ import { withSubmission, type Listing } from "./reading/listing.ts";
 import { withoutDiscardedClusters } from "./reading/node-folders.ts";
 import { filesOfReport, pagesAmong } from "./reading/reports.ts";
 import { readFiles, type ReadFiles } from "./reading/submission.ts";
-import { linkProblems, someOf, whyNothing, type WhyNothing } from "./reading/why-nothing.ts";
+import {
+  explainUnmarkable,
+  linkProblems,
+  someOf,
+  type UnmarkableReason,
+} from "./reading/unmarkable-reason.ts";
 import { isPracticeAlone, type Task } from "./task.ts";
 import { typedReportsIn } from "./typed-reports.ts";
 
@@ -105,7 +110,7 @@ async function markListed(
       practice.file === "read"
         ? { problem: null, byHand: false, remarks: problems }
         : practice.file === "none"
-          ? whyNothing(listing, problems, "answers")
+          ? explainUnmarkable(listing, problems, "answers")
           : { problem: practice.requirement.reason, byHand: false, remarks: problems };
     return { submission: withPractice(rowOf(input, task, why), practice, task), traits: [] };
   }
@@ -123,7 +128,7 @@ async function unlessOnlyPractice(
   if (!row.byHand) return row;
   const reports = await reportsOfPracticeIn(listing);
   const files = listing.files.filter((file) => !reports.includes(file));
-  if (whyNothing({ ...listing, files }, []).byHand) return row;
+  if (explainUnmarkable({ ...listing, files }, []).byHand) return row;
   const problem = `There is only practice, and no cluster, in ${someOf(reports.map(({ path }) => path))}.`;
   return { ...row, problem, byHand: false };
 }
@@ -198,7 +203,7 @@ async function markCluster(
     (one, other) => pointsOf(other) - pointsOf(one) || metIn(other) - metIn(one),
   );
   if (best === undefined) {
-    return { submission: rowOf(input, task, whyNothing(listing, problems)), traits: [] };
+    return { submission: rowOf(input, task, explainUnmarkable(listing, problems)), traits: [] };
   }
   const remarks = [...fewOf(problems), ...best.remarks, ...hiddenBy(best, candidates)];
   const { requirements, uncounted } = best;
@@ -212,7 +217,7 @@ async function markCluster(
 function rowOf(
   { name, folder, uploads }: SubmissionInput,
   task: Task,
-  { problem, byHand, remarks }: Pick<MarkedSubmission, keyof WhyNothing>,
+  { problem, byHand, remarks }: Pick<MarkedSubmission, keyof UnmarkableReason>,
 ): MarkedSubmission {
   const most = task.requirements.reduce((sum, { points }) => sum + points, 0);
   const nothing = { points: 0, requirements: [], uncounted: [], reports: [] };

@@ -1,7 +1,7 @@
 import { addToGroup } from "../../platform/index.ts";
 import { answersFileName, nameKey, wordsOfName } from "../answers/index.ts";
 import { practiceOf, type MarkedSubmission } from "./marked.ts";
-import { someOf } from "./reading/why-nothing.ts";
+import { someOf } from "./reading/unmarkable-reason.ts";
 import { namesIn } from "./results/summary.ts";
 
 /**

@@ -2,7 +2,7 @@ import type { Message, NodeId } from "../../raft/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { isAsUpToDate, type GeneratedNode } from "./reachable.ts";
-import { whyVotes } from "./why-vote.ts";
+import { explainVotes } from "./explain-votes.ts";
 
 type VoteRequest = Extract<Message, { kind: "RequestVote" }>;
 export type EntriesRequest = Extract<Message, { kind: "AppendEntries" }>;
@@ -50,7 +50,7 @@ export function receiverConditions(
       id: "log",
       label: t("The candidate's log is less up-to-date"),
       holds: isAsUpToDate(sender.log, receiver.log),
-      why: whyVotes(sender, [receiver], t),
+      why: explainVotes(sender, [receiver], t),
     },
   ];
 }

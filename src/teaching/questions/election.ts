@@ -8,7 +8,7 @@ import { mistakesBeside, nodeNamesOf, nodeOption, noneOption, orNone } from "./a
 import type { PartWithAnswer, Question } from "./question.ts";
 import { isAsUpToDate, oneOf, reachableStates, shuffled, type GeneratedNode } from "./reachable.ts";
 import { QuestionGame } from "./question-game.ts";
-import { whyVotes } from "./why-vote.ts";
+import { explainVotes } from "./explain-votes.ts";
 
 /**
  * Who can be elected, and by whose votes (§5.2, §5.4.1)?
@@ -217,7 +217,7 @@ function votersPart(cluster: Cluster, candidate: GeneratedNode, t: Translate): P
     options: [...idsOf(others).map(nodeOption), noneOption(t)],
     marked: [{ kind: "node", node: candidate.id }],
     right,
-    why: whyVotes(candidate, others, t),
+    why: explainVotes(candidate, others, t),
     mistakes: mistakesBeside(
       right,
       wrongVotings(t).map(({ votes, text }) => ({ picked: pickedBy(votes), text })),
@@ -286,7 +286,7 @@ function electionFrames(
     game.frameAfter({
       lines: [`deliver ${id} to up`, `lose ${id} to down`],
       caption: t("The requests of {0} arrive", name),
-      effects: whyVotes(candidate, othersOf(cluster, candidate), t),
+      effects: explainVotes(candidate, othersOf(cluster, candidate), t),
     }),
     game.frameAfter({
       lines: [`deliver up to ${id}`],

@@ -8,7 +8,7 @@ import { agreedLength, isAsUpToDate, votersFor, type GeneratedLog } from "./reac
 import { QuestionGame } from "./question-game.ts";
 import { reachedIn, type GeneratedLeadership } from "./leaderships.ts";
 import { copiesOf, entryNameOf, holdsEntry, type LogPrefix } from "./survival.ts";
-import { whyVotes } from "./why-vote.ts";
+import { explainVotes } from "./explain-votes.ts";
 
 /** A leader needs a few messages for each entry; with so many, something has gone wrong. */
 const maxMessages = 30;
@@ -129,7 +129,7 @@ export class FilmRecorder extends QuestionGame {
       majorityOf(disks.length),
       this.board.nodes.find((node) => node.id === id)?.votes.length ?? 0,
     );
-    const effects = whyVotes(
+    const effects = explainVotes(
       best,
       disks.filter((node) => node !== best),
       t,
@@ -216,7 +216,7 @@ export class FilmRecorder extends QuestionGame {
       candidate.currentTerm,
       nodeNamesOf([candidate, ...granters], t),
     );
-    const effects = candidate.log.length > 0 ? whyVotes(candidate, granters, t) : [];
+    const effects = candidate.log.length > 0 ? explainVotes(candidate, granters, t) : [];
     return { move, effects };
   }
 

@@ -62,8 +62,8 @@ export function nodePairsOf(
 }
 
 /** What is wrong with the logs, and then the rule. */
-export function whyImpossible(flaw: Flaw, t: Translate): readonly CitedSentence[] {
-  return [{ text: flawText(flaw, t), section: "" }, whyLogRule(flaw.rule, t)];
+export function explainLogFlaw(flaw: Flaw, t: Translate): readonly CitedSentence[] {
+  return [{ text: flawText(flaw, t), section: "" }, explainLogInvariant(flaw.rule, t)];
 }
 
 function flawText({ rule, node, index, term, witness }: Flaw, t: Translate): string {
@@ -100,7 +100,7 @@ function flawText({ rule, node, index, term, witness }: Flaw, t: Translate): str
   }
 }
 
-export function whyLogRule(rule: LogRule, t: Translate): CitedSentence {
+export function explainLogInvariant(rule: LogRule, t: Translate): CitedSentence {
   const texts: Record<LogRule, string> = {
     falling: t(
       "Terms never decrease along a log. A leader appends only entries of its own term, and a node that knows a newer term refuses that leader.",

@@ -11,14 +11,14 @@ import { FilmRecorder } from "./film-recorder.ts";
 import {
   copiesOf,
   entryNameOf,
+  explainGuardEntry,
+  explainRivalWin,
   guardOf,
   holdsEntry,
   isOnMajority,
   majorityCorrection,
   prefixesOf,
   rivalsOf,
-  whyGuarded,
-  whyRivalWins,
   type LogPrefix,
 } from "./survival.ts";
 
@@ -128,7 +128,7 @@ function whyOf(asked: EntryAndLogs, t: Translate): readonly CitedSentence[] {
   const guard = guardOf(entry, nodes);
   if (guard !== undefined) {
     const text = t("No node can overwrite this entry, now or later.");
-    return [{ text, section: "" }, whyGuarded(guard, nodes, t)];
+    return [{ text, section: "" }, explainGuardEntry(guard, nodes, t)];
   }
   const losers = lackersOf(asked).filter((node) => !canWin(node, nodes));
   const tooOld = t(
@@ -137,7 +137,7 @@ function whyOf(asked: EntryAndLogs, t: Translate): readonly CitedSentence[] {
   );
   return [
     { text: t("This entry can be lost: a leader that lacks it overwrites it."), section: "§5.3" },
-    ...rivalsOf(entry, nodes).map((rival) => whyRivalWins(rival, nodes, t)),
+    ...rivalsOf(entry, nodes).map((rival) => explainRivalWin(rival, nodes, t)),
     ...(losers.length > 0 ? [{ text: tooOld, section: "" }] : []),
   ];
 }

@@ -2,7 +2,7 @@ import { invariant, type NodeId, type Term } from "../../raft/index.ts";
 import type { Film, Spot } from "../../views/practice/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
-import { whyLogRule, type Flaw } from "./flaws.ts";
+import { explainLogInvariant, type Flaw } from "./flaws.ts";
 import { agreedLength, type GeneratedLog } from "./reachable.ts";
 import { FilmRecorder } from "./film-recorder.ts";
 
@@ -39,7 +39,7 @@ export function* refusalFilm(
   const text = t("{0} cannot get the log of the question in this way.", nodeName(node.id));
   return recorder.film(t("A node refuses the step that these logs need"), [
     { text, section: "" },
-    whyLogRule(flaw.rule, t),
+    explainLogInvariant(flaw.rule, t),
   ]);
 }
 

@@ -11,13 +11,13 @@ import { generateLeaderships, reachedIn, type GeneratedLeadership } from "./lead
 import { FilmRecorder } from "./film-recorder.ts";
 import {
   entryNameOf,
+  explainGuardEntry,
+  explainRivalWin,
   guardOf,
   isOnMajority,
   majorityCorrection,
   prefixesOf,
   rivalsOf,
-  whyGuarded,
-  whyRivalWins,
   type LogPrefix,
 } from "./survival.ts";
 
@@ -286,11 +286,11 @@ function whySafe(asked: LeaderProgress, t: Translate): readonly CitedSentence[] 
   const guard = guardOf(log.slice(0, asked.safe), nodes);
   invariant(guard !== undefined, "only proven cases are asked");
   const point = t("The log is safe up to index {0}.", asked.safe);
-  const kept = claimWith(point, whyGuarded(guard, nodes, t));
+  const kept = claimWith(point, explainGuardEntry(guard, nodes, t));
   const loss = firstLoss(asked);
   if (loss === undefined) return [kept];
   const lost = t("But {0} can be overwritten.", entryNameOf(loss.entry, t));
-  return [kept, claimWith(lost, whyRivalWins(loss.rival, nodes, t))];
+  return [kept, claimWith(lost, explainRivalWin(loss.rival, nodes, t))];
 }
 
 /** A claim and its reason share a paragraph, so that the explanation fits a small window. */

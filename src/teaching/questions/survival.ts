@@ -63,7 +63,7 @@ export function entryNameOf(entry: LogPrefix, t: Translate): string {
 }
 
 /** Why every future leader has the guard, and so all entries before it. */
-export function whyGuarded(
+export function explainGuardEntry(
   guard: LogPrefix,
   nodes: readonly GeneratedLog[],
   t: Translate,
@@ -81,7 +81,7 @@ export function whyGuarded(
 }
 
 /** It follows a sentence that names the entry. */
-export function whyRivalWins(
+export function explainRivalWin(
   rival: GeneratedLog,
   nodes: readonly GeneratedLog[],
   t: Translate,

@@ -3,7 +3,14 @@ import type { Film } from "../../views/practice/index.ts";
 import { joined, type CitedSentence, type Translate } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { boardOfLogs } from "./board-of-logs.ts";
-import { flawsOf, logRules, nodePairsOf, whyImpossible, type Flaw, type LogRule } from "./flaws.ts";
+import {
+  explainLogFlaw,
+  flawsOf,
+  logRules,
+  nodePairsOf,
+  type Flaw,
+  type LogRule,
+} from "./flaws.ts";
 import { mistakesBeside, nodeOption } from "./answer-options.ts";
 import type { PartWithAnswer, Question } from "./question.ts";
 import { agreedLength, oneOf, shuffled, type GeneratedLog } from "./reachable.ts";
@@ -156,7 +163,7 @@ function positionPart(nodes: readonly GeneratedLog[], flaw: Flaw, t: Translate):
     options: nodes.map(({ id }) => nodeOption(id)),
     marked: [],
     right,
-    why: whyImpossible(flaw, t),
+    why: explainLogFlaw(flaw, t),
     mistakes: harmless.map((pair) => ({
       picked: pair.map(({ id }) => id),
       text: t(
@@ -178,7 +185,7 @@ function rulePart(order: readonly LogRule[], flaw: Flaw, t: Translate): PartWith
     options: order.map((id) => ({ id, at: null, label: labels[id] })),
     marked: [],
     right: [flaw.rule],
-    why: whyImpossible(flaw, t),
+    why: explainLogFlaw(flaw, t),
     mistakes: [],
   };
 }

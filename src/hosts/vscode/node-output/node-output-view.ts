@@ -22,7 +22,7 @@ import { notify, offerOutput } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
 import { onPageRequest, pageStrings, postToPage, showPage } from "../ui/show-page.ts";
 import { manageTrust } from "../ui/trust.ts";
-import { whyClosed } from "../window/why-closed.ts";
+import { noRunReason } from "../window/no-run-reason.ts";
 
 /**
  * The view below the editors that shows the output of all nodes side by side, like terminals with
@@ -61,7 +61,7 @@ export class NodeOutputView implements Disposable {
     const pump = new NodeOutputPump({
       shown: () => this.#shown(),
       closed: () => {
-        const why = this.#isLogPlayed ? "playedLog" : whyClosed(this.#lab);
+        const why = this.#isLogPlayed ? "playedLog" : noRunReason(this.#lab);
         return { kind: "closed", why, strings: pageStrings() };
       },
       post: (update) => postToPage(this.#view, update),

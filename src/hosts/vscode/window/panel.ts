@@ -23,7 +23,7 @@ import { PageLoad } from "./page-load.ts";
 import { PanelFocus } from "./panel-focus.ts";
 import { pageStrings, panelIcon, postToPage, showPage } from "../ui/show-page.ts";
 import { manageTrust } from "../ui/trust.ts";
-import { whyClosed } from "./why-closed.ts";
+import { noRunReason } from "./no-run-reason.ts";
 
 const detailsKey = "panel.prefersDetails";
 
@@ -145,7 +145,7 @@ export class ClusterPanel extends Panel implements Disposable {
 
   protected withoutRun() {
     return {
-      why: whyClosed(this.#lab),
+      why: noRunReason(this.#lab),
       hasLastRun: hasLastRun(this.#extension),
       hadOwnNodes: isLastRunOfOwnProgram(this.#extension),
     };

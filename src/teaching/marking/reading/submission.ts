@@ -35,7 +35,7 @@ import {
 } from "./submission-file.ts";
 import { foldersWithLogs, foldersWithNodes, type NodeFolder } from "./node-folders.ts";
 import { unpackedLog } from "./unpacked-log.ts";
-import { someOf } from "./why-nothing.ts";
+import { someOf } from "./unmarkable-reason.ts";
 
 /** What was read from some files of a submission. Without a lab and a run, nothing can be checked. */
 export interface ReadFiles extends Evidence {

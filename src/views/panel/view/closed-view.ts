@@ -41,7 +41,7 @@ export class ClosedView implements View {
       </div>`;
   }
 
-  #trusted(why: WhyTrusted, model: PanelModel, t: Translate): TemplateResult {
+  #trusted(why: TrustedClosedReason, model: PanelModel, t: Translate): TemplateResult {
     const isIdle = why === "noCluster";
     const isOwn = isIdle && model.hadOwnNodes;
     const start = isOwn
@@ -110,9 +110,9 @@ export class ClosedView implements View {
   }
 }
 
-type WhyTrusted = Exclude<ClosedBecause, "untrusted">;
+type TrustedClosedReason = Exclude<ClosedBecause, "untrusted">;
 
-function titleOf(why: WhyTrusted, hadCluster: boolean, t: Translate): string {
+function titleOf(why: TrustedClosedReason, hadCluster: boolean, t: Translate): string {
   switch (why) {
     case "noCluster":
       return hadCluster
@@ -127,7 +127,12 @@ function titleOf(why: WhyTrusted, hadCluster: boolean, t: Translate): string {
   }
 }
 
-function textOf(why: WhyTrusted, hadCluster: boolean, isReal: boolean, t: Translate): string {
+function textOf(
+  why: TrustedClosedReason,
+  hadCluster: boolean,
+  isReal: boolean,
+  t: Translate,
+): string {
   switch (why) {
     case "noCluster":
       return hadCluster

@@ -6,5 +6,5 @@ export { dropText, messageFields, messageLabel } from "./message-text.ts";
 export { forecastTexts } from "./forecast-texts.ts";
 export { refusalText } from "./refusal-text.ts";
 export { replacementText } from "./replacement-text.ts";
-export { explainCommitStatus } from "./why.ts";
+export { explainCommitStatus } from "./explain-commit-status.ts";
 export { inEnglish, inNames, namesOf, type FormatContext } from "./format-context.ts";

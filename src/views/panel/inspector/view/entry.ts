@@ -3,7 +3,7 @@ import type { LogIndex } from "../../../../raft/index.ts";
 import { isSavingKnown } from "../../cluster/node-status.ts";
 import { isOfOwnNodes, isPlayedLog, type Detail, type EntryCopy } from "../../protocol/protocol.ts";
 import { forecastBox } from "./forecast.ts";
-import { hint, nodeLink, termChip, whyList, type InspectorContext } from "./widgets.ts";
+import { hint, nodeLink, renderReasons, termChip, type InspectorContext } from "./widgets.ts";
 
 type EntryDetail = Extract<Detail, { readonly kind: "entry" }>;
 
@@ -37,7 +37,7 @@ export function renderEntryDetails(
             <span class="mono">${shown.entry.text}</span> ${termChip(shown.entry.term)}
           </p>`
     }
-    ${isLog ? nothing : whyList(why, deciding)} ${forecastBox("entry", context)}
+    ${isLog ? nothing : renderReasons(why, deciding)} ${forecastBox("entry", context)}
     <h3>${t("Copies")}</h3>
     <table class="grid">
       <thead>

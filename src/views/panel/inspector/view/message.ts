@@ -9,9 +9,9 @@ import {
   factList,
   hint,
   nodeLink,
+  renderReasons,
   termChip,
   toCode,
-  whyList,
   type InspectorContext,
 } from "./widgets.ts";
 
@@ -89,5 +89,5 @@ function receipt(
   { t, nameOf }: InspectorContext,
 ): TemplateResult {
   return html`<h3>${t("What {0} did with it", nameOf(receiver))}</h3>
-    ${why.length > 0 ? whyList(why) : hint(t("Nothing changed: this is a routine message."))}`;
+    ${why.length > 0 ? renderReasons(why) : hint(t("Nothing changed: this is a routine message."))}`;
 }

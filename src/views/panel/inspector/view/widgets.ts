@@ -24,7 +24,7 @@ export function termChip(term: number): TemplateResult {
 }
 
 /** Sentences that build on one another. The sentence `deciding` stands out, if there is one. */
-export function whyList(why: readonly CitedSentence[], deciding = -1): TemplateResult {
+export function renderReasons(why: readonly CitedSentence[], deciding = -1): TemplateResult {
   return html`<ol class="why">
     ${why.map(
       ({ text, section }, at) =>

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CommitVerdict, Copy, EntryStatus } from "../../../../../src/run/history/index.ts";
-import { explainCommitStatus } from "../../../../../src/views/wording/sentences/why.ts";
+import { explainCommitStatus } from "../../../../../src/views/wording/sentences/explain-commit-status.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/format-context.ts";
 
 const format = { t: inEnglish, nameOf: (id: string) => id };

@@ -5,7 +5,7 @@ import { nodeNamesOf } from "./answer-options.ts";
 import { compareGeneratedLogs, type GeneratedLog } from "./reachable.ts";
 
 /** What these nodes do if they are free to vote. Voters with the same reason share a sentence. */
-export function whyVotes(
+export function explainVotes(
   candidate: GeneratedLog,
   voters: readonly GeneratedLog[],
   t: Translate,

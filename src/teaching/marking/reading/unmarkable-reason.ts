@@ -4,7 +4,7 @@ import { isDocument, isGzippedLog, isOtherArchive, isPage, isRun, isZip } from "
 import { submissionFileName, type SubmissionFile } from "./submission-file.ts";
 import type { Listing } from "./listing.ts";
 
-export interface WhyNothing {
+export interface UnmarkableReason {
   readonly problem: string;
   readonly byHand: boolean;
   readonly remarks: readonly string[];
@@ -16,11 +16,11 @@ const wantedTexts = {
 };
 
 /** Says why nothing in a submission can be checked. `problems` are about the files that could not be read. */
-export function whyNothing(
+export function explainUnmarkable(
   listing: Listing,
   problems: readonly string[],
   wanted: keyof typeof wantedTexts = "cluster",
-): WhyNothing {
+): UnmarkableReason {
   const { readable, example } = wantedTexts[wanted];
   const { files, passedOver } = listing;
   const archives = files.filter(

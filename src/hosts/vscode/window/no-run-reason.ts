@@ -3,7 +3,7 @@ import type { Lab } from "../../../commands/index.ts";
 import type { ClosedBecause } from "../../../views/panel/index.ts";
 
 /** Why the panel or the node output has no run to show. */
-export function whyClosed({ state: { kind } }: Lab): ClosedBecause {
+export function noRunReason({ state: { kind } }: Lab): ClosedBecause {
   if (kind === "starting" || kind === "stopping") return kind;
   return workspace.isTrusted ? "noCluster" : "untrusted";
 }

@@ -4,7 +4,7 @@ import { observedKinds } from "../../src/rules/checks/index.ts";
 import { cite, type Certainty } from "../../src/rules/index.ts";
 import { Run } from "../../src/run/index.ts";
 import { openRunIn, runMetadataOf } from "../../src/sources/saved/index.ts";
-import { writtenRun } from "../../src/sources/saved/writing/written-run.ts";
+import { serializeRun } from "../../src/sources/saved/writing/serialize-run.ts";
 import { TraceEncoder } from "../../src/trace/index.ts";
 import { command, Observer } from "./observed-run.ts";
 
@@ -59,7 +59,7 @@ export async function savedOwnRun(plan: OwnRunPlan) {
     },
   });
   await run.start(new AbortController().signal);
-  const pieces = [...writtenRun(run.history, 0, runMetadataOf(run), new TraceEncoder())];
+  const pieces = [...serializeRun(run.history, 0, runMetadataOf(run), new TraceEncoder())];
   const opened = await openRunIn(Buffer.from(pieces.map(({ text }) => text).join("")));
   assert(opened.kind === "run" && opened.problem === null);
   return opened;

@@ -5,7 +5,7 @@ import {
   type TextEdit,
 } from "vscode-languageserver";
 import { TextDocument } from "vscode-languageserver-textdocument";
-import { writtenTextOf } from "../../sources/live/written/index.ts";
+import { originalTextFromWal } from "../../sources/live/written/index.ts";
 import { addressOfDocument, pathOf } from "./addresses.ts";
 import { problemSource } from "./to-lsp.ts";
 
@@ -23,7 +23,7 @@ export async function restoreActions(
   const diagnostics = atCursor.filter(({ source }) => source === problemSource);
   if (path === null || diagnostics.length === 0) return [];
   const text = document.getText().replaceAll("\r\n", "\n");
-  const written = await writtenTextOf(path, file, text);
+  const written = await originalTextFromWal(path, file, text);
   if (written === undefined || written === text) return [];
   const change = { textDocument: { uri, version }, edits: [smallestEdit(text, written)] };
   return [

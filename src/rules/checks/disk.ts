@@ -40,7 +40,7 @@ export function withSnapshot(log: Log, index: LogIndex, term: Term, committed: L
 /**
  * The log after `entries` were written from index `first` on; undefined if there would be a gap before them.
  */
-export function written(
+export function logAfterWrite(
   log: Log,
   first: LogIndex,
   entries: EventOf<"appended">["entries"],
@@ -67,7 +67,8 @@ export function unsavedBy(
       currentTerm: vote?.currentTerm ?? after.currentTerm,
       votedFor: vote === null ? after.votedFor : vote.votedFor,
       // Entries after a gap do not count, because a node ignores them when it reads its disk.
-      log: log === null ? after.log : (written(after.log, log.from, log.entries) ?? after.log),
+      log:
+        log === null ? after.log : (logAfterWrite(after.log, log.from, log.entries) ?? after.log),
     };
   }
   return { changes, after };

@@ -12,7 +12,7 @@ export const rememberedSnapshots = 64;
 /** A longer snapshot counts as several, so that the remembered ones fit into 8 MB. */
 const charactersPerSlot = 125_000;
 
-type Written = Pick<Snapshot, "index" | "data">;
+type SnapshotData = Pick<Snapshot, "index" | "data">;
 
 interface State {
   readonly data: string;
@@ -34,7 +34,7 @@ export const sameState: Check = {
     );
 
     function checkSnapshot(
-      { index, data }: Written,
+      { index, data }: SnapshotData,
       event: NodeEvent,
       report: ReportCheckFinding,
     ): void {

@@ -21,7 +21,7 @@ import {
   type Term,
 } from "../../raft/index.ts";
 import type { EventOf, Moment, NodeEvent, NodeView, TraceEvent } from "../../trace/index.ts";
-import { unsavedBy, withSnapshot, written, type Durable, type Unsaved } from "./disk.ts";
+import { logAfterWrite, unsavedBy, withSnapshot, type Durable, type Unsaved } from "./disk.ts";
 
 /**
  * What is known about one node. Its log includes the entries that its snapshot has replaced (§7), as far as
@@ -181,7 +181,7 @@ function changed(
     case "truncated":
       return { ...node, log: truncateFrom(node.log, event.from), logSince: event };
     case "appended": {
-      const log = written(node.log, event.first, event.entries);
+      const log = logAfterWrite(node.log, event.first, event.entries);
       // Events are missing before this one. We forget the node, because we would check later events against a
       // wrong log.
       return log === undefined ? undefined : { ...node, log, logSince: event };

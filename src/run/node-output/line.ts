@@ -31,7 +31,7 @@ export interface NodeOutputLine {
 }
 
 /** A line as the file has it. `time` is the time of the event in milliseconds since 1970. A term of null is unknown. */
-export function writtenLine(
+export function formatNodeOutputLine(
   { term, role, text }: Pick<NodeOutputLine, "role" | "text"> & { readonly term: Term | null },
   time: number,
 ): string {
@@ -39,7 +39,7 @@ export function writtenLine(
 }
 
 /** The second that was written last. Under load, many events happen in the same second. */
-let written = { second: Number.NaN, text: "" };
+let timestampCache = { second: Number.NaN, text: "" };
 
 /**
  * The time in the machine's time zone, from the year to the millisecond. So lines that are sorted as text are
@@ -47,9 +47,9 @@ let written = { second: Number.NaN, text: "" };
  */
 function localTime(time: number): string {
   const second = Math.floor(time / 1000) * 1000;
-  if (second !== written.second) {
+  if (second !== timestampCache.second) {
     const local = new Date(second - new Date(second).getTimezoneOffset() * 60_000);
-    written = { second, text: local.toISOString().replace("T", " ").replace("000Z", "") };
+    timestampCache = { second, text: local.toISOString().replace("T", " ").replace("000Z", "") };
   }
-  return written.text + String(Math.floor(time - second)).padStart(3, "0");
+  return timestampCache.text + String(Math.floor(time - second)).padStart(3, "0");
 }

@@ -19,7 +19,7 @@ import {
   type Moment,
   type NodeEvent,
 } from "../../trace/index.ts";
-import { writtenLine, type NodeOutputLine, type OutputLineCategory } from "./line.ts";
+import { formatNodeOutputLine, type NodeOutputLine, type OutputLineCategory } from "./line.ts";
 import { NodeReplacementTracker } from "./node-replacement-tracker.ts";
 import {
   outputFailureText,
@@ -81,7 +81,7 @@ export class NodeOutput {
     // A node that fails before it has read its wal does not know its term. Its file may hold earlier runs.
     const isTermUnknown = event.kind === "failed" && this.#term === 0;
     for (const line of this.linesFor(event)) {
-      text += writtenLine(isTermUnknown ? { ...line, term: null } : line, time);
+      text += formatNodeOutputLine(isTermUnknown ? { ...line, term: null } : line, time);
     }
     return text;
   }

@@ -34,7 +34,7 @@ export class AppendFile {
   #buffer = "";
   #writing: Promise<void> | undefined;
   /** When the last write began, as `performance.now()` tells it. */
-  #written = Number.NEGATIVE_INFINITY;
+  #lastWriteTime = Number.NEGATIVE_INFINITY;
   #later: NodeJS.Timeout | undefined;
   #hasFailed = false;
   /** True while the text of a failed write waits for the retry. */
@@ -75,7 +75,7 @@ export class AppendFile {
 
   #writeSoon(): void {
     if (this.#later !== undefined) return;
-    const wait = this.#written + apartMillis - performance.now();
+    const wait = this.#lastWriteTime + apartMillis - performance.now();
     if (wait <= 0) this.#begin();
     else this.#later = setTimeout(() => this.#begin(), wait);
   }
@@ -89,7 +89,7 @@ export class AppendFile {
   async #drain(): Promise<void> {
     const text = this.#buffer;
     this.#buffer = "";
-    this.#written = performance.now();
+    this.#lastWriteTime = performance.now();
     try {
       let isThere: boolean;
       do {

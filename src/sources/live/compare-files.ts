@@ -155,7 +155,7 @@ async function compareNode(
     const committed = running?.committed ?? null;
     const written = { log: saved.log, logFile, committed };
     const difference = await logDifference(
-      await asWritten(log ?? Buffer.alloc(0), pace),
+      await normalizeLineEnds(log ?? Buffer.alloc(0), pace),
       written,
       pace,
     );
@@ -241,7 +241,7 @@ async function bytesOf(path: string): Promise<Buffer | undefined> {
 }
 
 /** The bytes of a `.log` with our line ends. */
-async function asWritten(file: Buffer, pace: Pace): Promise<Buffer> {
+async function normalizeLineEnds(file: Buffer, pace: Pace): Promise<Buffer> {
   if (!file.includes("\r")) return file;
   const pieces = Array.from({ length: Math.ceil(file.length / chunkBytes) }, (_, at) =>
     file.subarray(at * chunkBytes, (at + 1) * chunkBytes),

@@ -9,7 +9,7 @@ export { printPdf } from "./node/print-pdf.ts";
 export { readSource } from "./node/read-source.ts";
 export { ReportFile } from "./node/report-file.ts";
 export { isDraftReport, saveAnswers } from "./node/save-answers.ts";
-export { whyNotWritten } from "./node/disk.ts";
+export { describeWriteError } from "./node/disk.ts";
 export {
   reportExtensions,
   writeReport,

@@ -40,7 +40,7 @@ export function outcomesIn(effects: readonly Effect[]): readonly MembershipOutco
   return effects.flatMap((effect) => (effect.kind === "membershipEnded" ? [effect.outcome] : []));
 }
 
-export function written(node: RaftNode): string {
+export function formatConfiguration(node: RaftNode): string {
   const { voters, outgoing, learners } = newestConfiguration(node.state);
   const old = outgoing.length === 0 ? "" : `${outgoing.join("")} → `;
   const learning = learners.length === 0 ? "" : ` +${learners.join("")}`;

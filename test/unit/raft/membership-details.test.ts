@@ -20,8 +20,8 @@ import {
   commit,
   elect,
   enterJoint,
+  formatConfiguration,
   outcomesIn,
-  written,
 } from "./changes.ts";
 
 // Tests details that are easily forgotten when members join and leave (§6).
@@ -31,34 +31,34 @@ test("who learns already goes on to learn while others come, or are given up", (
   change(node, { add: ["L"], as: "learners" });
   commit(node);
   change(node, { add: ["D"] });
-  assert.equal(written(node), "ABC +LD");
+  assert.equal(formatConfiguration(node), "ABC +LD");
   commit(node);
   acknowledge(node, "L", lastIndex(node.state.log));
   const timeout = 10 * node.state.timing.electionTimeoutMillis.max;
   const end = wake(node, now + timeout + 1);
   assert.deepEqual(outcomesIn(end), [{ kind: "timedOut", node: "D" }]);
-  assert.equal(written(node), "ABC +L");
+  assert.equal(formatConfiguration(node), "ABC +L");
 });
 
 test("learners come and go without a joint configuration, for no majority changes", () => {
   const node = settledLeader("1", 2);
   change(node, { add: ["L"], as: "learners" });
-  assert.equal(written(node), "ABC +L");
+  assert.equal(formatConfiguration(node), "ABC +L");
   assert.deepEqual(outcomesIn(commit(node)), [{ kind: "done" }]);
   change(node, { remove: ["L"] });
-  assert.equal(written(node), "ABC");
+  assert.equal(formatConfiguration(node), "ABC");
 });
 
 test("a voter can become a learner, and a learner a voter", () => {
   const node = settledLeader("1", 2);
   change(node, { add: ["C"], as: "learners" });
-  assert.equal(written(node), "ABC → AB +C");
+  assert.equal(formatConfiguration(node), "ABC → AB +C");
   commit(node);
-  assert.equal(written(node), "AB +C");
+  assert.equal(formatConfiguration(node), "AB +C");
   commit(node);
   acknowledge(node, "C", lastIndex(node.state.log));
   change(node, { add: ["C"] });
-  assert.equal(written(node), "AB → ABC");
+  assert.equal(formatConfiguration(node), "AB → ABC");
 });
 
 test("who is to be added and removed at once is removed", () => {
@@ -67,7 +67,7 @@ test("who is to be added and removed at once is removed", () => {
   change(node, { add: ["C", "D"], remove: ["C"] });
   commit(node);
   acknowledge(node, "D", lastIndex(node.state.log));
-  assert.equal(written(node), "ABC → ABD");
+  assert.equal(formatConfiguration(node), "ABC → ABD");
 });
 
 test("while two configurations are joint no other change begins, though the joint one is committed", () => {
@@ -76,7 +76,7 @@ test("while two configurations are joint no other change begins, though the join
   appendConfiguration(node, joint, 2);
   elect(node, "B", "C", "D");
   assert.deepEqual(outcomesIn(change(node, { add: ["E"] })), [{ kind: "busy" }]);
-  assert.equal(written(node), "ABC → ABD");
+  assert.equal(formatConfiguration(node), "ABC → ABD");
 });
 
 test("a leader that leaves tells the others how far all is committed, then has the fullest log lead", () => {
@@ -125,7 +125,7 @@ test("a change waits until a transfer of the leadership has come to its end", ()
   saved(node);
   acknowledge(node, "B", index);
   acknowledge(node, "D", index);
-  assert.equal(written(node), "ABC → ABCD", "the log must come to an end");
+  assert.equal(formatConfiguration(node), "ABC → ABCD", "the log must come to an end");
   wake(node, now + node.state.timing.electionTimeoutMillis.max);
-  assert.equal(written(node), "ABCD");
+  assert.equal(formatConfiguration(node), "ABCD");
 });

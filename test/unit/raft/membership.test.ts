@@ -28,9 +28,9 @@ import {
   commit,
   elect,
   enterJoint,
+  formatConfiguration,
   outcomesIn,
   stateWithConfiguration,
-  written,
 } from "./changes.ts";
 
 // §6: clusters change their members by joint consensus.
@@ -56,15 +56,15 @@ test("nobody makes up the quorum of no voters", () => {
 test("who is added learns first, then old and new count together, then the new alone (§6)", () => {
   const node = settledLeader("1", 2);
   const asked = change(node, { add: ["D"] });
-  assert.equal(written(node), "ABC +D");
+  assert.equal(formatConfiguration(node), "ABC +D");
   assert.deepEqual(appendsTo("D", asked), [], "what it lacks is asked for with the next heartbeat");
 
   commit(node);
-  assert.equal(written(node), "ABC +D", "D has not answered yet");
+  assert.equal(formatConfiguration(node), "ABC +D", "D has not answered yet");
   acknowledge(node, "D", lastIndex(node.state.log));
-  assert.equal(written(node), "ABC → ABCD");
+  assert.equal(formatConfiguration(node), "ABC → ABCD");
   commit(node, "B", "C", "D");
-  assert.equal(written(node), "ABCD");
+  assert.equal(formatConfiguration(node), "ABCD");
   const end = commit(node, "B", "C", "D");
   assert.deepEqual(outcomesIn(end), [{ kind: "done" }]);
 });
@@ -74,9 +74,9 @@ test("a cluster of one grows in the same way, and its only old voter counts (§6
   change(node, { add: ["B"] });
   commit(node);
   acknowledge(node, "B", lastIndex(node.state.log));
-  assert.equal(written(node), "A → AB");
+  assert.equal(formatConfiguration(node), "A → AB");
   commit(node, "B");
-  assert.equal(written(node), "AB");
+  assert.equal(formatConfiguration(node), "AB");
 });
 
 test("while a newcomer catches up no other change begins (§6)", () => {
@@ -85,7 +85,7 @@ test("while a newcomer catches up no other change begins (§6)", () => {
   commit(node);
   assert.deepEqual(outcomesIn(change(node, { remove: ["C"] })), [{ kind: "busy" }]);
   acknowledge(node, "D", lastIndex(node.state.log));
-  assert.equal(written(node), "ABC → ABCD");
+  assert.equal(formatConfiguration(node), "ABC → ABCD");
 });
 
 test("a node that is far behind is no voter before it has nearly all (dissertation §4.2.1)", () => {
@@ -95,9 +95,9 @@ test("a node that is far behind is no voter before it has nearly all (dissertati
   change(node, { add: ["D"] });
   commit(node);
   acknowledge(node, "D", lastIndex(node.state.log) - 257);
-  assert.equal(written(node), "ABC +D");
+  assert.equal(formatConfiguration(node), "ABC +D");
   acknowledge(node, "D", lastIndex(node.state.log) - 256);
-  assert.equal(written(node), "ABC → ABCD");
+  assert.equal(formatConfiguration(node), "ABC → ABCD");
 });
 
 test("while two configurations are joint an entry commits with a majority of each (§6)", () => {
@@ -107,7 +107,7 @@ test("while two configurations are joint an entry commits with a majority of eac
   ] as const) {
     const node = settledLeader("1", 2);
     enterJoint(node, ["D", "E", "F"], ["B", "C"]);
-    assert.equal(written(node), "ABC → ADEF");
+    assert.equal(formatConfiguration(node), "ABC → ADEF");
     const index = lastIndex(node.state.log);
     saved(node);
     for (const peer of some) acknowledge(node, peer, index);
@@ -160,7 +160,7 @@ test("only one change is under way at a time (§6)", () => {
   const node = settledLeader("1", 2);
   change(node, { add: ["D"] });
   assert.deepEqual(outcomesIn(change(node, { add: ["E"] })), [{ kind: "busy" }]);
-  assert.equal(written(node), "ABC +D");
+  assert.equal(formatConfiguration(node), "ABC +D");
 });
 
 test("a new leader changes nothing before the newest configuration is committed (2015)", () => {
@@ -173,9 +173,9 @@ test("a new leader changes nothing before the newest configuration is committed 
 test("a configuration counts from when it stands in the log, and goes with its entry (§6)", () => {
   const node = follower("1", 1);
   appendConfiguration(node, { voters: ["A", "B", "C", "D"], outgoing: [], learners: [] }, 2);
-  assert.equal(written(node), "ABCD");
+  assert.equal(formatConfiguration(node), "ABCD");
   append(node, "1", "3", { term: 3 });
-  assert.equal(written(node), "ABC", "another leader's entry stands in its place");
+  assert.equal(formatConfiguration(node), "ABC", "another leader's entry stands in its place");
 });
 
 test("a node that starts again goes by the newest configuration in its log", () => {
@@ -184,7 +184,7 @@ test("a node that starts again goes by the newest configuration in its log", () 
   const { id, timing, currentTerm, votedFor, log } = node.state;
   const disk = { currentTerm, votedFor, log };
   const again = new RaftNode({ id, members: members(3), timing, seed: 1, now, saved: disk });
-  assert.equal(written(again), "AD +B");
+  assert.equal(formatConfiguration(again), "AD +B");
 });
 
 test("a new leader leaves a joint configuration that another has entered (§6)", () => {
@@ -195,17 +195,17 @@ test("a new leader leaves a joint configuration that another has entered (§6)",
     2,
   );
   elect(node, "B", "C", "D");
-  assert.equal(written(node), "ABC → ABD");
+  assert.equal(formatConfiguration(node), "ABC → ABD");
   commit(node, "B", "C");
-  assert.equal(written(node), "ABD");
+  assert.equal(formatConfiguration(node), "ABD");
 });
 
 test("a leader that is to go counts itself for nothing and goes once that is committed (§6)", () => {
   const node = settledLeader("1", 2);
   change(node, { remove: ["A"] });
-  assert.equal(written(node), "ABC → BC");
+  assert.equal(formatConfiguration(node), "ABC → BC");
   commit(node, "B", "C");
-  assert.equal(written(node), "BC");
+  assert.equal(formatConfiguration(node), "BC");
   saved(node);
   const index = lastIndex(node.state.log);
   acknowledge(node, "B", index);
@@ -276,10 +276,10 @@ test("a node of which nothing is heard is left out again", () => {
   commit(node);
   const timeout = 10 * node.state.timing.electionTimeoutMillis.max;
   wake(node, now + timeout);
-  assert.equal(written(node), "ABC +D");
+  assert.equal(formatConfiguration(node), "ABC +D");
   const end = wake(node, now + timeout + 1);
   assert.deepEqual(outcomesIn(end), [{ kind: "timedOut", node: "D" }]);
-  assert.equal(written(node), "ABC");
+  assert.equal(formatConfiguration(node), "ABC");
 });
 
 test("a node that answers is waited for, however long it takes", () => {
@@ -298,7 +298,7 @@ test("a node that answers is waited for, however long it takes", () => {
   const reply = { kind: "AppendEntriesReply", from: "D", to: "A", term: 2, outcome } as const;
   receive(node, reply, now + timeout);
   wake(node, now + timeout + 1);
-  assert.equal(written(node), "ABC +D");
+  assert.equal(formatConfiguration(node), "ABC +D");
 });
 
 test("whoever does not lead says who does", () => {
@@ -317,7 +317,7 @@ test("somebody is left to vote", () => {
 test("what is so already is done at once", () => {
   const node = settledLeader("1", 2);
   assert.deepEqual(outcomesIn(change(node, { add: ["B"], remove: ["X"] })), [{ kind: "done" }]);
-  assert.equal(written(node), "ABC");
+  assert.equal(formatConfiguration(node), "ABC");
 });
 
 test("the leader tells who had asked for the change that it leads no more", () => {
@@ -331,7 +331,7 @@ test("a change waits for a transfer of the leadership, and a transfer goes to vo
   const node = settledLeader("1", 2);
   change(node, { add: ["D"], as: "learners" });
   commit(node);
-  assert.equal(written(node), "ABC +D");
+  assert.equal(formatConfiguration(node), "ABC +D");
   const refused = step(node, { kind: "transfer", to: "D" });
   assert.deepEqual(refused, [{ kind: "transferEnded", outcome: { kind: "noPeer", to: "D" } }]);
   step(node, { kind: "transfer", to: "B" });

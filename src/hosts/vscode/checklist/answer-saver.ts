@@ -1,5 +1,5 @@
 import { l10n, type Uri } from "vscode";
-import { saveAnswers, whyNotWritten } from "../../../teaching/report/index.ts";
+import { describeWriteError, saveAnswers } from "../../../teaching/report/index.ts";
 import { notify } from "../ui/notifications.ts";
 import { t } from "../ui/translate.ts";
 import { fileNameOf } from "../ui/uri-of.ts";
@@ -46,7 +46,7 @@ export class AnswerSaver {
       }
       this.#hasFailed = false;
     } catch (error) {
-      const [name, why] = [fileNameOf(report), whyNotWritten(error, t)];
+      const [name, why] = [fileNameOf(report), describeWriteError(error, t)];
       const text = l10n.t("Your latest changes are not saved in {0}: {1}.", name, why);
       if (!this.#hasFailed) notify("error", text, []);
       this.#hasFailed = true;

@@ -2,7 +2,7 @@ import { l10n, Uri, workspace, type ExtensionContext, type Memento } from "vscod
 import { errorName } from "../../../cluster/index.ts";
 import { answerLimits, answersFileName } from "../../../teaching/answers/index.ts";
 import { AnswerStorage, type FallbackStorageBackend } from "../../../teaching/practice/index.ts";
-import { whyNotWritten } from "../../../teaching/report/index.ts";
+import { describeWriteError } from "../../../teaching/report/index.ts";
 import { t } from "../ui/translate.ts";
 import { putAnswers } from "./node/put-answers.ts";
 import { readSmallFile } from "./small-file.ts";
@@ -62,6 +62,6 @@ function inPlainWords(error: unknown): never {
   const isRefused = errorName(error) === "NoPermissions";
   const reason = isRefused
     ? l10n.t("you have no permission to write there")
-    : whyNotWritten(error, t);
+    : describeWriteError(error, t);
   throw new Error(reason, { cause: error });
 }

@@ -13,12 +13,12 @@ import { textOfUserFile } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import { carryLimits, embeddedFiles, isEmbeddedRun } from "../../../sources/saved/index.ts";
 import {
+  describeWriteError,
   fieldsIn,
   findBrowser,
   ReportFile,
   reportStyles,
   safeBody,
-  whyNotWritten,
 } from "../../../teaching/report/index.ts";
 import {
   decodeReportRequest,
@@ -142,7 +142,7 @@ export class ReportEditor {
     } catch (error) {
       // While another program writes the file, it may be unreadable. That matters only if we have changes.
       if (typed === turns.saved) return;
-      const why = whyNotWritten(error, t);
+      const why = describeWriteError(error, t);
       const text = l10n.t(
         "Your latest changes are not saved in {0}: {1}.",
         fileNameOf(this.uri),

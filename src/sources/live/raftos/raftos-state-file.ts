@@ -49,7 +49,7 @@ export class RaftosStateFile {
   #heldIndex: LogIndex;
   #isDue = false;
   /** The time of the last write, by `performance.now()`. */
-  #written = Number.NEGATIVE_INFINITY;
+  #lastWriteTime = Number.NEGATIVE_INFINITY;
 
   private constructor(file: WholeFile, heldIndex: LogIndex) {
     this.#file = file;
@@ -91,7 +91,7 @@ export class RaftosStateFile {
 
   /** The time until we may write the file again, unless somebody waits for it. */
   get untilNext(): Millis {
-    return this.#written + apartMillis - performance.now();
+    return this.#lastWriteTime + apartMillis - performance.now();
   }
 
   /** Takes the state from a snapshot, unless the state machine is already further. */
@@ -147,7 +147,7 @@ export class RaftosStateFile {
   async #write(): Promise<boolean> {
     if (!this.#isDue) return false;
     this.#isDue = false;
-    this.#written = performance.now();
+    this.#lastWriteTime = performance.now();
     try {
       await this.#file.write(await paced(this.#machine.writing()));
       return true;

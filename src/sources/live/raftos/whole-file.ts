@@ -82,12 +82,12 @@ async function replaceOrWriteOver(temporary: string, path: string, text: string)
     await rename(temporary, path);
   } catch (error) {
     // The program that keeps the file open may have deleted it. Then we can replace it in a moment.
-    if (!isHolding(error) || !(await isWrittenOver(path, text))) throw error;
+    if (!isHolding(error) || !(await tryOverwrite(path, text))) throw error;
   }
 }
 
 /** Writes over the text of the file. False if the file does not exist. */
-async function isWrittenOver(path: string, text: string): Promise<boolean> {
+async function tryOverwrite(path: string, text: string): Promise<boolean> {
   const found = await find(openRegular(path, "write", 0));
   if (found.kind === "notAFile") throw new NotAFile(path);
   if (found.kind === "absent") return false;

@@ -130,7 +130,7 @@ export function* encodeWalInChunks(
   owner: WalOwner,
   { currentTerm, votedFor, log }: Persistent,
   logFile: LogFileBeginning,
-  written: Written,
+  written: WalWriteProgress,
 ): Iterable<string> {
   let piece = "";
   const take = ({ text, nextNumber }: EncodedRecords): void => {
@@ -153,7 +153,7 @@ export function* encodeWalInChunks(
 }
 
 /** The length of the text so far, and the number of the next record. Both are final after the last piece. */
-export interface Written {
+export interface WalWriteProgress {
   length: number;
   nextNumber: number;
 }

@@ -1,3 +1,3 @@
 // The language server imports this file, so that its bundle has no sockets and no running nodes.
 
-export { writtenTextOf } from "./written-text.ts";
+export { originalTextFromWal } from "./written-text.ts";

@@ -14,7 +14,7 @@ import type { RecoveredWal } from "../wal/wal.ts";
  *
  * `current` is the file's present text, with LF line ends.
  */
-export async function writtenTextOf(
+export async function originalTextFromWal(
   folder: string,
   file: string,
   current: string,

@@ -7,7 +7,7 @@ import { nodeIdentityOf, isSmallNumber } from "./spellings.ts";
 import { isAboutWriter, type StatementContent, type Statement } from "../lines/statement.ts";
 
 /** What a line says, and the node that printed it. */
-interface Written {
+interface AttributedContent {
   readonly node: string;
   readonly said: StatementContent;
   readonly isGuess: boolean;
@@ -77,7 +77,7 @@ export class Writers {
    * Reads the next line. Returns null if several nodes print here, and nothing shows which one it was.
    * Also returns null for a guess, if the guesses take something else for the nodes.
    */
-  of(statement: Statement, said: StatementContent): Written | null {
+  of(statement: Statement, said: StatementContent): AttributedContent | null {
     const { node, source, isGuess, ownTerm } = statement;
     if (isGuess && this.#guessedLeaders.size > maxLeaders) return null;
     const stream = this.#streams.get(source) ?? newStream();

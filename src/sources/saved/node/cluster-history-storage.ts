@@ -16,7 +16,7 @@ import {
 import { invariant } from "../../../raft/index.ts";
 import type { History } from "../../../run/history/index.ts";
 import { TraceEncoder, type TraceEvent } from "../../../trace/index.ts";
-import { writtenBeginning, writtenEvents, type RunMetadata } from "../writing/written-run.ts";
+import { serializeEvents, serializeRunStart, type RunMetadata } from "../writing/serialize-run.ts";
 import { MilestoneFinder } from "../cluster-history/milestone-finder.ts";
 import {
   clusterHistoryLimits,
@@ -255,7 +255,7 @@ export class ClusterHistoryStorage {
     const from = Math.max(wanted - margin, this.#done, history.start.seq);
     const isAfterGap = (this.#hasSkipped ||= from > firstWork);
     const encoder = new TraceEncoder();
-    const beginning = writtenBeginning(history, from, about, encoder);
+    const beginning = serializeRunStart(history, from, about, encoder);
     invariant(beginning !== undefined, "a live run has no notes between its events");
     const path = join(folder, storyFolderName, partFileName(name));
     let bytes = 0;
@@ -319,7 +319,7 @@ export class ClusterHistoryStorage {
         const reached = [...this.#finder.found].filter(([, seq]) => isWithin(seq));
         // The checks may need earlier events to find a broken rule again.
         const findings = history.findings.filter(({ at }) => part.from > 0 && isWithin(at.seq));
-        const pieces = writtenEvents(history.events(from, to), part.encoder, findings);
+        const pieces = serializeEvents(history.events(from, to), part.encoder, findings);
         for (const { text } of [...pieces, { text: linesOf(reached.map(([note]) => note)) }]) {
           await writeAtEnd(file, text);
           part.bytes += Buffer.byteLength(text);

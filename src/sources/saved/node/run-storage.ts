@@ -15,12 +15,12 @@ import { CutPoints } from "../cut-points.ts";
 import { isRoutine, RunBackups } from "./run-backups.ts";
 import { withStart } from "./with-start.ts";
 import {
-  writtenBeginning,
-  writtenEvents,
-  writtenRun,
+  serializeEvents,
+  serializeRun,
+  serializeRunStart,
   type RunMetadata,
-  type WrittenPiece,
-} from "../writing/written-run.ts";
+  type SerializedChunk,
+} from "../writing/serialize-run.ts";
 
 export interface RunStorageOptions {
   readonly cluster: Pick<Cluster, "subscribe">;
@@ -176,7 +176,7 @@ export class RunStorage {
     this.#last = history.count;
     const file = await openRegular(path, "append");
     try {
-      for (const text of this.#counted(writtenEvents(events, this.#encoder))) {
+      for (const text of this.#counted(serializeEvents(events, this.#encoder))) {
         this.#cutPoints.follow(text);
         await writeAtEnd(file, text);
       }
@@ -194,7 +194,7 @@ export class RunStorage {
     const cutPoint = this.#cutPoints.after(Math.max(this.#middle, history.start.seq));
     if (cutPoint === undefined) return false;
     const encoder = new TraceEncoder();
-    const beginning = writtenBeginning(history, cutPoint.seq, about, encoder);
+    const beginning = serializeRunStart(history, cutPoint.seq, about, encoder);
     if (beginning === undefined) return false;
     const kept = this.#bytes - cutPoint.bytes;
     this.#first = cutPoint.seq;
@@ -221,7 +221,7 @@ export class RunStorage {
     this.#cutPoints = this.#noCutPoints();
     const remarks = this.#options.remarks?.() ?? {};
     this.#noted = { findings: history.findings.length, remarks: JSON.stringify(remarks) };
-    const run = writtenRun(history, this.#first, { ...about, ...remarks }, this.#encoder);
+    const run = serializeRun(history, this.#first, { ...about, ...remarks }, this.#encoder);
     await writeAtomically(path, this.#counted(run), "user");
     this.#makeRoom();
   }
@@ -253,7 +253,7 @@ export class RunStorage {
     return new CutPoints(limit / cutPointCount);
   }
 
-  *#counted(pieces: Iterable<WrittenPiece>): Generator<string> {
+  *#counted(pieces: Iterable<SerializedChunk>): Generator<string> {
     for (const { text } of pieces) {
       this.#bytes += Buffer.byteLength(text);
       yield text;

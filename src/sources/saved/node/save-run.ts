@@ -6,7 +6,7 @@ import {
   withWriteProgress,
   type RunMetadata,
   type WritingOptions,
-} from "../writing/written-run.ts";
+} from "../writing/serialize-run.ts";
 
 export interface SaveRunOptions extends WritingOptions {
   readonly bookmarks?: readonly Bookmark[];

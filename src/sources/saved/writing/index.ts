@@ -1,2 +1,2 @@
 // Makes the text of a saved run. This part needs no Node, so a web page can import it.
-export { runMetadataOf, wholeRun, withWriteProgress, type RunMetadata } from "./written-run.ts";
+export { runMetadataOf, wholeRun, withWriteProgress, type RunMetadata } from "./serialize-run.ts";

@@ -9,7 +9,7 @@ import {
 } from "../../../platform/node/index.ts";
 import { isWithin } from "../../../sources/files/node/index.ts";
 
-export type WrittenResults =
+export type WriteResultsOutcome =
   /** `backup` is the new name of what had this name before; null if there was nothing, or the same text. */
   | { readonly kind: "written"; readonly backup: string | null; readonly wasLink: boolean }
   /** `why` completes the sentence "The file cannot be written: …". */
@@ -24,7 +24,7 @@ export async function writeResults(
   file: string,
   text: string,
   marked: string,
-): Promise<WrittenResults> {
+): Promise<WriteResultsOutcome> {
   const temporary = temporaryBeside(file);
   try {
     const link = await linkOnTheWay(dirname(resolve(file)), await realpath(marked));

@@ -28,7 +28,7 @@ export async function createBackupCopy(path: string): Promise<string> {
 }
 
 /** Says why a file could not be written, as the end of a sentence. */
-export function whyNotWritten(error: unknown, t: Translate): string {
+export function describeWriteError(error: unknown, t: Translate): string {
   const name = errorName(error);
   switch (name) {
     case "ENOENT":

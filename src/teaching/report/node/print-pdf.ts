@@ -12,7 +12,7 @@ import {
 } from "../../../platform/node/index.ts";
 import type { Translate } from "../../../views/wording/index.ts";
 import { safePage } from "../page/safe-page.ts";
-import { createBackupCopy, readReportFile, whyNotWritten } from "./disk.ts";
+import { createBackupCopy, describeWriteError, readReportFile } from "./disk.ts";
 
 export interface PrintOptions {
   /** The path of a Chrome, Edge or Chromium. */
@@ -60,7 +60,7 @@ export async function printPdf(
     await writeAtomically(out, pdf);
     return { kind: "printed", keptAs };
   } catch (error) {
-    return { kind: "notWritten", reason: whyNotWritten(error, t) };
+    return { kind: "notWritten", reason: describeWriteError(error, t) };
   }
 }
 

@@ -18,7 +18,7 @@ import { readAnswersAt } from "../../answers/node/index.ts";
 import type { Report } from "../model.ts";
 import { fieldsIn, isAnswer, type ReportField } from "../page/fields.ts";
 import { titleIn } from "../page/safe-page.ts";
-import { isAsWritten, sealed } from "../page/seal.ts";
+import { hasValidChecksum, sealed } from "../page/seal.ts";
 import { practiceSection } from "../practice-section.ts";
 import { reportLoss, type ReportLoss, type ReportScorer } from "../report-loss.ts";
 import { ownContradictions } from "../report-of-files.ts";
@@ -32,7 +32,7 @@ import { carry, continues, preservesPracticeAnswers } from "./carry.ts";
 import { findBrowser } from "./find-browser.ts";
 import { printPdf } from "./print-pdf.ts";
 import { readEmbeddedSource, readSource, type ReadSourceOptions } from "./read-source.ts";
-import { createBackupCopy, readReportFile, whyNotWritten } from "./disk.ts";
+import { createBackupCopy, describeWriteError, readReportFile } from "./disk.ts";
 
 /** A report can be written to files with these endings. */
 export const reportExtensions = [".html", ".md", ".pdf"] as const;
@@ -124,7 +124,7 @@ export async function writeReport(
     options.signal?.throwIfAborted();
     // Only errors of the system are about the file. Any other one is a mistake of ours.
     if (!(error instanceof Error && ("code" in error || "file" in error))) throw error;
-    return { kind: "notWritten", reason: whyNotWritten(error, t) };
+    return { kind: "notWritten", reason: describeWriteError(error, t) };
   }
 }
 
@@ -254,7 +254,7 @@ async function writeHtml(
  * are about. Otherwise a student who plays with a new cluster could lose the finished lab with one click.
  */
 async function holdsMore(old: string, html: string): Promise<boolean> {
-  if (!(await isAsWritten(old)) || !(await preservesPracticeAnswers(html, old))) return true;
+  if (!(await hasValidChecksum(old)) || !(await preservesPracticeAnswers(html, old))) return true;
   const isAnswered = fieldsIn(old).some((field) => isAnswer(field) && field.text !== "");
   return isAnswered && !(await continues(html, old));
 }

@@ -13,7 +13,7 @@ export async function sealed(html: string): Promise<string> {
 }
 
 /** False if more than the fields was changed, and for a report of release 0.2.0, which has no checksum. */
-export async function isAsWritten(html: string): Promise<boolean> {
+export async function hasValidChecksum(html: string): Promise<boolean> {
   return seal.exec(html)?.[1] === (await checksumOf(html.replace(seal, emptySeal)));
 }
 

@@ -12,7 +12,7 @@ import { codePoint } from "../../../support/code-point.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { watchDisk } from "./disk-steps.ts";
 import { methodsOfFiles, save, savings, withoutSyncs, type Saving } from "./editors.ts";
-import { entries, voted, written } from "./logs.ts";
+import { entries, logChange, voted } from "./logs.ts";
 import {
   content,
   differencesIn,
@@ -62,7 +62,7 @@ class Node {
     const index = this.entries.length + 1;
     const word = `${index}a=${index}`;
     const { files } = this.opened;
-    await files.save([voted(index, "n2"), written(index, word)]);
+    await files.save([voted(index, "n2"), logChange(index, word)]);
     files.apply(entries(word));
     this.entries.push(...entries(word));
   }
@@ -307,7 +307,7 @@ test("a log file that somebody has touched can begin anew after a snapshot", asy
       { ...snapshotChange(installed, 9), vote: { currentTerm: 2, votedFor: null } },
     ]);
     files.restore(installed);
-    await files.save([written(10, "2x")]);
+    await files.save([logChange(10, "2x")]);
     await files.settled();
     const begins = { kind: "logFileBegins", file: `${stem}.log`, after: 9, keptAs: null };
     assert.deepEqual(laterNotices, [...before, begins]);

@@ -6,7 +6,7 @@ import { test, type TestContext } from "node:test";
 import { watchDisk, type DiskStep } from "./disk-steps.ts";
 import { savings } from "./editors.ts";
 import { folderFor } from "./folders.ts";
-import { entries, voted, written } from "./logs.ts";
+import { entries, logChange, voted } from "./logs.ts";
 import {
   addressOf,
   content,
@@ -54,7 +54,7 @@ async function nodeWhere(t: TestContext, isRefused: (step: DiskStep) => boolean)
   let index = 0;
   const store = async (): Promise<void> => {
     index++;
-    await files.save([voted(index, null), written(index, `1a=${index}`)]);
+    await files.save([voted(index, null), logChange(index, `1a=${index}`)]);
     files.apply(entries(`1a=${index}`));
     await files.settled();
   };

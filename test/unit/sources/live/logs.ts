@@ -12,7 +12,7 @@ export function log(text: string): Log {
 }
 
 /** A change of the log only. */
-export function written(from: number, text: string): Change {
+export function logChange(from: number, text: string): Change {
   return { vote: null, log: { from, entries: entries(text) } };
 }
 

@@ -14,7 +14,7 @@ import { logLine } from "../../../../src/sources/live/raftos/raftos-format.ts";
 import { WalFile } from "../../../../src/sources/live/wal/wal-file.ts";
 import type { Failure, Notice } from "../../../../src/trace/index.ts";
 import { folderFor } from "./folders.ts";
-import { entries, voted, written } from "./logs.ts";
+import { entries, logChange, voted } from "./logs.ts";
 
 // The files of one node in a folder, and the changes that tests make to them.
 
@@ -101,10 +101,10 @@ export const life: readonly {
   readonly restored?: Snapshot;
   readonly applied?: readonly Entry[];
 }[] = [
-  { save: [voted(1, "n1"), written(1, "1 1a 1 1b 1c")], applied: entries("1 1a 1 1b") },
+  { save: [voted(1, "n1"), logChange(1, "1 1a 1 1b 1c")], applied: entries("1 1a 1 1b") },
   // The node's own snapshot, with entries before and after it in the same write.
-  { save: [written(6, "1d"), snapshotChange(own, 3), written(7, "1e 1f")] },
-  { save: [written(7, "1g")] },
+  { save: [logChange(6, "1d"), snapshotChange(own, 3), logChange(7, "1e 1f")] },
+  { save: [logChange(7, "1g")] },
   // A snapshot from a leader. The node does not have the log that it replaces.
   {
     save: [
@@ -117,5 +117,5 @@ export const life: readonly {
     restored: installed,
     applied: entries("2"),
   },
-  { save: [written(12, "2y")], applied: entries("2x 2y") },
+  { save: [logChange(12, "2y")], applied: entries("2x 2y") },
 ];

@@ -9,7 +9,7 @@ import { Disk } from "../../../../src/sources/simulator/disk.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { watchDisk, type DiskStep } from "./disk-steps.ts";
 import { folderFor } from "./folders.ts";
-import { voted, written } from "./logs.ts";
+import { logChange, voted } from "./logs.ts";
 import {
   content,
   differencesIn,
@@ -30,12 +30,12 @@ test("a snapshot is synced before it has its name, and the wal is cut after that
   const steps: string[] = [];
   watchDisk(t, folder, { before: (step) => void steps.push(nameOf(step)) });
   const { files } = await open(t, folder);
-  await files.save([voted(1, null), written(1, "1 1a 1b")]);
+  await files.save([voted(1, null), logChange(1, "1 1a 1b")]);
   await files.settled();
   steps.length = 0;
   await files.save([
     voted(2, null),
-    written(4, "1c"),
+    logChange(4, "1c"),
     snapshotChange(snapshotOf(2, 1, '{"a": 1}'), 2),
   ]);
   assert.deepEqual(

@@ -24,7 +24,7 @@ import type { Notice } from "../../../../src/trace/index.ts";
 import { codePoint } from "../../../support/code-point.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { folderFor } from "./folders.ts";
-import { entries, log, voted, written } from "./logs.ts";
+import { entries, log, logChange, voted } from "./logs.ts";
 import { longTest } from "../../../support/long-test.ts";
 
 const stem = "127.0.0.1_8000";
@@ -120,7 +120,7 @@ test("the files are those of raftos, to the byte", async (t) => {
   assert.equal(await content(folder, "storage"), '{"term": 0, "voted_for": null}');
   assert.equal(await content(folder, "log"), "");
 
-  files.saved([voted(3, "n2"), written(1, "3 3data_id=7")]);
+  files.saved([voted(3, "n2"), logChange(1, "3 3data_id=7")]);
   files.applied(entries("3 3data_id=7"));
   await files.settled();
   assert.equal(await content(folder, "storage"), '{"term": 3, "voted_for": "127.0.0.1:8001"}');
@@ -151,7 +151,7 @@ test("a no-op leaves the state machine as it is", async (t) => {
   await files.settled();
   const path = join(folder, `${stem}.state_machine`);
   const { ino } = await stat(path);
-  files.saved([written(2, "1")]);
+  files.saved([logChange(2, "1")]);
   files.applied(entries("1"));
   await files.settled();
   assert.equal((await stat(path)).ino, ino);
@@ -168,7 +168,7 @@ test("the log file follows any changes of the log, however they are gathered", a
       for (const [position, { from: at, words, settles }] of changes.entries()) {
         const from = Math.min(at, expected.length) + 1;
         const text = `1k=${position} `.repeat(words);
-        files.saved([written(from, text)]);
+        files.saved([logChange(from, text)]);
         expected = append(truncateFrom(expected, from), entries(text));
         if (settles) await files.settled();
       }
@@ -183,7 +183,12 @@ test("the log file follows any changes of the log, however they are gathered", a
 test("a batch may write, overwrite and truncate the same entries", async (t) => {
   const folder = await folderFor(t);
   const { files } = await openFiles(t, folder, { saved: saved("1 1a", 1) });
-  const batch = [written(3, "1b 1c 1d 1e"), written(5, "1f 1g"), written(7, "1h"), written(6, "")];
+  const batch = [
+    logChange(3, "1b 1c 1d 1e"),
+    logChange(5, "1f 1g"),
+    logChange(7, "1h"),
+    logChange(6, ""),
+  ];
   files.saved(batch);
   await files.settled();
   assert.equal(await content(folder, "log"), lines("1 1a 1b 1c 1f"));
@@ -195,7 +200,7 @@ test("an append does not touch what stands before it", async (t) => {
   const methods = await disk(folder);
   const write = t.mock.method(methods, "write");
   const cut = t.mock.method(methods, "truncate");
-  files.saved([written(4001, "1b 1c 1d")]);
+  files.saved([logChange(4001, "1b 1c 1d")]);
   await files.settled();
   assert.equal(cut.mock.callCount(), 0);
   assert.deepEqual(
@@ -207,10 +212,10 @@ test("an append does not touch what stands before it", async (t) => {
 test("a log file that is to begin anew does so, whatever is gathered meanwhile", async (t) => {
   const folder = await folderFor(t);
   const { files, told } = await openFiles(t, folder, { saved: saved("1 1a", 1) });
-  files.saved([voted(2, null), written(3, "1b")]);
+  files.saved([voted(2, null), logChange(3, "1b")]);
   files.restarted(9);
-  files.saved([written(10, "2c 2d")]);
-  files.saved([written(10, "2e"), written(11, "2f 2g")]);
+  files.saved([logChange(10, "2c 2d")]);
+  files.saved([logChange(10, "2e"), logChange(11, "2f 2g")]);
   await files.settled();
   assert.equal(await content(folder, "log"), lines("2e 2f 2g"));
   assert.equal(await content(folder, "log.differs"), lines("1 1a 1b"));
@@ -223,7 +228,7 @@ test("of what waits, only the newest is written", async (t) => {
   const { files } = await openFiles(t, folder, { saved: saved("", 1) });
   const text = t.mock.method(StateMachine.prototype, "text");
   for (let i = 1; i <= 100; i++) {
-    files.saved([voted(i + 1, null), written(i, `${i}a=${i}`)]);
+    files.saved([voted(i + 1, null), logChange(i, `${i}a=${i}`)]);
     files.applied(entries(`${i}a=${i}`));
   }
   await files.settled();
@@ -243,7 +248,7 @@ test("the state machine never holds more than the log file", async (t) => {
     looks++;
   };
   for (let i = 1; i <= 60; i++) {
-    files.saved([written(i, `1a=${i}`)]);
+    files.saved([logChange(i, `1a=${i}`)]);
     files.applied(entries(`1a=${i}`));
     await look();
   }
@@ -274,7 +279,7 @@ longTest("a log file cut at any byte is completed", async (t) => {
   for (let end = 0; end < whole.length; end++) {
     await put(folder, "log", whole.slice(0, end));
     const { files, notices } = await openFiles(t, folder, { saved: now });
-    files.saved([written(5, "1d")]);
+    files.saved([logChange(5, "1d")]);
     await files.close();
     assert.deepEqual(notices, [completed("log")]);
     assert.equal(await content(folder, "log"), lines("1 1a 1b 1c 1d"));
@@ -421,10 +426,10 @@ test("a state that came from entries which are gone is replaced by what was appl
   files.applied(entries("1a=1"));
   await files.settled();
   assert.equal(await content(folder, "state_machine"), '{"a": 3}');
-  files.saved([voted(2, null), written(2, "2")]);
+  files.saved([voted(2, null), logChange(2, "2")]);
   await files.settled();
   assert.equal(await content(folder, "state_machine"), '{"a": 1}');
-  files.saved([written(3, "2b")]);
+  files.saved([logChange(3, "2b")]);
   files.applied(entries("2 2b"));
   await files.settled();
   assert.equal(await content(folder, "state_machine"), '{"a": 1, "b": 1}');
@@ -452,7 +457,7 @@ test("a file that cannot be written is told once, and the others go on", async (
     Promise.reject(new Error("EIO")),
   );
   for (let i = 1; i <= 3; i++) {
-    files.saved([voted(i + 1, null), written(i, `1a=${i}`)]);
+    files.saved([voted(i + 1, null), logChange(i, `1a=${i}`)]);
     files.applied(entries(`1a=${i}`));
     await files.settled();
   }
@@ -473,13 +478,13 @@ test("a file that could be written again holds the newest, and is told once all 
   const methods = await disk(folder);
   const failing = t.mock.method(methods, "appendFile", () => Promise.reject(new Error("EIO")));
   for (let i = 1; i <= 3; i++) {
-    files.saved([voted(i + 1, null), written(i, `1a=${i}`)]);
+    files.saved([voted(i + 1, null), logChange(i, `1a=${i}`)]);
     files.applied(entries(`1a=${i}`));
     await files.settled();
   }
   assert.deepEqual(errors, [`${stem}.storage`, `${stem}.state_machine`]);
   failing.mock.restore();
-  files.saved([voted(9, null), written(4, "1")]);
+  files.saved([voted(9, null), logChange(4, "1")]);
   files.applied(entries("1"));
   await files.settled();
   assert.equal(await content(folder, "storage"), '{"term": 9, "voted_for": null}');
@@ -490,7 +495,7 @@ test("what is told after the end is not written", async (t) => {
   const folder = await folderFor(t);
   const { files, errors } = await openFiles(t, folder, { saved: saved("1", 1) });
   await files.close();
-  files.saved([voted(2, null), written(2, "1a")]);
+  files.saved([voted(2, null), logChange(2, "1a")]);
   await files.settled();
   assert.equal(await content(folder, "log"), lines("1"));
   assert.equal(await content(folder, "storage"), '{"term": 1, "voted_for": null}');

@@ -8,7 +8,7 @@ import { openNodeFiles } from "../../../../src/sources/live/node-files.ts";
 import { pathsOf } from "../../../../src/sources/live/node-paths.ts";
 import { snapshotLines } from "../../../../src/sources/live/wal/snapshot-file.ts";
 import { WalFile } from "../../../../src/sources/live/wal/wal-file.ts";
-import { entries, log, voted, written } from "./logs.ts";
+import { entries, log, logChange, voted } from "./logs.ts";
 import {
   addressOf,
   content,
@@ -45,7 +45,7 @@ test("a node's own snapshot shortens its wal, and its log file keeps every entry
   const { saved } = again.files;
   assert.deepEqual([saved.log.start, saved.log.startTerm, saved.snapshot], [3, 1, own]);
   assert.deepEqual(slice(saved.log, 1), entries("1b 1c 1d 1g"));
-  await again.files.save([written(7, "1h")]);
+  await again.files.save([logChange(7, "1h")]);
   await again.files.close();
   assert.equal(await content(folder, "log"), lines("1 1a 1 1b 1c 1d 1h"));
   assert.equal(await content(folder, "state_machine"), '{"a": 1, "b": 1}');
@@ -72,7 +72,7 @@ test("where a snapshot brought what a node never had, its log file begins after 
   const again = await open(t, folder);
   assert.deepEqual(again.notices, [{ ...begins, keptAs: null }]);
   const next = snapshotOf(11, 2, '{"a": 2, "b": 1, "c": 1, "x": 1}');
-  await again.files.save([snapshotChange(next, 11), written(13, "2z")]);
+  await again.files.save([snapshotChange(next, 11), logChange(13, "2z")]);
   await again.files.close();
   assert.equal(await content(folder, "log"), lines("2 2x 2y 2z"));
   const third = await open(t, folder);
@@ -136,9 +136,9 @@ test("a snapshot that nothing rests on is kept aside if it is damaged", async (t
 test("an older copy of a wal is told by what the other files have beyond it", async (t) => {
   const folder = await newNode(t);
   const { files } = await open(t, folder);
-  await files.save([voted(1, "n1"), written(1, "1 1a")]);
+  await files.save([voted(1, "n1"), logChange(1, "1 1a")]);
   const older = await content(folder, "wal");
-  await files.save([voted(2, null), written(3, "2")]);
+  await files.save([voted(2, null), logChange(3, "2")]);
   await files.close();
   await put(folder, "wal", older);
   const { notices } = await open(t, folder);
@@ -218,7 +218,7 @@ test("what is gone from one wal is not missed beside another that has it", async
   assert.deepEqual(await compare(), []);
   assert.deepEqual(await compare(members.toReversed()), []);
   const { files } = await open(t, folder);
-  await files.save([written(7, "1h")]);
+  await files.save([logChange(7, "1h")]);
   await files.close();
   const difference = { kind: "otherEntry", index: 7, than: "n1" };
   const file = "127.0.0.1_8001.wal";

@@ -13,7 +13,7 @@ import {
 import { encodeChanges } from "../../../../src/sources/live/wal/wal.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
-import { voted, written } from "./logs.ts";
+import { logChange, voted } from "./logs.ts";
 import { owner, recovered, stateAfter, recoverWal, wal } from "./wal-text.ts";
 
 // Tests a wal after a power cut and on a bad disk. Random tests print the seed of a failure; `{
@@ -44,7 +44,7 @@ function historyOf(sizes: readonly number[]): History {
     if (count === 0) return vote;
     const from = Math.max(isNewTerm ? last - 1 : last + 1, 1);
     last = from + count - 1;
-    return [...vote, written(from, entriesOf(term, count, at * 100))];
+    return [...vote, logChange(from, entriesOf(term, count, at * 100))];
   });
   const text = wal(...writes);
   const ends = [...text.matchAll(/\n/g)].map(({ index }) => index + 1);
@@ -170,7 +170,7 @@ test("whatever is on the disk of a long last write, the node starts with what wa
 function wentOn(text: string, size: number): string {
   const { saved, length, nextNumber } = recovered(text);
   const entries = entriesOf(saved.currentTerm, size, nextNumber);
-  const changes = [written(lastIndex(saved.log) + 1, entries)];
+  const changes = [logChange(lastIndex(saved.log) + 1, entries)];
   return text.slice(0, length) + encodeChanges(changes, nextNumber).text;
 }
 

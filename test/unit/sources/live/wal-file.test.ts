@@ -25,7 +25,7 @@ import {
 import { until } from "../../../support/until.ts";
 import { watchDisk, type DiskStep, type DiskWatcher } from "./disk-steps.ts";
 import { folderFor } from "./folders.ts";
-import { log, voted, written } from "./logs.ts";
+import { log, logChange, voted } from "./logs.ts";
 
 const owner = { node: "n1", cluster: "cluster-1" };
 const isWindows = process.platform === "win32";
@@ -58,14 +58,14 @@ test("what was appended is there after the next start", async (t) => {
   const path = await newWal(t);
   const first = await openWal(t, path);
   assert.deepEqual(first.saved, nothingSaved);
-  await first.wal.append([voted(1, "n2"), written(1, "1 1a")]);
-  await first.wal.append([written(2, "1b 1c")]);
+  await first.wal.append([voted(1, "n2"), logChange(1, "1 1a")]);
+  await first.wal.append([logChange(2, "1b 1c")]);
   await first.wal.close();
 
   const second = await openWal(t, path);
   assert.deepEqual(second.saved, { currentTerm: 1, votedFor: "n2", log: log("1 1b 1c") });
   assert.deepEqual(second.earlierLog, log("1 1a"));
-  await second.wal.append([written(4, "1d")]);
+  await second.wal.append([logChange(4, "1d")]);
   await second.wal.close();
   assert.deepEqual((await openWal(t, path)).saved.log, log("1 1b 1c 1d"));
 });
@@ -93,7 +93,7 @@ test("other work runs while a long write is encoded, and the write is saved whol
     },
   }));
   const appended = wal.append([voted(1, null), { vote: null, log: { from: 1, entries } }]);
-  await Promise.all([appended, wal.append([written(13, "1b")])]);
+  await Promise.all([appended, wal.append([logChange(13, "1b")])]);
   assert(turns.size >= 5, `encoded in ${turns.size} turns`);
   await wal.close();
   const last = { kind: "command", term: 1, command: '{"b": 1}' } as const;
@@ -105,12 +105,12 @@ test("a write that is torn leaves its first half, and the next start goes on fro
   for (const isUnderWay of [false, true]) {
     const path = await newWal(t);
     const { wal } = await openWal(t, path);
-    await wal.append([voted(1, "n2"), written(1, "1 1a")]);
+    await wal.append([voted(1, "n2"), logChange(1, "1 1a")]);
     if (!isUnderWay) wal.tearWrite();
-    const write = wal.append([written(3, "1b 1c 1d 1e")]);
+    const write = wal.append([logChange(3, "1b 1c 1d 1e")]);
     if (isUnderWay) wal.tearWrite();
     await assert.rejects(write, TornWrite);
-    await assert.rejects(wal.append([written(7, "1f")]), TornWrite);
+    await assert.rejects(wal.append([logChange(7, "1f")]), TornWrite);
     await wal.close();
     const next = await openWal(t, path);
     assert.deepEqual(next.saved.log, log("1 1a 1b 1c"));
@@ -124,7 +124,7 @@ test("a new wal holds the past that it is given", async (t) => {
   const path = await newWal(t, saved);
   const opened = await openWal(t, path);
   assert.deepEqual(opened.saved, saved);
-  await opened.wal.append([written(3001, "3")]);
+  await opened.wal.append([logChange(3001, "3")]);
 });
 
 test("a wal is not created in place of another", async (t) => {
@@ -139,7 +139,7 @@ test("a batch is one write and one sync, whatever is in it", async (t) => {
   const steps: string[] = [];
   const { wal } = await openWal(t, path, { done: ({ kind }) => void steps.push(kind) });
   steps.length = 0;
-  await wal.append([voted(1, null), written(1, "1 1a 1b"), voted(2, "n2"), written(3, "2 2c")]);
+  await wal.append([voted(1, null), logChange(1, "1 1a 1b"), voted(2, "n2"), logChange(3, "2 2c")]);
   assert.deepEqual(steps, ["write", "sync"]);
 });
 
@@ -162,8 +162,8 @@ test("appends that do not wait for one another stand in their order", async (t) 
   const { wal } = await openWal(t, path);
   await Promise.all([
     wal.append([voted(1, null)]),
-    wal.append([written(1, "1 1a")]),
-    wal.append([written(3, "1b")]),
+    wal.append([logChange(1, "1 1a")]),
+    wal.append([logChange(3, "1b")]),
   ]);
   await wal.close();
   assert.deepEqual((await openWal(t, path)).saved.log, log("1 1a 1b"));
@@ -191,10 +191,10 @@ const otherHands = { skip: isWindows && "nobody can delete or replace an open fi
 async function layHand(t: TestContext, hand: (wal: string) => Promise<void>): Promise<void> {
   const path = await newWal(t);
   const { wal } = await openWal(t, path);
-  await wal.append([voted(1, null), written(1, "1 1a")]);
+  await wal.append([voted(1, null), logChange(1, "1 1a")]);
   await hand(path);
-  await wal.append([written(3, "1b")]);
-  await wal.append([written(4, "1c")]);
+  await wal.append([logChange(3, "1b")]);
+  await wal.append([logChange(4, "1c")]);
   await wal.close();
   assert.deepEqual((await openWal(t, path)).saved.log, log("1 1a 1b 1c"));
 }
@@ -215,9 +215,9 @@ test("a wal that is replaced among quick appends loses nothing", otherHands, (t)
 test("a wal that is deleted among quick appends is soon written again", otherHands, async (t) => {
   const path = await newWal(t);
   const { wal } = await openWal(t, path);
-  await wal.append([voted(1, null), written(1, "1 1a")]);
+  await wal.append([voted(1, null), logChange(1, "1 1a")]);
   await rm(path);
-  await wal.append([written(3, "1b")]);
+  await wal.append([logChange(3, "1b")]);
   const isThere = async (): Promise<true | undefined> =>
     (await readdir(dirname(path))).length > 0 ? true : undefined;
   await until("the wal", isThere);
@@ -233,7 +233,7 @@ test("nothing is appended to a wal that is closed", async (t) => {
 test("a torn tail is cut off the file, and appends go on from there", async (t) => {
   const path = await newWal(t);
   const first = await openWal(t, path);
-  await first.wal.append([voted(1, null), written(1, "1 1a")]);
+  await first.wal.append([voted(1, null), logChange(1, "1 1a")]);
   await first.wal.close();
   const { size } = await stat(path);
   await appendFile(path, '12345678 {"kind":"entry","n":4\0\0');
@@ -241,7 +241,7 @@ test("a torn tail is cut off the file, and appends go on from there", async (t) 
   const second = await openWal(t, path);
   assert.equal(second.tornBytes, 32);
   assert.equal((await stat(path)).size, size);
-  await second.wal.append([written(3, "1b")]);
+  await second.wal.append([logChange(3, "1b")]);
   await second.wal.close();
   const third = await openWal(t, path);
   assert.deepEqual(

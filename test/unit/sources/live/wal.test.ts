@@ -24,7 +24,7 @@ import {
   startVersion,
 } from "../../../../src/sources/live/wal/wal-record.ts";
 import { codePoint } from "../../../support/code-point.ts";
-import { entries as entriesOf, log, voted, written } from "./logs.ts";
+import { entries as entriesOf, log, logChange, voted } from "./logs.ts";
 import { owner, recovered, recoverWal, wal } from "./wal-text.ts";
 
 /** A line with a right checksum, whatever its content is. */
@@ -34,7 +34,7 @@ function line(value: unknown): string {
 }
 
 test("a record is the CRC-32 of its JSON, the JSON, and a newline, and names the first of its write", () => {
-  const text = wal([voted(3, "n2")], [written(1, "3 3a")]);
+  const text = wal([voted(3, "n2")], [logChange(1, "3 3a")]);
   assert.equal(
     text,
     [
@@ -48,7 +48,7 @@ test("a record is the CRC-32 of its JSON, the JSON, and a newline, and names the
 });
 
 test("what was saved is what is recovered", () => {
-  const text = wal([voted(1, "n1")], [written(1, "1 1a"), written(3, "1b")], [voted(2, null)]);
+  const text = wal([voted(1, "n1")], [logChange(1, "1 1a"), logChange(3, "1b")], [voted(2, null)]);
   const { saved, nextNumber, length, tornBytes } = recovered(text);
   assert.deepEqual(saved, { currentTerm: 2, votedFor: null, log: log("1 1a 1b") });
   assert.deepEqual(
@@ -62,18 +62,21 @@ test("a header alone is a node that has saved nothing", () => {
 });
 
 test("an entry takes the place of what stood at its index and after", () => {
-  const text = wal([voted(1, null), written(1, "1 1a 1b 1c")], [voted(2, null), written(3, "2d")]);
+  const text = wal(
+    [voted(1, null), logChange(1, "1 1a 1b 1c")],
+    [voted(2, null), logChange(3, "2d")],
+  );
   assert.deepEqual(recovered(text).saved.log, log("1 1a 2d"));
   assert.deepEqual(recovered(text).earlierLog, log("1 1a 1b 1c"));
 });
 
 test("a log can be truncated without anything in its place", () => {
-  const text = wal([voted(1, null), written(1, "1 1a 1b")], [written(2, "")]);
+  const text = wal([voted(1, null), logChange(1, "1 1a 1b")], [logChange(2, "")]);
   assert.deepEqual(recovered(text).saved.log, log("1"));
 });
 
 test("a log that was never truncated has no earlier one", () => {
-  assert.equal(recovered(wal([voted(1, null), written(1, "1 1a")])).earlierLog, null);
+  assert.equal(recovered(wal([voted(1, null), logChange(1, "1 1a")])).earlierLog, null);
 });
 
 test("records are ASCII, and any command comes back as it was", () => {
@@ -127,7 +130,7 @@ test("recovery does what the changes did, however the text is cut into pieces", 
 // Tests of a crash.
 
 test("zeros after the last record are of a torn write", () => {
-  const text = wal([voted(1, null), written(1, "1 1a")]);
+  const text = wal([voted(1, null), logChange(1, "1 1a")]);
   for (const zeros of [1, 8, 4096]) {
     const { length, tornBytes } = recovered(text + "\0".repeat(zeros));
     assert.deepEqual({ length, tornBytes }, { length: text.length, tornBytes: zeros });
@@ -150,7 +153,7 @@ test("a tail longer than any record is torn, at whatever length it is cut", () =
 // Tests of damage.
 
 test("a record that lost the newline before it is not mistaken for a torn tail", () => {
-  const lines = wal([voted(1, null)], [written(1, "1")], [written(2, "1a")]).split("\n");
+  const lines = wal([voted(1, null)], [logChange(1, "1")], [logChange(2, "1a")]).split("\n");
   const text = `${lines[0]}\n${lines[1]}\n${lines[2]}\u000b${lines[3]}\n`;
   assert.deepEqual(recoverWal(text, owner), { kind: "damaged", line: 3 });
 });
@@ -285,7 +288,7 @@ test("a record that would be too long to be read is not written", () => {
 });
 
 test("any text gives a result, never an error", () => {
-  const start = wal([voted(1, null), written(1, "1 1a")]);
+  const start = wal([voted(1, null), logChange(1, "1 1a")]);
   fc.assert(
     fc.property(
       fc.string({ unit: codePoint, maxLength: 200 }),
@@ -310,14 +313,14 @@ function cutWal(...changes: readonly Change[]): string {
 }
 
 test("a wal may begin after an entry, and says what the log file holds of those before", () => {
-  const { saved, logFile: found } = recovered(cutWal(voted(3, "n2"), written(6, "2a 3b 3c")));
+  const { saved, logFile: found } = recovered(cutWal(voted(3, "n2"), logChange(6, "2a 3b 3c")));
   assert.deepEqual(saved, {
     currentTerm: 3,
     votedFor: "n2",
     log: append(logAfter(5, 2), entriesOf("2a 3b 3c")),
   });
   assert.deepEqual(found, logFile);
-  const cut = recovered(cutWal(voted(3, null), written(6, "2a 3b"), written(6, "3c")));
+  const cut = recovered(cutWal(voted(3, null), logChange(6, "2a 3b"), logChange(6, "3c")));
   assert.deepEqual(slice(cut.saved.log, 6), entriesOf("3c"));
 });
 
@@ -336,10 +339,10 @@ test("what contradicts the beginning of a wal is damage", () => {
     ],
     "a start that the header does not say": [`${encodeHeader(owner)}${start}\n`, 2],
     "two starts": [cutWal() + encodeRecord({ kind: "start", n: 2, index: 6, term: 2, logFile }), 3],
-    "an entry that is gone": [cutWal(voted(3, null), written(5, "2a")), 4],
-    "a truncation of what is gone": [cutWal(voted(3, null), written(5, "")), 4],
-    "an entry of an earlier term": [cutWal(voted(3, null), written(6, "1a")), 4],
-    "a gap": [cutWal(voted(3, null), written(7, "2a")), 4],
+    "an entry that is gone": [cutWal(voted(3, null), logChange(5, "2a")), 4],
+    "a truncation of what is gone": [cutWal(voted(3, null), logChange(5, "")), 4],
+    "an entry of an earlier term": [cutWal(voted(3, null), logChange(6, "1a")), 4],
+    "a gap": [cutWal(voted(3, null), logChange(7, "2a")), 4],
     "a term before that of the start": [cutWal(voted(1, null)), 3],
   };
   for (const [name, [text, at]] of Object.entries(damaged)) {

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { nodeSummary } from "../../../../src/commands/cluster/node-summary.ts";
 import { History } from "../../../../src/run/history/index.ts";
 import { openRun, openRunIn, runMetadataOf } from "../../../../src/sources/saved/index.ts";
-import { writtenRun } from "../../../../src/sources/saved/writing/written-run.ts";
+import { serializeRun } from "../../../../src/sources/saved/writing/serialize-run.ts";
 import { reportOfRun } from "../../../../src/teaching/report/report-of-run.ts";
 import { scriptEndAction, TraceEncoder } from "../../../../src/trace/index.ts";
 import { loadDrawing } from "../../../../src/views/pictures/index.ts";
@@ -36,7 +36,7 @@ test("the list of nodes says that a script has ended", () => {
 test("a run that is saved from a moment after the end of a script can be read", async () => {
   const { history, run } = opened;
   const pieces = [
-    ...writtenRun(history, history.count - 1, runMetadataOf(run), new TraceEncoder()),
+    ...serializeRun(history, history.count - 1, runMetadataOf(run), new TraceEncoder()),
   ];
   const again = await openRunIn(Buffer.from(pieces.map(({ text }) => text).join("")));
   assert.equal(again.problem, null);

@@ -56,13 +56,13 @@ export function wholeRun(
   history: History,
   about: RunMetadata,
   bookmarks?: readonly Bookmark[],
-): Iterable<WrittenPiece> {
-  return writtenRun(history, history.start.seq, about, new TraceEncoder(), bookmarks);
+): Iterable<SerializedChunk> {
+  return serializeRun(history, history.start.seq, about, new TraceEncoder(), bookmarks);
 }
 
 /** Reports the progress after each piece, and throws once the signal has aborted. */
 export function* withWriteProgress(
-  written: Iterable<WrittenPiece>,
+  written: Iterable<SerializedChunk>,
   { progress, signal }: WritingOptions = {},
 ): Generator<string> {
   for (const { text, share } of written) {
@@ -73,19 +73,19 @@ export function* withWriteProgress(
 }
 
 /** A piece of a run as text. `share` is the part of the run that is finished after it, from 0 to 1. */
-export interface WrittenPiece {
+export interface SerializedChunk {
   readonly text: string;
   readonly share: number;
 }
 
 /** The text of a run from the moment `seq` to now. */
-export function writtenRun(
+export function serializeRun(
   history: History,
   seq: number,
   { members, date, run, diagnoses = [], missing = [], logSummary }: RunMetadata,
   encoder: TraceEncoder,
   bookmarks: readonly Bookmark[] = [],
-): Iterable<WrittenPiece> {
+): Iterable<SerializedChunk> {
   const excerpt = excerptOf(history, seq, members);
   const { from, landed, events } = excerpt;
   const about = { members: excerpt.members, date, run };
@@ -109,12 +109,12 @@ export function writtenRun(
  * The text of a run before its first event, if the run begins at the moment `seq`. Undefined if there are
  * notes, because they stand between the events.
  */
-export function writtenBeginning(
+export function serializeRunStart(
   history: History,
   seq: number,
   { members: first, date, run }: RunMetadata,
   encoder: TraceEncoder,
-): Iterable<WrittenPiece> | undefined {
+): Iterable<SerializedChunk> | undefined {
   if (notesOf(history).length > 0) return undefined;
   const { members, from, landed } = excerptOf(history, seq, first);
   return inPieces(encoder.beginning({ members, date, run }, from, landed), [], encoder);
@@ -147,11 +147,11 @@ function noteOf(finding: Finding, isObserved: boolean): readonly Note[] {
 }
 
 /** The text of the next events, after everything that the encoder has written before. `findings` are about them. */
-export function writtenEvents(
+export function serializeEvents(
   events: readonly TraceEvent[],
   encoder: TraceEncoder,
   findings: readonly Finding[] = [],
-): Iterable<WrittenPiece> {
+): Iterable<SerializedChunk> {
   const notes = findings.flatMap((finding) => noteOf(finding, true));
   return inPieces([], events, encoder, notes);
 }
@@ -161,14 +161,14 @@ function* inPieces(
   events: readonly TraceEvent[],
   encoder: TraceEncoder,
   notes: readonly Note[] = [],
-): Generator<WrittenPiece> {
+): Generator<SerializedChunk> {
   let [text, pauses, done] = ["", 0, 0];
   const take = (line: string): boolean => {
     if (line === "") pauses++;
     else text += `${line}\n`;
     return text.length >= pieceLength || pauses >= maxPausesPerChunk;
   };
-  const piece = (): WrittenPiece => {
+  const piece = (): SerializedChunk => {
     // A blank line has no meaning in the file. But to write it gives the disk and other code time to
     // work.
     const made = { text: text === "" ? "\n" : text, share: done / Math.max(events.length, 1) };

@@ -9,8 +9,8 @@ import { parseArgs } from "node:util";
 import { figuresLine } from "../tools/fuzz/figures.ts";
 import { presets } from "../src/cluster/index.ts";
 import { measureActivation } from "./activation.ts";
-import { measureBesideEtcd } from "./etcd/measure.ts";
-import { crashLeaders, shareOf, shareWithin, simulateElections } from "./elections.ts";
+import { compareWithEtcd } from "./etcd/measure.ts";
+import { crashLeaders, percentOfElections, percentWithin, simulateElections } from "./elections.ts";
 import { historyLengths, measureLinearizability } from "./linearizability.ts";
 import { measureLive } from "./live.ts";
 import { measureRaft, type RaftFigure } from "./raft.ts";
@@ -29,7 +29,7 @@ const maxLogLengthSlowdown = 1.6;
 const maxBytes = { "extension.cjs": 50 * 1024, "raft-lab.vsix": 2.5 * 1024 * 1024 };
 const goalActivationMillis = 50;
 /**
- * The goal for simulated events in a second of processor time, with every check on. If it is
+ * The goal for simulated events in a second of CPU time, with every check on. If it is
  * missed, this is printed, but is no failure.
  */
 const goalEvents = 1_000_000;
@@ -44,7 +44,7 @@ const sizesElected = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 const electionSeeds = 4000;
 
 /**
- * The goal for nine nodes at rest, in percent of a processor core. If it is missed, this is only
+ * The goal for nine nodes at rest, in percent of a CPU core. If it is missed, this is only
  * printed.
  */
 const goalRest = 1;
@@ -154,7 +154,7 @@ async function live(): Promise<void> {
 }
 
 async function besideEtcd(): Promise<void> {
-  const { version, measured, quicklyReplacedMillis } = await measureBesideEtcd();
+  const { version, measured, quicklyReplacedMillis } = await compareWithEtcd();
   console.log(
     version === null
       ? "ours alone, with clients in another process: etcd is not installed (apt-get install etcd-server)"
@@ -214,8 +214,8 @@ async function elections(): Promise<void> {
     for (const { size, clusters } of simulated) {
       const some = clusters.flatMap((each) => each[which] ?? []);
       if (some.length === 0) continue;
-      const within = [4000, 6000, 8000].map((millis) => shareWithin(some, millis));
-      const rounds = [1, 2].map((max) => shareOf(some, (each) => each.rounds <= max));
+      const within = [4000, 6000, 8000].map((millis) => percentWithin(some, millis));
+      const rounds = [1, 2].map((max) => percentOfElections(some, (each) => each.rounds <= max));
       const cells = [...within, ...rounds].map((share) => share.toFixed(1).padStart(9));
       console.log(`  ${String(size).padStart(5)}${cells.join("")}`);
       const [seconds, inTime = 0] = which === "first" ? [6, within[1]] : [8, within[2]];
@@ -236,10 +236,10 @@ async function liveElections(): Promise<void> {
     const next = (await Promise.all(clusters)).flat();
     const seconds = next.map(({ millis }) => millis / 1000).toSorted((a, b) => a - b);
     console.log(`  ${size} nodes: ${seconds.map((each) => each.toFixed(1)).join(" ")}`);
-    printFigure(`live_elections_${size}_in_8_s`, shareWithin(next, 8000));
+    printFigure(`live_elections_${size}_in_8_s`, percentWithin(next, 8000));
     printFigure(
       `live_elections_${size}_in_1_round`,
-      shareOf(next, ({ rounds }) => rounds === 1),
+      percentOfElections(next, ({ rounds }) => rounds === 1),
     );
   }
 }

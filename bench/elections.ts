@@ -121,11 +121,11 @@ function electionOf(leader: Leader | undefined, since: Millis, term: Term): Elec
 }
 
 /** The percentage of the elections that took at most `millis`. */
-export function shareWithin(elections: readonly Election[], millis: Millis): number {
-  return shareOf(elections, (election) => election.millis <= millis);
+export function percentWithin(elections: readonly Election[], millis: Millis): number {
+  return percentOfElections(elections, (election) => election.millis <= millis);
 }
 
-export function shareOf(
+export function percentOfElections(
   elections: readonly Election[],
   isCounted: (election: Election) => boolean,
 ): number {

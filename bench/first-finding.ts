@@ -3,9 +3,9 @@
  * until the editor can show the first finding of a lab log, and until it can show all findings. The
  * log is as large as the largest that VS Code gives to an extension.
  *
- * The machine may be busy with other things, so on Linux the processor time is measured, too. The
+ * The machine may be busy with other things, so on Linux the CPU time is measured, too. The
  * editor and the server work side by side, so the longer of their times counts. Exits with code 1
- * if the first finding takes more than a second of processor time.
+ * if the first finding takes more than a second of CPU time.
  */
 import { fork } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
@@ -36,9 +36,9 @@ const runs: Awaited<ReturnType<typeof measured>>[] = [];
 for (let round = 0; round < rounds; round++) runs.push(await measured());
 const figures = {
   first_finding: median(runs.map(({ first }) => first.wall)),
-  first_finding_processor: median(runs.map(({ first }) => first.processor)),
+  first_finding_processor: median(runs.map(({ first }) => first.cpu)),
   all_findings: median(runs.map(({ all }) => all.wall)),
-  all_findings_processor: median(runs.map(({ all }) => all.processor)),
+  all_findings_processor: median(runs.map(({ all }) => all.cpu)),
 };
 console.log(`milliseconds for a log of ${megabytes} MB, medians of ${rounds}`);
 console.log(figuresLine(figures));
@@ -50,14 +50,14 @@ if (figures.first_finding_processor > goal) {
 /** Times in milliseconds. */
 interface Spent {
   readonly wall: number;
-  readonly processor: number;
+  readonly cpu: number;
 }
 
 /**
- * The processor time that the editor (this process) and the server have used, in milliseconds. Both
+ * The CPU time that the editor (this process) and the server have used, in milliseconds. Both
  * are 0 if the system does not tell it.
  */
-function processorTimes(server: number | undefined): readonly [editor: number, server: number] {
+function cpuTimes(server: number | undefined): readonly [editor: number, server: number] {
   const path = `/proc/${server}/stat`;
   if (!existsSync(path)) return [0, 0];
   // The times are in hundredths of a second. They come after the name of the program, which may
@@ -90,11 +90,11 @@ async function measured(): Promise<{ readonly first: Spent; readonly all: Spent 
     rootUri: null,
     capabilities: {},
   });
-  const [start, before] = [performance.now(), processorTimes(child.pid)];
+  const [start, before] = [performance.now(), cpuTimes(child.pid)];
   const spent = (): Spent => {
-    const [editor, server] = processorTimes(child.pid);
-    const processor = Math.round(Math.max(editor - before[0], server - before[1]));
-    return { wall: Math.round(performance.now() - start), processor };
+    const [editor, server] = cpuTimes(child.pid);
+    const cpu = Math.round(Math.max(editor - before[0], server - before[1]));
+    return { wall: Math.round(performance.now() - start), cpu };
   };
   const look = { uri, languageId, text: firstLookAt({ lineCount: starts.length, textOf }) };
   await connection.sendRequest(firstLookRequest, look);

@@ -4,7 +4,7 @@
  * times as long; then one that has nothing but elections. OLDER is the `raft-lab.cjs` of another commit, which
  * is then measured, too.
  *
- * The programs run three times, in turn, and the medians of their processor times count. Only the ratios say
+ * The programs run three times, in turn, and the medians of their CPU times count. Only the ratios say
  * something. GNU time (Debian: apt install time) measures them.
  *
  * With `--exports`, it measures exports of both sizes instead, as CSV and as JSON. Each program runs once, without

@@ -13,7 +13,7 @@ import { median } from "./median.ts";
 export interface LinearizabilityFigure {
   readonly name: string;
   readonly operations: number;
-  /** Processor time: the median of several rounds, each with another history. */
+  /** CPU time: the median of several rounds, each with another history. */
   readonly millis: number;
   /**
    * The length of the history as text. Where text is appended, the responses get longer and longer.

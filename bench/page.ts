@@ -2,7 +2,7 @@
 /// <reference types="node" />
 /**
  * `npm run bench -- page [--peer FILE] [--rounds N]`: measures the size of `raft-lab.html`, the time to its first
- * picture, and the processor time of all the browser's processes while five nodes rest.
+ * picture, and the CPU time of all the browser's processes while five nodes rest.
  *
  * FILE is the page of another visualiser on this disk. It must give its nodes the class `server`, and their leader
  * also `leader`, as RaftScope does. The pages take turns in one Chromium, which draws without a graphics card and
@@ -107,12 +107,12 @@ async function visit(subject: Subject, isLong: boolean): Promise<void> {
     }
     const after = await reading(page);
     const seconds = after.seconds - before.seconds;
-    note(`${state}.percent`, (100 * (after.processorSeconds - before.processorSeconds)) / seconds);
+    note(`${state}.percent`, (100 * (after.cpuSeconds - before.cpuSeconds)) / seconds);
     note(`${state}.frames`, (after.frames - before.frames) / seconds);
     if (!(await page.evaluate(shows, hasLeader))) faults.push(`no leader while ${state}`);
   };
 
-  const blank = await processorSeconds();
+  const blank = await cpuSeconds();
   await page.goto(pathToFileURL(subject.file).href, { waitUntil: "commit" });
   await page.waitForFunction(shows, [5, subject.node] as const);
   // A frame is on the screen when the next one begins.
@@ -121,7 +121,7 @@ async function visit(subject: Subject, isLong: boolean): Promise<void> {
     return performance.now();
   });
   note("firstPicture.millis", painted);
-  note("firstPicture.processorMillis", 1000 * ((await processorSeconds()) - blank));
+  note("firstPicture.processorMillis", 1000 * ((await cpuSeconds()) - blank));
 
   await page.waitForFunction(shows, hasLeader, { polling: 500, timeout: 120_000 });
   await sleep(1000 * calmAfterSeconds);
@@ -152,11 +152,11 @@ async function hide(page: Page): Promise<void> {
 
 async function reading(page: Page) {
   const frames = await page.evaluate(() => window.drawnFrames ?? 0);
-  return { frames, processorSeconds: await processorSeconds(), seconds: performance.now() / 1000 };
+  return { frames, cpuSeconds: await cpuSeconds(), seconds: performance.now() / 1000 };
 }
 
-/** The processor time of the browser, its renderers, and the process that draws. */
-async function processorSeconds(): Promise<number> {
+/** The CPU time of the browser, its renderers, and the process that draws. */
+async function cpuSeconds(): Promise<number> {
   const { processInfo } = await connection.send("SystemInfo.getProcessInfo");
   return processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
 }

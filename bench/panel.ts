@@ -5,7 +5,7 @@
  * much the host sends to it.
  *
  * The panel runs in Chromium with software drawing, at device scale 1. Frames a second depend on
- * how busy the machine is, so the goals are for the processor time of script and layout. Exits with
+ * how busy the machine is, so the goals are for the CPU time of script and layout. Exits with
  * code 1 if a goal is missed by more than a busy machine explains.
  */
 import { writeFile } from "node:fs/promises";
@@ -21,8 +21,8 @@ const goals = [
   { sample: "n25", messages: 200, millis: 6 },
 ] as const;
 /**
- * A time up to this many times the goal still counts as met. A busy machine empties the processor's
- * caches, which costs processor time, too.
+ * A time up to this many times the goal still counts as met. A busy machine empties the CPU's
+ * caches, which costs CPU time, too.
  */
 const allowance = 1.5;
 /**

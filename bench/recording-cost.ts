@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- recording FOLDER --run NAME [--rounds N] [--command FILE]`: measures the
- * processor time that recording adds to tests of a lab. FILE is another build of `raft-lab`.
+ * CPU time that recording adds to tests of a lab. FILE is another build of `raft-lab`.
  *
  * Each round runs the tests twice: with `go test`, and with `raft-lab record`. Both times, Go starts
  * the test program through a script that notes its time. So Go's builds are not counted.
@@ -15,7 +15,7 @@ import { runProcess } from "../src/sources/go-tests/lab/run-process.ts";
 import { goTest } from "../src/sources/go-tests/running/run-tests.ts";
 import { median } from "./median.ts";
 
-/** Seconds of the processor. */
+/** CPU seconds. */
 interface Round {
   readonly plain: number;
   readonly recorded: number;

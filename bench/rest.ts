@@ -5,7 +5,7 @@ import { median } from "./median.ts";
 import { WatchedCluster } from "./watched-cluster.ts";
 
 export interface IdleCpuFigures {
-  /** Parts of one processor core, in percent, while the panel is hidden and while it is open. */
+  /** Parts of one CPU core, in percent, while the panel is hidden and while it is open. */
   readonly hidden: number;
   readonly open: number;
   /** The files and folders of the cluster that were written meanwhile. */
@@ -18,7 +18,7 @@ const windows = 5;
 const windowMillis = 8000;
 
 /**
- * Measures the processor time that nine live nodes need while no client asks for anything. They run
+ * Measures the CPU time that nine live nodes need while no client asks for anything. They run
  * at the default speed.
  */
 export async function measureIdleCpu(): Promise<IdleCpuFigures> {

@@ -65,14 +65,14 @@ async function rateOver(seconds: number, seen: Seen): Promise<number> {
   return Math.round(((seen.messages - before) * 1000) / (performance.now() - began));
 }
 
-/** The machine may be busy with other things, so the processor time is measured, too. */
+/** The machine may be busy with other things, so the CPU time is measured, too. */
 async function floodRates(seen: Seen) {
   await rateOver(3, seen);
   const [before, used] = [seen.messages, process.cpuUsage()];
   const rate = await rateOver(10, seen);
   const { user, system } = process.cpuUsage(used);
-  const perProcessor = Math.round(((seen.messages - before) * 1e6) / (user + system));
-  return { messages_a_second: rate, messages_a_processor_second: perProcessor };
+  const perCpuSecond = Math.round(((seen.messages - before) * 1e6) / (user + system));
+  return { messages_a_second: rate, messages_a_processor_second: perCpuSecond };
 }
 
 /** The run's past is full after a quarter of the time. So the second quarter is compared with the last. */

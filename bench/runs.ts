@@ -12,7 +12,7 @@ export interface RunFigures {
   readonly megabytes: number;
   /** The time until the run can be explored, with every check on. */
   readonly openMillis: number;
-  /** The processor time of opening the run. */
+  /** The CPU time of opening the run. */
   readonly openCpuMillis: number;
   /** How long the process was blocked while it opened and saved runs, at the 99th percentile. */
   readonly heldMillis: number;
@@ -30,7 +30,7 @@ export async function measureRuns(): Promise<RunFigures> {
     const path = join(folder, "run.rafttrace");
     const run = longRun();
     const openings: number[] = [];
-    const processor: number[] = [];
+    const cpu: number[] = [];
     const seekings: number[] = [];
     const held = monitorEventLoopDelay({ resolution: 1 });
     // The first round does not count, because Node still compiles the code then.
@@ -41,7 +41,7 @@ export async function measureRuns(): Promise<RunFigures> {
       const opened = await openRun(path);
       const { user, system } = process.cpuUsage(used);
       if (round > 0) openings.push(performance.now() - begin);
-      if (round > 0) processor.push((user + system) / 1000);
+      if (round > 0) cpu.push((user + system) / 1000);
       held.disable();
       if (opened.kind !== "run" || opened.history.count !== run.count) {
         throw new Error("the run was not read back");
@@ -53,7 +53,7 @@ export async function measureRuns(): Promise<RunFigures> {
     return {
       megabytes: (await stat(path)).size / 1024 / 1024,
       openMillis: median(openings),
-      openCpuMillis: median(processor),
+      openCpuMillis: median(cpu),
       heldMillis: held.percentile(99) / 1e6,
       seekMillis: { median: median(seekings), p99: p99Of(seekings) },
     };

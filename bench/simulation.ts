@@ -3,7 +3,7 @@ import { profiles, runSeed } from "../tools/fuzz/index.ts";
 import { median } from "./median.ts";
 
 export interface SimulationFigures {
-  /** Events in a second of processor time: `checked` with every check on, `unchecked` with none. */
+  /** Events in a second of CPU time: `checked` with every check on, `unchecked` with none. */
   readonly checked: number;
   readonly unchecked: number;
   readonly findings: number;

@@ -1,8 +1,8 @@
-/** How often we read the processor time. Short slices within this time count as one. */
+/** How often we read the CPU time. Short slices within this time count as one. */
 const everyMillis = 2;
 
 /**
- * Begins to measure the processor time that this thread takes between two turns of the event loop. The result
+ * Begins to measure the CPU time that this thread takes between two turns of the event loop. The result
  * ends the measurement and returns the longest time, in milliseconds.
  *
  * A late timer does not tell whether our code was slow or the machine ran something else. This time counts

@@ -11,13 +11,13 @@ export interface Sample {
    */
   readonly delay: number;
   readonly maxDelay: number;
-  /** The most processor time that the thread took without a break, in milliseconds. */
+  /** The most CPU time that the thread took without a break, in milliseconds. */
   readonly maxSlice: number;
   readonly events: number;
 }
 
 /** By how many megabytes the heap is larger in the last quarter of a soak than in the second. */
-export function growthOf(samples: readonly Sample[]): number {
+export function heapGrowthMegabytes(samples: readonly Sample[]): number {
   const quarter = (from: number): number => {
     const part = samples.slice((samples.length * from) / 4, (samples.length * (from + 1)) / 4);
     return median(part.map(({ heap }) => heap));

@@ -19,7 +19,7 @@ import { figuresLine } from "../tools/fuzz/figures.ts";
 import { median } from "./median.ts";
 import { measureSlices } from "./slices.ts";
 import { drawSoak } from "./soak-picture.ts";
-import { growthOf, type Sample } from "./soak-samples.ts";
+import { heapGrowthMegabytes, type Sample } from "./soak-samples.ts";
 import { WatchedCluster } from "./watched-cluster.ts";
 
 /** How much heap the whole process may have in use after a collection, in megabytes. */
@@ -165,7 +165,7 @@ function printResults(): void {
     soak_commits: commits,
     soak_heap_median: rounded(median(heaps)),
     soak_heap_most: rounded(Math.max(...heaps)),
-    soak_heap_growth: rounded(growthOf(samples)),
+    soak_heap_growth: rounded(heapGrowthMegabytes(samples)),
     soak_delay_median: rounded(median(samples.map(({ delay }) => delay))),
     soak_delay_most: rounded(Math.max(...samples.map(({ maxDelay }) => maxDelay))),
     soak_slice_most: rounded(Math.max(...samples.map(({ maxSlice }) => maxSlice))),

@@ -1,15 +1,15 @@
 /**
  * `npm run bench -- virtual FOLDER… [--run TEST] [--seconds N] [--runs N] [--before CHECKOUT]`: how many times as
- * many runs a search makes as the plain test, in the same processor time. The test is Figure 8 (unreliable) by
+ * many runs a search makes as the plain test, in the same CPU time. The test is Figure 8 (unreliable) by
  * default. Go's builds are not counted. It needs Linux and bash.
  *
  * The `--runs` plain tests run at once, because they mostly wait. Then one search runs on one core for `--seconds`
- * of processor time, its first seeds included. The tester alone takes turns with it, and so does the search of
+ * of CPU time, its first seeds included. The tester alone takes turns with it, and so does the search of
  * another checkout with `--before`. These two cost the same for each seed, so they get a third of the time.
  *
- * With `--seeds N`, it makes a table for the labs on top of Raft: for each test that `--run` matches, the processor
+ * With `--seeds N`, it makes a table for the labs on top of Raft: for each test that `--run` matches, the CPU
  * time of one plain test, and of one of N seeds: in a search, and with the tester alone. Each `--bug BUG`
- * makes rows with that RAFT_BREAK. Failures are counted for each minute of the processor, so a folder with a planted
+ * makes rows with that RAFT_BREAK. Failures are counted for each minute of CPU time, so a folder with a planted
  * bug shows which way finds it sooner.
  *
  * With `--failures [--suites N] [--churn N]`, the tester alone runs all tests with N seeds, and the failures are
@@ -26,7 +26,7 @@ import { isUnsafeVerdict } from "../src/sources/go-tests/output/tester-output.ts
 import type * as Program from "../src/sources/go-tests/running/virtual-program.ts";
 import type * as Trying from "../src/sources/go-tests/search/try-seed.ts";
 import { median } from "./median.ts";
-import { plainRun, processorSeconds } from "./processor-time.ts";
+import { cpuSeconds, measurePlainRun } from "./cpu-time.ts";
 
 type Solution = Awaited<ReturnType<typeof built>>;
 type Build = Solution["own"];
@@ -36,7 +36,7 @@ interface Mode {
   readonly name: string;
   readonly attempt: (number: number) => Promise<Outcome>;
   readonly outcomes: Outcome[];
-  /** Of the processor. */
+  /** CPU time. */
   seconds: number;
 }
 
@@ -171,7 +171,7 @@ async function built(named: string, number: number) {
 
 function plainRuns({ lab, options }: Solution, test: string, more = {}) {
   const config = { ...options, run: `^${test}$`, environment: { ...environment, ...more } };
-  return Promise.all(Array.from({ length: runs }, () => plainRun(lab, config, scratch)));
+  return Promise.all(Array.from({ length: runs }, () => measurePlainRun(lab, config, scratch)));
 }
 
 /** As in a search, every second seed has harsh faults. */
@@ -213,9 +213,9 @@ function aloneMode(build: Build, test: string, more = {}): Mode {
 }
 
 async function step(mode: Mode): Promise<void> {
-  const before = processorSeconds();
+  const before = cpuSeconds();
   mode.outcomes.push(await mode.attempt(mode.outcomes.length + 1));
-  mode.seconds += processorSeconds() - before;
+  mode.seconds += cpuSeconds() - before;
 }
 
 function countIn(text: string): number {

@@ -2,7 +2,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Workbench } from "../test/support/workbench.ts";
 
-/** Parts of one processor core, in percent. The names of the levels are those of `Attention`. */
+/** Parts of one CPU core, in percent. The names of the levels are those of `Attention`. */
 export type WindowIdleCpuFigures = Readonly<
   Record<"empty" | "lively" | "calm" | "unattended" | "closed", number>
 >;
@@ -13,7 +13,7 @@ const measuredMillis = 15_000;
 const settleMillis = 15_000;
 
 /**
- * Measures the processor time of a whole VS Code, with its window, while a cluster rests. The window draws
+ * Measures the CPU time of a whole VS Code, with its window, while a cluster rests. The window draws
  * without a graphics card. This needs Linux, and the built extension.
  */
 export async function measureWindowIdleCpu(): Promise<WindowIdleCpuFigures> {
@@ -43,7 +43,7 @@ async function shareAfter(millis: number): Promise<number> {
   return (100 * ((await usedMillis()) - before)) / (performance.now() - start);
 }
 
-/** The processor time of all processes that this process has started, and of their children. */
+/** The CPU time of all processes that this process has started, and of their children. */
 async function usedMillis(): Promise<number> {
   const ids = (await readdir("/proc")).filter((name) => /^\d+$/.test(name));
   const all = await Promise.all(ids.map(readProcess));

@@ -7,7 +7,12 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { freePorts } from "../../src/sources/live/sockets/free-ports.ts";
 import { until } from "../../test/support/until.ts";
-import { firstCommit, timing, value, type Contender } from "./contender.ts";
+import {
+  measureFirstCommit,
+  putValue,
+  timing,
+  type BenchmarkedCluster,
+} from "./benchmarked-cluster.ts";
 
 interface Member {
   readonly name: string;
@@ -30,7 +35,7 @@ export async function etcdVersion(): Promise<string | undefined> {
 /**
  * Three members of etcd on free ports of the loopback address. Their folder is removed at the end.
  */
-export class Etcd implements Contender {
+export class EtcdCluster implements BenchmarkedCluster {
   readonly name = "etcd";
   readonly version: string;
   readonly #folder: string;
@@ -67,9 +72,9 @@ export class Etcd implements Contender {
     });
   }
 
-  static async start(version: string): Promise<Etcd> {
+  static async start(version: string): Promise<EtcdCluster> {
     const folder = await mkdtemp(join(tmpdir(), "raft-lab-etcd-"));
-    const etcd = new Etcd(version, folder, await freePorts(6));
+    const etcd = new EtcdCluster(version, folder, await freePorts(6));
     try {
       for (const member of etcd.#members) member.start();
       await etcd.findLeader();
@@ -91,7 +96,7 @@ export class Etcd implements Contender {
     const others = this.#members.filter((member) => member !== killed);
     await Promise.all(others.map(putTo));
     killed.process.kill("SIGKILL");
-    const millis = await firstCommit(
+    const millis = await measureFirstCommit(
       others.map((other) => () => putTo(other)),
       performance.now(),
     );
@@ -153,7 +158,7 @@ async function leads({ url }: Member): Promise<boolean> {
 const request = ((): Buffer => {
   const fields = [
     [0x0a, "data"],
-    [0x12, value],
+    [0x12, putValue],
   ] as const;
   const body = Buffer.concat(
     fields.flatMap(([tag, text]) => [Buffer.from([tag, text.length]), Buffer.from(text)]),

@@ -1,18 +1,18 @@
 import { median } from "../median.ts";
-import { quickElections, type Contender } from "./contender.ts";
-import { Etcd, etcdVersion } from "./etcd.ts";
-import { Ours } from "./ours.ts";
+import { quickElectionsFlag, type BenchmarkedCluster } from "./benchmarked-cluster.ts";
+import { EtcdCluster, etcdVersion } from "./etcd.ts";
+import { RaftLabCluster } from "./raft-lab-cluster.ts";
 
-export interface BesideFigures {
+export interface EtcdComparison {
   /** Null if etcd is not installed. */
   readonly version: string | null;
-  readonly measured: readonly ContenderFigures[];
+  readonly measured: readonly ClusterFigures[];
   /** As `replacedMillis`, for our cluster with quick elections. */
   readonly quicklyReplacedMillis: number;
 }
 
-export interface ContenderFigures {
-  readonly name: Contender["name"];
+export interface ClusterFigures {
+  readonly name: BenchmarkedCluster["name"];
   readonly loads: readonly {
     readonly inFlight: number;
     readonly rate: number;
@@ -31,12 +31,12 @@ const kills = 25;
  * Measures both clusters. Both run all the time, and in each round one is measured right after the
  * other. The order changes from round to round.
  */
-export async function measureBesideEtcd(): Promise<BesideFigures> {
+export async function compareWithEtcd(): Promise<EtcdComparison> {
   const version = await etcdVersion();
-  const contenders: Contender[] = [];
+  const contenders: BenchmarkedCluster[] = [];
   try {
-    contenders.push(await Ours.start());
-    if (version !== undefined) contenders.push(await Etcd.start(version));
+    contenders.push(await RaftLabCluster.start());
+    if (version !== undefined) contenders.push(await EtcdCluster.start(version));
     const found = new Map(contenders.map((contender) => [contender, newTrials()]));
     // Warms up: our code is slow when it runs for the first time.
     for (const contender of contenders) await load(contender, 64, 1);
@@ -47,7 +47,7 @@ export async function measureBesideEtcd(): Promise<BesideFigures> {
         }
       }
     }
-    const quick = await Ours.start(quickElections);
+    const quick = await RaftLabCluster.start(quickElectionsFlag);
     contenders.push(quick);
     const quicklyReplaced: number[] = [];
     for (let kill = 0; kill < kills; kill++) {
@@ -81,11 +81,18 @@ function newTrials(): { readonly loads: readonly Load[][]; readonly replaced: nu
   return { loads: loads.map(() => []), replaced: [] };
 }
 
-function inTurn(contenders: readonly Contender[], round: number): readonly Contender[] {
+function inTurn(
+  contenders: readonly BenchmarkedCluster[],
+  round: number,
+): readonly BenchmarkedCluster[] {
   return round % 2 === 0 ? contenders : contenders.toReversed();
 }
 
-async function load(contender: Contender, inFlight: number, seconds: number): Promise<Load> {
+async function load(
+  contender: BenchmarkedCluster,
+  inFlight: number,
+  seconds: number,
+): Promise<Load> {
   const cpu = await contender.cpuSeconds();
   const start = performance.now();
   const end = start + seconds * 1000;

@@ -1,5 +1,5 @@
 /**
- * Runs three live nodes for `ours.ts`, which sends requests to this process and gets the state of
+ * Runs three live nodes for `raft-lab-cluster.ts`, which sends requests to this process and gets the state of
  * the cluster.
  */
 import { mkdtemp, rm } from "node:fs/promises";
@@ -9,11 +9,11 @@ import { runningRetention } from "../../src/run/history/index.ts";
 import { openLiveSource } from "../../src/sources/live/index.ts";
 import { Run } from "../../src/run/index.ts";
 import { leaderIn, type ClusterView } from "../../src/trace/index.ts";
-import { quickElections, timing } from "./contender.ts";
+import { quickElectionsFlag, timing } from "./benchmarked-cluster.ts";
 
 export type ProcessRequest = "close" | "crash" | "look" | "restart";
 
-export interface State {
+export interface ProcessState {
   readonly ports: readonly number[];
   readonly leader: number;
   readonly token: string;
@@ -27,7 +27,7 @@ const source = await openLiveSource({
   size: 3,
   startAnew: false,
   preset: { timing, delayMillis: null },
-  quickElections: process.argv.includes(quickElections),
+  quickElections: process.argv.includes(quickElectionsFlag),
   snapshotAfter: { entries: 10_000 },
   signal: never,
 });
@@ -86,6 +86,11 @@ async function sendState(): Promise<void> {
 function send(leader: number): void {
   const ports = cluster.members.map(({ id }) => cluster.portOf(id)).filter((port) => port !== null);
   const { user, system } = process.cpuUsage();
-  const state: State = { ports, leader, token: cluster.token, cpuSeconds: (user + system) / 1e6 };
+  const state: ProcessState = {
+    ports,
+    leader,
+    token: cluster.token,
+    cpuSeconds: (user + system) / 1e6,
+  };
   process.send?.(state);
 }

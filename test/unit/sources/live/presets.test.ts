@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { shareWithin, simulateElections } from "../../../../bench/elections.ts";
+import { percentWithin, simulateElections } from "../../../../bench/elections.ts";
 import { presets } from "../../../../src/cluster/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 
@@ -9,11 +9,11 @@ for (const size of [3, 4, 5, 7, 9]) {
     `at watch, 95 of 100 clusters of ${size} elect their first leader within 6 s, and the next within 8 s after a crash`,
     () => {
       const elections = simulateElections(size, 500, presets.watch);
-      const first = shareWithin(
+      const first = percentWithin(
         elections.map((each) => each.first),
         6000,
       );
-      const next = shareWithin(
+      const next = percentWithin(
         elections.flatMap(({ afterCrash }) => afterCrash ?? []),
         8000,
       );

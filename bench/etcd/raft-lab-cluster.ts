@@ -2,26 +2,26 @@ import { fork, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { connectClient, type Client } from "../../test/support/connect-client.ts";
-import { firstCommit, value, type Contender } from "./contender.ts";
-import type { ProcessRequest, State } from "./our-process.ts";
+import { measureFirstCommit, putValue, type BenchmarkedCluster } from "./benchmarked-cluster.ts";
+import type { ProcessRequest, ProcessState } from "./our-process.ts";
 
 /** Three live nodes with the checks and the history of the panel, in their own process. */
-export class Ours implements Contender {
+export class RaftLabCluster implements BenchmarkedCluster {
   readonly name = "ours";
   readonly version = "";
   readonly #process: ChildProcess;
   readonly #clients = new Map<number, Promise<Client>>();
-  #state: State;
+  #state: ProcessState;
   #asked = 0;
 
-  private constructor(process: ChildProcess, state: State) {
+  private constructor(process: ChildProcess, state: ProcessState) {
     this.#process = process;
     this.#state = state;
   }
 
-  static async start(...options: readonly string[]): Promise<Ours> {
+  static async start(...options: readonly string[]): Promise<RaftLabCluster> {
     const process = fork(join(import.meta.dirname, "our-process.ts"), options);
-    return new Ours(process, await stateFrom(process));
+    return new RaftLabCluster(process, await stateFrom(process));
   }
 
   put(): Promise<void> {
@@ -34,7 +34,7 @@ export class Ours implements Contender {
     await Promise.all(others.map((port) => this.#connect(port, token)));
     await this.#ask("crash");
     const puts = others.map((port) => () => this.#putTo(port));
-    const millis = await firstCommit(puts, performance.now());
+    const millis = await measureFirstCommit(puts, performance.now());
     this.#clients.delete(leader);
     await this.#ask("restart");
     return millis;
@@ -64,7 +64,10 @@ export class Ours implements Contender {
 
   async #putTo(port: number): Promise<void> {
     const client = await this.#connect(port, this.#state.token);
-    const { answer: response } = await client.request(`r${++this.#asked}`, `{"data": "${value}"}`);
+    const { answer: response } = await client.request(
+      `r${++this.#asked}`,
+      `{"data": "${putValue}"}`,
+    );
     if (response.kind !== "committed") throw new Error(`ours answered ${response.kind}`);
   }
 
@@ -75,8 +78,8 @@ export class Ours implements Contender {
   }
 }
 
-async function stateFrom(process: ChildProcess): Promise<State> {
-  const [state]: State[] = await once(process, "message");
+async function stateFrom(process: ChildProcess): Promise<ProcessState> {
+  const [state]: ProcessState[] = await once(process, "message");
   if (state === undefined) throw new Error("the process of ours has ended");
   return state;
 }

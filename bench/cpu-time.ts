@@ -7,13 +7,13 @@ import { goTest, runGo } from "../src/sources/go-tests/running/run-tests.ts";
 import { prepareServers } from "../src/sources/go-tests/running/server-processes.ts";
 
 /** The time of this process and of the programs that have ended. */
-export function processorSeconds(): number {
+export function cpuSeconds(): number {
   const fields = readFileSync("/proc/self/stat", "utf8").split(") ").at(-1)?.split(" ") ?? [];
   return fields.slice(11, 15).reduce((sum, each) => sum + Number(each), 0) / 100;
 }
 
-/** The processor time of plain tests, up to their first failure. A script around them notes it. */
-export async function plainRun(lab: GoLab, options: RecordOptions, scratch: string) {
+/** The CPU time of plain tests, up to their first failure. A script around them notes it. */
+export async function measurePlainRun(lab: GoLab, options: RecordOptions, scratch: string) {
   const config = { ...options, onOutput() {} };
   const plain = await mkdtemp(join(scratch, "plain-"));
   const servers = lab.shape === "processes" ? await prepareServers(lab, plain) : undefined;

@@ -1,5 +1,5 @@
 /** A cluster of three that runs in its own processes, as its clients see it. */
-export interface Contender {
+export interface BenchmarkedCluster {
   readonly name: "etcd" | "ours";
   readonly version: string;
   /**
@@ -14,7 +14,7 @@ export interface Contender {
    * milliseconds that took.
    */
   replaceLeader(): Promise<number>;
-  /** The processor time that all its nodes have used so far, in seconds. */
+  /** The CPU time that all its nodes have used so far, in seconds. */
   cpuSeconds(): Promise<number>;
   close(): Promise<void>;
 }
@@ -29,9 +29,9 @@ export const timing = {
 } as const;
 
 /** An argument for the process of our cluster: its followers then notice a crash of the leader at once. */
-export const quickElections = "--quick-elections";
+export const quickElectionsFlag = "--quick-elections";
 
-export const value = "x".repeat(52);
+export const putValue = "x".repeat(52);
 
 const askAgainMillis = 10;
 
@@ -40,7 +40,7 @@ const askAgainMillis = 10;
  * pass a command on to a leader that is gone. Resolves with the first commit, and returns how many
  * milliseconds have passed since `start`.
  */
-export async function firstCommit(
+export async function measureFirstCommit(
   puts: readonly (() => Promise<void>)[],
   start: number,
 ): Promise<number> {

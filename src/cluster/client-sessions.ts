@@ -12,7 +12,7 @@ export interface ClientSession {
   readonly opened: Millis;
 }
 
-/** The answer that a client gets, or the reason why the node has not answered. */
+/** The response that a client gets, or the reason why the node has not answered. */
 export type ClientAnswer =
   | Answer
   | { readonly kind: "refused"; readonly reason: Refusal }
@@ -24,7 +24,7 @@ export type ClientAnswer =
  * sessions as the program has ever had commands under way at once.
  */
 export class ClientSessions {
-  readonly #nameOne: () => string;
+  readonly #newClientName: () => string;
   readonly #logTime: () => Millis;
   readonly #free: { readonly session: ClientSession; readonly since: Millis }[] = [];
 
@@ -33,7 +33,7 @@ export class ClientSessions {
    * the program knows it. A program that cannot know it returns 0, and learns the time from the first response.
    */
   constructor(nameOne: () => string, logTime: () => Millis) {
-    this.#nameOne = nameOne;
+    this.#newClientName = nameOne;
     this.#logTime = logTime;
   }
 
@@ -48,7 +48,7 @@ export class ClientSessions {
 
   /** Returns a new session, in place of one that has expired. `opened` is the time that the node has told. */
   beginAnew(opened: Millis): ClientSession {
-    return { client: this.#nameOne(), sequence: 1, opened };
+    return { client: this.#newClientName(), sequence: 1, opened };
   }
 
   /**

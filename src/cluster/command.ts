@@ -35,13 +35,13 @@ export function commandOf(text: string): CommandText {
 
   const equals = whole.indexOf("=");
   const name = whole.slice(0, Math.max(0, equals)).trim();
-  if (name === "") return setting(defaultName, stringWithin(whole));
+  if (name === "") return assignmentCommand(defaultName, stringTextWithinLimit(whole));
 
   const value = whole.slice(equals + 1).trim();
   // The command is nested one level deeper than its value. We also refuse text that only looks like deeply
   // nested JSON, because only parsing could show the difference.
   if (/^[[{]/.test(value) && isDeeperThan(depthLimit - 1, value)) return { kind: "tooDeep" };
-  return setting(name, reformat(value) ?? stringWithin(value));
+  return assignmentCommand(name, reformat(value) ?? stringTextWithinLimit(value));
 }
 
 /** The command that a JSON object is, or the reason why the text is no command. */
@@ -83,7 +83,7 @@ export function membersOfCommand(command: string): ReadonlyMap<string, string> {
   return members;
 }
 
-function setting(name: string, value: string | undefined): CommandText {
+function assignmentCommand(name: string, value: string | undefined): CommandText {
   // The name is measured first: with its escapes, a very long name would not fit into any JavaScript string.
   if (value !== undefined && name.length <= commandLimit) {
     const command = objectText(new Map([[name, value]]));
@@ -93,7 +93,7 @@ function setting(name: string, value: string | undefined): CommandText {
 }
 
 /** The text as a JSON string; undefined if the text itself is too long already. */
-function stringWithin(text: string): string | undefined {
+function stringTextWithinLimit(text: string): string | undefined {
   return text.length > commandLimit ? undefined : stringText(text);
 }
 

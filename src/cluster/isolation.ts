@@ -7,7 +7,7 @@ interface Link {
   readonly to: NodeId;
 }
 
-type Parting = Extract<Action, { readonly kind: "partition" | "cutLink" }>;
+type PartitionAction = Extract<Action, { readonly kind: "partition" | "cutLink" }>;
 
 /**
  * The actions that cut some nodes off from all others and leave the other links as they are. Empty if these
@@ -17,7 +17,7 @@ export function isolationOf(
   nodes: readonly NodeId[],
   members: readonly NodeId[],
   { cutLinks }: Pick<Links, "cutLinks">,
-): readonly Parting[] {
+): readonly PartitionAction[] {
   const others = members.filter((id) => !nodes.includes(id));
   const missing = nodes
     .flatMap((node) =>
@@ -57,10 +57,10 @@ function partitionGroups(
     else group.push(id);
   }
   const groupOf = (id: NodeId) => groups.find((group) => group.includes(id));
-  const isClear = members.every((one) =>
+  const isPartition = members.every((one) =>
     members.every((other) =>
       groupOf(one) === groupOf(other) ? isConnected(one, other) : isCut(one, other),
     ),
   );
-  return isClear ? groups : undefined;
+  return isPartition ? groups : undefined;
 }

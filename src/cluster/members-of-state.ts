@@ -24,7 +24,7 @@ export function* readingMembers(
   const end = text.length - 1;
   for (let at = 1; at < end;) {
     const colon = endOfValue(text, at);
-    const name = nameIn(text.slice(at, colon));
+    const name = parseName(text.slice(at, colon));
     if (name === undefined || members.has(name) || !text.startsWith(": ", colon)) return undefined;
     const valueEnd = endOfValue(text, colon + 2);
     members.set(name, text.slice(colon + 2, valueEnd));
@@ -51,7 +51,7 @@ function endOfValue(text: string, start: number): number {
 }
 
 /** The name in a JSON string; undefined if this is no string, or if Python would write it differently. */
-function nameIn(json: string): string | undefined {
+function parseName(json: string): string | undefined {
   try {
     const name: unknown = JSON.parse(json);
     return typeof name === "string" && stringText(name) === json ? name : undefined;

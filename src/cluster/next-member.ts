@@ -9,15 +9,15 @@ export function nextMember(known: readonly Pick<Member, "id" | "address">[]): Me
   const number = 1 + Math.max(0, ...known.map(({ id }) => numberIn(id)));
   const ports = known.map(({ address }) => portIn(address));
   const next = 1 + Math.max(7999, ...ports);
-  const port = next <= lastPort ? next : highestFree(ports);
+  const port = next <= maxPort ? next : highestFreePort(ports);
   return { id: `n${number}`, name: `node${number}`, address: `127.0.0.1:${port}` };
 }
 
-const lastPort = 65_535;
+const maxPort = 65_535;
 
 /** If the last port is used up, this is the highest port that no member has or has ever had. */
-function highestFree(ports: readonly number[]): number {
-  let port = lastPort;
+function highestFreePort(ports: readonly number[]): number {
+  let port = maxPort;
   while (ports.includes(port)) port--;
   return port;
 }

@@ -146,11 +146,11 @@ class Reader {
   }
 
   isAtObject(): boolean {
-    return this.#next() === "{";
+    return this.#peekToken() === "{";
   }
 
   value(): string {
-    switch (this.#next()) {
+    switch (this.#peekToken()) {
       case "{":
         return objectText(this.members());
       case "[":
@@ -166,7 +166,7 @@ class Reader {
     // This is a Map, because in an object the key `__proto__` would have a special meaning.
     const members = new Map<string, string>();
     this.#at += 1;
-    while (this.#next() !== "}") members.set(this.#string(), this.value());
+    while (this.#peekToken() !== "}") members.set(this.#string(), this.value());
     this.#at += 1;
     return members;
   }
@@ -174,7 +174,7 @@ class Reader {
   #items(): readonly string[] {
     const items: string[] = [];
     this.#at += 1;
-    while (this.#next() !== "]") items.push(this.value());
+    while (this.#peekToken() !== "]") items.push(this.value());
     this.#at += 1;
     return items;
   }
@@ -202,7 +202,7 @@ class Reader {
   }
 
   /** Moves `#at` to the start of the next token, and returns the first character there. */
-  #next(): string {
+  #peekToken(): string {
     while (" \n\r\t,:".includes(this.#text[this.#at] ?? "the end")) this.#at += 1;
     return this.#text[this.#at] ?? "";
   }
@@ -218,8 +218,8 @@ function floatText(value: number): string {
   const [digits = "", power = ""] = magnitude.toExponential().split("e");
   const exponent = Number(power);
   if (exponent < -4 || exponent >= 16) {
-    const width = String(Math.abs(exponent)).padStart(2, "0");
-    return `${sign}${digits}e${exponent < 0 ? "-" : "+"}${width}`;
+    const exponentDigits = String(Math.abs(exponent)).padStart(2, "0");
+    return `${sign}${digits}e${exponent < 0 ? "-" : "+"}${exponentDigits}`;
   }
   return `${sign}${magnitude}${Number.isInteger(magnitude) ? ".0" : ""}`;
 }

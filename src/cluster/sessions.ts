@@ -69,7 +69,7 @@ export class Sessions {
    */
   restore(text: string): boolean {
     const json = readJson(text, text.length);
-    const sessions = json.kind === "json" ? sessionsIn(json.value) : undefined;
+    const sessions = json.kind === "json" ? parseSessions(json.value) : undefined;
     if (sessions === undefined) return false;
     this.#sessions.clear();
     for (const [client, session] of sessions) this.#sessions.set(client, session);
@@ -78,13 +78,13 @@ export class Sessions {
   }
 }
 
-function sessionsIn(value: unknown): readonly (readonly [string, Session])[] | undefined {
+function parseSessions(value: unknown): readonly (readonly [string, Session])[] | undefined {
   if (!Array.isArray(value)) return undefined;
-  const sessions = value.map(sessionIn);
+  const sessions = value.map(parseSession);
   return sessions.every((each) => each !== undefined) ? sessions : undefined;
 }
 
-function sessionIn(value: unknown): readonly [string, Session] | undefined {
+function parseSession(value: unknown): readonly [string, Session] | undefined {
   if (!Array.isArray(value) || value.length !== 5) return undefined;
   const [client, ...numbers]: readonly unknown[] = value;
   if (typeof client !== "string" || !numbers.every(isCount)) return undefined;

@@ -73,7 +73,7 @@ export class StateMachine {
     const changes = new Map<string, string>();
     this.#changes = changes;
     yield;
-    const text = yield* writingObject(values);
+    const text = yield* objectTextInSteps(values);
     // If a snapshot was restored meanwhile, the collected values are out of date and must not be added.
     if (this.#changes === changes) {
       for (const [name, value] of changes) values.set(name, value);
@@ -127,14 +127,14 @@ export function valuesIn(data: string): string {
   return end === -1 ? data : data.slice(0, end);
 }
 
-/** One step of `writingObject` writes about this many characters. */
+/** One step of `objectTextInSteps` writes about this many characters. */
 const stepCharacters = 8192;
 
 /**
  * Like `objectText`, in short steps. Each step joins its members into one string. With `+=`, the engine would
  * keep every name and value as a separate part, and a snapshot would need several times the memory.
  */
-function* writingObject(values: ReadonlyMap<string, string>): Generator<void, string> {
+function* objectTextInSteps(values: ReadonlyMap<string, string>): Generator<void, string> {
   const pieces: string[] = [];
   let members: string[] = [];
   let characters = 0;

@@ -20,8 +20,8 @@ export function textOfUserFile(bytes: Uint8Array): string {
   if (first !== 0 && second === 0) return new TextDecoder("utf-16le").decode(bytes);
   if (first === 0 && second !== 0) return new TextDecoder("utf-16be").decode(bytes);
   const text = textOfBytes(bytes);
-  const isUnmarked = encodingOf(bytes) === "utf-8" && !hasUtf8Bom(bytes);
-  return isUnmarked && isMostlyUndecoded(text, bytes) ? textOfWindows1252(bytes) : text;
+  const isUtf8WithoutBom = encodingOf(bytes) === "utf-8" && !hasUtf8Bom(bytes);
+  return isUtf8WithoutBom && isMostlyUndecoded(text, bytes) ? textOfWindows1252(bytes) : text;
 }
 
 function hasUtf8Bom([first, second, third]: Uint8Array): boolean {
@@ -60,7 +60,7 @@ export function encodingOf(start: Uint8Array): Encoding {
   const [first, second] = start;
   if (first === 0xff && second === 0xfe) return "utf-16le";
   if (first === 0xfe && second === 0xff) return "utf-16be";
-  return unmarked(start.subarray(0, sampleBytes));
+  return detectEncodingWithoutBom(start.subarray(0, sampleBytes));
 }
 
 const sampleBytes = 512;
@@ -69,7 +69,7 @@ const sampleBytes = 512;
  * Finds the encoding of text without a mark. ASCII text in UTF-16 has a zero in every second byte. Text in
  * UTF-8 has no zeros.
  */
-function unmarked(start: Uint8Array): Encoding {
+function detectEncodingWithoutBom(start: Uint8Array): Encoding {
   const pairs = Math.floor(start.length / 2);
   let [evenZeros, oddZeros] = [0, 0];
   for (let at = 0; at < pairs * 2; at += 2) {

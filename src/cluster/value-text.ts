@@ -8,13 +8,13 @@ export function valueText(value: string, maxLength: number): string {
   // An escape has six characters.
   const start = value.slice(0, 6 * (maxLength + 1));
   const text = start.replace(/(?:\\u[\da-f]{4})+|\\[^u]/g, (found) =>
-    found.startsWith("\\u") ? visible(charactersOf(found)) : found,
+    found.startsWith("\\u") ? visible(decodeEscapes(found)) : found,
   );
   return shortened(text, maxLength);
 }
 
 /** The characters of some escapes, such as `\ud83d\ude80`. */
-function charactersOf(escapes: string): string {
+function decodeEscapes(escapes: string): string {
   const units = escapes.split("\\u").slice(1);
   return String.fromCharCode(...units.map((digits) => Number.parseInt(digits, 16)));
 }

@@ -15,17 +15,17 @@
 // smallest host, and `test/panel/preview.ts` shows the pages with sample data.
 
 export { refuseBusy } from "./cluster/busy.ts";
-export { meantBy, whileRunning } from "./cluster/commands.ts";
+export { requireRunningCluster, resolveSelectionArgument } from "./cluster/commands.ts";
 export {
   isOtherRun,
   panelContentKind,
-  refuseOverOtherRun,
+  refuseWhileOtherRunShown,
   returnToLive,
 } from "./cluster/live-first.ts";
-export { allNodes, isCalled, nodeItems } from "./cluster/node-choice.ts";
+export { acceptAnyNode, matchesMember, nodePickItems } from "./cluster/node-choice.ts";
 export { resolveOrPickNode } from "./cluster/node-commands.ts";
 export { isStaleLeaderIn, nodeSummary, termColourId } from "./cluster/node-summary.ts";
-export { formatNodeCount, pickSize, sizes } from "./cluster/sizes.ts";
+export { clusterSizes, formatNodeCount, pickSize } from "./cluster/sizes.ts";
 export { writeFinding } from "./cluster/write-finding.ts";
 export { sharedCommands } from "./commands.ts";
 export type {
@@ -47,8 +47,8 @@ export type {
   ValueRead,
 } from "./host/command-results.ts";
 export {
+  argumentFields,
   entryArgument,
-  fieldsOf,
   isInvokedByUser,
   isPanelArgument,
   isPanelMenuArgument,
@@ -60,15 +60,15 @@ export type {
   PickItem,
   PickOptions,
   PickOrTypeOptions,
+  TextInputOptions,
   TextInputResult,
-  TextOptions,
   TextValidation,
-} from "./host/questions.ts";
-export { announce } from "./lab/announce.ts";
+} from "./host/prompts.ts";
+export { notifyOfProblems } from "./lab/notify-of-problems.ts";
 export type { CommandContext, CommandHandler } from "./lab/command.ts";
 export { Emitter } from "./lab/emitter.ts";
-export { contextsNow } from "./lab/contexts.ts";
-export { addToOpenRuns, runOfFile } from "./lab/keep-open.ts";
+export { currentContextKeys } from "./lab/context-keys.ts";
+export { addToOpenRuns, findOpenRunByFile } from "./lab/keep-open.ts";
 export { Lab, type LabState } from "./lab/lab.ts";
 export { OpenRuns, type ShownRun } from "./lab/open-runs.ts";
 export { kindOfOtherRun, type OtherRunKind } from "./lab/other-run.ts";
@@ -76,25 +76,25 @@ export { Panel, type Guide } from "./lab/panel.ts";
 export { runName } from "./lab/run-name.ts";
 export { runningCluster, type HostedCluster, type RunningCluster } from "./lab/running-cluster.ts";
 export { selectedNode } from "./lab/selected.ts";
-export { PracticeGuide, type PracticeSurface } from "./practice/practice-guide.ts";
+export { PracticeGuide, type PracticeHost } from "./practice/practice-guide.ts";
 export { exerciseNamed } from "./practice/practise-argument.ts";
 export {
+  openWithProgress,
   proposedFileName,
   refuseNothingToSave,
+  saveWithProgress,
   showOpenedRun,
-  whileOpening,
-  whileSaving,
 } from "./saved/saved-runs.ts";
 export { pickScenario, scenarioHeadings, type OfferedScenario } from "./scenarios/pick-scenario.ts";
 export { playScenarioFile } from "./scenarios/play-scenario-file.ts";
-export { repeatSimulation, type Repetition } from "./simulation/repeat-simulation.ts";
-export { argumentFor, isRule, maxSeed } from "./simulation/simulation-choices.ts";
+export { repeatSimulation, type RepeatSimulationOptions } from "./simulation/repeat-simulation.ts";
+export { isRule, maxSeed, toSimulationArgument } from "./simulation/simulation-choices.ts";
 export { isTiming, timingNames } from "./simulation/timings.ts";
 export {
   askPictureFormat,
   askPictureKind,
-  pictureKindOf,
-  pictureName,
+  parsePictureKind,
+  pictureFileName,
   pictureRequest,
   pngScale,
   type PictureFormat,

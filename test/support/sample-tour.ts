@@ -27,7 +27,7 @@ export async function sampleTour(of: "tour" | "paper"): Promise<readonly SampleB
   );
   let shown: Run | undefined;
   const panel = {
-    explore: (run: Run | undefined) => void (shown = run),
+    showOtherRun: (run: Run | undefined) => void (shown = run),
     get run() {
       return shown;
     },

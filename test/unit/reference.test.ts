@@ -76,8 +76,8 @@ test("the fields of arguments in docs/reference.md are those that the commands r
     .map((name) => read(name))
     .join("\n");
   const readFields = [
-    ...fieldsIn(source, /const \{([^{}]*)\} = fieldsOf\(/g),
-    ...fieldsIn(source, /fieldsOf\(\w+\)\["(\w+)"\]/g),
+    ...fieldsIn(source, /const \{([^{}]*)\} = argumentFields\(/g),
+    ...fieldsIn(source, /argumentFields\(\w+\)\["(\w+)"\]/g),
   ];
   const named = fieldsIn(readFileSync(pageFile, "utf8"), /`\{([^{}`]*)\}`/g);
   assert.deepEqual(new Set([...named, ...internal]), new Set(readFields));

@@ -2,7 +2,7 @@ import { inNames } from "../../views/wording/sentences/index.ts";
 import type { Checked } from "../host/command-results.ts";
 import type { Host } from "../host/host.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
-import { checkSummary, formatFileDifference, lineOf } from "./check-summary.ts";
+import { checkSummary, differenceLineNumber, formatFileDifference } from "./check-summary.ts";
 import { differenceText } from "./difference-text.ts";
 import { formatNodeCount } from "./sizes.ts";
 import { writeFinding } from "./write-finding.ts";
@@ -34,7 +34,7 @@ export async function checkCluster(
   const formatted = differences.map(({ node, file, difference }) => {
     const firstEntry = watch.logFileBeginsAfter(node) + 1;
     const text = differenceText(difference, format);
-    return { node, file, text, line: lineOf(difference), firstEntry };
+    return { node, file, text, line: differenceLineNumber(difference), firstEntry };
   });
   for (const each of formatted) host.output.warn(formatFileDifference(each, format));
   if (formatted.length > 0) host.output.info(editedFileHint(host));

@@ -1,7 +1,7 @@
 import type { LogIndex, NodeId } from "../../raft/index.ts";
 import type { Difference } from "../../sources/live/index.ts";
 import type { FormatContext } from "../../views/wording/sentences/index.ts";
-import { outputOffer, type CommandOffer } from "../host/host.ts";
+import { showOutputAction, type NotificationAction } from "../host/host.ts";
 import { formatNodeCount } from "./sizes.ts";
 
 /** A difference that the comparison of the files has found, in words. */
@@ -15,7 +15,7 @@ export interface FormattedDifference {
   readonly firstEntry: LogIndex;
 }
 
-export interface CheckResult {
+export interface ClusterCheckResult {
   /** What the checks have found, as sentences. */
   readonly findings: readonly string[];
   readonly differences: readonly FormattedDifference[];
@@ -24,10 +24,10 @@ export interface CheckResult {
   readonly nodes: number;
 }
 
-export interface Summary {
+export interface CheckNotification {
   readonly severity: "information" | "warning" | "error";
   readonly text: string;
-  readonly offers: readonly CommandOffer[];
+  readonly offers: readonly NotificationAction[];
 }
 
 /**
@@ -35,16 +35,16 @@ export interface Summary {
  * edited file is no fault of Raft, so the text does not call it a finding.
  */
 export function checkSummary(
-  { findings, differences, events, nodes }: CheckResult,
+  { findings, differences, events, nodes }: ClusterCheckResult,
   format: FormatContext,
-): Summary {
+): CheckNotification {
   const more = findings.length + differences.length - 1;
   const withMore = (text: string): string =>
     more > 0 ? format.t("{0} (And {1} more.)", text, more) : text;
   const [finding] = findings;
   if (finding !== undefined) {
     const text = withMore(format.t("A rule of Raft is broken: {0}", finding));
-    return { severity: "error", text, offers: [outputOffer(format)] };
+    return { severity: "error", text, offers: [showOutputAction(format)] };
   }
   const [difference] = differences;
   const noViolationText = format.t("No rule was broken in {0} events.", events);
@@ -57,14 +57,14 @@ export function checkSummary(
     return { severity: "information", text: nodes === 0 ? noViolationText : text, offers: [] };
   }
   return {
-    severity: differences.some(isTruth) ? "error" : "warning",
+    severity: differences.some(isSourceOfTruth) ? "error" : "warning",
     text: `${withMore(formatFileDifference(difference, format))} ${noViolationText}`,
-    offers: [...openingOf(difference, format), outputOffer(format)],
+    offers: [...openLineActions(difference, format), showOutputAction(format)],
   };
 }
 
 /** True for the files that a node reads when it starts. The node writes all other files anew from them. */
-function isTruth({ file }: FormattedDifference): boolean {
+function isSourceOfTruth({ file }: FormattedDifference): boolean {
   return file.endsWith(".wal") || file.endsWith(".snapshot");
 }
 
@@ -77,15 +77,15 @@ export function formatFileDifference(
 }
 
 /** Null if no single line shows the difference. */
-export function lineOf(difference: Difference): number | null {
+export function differenceLineNumber(difference: Difference): number | null {
   return "line" in difference ? difference.line : null;
 }
 
 /** A button that opens the log at the line. */
-function openingOf(
+function openLineActions(
   { node, file, line, firstEntry }: FormattedDifference,
   format: FormatContext,
-): readonly CommandOffer[] {
+): readonly NotificationAction[] {
   if (line === null || !file.endsWith(".log")) return [];
   const argument = { node, index: firstEntry + line - 1 };
   return [

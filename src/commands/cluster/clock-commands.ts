@@ -3,7 +3,7 @@ import { speedRange } from "../../cluster/index.ts";
 import type { Refused, SpeedSet } from "../host/command-results.ts";
 import { speedArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
-import type { TextValidation } from "../host/questions.ts";
+import type { TextValidation } from "../host/prompts.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
 import { performAction } from "./perform-action.ts";
 import { pickSpeed } from "./speed-choice.ts";
@@ -53,12 +53,12 @@ async function askSpeed(running: RunningCluster, host: Host): Promise<number | u
     validate: (text) => validate(text, running),
     button: null,
   });
-  return answer === undefined ? undefined : numberIn(answer.text);
+  return answer === undefined ? undefined : parseNumber(answer.text);
 }
 
 function validate(text: string, { format }: RunningCluster): TextValidation {
   const { slowest, fastest } = speedRange;
-  const speed = numberIn(text);
+  const speed = parseNumber(text);
   if (speed >= slowest && speed <= fastest) return { isAcceptable: true, message: undefined };
   if (text.trim() === "") return { isAcceptable: false, message: undefined };
   const message = refusalText({ kind: "badSpeed", slowest, fastest }, format);
@@ -66,7 +66,7 @@ function validate(text: string, { format }: RunningCluster): TextValidation {
 }
 
 /** Reads a number; NaN if the text is none. Many users type a decimal comma, so it is accepted. */
-function numberIn(text: string): number {
+function parseNumber(text: string): number {
   const digits = text.trim().replace(",", ".");
   return digits === "" ? NaN : Number(digits);
 }

@@ -1,5 +1,5 @@
 import { refusalText } from "../../views/wording/sentences/index.ts";
-import { isSelectedArgument, justReturned } from "../host/arguments.ts";
+import { isSelectedArgument, markReturnedToLive } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 import type { CommandContext, CommandHandler, CommandTable } from "../lab/command.ts";
 import type { Panel } from "../lab/panel.ts";
@@ -8,7 +8,12 @@ import { selectedNode } from "../lab/selected.ts";
 import { refuseBusy } from "./busy.ts";
 import { checkCluster } from "./check-command.ts";
 import { pauseCluster, resumeCluster, setSpeed } from "./clock-commands.ts";
-import { isOtherRun, panelContentKind, refuseOverOtherRun, returnToLive } from "./live-first.ts";
+import {
+  isOtherRun,
+  panelContentKind,
+  refuseWhileOtherRunShown,
+  returnToLive,
+} from "./live-first.ts";
 import { addNode, removeNode } from "./membership-commands.ts";
 import { dropMessage, duplicateMessage, holdMessage } from "./message-commands.ts";
 import {
@@ -27,42 +32,42 @@ import {
   timeOutNode,
   transferLeadershipCommand,
 } from "./node-commands.ts";
-import { isPlayed, setPlaybackSpeed } from "./playback-speed.ts";
+import { setPlaybackSpeed, showsPlaybackOnlyRun } from "./playback-speed.ts";
 import { readValue } from "./read-command.ts";
 import { submitEntry, submitEntryToNode } from "./submit-command.ts";
 
 export const clusterCommands = {
-  "raftLab.stopCluster": whileRunning(stopCluster),
+  "raftLab.stopCluster": requireRunningCluster(stopCluster),
   "raftLab.setSpeed": setSpeedOfShown,
-  "raftLab.crashNode": onCluster(crashNode),
-  "raftLab.restartNode": onCluster(restartNode),
-  "raftLab.transferLeadership": onOurNodes(transferLeadershipCommand),
-  "raftLab.takeSnapshot": onOurNodes(takeSnapshot),
-  "raftLab.submitEntry": asClient("submit", submitEntry),
-  "raftLab.submitEntryToNode": asClient("submit", submitEntryToNode),
-  "raftLab.pauseCluster": onOurNodes(pauseCluster),
-  "raftLab.resumeCluster": onOurNodes(resumeCluster),
-  "raftLab.checkCluster": onOurNodes(checkCluster),
-  "raftLab.readValue": asClient("read", readValue),
-  "raftLab.addNode": onOurNodes(addNode),
-  "raftLab.removeNode": onOurNodes(removeNode),
-  "raftLab.partition": onCluster(partition),
-  "raftLab.isolateNode": onCluster(isolateNode),
-  "raftLab.healEverything": onCluster(healEverything),
-  "raftLab.cutLink": onCluster(cutLink),
-  "raftLab.healLink": onCluster(healLink),
-  "raftLab.disturbNetwork": onCluster(disturbNetwork),
-  "raftLab.dropMessage": onCluster(dropMessage),
-  "raftLab.duplicateMessage": onOurNodes(duplicateMessage),
-  "raftLab.holdMessage": onCluster(holdMessage),
-  "raftLab.timeOutNode": onOurNodes(timeOutNode),
-  "raftLab.crashMidWrite": onOurNodes(crashMidWrite),
+  "raftLab.crashNode": requireLiveView(crashNode),
+  "raftLab.restartNode": requireLiveView(restartNode),
+  "raftLab.transferLeadership": requireBuiltInNodes(transferLeadershipCommand),
+  "raftLab.takeSnapshot": requireBuiltInNodes(takeSnapshot),
+  "raftLab.submitEntry": requireClientProtocol("submit", submitEntry),
+  "raftLab.submitEntryToNode": requireClientProtocol("submit", submitEntryToNode),
+  "raftLab.pauseCluster": requireBuiltInNodes(pauseCluster),
+  "raftLab.resumeCluster": requireBuiltInNodes(resumeCluster),
+  "raftLab.checkCluster": requireBuiltInNodes(checkCluster),
+  "raftLab.readValue": requireClientProtocol("read", readValue),
+  "raftLab.addNode": requireBuiltInNodes(addNode),
+  "raftLab.removeNode": requireBuiltInNodes(removeNode),
+  "raftLab.partition": requireLiveView(partition),
+  "raftLab.isolateNode": requireLiveView(isolateNode),
+  "raftLab.healEverything": requireLiveView(healEverything),
+  "raftLab.cutLink": requireLiveView(cutLink),
+  "raftLab.healLink": requireLiveView(healLink),
+  "raftLab.disturbNetwork": requireLiveView(disturbNetwork),
+  "raftLab.dropMessage": requireLiveView(dropMessage),
+  "raftLab.duplicateMessage": requireBuiltInNodes(duplicateMessage),
+  "raftLab.holdMessage": requireLiveView(holdMessage),
+  "raftLab.timeOutNode": requireBuiltInNodes(timeOutNode),
+  "raftLab.crashMidWrite": requireBuiltInNodes(crashMidWrite),
 } satisfies CommandTable;
 
 type ClusterCommand = (raw: unknown, running: RunningCluster, host: Host, panel: Panel) => unknown;
 
 /** Makes a command that needs a running cluster. Without one, it tells the user to start one. */
-export function whileRunning(
+export function requireRunningCluster(
   command: (
     raw: unknown,
     running: RunningCluster,
@@ -89,33 +94,33 @@ export function whileRunning(
  * past, it first returns to the present. If the panel shows another run, such as a scenario, the command is
  * refused.
  */
-function onCluster(command: ClusterCommand): CommandHandler {
-  return whileRunning((raw, running, context, isByHand) => {
+function requireLiveView(command: ClusterCommand): CommandHandler {
+  return requireRunningCluster((raw, running, context, isByHand) => {
     const { host, panel } = context;
     const shown = isByHand ? panelContentKind(panel) : "live";
-    if (isOtherRun(shown)) return refuseOverOtherRun(shown, host);
-    const meant = meantBy(raw, context);
+    if (isOtherRun(shown)) return refuseWhileOtherRunShown(shown, host);
+    const resolved = resolveSelectionArgument(raw, context);
     if (shown === "past") returnToLive(panel);
-    const given = shown === "past" ? justReturned(meant) : meant;
+    const given = shown === "past" ? markReturnedToLive(resolved) : resolved;
     return command(given, running, host, panel);
   });
 }
 
 /** Makes a command that a student's own nodes cannot obey. It is refused before it asks anything. */
-function onOurNodes(command: ClusterCommand): CommandHandler {
+function requireBuiltInNodes(command: ClusterCommand): CommandHandler {
   return (raw, context, isByHand) => {
     const { host, lab } = context;
     const { running } = lab;
     if (running?.isOwnProgram === true) return host.refuse(refusalText(notOffered, running.format));
-    return onCluster(command)(raw, context, isByHand);
+    return requireLiveView(command)(raw, context, isByHand);
   };
 }
 
 const notOffered = { kind: "notOffered" } as const;
 
 /** Makes a command of a client. If the client's protocol is unknown, it is refused before it asks anything. */
-function asClient(kind: "submit" | "read", command: ClusterCommand): CommandHandler {
-  return onCluster((raw, running, host, panel) => {
+function requireClientProtocol(kind: "submit" | "read", command: ClusterCommand): CommandHandler {
+  return requireLiveView((raw, running, host, panel) => {
     const isKnown = !running.isOwnProgram || running.run.description.offered?.includes(kind);
     if (isKnown === true) return command(raw, running, host, panel);
     const { about } = running.run.description;
@@ -132,7 +137,7 @@ function asClient(kind: "submit" | "read", command: ClusterCommand): CommandHand
  * If a key of the panel called the command, the argument is the node that is selected in the panel, if
  * there is one.
  */
-export function meantBy(raw: unknown, { panel }: CommandContext): unknown {
+export function resolveSelectionArgument(raw: unknown, { panel }: CommandContext): unknown {
   return isSelectedArgument(raw) ? (selectedNode(panel.session) ?? undefined) : raw;
 }
 
@@ -156,8 +161,9 @@ function stopCluster(
  */
 function setSpeedOfShown(raw: unknown, context: CommandContext, isByHand: boolean): unknown {
   const { panel, lab } = context;
-  const isOfRecording = isPlayed(panel) && (panel.hasFocus || lab.running === undefined);
+  const isOfRecording =
+    showsPlaybackOnlyRun(panel) && (panel.hasFocus || lab.running === undefined);
   const isOfOwnPast = lab.latest?.isOwnProgram === true && panelContentKind(panel) === "past";
   if (isOfRecording || isOfOwnPast) return setPlaybackSpeed(raw, context);
-  return onOurNodes(setSpeed)(raw, context, isByHand);
+  return requireBuiltInNodes(setSpeed)(raw, context, isByHand);
 }

@@ -1,7 +1,7 @@
 import type { NodeId } from "../../raft/index.ts";
 import { findLinkFault, linkName } from "../../trace/index.ts";
 import type { Host } from "../host/host.ts";
-import type { PickItem } from "../host/questions.ts";
+import type { PickItem } from "../host/prompts.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
 
 /** The link from one node to another, in this direction only. */
@@ -20,7 +20,7 @@ export function linkDirections({
   return isOneWay ? [there] : [there, { from: to, to: from }];
 }
 
-export interface LinkChoice {
+export interface PickLinkOptions {
   readonly title: string;
   readonly running: RunningCluster;
   readonly among: (link: DirectedLink) => boolean;
@@ -35,7 +35,7 @@ interface LinkItem extends PickItem {
 
 /** Asks the user which link is meant. Null stands for all links. */
 export async function pickLink(
-  choice: LinkChoice,
+  choice: PickLinkOptions,
   host: Host,
 ): Promise<DirectedLink | null | undefined> {
   const { title, running, among, all } = choice;
@@ -68,11 +68,11 @@ function statusText(
   if (only !== undefined) {
     return t("cut from {0} to {1}", format.nameOf(only.from), format.nameOf(only.to));
   }
-  const isDisturbed = ways.some((direction) => {
+  const hasLinkFault = ways.some((direction) => {
     const found = findLinkFault(view, direction.from, direction.to);
     return found !== undefined && (found.delay.max > 0 || found.loss > 0);
   });
-  return isDisturbed ? t("slow or lossy") : "";
+  return hasLinkFault ? t("slow or lossy") : "";
 }
 
 /** Asks the user whether both directions of a link are meant, or only one. */

@@ -2,7 +2,7 @@ import { longestDelay } from "../../cluster/index.ts";
 import { paperTiming } from "../../raft/index.ts";
 import { refusalText } from "../../views/wording/sentences/index.ts";
 import type { Host } from "../host/host.ts";
-import type { PickItem, TextValidation } from "../host/questions.ts";
+import type { PickItem, TextValidation } from "../host/prompts.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
 import type { LinkFaultOptions } from "./fault-arguments.ts";
 
@@ -11,8 +11,8 @@ interface LinkFaultItem extends PickItem {
   readonly linkFault: LinkFaultOptions | null;
 }
 
-const none = { min: 0, max: 0 };
-const pickable = { min: 5000, max: 5000 };
+const noDelay = { min: 0, max: 0 };
+const delayForPicking = { min: 5000, max: 5000 };
 
 /**
  * Lets the user choose how late messages arrive and how many are lost. The delays to choose from depend on
@@ -28,13 +28,13 @@ export async function pickLinkFault(
   const { heartbeatMillis, electionTimeoutMillis } = timing ?? paperTiming;
   const slow = { min: heartbeatMillis / 2, max: heartbeatMillis * 2 };
   const verySlow = { min: electionTimeoutMillis.min, max: electionTimeoutMillis.max };
-  const later = ({ min, max }: LinkFaultOptions["delay"]) =>
+  const formatDelay = ({ min, max }: LinkFaultOptions["delay"]) =>
     host.t("delayed by {0} to {1} ms", min, max);
   const items: readonly LinkFaultItem[] = [
-    { label: host.t("Slow"), description: later(slow), linkFault: { delay: slow, loss: 0 } },
+    { label: host.t("Slow"), description: formatDelay(slow), linkFault: { delay: slow, loss: 0 } },
     {
       label: host.t("Too slow for elections"),
-      description: later(verySlow),
+      description: formatDelay(verySlow),
       linkFault: { delay: verySlow, loss: 0 },
     },
     // Our own cluster can be paused instead.
@@ -42,25 +42,25 @@ export async function pickLinkFault(
       ? [
           {
             label: host.t("Slow enough to pick a message"),
-            description: host.t("delayed by {0} s", pickable.max / 1000),
-            linkFault: { delay: pickable, loss: 0 },
+            description: host.t("delayed by {0} s", delayForPicking.max / 1000),
+            linkFault: { delay: delayForPicking, loss: 0 },
           },
         ]
       : []),
     {
       label: host.t("Lossy"),
       description: host.t("one message in five is lost"),
-      linkFault: { delay: none, loss: 0.2 },
+      linkFault: { delay: noDelay, loss: 0.2 },
     },
     {
       label: host.t("Very lossy"),
       description: host.t("half of the messages are lost"),
-      linkFault: { delay: none, loss: 0.5 },
+      linkFault: { delay: noDelay, loss: 0.5 },
     },
     {
       label: host.t("Back to normal"),
       description: host.t("no delay and no loss"),
-      linkFault: { delay: none, loss: 0 },
+      linkFault: { delay: noDelay, loss: 0 },
     },
     { label: host.t("Custom Delay and Loss…"), linkFault: null },
   ];
@@ -81,23 +81,31 @@ async function askLinkFault(
     value: "",
     validate: (text) => {
       const reason = { kind: "badDelay", longest: longestDelay } as const;
-      return validate(text, delayIn(text) !== undefined, refusalText(reason, running.format));
+      return validate(
+        text,
+        parseDelayRange(text) !== undefined,
+        refusalText(reason, running.format),
+      );
     },
     button: null,
   });
-  const longer = delay && delayIn(delay.text);
-  if (longer === undefined) return undefined;
+  const delayRange = delay && parseDelayRange(delay.text);
+  if (delayRange === undefined) return undefined;
   const loss = await host.askText({
     title,
     prompt: host.t("The percentage of messages that are lost."),
     placeholder: "20",
     value: "0",
     validate: (text) =>
-      validate(text, lossIn(text) !== undefined, host.t("The number must be from 0 to 100.")),
+      validate(
+        text,
+        parseLossPercent(text) !== undefined,
+        host.t("The number must be from 0 to 100."),
+      ),
     button: null,
   });
-  const lost = loss && lossIn(loss.text);
-  return lost === undefined ? undefined : { delay: longer, loss: lost };
+  const lossRate = loss && parseLossPercent(loss.text);
+  return lossRate === undefined ? undefined : { delay: delayRange, loss: lossRate };
 }
 
 function validate(text: string, isAcceptable: boolean, message: string): TextValidation {
@@ -106,7 +114,7 @@ function validate(text: string, isAcceptable: boolean, message: string): TextVal
 }
 
 /** Reads `200` or `200-800`; undefined for any other text. */
-export function delayIn(text: string): LinkFaultOptions["delay"] | undefined {
+export function parseDelayRange(text: string): LinkFaultOptions["delay"] | undefined {
   const [, min, max = min] = /^\s*(\d{1,7})(?:\s*[-–]\s*(\d{1,7}))?\s*$/.exec(text) ?? [];
   if (min === undefined || max === undefined) return undefined;
   const delay = { min: Number(min), max: Number(max) };
@@ -114,7 +122,7 @@ export function delayIn(text: string): LinkFaultOptions["delay"] | undefined {
 }
 
 /** Reads a number in per cent, and returns the share of messages that are lost, from 0 to 1. */
-export function lossIn(text: string): number | undefined {
+export function parseLossPercent(text: string): number | undefined {
   const [, digits] = /^(\d{1,3}) ?%?$/.exec(text.trim()) ?? [];
   const loss = Number(digits) / 100;
   return loss >= 0 && loss <= 1 ? loss : undefined;

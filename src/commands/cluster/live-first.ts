@@ -18,7 +18,7 @@ export function panelContentKind(panel: Panel): PanelContentKind {
 
 /** Makes the panel show the cluster as it is now. */
 export function returnToLive(panel: Panel): void {
-  if (panel.otherRun !== undefined) panel.explore(undefined);
+  if (panel.otherRun !== undefined) panel.showOtherRun(undefined);
   panel.session?.goLive();
   panel.refresh();
 }
@@ -27,7 +27,7 @@ export function returnToLive(panel: Panel): void {
  * Refuses a command while the panel shows another run. Only the user may close that run, because closing it
  * loses it.
  */
-export function refuseOverOtherRun(kind: OtherRunKind, host: Host): Refused {
+export function refuseWhileOtherRunShown(kind: OtherRunKind, host: Host): Refused {
   switch (kind) {
     case "tour":
       return host.refuse(

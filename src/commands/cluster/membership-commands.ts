@@ -5,7 +5,7 @@ import type { NodeChanged, Refused } from "../host/command-results.ts";
 import { isConfirmedArgument, nodeArgument, voterStatusArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
-import { allNodes, pickNode, resolveNodeId } from "./node-choice.ts";
+import { acceptAnyNode, pickNode, resolveNodeId } from "./node-choice.ts";
 import { performAction } from "./perform-action.ts";
 import { survivesCrashWithout } from "./survival.ts";
 
@@ -39,14 +39,14 @@ export async function removeNode(
   const named = nodeArgument(raw);
   const node =
     named === null
-      ? await pickNode({ title, running, among: allNodes }, host)
+      ? await pickNode({ title, running, among: acceptAnyNode }, host)
       : resolveNodeId(named, running);
   if (node === undefined) return undefined;
   const { cluster, format, watch } = running;
   if (cluster.members.every(({ id }) => id !== node)) {
     return host.refuse(refusalText({ kind: "unknownNode", node }, format));
   }
-  if (!isConfirmedArgument(raw) && !(await isMeant(node, running, host))) return undefined;
+  if (!isConfirmedArgument(raw) && !(await confirmRemoval(node, running, host))) return undefined;
 
   const removing = host.t("Removing {0}", format.nameOf(node));
   const refused = await performAction(running, { kind: "removeNode", node }, removing, host);
@@ -74,7 +74,7 @@ function chooseVoterStatus(host: Host): Promise<"voter" | "learner" | undefined>
   return host.pickOne({ title, placeholder, items, active: items[0] }).then((choice) => choice?.as);
 }
 
-function isMeant(
+function confirmRemoval(
   node: NodeId,
   { format, watch, files }: RunningCluster,
   host: Host,

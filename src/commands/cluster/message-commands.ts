@@ -2,26 +2,26 @@ import { paperTiming } from "../../raft/index.ts";
 import { messageLabel } from "../../views/wording/sentences/index.ts";
 import type { MessageId } from "../../trace/index.ts";
 import type { MessageChanged, Refused } from "../host/command-results.ts";
-import { hasJustReturned } from "../host/arguments.ts";
+import { hasReturnedToLive } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
-import type { PickItem } from "../host/questions.ts";
+import type { PickItem } from "../host/prompts.ts";
 import type { Panel } from "../lab/panel.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
 import { messageArgument, millisArgument } from "./fault-arguments.ts";
-import { performAction, type ClusterChange } from "./perform-action.ts";
+import { performAction, type ClusterControlAction } from "./perform-action.ts";
 
-export const dropMessage = onMessage(
+export const dropMessage = messageCommand(
   ({ t }) => t("Drop Message"),
   (message) => ({ kind: "dropMessage", message }),
 );
 
-export const duplicateMessage = onMessage(
+export const duplicateMessage = messageCommand(
   ({ t }) => t("Duplicate Message"),
   (message) => ({ kind: "duplicateMessage", message }),
 );
 
 /** Makes a message arrive later. If no time is given, it is held back for an election timeout. */
-export const holdMessage = onMessage(
+export const holdMessage = messageCommand(
   ({ t }) => t("Hold Back Message"),
   (message, raw, { history }) => {
     const { timing } = history.moment(history.count);
@@ -31,9 +31,9 @@ export const holdMessage = onMessage(
 );
 
 /** Makes a command that acts on one message in flight. */
-function onMessage(
+function messageCommand(
   titleOf: (host: Host) => string,
-  actionOn: (message: MessageId, raw: unknown, running: RunningCluster) => ClusterChange,
+  actionOn: (message: MessageId, raw: unknown, running: RunningCluster) => ClusterControlAction,
 ) {
   return async (raw: unknown, running: RunningCluster, host: Host, panel: Panel): Result => {
     const title = titleOf(host);
@@ -58,7 +58,7 @@ async function resolveOrPickMessage(
   const named = messageArgument(raw) ?? (selection?.kind === "message" ? selection.id : null);
   if (named === null) return pickMessage(running, title, host);
   // The user chose this message in the past. It is no longer on its way.
-  if (!hasJustReturned(raw)) return named;
+  if (!hasReturnedToLive(raw)) return named;
   return host.refuse(
     host.t(
       "The panel is live again, and that message is in the past. Choose one that is in flight now.",

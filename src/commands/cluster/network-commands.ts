@@ -2,19 +2,19 @@ import { isolationOf } from "../../cluster/index.ts";
 import type { NodeId } from "../../raft/index.ts";
 import { cutLinksAmong, linkName } from "../../trace/index.ts";
 import type { NetworkStanding, Refused } from "../host/command-results.ts";
-import { hasJustReturned } from "../host/arguments.ts";
+import { hasReturnedToLive } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
 import {
   groupsArgument,
   linkArgument,
   linkFaultArgument,
-  sideArgument,
+  partitionSideArgument,
 } from "./fault-arguments.ts";
 import { linkDirections, pickLink, pickLinkDirection, type DirectedLink } from "./link-choice.ts";
-import { allNodes, pickNodes, resolveNodeId } from "./node-choice.ts";
-import { isStillWanted, resolveOrPickNode } from "./node-commands.ts";
-import { performAll, type ClusterChange } from "./perform-action.ts";
+import { acceptAnyNode, pickNodes, resolveNodeId } from "./node-choice.ts";
+import { confirmAfterReturnToLive, resolveOrPickNode } from "./node-commands.ts";
+import { performAll, type ClusterControlAction } from "./perform-action.ts";
 import { pickLinkFault } from "./link-fault-choice.ts";
 
 type Result = Promise<NetworkStanding | Refused | undefined>;
@@ -27,8 +27,9 @@ export async function partition(raw: unknown, running: RunningCluster, host: Hos
   const members = running.cluster.members.map(({ id }) => id);
   const named = (names: readonly string[]) => names.map((name) => resolveNodeId(name, running));
   const given = groupsArgument(raw)?.map(named);
-  if (given !== undefined) return change([{ kind: "partition", groups: given }], running, host);
-  const side = sideArgument(raw);
+  if (given !== undefined)
+    return changeNetwork([{ kind: "partition", groups: given }], running, host);
+  const side = partitionSideArgument(raw);
   const title = host.t("Partition Network");
   const placeholder = host.t("Which nodes should be cut off? On the panel, Shift+click them.");
   const nodes =
@@ -42,13 +43,14 @@ export async function partition(raw: unknown, running: RunningCluster, host: Hos
       host.t("A partition has two sides. Choose some of the nodes, but not all of them."),
     );
   }
-  if (side !== null && hasJustReturned(raw)) {
+  if (side !== null && hasReturnedToLive(raw)) {
     const names = nodes.map(running.format.nameOf).join(", ");
-    if (!(await isStillWanted(title, host.t("Cut Off {0}", names), host))) return undefined;
+    if (!(await confirmAfterReturnToLive(title, host.t("Cut Off {0}", names), host)))
+      return undefined;
   }
-  const actions = cutsAround(nodes, running);
+  const actions = isolationActions(nodes, running);
   return actions.length > 0
-    ? change(actions, running, host)
+    ? changeNetwork(actions, running, host)
     : host.refuse(host.t("These nodes are already cut off from the others."));
 }
 
@@ -56,13 +58,13 @@ export async function partition(raw: unknown, running: RunningCluster, host: Hos
 export async function isolateNode(raw: unknown, running: RunningCluster, host: Host): Result {
   const node = await resolveOrPickNode(raw, running, host, {
     title: host.t("Isolate Node"),
-    among: allNodes,
+    among: acceptAnyNode,
     none: host.t("The cluster has no nodes."),
     label: (name) => host.t("Isolate {0}", name),
   });
   if (typeof node !== "string") return node;
-  const actions = cutsAround([node], running);
-  if (actions.length > 0) return change(actions, running, host);
+  const actions = isolationActions([node], running);
+  if (actions.length > 0) return changeNetwork(actions, running, host);
   const name = running.format.nameOf(node);
   return host.refuse(
     running.cluster.members.length === 1
@@ -72,7 +74,7 @@ export async function isolateNode(raw: unknown, running: RunningCluster, host: H
 }
 
 /** The changes that cut these nodes off from all others. Empty if they are cut off already. */
-function cutsAround(nodes: readonly NodeId[], { cluster, watch }: RunningCluster) {
+function isolationActions(nodes: readonly NodeId[], { cluster, watch }: RunningCluster) {
   const members = cluster.members.map(({ id }) => id);
   return nodes.every((node) => members.includes(node))
     ? isolationOf(nodes, members, watch.view)
@@ -82,7 +84,7 @@ function cutsAround(nodes: readonly NodeId[], { cluster, watch }: RunningCluster
 
 /** Heals all cut links, and ends all delay and loss. */
 export function healEverything(_raw: unknown, running: RunningCluster, host: Host): Result {
-  return change([{ kind: "healAll" }], running, host);
+  return changeNetwork([{ kind: "healAll" }], running, host);
 }
 
 export function cutLink(raw: unknown, running: RunningCluster, host: Host): Result {
@@ -117,7 +119,7 @@ export async function disturbNetwork(raw: unknown, running: RunningCluster, host
   if (chosen === undefined) return undefined;
   const directions =
     link === null ? [{ from: null, to: null }] : linkDirections(resolveLink(link, running));
-  return change(
+  return changeNetwork(
     directions.map((direction) => ({ kind: "disturb", ...direction, ...chosen })),
     running,
     host,
@@ -148,8 +150,8 @@ async function changeLink(
   if (given !== null) {
     const link = resolveLink(given, running);
     if (
-      hasJustReturned(raw) &&
-      !(await isStillWanted(title, label(linkText(link, running)), host))
+      hasReturnedToLive(raw) &&
+      !(await confirmAfterReturnToLive(title, label(linkText(link, running)), host))
     ) {
       return undefined;
     }
@@ -157,7 +159,7 @@ async function changeLink(
     const left = directions.filter(needsChange);
     // If there is nothing left to change, the cluster still gets the request. It refuses it, and the user
     // learns the reason.
-    return change(
+    return changeNetwork(
       (left.length === 0 ? directions.slice(0, 1) : left).map(withKind(kind)),
       running,
       host,
@@ -174,10 +176,10 @@ async function changeLink(
   const directions = linkDirections(link).filter(needsChange);
   const chosen =
     directions.length < 2 ? directions : await pickLinkDirection({ title, running, link }, host);
-  return chosen && change(chosen.map(withKind(kind)), running, host);
+  return chosen && changeNetwork(chosen.map(withKind(kind)), running, host);
 }
 
-function withKind(kind: LinkChange["kind"]): (link: DirectedLink) => ClusterChange {
+function withKind(kind: LinkChange["kind"]): (link: DirectedLink) => ClusterControlAction {
   return ({ from, to }) => ({ kind, from, to });
 }
 
@@ -193,8 +195,8 @@ function linkText(
 }
 
 /** Makes these changes, and returns which links are cut or disturbed afterwards. */
-async function change(
-  actions: readonly ClusterChange[],
+async function changeNetwork(
+  actions: readonly ClusterControlAction[],
   running: RunningCluster,
   host: Host,
 ): Result {

@@ -2,7 +2,7 @@ import type { Member } from "../../cluster/index.ts";
 import type { NodeId } from "../../raft/index.ts";
 import { leaderIn, type NodeView } from "../../trace/index.ts";
 import type { Host } from "../host/host.ts";
-import type { PickItem } from "../host/questions.ts";
+import type { PickItem } from "../host/prompts.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
 import { nodeSummary } from "./node-summary.ts";
 
@@ -10,28 +10,28 @@ import { nodeSummary } from "./node-summary.ts";
  * Finds the id of a node from its id, name or address. Returns an unknown text as it is, and the cluster
  * refuses it.
  */
-export function resolveNodeId(called: string, { cluster }: RunningCluster): NodeId {
-  return cluster.members.find((member) => isCalled(called, member))?.id ?? called;
+export function resolveNodeId(nodeRef: string, { cluster }: RunningCluster): NodeId {
+  return cluster.members.find((member) => matchesMember(nodeRef, member))?.id ?? nodeRef;
 }
 
 /** Whether this is the id, the name or the address of the node. */
-export function isCalled(called: string, { id, name, address }: Member): boolean {
-  return [id, name, address].includes(called);
+export function matchesMember(nodeRef: string, { id, name, address }: Member): boolean {
+  return [id, name, address].includes(nodeRef);
 }
 
-export function runningNodes(node: NodeView): boolean {
+export function isRunningNode(node: NodeView): boolean {
   return node.life.kind === "running";
 }
 
-export function crashedNodes(node: NodeView): boolean {
+export function isCrashedNode(node: NodeView): boolean {
   return node.life.kind !== "running";
 }
 
-export function allNodes(): boolean {
+export function acceptAnyNode(): boolean {
   return true;
 }
 
-export interface NodeChoice {
+export interface PickNodeOptions {
   readonly title: string;
   readonly running: RunningCluster;
   readonly among: (node: NodeView) => boolean;
@@ -39,11 +39,11 @@ export interface NodeChoice {
 
 /** Asks the user which node is meant. If there is only one, it is chosen without a question. */
 export async function pickNode(
-  { title, running, among }: NodeChoice,
+  { title, running, among }: PickNodeOptions,
   host: Host,
 ): Promise<NodeId | undefined> {
   const { watch } = running;
-  const items = nodeItems(running, among);
+  const items = nodePickItems(running, among);
   const [only, ...others] = items;
   if (others.length === 0) return only?.node;
   const leader = leaderIn(watch.view)?.id;
@@ -58,16 +58,20 @@ export async function pickNodes(
     title,
     placeholder,
     running,
-  }: Pick<NodeChoice, "title" | "running"> & { readonly placeholder: string },
+  }: Pick<PickNodeOptions, "title" | "running"> & { readonly placeholder: string },
   host: Host,
 ): Promise<readonly NodeId[] | undefined> {
-  const chosen = await host.pickSome({ title, placeholder, items: nodeItems(running, allNodes) });
+  const chosen = await host.pickSome({
+    title,
+    placeholder,
+    items: nodePickItems(running, acceptAnyNode),
+  });
   return chosen?.map(({ node }) => node);
 }
 
-export function nodeItems(
+export function nodePickItems(
   { cluster, watch, format }: RunningCluster,
-  among: NodeChoice["among"],
+  among: PickNodeOptions["among"],
 ): readonly NodeItem[] {
   return cluster.members.flatMap((member): readonly NodeItem[] => {
     const node = watch.view.nodes.get(member.id);

@@ -1,10 +1,10 @@
 import type { NodeId } from "../../raft/index.ts";
 import { leaderIn, type NodeView } from "../../trace/index.ts";
 import type { NodeChanged, Refused } from "../host/command-results.ts";
-import { hasJustReturned, nodeArgument } from "../host/arguments.ts";
+import { hasReturnedToLive, nodeArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
-import { crashedNodes, pickNode, resolveNodeId, runningNodes } from "./node-choice.ts";
+import { isCrashedNode, isRunningNode, pickNode, resolveNodeId } from "./node-choice.ts";
 import { performAction } from "./perform-action.ts";
 
 export async function crashNode(
@@ -14,7 +14,7 @@ export async function crashNode(
 ): Promise<NodeChanged | Refused | undefined> {
   const node = await resolveOrPickNode(raw, running, host, {
     title: host.t("Crash Node"),
-    among: runningNodes,
+    among: isRunningNode,
     none: host.t("No node is running. Restart one first."),
     label: (name) => host.t("Crash {0}", name),
   });
@@ -30,7 +30,7 @@ export async function restartNode(
 ): Promise<NodeChanged | Refused | undefined> {
   const node = await resolveOrPickNode(raw, running, host, {
     title: host.t("Restart Node"),
-    among: crashedNodes,
+    among: isCrashedNode,
     none: host.t("Every node is running. Crash one first."),
     label: (name) => host.t("Restart {0}", name),
   });
@@ -47,7 +47,7 @@ export async function crashMidWrite(
 ): Promise<NodeChanged | Refused | undefined> {
   const node = await resolveOrPickNode(raw, running, host, {
     title: host.t("Crash Node in the Middle of a Write"),
-    among: runningNodes,
+    among: isRunningNode,
     none: host.t("No node is running. Restart one first."),
     label: (name) => host.t("Crash {0} During Its Next Write", name),
   });
@@ -73,7 +73,7 @@ export async function timeOutNode(
   const leader = leaderIn(running.watch.view)?.id;
   const node = await resolveOrPickNode(raw, running, host, {
     title: host.t("Force Election Timeout"),
-    among: (other) => runningNodes(other) && other.id !== leader,
+    among: (other) => isRunningNode(other) && other.id !== leader,
     none: host.t("No other node is running. Restart one first."),
     label: (name) => host.t("Time Out {0}", name),
   });
@@ -91,7 +91,7 @@ export async function transferLeadershipCommand(
   const leader = leaderIn(running.watch.view)?.id;
   const node = await resolveOrPickNode(raw, running, host, {
     title: host.t("Transfer Leadership"),
-    among: (other) => runningNodes(other) && other.id !== leader,
+    among: (other) => isRunningNode(other) && other.id !== leader,
     none: host.t("No other node is running. Restart one first."),
     label: (name) => host.t("Make {0} the Leader", name),
   });
@@ -108,7 +108,7 @@ export async function takeSnapshot(
 ): Promise<NodeChanged | Refused | undefined> {
   const node = await resolveOrPickNode(raw, running, host, {
     title: host.t("Take Snapshot"),
-    among: runningNodes,
+    among: isRunningNode,
     none: host.t("No node is running. Restart one first."),
     label: (name) => host.t("Take Snapshot of {0}", name),
   });
@@ -117,16 +117,16 @@ export async function takeSnapshot(
   const refused = await performAction(running, { kind: "compact", node }, title, host);
   if (refused !== undefined) return refused;
   const start = running.watch.view.nodes.get(node)?.logStart ?? 0;
-  const said = host.t(
+  const message = host.t(
     "{0} took a snapshot. Its log now begins after entry {1}.",
     running.format.nameOf(node),
     start,
   );
-  host.showDoneStatus(said);
+  host.showDoneStatus(message);
   return { node };
 }
 
-interface Choice {
+interface NodeChoiceOptions {
   readonly title: string;
   readonly among: (node: NodeView) => boolean;
   /** Tells the user that there is no node to choose. */
@@ -140,19 +140,19 @@ export async function resolveOrPickNode(
   raw: unknown,
   running: RunningCluster,
   host: Host,
-  { title, among, none, label }: Choice,
+  { title, among, none, label }: NodeChoiceOptions,
 ): Promise<NodeId | Refused | undefined> {
   const nodes = [...running.watch.view.nodes.values()].filter(among);
   const named = nodeArgument(raw);
   if (named === null && nodes.length === 0) return host.refuse(none);
-  if (label !== undefined && hasJustReturned(raw)) {
+  if (label !== undefined && hasReturnedToLive(raw)) {
     const [only, ...others] = nodes;
     const node = named === null ? only?.id : resolveNodeId(named, running);
     // A list shows the nodes as they are now, so a choice from it is clear. If the given node cannot be
     // changed now, the cluster refuses it.
     const isClear = named === null ? others.length === 0 : nodes.some(({ id }) => id === node);
     if (node !== undefined && isClear) {
-      return (await isStillWanted(title, label(running.format.nameOf(node)), host))
+      return (await confirmAfterReturnToLive(title, label(running.format.nameOf(node)), host))
         ? node
         : undefined;
     }
@@ -164,7 +164,11 @@ export async function resolveOrPickNode(
  * Asks the user whether to go on, because the panel has only now returned to the present. This is a list
  * with one row and no notification, because a notification would stay when it is no longer true.
  */
-export async function isStillWanted(title: string, label: string, host: Host): Promise<boolean> {
+export async function confirmAfterReturnToLive(
+  title: string,
+  label: string,
+  host: Host,
+): Promise<boolean> {
   const row = { label };
   const placeholder = host.t("The panel is live again.");
   return (await host.pickOne({ title, placeholder, items: [row], active: row })) !== undefined;

@@ -9,21 +9,21 @@ import {
 } from "../../views/wording/sentences/index.ts";
 import type { ActionOutcome } from "../../run/index.ts";
 import type { Refused } from "../host/command-results.ts";
-import { outputOffer, type Host } from "../host/host.ts";
+import { showOutputAction, type Host } from "../host/host.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
 
 /** The actions that have no response: they are carried out or not. */
-export type ClusterChange = Exclude<Action, { readonly kind: "submit" | "read" }>;
+export type ClusterControlAction = Exclude<Action, { readonly kind: "submit" | "read" }>;
 
 /** Lets the cluster carry out an action. If the action fails, tells the user why and returns the reason. */
 export async function performAction(
   running: RunningCluster,
-  action: ClusterChange,
+  action: ClusterControlAction,
   title: string,
   host: Host,
 ): Promise<Refused | undefined> {
   const outcome = await host.withProgressIfLong(title, (signal) => running.perform(action, signal));
-  return refusedBy(outcome, running, host);
+  return reportActionFailure(outcome, running, host);
 }
 
 /**
@@ -32,7 +32,7 @@ export async function performAction(
  */
 export async function performAll(
   running: RunningCluster,
-  actions: readonly ClusterChange[],
+  actions: readonly ClusterControlAction[],
   title: string,
   host: Host,
 ): Promise<Refused | undefined> {
@@ -40,11 +40,11 @@ export async function performAll(
     Promise.all(actions.map((action) => running.perform(action, signal))),
   );
   const failed = outcomes.find(({ kind }) => kind !== "done");
-  return failed && refusedBy(failed, running, host);
+  return failed && reportActionFailure(failed, running, host);
 }
 
 /** If an action has failed, tells the user why and returns the reason. */
-export function refusedBy(
+export function reportActionFailure(
   outcome: ActionOutcome,
   { format, history }: RunningCluster,
   host: Host,
@@ -63,7 +63,7 @@ export function refusedBy(
         format.nameOf(node),
         failureText(failure, format),
       );
-      return host.refuse(text, outputOffer(host));
+      return host.refuse(text, showOutputAction(host));
     }
     case "nothingYet":
       return host.refuse(

@@ -8,7 +8,7 @@ import { pickSpeed } from "./speed-choice.ts";
 const presetSpeeds: readonly number[] = [0.01, 0.02, 0.05, 0.1, 0.25, 1];
 
 /** True if the panel plays a run on which nobody can act: a scenario, a saved run or a recorded test. */
-export function isPlayed({ otherRun, guide }: Panel): boolean {
+export function showsPlaybackOnlyRun({ otherRun, guide }: Panel): boolean {
   return otherRun !== undefined && otherRun.control === undefined && guide === undefined;
 }
 

@@ -5,16 +5,16 @@ import type { FormatContext } from "../../views/wording/sentences/index.ts";
 import type { Confirmed, Refused, ValueRead } from "../host/command-results.ts";
 import { readArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
-import type { PickItem } from "../host/questions.ts";
+import type { PickItem } from "../host/prompts.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
-import { pickNode, resolveNodeId, runningNodes } from "./node-choice.ts";
-import { refusedBy } from "./perform-action.ts";
+import { isRunningNode, pickNode, resolveNodeId } from "./node-choice.ts";
+import { reportActionFailure } from "./perform-action.ts";
 
 /** The names to choose from are taken from this many of the newest entries. */
 const maxScannedEntries = 1000;
 
 /** At most this many characters of a value are shown. */
-const shownLength = 200;
+const maxShownLength = 200;
 
 /** What the user wants to read. If `name` is null, all values are meant; if `node` is null, the leader. */
 interface ReadRequest {
@@ -41,7 +41,7 @@ export async function readValue(
     return confirmed;
   }
   if (outcome.kind !== "answered" || outcome.answer.kind !== "read") {
-    return refusedBy(outcome, running, host);
+    return reportActionFailure(outcome, running, host);
   }
   const { index, value } = outcome.answer;
   const read = { node: outcome.node, name, index, value };
@@ -79,7 +79,7 @@ async function askRead(
   if (choice === undefined) return undefined;
   const { name } = choice;
   if (named !== null) return { name, node: named };
-  const node = await pickNode({ title, running, among: runningNodes }, host);
+  const node = await pickNode({ title, running, among: isRunningNode }, host);
   return node === undefined ? undefined : { name, node };
 }
 
@@ -90,10 +90,10 @@ interface NameItem extends PickItem {
 /** The names in the newest committed entries, the newest first. */
 function recentKeyItems({ watch }: RunningCluster): readonly NameItem[] {
   const { nodes } = watch.view;
-  const teller = leaderIn(watch.view) ?? [...nodes.values()][0];
-  if (teller === undefined) return [];
-  const last = Math.min(teller.commitIndex, lastIndex(teller.log));
-  const entries = slice(teller.log, Math.max(1, last - maxScannedEntries + 1), last);
+  const sourceNode = leaderIn(watch.view) ?? [...nodes.values()][0];
+  if (sourceNode === undefined) return [];
+  const last = Math.min(sourceNode.commitIndex, lastIndex(sourceNode.log));
+  const entries = slice(sourceNode.log, Math.max(1, last - maxScannedEntries + 1), last);
   const names = entries.flatMap((entry) =>
     entry.kind === "command" ? [...(memberTextsOf(entry.command)?.keys() ?? [])] : [],
   );
@@ -105,7 +105,7 @@ function readText({ node, name, index, value }: ValueRead, { t, nameOf }: Format
   if (name !== null && value === null) {
     return t("{0} is not set (linearizable read at entry {1}, from {2})", name, index, from);
   }
-  const shown = valueText(value ?? "{}", shownLength);
+  const shown = valueText(value ?? "{}", maxShownLength);
   return name === null
     ? t("The values are {0} (linearizable read at entry {1}, from {2})", shown, index, from)
     : t("{0} is {1} (linearizable read at entry {2}, from {3})", name, shown, index, from);
@@ -119,5 +119,5 @@ function confirmedText(
 ): string {
   return value === null
     ? t("{0} says that {1} is not set.", nameOf(node), name)
-    : t("{0} says that {1} is {2}.", nameOf(node), name, valueText(value, shownLength));
+    : t("{0} says that {1} is {2}.", nameOf(node), name, valueText(value, maxShownLength));
 }

@@ -1,9 +1,9 @@
 import type { Translate } from "../../views/wording/index.ts";
 import type { Host } from "../host/host.ts";
-import type { PickItem } from "../host/questions.ts";
+import type { PickItem } from "../host/prompts.ts";
 
 /** The sizes that a cluster can have. */
-export const sizes: readonly number[] = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+export const clusterSizes: readonly number[] = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
 const commonSizes: readonly number[] = [3, 5];
 
@@ -26,8 +26,8 @@ export async function pickSize(
   host: Pick<Host, "pickOne" | "t">,
 ): Promise<SizeItem | undefined> {
   const { t } = host;
-  const all = sizes.map((size) => {
-    return { label: formatNodeCount(size, t), description: crashesText(size, t), size };
+  const all = clusterSizes.map((size) => {
+    return { label: formatNodeCount(size, t), description: faultToleranceText(size, t), size };
   });
   const active = all.find(({ size }) => size === preferred);
   const common = all.filter((item) => item === active || commonSizes.includes(item.size));
@@ -42,7 +42,7 @@ export function formatNodeCount(count: number, t: Translate): string {
 }
 
 /** Tells how many crashes a cluster survives: a majority must be up (§5.1). */
-function crashesText(size: number, t: Translate): string {
+function faultToleranceText(size: number, t: Translate): string {
   const crashes = Math.floor((size - 1) / 2);
   if (crashes === 0) return t("cannot survive a crash");
   return crashes === 1 ? t("survives 1 crashed node") : t("survives {0} crashed nodes", crashes);

@@ -9,10 +9,10 @@ import {
 import { submit, type Submitted } from "../../run/index.ts";
 import type { Confirmed, Refused, Stored } from "../host/command-results.ts";
 import { nodeArgument, submitArgument } from "../host/arguments.ts";
-import type { CommandOffer, Host } from "../host/host.ts";
-import type { TextValidation } from "../host/questions.ts";
+import type { Host, NotificationAction } from "../host/host.ts";
+import type { TextValidation } from "../host/prompts.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
-import { crashedNodes, pickNode, resolveNodeId, runningNodes } from "./node-choice.ts";
+import { isCrashedNode, isRunningNode, pickNode, resolveNodeId } from "./node-choice.ts";
 
 /** A submission waits this long for a leader. With the slowest timing, an election takes half of it. */
 const timeoutMillis = 10_000;
@@ -33,10 +33,10 @@ export async function submitEntry(
 ): Promise<Stored | Confirmed | Refused | undefined> {
   const argument = submitArgument(raw);
   const named = argument.node === null ? null : resolveNodeId(argument.node, running);
-  if (argument.text === null && ![...running.watch.view.nodes.values()].some(runningNodes)) {
+  if (argument.text === null && ![...running.watch.view.nodes.values()].some(isRunningNode)) {
     return host.refuse(
       host.t("No node is running. Restart one first."),
-      ...restarting(running, host),
+      ...restartActions(running, host),
     );
   }
   const entry =
@@ -46,23 +46,23 @@ export async function submitEntry(
   if (entry === undefined) return undefined;
   const { node, ...typed } = entry;
 
-  const read = commandIn(typed);
-  if (read.kind !== "command") return host.refuse(problemText(read, host));
+  const parsed = parseCommand(typed);
+  if (parsed.kind !== "command") return host.refuse(problemText(parsed, host));
   const since = running.history.count;
-  const submitted = await submitAndWait(node, read.command, running, host);
+  const submitted = await submitAndWait(node, parsed.command, running, host);
   const stored = reportSubmitResult(
     submitted,
-    { typed, command: read.command, since },
+    { typed, command: parsed.command, since },
     running,
     host,
   );
   if (stored !== undefined && "index" in stored) {
-    const said = host.t(
+    const statusText = host.t(
       "Your entry is committed at index {0}, in term {1}.",
       stored.index,
       stored.term,
     );
-    host.showDoneStatus(said);
+    host.showDoneStatus(statusText);
   }
   return stored;
 }
@@ -117,7 +117,7 @@ export async function submitEntryToNode(
   const node =
     named === null
       ? await pickNode(
-          { title: host.t("Submit Entry to Node"), running, among: runningNodes },
+          { title: host.t("Submit Entry to Node"), running, among: isRunningNode },
           host,
         )
       : resolveNodeId(named, running);
@@ -133,11 +133,11 @@ interface TypedEntry {
 }
 
 /** Only the box takes a brace for the start of an object. Programs rely on such a text being stored as a string. */
-function typedInBox(text: string): TypedEntry {
+function entryFromInput(text: string): TypedEntry {
   return { text, isObject: text.trimStart().startsWith("{") };
 }
 
-function commandIn({ text, isObject }: TypedEntry): ObjectCommand {
+function parseCommand({ text, isObject }: TypedEntry): ObjectCommand {
   return isObject ? commandOfObject(text) : commandOf(text);
 }
 
@@ -162,9 +162,9 @@ async function askEntry(
     });
     if (given === undefined) return undefined;
     value = given.text;
-    if (given.kind === "text") return { node: to, ...typedInBox(value) };
+    if (given.kind === "text") return { node: to, ...entryFromInput(value) };
     const title = host.t("Submit Entry to Node");
-    to = (await pickNode({ title, running, among: runningNodes }, host)) ?? to;
+    to = (await pickNode({ title, running, among: isRunningNode }, host)) ?? to;
   }
 }
 
@@ -176,17 +176,17 @@ function titleOf(node: NodeId | null, { format }: RunningCluster, { t }: Host): 
 
 /** Shows what would be stored, while the user types. */
 function validate(text: string, host: Host): TextValidation {
-  const read = commandIn(typedInBox(text));
-  switch (read.kind) {
+  const parsed = parseCommand(entryFromInput(text));
+  switch (parsed.kind) {
     case "command": {
-      const message = host.t("Stored as {0}", valueText(read.command, 200));
+      const message = host.t("Stored as {0}", valueText(parsed.command, 200));
       return { isAcceptable: true, message: { message, severity: "information" } };
     }
     case "empty":
-      return { isAcceptable: false, message: undefined, refusal: problemText(read, host) };
+      return { isAcceptable: false, message: undefined, refusal: problemText(parsed, host) };
     case "malformed": {
       // Every object is malformed until its last brace is typed, so this is an error only after Enter.
-      const message = problemText(read, host);
+      const message = problemText(parsed, host);
       return {
         isAcceptable: false,
         message: { message, severity: "information" },
@@ -196,17 +196,17 @@ function validate(text: string, host: Host): TextValidation {
     case "emptyObject":
     case "tooLong":
     case "tooDeep": {
-      const message = problemText(read, host);
+      const message = problemText(parsed, host);
       return { isAcceptable: false, message: { message, severity: "error" } };
     }
     default:
-      return unreachable(read);
+      return unreachable(parsed);
   }
 }
 
-type NoCommand = Exclude<ObjectCommand, { readonly kind: "command" }>;
+type ParseFailure = Exclude<ObjectCommand, { readonly kind: "command" }>;
 
-function problemText(problem: NoCommand, { t }: Host): string {
+function problemText(problem: ParseFailure, { t }: Host): string {
   switch (problem.kind) {
     case "empty":
       return t("An entry cannot be empty. Type something like x=1.");
@@ -227,7 +227,7 @@ function problemText(problem: NoCommand, { t }: Host): string {
 }
 
 /** What the user has submitted: as it was typed, as it is stored, and at which moment of the run. */
-interface Given {
+interface Submission {
   readonly typed: TypedEntry;
   readonly command: string;
   readonly since: number;
@@ -236,7 +236,7 @@ interface Given {
 /** Tells the user how a submission has ended, and makes the result for programs. */
 function reportSubmitResult(
   submitted: Submitted,
-  given: Given,
+  given: Submission,
   running: RunningCluster,
   host: Host,
 ): Stored | Confirmed | Refused | undefined {
@@ -262,29 +262,29 @@ function reportSubmitResult(
     case "notLeader": {
       const { node, leaderId } = submitted;
       if (leaderId === null) {
-        const toLeader = submitAgain(host.t("Submit to the Leader"), typed);
+        const toLeader = resubmitAction(host.t("Submit to the Leader"), typed);
         return host.refuse(
           host.t("{0} is not the leader, and does not know who is.", format.nameOf(node)),
           toLeader,
         );
       }
       const label = host.t("Submit to {0}", format.nameOf(leaderId));
-      const said = host.t(
+      const statusText = host.t(
         "{0} is not the leader; {1} is.",
         format.nameOf(node),
         format.nameOf(leaderId),
       );
-      return host.refuse(said, submitAgain(label, { ...typed, node: leaderId }));
+      return host.refuse(statusText, resubmitAction(label, { ...typed, node: leaderId }));
     }
     case "replaced":
       return host.refuse(
         replacedText(submitted.node, given, running, host),
-        submitAgain(host.t("Submit to the Leader"), typed),
+        resubmitAction(host.t("Submit to the Leader"), typed),
       );
     case "busy":
       return host.refuse(
         clientResponseText(submitted, format),
-        submitAgain(host.t("Submit Again"), typed),
+        resubmitAction(host.t("Submit Again"), typed),
       );
     case "unanswered":
       return host.refuse(
@@ -312,7 +312,7 @@ function reportSubmitResult(
         { label: host.t("Resume"), command: "raftLab.resumeCluster" },
       );
     case "noLeader":
-      return host.refuse(refusalText(submitted, format), ...restarting(running, host));
+      return host.refuse(refusalText(submitted, format), ...restartActions(running, host));
     case "refused":
       return host.refuse(refusalText(submitted.reason, format));
     default:
@@ -323,7 +323,7 @@ function reportSubmitResult(
 /** The node knows only its own log. Whether another node had committed the entry is known from the run. */
 function replacedText(
   node: NodeId,
-  { command, since }: Given,
+  { command, since }: Submission,
   { history, format }: RunningCluster,
   { t }: Host,
 ): string {
@@ -337,14 +337,14 @@ function replacedText(
 }
 
 /** Offers to restart a node, if one is down. */
-function restarting({ watch }: RunningCluster, { t }: Host): readonly CommandOffer[] {
-  const isOneDown = [...watch.view.nodes.values()].some(crashedNodes);
+function restartActions({ watch }: RunningCluster, { t }: Host): readonly NotificationAction[] {
+  const isOneDown = [...watch.view.nodes.values()].some(isCrashedNode);
   return isOneDown ? [{ label: t("Restart Node"), command: "raftLab.restartNode" }] : [];
 }
 
-function submitAgain(
+function resubmitAction(
   label: string,
   argument: TypedEntry & { readonly node?: NodeId },
-): CommandOffer {
+): NotificationAction {
   return { label, command: "raftLab.submitEntry", argument };
 }

@@ -26,7 +26,7 @@ export interface SimulationArgument {
 
 /** Reads `{ size, seed, speed, timing, isUnreliable, without }`. Any of them may be missing. */
 export function simulationArgument(raw: unknown): SimulationArgument {
-  const { size, seed, speed, timing, isUnreliable, without } = fieldsOf(raw);
+  const { size, seed, speed, timing, isUnreliable, without } = argumentFields(raw);
   const numberOf = (value: unknown) => (typeof value === "number" ? value : null);
   return {
     size: numberOf(size),
@@ -40,13 +40,13 @@ export function simulationArgument(raw: unknown): SimulationArgument {
 
 /** Reads the id of a rule of Raft from `{ rule }`. */
 export function ruleArgument(raw: unknown): string | undefined {
-  const { rule } = fieldsOf(raw);
+  const { rule } = argumentFields(raw);
   return typeof rule === "string" ? rule : undefined;
 }
 
 /** Reads `{ event, seed }`. Either may be missing. */
-export function goOnArgument(raw: unknown): { readonly event?: number; readonly seed?: number } {
-  const { event, seed } = fieldsOf(raw);
+export function branchArgument(raw: unknown): { readonly event?: number; readonly seed?: number } {
+  const { event, seed } = argumentFields(raw);
   return {
     ...(Number.isSafeInteger(event) ? { event: Number(event) } : {}),
     ...(Number.isSafeInteger(seed) ? { seed: Number(seed) } : {}),
@@ -58,7 +58,7 @@ export function goOnArgument(raw: unknown): { readonly event?: number; readonly 
  */
 export function nodeArgument(raw: unknown): string | null {
   if (typeof raw === "string") return raw;
-  const { node, id } = fieldsOf(raw);
+  const { node, id } = argumentFields(raw);
   if (typeof node === "string") return node;
   return typeof id === "string" ? id : null;
 }
@@ -69,7 +69,7 @@ export function nodeArgument(raw: unknown): string | null {
  */
 export function submitArgument(raw: unknown): SubmitArgument {
   if (typeof raw === "string") return { text: raw, node: null };
-  const { text, node, isObject: flag } = fieldsOf(raw);
+  const { text, node, isObject: flag } = argumentFields(raw);
   return {
     text: typeof text === "string" ? text : null,
     node: typeof node === "string" ? node : null,
@@ -88,7 +88,7 @@ export interface ReadArgument {
 /** Reads a name, `{ name, node }`, or an item of the tree, which stands for its node. */
 export function readArgument(raw: unknown): ReadArgument {
   if (typeof raw === "string") return { name: raw, node: null };
-  const { name, id } = fieldsOf(raw);
+  const { name, id } = argumentFields(raw);
   // An item of the tree has an id. Its `name` is the name of a node, not of a value.
   const isName = (typeof name === "string" || name === null) && id === undefined;
   return { name: isName ? name : undefined, node: nodeArgument(raw) };
@@ -97,29 +97,29 @@ export function readArgument(raw: unknown): ReadArgument {
 /** Reads a number, or `{ speed }`. */
 export function speedArgument(raw: unknown): number | null {
   if (typeof raw === "number") return raw;
-  const { speed } = fieldsOf(raw);
+  const { speed } = argumentFields(raw);
   return typeof speed === "number" ? speed : null;
 }
 
 /** Reads `voter` or `learner`, or `{ as }` with one of them. */
 export function voterStatusArgument(raw: unknown): "voter" | "learner" | null {
-  const as = typeof raw === "string" ? raw : fieldsOf(raw)["as"];
+  const as = typeof raw === "string" ? raw : argumentFields(raw)["as"];
   return as === "voter" || as === "learner" ? as : null;
 }
 
 /** True if the argument is `{ isConfirmed: true }`. The command then does not ask the user to confirm. */
 export function isConfirmedArgument(raw: unknown): boolean {
-  return fieldsOf(raw)["isConfirmed"] === true;
+  return argumentFields(raw)["isConfirmed"] === true;
 }
 
 /** True if the command is for the node that is selected in the panel. The panel's key bindings pass this. */
 export function isSelectedArgument(raw: unknown): boolean {
-  return fieldsOf(raw)["selected"] === true;
+  return argumentFields(raw)["selected"] === true;
 }
 
 /** True if a key, button or menu of the panel called the command. */
 export function isPanelArgument(raw: unknown): boolean {
-  const { webviewSection, scheme } = fieldsOf(raw);
+  const { webviewSection, scheme } = argumentFields(raw);
   // VS Code passes the panel's URI to the commands of the buttons above the panel.
   return (
     isSelectedArgument(raw) || typeof webviewSection === "string" || scheme === "webview-panel"
@@ -128,7 +128,7 @@ export function isPanelArgument(raw: unknown): boolean {
 
 /** True if a context menu of the panel called the command. */
 export function isPanelMenuArgument(raw: unknown): boolean {
-  const { webviewSection } = fieldsOf(raw);
+  const { webviewSection } = argumentFields(raw);
   return typeof webviewSection === "string" && webviewSection !== "button";
 }
 
@@ -145,18 +145,18 @@ export function isInvokedByUser(given: readonly unknown[]): boolean {
  * Marks the argument of a command that was called while the panel showed the past. The panel has only just
  * returned to the present, so the command may ask the user again.
  */
-export function justReturned(raw: unknown): unknown {
+export function markReturnedToLive(raw: unknown): unknown {
   const node = nodeArgument(raw);
-  return { ...fieldsOf(raw), hasReturned: true, ...(node === null ? {} : { node }) };
+  return { ...argumentFields(raw), hasReturned: true, ...(node === null ? {} : { node }) };
 }
 
-export function hasJustReturned(raw: unknown): boolean {
-  return fieldsOf(raw)["hasReturned"] === true;
+export function hasReturnedToLive(raw: unknown): boolean {
+  return argumentFields(raw)["hasReturned"] === true;
 }
 
 /** Reads the index of an entry, or `{ index }`, which the panel's menus pass. Logs begin at index 1. */
 export function entryArgument(raw: unknown): number | null {
-  const index = typeof raw === "number" ? raw : fieldsOf(raw)["index"];
+  const index = typeof raw === "number" ? raw : argumentFields(raw)["index"];
   return typeof index === "number" && Number.isSafeInteger(index) && index >= 1 ? index : null;
 }
 
@@ -171,7 +171,7 @@ export interface BookmarkArgument {
 
 /** Reads a text, the number of a moment, or `{ seq, text }`, which the panel's menus pass. */
 export function bookmarkArgument(raw: unknown): BookmarkArgument {
-  const { seq, text } = fieldsOf(raw);
+  const { seq, text } = argumentFields(raw);
   const moment = typeof raw === "number" ? raw : seq;
   const note = typeof raw === "string" ? raw : text;
   return {
@@ -190,7 +190,7 @@ export interface ConditionArgument {
 
 /** Reads `{ until, term, index, node }`. Returns null if `until` is missing. */
 export function conditionArgument(raw: unknown): ConditionArgument | null {
-  const { until, term, index, node } = fieldsOf(raw);
+  const { until, term, index, node } = argumentFields(raw);
   if (typeof until !== "string") return null;
   const numberOf = (value: unknown) =>
     typeof value === "number" && Number.isSafeInteger(value) && value >= 1 ? value : null;
@@ -202,7 +202,7 @@ export function conditionArgument(raw: unknown): ConditionArgument | null {
   };
 }
 
-export function fieldsOf(raw: unknown): Readonly<Record<string, unknown>> {
+export function argumentFields(raw: unknown): Readonly<Record<string, unknown>> {
   return isObject(raw) ? raw : {};
 }
 

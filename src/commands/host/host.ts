@@ -6,9 +6,9 @@ import type {
   PickItem,
   PickOptions,
   PickOrTypeOptions,
+  TextInputOptions,
   TextInputResult,
-  TextOptions,
-} from "./questions.ts";
+} from "./prompts.ts";
 
 /**
  * How commands reach the user. A host also provides a subclass of `Panel`.
@@ -27,7 +27,7 @@ export interface Host {
   ): Promise<readonly Item[] | undefined>;
   /** Lets the user choose an item or type another text. */
   pickOrType<Item extends PickItem>(options: PickOrTypeOptions<Item>): Promise<Item | undefined>;
-  askText(options: TextOptions): Promise<TextInputResult | undefined>;
+  askText(options: TextInputOptions): Promise<TextInputResult | undefined>;
   /** Asks before something that cannot be undone. Returns true if the user confirms. */
   confirmed(confirmation: Confirmation): Promise<boolean>;
 
@@ -35,10 +35,10 @@ export interface Host {
   notify(
     severity: "information" | "warning" | "error",
     text: string,
-    offers: readonly CommandOffer[],
+    offers: readonly NotificationAction[],
   ): void;
   /** Warns the user that nothing was done, and why. The command returns the result to its caller. */
-  refuse(text: string, ...offers: readonly CommandOffer[]): Refused;
+  refuse(text: string, ...offers: readonly NotificationAction[]): Refused;
   /** Confirms for a moment a result that the user does not see. */
   showDoneStatus(text: string): void;
   /** Runs a task, shows its progress, and lets the user cancel it. */
@@ -55,9 +55,9 @@ export interface Host {
   /** Puts a text on the clipboard. */
   copy(text: string): PromiseLike<void>;
   /** False for a command that this host cannot carry out. */
-  has(id: OfferedCommand): boolean;
+  has(id: ButtonCommandId): boolean;
   /** Carries out a command: one of `sharedCommands`, or one of the host's own. */
-  execute(id: OfferedCommand, ...given: readonly unknown[]): PromiseLike<unknown>;
+  execute(id: ButtonCommandId, ...given: readonly unknown[]): PromiseLike<unknown>;
   /** Plays a scenario that comes with Raft Lab. `name` is that of its file, without `.raft`. */
   playScenario(name: string): PromiseLike<Played | Refused | undefined>;
 }
@@ -69,12 +69,12 @@ export interface HostOutput {
 }
 
 /** The commands that a button of the panel or of a notification can call. */
-export type OfferedCommand = `raftLab.${PanelCommand | "showPanel"}`;
+export type ButtonCommandId = `raftLab.${PanelCommand | "showPanel"}`;
 
 /** A button of a notification. A host that lacks the command leaves the button out. */
-export interface CommandOffer {
+export interface NotificationAction {
   readonly label: string;
-  readonly command: OfferedCommand;
+  readonly command: ButtonCommandId;
   readonly argument?: unknown;
 }
 
@@ -84,6 +84,6 @@ export type CancellableTask<Result> = (
   reportProgress: (message: string) => void,
 ) => Promise<Result>;
 
-export function outputOffer({ t }: Pick<Host, "t">): CommandOffer {
+export function showOutputAction({ t }: Pick<Host, "t">): NotificationAction {
   return { label: t("Show Output"), command: "raftLab.showOutput" };
 }

@@ -13,7 +13,7 @@ type LabAndPanel = Pick<CommandContext, "lab" | "panel">;
 export function closeSimulation({ lab, panel }: LabAndPanel): void {
   const stopped = stoppedSimulationOn(panel);
   const shown = lab.runs.of(stopped ?? lab.front?.run);
-  if (stopped !== undefined) panel.explore(undefined);
+  if (stopped !== undefined) panel.showOtherRun(undefined);
   if (stopped === undefined || stopped === lab.front?.run) lab.closeFront();
   else lab.runs.remove(shown);
   if (shown === undefined) return;
@@ -31,7 +31,7 @@ export function closeRun({ lab, panel }: LabAndPanel): void {
   if (kind !== "run" && kind !== "recording") return;
   const { runs } = lab;
   runs.remove(runs.of(panel.otherRun));
-  panel.explore(lab.run === undefined ? runs.all.at(-1)?.run : undefined);
+  panel.showOtherRun(lab.run === undefined ? runs.all.at(-1)?.run : undefined);
 }
 
 /** A simulation that runs is always in front. One that has stopped is shown in place of the cluster. */

@@ -2,7 +2,7 @@
 export class Emitter<Value> {
   readonly #listeners = new Set<(value: Value) => unknown>();
   /** If a listener fires, the others get the earlier value first. So all get the values in one order. */
-  readonly #due: (readonly [(value: Value) => unknown, Value])[] = [];
+  readonly #deliveryQueue: (readonly [(value: Value) => unknown, Value])[] = [];
 
   /** Adds a listener, until the result is disposed. */
   readonly event = (listener: (value: Value) => unknown): { dispose(): void } => {
@@ -11,9 +11,13 @@ export class Emitter<Value> {
   };
 
   fire(value: Value): void {
-    for (const listener of this.#listeners) this.#due.push([listener, value]);
-    for (let due = this.#due.shift(); due !== undefined; due = this.#due.shift()) {
-      const [listener, queuedValue] = due;
+    for (const listener of this.#listeners) this.#deliveryQueue.push([listener, value]);
+    for (
+      let delivery = this.#deliveryQueue.shift();
+      delivery !== undefined;
+      delivery = this.#deliveryQueue.shift()
+    ) {
+      const [listener, queuedValue] = delivery;
       try {
         if (this.#listeners.has(listener)) listener(queuedValue);
       } catch (error) {

@@ -18,6 +18,6 @@ export function addToOpenRuns(name: string, run: Run, runs: OpenRuns, file?: str
 }
 
 /** The open run that was read from this file; undefined if there is none, or if the file has changed. */
-export function runOfFile(file: string | undefined, runs: OpenRuns): Run | undefined {
+export function findOpenRunByFile(file: string | undefined, runs: OpenRuns): Run | undefined {
   return runs.all.find((each) => each.file !== undefined && each.file === file)?.run;
 }

@@ -19,7 +19,7 @@ export interface StartOptions {
 }
 
 /** An event or a finding, with the cluster that it belongs to. */
-export interface Happened<What> {
+export interface WithRunningCluster<What> {
   readonly running: RunningCluster;
   readonly what: What;
 }
@@ -29,23 +29,23 @@ export interface Happened<What> {
  * Views listen to the lab. Commands go through the lab, which passes them to the cluster in front.
  */
 export class Lab {
-  readonly #changed = new Emitter<void>();
-  readonly #happened = new Emitter<Happened<TraceEvent>>();
-  readonly #findingEmitter = new Emitter<Happened<Finding>>();
+  readonly #changeEmitter = new Emitter<void>();
+  readonly #eventEmitter = new Emitter<WithRunningCluster<TraceEvent>>();
+  readonly #findingEmitter = new Emitter<WithRunningCluster<Finding>>();
   readonly #closing = new AbortController();
   /** The state of the cluster that the user started, also while a simulated one is in front. */
   #started: LabState = { kind: "idle" };
   /** Settles when the current start or stop is over. */
-  #work: Promise<unknown> = Promise.resolve();
+  #pendingTransition: Promise<unknown> = Promise.resolve();
   #latest: RunningCluster | undefined;
   #front: RunningCluster | undefined;
 
   /** The runs that the panel can show in turn. */
   readonly runs = new OpenRuns();
   /** Fires when the state of the lab changes, or when another cluster comes to the front. */
-  readonly onDidChange = this.#changed.event;
+  readonly onDidChange = this.#changeEmitter.event;
   /** Fires for every event of every cluster, in order. */
-  readonly onDidHappen = this.#happened.event;
+  readonly onDidHappen = this.#eventEmitter.event;
   readonly onDidFind = this.#findingEmitter.event;
 
   /** The state of the cluster in front. */
@@ -94,13 +94,13 @@ export class Lab {
     this.#forgetLatest();
     this.#front?.cluster.standStill?.();
     this.#front = undefined;
-    this.#become({ kind: "starting" });
+    this.#setState({ kind: "starting" });
     const opening = this.#open(options);
-    this.#work = opening.catch(() => {});
+    this.#pendingTransition = opening.catch(() => {});
     try {
       return await opening;
     } catch (error) {
-      this.#become({ kind: "idle" });
+      this.#setState({ kind: "idle" });
       throw error;
     }
   }
@@ -108,7 +108,7 @@ export class Lab {
   /** Starts the run of a cluster, and tells the lab's listeners of its events and findings. */
   follow(running: RunningCluster): void {
     running.start({
-      onEvent: (what) => this.#happened.fire({ running, what }),
+      onEvent: (what) => this.#eventEmitter.fire({ running, what }),
       onFinding: (what) => this.#findingEmitter.fire({ running, what }),
     });
   }
@@ -117,12 +117,12 @@ export class Lab {
    * Puts a simulated cluster in front of the one that the user started; undefined takes it away. A
    * simulated cluster stands still while it is not in front.
    */
-  toFront(running: RunningCluster | undefined): void {
+  bringToFront(running: RunningCluster | undefined): void {
     if (running === this.#front) return;
     this.#front?.cluster.standStill?.();
     running?.cluster.goOn?.();
     this.#front = running;
-    this.#changed.fire();
+    this.#changeEmitter.fire();
   }
 
   /** Stops the cluster in front. Its files and its run are kept. */
@@ -130,8 +130,8 @@ export class Lab {
     const front = this.#front;
     if (front?.watch.isEnded !== false) return this.stopStarted();
     await front.stop();
-    if (this.#started.kind === "running") this.toFront(undefined);
-    else this.#changed.fire();
+    if (this.#started.kind === "running") this.bringToFront(undefined);
+    else this.#changeEmitter.fire();
   }
 
   /** Ends the simulated cluster in front, and shows what was behind it. */
@@ -140,7 +140,7 @@ export class Lab {
     if (front === undefined) return;
     void front.stop();
     this.runs.remove(this.runs.of(front.run));
-    this.toFront(undefined);
+    this.bringToFront(undefined);
   }
 
   /**
@@ -157,20 +157,20 @@ export class Lab {
   async stopStarted(): Promise<void> {
     if (this.#started.kind !== "running") return;
     const { running } = this.#started;
-    this.#become({ kind: "stopping" });
+    this.#setState({ kind: "stopping" });
     const closing = running.stop();
-    this.#work = closing.catch(() => {});
+    this.#pendingTransition = closing.catch(() => {});
     try {
       await closing;
     } finally {
-      this.#become({ kind: "idle" });
+      this.#setState({ kind: "idle" });
     }
   }
 
   /** Ends all clusters. Afterwards there is no socket, timer or open file. */
   async close(): Promise<void> {
     this.#closing.abort();
-    await this.#work;
+    await this.#pendingTransition;
     this.#front = undefined;
     for (const { running } of this.runs.all) if (running?.isSimulated === true) void running.stop();
     await this.stop();
@@ -178,7 +178,8 @@ export class Lab {
   }
 
   dispose(): void {
-    for (const emitter of [this.#changed, this.#happened, this.#findingEmitter]) emitter.dispose();
+    for (const emitter of [this.#changeEmitter, this.#eventEmitter, this.#findingEmitter])
+      emitter.dispose();
   }
 
   async #open({ open, signal }: StartOptions): Promise<RunningCluster> {
@@ -190,13 +191,13 @@ export class Lab {
       running,
       origin: null,
     });
-    this.#become({ kind: "running", running });
+    this.#setState({ kind: "running", running });
     this.follow(running);
     return running;
   }
 
-  #become(state: LabState): void {
+  #setState(state: LabState): void {
     this.#started = state;
-    this.#changed.fire();
+    this.#changeEmitter.fire();
   }
 }

@@ -12,7 +12,7 @@ import {
   type Target,
 } from "../../views/panel/index.ts";
 import { PanelPump, PanelSession, sessionOptionsOf } from "../../views/presenter/index.ts";
-import { outputOffer, type Host } from "../host/host.ts";
+import { showOutputAction, type Host } from "../host/host.ts";
 import { Emitter } from "./emitter.ts";
 import type { Lab } from "./lab.ts";
 import type { ShownRun } from "./open-runs.ts";
@@ -42,7 +42,7 @@ export abstract class Panel {
   #session: PanelSession | undefined;
   readonly #sessions = new WeakMap<Run, PanelSession>();
   readonly #guides = new WeakMap<Run, Guide>();
-  readonly #scenarioEnds = new WeakMap<Run, () => void>();
+  readonly #scenarioEndCallbacks = new WeakMap<Run, () => void>();
   readonly #edited = new WeakMap<Run, Pick<Source, "edited">>();
   readonly #diagnosed = new WeakSet<Run>();
   /** The run that the session shows. */
@@ -76,7 +76,7 @@ export abstract class Panel {
           limitsOf(host).lacking === undefined
             ? host.t("The cluster panel stopped working. Close it and open it again.")
             : host.t("The cluster panel stopped working. Load the page again.");
-        host.notify("error", text, [outputOffer(host)]);
+        host.notify("error", text, [showOutputAction(host)]);
       },
       now: () => performance.now(),
     });
@@ -85,7 +85,7 @@ export abstract class Panel {
       this.#pump,
       lab.onDidHappen(() => this.#pump.requestUpdate()),
       lab.onDidFind(() => this.#pump.requestUpdate()),
-      lab.onDidChange(() => this.#labChanged()),
+      lab.onDidChange(() => this.#onLabChanged()),
     ];
   }
 
@@ -136,7 +136,7 @@ export abstract class Panel {
   }
 
   /** Gives a guide to the run of a cluster, on which the user can still act. */
-  lead(run: Run, guide: Guide): void {
+  setGuide(run: Run, guide: Guide): void {
     this.#guides.set(run, guide);
     this.refresh();
   }
@@ -148,7 +148,7 @@ export abstract class Panel {
   }
 
   /** Shows another run in place of the lab's cluster; undefined returns to the cluster. A run keeps its guide. */
-  explore(otherRun: Run | undefined, guide?: Guide): void {
+  showOtherRun(otherRun: Run | undefined, guide?: Guide): void {
     if (otherRun !== undefined && guide !== undefined) this.#guides.set(otherRun, guide);
     this.#otherRun = otherRun;
     if (otherRun !== undefined) this.show();
@@ -156,20 +156,20 @@ export abstract class Panel {
   }
 
   /** Shows the run of a scenario in place of the lab's cluster. */
-  exploreScenario(run: Run, playedToEnd: () => void): void {
-    this.#scenarioEnds.set(run, playedToEnd);
-    this.explore(run);
+  showScenario(run: Run, playedToEnd: () => void): void {
+    this.#scenarioEndCallbacks.set(run, playedToEnd);
+    this.showOtherRun(run);
   }
 
   /** Shows one of the open runs. If it is that of a simulated cluster, commands then act on this cluster. */
   showRun({ running, run }: ShownRun): void {
     if (running !== null && running.isSimulated && !running.watch.isEnded) {
-      this.explore(undefined);
-      this.#lab.toFront(running);
+      this.showOtherRun(undefined);
+      this.#lab.bringToFront(running);
     } else if (running !== null && running === this.#lab.latestStarted) {
-      this.explore(undefined);
-      this.#lab.toFront(undefined);
-    } else this.explore(run);
+      this.showOtherRun(undefined);
+      this.#lab.bringToFront(undefined);
+    } else this.showOtherRun(run);
     this.show();
   }
 
@@ -224,12 +224,12 @@ export abstract class Panel {
   /** When the user opens the panel the next time, they want to see the present, or why a run has failed. */
   protected pageClosed(): void {
     this.#session?.goLive();
-    this.#toDiagnosis(this.#sessionRun, this.#session);
+    this.#seekToDiagnosis(this.#sessionRun, this.#session);
     this.#changed.fire();
   }
 
   /** Sends everything to the page again. While it was hidden, it got no updates. */
-  protected sendAgain(): void {
+  protected resendState(): void {
     this.session?.reset();
     this.#pump.reset();
   }
@@ -242,7 +242,7 @@ export abstract class Panel {
     const known = this.#sessions.get(run);
     known?.reset();
     if (known !== undefined) return known;
-    const playedToEnd = this.#scenarioEnds.get(run);
+    const playedToEnd = this.#scenarioEndCallbacks.get(run);
     const options = sessionOptionsOf(run, this.#guides.has(run));
     const limits = limitsOf(this.#host);
     const session = new PanelSession({
@@ -258,7 +258,7 @@ export abstract class Panel {
     return session;
   }
 
-  #labChanged(): void {
+  #onLabChanged(): void {
     // When a cluster starts, the user wants to see it.
     if (this.#lab.state.kind === "running") {
       this.#otherRun = undefined;
@@ -268,13 +268,13 @@ export abstract class Panel {
     const { run } = this;
     if (run?.description.diagnoses !== undefined && !this.#diagnosed.has(run)) {
       this.#diagnosed.add(run);
-      if (run === this.#lab.run) this.#toDiagnosis(run, this.session);
+      if (run === this.#lab.run) this.#seekToDiagnosis(run, this.session);
     }
     this.refresh();
   }
 
   /** Goes to the moment of the run's diagnosis, unless the user looks at another moment of the past. */
-  #toDiagnosis(run: Run | undefined, session: PanelSession | undefined): void {
+  #seekToDiagnosis(run: Run | undefined, session: PanelSession | undefined): void {
     const { diagnoses = [] } = run?.description ?? {};
     if (run === undefined || diagnoses.length === 0 || session?.isPast !== false) return;
     session.seek(momentWorthSeeing(run.history, diagnoses));

@@ -1,6 +1,6 @@
 import { answerLimits, nameKey } from "../../teaching/answers/index.ts";
 import type { Host } from "../host/host.ts";
-import type { TextValidation } from "../host/questions.ts";
+import type { TextValidation } from "../host/prompts.ts";
 
 /** Asks for the name. `known` is the one that the student wants to correct, or empty. `why` replaces the prompt. */
 export async function askStudentName(

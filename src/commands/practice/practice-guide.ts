@@ -20,7 +20,7 @@ import { askStudentName } from "./ask-student-name.ts";
 import { exerciseNamed, practiseArgument } from "./practise-argument.ts";
 
 /** What a host provides for practice: the page, the course's outline, and a place for the answers. */
-export interface PracticeSurface extends Pick<PracticeOptions, "ownStorage" | "look"> {
+export interface PracticeHost extends Pick<PracticeOptions, "ownStorage" | "look"> {
   /** Called after each step. The screen is null until an exercise is opened. */
   show(outline: readonly OutlineRow[], screen: PracticeScreen | null): void;
   /** Brings the page to the front. */
@@ -40,22 +40,22 @@ export interface PracticeSurface extends Pick<PracticeOptions, "ownStorage" | "l
 /** Leads a student through the lessons, puzzles and questions of the course. */
 export class PracticeGuide {
   readonly #host: Host;
-  readonly #surface: PracticeSurface;
+  readonly #practiceHost: PracticeHost;
   /** How often the user has gone to an exercise. */
   #visits = 0;
 
   readonly session: PracticeSession;
 
-  constructor(host: Host, surface: PracticeSurface) {
+  constructor(host: Host, practiceHost: PracticeHost) {
     const { t } = host;
     this.#host = host;
-    this.#surface = surface;
+    this.#practiceHost = practiceHost;
     this.session = new PracticeSession({
       t,
-      ownStorage: surface.ownStorage,
-      hasDownload: surface.download !== undefined,
-      look: surface.look,
-      changed: (status, screen) => surface.show(courseOutlineOf(status, t), screen),
+      ownStorage: practiceHost.ownStorage,
+      hasDownload: practiceHost.download !== undefined,
+      look: practiceHost.look,
+      changed: (status, screen) => practiceHost.show(courseOutlineOf(status, t), screen),
     });
   }
 
@@ -73,19 +73,19 @@ export class PracticeGuide {
     }
     if (wanted.kind === "name")
       await this.#storeName(await askStudentName(status.answers.name, host));
-    else await this.#surface.showMistake?.();
+    else await this.#practiceHost.showMistake?.();
     return undefined;
   }
 
   /** Opens the puzzle of a file. */
   async openFile(name: string, text: string, level: Level): Promise<void> {
     await this.session.openFile(name, text, level);
-    this.#surface.reveal();
+    this.#practiceHost.reveal();
   }
 
   /** Does what the user asks for on the page. */
   async perform(action: PracticeAction, turn: number): Promise<void> {
-    if (action.kind === "download") return await this.#surface.download?.();
+    if (action.kind === "download") return await this.#practiceHost.download?.();
     const onward = await this.session.perform(action, turn);
     if (onward !== undefined) await this.#go(onward, await this.session.refresh());
   }
@@ -112,9 +112,9 @@ export class PracticeGuide {
     { opensOutline = false } = {},
   ): Promise<Practised | Refused | undefined> {
     if (item.kind === "lesson") return await this.#playLesson(item.id);
-    const [host, surface] = [this.#host, this.#surface];
+    const [host, practiceHost] = [this.#host, this.#practiceHost];
     const row = rowOfItem(courseOutlineOf(status, host.t), item);
-    if (row !== undefined) surface.select(row, opensOutline);
+    if (row !== undefined) practiceHost.select(row, opensOutline);
     const visit = ++this.#visits;
     if (!(await this.#hasName(item, status))) {
       // After a double click, the second prompt for the name has closed the first one.
@@ -123,12 +123,12 @@ export class PracticeGuide {
       const again = { label: host.t("Enter My Name"), command: "raftLab.practise" } as const;
       return host.refuse(text, { ...again, argument: item.id });
     }
-    const last = surface.lastState?.();
+    const last = practiceHost.lastState?.();
     const made = last?.exercise.id === item.id ? last.moves : undefined;
     if (!(await this.session.open(item, made))) {
       return host.refuse(host.t("There is no puzzle and no kind of question “{0}”.", item.id));
     }
-    surface.reveal();
+    practiceHost.reveal();
     return item;
   }
 
@@ -137,7 +137,7 @@ export class PracticeGuide {
     const isNeeded = exercise.kind === "questions" && status.isAsked(exercise);
     if (!isNeeded || status.answers.name !== "") return true;
     return await this.#storeName(
-      (await this.#surface.knownName?.()) ?? (await askStudentName("", this.#host)),
+      (await this.#practiceHost.knownName?.()) ?? (await askStudentName("", this.#host)),
     );
   }
 

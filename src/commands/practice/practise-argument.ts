@@ -1,15 +1,15 @@
 import type { CourseExercise } from "../../teaching/practice/index.ts";
 import { questionKinds } from "../../teaching/questions/index.ts";
-import { fieldsOf } from "../host/arguments.ts";
+import { argumentFields } from "../host/arguments.ts";
 
-export type PractiseWanted =
+export type PractiseTarget =
   | { readonly kind: "first" | "name" | "mistake" }
   | { readonly kind: "exercise" | "lesson"; readonly id: string };
 
 /** Reads the id of a puzzle or of a kind of question, `{ lesson }`, or what another row of the tree passes. */
-export function practiseArgument(raw: unknown): PractiseWanted {
+export function practiseArgument(raw: unknown): PractiseTarget {
   if (typeof raw === "string") return { kind: "exercise", id: raw };
-  const { lesson, changesName, showsMistake } = fieldsOf(raw);
+  const { lesson, changesName, showsMistake } = argumentFields(raw);
   if (typeof lesson === "string") return { kind: "lesson", id: lesson };
   if (changesName === true) return { kind: "name" };
   return { kind: showsMistake === true ? "mistake" : "first" };

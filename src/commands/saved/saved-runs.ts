@@ -14,7 +14,7 @@ type FileWork<Result> = (options: {
 }) => Promise<Result>;
 
 /** Reads a run, and shows the progress. Returns undefined if the user cancels. */
-export async function whileOpening(
+export async function openWithProgress(
   host: Host,
   name: string,
   open: FileWork<OpenedRun>,
@@ -25,7 +25,7 @@ export async function whileOpening(
 }
 
 /** Writes a run, and shows the progress. Returns undefined if the user cancels. */
-export function whileSaving<Result>(
+export function saveWithProgress<Result>(
   host: Host,
   name: string,
   save: FileWork<Result>,
@@ -49,7 +49,7 @@ function withPercent<Result>(host: Host, title: string, work: FileWork<Result>) 
 
 /** Shows a run that was just opened. The run of another program opens at its diagnosis or its first finding. */
 export function showOpenedRun(run: Run, panel: Panel): void {
-  panel.explore(run);
+  panel.showOtherRun(run);
   const { history, description } = run;
   if (history.isObserved) panel.session?.seek(momentWorthSeeing(history, description.diagnoses));
 }

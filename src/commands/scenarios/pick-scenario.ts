@@ -1,5 +1,5 @@
 import type { Host } from "../host/host.ts";
-import type { PickItem } from "../host/questions.ts";
+import type { PickItem } from "../host/prompts.ts";
 import { firstSentence } from "../../platform/index.ts";
 import { byTitle, scenarioGroups, type ListedScenario } from "./scenario-groups.ts";
 

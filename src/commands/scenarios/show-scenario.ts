@@ -6,11 +6,17 @@ import { kindOfOtherRun } from "../lab/other-run.ts";
 import type { Panel } from "../lab/panel.ts";
 
 /** A scenario that the host has read and run. */
-type Ran = Extract<PlayedScenario, { readonly kind: "played" }> & { readonly run: Run };
+type FinishedScenario = Extract<PlayedScenario, { readonly kind: "played" }> & {
+  readonly run: Run;
+};
 
 /** Plays a scenario on the panel, in place of the lab's cluster. */
-export function showScenario({ run, scenario }: Ran, panel: Panel, playedToEnd: () => void): void {
-  panel.exploreScenario(run, playedToEnd);
+export function showScenario(
+  { run, scenario }: FinishedScenario,
+  panel: Panel,
+  playedToEnd: () => void,
+): void {
+  panel.showScenario(run, playedToEnd);
   if (panel.session !== undefined) playFromStart(scenario, panel.session);
   panel.refresh();
 }
@@ -24,7 +30,7 @@ export function playFromStart({ size }: Scenario, session: PanelSession): void {
   if (!session.beats.isThere) session.playOrPause();
 }
 
-export function toPlayScenarioResult({ scenario, outcome }: Ran): Played {
+export function toPlayScenarioResult({ scenario, outcome }: FinishedScenario): Played {
   return {
     title: scenario.title,
     events: outcome.events,
@@ -36,5 +42,5 @@ export function toPlayScenarioResult({ scenario, outcome }: Ran): Played {
 }
 
 export function closeScenario(panel: Panel): void {
-  if (kindOfOtherRun(panel) === "scenario") panel.explore(undefined);
+  if (kindOfOtherRun(panel) === "scenario") panel.showOtherRun(undefined);
 }

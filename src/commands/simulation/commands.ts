@@ -1,6 +1,6 @@
 import { closeSimulation } from "../lab/close-run.ts";
 import type { CommandTable } from "../lab/command.ts";
-import { goOnFromHere } from "./go-on.ts";
+import { goOnFromHere } from "./branch-run.ts";
 import { leaveOutRule } from "./leave-out-rule.ts";
 import { startSimulation } from "./start-simulation.ts";
 

@@ -2,7 +2,7 @@ import type { RuleId } from "../../raft/index.ts";
 import type { Host } from "../host/host.ts";
 
 /** How a student sees what a rule of Raft is for. */
-export interface Experiment {
+export interface OmittedRuleExperiment {
   /** The rule in a few words. */
   readonly name: string;
   /** What goes wrong without the rule, as the end of a sentence. */
@@ -14,7 +14,9 @@ export interface Experiment {
   readonly moves?: string;
 }
 
-export function experiments({ t }: Host): Readonly<Record<RuleId, Experiment>> {
+export function omittedRuleExperiments({
+  t,
+}: Host): Readonly<Record<RuleId, OmittedRuleExperiment>> {
   const twoCandidates = t(
     "Wait for a leader. Pause, choose Time Out on two followers, and press Play. Both become leaders of the same term.",
   );

@@ -4,7 +4,7 @@ import { simulationSource, type Recipe } from "../../sources/simulator/index.ts"
 import type { CommandContext } from "../lab/command.ts";
 import { runningCluster, type RunningCluster } from "../lab/running-cluster.ts";
 
-export interface SimulationToHost extends Pick<RunOptions, "continues"> {
+export interface HostSimulationOptions extends Pick<RunOptions, "continues"> {
   readonly recipe: Recipe;
   /** These actions are carried out before anything else happens. */
   readonly first: readonly Action[];
@@ -19,7 +19,13 @@ export interface SimulationToHost extends Pick<RunOptions, "continues"> {
  * recipe.
  */
 export async function hostSimulation(
-  { recipe, first, advice, signal = new AbortController().signal, ...options }: SimulationToHost,
+  {
+    recipe,
+    first,
+    advice,
+    signal = new AbortController().signal,
+    ...options
+  }: HostSimulationOptions,
   { host, lab }: Pick<CommandContext, "host" | "lab">,
 ): Promise<RunningCluster> {
   signal.throwIfAborted();

@@ -2,9 +2,9 @@ import { rules, type RuleId } from "../../raft/index.ts";
 import type { Played, Refused, Simulated } from "../host/command-results.ts";
 import { ruleArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
-import type { PickItem } from "../host/questions.ts";
+import type { PickItem } from "../host/prompts.ts";
 import type { CommandContext } from "../lab/command.ts";
-import { experiments } from "./experiments.ts";
+import { omittedRuleExperiments } from "./experiments.ts";
 import { isRule } from "./simulation-choices.ts";
 import { startSimulation } from "./start-simulation.ts";
 
@@ -20,7 +20,7 @@ export async function leaveOutRule(
   const rule = ruleArgument(raw) ?? (await askRule(host));
   if (rule === undefined) return undefined;
   if (!isRule(rule)) return host.refuse(host.t("There is no rule {0}.", rule));
-  if (experiments(host)[rule].moves !== undefined) {
+  if (omittedRuleExperiments(host)[rule].moves !== undefined) {
     return startSimulation({ size: 5, without: [rule] }, context);
   }
   return await host.playScenario(`without-${rule}`);
@@ -32,7 +32,7 @@ interface RuleItem extends PickItem {
 }
 
 async function askRule(host: Host): Promise<RuleId | undefined> {
-  const all = experiments(host);
+  const all = omittedRuleExperiments(host);
   const group = (label: string, hasMoves: boolean): readonly RuleItem[] => [
     { label, isHeading: true },
     ...rules

@@ -9,12 +9,12 @@ import {
 import type { SimulationArgument } from "../host/arguments.ts";
 import type { CommandContext } from "../lab/command.ts";
 import type { ShownRun } from "../lab/open-runs.ts";
-import { addOrigin, nextBranchName, recipeAt } from "./go-on.ts";
+import { addOriginalRun, nextBranchName, recipeAt } from "./branch-run.ts";
 import { hostSimulation } from "./host-simulation.ts";
 import { resolveSimulationOptions } from "./simulation-choices.ts";
 import { experimentAdvice } from "./start-simulation.ts";
 
-export interface Repetition {
+export interface RepeatSimulationOptions {
   /** A new simulation, or a branch of a run that is no simulation. */
   readonly start:
     | ({ readonly kind: "new" } & SimulationArgument)
@@ -40,7 +40,7 @@ const eventsAtOnce = 2000;
  * In both cases the open runs stay as they were.
  */
 export async function repeatSimulation(
-  repetition: Repetition,
+  repetition: RepeatSimulationOptions,
   { host, lab, panel }: CommandContext,
 ): Promise<"badStart" | "tooLarge" | undefined> {
   const { start, pauses, replaces, signal, progress } = repetition;
@@ -68,7 +68,7 @@ export async function repeatSimulation(
       : {
           name: nextBranchName(runs, host),
           origin: {
-            of: runs.of(start.of) ?? addOrigin(start.of, { host, lab, panel }),
+            of: runs.of(start.of) ?? addOriginalRun(start.of, { host, lab, panel }),
             seq: start.seq,
           },
         };
@@ -77,7 +77,7 @@ export async function repeatSimulation(
   void replaces?.running?.stop();
   runs.remove(replaces);
   runs.add({ name, run: running.run, running, origin });
-  lab.toFront(running);
+  lab.bringToFront(running);
   if (panel.run === running.run) {
     for (const each of bookmarks) if (each.seq <= recipe.events) panel.session?.bookmarks.set(each);
   }
@@ -86,7 +86,7 @@ export async function repeatSimulation(
 }
 
 async function optionsFor(
-  start: Repetition["start"],
+  start: RepeatSimulationOptions["start"],
   host: CommandContext["host"],
 ): Promise<SimulatorOptions | undefined> {
   if (start.kind === "new") {
@@ -99,15 +99,15 @@ async function optionsFor(
   return (await recipeAt({ run, running: null, origin: null }, seq, seed)).options;
 }
 
-async function recipeFor(options: SimulatorOptions, repetition: Repetition) {
+async function recipeFor(options: SimulatorOptions, repetition: RepeatSimulationOptions) {
   const { script, limits, signal, progress } = repetition;
   const end = script.actions.at(-1)?.time ?? 0;
-  const pace = new Pace(() => signal.throwIfAborted());
+  const slicer = new Pace(() => signal.throwIfAborted());
   const work = recipeOfScript(options, script, limits);
   for (let step = work.next(); ; step = work.next()) {
     if (step.done === true) return step.value;
-    if (!pace.isOver) continue;
+    if (!slicer.isOver) continue;
     if (step.value < end) progress((firstShare * step.value) / end);
-    await pace.rest();
+    await slicer.rest();
   }
 }

@@ -1,10 +1,10 @@
 import { presets, speedRange, type PresetName } from "../../cluster/index.ts";
 import { paperOnly, rules, type RuleId } from "../../raft/index.ts";
 import { weatherOf, type SimulatorOptions } from "../../sources/simulator/index.ts";
-import { pickSize, sizes, type SizeItem } from "../cluster/sizes.ts";
+import { clusterSizes, pickSize, type SizeItem } from "../cluster/sizes.ts";
 import type { SimulationArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
-import { experiments } from "./experiments.ts";
+import { omittedRuleExperiments } from "./experiments.ts";
 import { isTiming, timingNames } from "./timings.ts";
 
 /** The options of a simulation, and its speed. */
@@ -42,7 +42,7 @@ function problemIn(
   { size, seed, speed, timing, without }: SimulationArgument,
   { t }: Host,
 ): string | undefined {
-  if (size !== null && !sizes.includes(size)) return t("A cluster has 1 to 9 nodes.");
+  if (size !== null && !clusterSizes.includes(size)) return t("A cluster has 1 to 9 nodes.");
   if (seed !== null && !isSeed(seed)) {
     return t("A seed is a whole number from 0 to {0}.", maxSeed);
   }
@@ -76,7 +76,7 @@ function choiceOf(given: SimulationArgument & { readonly size: number }): Simula
 }
 
 /** The argument that gives these options. */
-export function argumentFor(options: SimulatorOptions): SimulationArgument {
+export function toSimulationArgument(options: SimulatorOptions): SimulationArgument {
   const { size, seed, weather, ignoring = [] } = options;
   const timing = timingNames
     .filter(isTiming)
@@ -127,7 +127,7 @@ async function askMore(
   const placeholder = host.t("How reliable is the network?");
   const network = await host.pickOne({ title, placeholder, items: networks, active: networks[0] });
   if (network === undefined) return undefined;
-  const all = experiments(host);
+  const all = omittedRuleExperiments(host);
   const left = await host.pickSome({
     title,
     placeholder: host.t(

@@ -4,7 +4,7 @@ import type { Refused, Simulated } from "../host/command-results.ts";
 import { simulationArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 import type { CommandContext } from "../lab/command.ts";
-import { experiments } from "./experiments.ts";
+import { omittedRuleExperiments } from "./experiments.ts";
 import { hostSimulation } from "./host-simulation.ts";
 import { resolveSimulationOptions } from "./simulation-choices.ts";
 
@@ -24,7 +24,7 @@ export async function startSimulation(
   const { seed } = options;
   const name = host.t("Simulation {0}", seed);
   lab.runs.add({ name, run: running.run, running, origin: null });
-  lab.toFront(running);
+  lab.bringToFront(running);
   panel.show();
   return { seed, members: running.cluster.members };
 }
@@ -36,6 +36,6 @@ export function experimentAdvice(
 ): { readonly advice?: string } {
   const [rule, ...others] = ignoring;
   if (rule === undefined || others.length > 0 || size !== 5) return {};
-  const { moves } = experiments(host)[rule];
+  const { moves } = omittedRuleExperiments(host)[rule];
   return moves === undefined ? {} : { advice: moves };
 }

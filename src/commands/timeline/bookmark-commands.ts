@@ -2,7 +2,7 @@ import type { Bookmark } from "../../run/index.ts";
 import type { PanelSession } from "../../views/presenter/index.ts";
 import type { Refused } from "../host/command-results.ts";
 import { bookmarkArgument } from "../host/arguments.ts";
-import type { CommandOffer, Host } from "../host/host.ts";
+import type { Host, NotificationAction } from "../host/host.ts";
 import type { CommandContext } from "../lab/command.ts";
 import type { Panel } from "../lab/panel.ts";
 
@@ -153,7 +153,10 @@ export function refuseWithoutRun(host: Host): Refused {
 }
 
 function refuseWithoutBookmark(host: Host): Refused {
-  const offer: CommandOffer = { label: host.t("Set Bookmark"), command: "raftLab.addBookmark" };
+  const offer: NotificationAction = {
+    label: host.t("Set Bookmark"),
+    command: "raftLab.addBookmark",
+  };
   return host.refuse(host.t("This run has no bookmarks yet."), offer);
 }
 

@@ -1,7 +1,7 @@
 import type { Member } from "../../cluster/index.ts";
 import type { WaitCondition } from "../../run/history/index.ts";
 import { unreachable, type NodeId, type Term } from "../../raft/index.ts";
-import { isCalled } from "../cluster/node-choice.ts";
+import { matchesMember } from "../cluster/node-choice.ts";
 import type { ConditionArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 
@@ -30,7 +30,7 @@ export function parseWaitCondition(
     case "term":
       return term === null ? t("Which term? Give its number as “term”.") : { kind, term };
     case "role": {
-      const member = members.find((each) => isCalled(node ?? "", each));
+      const member = members.find((each) => matchesMember(node ?? "", each));
       return member === undefined
         ? t("Which node? Give its name as “node”.")
         : { kind, node: member.id };

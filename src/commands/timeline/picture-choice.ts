@@ -2,7 +2,7 @@ import { unreachable } from "../../raft/index.ts";
 import type { PictureKind, PictureRequest } from "../../views/pictures/index.ts";
 import type { PanelSession } from "../../views/presenter/index.ts";
 import type { Host } from "../host/host.ts";
-import type { PickItem } from "../host/questions.ts";
+import type { PickItem } from "../host/prompts.ts";
 
 // What Export Picture asks and draws. Each host draws in a thread, and stores the file in its own way.
 
@@ -16,7 +16,7 @@ export const pngScale = 2;
 
 export type PictureFormat = "svg" | "png";
 
-export function pictureKindOf(named: unknown): PictureKind | undefined {
+export function parsePictureKind(named: unknown): PictureKind | undefined {
   return named === "cluster" || named === "logs" || named === "time" ? named : undefined;
 }
 
@@ -59,7 +59,7 @@ export async function askPictureFormat(host: Host): Promise<PictureFormat | unde
   return (await host.pickOne({ title, placeholder, items, active: undefined }))?.format;
 }
 
-export function pictureName(kind: PictureKind, format: PictureFormat): string {
+export function pictureFileName(kind: PictureKind, format: PictureFormat): string {
   return `raft-${kind}.${format}`;
 }
 

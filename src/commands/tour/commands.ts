@@ -1,5 +1,5 @@
 import type { TourStanding } from "../host/command-results.ts";
-import { fieldsOf } from "../host/arguments.ts";
+import { argumentFields } from "../host/arguments.ts";
 import type { CommandTable } from "../lab/command.ts";
 import type { Panel } from "../lab/panel.ts";
 import type { TourGuide } from "./tour-guide.ts";
@@ -8,7 +8,7 @@ import type { TourGuide } from "./tour-guide.ts";
 export function tourCommands(guide: TourGuide) {
   return {
     "raftLab.startTour": async (raw, { host, panel }) => {
-      await guide.start(host, fieldsOf(raw)["inPapersWords"] === true);
+      await guide.start(host, argumentFields(raw)["inPapersWords"] === true);
       return tourStatus(panel);
     },
     "raftLab.tourNext": (_raw, { panel }) => {

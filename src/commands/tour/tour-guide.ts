@@ -42,6 +42,6 @@ export class TourGuide {
   }
 
   end(): void {
-    if (this.tour !== undefined) this.#panel.explore(undefined);
+    if (this.tour !== undefined) this.#panel.showOtherRun(undefined);
   }
 }

@@ -5,7 +5,7 @@ import type { Guide, Panel } from "../lab/panel.ts";
 
 export interface TourOptions {
   readonly runs: readonly Run[];
-  readonly panel: Pick<Panel, "explore" | "run" | "session">;
+  readonly panel: Pick<Panel, "showOtherRun" | "run" | "session">;
   /** Missing in the lesson with the paper's words, whose last beat is like the others. */
   readonly end?: {
     /** What the reader now knows. */
@@ -53,7 +53,7 @@ export class Tour implements Guide {
     const { panel } = this.#options;
     const { run, at = 0 } = this.#stops[stop] ?? {};
     if (run === undefined) return false;
-    if (panel.run !== run) panel.explore(run, this);
+    if (panel.run !== run) panel.showOtherRun(run, this);
     const beats = panel.session?.beats;
     if (beats !== undefined) this.#players.set(run, beats);
     return beats?.visit(at) === true;

@@ -1,6 +1,6 @@
 /** Entry of the bundle with all that the first command, the panel or the node output needs. */
 import type { WebviewPanel } from "vscode";
-import { announce, TourGuide } from "../../commands/index.ts";
+import { notifyOfProblems, TourGuide } from "../../commands/index.ts";
 import { ChecklistView } from "./checklist/checklist-view.ts";
 import { EntryPointing } from "./cluster/entry-pointing.ts";
 import { fileStack } from "./cluster/file-stack.ts";
@@ -92,7 +92,7 @@ export class Features {
       this.checklist,
       this.practice,
       failedLines,
-      announce(this.#context),
+      notifyOfProblems(this.#context),
       followEditedFiles(this.#context),
     );
   }

@@ -2,7 +2,7 @@
 // Each view runs unchanged in a frame of its own. A link, a dropped file and a packed run or course are data:
 // they are decoded within `linkLimits` and `pageLimits`, their text stays text, and a damaged one gets a sentence.
 
-import { announce, Lab, sharedCommands, TourGuide } from "../../commands/index.ts";
+import { Lab, notifyOfProblems, sharedCommands, TourGuide } from "../../commands/index.ts";
 import { WebCourse } from "./course/course.ts";
 import { LandingPage } from "./landing/landing-page.ts";
 import { installDeepLinks } from "./link/links.ts";
@@ -29,7 +29,7 @@ const host = new WebHost();
 const lab = new Lab();
 const panel = new PanelInFrame(shell, lab, host);
 const context: WebContext = { host, lab, panel, shell };
-announce(context);
+notifyOfProblems(context);
 offerSimulation(context);
 const course = new WebCourse(context);
 const guide = new TourGuide(panel, () => void course.guide.playedToEnd("tour"));

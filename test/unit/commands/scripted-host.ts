@@ -3,15 +3,15 @@ import type { TestContext } from "node:test";
 import { sharedCommands } from "../../../src/commands/commands.ts";
 import type { Refused } from "../../../src/commands/host/command-results.ts";
 import { isInvokedByUser } from "../../../src/commands/host/arguments.ts";
-import type { CancellableTask, CommandOffer, Host } from "../../../src/commands/host/host.ts";
+import type { CancellableTask, Host, NotificationAction } from "../../../src/commands/host/host.ts";
 import type {
   Confirmation,
   PickItem,
   PickOptions,
   PickOrTypeOptions,
+  TextInputOptions,
   TextInputResult,
-  TextOptions,
-} from "../../../src/commands/host/questions.ts";
+} from "../../../src/commands/host/prompts.ts";
 import type { CommandHandler } from "../../../src/commands/lab/command.ts";
 import { Lab } from "../../../src/commands/lab/lab.ts";
 import { Panel } from "../../../src/commands/lab/panel.ts";
@@ -75,7 +75,7 @@ export class ScriptedHost implements Host {
     return this.pickOne(options);
   }
 
-  askText({ title, validate }: TextOptions): Promise<TextInputResult | undefined> {
+  askText({ title, validate }: TextInputOptions): Promise<TextInputResult | undefined> {
     this.shown.push({ kind: "input", text: title, choices: [] });
     const text = this.#typed;
     return Promise.resolve(
@@ -88,11 +88,11 @@ export class ScriptedHost implements Host {
     return Promise.resolve(this.#pressed !== null);
   }
 
-  notify(_severity: string, text: string, offers: readonly CommandOffer[]): void {
+  notify(_severity: string, text: string, offers: readonly NotificationAction[]): void {
     this.shown.push({ kind: "message", text, choices: offers.map(({ label }) => label) });
   }
 
-  refuse(text: string, ...offers: readonly CommandOffer[]): Refused {
+  refuse(text: string, ...offers: readonly NotificationAction[]): Refused {
     this.notify("warning", text, offers);
     return { refused: text };
   }

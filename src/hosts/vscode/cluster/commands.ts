@@ -3,8 +3,8 @@ import {
   isOtherRun,
   isPanelArgument,
   panelContentKind,
-  refuseOverOtherRun,
-  whileRunning,
+  refuseWhileOtherRunShown,
+  requireRunningCluster,
   type RunningCluster,
 } from "../../../commands/index.ts";
 import { allLogsArgument, linkedFileArgument } from "../ui/arguments.ts";
@@ -29,7 +29,7 @@ export const liveClusterCommands = {
 function onFiles(which: "nodeOutput" | "log"): WindowCommand {
   const open = (raw: unknown, cluster: RunningCluster, context: WindowContext) => {
     const shown = isPanelArgument(raw) ? panelContentKind(context.panel) : "live";
-    if (isOtherRun(shown)) return refuseOverOtherRun(shown, context.host);
+    if (isOtherRun(shown)) return refuseWhileOtherRunShown(shown, context.host);
     if (!cluster.isOwnProgram) return openNodeFile(raw, cluster, which, context);
     return which === "nodeOutput"
       ? commands.executeCommand("raftLab.followAccounts")
@@ -51,7 +51,7 @@ function onFiles(which: "nodeOutput" | "log"): WindowCommand {
       const opened = await openStoredFile(raw, which, context);
       if (opened !== "noCluster") return opened;
     }
-    const whileThere = whileRunning((_raw, running) => open(raw, running, context));
+    const whileThere = requireRunningCluster((_raw, running) => open(raw, running, context));
     return await whileThere(raw, context, isByHand);
   };
 }

@@ -1,7 +1,7 @@
 import { l10n, Uri } from "vscode";
 import {
-  allNodes,
-  nodeItems,
+  acceptAnyNode,
+  nodePickItems,
   type PickItem,
   type RunningCluster,
 } from "../../../commands/index.ts";
@@ -105,7 +105,7 @@ async function logsIn(
       return { label, path, node: undefined, beginsAfter: 0 };
     });
   const cluster = latest?.files?.folder === folder ? latest : undefined;
-  const rows = cluster?.watch.isEnded === false ? nodeItems(cluster, allNodes) : [];
+  const rows = cluster?.watch.isEnded === false ? nodePickItems(cluster, acceptAnyNode) : [];
   const ofMembers = await Promise.all(
     (await storedNodes(folder)).map(async ({ member, files }) => ({
       label: member.name,

@@ -1,12 +1,12 @@
 import { l10n, languages, Uri, workspace } from "vscode";
 import {
-  allNodes,
+  acceptAnyNode,
   entryArgument,
-  isCalled,
   isPanelArgument,
-  meantBy,
+  matchesMember,
   nodeArgument,
   resolveOrPickNode,
+  resolveSelectionArgument,
   type RunningCluster,
 } from "../../../commands/index.ts";
 import { logFileBeginsAfter, storedNodes } from "../../../sources/live/index.ts";
@@ -31,11 +31,11 @@ export async function openNodeFile(
 ): Promise<Opened | Refused | undefined> {
   const { cluster, files } = running;
   if (files === null) return refuse(l10n.t("A simulated cluster has no files."));
-  const meant = meantBy(raw, context);
+  const meant = resolveSelectionArgument(raw, context);
   if (which === "log" && nodeArgument(meant) === null) return await openLogsOfLab(raw, context);
   const node = await resolveOrPickNode(meant, running, context.host, {
     title: l10n.t("Open Node Output as a File"),
-    among: allNodes,
+    among: acceptAnyNode,
     none: l10n.t("The cluster has no nodes."),
   });
   if (typeof node !== "string") return node;
@@ -86,7 +86,7 @@ export async function openStoredFile(
           items,
           active: items[0],
         })
-      : items.find(({ member }) => isCalled(called, member));
+      : items.find(({ member }) => matchesMember(called, member));
   if (chosen === undefined) {
     return called === null ? undefined : refuse(l10n.t("The cluster has no node {0}.", called));
   }

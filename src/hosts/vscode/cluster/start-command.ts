@@ -1,10 +1,10 @@
 import { commands, l10n, workspace, type LogOutputChannel } from "vscode";
 import {
+  clusterSizes,
   formatNodeCount,
   pickSize,
   refuseBusy,
   runningCluster,
-  sizes,
   type RunningCluster,
 } from "../../../commands/index.ts";
 import type { NodeId } from "../../../raft/index.ts";
@@ -79,7 +79,7 @@ export async function startCluster(
 
   const choice = await resolveStartChoice(argument, contents, elsewhere, defaults, context);
   if (choice === undefined) return undefined;
-  if (!sizes.includes(choice.size)) return refuse(l10n.t("A cluster has 1 to 9 nodes."));
+  if (!clusterSizes.includes(choice.size)) return refuse(l10n.t("A cluster has 1 to 9 nodes."));
   await context.extension.globalState.update(rememberedSize, choice.size);
   const tuning = { preset, extensions, quickElections, snapshotAfter };
   return await startAndShow({ ...choice, tuning, wasAsked: argument.size === null }, context);

@@ -11,7 +11,7 @@ import {
   type TextEditor,
   type Uri,
 } from "vscode";
-import { fieldsOf } from "../../../commands/index.ts";
+import { argumentFields } from "../../../commands/index.ts";
 import type { LoggedRun } from "../../../sources/files/index.ts";
 import { isArchive } from "../../../sources/text/index.ts";
 import type { Run } from "../../../run/index.ts";
@@ -136,7 +136,7 @@ export async function goToLogLine(
   raw: unknown,
   { run, page }: ClusterPanel,
 ): Promise<HandlerShown | Refused> {
-  const { file, line } = fieldsOf(raw);
+  const { file, line } = argumentFields(raw);
   const uri = run && typeof file === "string" ? logsOfRuns.get(run)?.get(file) : undefined;
   if (uri === undefined || typeof line !== "number" || !Number.isInteger(line) || line < 1) {
     return refuse(l10n.t("Choose a line in the summary of the logs on the cluster panel."));

@@ -63,7 +63,7 @@ export async function playLogs(
   // The log stays in sight, because its lines and the panel follow each other.
   const isInFront = uri.toString() === uriInFront()?.toString();
   if (isInFront && !panel.isOpen) panel.show(ViewColumn.Beside);
-  panel.explore(run);
+  panel.showOtherRun(run);
   panel.session?.seek(momentWorthSeeing(run.history));
   const uris = new Map(logs.map((log) => [log.name, log.uri]));
   PanelLogLineSynchronizer.follow(panel, run, logged, uris);

@@ -1,5 +1,5 @@
 import { l10n, Range, Uri, ViewColumn, window, workspace } from "vscode";
-import { fieldsOf } from "../../../commands/index.ts";
+import { argumentFields } from "../../../commands/index.ts";
 import type { HandlerShown } from "../ui/api.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import type { WindowContext } from "../window/window-context.ts";
@@ -10,7 +10,7 @@ export async function goToOwnCode(
   raw: unknown,
   { extension, panel }: WindowContext,
 ): Promise<HandlerShown | Refused> {
-  const { file, line } = fieldsOf(raw);
+  const { file, line } = argumentFields(raw);
   if (typeof file !== "string" || typeof line !== "number") {
     return refuse(l10n.t("Click a place in a finding or in the diagnosis on the cluster panel."));
   }

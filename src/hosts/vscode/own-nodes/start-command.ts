@@ -8,7 +8,7 @@ import {
   workspace,
   type LogOutputChannel,
 } from "vscode";
-import { fieldsOf, refuseBusy, runningCluster } from "../../../commands/index.ts";
+import { argumentFields, refuseBusy, runningCluster } from "../../../commands/index.ts";
 import {
   loadSetup,
   runNameOf,
@@ -47,7 +47,7 @@ export async function startOwnNodes(raw: unknown, context: WindowContext): Start
   }
   if (context.lab.started.kind !== "idle") return refuseBusy(context);
   const given = fileArgument(raw);
-  const isAgain = fieldsOf(raw)["isAgain"] === true;
+  const isAgain = argumentFields(raw)["isAgain"] === true;
   const file = given === null ? await pickSetupFile(isAgain, context.extension) : uriOf(given);
   if (file === undefined || "refused" in file) return file;
   // Trust is given to a workspace, and not to a file that somebody has opened beside it.
@@ -57,7 +57,7 @@ export async function startOwnNodes(raw: unknown, context: WindowContext): Start
   }
   // The student wants to run the code that they see.
   await workspace.saveAll(false);
-  const { task } = fieldsOf(raw);
+  const { task } = argumentFields(raw);
   if (typeof task === "number") return await startFrom(file, task, context);
   const loaded = await loadSetup(Uri.joinPath(file, "..").fsPath);
   const tasks = loaded?.kind === "read" ? (loaded.setup.tasks?.all ?? []) : [];

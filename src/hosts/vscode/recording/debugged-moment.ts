@@ -1,5 +1,5 @@
 import { l10n } from "vscode";
-import { fieldsOf } from "../../../commands/index.ts";
+import { argumentFields } from "../../../commands/index.ts";
 import type { Run } from "../../../run/index.ts";
 import {
   locationOfDiagnosis,
@@ -28,10 +28,12 @@ export function momentMeant(
   { run, session }: Pick<ClusterPanel, "run" | "session">,
   problems: Pick<Problems, "byId" | "byMessage">,
 ): DebuggedMoment | Refused {
-  const { seq, message, diagnosis, isEarlier, problem, test } = fieldsOf(raw);
+  const { seq, message, diagnosis, isEarlier, problem, test } = argumentFields(raw);
   if (problem !== undefined) return momentOfProblem(problems.byId(problem));
   if (test !== undefined) {
-    return momentOfProblem(problems.byMessage(fieldsOf(test)["id"], fieldsOf(message)["message"]));
+    return momentOfProblem(
+      problems.byMessage(argumentFields(test)["id"], argumentFields(message)["message"]),
+    );
   }
   if (run === undefined || session === undefined) {
     return refuse(l10n.t("There is no run to debug. Find a failure first."));

@@ -1,5 +1,5 @@
 import { EventEmitter, type Memento } from "vscode";
-import { fieldsOf } from "../../../commands/index.ts";
+import { argumentFields } from "../../../commands/index.ts";
 import { seedIn, seedText, type CompleteSeed } from "../../../sources/go-tests/index.ts";
 
 /** All that `raftLab.runSeedAgain` needs to make a run again. It is that command's argument. */
@@ -75,7 +75,7 @@ function isSameSeed(one: string, other: string): boolean {
 }
 
 function decoded(raw: unknown): LabSeed | undefined {
-  const { folder, test, seed, group } = fieldsOf(raw);
+  const { folder, test, seed, group } = argumentFields(raw);
   if (typeof folder !== "string" || typeof test !== "string") return undefined;
   if (typeof seed !== "string" || seedIn(seed) === undefined) return undefined;
   return { folder, test, seed, ...(typeof group === "string" && { group }) };

@@ -1,5 +1,5 @@
 import { l10n, Location, ViewColumn, window, Range, Uri } from "vscode";
-import { fieldsOf } from "../../../commands/index.ts";
+import { argumentFields } from "../../../commands/index.ts";
 import type { Finding, SourceLocation } from "../../../rules/index.ts";
 import type { HandlerShown } from "../ui/api.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
@@ -56,17 +56,17 @@ async function goToLocation(
 }
 
 function locationNamed(raw: unknown): CodeLocation | undefined {
-  const { file, line } = fieldsOf(raw);
+  const { file, line } = argumentFields(raw);
   return typeof file === "string" && typeof line === "number" ? { file, line } : undefined;
 }
 
 function methodNamed(raw: unknown): string | undefined {
-  const { method } = fieldsOf(raw);
+  const { method } = argumentFields(raw);
   return typeof method === "string" ? method : undefined;
 }
 
 function messageMeant(raw: unknown, { session }: Pick<ClusterPanel, "session">): number | null {
-  const { message } = fieldsOf(raw);
+  const { message } = argumentFields(raw);
   if (typeof message === "number") return message;
   const selection = session?.selection;
   return selection?.kind === "message" ? selection.id : null;

@@ -1,5 +1,5 @@
 import { env, l10n, workspace, type Uri } from "vscode";
-import { fieldsOf } from "../../../commands/index.ts";
+import { argumentFields } from "../../../commands/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import {
   findDelve,
@@ -94,7 +94,7 @@ function namedTool(
 ): string | undefined {
   const settings = workspace.getConfiguration("go", lab);
   const tools: unknown = settings.get("alternateTools");
-  const tool = fieldsOf(tools)[name];
+  const tool = argumentFields(tools)[name];
   const named = [tool, ...folders.map((each) => settings.get(each))].find(
     (each): each is string => typeof each === "string" && each !== "",
   );

@@ -155,7 +155,7 @@ class Show {
     if (this.#hasBegun) return this.#refreshing.schedule();
     this.#hasBegun = true;
     this.#recorder.keep(this.#run);
-    this.#recorder.panel.explore(this.#run);
+    this.#recorder.panel.showOtherRun(this.#run);
   }
 
   find(finding: Finding): void {

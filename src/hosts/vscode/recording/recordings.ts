@@ -9,7 +9,7 @@ import {
   type Uri,
   type WebviewPanel,
 } from "vscode";
-import { fieldsOf } from "../../../commands/index.ts";
+import { argumentFields } from "../../../commands/index.ts";
 import type {
   DebuggerStarted,
   FindingShown,
@@ -135,7 +135,7 @@ export class Recordings implements Disposable {
   async checkLab(raw: unknown): Promise<LabChecked | Refused | undefined> {
     const mode = parseCheckMode(raw);
     if ("refused" in mode) return mode;
-    const { folder, isShown } = fieldsOf(raw);
+    const { folder, isShown } = argumentFields(raw);
     const obstacle = await this.#lookFor({ folder });
     if (obstacle !== undefined) return refuse(obstacle);
     const named = testsFromArguments({ folder }, this.tests);
@@ -180,7 +180,7 @@ export class Recordings implements Disposable {
   /** `raftLab.debugSeed`. For a test without a seed, it takes the seed with which that test has failed. */
   async debugSeed(raw: unknown): TestCommandResult {
     const { label, ask } = debugModeItem();
-    const { seed, test } = fieldsOf(raw);
+    const { seed, test } = argumentFields(raw);
     const meant = seed === undefined && test !== undefined ? undefined : this.#seedMeant(raw);
     return await (meant === undefined
       ? this.#runNamed(raw, label, ask)
@@ -220,7 +220,9 @@ export class Recordings implements Disposable {
 
   /** The arguments if they name a seed. Otherwise the seed of the panel, or else the last that has failed. */
   #seedMeant(raw: unknown): unknown {
-    return fieldsOf(raw)["seed"] === undefined ? (this.#runs.shownSeed ?? this.#seeds.newest) : raw;
+    return argumentFields(raw)["seed"] === undefined
+      ? (this.#runs.shownSeed ?? this.#seeds.newest)
+      : raw;
   }
 
   async #runSeed(
@@ -236,7 +238,7 @@ export class Recordings implements Disposable {
     const folder = among()
       .find(({ name }) => name === test)
       ?.lab.uri.toString();
-    const named = { folder, ...fieldsOf(meant), ...(test !== null && { test }) };
+    const named = { folder, ...argumentFields(meant), ...(test !== null && { test }) };
     const testMode = { ...mode, isRace: seed.isRace, repeat: null, seed };
     return await this.#runNamed(named, title, () => Promise.resolve(testMode), among);
   }
@@ -260,7 +262,7 @@ export class Recordings implements Disposable {
     if (testMode.seed !== undefined && others.length > 0) {
       return refuse(l10n.t("A seed runs one test. Name that test."));
     }
-    const chosen = await withGroup(testMode, first.lab, fieldsOf(raw)["group"]);
+    const chosen = await withGroup(testMode, first.lab, argumentFields(raw)["group"]);
     if (chosen === undefined) return undefined;
     const request = new TestRunRequest(tests.map(({ item }) => item));
     return await this.#start(request, [first, ...others], chosen);

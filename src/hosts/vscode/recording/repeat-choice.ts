@@ -1,5 +1,5 @@
 import { l10n } from "vscode";
-import { fieldsOf } from "../../../commands/index.ts";
+import { argumentFields } from "../../../commands/index.ts";
 import { pickOrType } from "../ui/ask.ts";
 import { realTimeWorkerCount, type Repeat } from "../../../sources/go-tests/index.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
@@ -29,7 +29,7 @@ export async function promptForRepeat(): Promise<Repeat | Refused | undefined> {
 
 /** Reads `{ times, minutes, atOnce }` from a command's arguments; undefined if they are not valid. */
 export function parseRepeatOptions(raw: unknown): Repeat | undefined {
-  const { times, minutes, atOnce } = fieldsOf(raw);
+  const { times, minutes, atOnce } = argumentFields(raw);
   if (times === undefined && minutes === undefined) return undefined;
   const isGood =
     isWithin(times ?? 1, maxTimes) &&

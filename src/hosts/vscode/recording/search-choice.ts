@@ -1,5 +1,5 @@
 import { l10n } from "vscode";
-import { fieldsOf } from "../../../commands/index.ts";
+import { argumentFields } from "../../../commands/index.ts";
 import { seedIn, type Search, type Seed } from "../../../sources/go-tests/index.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 
@@ -10,7 +10,7 @@ export const defaultSearchOptions: Search = { seeds: Infinity, millis: searchMin
 
 /** Reads `{ seeds, minutes }` from a command's arguments. */
 export function parseSearchOptions(raw: unknown): Search | Refused {
-  const { seeds, minutes } = fieldsOf(raw);
+  const { seeds, minutes } = argumentFields(raw);
   if (seeds === undefined && minutes === undefined) return defaultSearchOptions;
   if (!isLimit(seeds) || !isLimit(minutes)) {
     return refuse(l10n.t("To limit a search, specify a whole number of seeds or minutes."));
@@ -24,7 +24,7 @@ function isLimit(value: unknown): value is number | undefined {
 
 /** Reads `{ seed }`, a text or a number, from a command's arguments. */
 export function parseSeedArgument(raw: unknown): Seed | Refused {
-  const { seed } = fieldsOf(raw);
+  const { seed } = argumentFields(raw);
   const read =
     typeof seed === "string" || typeof seed === "number" ? seedIn(String(seed)) : undefined;
   return read ?? refuse(l10n.t("A seed is a number, or a text such as 4711-k3f9-Rejoin3B."));

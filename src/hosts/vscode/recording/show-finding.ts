@@ -7,14 +7,14 @@ import type { RecordingProblem } from "./problems.ts";
 /** Shows on the panel the moment in which a problem was found. */
 export function showFinding(
   problem: RecordingProblem | undefined,
-  panel: Pick<ClusterPanel, "explore" | "refresh" | "session">,
+  panel: Pick<ClusterPanel, "showOtherRun" | "refresh" | "session">,
 ): FindingShown | Refused {
   const run = problem?.run.deref();
   if (problem === undefined || run === undefined) {
     return refuse(l10n.t("This recording is no longer kept. Record the test again."));
   }
   const { seq } = problem;
-  panel.explore(run);
+  panel.showOtherRun(run);
   panel.session?.seek(seq);
   panel.refresh();
   return { event: seq };

@@ -1,5 +1,5 @@
 import { l10n, type Uri } from "vscode";
-import { fieldsOf, type PickItem } from "../../../commands/index.ts";
+import { argumentFields, type PickItem } from "../../../commands/index.ts";
 import { partOf } from "../../../rules/lab-check/index.ts";
 import { uriArgument } from "../ui/arguments.ts";
 import { pickOne } from "../ui/ask.ts";
@@ -60,7 +60,7 @@ export function testsFromArguments(
   raw: unknown,
   all: readonly LabTest[],
 ): readonly LabTest[] | null {
-  const { test } = fieldsOf(raw);
+  const { test } = argumentFields(raw);
   const path = folderFromArguments(raw)?.fsPath ?? null;
   if (path === null && typeof test !== "string") return null;
   const [only] = all;
@@ -72,7 +72,7 @@ export function testsFromArguments(
 
 /** The folder that the arguments of a command name. */
 export function folderFromArguments(raw: unknown): Uri | null {
-  const location = uriArgument(fieldsOf(raw)["folder"]);
+  const location = uriArgument(argumentFields(raw)["folder"]);
   return location === null ? null : uriOf(location);
 }
 

@@ -1,5 +1,5 @@
 import { l10n } from "vscode";
-import { fieldsOf } from "../../../commands/index.ts";
+import { argumentFields } from "../../../commands/index.ts";
 import { pickOne } from "../ui/ask.ts";
 import type { GoLab, Repeat, Search, Seed } from "../../../sources/go-tests/index.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
@@ -105,7 +105,7 @@ export async function withGroup(
  * `way: "ask"` offers the modes that have no command above the test.
  */
 export async function parseTestMode(raw: unknown): Promise<TestMode | Refused | undefined> {
-  const { isRace: given, repeat, way } = fieldsOf(raw);
+  const { isRace: given, repeat, way } = argumentFields(raw);
   if (way === "ask")
     return await promptForTestMode(
       [...testModeItems(), debugModeItem()].filter(({ hasLens }) => !hasLens),
@@ -122,5 +122,5 @@ export async function parseTestMode(raw: unknown): Promise<TestMode | Refused | 
 export function parseSearchMode(raw: unknown): TestMode | Refused {
   const search = parseSearchOptions(raw);
   if ("refused" in search) return search;
-  return { isRace: fieldsOf(raw)["isRace"] === true, repeat: null, search };
+  return { isRace: argumentFields(raw)["isRace"] === true, repeat: null, search };
 }

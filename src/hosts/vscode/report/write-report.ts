@@ -1,5 +1,5 @@
 import { l10n, Uri, window, workspace } from "vscode";
-import { fieldsOf } from "../../../commands/index.ts";
+import { argumentFields } from "../../../commands/index.ts";
 import { reportExtensions, type ReportLoss } from "../../../teaching/report/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { ReportWritten } from "../ui/api.ts";
@@ -41,7 +41,7 @@ type Result = ReportWritten | Refused | undefined;
 export async function writeReportCommand(raw: unknown, context: Writing): Promise<Result> {
   const given = reportArgument(raw);
   if (given === null) {
-    const { lab } = fieldsOf(raw);
+    const { lab } = argumentFields(raw);
     if (lab === true) return await writeOfLab(await labSubject(context), context);
     const { run } = context.panel;
     const subject = lab !== false && run !== undefined ? await labSubject(context) : undefined;

@@ -1,5 +1,9 @@
 import { l10n, Uri, window, workspace } from "vscode";
-import { proposedFileName, refuseNothingToSave, whileSaving } from "../../../commands/index.ts";
+import {
+  proposedFileName,
+  refuseNothingToSave,
+  saveWithProgress,
+} from "../../../commands/index.ts";
 import type { Run } from "../../../run/index.ts";
 import {
   isNamedAsPage,
@@ -41,7 +45,7 @@ export async function exportPage(
   const file = workspace.asRelativePath(uri);
   const name = description.file?.name ?? fileNameOf(uri);
   try {
-    const page = await whileSaving(host, file, (options) => {
+    const page = await saveWithProgress(host, file, (options) => {
       const content = { run: { name, text: withWriteProgress(written, options) } };
       return writePage(extension.asAbsolutePath("dist"), content, uri.fsPath);
     });

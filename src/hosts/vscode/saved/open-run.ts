@@ -1,5 +1,10 @@
 import { l10n, window, workspace, type Uri } from "vscode";
-import { addToOpenRuns, runOfFile, showOpenedRun, whileOpening } from "../../../commands/index.ts";
+import {
+  addToOpenRuns,
+  findOpenRunByFile,
+  openWithProgress,
+  showOpenedRun,
+} from "../../../commands/index.ts";
 import { isAbsence } from "../../../platform/node/index.ts";
 import type { Run } from "../../../run/index.ts";
 import { openRun as read } from "../../../sources/saved/index.ts";
@@ -74,11 +79,11 @@ async function show(
 ): Promise<RunOpened | Refused | undefined> {
   const { lab, panel } = context;
   const file = await stateOf(uri, told);
-  const known = runOfFile(file, lab.runs);
+  const known = findOpenRunByFile(file, lab.runs);
   const run = known ?? (await open(uri, told, file, context));
   if (run === undefined || "refused" in run) return run;
   // If the panel still shows the run somewhere, the user returns to the moment at which they left it.
-  if (known !== undefined && panel.isOpen) panel.explore(run);
+  if (known !== undefined && panel.isOpen) panel.showOtherRun(run);
   else showOpenedRun(run, panel);
   const { history } = run;
   return {
@@ -104,7 +109,7 @@ async function open(
   file: string | undefined,
   { host, lab: { runs } }: WindowContext,
 ): Promise<Run | Refused | undefined> {
-  const opened = await whileOpening(host, name, (options) => {
+  const opened = await openWithProgress(host, name, (options) => {
     return read(uri.fsPath, { name, ...options });
   }).catch((error: unknown) => {
     if (isAbsence(error)) return refuse(missing);
@@ -112,7 +117,7 @@ async function open(
   });
   if (opened === undefined || "refused" in opened) return opened;
   // The user may have opened a long run a second time before it was read.
-  const known = runOfFile(file, runs);
+  const known = findOpenRunByFile(file, runs);
   if (known !== undefined) return known;
   addToOpenRuns(name, opened.run, runs, file);
   return opened.run;

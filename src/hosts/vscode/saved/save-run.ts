@@ -1,5 +1,9 @@
 import { l10n, Uri, window, workspace } from "vscode";
-import { proposedFileName, refuseNothingToSave, whileSaving } from "../../../commands/index.ts";
+import {
+  proposedFileName,
+  refuseNothingToSave,
+  saveWithProgress,
+} from "../../../commands/index.ts";
 import type { Run } from "../../../run/index.ts";
 import { runMetadataOf, saveRun as write } from "../../../sources/saved/index.ts";
 import type { RunSaved } from "../ui/api.ts";
@@ -32,7 +36,7 @@ export async function saveRunCommand(
   const name = workspace.asRelativePath(uri);
   const { history } = run;
   const events = history.count - history.start.seq;
-  const isSaved = await whileSaving(host, name, async (options) => {
+  const isSaved = await saveWithProgress(host, name, async (options) => {
     const bookmarks = session?.bookmarks.items ?? [];
     await write(history, uri.fsPath, runMetadataOf(run), { ...options, bookmarks });
     return true;

@@ -1,10 +1,10 @@
 import { commands, l10n, Uri, window, workspace } from "vscode";
 import {
+  argumentFields,
   askPictureFormat,
   askPictureKind,
-  fieldsOf,
-  pictureKindOf,
-  pictureName,
+  parsePictureKind,
+  pictureFileName,
   pictureRequest,
   pngScale,
   type Host,
@@ -31,8 +31,9 @@ export async function exportPicture(
     return refuse(l10n.t("There is nothing to draw. Start a cluster or play a lesson first."));
   }
   const given = fileArgument(raw);
-  const { picture } = fieldsOf(raw);
-  const kind = pictureKindOf(picture) ?? (given === null ? await askPictureKind(host) : "cluster");
+  const { picture } = argumentFields(raw);
+  const kind =
+    parsePictureKind(picture) ?? (given === null ? await askPictureKind(host) : "cluster");
   if (kind === undefined) return undefined;
   // Take the moment now: the run may go on while the user chooses a file.
   const span = kind === "time" ? await spanOf(panel) : undefined;
@@ -66,7 +67,7 @@ async function chosenFile(kind: PictureKind, host: Host): Promise<Uri | undefine
   const uri = await window.showSaveDialog({
     title: l10n.t("Export Picture"),
     filters: { [format.toUpperCase()]: [format] },
-    ...(folder && { defaultUri: Uri.joinPath(folder, pictureName(kind, format)) }),
+    ...(folder && { defaultUri: Uri.joinPath(folder, pictureFileName(kind, format)) }),
   });
   // Not every dialog adds the ending.
   return uri && formatOf(uri) === undefined ? uri.with({ path: `${uri.path}.${format}` }) : uri;

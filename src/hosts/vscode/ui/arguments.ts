@@ -1,4 +1,4 @@
-import { fieldsOf, isPanelArgument } from "../../../commands/index.ts";
+import { argumentFields, isPanelArgument } from "../../../commands/index.ts";
 
 // Reads the arguments of the commands that start a live cluster or name a file. They can be anything. An
 // argument that Raft Lab does not understand counts as missing.
@@ -12,7 +12,7 @@ export interface StartArgument {
 }
 
 export function startArgument(raw: unknown): StartArgument {
-  const { size, sizeIfNew, startAnew } = fieldsOf(raw);
+  const { size, sizeIfNew, startAnew } = argumentFields(raw);
   return {
     size: typeof size === "number" ? size : null,
     ...(typeof sizeIfNew === "number" && { sizeIfNew }),
@@ -22,19 +22,19 @@ export function startArgument(raw: unknown): StartArgument {
 
 /** Reads `{ all: true, folder }` of Open Replicated Log. Returns null if the log of one node is meant. */
 export function allLogsArgument(raw: unknown): { readonly folder: string | null } | null {
-  const { all, folder } = fieldsOf(raw);
+  const { all, folder } = argumentFields(raw);
   return all === true ? { folder: typeof folder === "string" ? folder : null } : null;
 }
 
 /** Reads `{ file }`, the URI that a link above a replicated log passes. */
 export function linkedFileArgument(raw: unknown): string | null {
-  return uriArgument(fieldsOf(raw)["file"]);
+  return uriArgument(argumentFields(raw)["file"]);
 }
 
 /** Reads a URI: a text, or the object that VS Code passes for the file on which a menu was opened. */
 export function uriArgument(raw: unknown): string | null {
   if (typeof raw === "string") return raw;
-  const { scheme, authority, path } = fieldsOf(raw);
+  const { scheme, authority, path } = argumentFields(raw);
   if (typeof scheme !== "string" || typeof path !== "string") return null;
   const host = typeof authority === "string" ? authority : "";
   return `${scheme}://${host}${path.split("/").map(encodeURIComponent).join("/")}`;
@@ -45,7 +45,9 @@ export function uriArgument(raw: unknown): string | null {
  * panel's own URI.
  */
 export function fileArgument(raw: unknown): string | null {
-  return isPanelArgument(raw) ? null : (uriArgument(raw) ?? uriArgument(fieldsOf(raw)["uri"]));
+  return isPanelArgument(raw)
+    ? null
+    : (uriArgument(raw) ?? uriArgument(argumentFields(raw)["uri"]));
 }
 
 /** The argument of Write Report. A part that is missing is null. */
@@ -59,7 +61,7 @@ export interface ReportArgument {
 
 /** Reads `{ out, from, title, name, replaces }`. Returns null if `out` is missing. */
 export function reportArgument(raw: unknown): ReportArgument | null {
-  const { out, from, title, name, replaces } = fieldsOf(raw);
+  const { out, from, title, name, replaces } = argumentFields(raw);
   const file = uriArgument(out);
   if (file === null) return null;
   return {

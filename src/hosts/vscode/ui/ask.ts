@@ -12,8 +12,8 @@ import type {
   PickItem,
   PickOptions,
   PickOrTypeOptions,
+  TextInputOptions,
   TextInputResult,
-  TextOptions,
 } from "../../../commands/index.ts";
 import { choose } from "./notifications.ts";
 import { plainText } from "./plain-text.ts";
@@ -111,7 +111,7 @@ function accepted<Item extends QuickPickItem, Answer>(
   });
 }
 
-export function askText(options: TextOptions): Promise<TextInputResult | undefined> {
+export function askText(options: TextInputOptions): Promise<TextInputResult | undefined> {
   const box = window.createInputBox();
   box.title = options.title;
   box.prompt = plainText(options.prompt);

@@ -1,5 +1,5 @@
 import { commands, type Disposable } from "vscode";
-import { contextsNow, type Lab } from "../../../commands/index.ts";
+import { currentContextKeys, type Lab } from "../../../commands/index.ts";
 import { contextKeys, type ContextKey } from "../ui/manifest.ts";
 import type { ClusterPanel } from "./panel.ts";
 import { Throttle } from "../ui/throttle.ts";
@@ -36,7 +36,7 @@ export class Contexts implements Disposable {
   #refresh(): void {
     const panel = this.#panel;
     this.#hadRun ||= panel?.session !== undefined;
-    const contexts = contextsNow(this.#lab, panel, this.#hadRun);
+    const contexts = currentContextKeys(this.#lab, panel, this.#hadRun);
     for (const key of contextKeys) {
       if (this.#lastValues.get(key) === contexts[key]) continue;
       this.#lastValues.set(key, contexts[key]);

@@ -119,7 +119,7 @@ export class ClusterPanel extends Panel implements Disposable {
       void this.onMessage(raw);
     });
     panel.onDidChangeViewState(() => {
-      if (panel.visible) this.sendAgain();
+      if (panel.visible) this.resendState();
       else this.#onUnload();
       if (!panel.active) this.#setFocus(false);
     });

@@ -43,7 +43,7 @@ export class LandingPage {
     if (shown === undefined) return;
     this.#shown = shown;
     const picture = () => landingPicture(shown.run, host.t);
-    panel.lead(shown.run, { picture, visit: () => false, leaveRun: () => false });
+    panel.setGuide(shown.run, { picture, visit: () => false, leaveRun: () => false });
     shell.showLandingPage(true);
   }
 

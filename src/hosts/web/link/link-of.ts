@@ -1,5 +1,5 @@
 import {
-  argumentFor,
+  toSimulationArgument,
   type CommandContext,
   type ShownRun,
   type TourGuide,
@@ -80,7 +80,7 @@ export function startLinkOf(run: Run, context: LinkContext): Link | undefined {
   if (context.panel.guideOf(run) !== undefined) return undefined;
   const { seed, past } = options;
   if (past === undefined) {
-    const { size, timing, isUnreliable: lossy, without } = argumentFor(options);
+    const { size, timing, isUnreliable: lossy, without } = toSimulationArgument(options);
     return {
       seed,
       nodes: size ?? undefined,

@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { isRule, maxSeed, sizes, timingNames } from "../../../commands/index.ts";
+import { clusterSizes, isRule, maxSeed, timingNames } from "../../../commands/index.ts";
 import {
   amountFieldSchema,
   countFieldSchema,
@@ -51,7 +51,7 @@ const fields = v.partial(
     /** The simulation begins after so many events of the lesson, the tour or the page's own run. */
     branch: countFieldSchema,
     seed: v.pipe(countFieldSchema, v.maxValue(maxSeed)),
-    nodes: v.pipe(countFieldSchema, v.values(sizes)),
+    nodes: v.pipe(countFieldSchema, v.values(clusterSizes)),
     timing: v.pipe(v.string(), v.values(timingNames)),
     lossy: flag,
     without: splitAt(",", v.array(v.pipe(v.string(), v.check(isRule)))),

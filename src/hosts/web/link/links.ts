@@ -29,7 +29,7 @@ export function installDeepLinks(context: WebContext, features: LinkedFeatures):
       ...features,
       isPacked: (run) => run === packed,
       showPacked: async () => {
-        if (packed !== undefined) panel.explore(packed);
+        if (packed !== undefined) panel.showOtherRun(packed);
         else if (await features.showOwnRun()) packed = panel.run;
         return packed !== undefined;
       },

@@ -1,9 +1,9 @@
 import {
+  clusterSizes,
   maxSeed,
   repeatSimulation,
-  sizes,
   timingNames,
-  type Repetition,
+  type RepeatSimulationOptions,
   type ShownRun,
 } from "../../../commands/index.ts";
 import { rules } from "../../../raft/index.ts";
@@ -92,7 +92,7 @@ function allowedValues(t: Translate): Readonly<Record<keyof Link, string>> {
     check: t("the letters and digits that Copy Link wrote"),
     branch: t("the number of an event in a run that can be continued"),
     seed: rangeText(0, maxSeed, t),
-    nodes: rangeText(Math.min(...sizes), Math.max(...sizes), t),
+    nodes: rangeText(Math.min(...clusterSizes), Math.max(...clusterSizes), t),
     timing: t("one of these: {0}", timingNames.join(", ")),
     lossy: flag,
     without: t("one or more of these, with commas between them: {0}", ruleIds),
@@ -177,7 +177,7 @@ async function startFor(
   link: Link & { readonly seed: number },
   replaces: ShownRun | undefined,
   context: LinkContext,
-): Promise<Repetition["start"] | undefined> {
+): Promise<RepeatSimulationOptions["start"] | undefined> {
   const {
     seed,
     branch: seq,

@@ -1,4 +1,4 @@
-import { fieldsOf } from "../../../commands/index.ts";
+import { argumentFields } from "../../../commands/index.ts";
 import type { ContextValues } from "./when-clause.ts";
 
 /** The user asks for the menu of something, at a point of its page. */
@@ -72,5 +72,5 @@ export function elementOf({ target }: Event, { defaultView: view }: Document): E
 function aboutOf(element: Element | null): ContextValues {
   if (element === null) return {};
   const own: unknown = JSON.parse(element.getAttribute("data-vscode-context") ?? "{}");
-  return { ...aboutOf(element.parentElement), ...fieldsOf(own) };
+  return { ...aboutOf(element.parentElement), ...argumentFields(own) };
 }

@@ -1,5 +1,5 @@
 import { html } from "lit";
-import { contextsNow } from "../../../commands/index.ts";
+import { currentContextKeys } from "../../../commands/index.ts";
 import { showDialog } from "../ui/dialog.ts";
 import type { WebContext } from "../window/web-context.ts";
 import { chooseInMenu } from "./context-menu.ts";
@@ -40,7 +40,7 @@ function contextsOfPage({ lab, panel }: WebContext): ContextValues {
   // A simulation nearly always waits behind a lesson or a saved run. Its commands would only be refused.
   const behind = ["running", "hasRunning", "hasCrashed", "hasFaults"];
   return {
-    ...contextsNow(lab, panel, true),
+    ...currentContextKeys(lab, panel, true),
     ...(panel.otherRun && Object.fromEntries(behind.map((name) => [`raftLab.${name}`, false]))),
     webviewId: "raftLab.panel",
     activeWebviewPanelId: "raftLab.panel",

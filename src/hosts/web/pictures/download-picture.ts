@@ -1,9 +1,9 @@
 import {
+  argumentFields,
   askPictureFormat,
   askPictureKind,
-  fieldsOf,
-  pictureKindOf,
-  pictureName,
+  parsePictureKind,
+  pictureFileName,
   pictureRequest,
   pngScale,
 } from "../../../commands/index.ts";
@@ -17,7 +17,7 @@ import type { WebContext } from "../window/web-context.ts";
 export async function downloadPicture(raw: unknown, { host, panel }: WebContext): Promise<void> {
   const { session } = panel;
   if (session === undefined) return;
-  const kind = pictureKindOf(fieldsOf(raw)["picture"]) ?? (await askPictureKind(host));
+  const kind = parsePictureKind(argumentFields(raw)["picture"]) ?? (await askPictureKind(host));
   if (kind === undefined) return;
   const lanes = kind === "time" ? await panel.ask({ kind: "tellLanes", ticket: 0 }) : null;
   const span = typeof lanes === "object" && lanes !== null ? lanes : undefined;
@@ -25,7 +25,7 @@ export async function downloadPicture(raw: unknown, { host, panel }: WebContext)
   const request = pictureRequest(kind, session, span, host);
   const format = await askPictureFormat(host);
   if (format === undefined) return;
-  const name = pictureName(kind, format);
+  const name = pictureFileName(kind, format);
   const { svg } = await drawnInThread(request);
   if (format === "svg") return void download(name, "image/svg+xml", svg);
   const url = await panel.ask({ kind: "paint", ticket: 0, svg, scale: pngScale });

@@ -1,10 +1,10 @@
 import {
   addToOpenRuns,
+  openWithProgress,
   proposedFileName,
   refuseNothingToSave,
+  saveWithProgress,
   showOpenedRun,
-  whileOpening,
-  whileSaving,
 } from "../../../commands/index.ts";
 import { Pace } from "../../../platform/index.ts";
 import {
@@ -105,10 +105,10 @@ function labelOf(
 
 async function show(
   name: string,
-  open: Parameters<typeof whileOpening>[2],
+  open: Parameters<typeof openWithProgress>[2],
   { host, lab, panel }: WebContext,
 ): Promise<boolean> {
-  const opened = await whileOpening(host, name, open);
+  const opened = await openWithProgress(host, name, open);
   if (opened === undefined || "refused" in opened) return false;
   const { run } = opened;
   addToOpenRuns(name, run, lab.runs);
@@ -128,7 +128,7 @@ function runFileOf(file: File): RunFile {
 async function downloadRun({ host, panel: { run, session } }: WebContext): Promise<unknown> {
   if (run === undefined) return refuseNothingToSave(host);
   const name = `${proposedFileName(run)}.rafttrace`;
-  return await whileSaving(host, name, async (options) => {
+  return await saveWithProgress(host, name, async (options) => {
     const written = wholeRun(run.history, runMetadataOf(run), session?.bookmarks.items);
     const pieces: string[] = [];
     const pace = new Pace();

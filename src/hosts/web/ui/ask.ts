@@ -5,8 +5,8 @@ import type {
   PickItem,
   PickOptions,
   PickOrTypeOptions,
+  TextInputOptions,
   TextInputResult,
-  TextOptions,
 } from "../../../commands/index.ts";
 import { inEnglish as t } from "../../../views/wording/sentences/index.ts";
 import { showDialog } from "./dialog.ts";
@@ -107,7 +107,7 @@ export function chooseSome<Item extends PickItem>(
   });
 }
 
-export function enterText(options: TextOptions): Promise<TextInputResult | undefined> {
+export function enterText(options: TextInputOptions): Promise<TextInputResult | undefined> {
   const { title, prompt, placeholder, value, validate, button } = options;
   let [text, wasRefused] = [value, false];
   const answered = showDialog<TextInputResult>(title, (answer, draw) => {

@@ -28,7 +28,7 @@ export class PanelInFrame extends Panel {
     this.frame = new PageFrame({ name: "panel", title: host.t("Raft Cluster"), onMessage });
     shell.containers.panel.append(this.frame.element);
     const catchUp = () => {
-      if (this.isVisible) this.sendAgain();
+      if (this.isVisible) this.resendState();
     };
     document.addEventListener("visibilitychange", catchUp);
     shell.onDidChange(catchUp);

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   checkSummary,
-  lineOf,
+  differenceLineNumber,
   type FormattedDifference,
 } from "../../../../src/commands/cluster/check-summary.ts";
 import { differenceText } from "../../../../src/commands/cluster/difference-text.ts";
@@ -15,7 +15,7 @@ const format = { t: inEnglish, nameOf: (id: string) => id.replace("n", "node") }
 function formatted(ending: string, difference: Difference, firstEntry = 1): FormattedDifference {
   const text = differenceText(difference, format);
   const file = `127.0.0.1_8001.${ending}`;
-  return { node: "n2", file, text, line: lineOf(difference), firstEntry };
+  return { node: "n2", file, text, line: differenceLineNumber(difference), firstEntry };
 }
 
 function summary(findings: readonly string[], ...differences: readonly FormattedDifference[]) {

@@ -6,14 +6,17 @@ import {
   linkFaultArgument,
   messageArgument,
   millisArgument,
-  sideArgument,
+  partitionSideArgument,
 } from "../../../../src/commands/cluster/fault-arguments.ts";
-import { delayIn, lossIn } from "../../../../src/commands/cluster/link-fault-choice.ts";
+import {
+  parseDelayRange,
+  parseLossPercent,
+} from "../../../../src/commands/cluster/link-fault-choice.ts";
 
 test("what is not understood counts as not given", () => {
   for (const raw of [undefined, null, 7, "n1", {}, { groups: "n1", nodes: [1], from: "n1" }]) {
     assert.equal(groupsArgument(raw), null);
-    assert.equal(sideArgument(raw), null);
+    assert.equal(partitionSideArgument(raw), null);
     assert.equal(linkArgument(raw), null);
     assert.equal(linkFaultArgument(raw), null);
     assert.equal(millisArgument(raw), null);
@@ -25,7 +28,7 @@ test("what is not understood counts as not given", () => {
 
 test("a program names groups, a link, its fault and a message", () => {
   assert.deepEqual(groupsArgument({ groups: [["n1"], ["n2", "n3"]] }), [["n1"], ["n2", "n3"]]);
-  assert.deepEqual(sideArgument({ nodes: ["n1"] }), ["n1"]);
+  assert.deepEqual(partitionSideArgument({ nodes: ["n1"] }), ["n1"]);
   const link = { from: "n1", to: "n2" };
   assert.deepEqual(linkArgument(link), { ...link, isOneWay: false });
   assert.deepEqual(linkArgument({ ...link, isOneWay: true }), { ...link, isOneWay: true });
@@ -40,12 +43,13 @@ test("a program names groups, a link, its fault and a message", () => {
 });
 
 test("a delay is typed as one number or two, a loss in per cent", () => {
-  assert.deepEqual(delayIn("200"), { min: 200, max: 200 });
-  assert.deepEqual(delayIn(" 200 - 800 "), { min: 200, max: 800 });
+  assert.deepEqual(parseDelayRange("200"), { min: 200, max: 200 });
+  assert.deepEqual(parseDelayRange(" 200 - 800 "), { min: 200, max: 800 });
   for (const text of ["", "x", "800-200", "-5", "1.5", "9999999"]) {
-    assert.equal(delayIn(text), undefined, text);
+    assert.equal(parseDelayRange(text), undefined, text);
   }
-  assert.equal(lossIn("20 %"), 0.2);
-  assert.equal(lossIn("0"), 0);
-  for (const text of ["", "101", "-1", "half"]) assert.equal(lossIn(text), undefined, text);
+  assert.equal(parseLossPercent("20 %"), 0.2);
+  assert.equal(parseLossPercent("0"), 0);
+  for (const text of ["", "101", "-1", "half"])
+    assert.equal(parseLossPercent(text), undefined, text);
 });

@@ -30,7 +30,7 @@ function threeNodes(): {
   return { members: cluster.members, view: now, history: whole };
 }
 
-export type Shows = "past" | "tour" | "scenario" | "run" | "recording";
+export type PanelContent = "past" | "tour" | "scenario" | "run" | "recording";
 
 const descriptions = {
   tour: { about: { kind: "simulation" } },
@@ -45,7 +45,7 @@ const answers: Partial<Record<Action["kind"], object>> = {
 };
 
 /** A running cluster, and a panel that shows something else. They have only what commands use. */
-export function labShowing(shows: Shows, isVisible = true) {
+export function labShowing(shows: PanelContent, isVisible = true) {
   /** The actions on the running cluster, and the questions about its present state. */
   const done: string[] = [];
   const does = (what: string, answer?: unknown) => () => (done.push(what), Promise.resolve(answer));

@@ -4,7 +4,13 @@ import { sharedCommands } from "../../../../src/commands/commands.ts";
 import { isInvokedByUser } from "../../../../src/commands/host/arguments.ts";
 import { unreachable } from "../../../../src/raft/index.ts";
 import { ScriptedHost } from "../scripted-host.ts";
-import { follower, labShowing, members, userInvocations, type Shows } from "./lab-showing.ts";
+import {
+  follower,
+  labShowing,
+  members,
+  userInvocations,
+  type PanelContent,
+} from "./lab-showing.ts";
 
 const nothing = () => {};
 const guide = { start: nothing, end: nothing };
@@ -14,7 +20,7 @@ const commands: ReturnType<typeof sharedCommands> = Reflect.apply(sharedCommands
 type CommandId = keyof typeof commands;
 const commandIds = Object.keys(commands).filter((id): id is CommandId => id in commands);
 
-function showing(shows: Shows, isVisible = true) {
+function showing(shows: PanelContent, isVisible = true) {
   const { lab, panel, done, isLive } = labShowing(shows, isVisible);
   const host = new ScriptedHost();
   const run = async (id: CommandId, ...given: readonly unknown[]): Promise<unknown> =>

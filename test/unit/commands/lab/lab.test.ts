@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startSimulation } from "../../../../src/commands/simulation/start-simulation.ts";
 import { leaderIn } from "../../../../src/trace/index.ts";
-import { newLab, soon } from "./live-lab.ts";
+import { newLab, timeoutSignal } from "./live-lab.ts";
 
 test("events are told from the first on, in order, with the cluster they belong to", async (context) => {
   const { lab, start } = await newLab(context);
@@ -12,7 +12,10 @@ test("events are told from the first on, in order, with the cluster they belong 
     seqs.push(what.seq);
   });
   const running = await start();
-  assert.equal(await running.watch.until((view) => leaderIn(view) !== undefined, soon()), true);
+  assert.equal(
+    await running.watch.until((view) => leaderIn(view) !== undefined, timeoutSignal()),
+    true,
+  );
   assert.deepEqual(
     seqs,
     seqs.map((_, i) => i),
@@ -23,13 +26,13 @@ test("events are told from the first on, in order, with the cluster they belong 
 test("an action is answered by its outcome", async (context) => {
   const { start } = await newLab(context);
   const running = await start();
-  const crash = () => running.perform({ kind: "crash", node: "n1" }, soon());
+  const crash = () => running.perform({ kind: "crash", node: "n1" }, timeoutSignal());
   assert.deepEqual(await crash(), { kind: "done" });
   assert.deepEqual(await crash(), {
     kind: "refused",
     reason: { kind: "notRunning", node: "n1" },
   });
-  assert.deepEqual(await running.perform({ kind: "restart", node: "n1" }, soon()), {
+  assert.deepEqual(await running.perform({ kind: "restart", node: "n1" }, timeoutSignal()), {
     kind: "done",
   });
 });
@@ -37,14 +40,17 @@ test("an action is answered by its outcome", async (context) => {
 test("of an entry that the leader has it is not said that it was refused", async (context) => {
   const { lab, start } = await newLab(context);
   const running = await start();
-  await running.watch.until((view) => leaderIn(view) !== undefined, soon());
-  await running.perform({ kind: "pause" }, soon());
+  await running.watch.until((view) => leaderIn(view) !== undefined, timeoutSignal());
+  await running.perform({ kind: "pause" }, timeoutSignal());
   const requested = new Promise<void>((resolve) => {
     lab.onDidHappen(({ what }) => {
       if (what.kind === "requested") resolve();
     });
   });
-  const submitted = running.perform({ kind: "submit", node: null, command: '{"x": 1}' }, soon());
+  const submitted = running.perform(
+    { kind: "submit", node: null, command: '{"x": 1}' },
+    timeoutSignal(),
+  );
   await requested;
   await lab.stop();
   assert.equal((await submitted).kind, "unanswered");
@@ -54,8 +60,8 @@ test("of an entry that the leader has it is not said that it was refused", async
 test("who waits for something when the cluster is stopped is told so", async (context) => {
   const { lab, start } = await newLab(context);
   const running = await start();
-  const outcome = running.watch.outcomes.of("asked of nobody", soon());
-  const led = running.watch.until(() => false, soon());
+  const outcome = running.watch.outcomes.of("asked of nobody", timeoutSignal());
+  const led = running.watch.until(() => false, timeoutSignal());
   await lab.stop();
   assert.deepEqual(await outcome, { kind: "stopped" });
   assert.equal(await led, false);
@@ -100,14 +106,21 @@ test("a simulated cluster stands in front of the lab's own, which runs on", asyn
   await startSimulation({ size: 3, seed: 7, speed: 100 }, commandContext);
   const front = lab.running;
   assert(front !== undefined && front !== own);
-  assert.equal(await front.watch.until((view) => leaderIn(view) !== undefined, soon()), true);
-  assert.deepEqual(await front.perform({ kind: "crash", node: "n1" }, soon()), { kind: "done" });
+  assert.equal(
+    await front.watch.until((view) => leaderIn(view) !== undefined, timeoutSignal()),
+    true,
+  );
+  assert.deepEqual(await front.perform({ kind: "crash", node: "n1" }, timeoutSignal()), {
+    kind: "done",
+  });
   assert.equal(front.watch.view.nodes.get("n1")?.life.kind, "crashed");
   assert.equal(own.watch.view.nodes.get("n1")?.life.kind, "running");
 
   await lab.stop();
   assert.equal(lab.running, own);
-  assert.deepEqual(await own.perform({ kind: "crash", node: "n2" }, soon()), { kind: "done" });
+  assert.deepEqual(await own.perform({ kind: "crash", node: "n2" }, timeoutSignal()), {
+    kind: "done",
+  });
 });
 
 test("the cluster that the user started can be stopped behind a simulated one", async (context) => {

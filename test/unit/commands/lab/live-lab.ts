@@ -10,7 +10,7 @@ import { scriptedContext } from "../scripted-host.ts";
 
 const never = new AbortController().signal;
 /** Made when it is needed, because all test files are loaded before the first test begins. */
-export const soon = () => AbortSignal.timeout(20_000);
+export const timeoutSignal = () => AbortSignal.timeout(20_000);
 
 /** A lab, and a function that starts a fast cluster of three in a new folder. */
 export async function newLab(context: TestContext) {

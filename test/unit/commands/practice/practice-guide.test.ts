@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { PracticeGuide, type PracticeSurface } from "../../../../src/commands/index.ts";
+import { PracticeGuide, type PracticeHost } from "../../../../src/commands/index.ts";
 import type { PracticeTask } from "../../../../src/teaching/answers/index.ts";
 import type { PracticeScreen } from "../../../../src/views/practice/index.ts";
 import { Shelf } from "../../teaching/practice/shelf.ts";
@@ -8,7 +8,7 @@ import { ScriptedHost } from "../scripted-host.ts";
 
 const onePuzzle: PracticeTask = { puzzles: [{ id: "second-vote", points: 2 }], questions: [] };
 
-function studentWith(task: PracticeTask | null, more: Partial<PracticeSurface> = {}) {
+function studentWith(task: PracticeTask | null, more: Partial<PracticeHost> = {}) {
   const host = new ScriptedHost();
   let shown: PracticeScreen | null = null;
   const guide = new PracticeGuide(host, {
@@ -22,7 +22,7 @@ function studentWith(task: PracticeTask | null, more: Partial<PracticeSurface> =
   return { host, guide, screen: (): PracticeScreen => shown ?? assert.fail("no screen") };
 }
 
-test("the answers to a task are handed in only with a name, which is asked for until it is given", async () => {
+test("the answers to a task are submitted only with a name, which is asked for until it is given", async () => {
   const { host, guide } = studentWith(onePuzzle);
   assert.equal(await guide.answersToSubmit(), undefined);
   host.type("Ann Example");

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { presets, type Action } from "../../../../src/cluster/index.ts";
-import { experiments } from "../../../../src/commands/simulation/experiments.ts";
+import { omittedRuleExperiments } from "../../../../src/commands/simulation/experiments.ts";
 import { leaveOutRule } from "../../../../src/commands/simulation/leave-out-rule.ts";
 import { rules, slice, type NodeId, type RuleId } from "../../../../src/raft/index.ts";
 import { History } from "../../../../src/run/history/index.ts";
@@ -196,7 +196,7 @@ const moves: { readonly [Id in RuleId]?: (student: Student) => void } = {
 };
 
 test("every experiment with moves is tried here", () => {
-  const all = experiments(new ScriptedHost());
+  const all = omittedRuleExperiments(new ScriptedHost());
   const told = rules.map(({ id }) => id).filter((id) => all[id].moves !== undefined);
   assert.deepEqual(told.toSorted(), Object.keys(moves).toSorted());
 });

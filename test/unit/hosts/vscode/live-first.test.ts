@@ -3,7 +3,11 @@ import { test } from "node:test";
 import { sharedCommands } from "../../../../src/commands/commands.ts";
 import type { AllCommands } from "../../../../src/hosts/vscode/commands.ts";
 import { commandIds, type CommandId } from "../../../../src/hosts/vscode/ui/manifest.ts";
-import { labShowing, userInvocations, type Shows } from "../../commands/cluster/lab-showing.ts";
+import {
+  labShowing,
+  userInvocations,
+  type PanelContent,
+} from "../../commands/cluster/lab-showing.ts";
 import { editorWindow } from "./cluster/editor-window.ts";
 import { vscodeCalls } from "./vscode-calls.ts";
 import { standInForVscode } from "./vscode-stand-in.ts";
@@ -23,7 +27,7 @@ const opening: readonly CommandId[] = ["raftLab.openNodeAccount", "raftLab.openR
 const others = commandIds.filter((id) => !(id in shared) && !opening.includes(id));
 const otherRuns = ["tour", "scenario", "run", "recording"] as const;
 
-function extension(shows: Shows) {
+function extension(shows: PanelContent) {
   const calls = vscodeCalls(vscode);
   const { lab, panel, done, isLive } = labShowing(shows);
   editorWindow(vscode, 1000);

@@ -9,7 +9,7 @@ import {
   type Disposable,
   type WebviewPanel,
 } from "vscode";
-import { fieldsOf } from "../../../../commands/index.ts";
+import { argumentFields } from "../../../../commands/index.ts";
 import { isLabSound, testsWithoutResult } from "../../../../rules/lab-check/index.ts";
 import { checkMinutes } from "../../../../sources/go-tests/index.ts";
 import type { LabResultRequest } from "../../../../views/lab-result/index.ts";
@@ -35,7 +35,7 @@ export const defaultCheckMode: CheckMode = { way: "own", millis: checkMinutes * 
 
 /** Reads `{ way, minutes }` from the arguments of a command. */
 export function parseCheckMode(raw: unknown): CheckMode | Refused {
-  const { way = "own", minutes = checkMinutes } = fieldsOf(raw);
+  const { way = "own", minutes = checkMinutes } = argumentFields(raw);
   if (way !== "own" && way !== "race" && way !== "real")
     return refuse(l10n.t('The argument "way" must be "own", "race" or "real".'));
   if (typeof minutes !== "number" || !Number.isFinite(minutes) || minutes <= 0)
@@ -200,7 +200,7 @@ export class CheckCommands implements Disposable {
     const { seed, diagnosis } = bug.failure;
     const folder = lab.uri.toString();
     const ran = await execute("raftLab.runSeedAgain", { folder, seed });
-    if (request.kind === "show" || ran === undefined || "refused" in fieldsOf(ran)) return;
+    if (request.kind === "show" || ran === undefined || "refused" in argumentFields(ran)) return;
     await execute("raftLab.debugMoment", { diagnosis: diagnosis.test, isEarlier: bug.isEarlier });
   }
 }

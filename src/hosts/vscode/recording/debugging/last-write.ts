@@ -1,5 +1,5 @@
 import { debug, l10n, window } from "vscode";
-import { fieldsOf } from "../../../../commands/index.ts";
+import { argumentFields } from "../../../../commands/index.ts";
 import { errorText } from "../../../../platform/node/index.ts";
 import { lastWriteRequest, type LastWriteArguments } from "../../../../sources/go-tests/index.ts";
 import { debuggerType } from "../../ui/manifest.ts";
@@ -12,7 +12,7 @@ export async function goToLastWrite(raw: unknown): Promise<Refused | undefined> 
   if (session?.type !== debuggerType) {
     return refuse(l10n.t("Debug a moment or a seed first, and wait until the debugger stops."));
   }
-  const { variable } = fieldsOf(raw);
+  const { variable } = argumentFields(raw);
   const expression = variable === undefined ? expressionInEditor() : expressionOf(variable);
   if (expression === "") {
     return refuse(l10n.t("Choose a field of your Raft, such as rf.votedFor."));
@@ -31,7 +31,8 @@ export async function goToLastWrite(raw: unknown): Promise<Refused | undefined> 
 
 /** A variable of the Debug Adapter Protocol. */
 function expressionOf(variable: unknown): string {
-  const given: { readonly evaluateName?: unknown; readonly name?: unknown } = fieldsOf(variable);
+  const given: { readonly evaluateName?: unknown; readonly name?: unknown } =
+    argumentFields(variable);
   return [given.evaluateName, given.name].find((each) => typeof each === "string") ?? "";
 }
 

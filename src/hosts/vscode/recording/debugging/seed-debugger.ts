@@ -63,7 +63,7 @@ export class SeedDebugger {
     await this.#stop();
     const { panel } = this.#context;
     const { launch, run, file } = config;
-    panel.explore(run);
+    panel.showOtherRun(run);
     const id = crypto.randomUUID();
     const arrival = new Promise<void>((arrived) => {
       this.#debugged = { ...config, id, shown: panel.session, arrived };

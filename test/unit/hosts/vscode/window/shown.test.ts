@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { standInForVscode } from "../vscode-stand-in.ts";
-import { contextsOf } from "../../../../../src/commands/lab/contexts.ts";
+import { computeContextKeys } from "../../../../../src/commands/lab/context-keys.ts";
 import type { NodeId } from "../../../../../src/raft/index.ts";
 import { emptyView, leaderIn, type ClusterView } from "../../../../../src/trace/index.ts";
 import { crashed, members, viewOf } from "../../../commands/cluster/three-nodes.ts";
@@ -154,9 +154,9 @@ test("when every node is down there is no term to tell", () => {
 });
 
 test("without a cluster only starting one makes sense", () => {
-  assert(Object.values(contextsOf("idle", undefined)).every((is) => !is));
-  assert.equal(contextsOf("starting", undefined)["raftLab.busy"], true);
-  assert.equal(contextsOf("stopping", undefined)["raftLab.busy"], true);
+  assert(Object.values(computeContextKeys("idle", undefined)).every((is) => !is));
+  assert.equal(computeContextKeys("starting", undefined)["raftLab.busy"], true);
+  assert.equal(computeContextKeys("stopping", undefined)["raftLab.busy"], true);
 });
 
 test("the files of a cluster that was stopped can still be opened", () => {
@@ -172,19 +172,19 @@ test("the files of a cluster that was stopped can still be opened", () => {
     isSimulated: false,
     isOwnProgram: false,
   };
-  const contexts = contextsOf("idle", undefined, { ...stopped, hasFiles: true });
+  const contexts = computeContextKeys("idle", undefined, { ...stopped, hasFiles: true });
   assert.equal(contexts["raftLab.hasFiles"], true);
   assert.equal(contexts["raftLab.running"], false);
 });
 
 test("nodes can be restarted once one is down, and crashed while one runs", () => {
-  assert.equal(contextsOf("running", viewOf())["raftLab.hasCrashed"], false);
-  assert.equal(contextsOf("running", viewOf())["raftLab.hasRunning"], true);
-  assert.equal(contextsOf("running", viewOf(["n1", failed]))["raftLab.hasCrashed"], true);
+  assert.equal(computeContextKeys("running", viewOf())["raftLab.hasCrashed"], false);
+  assert.equal(computeContextKeys("running", viewOf())["raftLab.hasRunning"], true);
+  assert.equal(computeContextKeys("running", viewOf(["n1", failed]))["raftLab.hasCrashed"], true);
   const down = viewOf(["n1", crashed], ["n2", crashed], ["n3", crashed]);
-  assert.equal(contextsOf("running", down)["raftLab.hasRunning"], false);
+  assert.equal(computeContextKeys("running", down)["raftLab.hasRunning"], false);
   assert.equal(
-    contextsOf("running", viewOf({ kind: "paused", action: "a" }))["raftLab.paused"],
+    computeContextKeys("running", viewOf({ kind: "paused", action: "a" }))["raftLab.paused"],
     true,
   );
 });

@@ -240,7 +240,7 @@ test("the link of a packed run holds only the moment and the selection, and a ru
     [20, { kind: "node", node: "n2" }],
   );
 
-  page.panel.explore(dropped);
+  page.panel.showOtherRun(dropped);
   assert.equal(page.address.link, "notInPage");
   await page.run("raftLab.goOnFromHere", { event: 9 });
   assert.equal(page.address.link, "notInPage");

@@ -53,7 +53,7 @@ export async function scriptedPage(
       lessonOf: (run) => lessons.get(run),
       isPacked: (run) => run === packed,
       showPacked: () => {
-        if (packed !== undefined) panel.explore(packed);
+        if (packed !== undefined) panel.showOtherRun(packed);
         return Promise.resolve(packed !== undefined);
       },
       showTask: () => Promise.resolve(hasTask && ++state.tasksShown > 0),

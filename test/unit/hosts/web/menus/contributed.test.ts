@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { contextsOf } from "../../../../../src/commands/lab/contexts.ts";
+import { computeContextKeys } from "../../../../../src/commands/lab/context-keys.ts";
 import {
   boundTo,
   keyList,
@@ -12,7 +12,7 @@ import { viewOf } from "../../../commands/cluster/three-nodes.ts";
 
 const contributed = contributedToPanel();
 const live = {
-  ...contextsOf("running", viewOf()),
+  ...computeContextKeys("running", viewOf()),
   "raftLab.panel.focused": true,
   "raftLab.panel.hasRun": true,
   webviewId: "raftLab.panel",

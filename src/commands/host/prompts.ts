@@ -27,7 +27,7 @@ export interface PickOrTypeOptions<Item extends PickItem> {
   readonly typed: (text: string) => Item;
 }
 
-export interface TextOptions {
+export interface TextInputOptions {
   readonly title: string;
   readonly prompt: string;
   readonly placeholder: string;

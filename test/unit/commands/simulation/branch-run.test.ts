@@ -8,7 +8,7 @@ import {
   type RunningCluster,
 } from "../../../../src/commands/lab/running-cluster.ts";
 import { closeRun, closeSimulation } from "../../../../src/commands/lab/close-run.ts";
-import { goOnFromHere } from "../../../../src/commands/simulation/go-on.ts";
+import { goOnFromHere } from "../../../../src/commands/simulation/branch-run.ts";
 import { hostSimulation } from "../../../../src/commands/simulation/host-simulation.ts";
 import { startSimulation } from "../../../../src/commands/simulation/start-simulation.ts";
 import { showOtherRun } from "../../../../src/commands/timeline/show-other-run.ts";
@@ -182,7 +182,7 @@ test("two branches differ from each other where the second of their acts came", 
 test("a recording cannot go on, because we cannot run its nodes", async (context) => {
   const { lab, panel, parts: commandContext } = newLab(context);
   const about = { kind: "recording", test: "TestBackup3B" } as const;
-  panel.explore(await finishedRun({ about, recorded: observedKinds }, observedRun()));
+  panel.showOtherRun(await finishedRun({ about, recorded: observedKinds }, observedRun()));
   const answer = await goOnFromHere({ event: 30 }, commandContext);
   assert(answer !== undefined && "refused" in answer);
   assert.match(answer.refused, /^You cannot branch from a recording/);

@@ -1,10 +1,10 @@
 type Severity = "warning" | "error";
 
 /** Shows one notification: the first text, and how many more texts there are. */
-export type Show = (severity: Severity, text: string, more: number) => void;
+export type ShowNotification = (severity: Severity, text: string, more: number) => void;
 
 /** Texts that come within this time are shown together: a start may find a problem at every node. */
-const gatherMillis = 300;
+const batchWindowMillis = 300;
 
 /** The minimum time from one notification to the next of the same severity. */
 export const minNotificationGapMillis = 10_000;
@@ -13,11 +13,11 @@ export const minNotificationGapMillis = 10_000;
  * Tells the user what happens in a cluster, without flooding them. Texts that come soon after a
  * notification wait and are gathered into the next one. The output shows every text.
  */
-export class Announcer {
+export class ThrottledNotifier {
   readonly #warnings: Queue;
   readonly #errors: Queue;
 
-  constructor(show: Show) {
+  constructor(show: ShowNotification) {
     this.#warnings = new Queue((text, more) => show("warning", text, more));
     this.#errors = new Queue((text, more) => show("error", text, more));
   }
@@ -44,7 +44,7 @@ class Queue {
 
   add(text: string): void {
     this.#texts.push(text);
-    this.#timer ??= this.#showAfter(gatherMillis);
+    this.#timer ??= this.#showAfter(batchWindowMillis);
   }
 
   clear(): void {

@@ -1,13 +1,13 @@
 import { eventText, inNames, eventLevelOf } from "../../views/wording/sentences/index.ts";
-import { outputOffer } from "../host/host.ts";
-import { Announcer } from "./announcer.ts";
+import { showOutputAction } from "../host/host.ts";
+import { ThrottledNotifier } from "./throttled-notifier.ts";
 import type { CommandContext } from "./command.ts";
 
 /** Notifies the user of problems that the nodes report, and of what the checks find. */
-export function announce({ host, lab, panel }: CommandContext): { dispose(): void } {
-  const announcer = new Announcer((severity, text, more) => {
+export function notifyOfProblems({ host, lab, panel }: CommandContext): { dispose(): void } {
+  const notifier = new ThrottledNotifier((severity, text, more) => {
     const message = more === 0 ? text : host.t("{0} (And {1} more.)", text, more);
-    host.notify(severity, message, [outputOffer(host)]);
+    host.notify(severity, message, [showOutputAction(host)]);
   });
   lab.onDidHappen(({ running, what }) => {
     if (what.kind !== "noticed" && what.kind !== "failed") return;
@@ -15,7 +15,7 @@ export function announce({ host, lab, panel }: CommandContext): { dispose(): voi
     if (what.kind === "failed" && what.action !== null) return;
     const level = eventLevelOf(what);
     if (level === "warning" || level === "error") {
-      announcer.notify(level, eventText(what, running.format));
+      notifier.notify(level, eventText(what, running.format));
     }
   });
   lab.onDidFind(({ running, what }) => {
@@ -23,8 +23,8 @@ export function announce({ host, lab, panel }: CommandContext): { dispose(): voi
     if (running.history.isObserved && panel.isVisible && panel.run === running.run) return;
     const formatted = inNames(what.text, running.format);
     if (what.certainty === "proved") {
-      announcer.notify("error", host.t("A rule of Raft is broken: {0}", formatted));
-    } else announcer.notify("warning", host.t("A rule of Raft may be broken: {0}", formatted));
+      notifier.notify("error", host.t("A rule of Raft is broken: {0}", formatted));
+    } else notifier.notify("warning", host.t("A rule of Raft may be broken: {0}", formatted));
   });
-  return { dispose: () => announcer.clear() };
+  return { dispose: () => notifier.clear() };
 }

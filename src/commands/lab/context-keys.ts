@@ -5,12 +5,12 @@ import type { Panel } from "./panel.ts";
 import { selectedNode } from "./selected.ts";
 
 /** The values that the `when` clauses of package.json read. `panel` is undefined until it is loaded. */
-export function contextsNow(lab: Lab, panel: Panel | undefined, hadRun: boolean) {
+export function currentContextKeys(lab: Lab, panel: Panel | undefined, hadRun: boolean) {
   const session = panel?.session;
   const { view } = lab;
   const selected = selectedNode(session);
   const node = selected === null ? undefined : view?.nodes.get(selected);
-  return contextsOf(lab.state.kind, view, {
+  return computeContextKeys(lab.state.kind, view, {
     hasFiles: lab.latest !== undefined,
     isOwnProgram: lab.latest?.isOwnProgram ?? false,
     hasFocus: panel?.hasFocus ?? false,
@@ -45,7 +45,7 @@ interface PanelContexts {
   readonly isOwnProgram: boolean;
 }
 
-export function contextsOf(
+export function computeContextKeys(
   state: LabState["kind"],
   view: ClusterView | undefined,
   panel: PanelContexts = {

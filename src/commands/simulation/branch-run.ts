@@ -12,7 +12,7 @@ import {
   type Weather,
 } from "../../sources/simulator/index.ts";
 import type { Branched, Refused } from "../host/command-results.ts";
-import { goOnArgument } from "../host/arguments.ts";
+import { branchArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 import type { CommandContext } from "../lab/command.ts";
 import type { OpenRuns, ShownRun } from "../lab/open-runs.ts";
@@ -55,14 +55,14 @@ export async function goOnFromHere(
       ),
     );
   }
-  const { event, seed = newRandomSeed() } = goOnArgument(raw);
+  const { event, seed = newRandomSeed() } = branchArgument(raw);
   const { start, count } = history;
   const seq = event ?? session.seq;
   if (seq < start.seq || seq > count) {
     const text = host.t("Choose an event from {0} to {1} to branch from.", start.seq, count);
     return host.refuse(text);
   }
-  const origin = runs.of(run) ?? addOrigin(run, { host, lab, panel });
+  const origin = runs.of(run) ?? addOriginalRun(run, { host, lab, panel });
   const running = await host.withProgressIfLong(
     host.t("Branching from event {0}", seq),
     async (signal) => {
@@ -85,8 +85,8 @@ export async function goOnFromHere(
   if (running === undefined) return undefined;
   const name = nextBranchName(runs, host);
   runs.add({ name, run: running.run, running, origin: { of: origin, seq } });
-  panel.explore(undefined);
-  lab.toFront(running);
+  panel.showOtherRun(undefined);
+  lab.bringToFront(running);
   panel.show();
   return { name, event: seq, members: running.cluster.members };
 }
@@ -159,7 +159,7 @@ function isPausedAt(history: History, seq: number): boolean {
  * Adds the original run to the open runs, so that the user can return to it. It may be a scenario or a
  * saved run.
  */
-export function addOrigin(run: Run, { host: { t }, lab, panel }: CommandContext): ShownRun {
+export function addOriginalRun(run: Run, { host: { t }, lab, panel }: CommandContext): ShownRun {
   const shown = { run, running: null, origin: null };
   return panel.guideOf(run) === undefined
     ? lab.runs.add({ ...shown, name: runName(run) ?? t("Original Run") })

@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import { mock, test } from "node:test";
-import { Announcer, minNotificationGapMillis } from "../../../../src/commands/lab/announcer.ts";
+import {
+  minNotificationGapMillis,
+  ThrottledNotifier,
+} from "../../../../src/commands/lab/throttled-notifier.ts";
 
 function withMockedTime(body: (pass: (millis: number) => void) => void): void {
   mock.timers.enable({ apis: ["setTimeout"] });
@@ -14,7 +17,7 @@ function withMockedTime(body: (pass: (millis: number) => void) => void): void {
 test("what happens together is one notification", () => {
   withMockedTime((pass) => {
     const shown: string[] = [];
-    const announcer = new Announcer((severity, text, more) =>
+    const announcer = new ThrottledNotifier((severity, text, more) =>
       shown.push(`${severity}: ${text} +${more}`),
     );
     announcer.notify("warning", "node1 listens elsewhere");
@@ -28,7 +31,7 @@ test("what happens together is one notification", () => {
 test("a flood of findings is one notification at a time, and none is forgotten", () => {
   withMockedTime((pass) => {
     const shown: number[] = [];
-    const announcer = new Announcer((_severity, _text, more) => shown.push(1 + more));
+    const announcer = new ThrottledNotifier((_severity, _text, more) => shown.push(1 + more));
     for (let i = 0; i < 100; i++) {
       announcer.notify("error", `finding ${i}`);
       pass(minNotificationGapMillis / 50);

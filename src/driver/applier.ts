@@ -13,8 +13,8 @@ import {
 } from "../raft/index.ts";
 import type { ActionId, Answer, ClientRead } from "../trace/index.ts";
 import type { Application } from "./application.ts";
-import type { Proposals } from "./proposals.ts";
-import { Reads } from "./reads.ts";
+import type { PendingProposals } from "./proposals.ts";
+import { PendingClientReads } from "./reads.ts";
 import type { World } from "./world.ts";
 
 /**
@@ -29,13 +29,13 @@ export interface SnapshotPolicy {
   readonly keep: number;
 }
 
-export type Apply = Extract<Effect, { kind: "apply" | "restore" }>;
+export type ApplyEffect = Extract<Effect, { kind: "apply" | "restore" }>;
 
 /** What the applier gets from its driver. */
 export interface ApplierContext {
   readonly world: World;
   readonly application: Application;
-  readonly proposals: Proposals;
+  readonly proposals: PendingProposals;
   /** When the node takes snapshots by itself; undefined for never. */
   readonly policy: SnapshotPolicy | undefined;
   /** Called if a snapshot cannot be restored, because its data is invalid. */
@@ -63,33 +63,33 @@ const maxBatchCharacters = 500_000;
  * so that no crash of the node can remove it. Then the clients that wait for the entry get their responses.
  */
 export class Applier {
-  readonly #lent: ApplierContext;
-  readonly #reads = new Reads();
+  readonly #context: ApplierContext;
+  readonly #reads = new PendingClientReads();
   /** Committed entries and snapshots that are not applied yet, in order. */
-  readonly #committed: Apply[] = [];
+  readonly #committed: ApplyEffect[] = [];
   /** The last entry of the newest snapshot that a leader sent and that is on disk. */
-  #savedSnapshot: LogIndex = 0;
+  #savedSnapshotIndex: LogIndex = 0;
   #lastApplied: LogIndex = 0;
   /** The length of all commands that were applied since the newest snapshot was begun, in characters. */
-  #characters = 0;
+  #charactersSinceSnapshot = 0;
   /** True while a snapshot is being restored. Nothing else is applied meanwhile. */
-  #isBecoming = false;
+  #isRestoring = false;
   /** True after many entries were applied. The other entries wait for the next turn. */
-  #isResting = false;
+  #isYielding = false;
   /** True while a snapshot is being made. */
-  #isWriting = false;
+  #isSnapshotting = false;
   /** The snapshots that must be made, including the one that is being made. */
-  readonly #snapshots: { readonly keep: number; readonly action: ActionId | null }[] = [];
+  readonly #snapshotQueue: { readonly keep: number; readonly action: ActionId | null }[] = [];
 
-  constructor(lent: ApplierContext) {
-    this.#lent = lent;
+  constructor(context: ApplierContext) {
+    this.#context = context;
   }
 
   /**
    * Whether the state machine and its sessions can be used. They cannot while a snapshot is being restored.
    */
   get isReady(): boolean {
-    return !this.#isBecoming;
+    return !this.#isRestoring;
   }
 
   /** The last entry that was applied. */
@@ -100,7 +100,7 @@ export class Applier {
   /** Restores the state machine from the snapshot that the node had on disk when it started. */
   begin(snapshot: Snapshot): void {
     this.#lastApplied = snapshot.index;
-    this.#become(snapshot, () => {});
+    this.#restoreStateMachine(snapshot, () => {});
   }
 
   /**
@@ -108,33 +108,33 @@ export class Applier {
    * `lastApplied`.
    */
   takeOver({ snapshot, log }: RaftState, lastApplied: LogIndex): void {
-    const { application, broken } = this.#lent;
+    const { application, broken } = this.#context;
     this.#lastApplied = lastApplied;
     // The node was about to restore a newer snapshot, which will replace the whole state. So there is nothing
     // to rebuild.
     if (snapshot !== null && snapshot.index > lastApplied) return;
     if (snapshot !== null && !resultOf(application.restoring(snapshot.data))) return broken();
     const first = (snapshot?.index ?? 0) + 1;
-    this.#change(first, slice(log, first, lastApplied));
+    this.#applyCommands(first, slice(log, first, lastApplied));
   }
 
-  commit(effect: Apply): void {
+  commit(effect: ApplyEffect): void {
     if (effect.kind === "restore") {
       this.#committed.push(effect);
       return;
     }
     const { kind, first, entries } = effect;
     for (let at = 0; at < entries.length;) {
-      const count = countAtOnce(entries, at);
-      const some = count === entries.length ? entries : entries.slice(at, at + count);
-      this.#committed.push({ kind, first: first + at, entries: some });
+      const count = batchLength(entries, at);
+      const batch = count === entries.length ? entries : entries.slice(at, at + count);
+      this.#committed.push({ kind, first: first + at, entries: batch });
       at += count;
     }
   }
 
   /** A snapshot from a leader is on disk now. `index` is its last entry. */
   snapshotSaved(index: LogIndex): void {
-    this.#savedSnapshot = index;
+    this.#savedSnapshotIndex = index;
   }
 
   /**
@@ -143,51 +143,54 @@ export class Applier {
    */
   proceed({ savedIndex, snapshot, log }: RaftState): void {
     for (let next = this.#committed[0]; next !== undefined; next = this.#committed[0]) {
-      if (this.#isResting) break;
-      if (this.#isBecoming || lastOf(next) > savedIndex) break;
-      if (next.kind === "restore" && next.snapshot.index > this.#savedSnapshot) break;
+      if (this.#isYielding) break;
+      if (this.#isRestoring || lastIndexOf(next) > savedIndex) break;
+      if (next.kind === "restore" && next.snapshot.index > this.#savedSnapshotIndex) break;
       this.#committed.shift();
       if (next.kind === "restore") this.#restore(next.snapshot);
       else if (this.#apply(next.first, next.entries)) this.#yieldTurn();
     }
-    if (this.#isLongSince(snapshot?.index ?? 0)) this.takeSnapshot(this.#entriesToKeep(log), null);
+    if (this.#isSnapshotDue(snapshot?.index ?? 0))
+      this.takeSnapshot(this.#entriesToKeep(log), null);
   }
 
   /** Long commands that stayed would fill the memory, and be written again with every snapshot. */
   #entriesToKeep(log: Log): number {
-    const { keep = 0, characters = Number.POSITIVE_INFINITY } = this.#lent.policy ?? {};
+    const { keep = 0, characters = Number.POSITIVE_INFINITY } = this.#context.policy ?? {};
     const newest = slice(log, this.#lastApplied - keep + 1, this.#lastApplied).toReversed();
     const { length } = fitting(newest, { entries: keep, characters });
     return length < newest.length ? length : keep;
   }
 
-  #isLongSince(snapshotIndex: LogIndex): boolean {
-    const { policy } = this.#lent;
-    if (policy === undefined || this.#isBecoming || this.#snapshots.length > 0) return false;
+  #isSnapshotDue(snapshotIndex: LogIndex): boolean {
+    const { policy } = this.#context;
+    if (policy === undefined || this.#isRestoring || this.#snapshotQueue.length > 0) return false;
     const entries = this.#lastApplied - snapshotIndex;
     const { characters = Number.POSITIVE_INFINITY } = policy;
-    return entries >= policy.entries || (entries > 0 && this.#characters >= characters);
+    return (
+      entries >= policy.entries || (entries > 0 && this.#charactersSinceSnapshot >= characters)
+    );
   }
 
   /** Makes a snapshot of the state machine (§7), after those that are already waiting. */
   takeSnapshot(keep: number, action: ActionId | null): void {
-    this.#snapshots.push({ keep, action });
-    this.#takeNext();
+    this.#snapshotQueue.push({ keep, action });
+    this.#takeNextSnapshot();
   }
 
-  #takeNext(): void {
-    const [next] = this.#snapshots;
-    if (next === undefined || this.#isBecoming || this.#isWriting) return;
-    this.#isWriting = true;
-    const { world, application, compact } = this.#lent;
+  #takeNextSnapshot(): void {
+    const [next] = this.#snapshotQueue;
+    if (next === undefined || this.#isRestoring || this.#isSnapshotting) return;
+    this.#isSnapshotting = true;
+    const { world, application, compact } = this.#context;
     const index = this.#lastApplied;
-    this.#characters = 0;
+    this.#charactersSinceSnapshot = 0;
     world.work(application.snapshotting(), (data) => {
-      this.#isWriting = false;
-      this.#snapshots.shift();
+      this.#isSnapshotting = false;
+      this.#snapshotQueue.shift();
       world.record({ kind: "snapshotTaken", index, data, ...next });
       compact({ index, data, keep: next.keep });
-      this.#takeNext();
+      this.#takeNextSnapshot();
     });
   }
 
@@ -207,7 +210,7 @@ export class Applier {
 
   /** The actions that still wait for a read or a snapshot. */
   open(): readonly ActionId[] {
-    const snapshots = this.#snapshots.flatMap(({ action }) => action ?? []);
+    const snapshots = this.#snapshotQueue.flatMap(({ action }) => action ?? []);
     return [...this.#reads.open(), ...snapshots];
   }
 
@@ -219,16 +222,16 @@ export class Applier {
   /** Lets other work run before the next entries are applied. */
   #yieldTurn(): void {
     if (this.#committed.length === 0) return;
-    this.#isResting = true;
-    this.#lent.world.work(nothing(), () => {
-      this.#isResting = false;
-      this.#lent.ready();
+    this.#isYielding = true;
+    this.#context.world.work(emptyWork(), () => {
+      this.#isYielding = false;
+      this.#context.ready();
     });
   }
 
   #restore(snapshot: Snapshot): void {
-    const { world, proposals } = this.#lent;
-    this.#become(snapshot, () => {
+    const { world, proposals } = this.#context;
+    this.#restoreStateMachine(snapshot, () => {
       this.#lastApplied = snapshot.index;
       world.record({ kind: "restored", index: snapshot.index });
       world.restore(snapshot);
@@ -239,14 +242,14 @@ export class Applier {
   }
 
   /** Restores the state machine from a snapshot, and then calls `done`. */
-  #become({ data }: Snapshot, done: () => void): void {
-    const { world, application, broken, ready } = this.#lent;
-    this.#isBecoming = true;
-    world.work(application.restoring(data), (isState) => {
-      this.#isBecoming = false;
-      if (!isState) return broken();
+  #restoreStateMachine({ data }: Snapshot, done: () => void): void {
+    const { world, application, broken, ready } = this.#context;
+    this.#isRestoring = true;
+    world.work(application.restoring(data), (isRestored) => {
+      this.#isRestoring = false;
+      if (!isRestored) return broken();
       done();
-      this.#takeNext();
+      this.#takeNextSnapshot();
       this.#respondToReads();
       ready();
     });
@@ -254,8 +257,8 @@ export class Applier {
 
   /** Applies entries and answers their clients. Returns true if this was much work for one turn. */
   #apply(first: LogIndex, entries: readonly Entry[]): boolean {
-    const { world, proposals } = this.#lent;
-    const characters = this.#change(first, entries);
+    const { world, proposals } = this.#context;
+    const characters = this.#applyCommands(first, entries);
     world.record({ kind: "applied", first, entries });
     world.apply(first, entries);
     this.#lastApplied = first + entries.length - 1;
@@ -267,8 +270,8 @@ export class Applier {
   }
 
   /** Applies the commands in these entries. Returns the length of the commands in characters. */
-  #change(first: LogIndex, entries: readonly Entry[]): number {
-    const { application } = this.#lent;
+  #applyCommands(first: LogIndex, entries: readonly Entry[]): number {
+    const { application } = this.#context;
     let characters = 0;
     for (const [offset, entry] of entries.entries()) {
       if (entry.kind !== "command") continue;
@@ -277,13 +280,13 @@ export class Applier {
       if (entry.session === undefined) continue;
       application.sessions.apply(entry.session, first + offset, entry.term);
     }
-    this.#characters += characters;
+    this.#charactersSinceSnapshot += characters;
     return characters;
   }
 
   #respondToReads(): void {
-    if (this.#isBecoming) return;
-    const { application } = this.#lent;
+    if (this.#isRestoring) return;
+    const { application } = this.#context;
     for (const { id, name } of this.#reads.answerable(this.#lastApplied)) {
       const value = application.read(name);
       this.#respond(id, { kind: "read", index: this.#lastApplied, value });
@@ -291,14 +294,14 @@ export class Applier {
   }
 
   #respond(action: ActionId, response: Answer): void {
-    this.#lent.world.record({ kind: "answered", action, answer: response });
+    this.#context.world.record({ kind: "answered", action, answer: response });
   }
 }
 
-function* nothing(): Generator<void, void> {}
+function* emptyWork(): Generator<void, void> {}
 
 /** How many entries, from position `at` on, are applied in one turn. */
-function countAtOnce(entries: readonly Entry[], at: number): number {
+function batchLength(entries: readonly Entry[], at: number): number {
   let characters = 0;
   let count = 0;
   for (; count < maxBatchEntries; count++) {
@@ -310,7 +313,7 @@ function countAtOnce(entries: readonly Entry[], at: number): number {
   return count;
 }
 
-function lastOf(effect: Apply): LogIndex {
+function lastIndexOf(effect: ApplyEffect): LogIndex {
   return effect.kind === "restore"
     ? effect.snapshot.index
     : effect.first + effect.entries.length - 1;

@@ -35,9 +35,9 @@ import {
 import { Alarm } from "./alarm.ts";
 import { Applier, type SnapshotPolicy } from "./applier.ts";
 import type { Application } from "./application.ts";
-import { Proposals } from "./proposals.ts";
-import { apart, Repeats, type Asked } from "./repeats.ts";
-import { effectsOfTakingOver, type TakenOver } from "./taken-over.ts";
+import { PendingProposals } from "./proposals.ts";
+import { batchByDistinctClient, Deduplicator, type Asked } from "./deduplicator.ts";
+import { pendingEffectsAtTakeover, type TakenOver } from "./taken-over.ts";
 import type { World } from "./world.ts";
 
 export interface DriverOptions {
@@ -76,12 +76,12 @@ export interface DriverOptions {
 }
 
 /** An effect that waits for the disk, and the clients' requests that it answers, if any. */
-interface Waiting {
+interface PendingEffect {
   readonly effect: Effect;
   readonly requests: readonly ClientRequest[];
 }
 
-function isSave(waiting: Waiting): waiting is Waiting & { effect: { kind: "save" } } {
+function isSave(waiting: PendingEffect): waiting is PendingEffect & { effect: { kind: "save" } } {
   return waiting.effect.kind === "save";
 }
 
@@ -95,28 +95,28 @@ function isSave(waiting: Waiting): waiting is Waiting & { effect: { kind: "save"
 export class Driver {
   readonly #node: RaftNode;
   readonly #world: World;
-  readonly #proposals = new Proposals();
-  readonly #repeats: Repeats;
+  readonly #proposals = new PendingProposals();
+  readonly #deduplicator: Deduplicator;
   readonly #applier: Applier;
-  #waiting: Waiting[] = [];
+  #pendingEffects: PendingEffect[] = [];
   /** Transfers of the leadership that have not ended yet, in order. */
   readonly #transfers: ActionId[] = [];
   /** Changes of the membership that have not ended yet, in order. */
-  readonly #changes: ActionId[] = [];
+  readonly #membershipChanges: ActionId[] = [];
   /** The number of changes that the disk is writing now. */
-  #unsaved = 0;
+  #unsavedCount = 0;
   readonly #alarm: Alarm;
   #running = true;
 
   constructor(options: DriverOptions) {
     const { world, action, id, snapshots, takenOver, ...others } = options;
-    const { sessionMillis, application: given, ...made } = others;
+    const { sessionMillis, application: given, ...nodeOptions } = others;
     const application = given ?? new StateMachine(new Sessions(sessionMillis));
     this.#world = world;
     this.#alarm = new Alarm(world);
     this.#node = takenOver
       ? RaftNode.at(takenOver.state)
-      : new RaftNode({ id, now: world.now(), ...made });
+      : new RaftNode({ id, now: world.now(), ...nodeOptions });
     this.#applier = new Applier({
       world,
       application,
@@ -124,19 +124,19 @@ export class Driver {
       policy: snapshots,
       broken: () => this.fail({ kind: "invariant", claim: "a snapshot is of a state machine" }),
       compact: (compaction) => this.#step({ kind: "compact", ...compaction }),
-      ready: () => this.#goOn(),
+      ready: () => this.#advance(),
     });
     if (takenOver === undefined) {
-      world.record({ kind: "started", action, ...made });
-      if (made.saved.snapshot !== undefined) this.#applier.begin(made.saved.snapshot);
+      world.record({ kind: "started", action, ...nodeOptions });
+      if (nodeOptions.saved.snapshot !== undefined) this.#applier.begin(nodeOptions.saved.snapshot);
     } else {
       this.#applier.takeOver(takenOver.state, takenOver.lastApplied);
     }
     const { log } = this.#node.state;
     const { lastApplied } = this.#applier;
-    this.#repeats = new Repeats(application.sessions, log, lastApplied, world.now());
-    if (takenOver !== undefined) this.#takeOver(takenOver, made.saved);
-    this.#armWake();
+    this.#deduplicator = new Deduplicator(application.sessions, log, lastApplied, world.now());
+    if (takenOver !== undefined) this.#takeOver(takenOver, nodeOptions.saved);
+    this.#scheduleWake();
   }
 
   /**
@@ -145,9 +145,9 @@ export class Driver {
    */
   #takeOver(takenOver: TakenOver, disk: Persistent): void {
     if (!this.#running) return;
-    for (const effect of effectsOfTakingOver(takenOver, disk)) this.#queue(effect, []);
+    for (const effect of pendingEffectsAtTakeover(takenOver, disk)) this.#enqueue(effect, []);
     if (takenOver.hasSaved) this.#reportSave(savedUpTo(disk));
-    this.#goOn();
+    this.#advance();
   }
 
   get state(): RaftState {
@@ -156,7 +156,7 @@ export class Driver {
 
   /** The time by which sessions expire, as far as this node knows it (dissertation §6.3). */
   get logTime(): Millis {
-    return this.#repeats.timeAt(this.#world.now());
+    return this.#deduplicator.timeAt(this.#world.now());
   }
 
   get isRunning(): boolean {
@@ -173,17 +173,17 @@ export class Driver {
   /** Clients ask for their commands to be appended, in this order. */
   request(commands: readonly Asked[]): void {
     // A repeated command is recognised only by one that is in the log. So no group has two of one client.
-    for (const together of apart(commands)) {
-      if (this.#running) this.#request(together);
+    for (const batch of batchByDistinctClient(commands)) {
+      if (this.#running) this.#proposeBatch(batch);
     }
   }
 
-  #request(commands: readonly Asked[]): void {
+  #proposeBatch(commands: readonly Asked[]): void {
     const { isReady } = this.#applier;
     const isLeading = this.#node.state.role.kind === "leader";
     const isForgetful = ignores(this.#node.state, "repeated-once");
     const receiver = { isLeading, isReady, isForgetful, now: this.#world.now() };
-    const decisions = commands.map((each) => this.#repeats.decide(each, receiver));
+    const decisions = commands.map((each) => this.#deduplicator.decide(each, receiver));
     const requests = decisions.map(({ request }) => request);
     this.#world.record({ kind: "requested", requests });
     this.#proposals.ask(requests);
@@ -210,7 +210,7 @@ export class Driver {
   changeMembership(action: ActionId, request: MembershipRequest): void {
     if (!this.#running) return;
     this.#world.record({ kind: "membershipRequested", ...request, action });
-    this.#changes.push(action);
+    this.#membershipChanges.push(action);
     this.#step({ kind: "changeMembership", ...request });
   }
 
@@ -237,7 +237,7 @@ export class Driver {
       this.#world.record({ kind: "woke" });
       this.#step({ kind: "wake" });
     } else {
-      this.#armWake();
+      this.#scheduleWake();
     }
   }
 
@@ -259,7 +259,7 @@ export class Driver {
   crash(action: ActionId | null, midWrite = false): void {
     if (!this.#running) return;
     const how = midWrite ? { midWrite } : {};
-    this.#world.record({ kind: "crashed", unsaved: this.#unsaved, ...how, action });
+    this.#world.record({ kind: "crashed", unsaved: this.#unsavedCount, ...how, action });
     this.#stop();
   }
 
@@ -278,12 +278,12 @@ export class Driver {
 
   #stop(): void {
     this.#running = false;
-    this.#waiting = [];
+    this.#pendingEffects = [];
     this.#applier.stop();
     const open = [
       ...this.#proposals.open(),
       ...this.#transfers,
-      ...this.#changes,
+      ...this.#membershipChanges,
       ...this.#applier.open(),
     ];
     for (const action of open) {
@@ -293,12 +293,12 @@ export class Driver {
 
   #step(input: Input, requests: readonly ClientRequest[] = []): void {
     this.#stepNode(input, requests);
-    this.#goOn();
+    this.#advance();
   }
 
-  #goOn(): void {
-    this.#proceed();
-    this.#armWake();
+  #advance(): void {
+    this.#processEffects();
+    this.#scheduleWake();
   }
 
   /** Gives an input to the node, and queues the effects that the node asks for. */
@@ -308,34 +308,34 @@ export class Driver {
       const effects = this.#node.step(input, this.#world.now());
       for (const happening of observe(before, this.#node.state)) {
         this.#world.record(happening);
-        this.#repeats.take(happening, this.#world.now());
+        this.#deduplicator.take(happening, this.#world.now());
       }
-      for (const effect of effects) this.#queue(effect, requests);
+      for (const effect of effects) this.#enqueue(effect, requests);
     } catch (error) {
       if (!(error instanceof InvariantViolation)) throw error;
       this.fail({ kind: "invariant", claim: error.message });
     }
   }
 
-  #queue(effect: Effect, requests: readonly ClientRequest[]): void {
+  #enqueue(effect: Effect, requests: readonly ClientRequest[]): void {
     if (effect.kind === "apply" || effect.kind === "restore") this.#applier.commit(effect);
     // A snapshot is restored in its turn among the entries to apply, but only when it is on disk.
-    if (effect.kind === "restore") this.#waiting.push({ effect, requests });
+    if (effect.kind === "restore") this.#pendingEffects.push({ effect, requests });
     if (effect.kind === "apply" || effect.kind === "restore") return;
     // AppendEntries need not wait for the disk: it promises nothing about the leader's own copy, and the
     // leader's term and vote were saved at its election (dissertation, §10.2.1). InstallSnapshot need not
     // wait either. It may be the only message that a peer gets from its leader.
-    if (this.#mayLeave(effect)) this.#perform({ effect, requests });
+    if (this.#canSendBeforeSave(effect)) this.#perform({ effect, requests });
     // The end of a transfer does not depend on the disk. It is reported before the next transfer begins.
     else if (effect.kind === "transferEnded") this.#transferEnded(effect.outcome);
     else if (effect.kind === "membershipEnded") this.#membershipEnded(effect.outcome);
     // Reads need not wait either: they are answered from applied entries, and those are saved.
     else if (effect.kind === "readReady") this.#applier.readReady(effect.id, effect.index);
     else if (effect.kind === "readRefused") this.#applier.readRefused(effect.id, effect.leaderId);
-    else this.#waiting.push({ effect, requests });
+    else this.#pendingEffects.push({ effect, requests });
   }
 
-  #mayLeave(effect: Effect): boolean {
+  #canSendBeforeSave(effect: Effect): boolean {
     if (effect.kind !== "send") return false;
     const { kind } = effect.message;
     if (kind === "AppendEntries" || kind === "InstallSnapshot") return true;
@@ -343,30 +343,30 @@ export class Driver {
   }
 
   /** Carries out the effects that need not wait, and then gives all gathered changes to the disk. */
-  #proceed(): void {
+  #processEffects(): void {
     if (!this.#running) return;
     this.#applyWhatIsSaved();
-    if (this.#unsaved > 0 || this.#waiting.length === 0) return;
-    const firstSave = this.#waiting.findIndex(isSave);
-    if (firstSave === -1) return this.#release(this.#waiting.length);
+    if (this.#unsavedCount > 0 || this.#pendingEffects.length === 0) return;
+    const firstSave = this.#pendingEffects.findIndex(isSave);
+    if (firstSave === -1) return this.#release(this.#pendingEffects.length);
     this.#release(firstSave);
 
     // The trace keeps this list. A list from `flatMap` has spare room, which would waste memory.
-    const changes = this.#waiting.filter(isSave).map(({ effect }) => effect.change);
-    const behind = this.#waiting.length;
+    const changes = this.#pendingEffects.filter(isSave).map(({ effect }) => effect.change);
+    const behind = this.#pendingEffects.length;
     const saved = savedUpTo(this.#node.state);
-    this.#unsaved = changes.length;
+    this.#unsavedCount = changes.length;
     this.#world.record({ kind: "saving", changes });
-    this.#world.save(changes, () => this.#saved(saved, behind));
+    this.#world.save(changes, () => this.#onSaved(saved, behind));
   }
 
   /** The disk has saved everything up to `saved`. Now the first `behind` waiting effects can leave. */
-  #saved(saved: SavedUpTo, behind: number): void {
+  #onSaved(saved: SavedUpTo, behind: number): void {
     if (!this.#running) return;
     this.#reportSave(saved);
     this.#release(behind);
-    this.#unsaved = 0;
-    this.#goOn();
+    this.#unsavedCount = 0;
+    this.#advance();
   }
 
   #reportSave(saved: SavedUpTo): void {
@@ -376,16 +376,19 @@ export class Driver {
 
   #applyWhatIsSaved(): void {
     this.#applier.proceed(this.#node.state);
-    this.#repeats.applied(this.#applier.lastApplied, this.#world.now());
+    this.#deduplicator.applied(this.#applier.lastApplied, this.#world.now());
   }
 
   #release(count: number): void {
-    const free = count === this.#waiting.length ? this.#waiting : this.#waiting.slice(0, count);
-    this.#waiting = this.#waiting.slice(count);
-    for (const waiting of free) this.#perform(waiting);
+    const released =
+      count === this.#pendingEffects.length
+        ? this.#pendingEffects
+        : this.#pendingEffects.slice(0, count);
+    this.#pendingEffects = this.#pendingEffects.slice(count);
+    for (const waiting of released) this.#perform(waiting);
   }
 
-  #perform({ effect, requests }: Waiting): void {
+  #perform({ effect, requests }: PendingEffect): void {
     switch (effect.kind) {
       case "save":
         return; // The disk has already saved it: later effects were waiting for that.
@@ -422,7 +425,7 @@ export class Driver {
   #membershipEnded(outcome: MembershipOutcome): void {
     const { kind } = outcome;
     const isRefused = kind === "notLeader" || kind === "busy" || kind === "noVoters";
-    const action = isRefused ? this.#changes.pop() : this.#changes.shift();
+    const action = isRefused ? this.#membershipChanges.pop() : this.#membershipChanges.shift();
     if (action !== undefined) this.#world.record({ kind: "membershipEnded", action, outcome });
   }
 
@@ -430,7 +433,7 @@ export class Driver {
     this.#world.record({ kind: "answered", action, answer: response });
   }
 
-  #armWake(): void {
+  #scheduleWake(): void {
     if (this.#running) this.#alarm.setFor(this.#node);
   }
 }

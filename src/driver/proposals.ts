@@ -19,12 +19,12 @@ interface ClientResponse {
  * after such an entry. If the command is removed from this node's log, nothing is certain: another node may
  * still hold it and commit it (Figure 8).
  */
-export class Proposals {
+export class PendingProposals {
   /** The waiting actions, by the index of their command. Two terms may have used the same index. */
   readonly #byIndex = new Map<LogIndex, Proposal[]>();
   readonly #pending = new Set<ActionId>();
   /** The term of the last entry that was applied. */
-  #term: Term = 0;
+  #lastAppliedTerm: Term = 0;
 
   ask(requests: readonly ClientRequest[]): void {
     for (const { id } of requests) this.#pending.add(id);
@@ -47,12 +47,15 @@ export class Proposals {
   applied(first: LogIndex, entries: readonly Entry[]): readonly ClientResponse[] {
     const last = entries.at(-1);
     if (last === undefined) return [];
-    const isNewTerm = last.term > this.#term;
-    this.#term = last.term;
+    const isNewTerm = last.term > this.#lastAppliedTerm;
+    this.#lastAppliedTerm = last.term;
     if (this.#byIndex.size === 0) return [];
     const responses = this.#responsesAt(first, entries);
     return isNewTerm
-      ? [...responses, ...this.#outdated({ index: first + entries.length - 1, term: last.term })]
+      ? [
+          ...responses,
+          ...this.#supersedeOlderTerms({ index: first + entries.length - 1, term: last.term }),
+        ]
       : responses;
   }
 
@@ -74,7 +77,7 @@ export class Proposals {
    * Responses for commands of older terms, after an entry of a newer term is committed. These commands can
    * never follow it in a log.
    */
-  #outdated(committed: {
+  #supersedeOlderTerms(committed: {
     readonly index: LogIndex;
     readonly term: Term;
   }): readonly ClientResponse[] {

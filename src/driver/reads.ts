@@ -2,10 +2,10 @@ import type { LogIndex } from "../raft/index.ts";
 import type { ActionId, ClientRead } from "../trace/index.ts";
 
 /** The reads of clients that a node has taken and not yet answered. */
-export class Reads {
+export class PendingClientReads {
   readonly #pending = new Map<ActionId, ClientRead>();
   /** For each confirmed read, the index that must be applied before the read is answered. */
-  readonly #ready = new Map<ActionId, LogIndex>();
+  readonly #readIndexes = new Map<ActionId, LogIndex>();
 
   ask(reads: readonly ClientRead[]): void {
     for (const read of reads) this.#pending.set(read.id, read);
@@ -13,19 +13,19 @@ export class Reads {
 
   /** The read may be answered when everything up to `index` is applied. */
   ready(id: ActionId, index: LogIndex): void {
-    if (this.#pending.has(id)) this.#ready.set(id, index);
+    if (this.#pending.has(id)) this.#readIndexes.set(id, index);
   }
 
   /** Forgets the read. Returns false if nobody waits for it. */
   take(id: ActionId): boolean {
-    this.#ready.delete(id);
+    this.#readIndexes.delete(id);
     return this.#pending.delete(id);
   }
 
   /** Removes and returns the reads that can be answered when everything up to `lastApplied` is applied. */
   answerable(lastApplied: LogIndex): readonly ClientRead[] {
     const answerable: ClientRead[] = [];
-    for (const [id, index] of this.#ready) {
+    for (const [id, index] of this.#readIndexes) {
       const read = this.#pending.get(id);
       if (index > lastApplied || read === undefined) continue;
       this.take(id);

@@ -14,12 +14,12 @@ export interface Appointment {
  */
 export class Schedule {
   readonly #heap: Appointment[] = [];
-  #made = 0;
+  #nextOrder = 0;
 
   add(time: Millis, act: () => void): Appointment {
-    const appointment = { time, order: this.#made++, act, cancelled: false };
+    const appointment = { time, order: this.#nextOrder++, act, cancelled: false };
     this.#heap.push(appointment);
-    this.#rise(this.#heap.length - 1);
+    this.#siftUp(this.#heap.length - 1);
     return appointment;
   }
 
@@ -46,10 +46,10 @@ export class Schedule {
     const last = this.#heap.pop();
     if (last === undefined || this.#heap.length === 0) return;
     this.#heap[0] = last;
-    this.#sink(0);
+    this.#siftDown(0);
   }
 
-  #rise(from: number): void {
+  #siftUp(from: number): void {
     let at = from;
     while (at > 0) {
       const parent = (at - 1) >> 1;
@@ -59,7 +59,7 @@ export class Schedule {
     }
   }
 
-  #sink(from: number): void {
+  #siftDown(from: number): void {
     let at = from;
     for (;;) {
       const left = 2 * at + 1;

@@ -20,13 +20,13 @@ export interface TakenOver {
 }
 
 /** The effects that the node had asked for and that were not carried out, as far as its state shows them. */
-export function effectsOfTakingOver(
+export function pendingEffectsAtTakeover(
   { state, lastApplied }: TakenOver,
   disk: Persistent,
 ): readonly Effect[] {
   const { snapshot, commitIndex, log } = state;
   const effects: Effect[] = [];
-  const change = unsavedOf(state, disk);
+  const change = unsavedChange(state, disk);
   if (change !== null) effects.push({ kind: "save", change });
   const isRestoring = snapshot !== null && snapshot.index > lastApplied;
   if (isRestoring) effects.push({ kind: "restore", snapshot });
@@ -37,7 +37,7 @@ export function effectsOfTakingOver(
 }
 
 /** The part of the state that is not on disk; null if all of it is. */
-function unsavedOf(
+function unsavedChange(
   { currentTerm, votedFor, log, snapshot }: RaftState,
   disk: Persistent,
 ): Change | null {

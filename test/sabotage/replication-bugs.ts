@@ -210,7 +210,7 @@ export const replicationBugs: readonly Bug[] = [
     id: "M35",
     file: "driver/driver.ts",
     find: "this.#release(behind);",
-    replace: "this.#release(this.#waiting.length);",
+    replace: "this.#release(this.#pendingEffects.length);",
     caughtBy: [
       seeds("promise-after-save"),
       sentence(
@@ -280,8 +280,8 @@ export const replicationBugs: readonly Bug[] = [
     name: "an entry is applied before it is saved",
     id: "",
     file: "driver/applier.ts",
-    find: "if (this.#isBecoming || lastOf(next) > savedIndex) break;",
-    replace: "if (this.#isBecoming || lastOf(next) + savedIndex < 0) break;",
+    find: "if (this.#isRestoring || lastIndexOf(next) > savedIndex) break;",
+    replace: "if (this.#isRestoring || lastIndexOf(next) + savedIndex < 0) break;",
     caughtBy: [seeds("promise-after-save")],
   },
   {

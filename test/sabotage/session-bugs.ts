@@ -2,7 +2,7 @@ import { scenarioFile, seeds, sentence, type Bug } from "./bug.ts";
 
 // Clients that send a request again (§8, dissertation §6.3): it must be applied only once.
 
-const repeats = (name: string) => sentence("driver/repeats.test.ts", name);
+const repeats = (name: string) => sentence("driver/deduplicator.test.ts", name);
 const twice = seeds("repeated-command-commits-once");
 const retried = scenarioFile("retried-command-is-applied-once");
 
@@ -10,7 +10,7 @@ export const sessionBugs: readonly Bug[] = [
   {
     name: "a command that was applied is appended once more",
     id: "M38",
-    file: "driver/repeats.ts",
+    file: "driver/deduplicator.ts",
     find: "if (applied?.sequence === sequence) {",
     replace: "if (applied?.sequence === -sequence) {",
     caughtBy: [
@@ -22,7 +22,7 @@ export const sessionBugs: readonly Bug[] = [
   {
     name: "a command that waits in the leader's log is appended once more",
     id: "M38",
-    file: "driver/repeats.ts",
+    file: "driver/deduplicator.ts",
     find: "const waiting = this.#unapplied.get(client) ?? [];",
     replace: "const waiting = this.#unapplied.get(`${client} of nobody`) ?? [];",
     caughtBy: [twice],
@@ -39,7 +39,7 @@ export const sessionBugs: readonly Bug[] = [
   {
     name: "a leader judges its clients before it knows their sessions",
     id: "M73",
-    file: "driver/repeats.ts",
+    file: "driver/deduplicator.ts",
     find: "if (isLeading && !isReady) {",
     replace: "if (isLeading && isReady === null) {",
     // Seeds can find this, too, but rarely: in seed 1,274 a node led while it was reading its snapshot.
@@ -52,9 +52,9 @@ export const sessionBugs: readonly Bug[] = [
   {
     name: "who is not known is new, however long ago it began",
     id: "",
-    file: "driver/repeats.ts",
-    find: "return opened + life > time && opened < time + life;",
-    replace: "return opened < time + life;",
+    file: "driver/deduplicator.ts",
+    find: "return opened + lifetimeMillis > time && opened < time + lifetimeMillis;",
+    replace: "return opened < time + lifetimeMillis;",
     caughtBy: [
       repeats(
         "a client that is not known, and began before sessions were forgotten, is told to begin anew",
@@ -73,8 +73,8 @@ export const sessionBugs: readonly Bug[] = [
   {
     name: "a command is looked for in a log that has lost it since",
     id: "",
-    file: "driver/repeats.ts",
-    find: '    else if (happening.kind === "truncated") this.#truncated(happening.from);\n',
+    file: "driver/deduplicator.ts",
+    find: '    else if (happening.kind === "truncated") this.#onTruncated(happening.from);\n',
     replace: "",
     caughtBy: [repeats("what another leader has cut off the log may be proposed again")],
   },

@@ -65,16 +65,16 @@ export const snapshotBugs: readonly Bug[] = [
     name: "the state machine stays as it was when a snapshot is installed",
     id: "",
     file: "driver/applier.ts",
-    find: "world.work(application.restoring(data), (isState) => {",
+    find: "world.work(application.restoring(data), (isRestored) => {",
     replace:
-      "world.work(application.snapshotting(), (text) => {\n      const isState = text !== data || true;",
+      "world.work(application.snapshotting(), (text) => {\n      const isRestored = text !== data || true;",
     caughtBy: [seeds("same-state")],
   },
   {
     name: "a node that starts again forgets what its snapshot holds",
     id: "",
     file: "driver/applier.ts",
-    find: "    this.#become(snapshot, () => {});\n",
+    find: "    this.#restoreStateMachine(snapshot, () => {});\n",
     replace: "",
     caughtBy: [seeds("same-state")],
   },
@@ -82,9 +82,9 @@ export const snapshotBugs: readonly Bug[] = [
     name: "a snapshot is said to stand for entries that are not applied yet",
     id: "M51",
     file: "driver/applier.ts",
-    find: "const index = this.#lastApplied;\n    this.#characters = 0;",
+    find: "const index = this.#lastApplied;\n    this.#charactersSinceSnapshot = 0;",
     replace:
-      "const last = this.#committed.at(-1);\n    const index = last === undefined ? this.#lastApplied : lastOf(last);",
+      "const last = this.#committed.at(-1);\n    const index = last === undefined ? this.#lastApplied : lastIndexOf(last);",
     caughtBy: [seeds("same-state")],
   },
   {
@@ -109,7 +109,7 @@ export const snapshotBugs: readonly Bug[] = [
     name: "the state machine is restored from a snapshot that is not saved yet",
     id: "",
     file: "driver/applier.ts",
-    find: '      if (next.kind === "restore" && next.snapshot.index > this.#savedSnapshot) break;\n',
+    find: '      if (next.kind === "restore" && next.snapshot.index > this.#savedSnapshotIndex) break;\n',
     replace: "",
     caughtBy: [
       driver(

@@ -1,7 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Sessions } from "../../../src/cluster/index.ts";
-import { apart, Repeats, type RepeatDecision } from "../../../src/driver/repeats.ts";
+import {
+  batchByDistinctClient,
+  Deduplicator,
+  type DeduplicationDecision,
+} from "../../../src/driver/deduplicator.ts";
 import { logOf, nothingSaved, type Entry, type Persistent } from "../../../src/raft/index.ts";
 
 // Commands are written `client.sequence`, with `@time` where the time matters. Sessions live for a
@@ -15,7 +19,7 @@ function entry(written: string): Entry {
 
 function repeats(saved: Persistent = nothingSaved) {
   const sessions = new Sessions(100);
-  const known = new Repeats(sessions, saved.log, saved.snapshot?.index ?? 0, 0);
+  const known = new Deduplicator(sessions, saved.log, saved.snapshot?.index ?? 0, 0);
   let last = 0;
   return {
     /** Adds these commands to the node's log. */
@@ -37,7 +41,7 @@ function repeats(saved: Persistent = nothingSaved) {
     ask: (
       written: string,
       { leads = true, ready = true, at = 0, opened = 0 } = {},
-    ): RepeatDecision => {
+    ): DeduplicationDecision => {
       const [client = "", sequence] = written.split(".");
       const session = { client, sequence: Number(sequence), opened };
       const receiver = { isLeading: leads, isReady: ready, isForgetful: false, now: at };
@@ -136,10 +140,10 @@ test("what one client asks for twice is decided one after the other", () => {
     session: { client, sequence: 1, opened: 0 },
   });
   const plain = { id: "r", command: "{}" };
-  const groups = apart([ask("a"), plain, ask("b"), ask("a"), plain, ask("b")]);
+  const groups = batchByDistinctClient([ask("a"), plain, ask("b"), ask("a"), plain, ask("b")]);
   assert.deepEqual(
     groups.map(({ length }) => length),
     [3, 3],
   );
-  assert.deepEqual(apart([]), []);
+  assert.deepEqual(batchByDistinctClient([]), []);
 });

@@ -33,7 +33,7 @@ export interface ReceiverState {
 }
 
 /** What happens to a command. It is proposed, unless the request is marked as `withheld`. */
-export interface RepeatDecision {
+export interface DeduplicationDecision {
   readonly request: ClientRequest;
   /** The response, if the client can get it at once. */
   readonly response?: Answer;
@@ -49,7 +49,7 @@ export interface RepeatDecision {
  * of its commands as applied. In the dissertation, the state machines skip repeated commands instead. Then
  * the log alone does not tell the state.
  */
-export class Repeats {
+export class Deduplicator {
   readonly #sessions: Sessions;
   /** For each client, its commands in the log that are not applied yet, in order. */
   readonly #unapplied = new Map<string, Session[]>();
@@ -57,7 +57,7 @@ export class Repeats {
    * The time of the log at one moment of the node's own time. The present time of the log is computed from
    * it.
    */
-  #time: { readonly log: Millis; readonly own: Millis };
+  #timeAnchor: { readonly log: Millis; readonly own: Millis };
 
   #lastApplied: LogIndex;
 
@@ -65,15 +65,15 @@ export class Repeats {
   constructor(sessions: Sessions, log: Log, lastApplied: LogIndex, now: Millis) {
     this.#sessions = sessions;
     this.#lastApplied = lastApplied;
-    this.#time = { log: sessions.time, own: now };
+    this.#timeAnchor = { log: sessions.time, own: now };
     const first = lastApplied + 1;
-    if (first <= lastIndex(log)) this.#appended(first, slice(log, first), now);
+    if (first <= lastIndex(log)) this.#onAppended(first, slice(log, first), now);
   }
 
   /** Follows the changes of the log. */
   take(happening: NodeHappening, now: Millis): void {
-    if (happening.kind === "appended") this.#appended(happening.first, happening.entries, now);
-    else if (happening.kind === "truncated") this.#truncated(happening.from);
+    if (happening.kind === "appended") this.#onAppended(happening.first, happening.entries, now);
+    else if (happening.kind === "truncated") this.#onTruncated(happening.from);
   }
 
   /** Everything up to `index` is applied, so the sessions contain it now. */
@@ -81,7 +81,7 @@ export class Repeats {
     if (index === this.#lastApplied) return;
     this.#lastApplied = index;
     const time = this.timeAt(now);
-    if (this.#sessions.time > time) this.#time = { log: this.#sessions.time, own: now };
+    if (this.#sessions.time > time) this.#timeAnchor = { log: this.#sessions.time, own: now };
     for (const [client, sessions] of this.#unapplied) {
       const applied = sessions.findIndex((session) => session.index > index);
       if (applied === -1) this.#unapplied.delete(client);
@@ -97,7 +97,7 @@ export class Repeats {
   decide(
     { id, command, session }: Asked,
     { isLeading, isReady, isForgetful, now }: ReceiverState,
-  ): RepeatDecision {
+  ): DeduplicationDecision {
     if (session === undefined) return { request: { id, command } };
     if (isLeading && !isReady) {
       return { request: { id, command, withheld: "busy" }, response: { kind: "busy" } };
@@ -118,27 +118,28 @@ export class Repeats {
     const waiting = this.#unapplied.get(client) ?? [];
     const at = waiting.find((each) => each.sequence === sequence);
     if (at !== undefined) return { request: repeated, at };
-    if (this.#isAlive(session, waiting.at(-1) ?? applied, time)) return { request };
+    if (this.#isSessionValid(session, waiting.at(-1) ?? applied, time)) return { request };
     return {
       request: { ...request, withheld: "expired" },
       response: { kind: "sessionExpired", time },
     };
   }
 
-  #isAlive(
+  #isSessionValid(
     { sequence, opened }: ClientSession,
     newest: Session | undefined,
     time: Millis,
   ): boolean {
-    const life = this.#sessions.lifeMillis;
-    if (newest !== undefined) return newest.sequence < sequence && newest.time + life > time;
+    const lifetimeMillis = this.#sessions.lifeMillis;
+    if (newest !== undefined)
+      return newest.sequence < sequence && newest.time + lifetimeMillis > time;
     // The client is unknown. Either none of its commands was applied, or that is so long ago that its session
     // was forgotten. The session cannot be forgotten if it is younger than the lifetime of sessions. We also
     // refuse a session that began far in the future, because its time would become the time of the log.
-    return opened + life > time && opened < time + life;
+    return opened + lifetimeMillis > time && opened < time + lifetimeMillis;
   }
 
-  #appended(first: LogIndex, entries: readonly Entry[], now: Millis): void {
+  #onAppended(first: LogIndex, entries: readonly Entry[], now: Millis): void {
     let newest: Millis | undefined;
     for (let offset = 0; offset < entries.length; offset++) {
       const entry = entries[offset];
@@ -152,25 +153,26 @@ export class Repeats {
       else known.push(session);
       if (newest === undefined || time > newest) newest = time;
     }
-    if (newest !== undefined) this.#time = { log: Math.max(this.timeAt(now), newest), own: now };
+    if (newest !== undefined)
+      this.#timeAnchor = { log: Math.max(this.timeAt(now), newest), own: now };
   }
 
-  #truncated(from: LogIndex): void {
+  #onTruncated(from: LogIndex): void {
     for (const [client, sessions] of this.#unapplied) {
-      const gone = sessions.findIndex(({ index }) => index >= from);
-      if (gone === 0) this.#unapplied.delete(client);
-      else if (gone > 0) sessions.length = gone;
+      const firstTruncated = sessions.findIndex(({ index }) => index >= from);
+      if (firstTruncated === 0) this.#unapplied.delete(client);
+      else if (firstTruncated > 0) sessions.length = firstTruncated;
     }
   }
 
   /** The time of the log when the node's own time is `now`. */
   timeAt(now: Millis): Millis {
-    return Math.floor(this.#time.log + (now - this.#time.own));
+    return Math.floor(this.#timeAnchor.log + (now - this.#timeAnchor.own));
   }
 }
 
 /** Divides the commands into groups, so that no client has two commands in one group. */
-export function apart(commands: readonly Asked[]): readonly (readonly Asked[])[] {
+export function batchByDistinctClient(commands: readonly Asked[]): readonly (readonly Asked[])[] {
   const groups: Asked[][] = [];
   let clients = new Set<string>();
   for (const each of commands) {

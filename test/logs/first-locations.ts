@@ -1,4 +1,4 @@
-import { checkFound } from "../../src/hosts/cli/check/check-folder.ts";
+import { checkFoundFiles } from "../../src/hosts/cli/check/check-folder.ts";
 import { textReport } from "../../src/hosts/cli/check/check-report.ts";
 import type { LabFolder } from "../../src/sources/files/index.ts";
 import { checkSubmission, defaultTask } from "../../src/teaching/marking/index.ts";
@@ -13,7 +13,7 @@ export function firstLocationsIn(lab: LabFolder) {
 /** The text that `raft-lab check` prints for these files. */
 export function checkTextOf(lab: LabFolder): string {
   const found = { toLab: () => lab, paths: new Map(), lines: null, notices: [], skipped: [] };
-  return textReport({ ...checkFound(found), analyses: [] }, "");
+  return textReport({ ...checkFoundFiles(found), analyses: [] }, "");
 }
 
 function firstOfCheck(lab: LabFolder): string | undefined {

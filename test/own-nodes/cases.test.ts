@@ -4,8 +4,11 @@ import { copyFile, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { suite, test } from "node:test";
-import { feedOwnNodes, type EndedNodes } from "../../src/hosts/cli/run/own-nodes-feed.ts";
-import { isBroken, ownNodesText } from "../../src/hosts/cli/run/own-nodes-report.ts";
+import {
+  executeOwnNodes,
+  type FinishedOwnNodesRun,
+} from "../../src/hosts/cli/run/execute-own-nodes.ts";
+import { hasRuleViolation, ownNodesText } from "../../src/hosts/cli/run/own-nodes-report.ts";
 import type { Run } from "../../src/run/index.ts";
 import { readSetup } from "../../src/sources/own-nodes/setup/index.ts";
 import { debianPython } from "../../tools/python.mjs";
@@ -22,7 +25,7 @@ interface Case {
   /** Stops the run as soon as it holds. `said` is the progress so far. */
   until?(run: Run, said: string): boolean;
   /** `text` is what follows the progress. */
-  verify(text: string, ended: EndedNodes): void;
+  verify(text: string, ended: FinishedOwnNodesRun): void;
 }
 
 const maelstrom = (...flags: readonly string[]) => ({
@@ -44,21 +47,21 @@ const cases: readonly Case[] = [
     setup: maelstrom(),
     seconds: 60,
     until: hasLeader,
-    verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !isBroken(ended)),
+    verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !hasRuleViolation(ended)),
   },
   {
     name: "bodies without a type are carried, and show a leader",
     setup: maelstrom("untyped"),
     seconds: 60,
     until: hasLeader,
-    verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !isBroken(ended)),
+    verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !hasRuleViolation(ended)),
   },
   {
     name: "a Python that ignores its environment calls through the router with {peers}",
     setup: { wire: "http", command: http().command.toSpliced(1, 0, "-I") },
     seconds: 60,
     until: hasLeader,
-    verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !isBroken(ended)),
+    verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !hasRuleViolation(ended)),
   },
   {
     name: "a leader that exits with 1 at its twelfth entry breaks a rule, and its last line is shown",
@@ -66,7 +69,7 @@ const cases: readonly Case[] = [
     seconds: 120,
     until: ({ history }) => history.findings.length > 0,
     verify(text, ended) {
-      assert.ok(isBroken(ended));
+      assert.ok(hasRuleViolation(ended));
       assert.match(text, /^error .* dies with exit code 1\.\n +\| the leader gives up at/m);
       assert.match(
         text,
@@ -81,7 +84,7 @@ const cases: readonly Case[] = [
     seconds: 60,
     until: hasLeader,
     verify(text, ended) {
-      assert.ok(!isBroken(ended));
+      assert.ok(!hasRuleViolation(ended));
       assert.match(text, /^Elects a leader +yes .*\nReplicates +not tested .* "client" in /m);
       assert.doesNotMatch(text, /Not checked|save and apply/);
     },
@@ -103,7 +106,7 @@ const cases: readonly Case[] = [
     setup: maelstrom("odd-beat"),
     seconds: 60,
     until: hasLeader,
-    verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !isBroken(ended)),
+    verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !hasRuleViolation(ended)),
   },
   {
     name: "a finding names its message, and guesses no line of code",
@@ -163,7 +166,7 @@ const cases: readonly Case[] = [
   },
 ];
 
-async function runCase(each: Case, project: string): Promise<EndedNodes> {
+async function runCase(each: Case, project: string): Promise<FinishedOwnNodesRun> {
   const { program = "node.py", seconds, hasFaults = false } = each;
   await copyFile(join(import.meta.dirname, "cases", program), join(project, program));
   const parsed = readSetup(JSON.stringify(each.setup), project);
@@ -175,7 +178,7 @@ async function runCase(each: Case, project: string): Promise<EndedNodes> {
     onChange: (run: Run) => (each.until?.(run, said) === true ? stopping.abort() : undefined),
   };
   const asked = { name: "case", seed: 7, seconds, hasFaults };
-  return await feedOwnNodes(parsed.setup, asked, progress, stopping.signal);
+  return await executeOwnNodes(parsed.setup, asked, progress, stopping.signal);
 }
 
 suite("the result of a run says what happened", { concurrency: 3 }, () => {

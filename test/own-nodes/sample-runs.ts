@@ -3,7 +3,10 @@ import assert from "node:assert/strict";
 import { copyFile, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { feedOwnNodes, type EndedNodes } from "../../src/hosts/cli/run/own-nodes-feed.ts";
+import {
+  executeOwnNodes,
+  type FinishedOwnNodesRun,
+} from "../../src/hosts/cli/run/execute-own-nodes.ts";
 import type { Finding } from "../../src/rules/index.ts";
 import { loadSetup, setupName } from "../../src/sources/own-nodes/index.ts";
 
@@ -45,7 +48,10 @@ export const markedBugs: readonly MarkedBug[] = [
 
 const sample = join(import.meta.dirname, "../../media/sample");
 
-export async function runSample(bug: MarkedBug | undefined, seed: number): Promise<EndedNodes> {
+export async function runSample(
+  bug: MarkedBug | undefined,
+  seed: number,
+): Promise<FinishedOwnNodesRun> {
   const project = await mkdtemp(join(tmpdir(), "raft-lab-sample-"));
   try {
     const text = await readFile(join(sample, "raft.py"), "utf8");
@@ -55,14 +61,19 @@ export async function runSample(bug: MarkedBug | undefined, seed: number): Promi
     const parsed = await loadSetup(project);
     assert.ok(parsed?.kind === "read", JSON.stringify(parsed));
     const asked = { name: "sample", seed, seconds: undefined, hasFaults: true };
-    return await feedOwnNodes(parsed.setup, asked, { report() {} }, new AbortController().signal);
+    return await executeOwnNodes(
+      parsed.setup,
+      asked,
+      { report() {} },
+      new AbortController().signal,
+    );
   } finally {
     await rm(project, { recursive: true, force: true });
   }
 }
 
 /** What is wrong with the result; undefined if the right sample is clean, or the bug is an error of its rule. */
-export function missOf(bug: MarkedBug | undefined, ended: EndedNodes): string | undefined {
+export function missOf(bug: MarkedBug | undefined, ended: FinishedOwnNodesRun): string | undefined {
   const cause = ended.run.description.diagnoses?.[0]?.cause;
   if (bug === undefined) return ended.findings[0]?.text ?? ended.result.warnings[0]?.text;
   if (!cause) return "no cause was named";

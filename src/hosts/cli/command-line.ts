@@ -2,7 +2,7 @@ import { checkOptions, checksSubcommand, checkSubcommand } from "./check/check.t
 import { UsageError } from "./failure.ts";
 import { leadersSubcommand } from "./leaders/leaders.ts";
 import { markSubcommand } from "./mark.ts";
-import { overview } from "./overview.ts";
+import { helpOverview } from "./overview.ts";
 import { pageSubcommand } from "./page.ts";
 import { recordSubcommand } from "./record/record.ts";
 import { reportSubcommand } from "./report.ts";
@@ -33,7 +33,7 @@ export function runCommandLine(args: readonly string[], terminal: Terminal): Pro
 const unnamed = subcommand({
   name: "",
   options: checkOptions,
-  help: overview,
+  help: helpOverview,
   run({ args, positionals: [name] }, terminal) {
     if (name === undefined) throw new UsageError("name a command");
     const named = [checkSubcommand, checksSubcommand].find((each) => each.name === name);

@@ -2,7 +2,7 @@ import { oneLine } from "../../sources/files/node/index.ts";
 import type { Terminal } from "./terminal.ts";
 
 /** The exit code of every subcommand if the command is wrong, or a file cannot be read or written. */
-export const wrongExitCode = 2;
+export const errorExitCode = 2;
 
 /** The command cannot be carried out as it was typed. The user reads these lines, and where the help is. */
 export class UsageError extends Error {
@@ -17,7 +17,7 @@ export class UsageError extends Error {
 /** Prints why the command fails, and returns the exit code. */
 export function fail({ err }: Terminal, ...sentences: readonly string[]): number {
   for (const sentence of sentences) err(`raft-lab: ${oneLine(sentence)}\n`);
-  return wrongExitCode;
+  return errorExitCode;
 }
 
 /** Says why a file or folder that the user named cannot be read. `error` is the name of the error. */

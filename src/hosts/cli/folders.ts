@@ -17,7 +17,7 @@ const maxDepth = 64;
  * Lists the folder and all folders below it, in order, as paths from `root`; no more than `max`. Links are
  * not followed. Hidden folders, folders of packages, and folders that macOS adds to a zip are left out.
  */
-export async function foldersFrom(
+export async function listFoldersRecursively(
   root: string,
   max = Number.POSITIVE_INFINITY,
 ): Promise<{
@@ -54,7 +54,7 @@ const maxSearchedFolders = 1_000;
 
 /** The folders below this one that hold files of nodes, or else those with files that are named as logs. */
 export async function labFoldersBelow(folder: string): Promise<readonly string[]> {
-  const { folders } = await foldersFrom(folder, maxSearchedFolders);
+  const { folders } = await listFoldersRecursively(folder, maxSearchedFolders);
   const found: string[] = [];
   const withLogs: string[] = [];
   for (const below of folders.slice(1)) {

@@ -8,7 +8,7 @@ import { hasErrorCode, serveJobs } from "../../platform/node/index.ts";
 import { searchJob, testWorkerJob } from "../../sources/go-tests/index.ts";
 import { submissionsJob } from "../../teaching/marking/index.ts";
 import { runCommandLine } from "./command-line.ts";
-import { wrongExitCode } from "./failure.ts";
+import { errorExitCode } from "./failure.ts";
 
 // The command is one file, so its thread runs this file, too.
 if (isMainThread) void main();
@@ -46,7 +46,7 @@ function printerTo(stream: NodeJS.WriteStream): (text: string) => void {
     isOpen = false;
     if (!isCut) return;
     process.stderr.write("raft-lab: the output cannot be written: the disk is full\n");
-    process.exitCode = wrongExitCode;
+    process.exitCode = errorExitCode;
   });
   return (text) => void (isOpen && stream.write(text));
 }

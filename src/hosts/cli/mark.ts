@@ -24,10 +24,10 @@ import {
   type Task,
 } from "../../teaching/marking/index.ts";
 import { errorName } from "../../cluster/index.ts";
-import { formatReadError, UsageError, wrongExitCode } from "./failure.ts";
+import { errorExitCode, formatReadError, UsageError } from "./failure.ts";
 import { refuseUnwritable } from "./out-file.ts";
-import { onlyPath, subcommand } from "./subcommand.ts";
-import { parseTaskFile, taskAt } from "./task-file.ts";
+import { requireSinglePath, subcommand } from "./subcommand.ts";
+import { loadTaskFile, parseTaskFile } from "./task-file.ts";
 import type { Terminal } from "./terminal.ts";
 
 const help = `Usage: raft-lab mark FOLDER [--task FILE] [--answers FILE] [--out FILE] ...
@@ -85,7 +85,7 @@ export const markSubcommand = subcommand({
     const what = isSingle
       ? "SUBMISSION: a folder, a zip or a report"
       : "FOLDER that contains the submissions";
-    const path = onlyPath(positionals, `name the ${what}`, "name one folder only");
+    const path = requireSinglePath(positionals, `name the ${what}`, "name one folder only");
     for (const file of marks) checkForm(file, isSingle);
     if (answers !== undefined) checkAnswersFile(answers, marks);
     const out = answers === undefined ? marks : [...marks, answers];
@@ -142,7 +142,7 @@ async function taskFor(
   nearby: string | undefined,
   { err }: Terminal,
 ): Promise<{ readonly task: Task; readonly folder: string | undefined }> {
-  if (file !== undefined) return { task: await taskAt(file), folder: dirname(file) };
+  if (file !== undefined) return { task: await loadTaskFile(file), folder: dirname(file) };
   const found = nearby === undefined ? undefined : await findTask(nearby);
   if (found === undefined) return { task: defaultTask, folder: undefined };
   if (found.problem !== null) throw new UsageError(found.problem);
@@ -179,7 +179,7 @@ async function markAll(
   const textFor = (file: string) =>
     file === answers ? answersCsvText(marked) : classFile(file, marked);
   await write(out, path, textFor, terminal);
-  if (submissions.every(({ problem }) => problem !== null)) return wrongExitCode;
+  if (submissions.every(({ problem }) => problem !== null)) return errorExitCode;
   return submissions.every(isFull) ? 0 : 1;
 }
 
@@ -202,7 +202,7 @@ async function markOne(
   await write(out, path, textFor, terminal);
   // Autograders read any other code as a failure of the autograder itself.
   if (out.some((file) => isForAutograder(basename(file)))) return 0;
-  if (submission.problem !== null) return wrongExitCode;
+  if (submission.problem !== null) return errorExitCode;
   return isFull(submission) ? 0 : 1;
 }
 

@@ -1,5 +1,5 @@
 /** What `raft-lab --help` prints. It must fit on a screen of 24 lines and 80 columns. */
-export const overview = `Usage: raft-lab COMMAND [OPTIONS]
+export const helpOverview = `Usage: raft-lab COMMAND [OPTIONS]
 
 Logs and node files
   check     find problems in the files or logs of a Raft cluster

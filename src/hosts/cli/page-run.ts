@@ -17,7 +17,10 @@ import type { Terminal } from "./terminal.ts";
 const nothingFound = 3;
 
 /** The run for a page: that of one saved run, report or page, or that of logs. A number is the exit code. */
-export async function runAt(paths: readonly string[], terminal: Terminal): Promise<Run | number> {
+export async function loadRunForPage(
+  paths: readonly string[],
+  terminal: Terminal,
+): Promise<Run | number> {
   for (const path of paths) {
     if (!(await mayHoldRunAt(path))) continue;
     if (paths.length > 1)

@@ -5,15 +5,15 @@ import { parseScenario } from "../../sources/scenario/index.ts";
 import { isPracticeAlone } from "../../teaching/marking/index.ts";
 import { filesOfTask } from "../../teaching/practice/index.ts";
 import { UsageError } from "./failure.ts";
-import { taskAt } from "./task-file.ts";
+import { loadTaskFile } from "./task-file.ts";
 import type { Terminal } from "./terminal.ts";
 
 /** What a student's page needs of the task in this file. */
-export async function courseAt(
+export async function loadTaskFilesForPage(
   path: string,
   { out }: Terminal,
 ): Promise<ReadonlyMap<string, string>> {
-  const whole = await taskAt(path);
+  const whole = await loadTaskFile(path);
   if (whole.practice === undefined) {
     throw new UsageError(
       `${path} has no "practice", so it names no puzzles and no questions. raft-lab mark --example shows how`,

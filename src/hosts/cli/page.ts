@@ -17,8 +17,8 @@ import { exportPrivacyNotice } from "../../views/wording/index.ts";
 import { inEnglish } from "../../views/wording/sentences/index.ts";
 import { fail, UsageError } from "./failure.ts";
 import { refuseUnwritable } from "./out-file.ts";
-import { runAt } from "./page-run.ts";
-import { courseAt } from "./page-task.ts";
+import { loadRunForPage } from "./page-run.ts";
+import { loadTaskFilesForPage } from "./page-task.ts";
 import { subcommand, type ParsedArguments } from "./subcommand.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -64,8 +64,8 @@ async function page(
       `${plainPageName} is missing beside this program. Install Raft Lab again`,
     );
   }
-  const course = task === undefined ? undefined : await courseAt(task, terminal);
-  const run = positionals.length === 0 ? undefined : await runAt(positionals, terminal);
+  const course = task === undefined ? undefined : await loadTaskFilesForPage(task, terminal);
+  const run = positionals.length === 0 ? undefined : await loadRunForPage(positionals, terminal);
   if (typeof run === "number") return run;
   const content: PageContent = { run: run && announced(run, terminal), course };
   try {

@@ -7,8 +7,8 @@ import { createTranslator } from "../../views/wording/index.ts";
 import { fail, formatReadError, UsageError } from "./failure.ts";
 import { labFoldersBelow } from "./folders.ts";
 import { refuseUnwritable } from "./out-file.ts";
-import { onlyPath, subcommand, type ParsedArguments } from "./subcommand.ts";
-import { taskAt } from "./task-file.ts";
+import { requireSinglePath, subcommand, type ParsedArguments } from "./subcommand.ts";
+import { loadTaskFile } from "./task-file.ts";
 import type { Terminal } from "./terminal.ts";
 
 const help = `Usage: raft-lab report FOLDER_OR_RUN --out FILE.html|FILE.pdf|FILE.md
@@ -50,7 +50,7 @@ async function report(
   { values, positionals }: ParsedArguments<typeof options>,
   terminal: Terminal,
 ): Promise<number> {
-  const source = onlyPath(
+  const source = requireSinglePath(
     positionals,
     "name a FOLDER or a saved run",
     "name one FOLDER or one saved run only",
@@ -61,7 +61,7 @@ async function report(
     throw new UsageError("the name after --out must end with .html, .pdf or .md");
   }
   await refuseUnwritable(out);
-  const set = task === undefined ? undefined : await taskAt(task);
+  const set = task === undefined ? undefined : await loadTaskFile(task);
   // If Ctrl+C ended the process at once, the browser would go on, and leave its profile behind.
   const signal = /\.pdf$/i.test(out) ? terminal.interrupted?.() : undefined;
   const request = {

@@ -1,7 +1,7 @@
 import { parseArgs, type ParseArgsConfig } from "node:util";
 import { NoTemporaryFolder } from "../../platform/node/index.ts";
 import { oneLine } from "../../sources/files/node/index.ts";
-import { fail, UsageError, wrongExitCode } from "./failure.ts";
+import { errorExitCode, fail, UsageError } from "./failure.ts";
 import type { Terminal } from "./terminal.ts";
 
 type Options = NonNullable<ParseArgsConfig["options"]>;
@@ -42,7 +42,7 @@ export function subcommand<const O extends Options>(definition: Definition<O>): 
       const lines = error.lines.map((line) => oneLine(line));
       const command = `raft-lab ${name}`.trim();
       terminal.err(`raft-lab: ${lines.join("\n")}\nSee ${command} --help.\n`);
-      return wrongExitCode;
+      return errorExitCode;
     }
   };
   return { name, start };
@@ -59,7 +59,7 @@ function parse<O extends Options>(args: readonly string[], options: O): ParsedAr
 }
 
 /** The one path among the arguments. `missing` and `several` are the sentences for the user otherwise. */
-export function onlyPath(
+export function requireSinglePath(
   [path, other]: readonly string[],
   missing: string,
   several: string,

@@ -4,7 +4,7 @@ import { openTask, type Task } from "../../teaching/marking/index.ts";
 import { formatReadError, UsageError } from "./failure.ts";
 
 /** Reads the task in the file of `--task`. */
-export async function taskAt(path: string): Promise<Task> {
+export async function loadTaskFile(path: string): Promise<Task> {
   const bytes = await readFile(path).catch((error: unknown) => {
     const name = errorName(error);
     throw new UsageError(

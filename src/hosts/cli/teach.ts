@@ -21,7 +21,7 @@ import {
   oneLine,
   type FoundLines,
 } from "../../sources/files/node/index.ts";
-import { fail, formatReadError, UsageError, wrongExitCode } from "./failure.ts";
+import { errorExitCode, fail, formatReadError, UsageError } from "./failure.ts";
 import { refuseUnwritable } from "./out-file.ts";
 import { subcommand, type ParsedArguments } from "./subcommand.ts";
 import type { Terminal } from "./terminal.ts";
@@ -74,7 +74,7 @@ async function teach(
   }
   const { sample, unread } = await sampledLogs(logs, { forms: existing?.forms ?? [], folder });
   for (const name of unread) fail(terminal, `${name} cannot be read to its end`);
-  if (unread.length > 0 && sample.count === 0) return wrongExitCode;
+  if (unread.length > 0 && sample.count === 0) return errorExitCode;
   const offered = await inSlices(learnedLines(sample));
   const before = await inSlices(resultWith(sample, []));
   terminal.out(`So far, Raft Lab finds ${before.text}.\n`);

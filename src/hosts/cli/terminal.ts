@@ -5,7 +5,7 @@ export interface Terminal {
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
   readonly version: () => Promise<string>;
-  /** Asks the user, and returns the answer; null if they stop. Missing if nobody sits at the terminal. */
+  /** Asks the user, and returns their answer; null if they stop. Missing if nobody sits at the terminal. */
   readonly ask?: (question: string) => Promise<string | null>;
   /**
    * A command calls this if it must stop its work before the process ends. From then on, Ctrl+C no longer

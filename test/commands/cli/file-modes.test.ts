@@ -3,7 +3,7 @@ import { chmod, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
-import { saveOut } from "../../../src/hosts/cli/save-out.ts";
+import { saveRunToOutFile } from "../../../src/hosts/cli/save-run-file.ts";
 import { openRun } from "../../../src/sources/saved/index.ts";
 import { folderWith } from "../../marking/class-with.ts";
 import { modeOf, setUmask, withModes } from "../../support/file-modes.ts";
@@ -16,7 +16,7 @@ async function write(folder: string, name: string): Promise<void> {
   const path = join(folder, name);
   if (name === "run.rafttrace") {
     const opened = await openRun(trace);
-    assert(opened.kind === "run" && (await saveOut(opened.run, path, quiet)));
+    assert(opened.kind === "run" && (await saveRunToOutFile(opened.run, path, quiet)));
     return;
   }
   const args =

@@ -7,7 +7,7 @@ import { test, type TestContext } from "node:test";
 import { gzipSync } from "node:zlib";
 import * as v from "valibot";
 import { visibleNamesIn } from "../../support/visible-names.ts";
-import { foldersFrom } from "../../../src/hosts/cli/folders.ts";
+import { listFoldersRecursively } from "../../../src/hosts/cli/folders.ts";
 import { runCommandLine, subcommands } from "../../../src/hosts/cli/command-line.ts";
 
 // Tests the command with real output of raftos, and with folders that are made here. The command runs as a
@@ -360,8 +360,8 @@ test("help and version are told", async () => {
 
 test("a folder that cannot be listed is told, and the others are still visited", async (t) => {
   const folder = await folderWith(t, { "a/127.0.0.1_1.log": good });
-  assert.deepEqual(await foldersFrom(folder), { folders: ["", "a"], unreadable: [] });
-  const none = await foldersFrom(join(folder, "none"));
+  assert.deepEqual(await listFoldersRecursively(folder), { folders: ["", "a"], unreadable: [] });
+  const none = await listFoldersRecursively(join(folder, "none"));
   assert.deepEqual(none, { folders: [""], unreadable: [{ folder: "", error: "ENOENT" }] });
 });
 

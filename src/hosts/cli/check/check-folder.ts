@@ -19,7 +19,7 @@ import {
   type FoundFiles,
   type FileNotice,
 } from "../../../sources/files/node/index.ts";
-import type { LogsRead } from "./read-summary.ts";
+import type { LogReadSummary } from "./read-summary.ts";
 
 /** A finding, or a notice about reading a file, as the terminal prints it. */
 export interface PrintedFinding {
@@ -39,7 +39,7 @@ export interface RelatedLine {
   readonly message: string;
 }
 
-export interface CheckedFolder extends LogsRead {
+export interface FolderCheckResult extends LogReadSummary {
   /** The number of checked files. A file counts only if Raft Lab can read at least one of its lines. */
   readonly files: number;
   /** Sorted by file, line and character. */
@@ -55,15 +55,15 @@ export interface CheckedFolder extends LogsRead {
  *
  * @throws the system's error if the folder cannot be read
  */
-export async function checkFolder(folder: string): Promise<CheckedFolder> {
-  return checkFound(await findInFolder(folder));
+export async function checkFolder(folder: string): Promise<FolderCheckResult> {
+  return checkFoundFiles(await findInFolder(folder));
 }
 
 /** Checks files against each other. `linesFolder` is where the search for their `raft-lines.json` began. */
-export function checkFound(
+export function checkFoundFiles(
   found: Pick<FoundFiles, "toLab" | "paths" | "lines" | "notices" | "skipped">,
   linesFolder = "",
-): CheckedFolder {
+): FolderCheckResult {
   const lab = found.toLab();
   const named = (file: string) => found.paths.get(file) ?? file;
   const printed = (problem: Problem) => withPaths(fromProblem(problem), named);
@@ -100,7 +100,7 @@ function locationsOf(problems: readonly Problem[]): string {
  *
  * @throws the system's error if the folder cannot be read
  */
-export async function checksOnFolder(folder: string): Promise<readonly TraceCheckResult[]> {
+export async function runTraceChecksOnFolder(folder: string): Promise<readonly TraceCheckResult[]> {
   return checksOn((await findInFolder(folder)).toLab());
 }
 
@@ -124,7 +124,7 @@ export function readErrorFindings(
 }
 
 /** The same finding, but its files are named by their paths from the folder that the user named. */
-export function moved(finding: PrintedFinding, below: string): PrintedFinding {
+export function withPathPrefix(finding: PrintedFinding, below: string): PrintedFinding {
   return withPaths(finding, (file) => (below === "" ? file : posix.join(below, file)));
 }
 

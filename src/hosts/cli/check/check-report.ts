@@ -9,9 +9,9 @@ import {
 import { toTerminalSafeJson, type Severity } from "../../../sources/text/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import type { PrintedFinding } from "./check-folder.ts";
-import { formatReadSummary, type LogsRead } from "./read-summary.ts";
+import { formatReadSummary, type LogReadSummary } from "./read-summary.ts";
 
-export interface CheckReport extends LogsRead {
+export interface CheckReport extends LogReadSummary {
   /** The names of their files are paths from the folder that the user named. */
   readonly findings: readonly PrintedFinding[];
   /** The lines from which the findings follow. They are not counted, and the JSON leaves them out. */
@@ -31,7 +31,7 @@ export interface CheckReport extends LogsRead {
 export function textReport(report: CheckReport, folder: string, isWhole = false): string {
   const { causes, findings, analyses, files, folders } = report;
   const counts = (["error", "warning"] as const)
-    .map((severity) => counted(countOf(findings, severity), severity))
+    .map((severity) => counted(countBySeverity(findings, severity), severity))
     .join(", ");
   // "0 errors" would read as if all were well.
   const said = files === 0 ? "nothing was checked" : counts;
@@ -106,6 +106,6 @@ export function jsonReport({ findings }: CheckReport): string {
   return toTerminalSafeJson(list);
 }
 
-export function countOf(findings: readonly PrintedFinding[], severity: Severity): number {
+export function countBySeverity(findings: readonly PrintedFinding[], severity: Severity): number {
   return findings.filter((finding) => finding.severity === severity).length;
 }

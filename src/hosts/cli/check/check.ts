@@ -20,13 +20,18 @@ import {
   tooManyLinesText,
   UsageError,
 } from "../failure.ts";
-import { foldersFrom, labFoldersBelow } from "../folders.ts";
-import { isJsonFormat, onlyPath, subcommand } from "../subcommand.ts";
+import { labFoldersBelow, listFoldersRecursively } from "../folders.ts";
+import { isJsonFormat, requireSinglePath, subcommand } from "../subcommand.ts";
 import type { Terminal } from "../terminal.ts";
-import { checkFound, checksOnFolder, moved, type PrintedFinding } from "./check-folder.ts";
-import { countOf, jsonReport, textReport, type CheckReport } from "./check-report.ts";
-import { checksReport } from "./checks-report.ts";
-import { formatReadSummary, noLogsRead, withLogsRead } from "./read-summary.ts";
+import {
+  checkFoundFiles,
+  runTraceChecksOnFolder,
+  withPathPrefix,
+  type PrintedFinding,
+} from "./check-folder.ts";
+import { countBySeverity, jsonReport, textReport, type CheckReport } from "./check-report.ts";
+import { formatChecksReport } from "./checks-report.ts";
+import { emptyReadSummary, formatReadSummary, mergeReadSummaries } from "./read-summary.ts";
 
 const checkHelp = `Usage: raft-lab check FOLDER_OR_FILES [--recursive] [--format text|json] [--all]
 
@@ -100,8 +105,8 @@ export const checksSubcommand = subcommand({
     const problem = await whyNoFolder(folder);
     if (problem !== undefined) return fail(terminal, problem);
     try {
-      const outcome = await checksOnFolder(folder);
-      terminal.out(checksReport(outcome));
+      const outcome = await runTraceChecksOnFolder(folder);
+      terminal.out(formatChecksReport(outcome));
       return outcome.some(({ verdict }) => verdict.kind === "broken") ? 1 : 0;
     } catch (error) {
       return fail(terminal, formatReadError(folder, errorName(error)));
@@ -110,7 +115,7 @@ export const checksSubcommand = subcommand({
 });
 
 function folderIn(paths: readonly string[]): string {
-  return onlyPath(paths, "name a FOLDER", "name one FOLDER only");
+  return requireSinglePath(paths, "name a FOLDER", "name one FOLDER only");
 }
 
 async function folderToCheck(paths: readonly string[], { err }: Terminal): Promise<string> {
@@ -148,7 +153,7 @@ async function checkNamed(
   if (failures.length > 0) return fail(terminal, ...failures);
   const budget = new LineBudget();
   const named = await findNamed(paths, { budget });
-  const found = checkFound(named, dirname(paths[0] ?? "."));
+  const found = checkFoundFiles(named, dirname(paths[0] ?? "."));
   const checked = { ...found, analyses: form === "json" ? [] : found.analysesIn("") };
   print(checked, "", form, terminal);
   if (budget.isExceeded) return fail(terminal, tooManyLinesText);
@@ -170,7 +175,7 @@ async function checkFolders(
     failures.push(formatReadError(join(folder, below), error));
   };
   const { folders, unreadable } = recursive
-    ? await foldersFrom(folder)
+    ? await listFoldersRecursively(folder)
     : { folders: [""], unreadable: [] };
   const readable = folders.filter((below) => !unreadable.some((each) => each.folder === below));
   const budget = new LineBudget();
@@ -187,16 +192,16 @@ async function checkFolders(
   const findings = new Map<string, PrintedFinding>();
   const causes: (readonly PrintedFinding[])[] = [];
   const analyses: (readonly LeaderAnalysis[])[] = [];
-  let [files, logs] = [0, noLogsRead];
+  let [files, logs] = [0, emptyReadSummary];
   let isRefused = false;
   for await (const found of all) {
     isRefused ||= found.notices.some(({ notice }) => isLimitExceededNotice(notice));
-    const checked = checkFound(found);
+    const checked = checkFoundFiles(found);
     files += checked.files;
-    causes.push(checked.causes.map((each) => moved(each, found.below)));
+    causes.push(checked.causes.map((each) => withPathPrefix(each, found.below)));
     if (form !== "json") analyses.push(checked.analysesIn(join(folder, found.below)));
-    logs = withLogsRead(logs, checked, (file) => join(folder, found.below, file));
-    for (const finding of checked.findings.map((each) => moved(each, found.below))) {
+    logs = mergeReadSummaries(logs, checked, (file) => join(folder, found.below, file));
+    for (const finding of checked.findings.map((each) => withPathPrefix(each, found.below))) {
       findings.set(JSON.stringify(finding), finding);
     }
   }
@@ -228,7 +233,7 @@ function print(
 }
 
 function exitCodeOf(outcome: CheckReport, below: readonly string[], { err }: Terminal): number {
-  if (outcome.files > 0) return countOf(outcome.findings, "error") > 0 ? 1 : 0;
+  if (outcome.files > 0) return countBySeverity(outcome.findings, "error") > 0 ? 1 : 0;
   err(`raft-lab: ${nothingChecked(outcome, below)}\n`);
   return 3;
 }

@@ -7,7 +7,7 @@ const verdictLabels = { holds: "holds", broken: "broken", notJudged: "cannot be 
  * Prints a line for each check: first the broken ones, then those that hold, then those that cannot be
  * decided. The last line counts them.
  */
-export function checksReport(results: readonly TraceCheckResult[]): string {
+export function formatChecksReport(results: readonly TraceCheckResult[]): string {
   const width = Math.max(0, ...results.map(({ id }) => id.length));
   const of = (kind: TraceCheckResult["verdict"]["kind"]) =>
     results.filter(({ verdict }) => verdict.kind === kind);

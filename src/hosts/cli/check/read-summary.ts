@@ -11,19 +11,19 @@ import { listed, sanitizeForDisplay } from "../../../sources/text/index.ts";
 import { oneLine, type SkippedFile } from "../../../sources/files/node/index.ts";
 
 /** What was read of printed logs, and those in which too little is understood. */
-export interface LogsRead {
+export interface LogReadSummary {
   readonly read: WhatWasRead;
   readonly skipped: readonly SkippedFile[];
 }
 
-export const noLogsRead: LogsRead = { read: emptyReadStatistics, skipped: [] };
+export const emptyReadSummary: LogReadSummary = { read: emptyReadStatistics, skipped: [] };
 
 /** Adds the logs of one more folder. `pathOf` makes the path that is printed of the name of a file in it. */
-export function withLogsRead(
-  before: LogsRead,
-  { read, skipped }: LogsRead,
+export function mergeReadSummaries(
+  before: LogReadSummary,
+  { read, skipped }: LogReadSummary,
   pathOf: (file: string) => string,
-): LogsRead {
+): LogReadSummary {
   const moved = ({ count, first }: TesterLines) => ({
     count,
     first: first && { ...first, file: pathOf(first.file) },
@@ -42,7 +42,7 @@ export function withLogsRead(
 }
 
 /** Says what was read, in lines that each end with a newline. Empty if there are no printed logs. */
-export function formatReadSummary({ read, skipped }: LogsRead): string {
+export function formatReadSummary({ read, skipped }: LogReadSummary): string {
   const { logs, failedTests, complaints } = read;
   const unknown = skipped.filter(({ missed }) => missed > 0);
   const others = skipped.filter(({ missed }) => missed === 0);
@@ -110,10 +110,10 @@ function countsText(read: WhatWasRead): string {
   if (read.isGuessed) return `Read ${counted(logs, "log")}.`;
   // A student's node may print only lines that are not understood. Then it is not counted.
   const lines = guesses > 0 && missed > 0 ? "understood lines" : "lines";
-  const least = mayLackLeaders && leaderships > 0 ? "at least " : "";
+  const atLeast = mayLackLeaders && leaderships > 0 ? "at least " : "";
   const ofGroups = groups > 1 ? ` of ${groups} Raft groups` : "";
   const size = `${(runs > 1 || groups > 1) && nodes > 1 ? "up to " : ""}${counted(nodes, "node")}`;
-  return `Read ${counted(logs, "log")}: ${counted(runs, "run")}${ofGroups} with ${lines} of ${size}, ${least}${counted(leaderships, "leadership")}.`;
+  return `Read ${counted(logs, "log")}: ${counted(runs, "run")}${ofGroups} with ${lines} of ${size}, ${atLeast}${counted(leaderships, "leadership")}.`;
 }
 
 function linesText({ understood, guesses, missed }: WhatWasRead): string {

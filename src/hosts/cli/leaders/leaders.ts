@@ -28,10 +28,14 @@ import {
 } from "../../../sources/files/node/index.ts";
 import { isArchive, listed } from "../../../sources/text/index.ts";
 import { readErrorFindings } from "../check/check-folder.ts";
-import { foldersFrom } from "../folders.ts";
+import { listFoldersRecursively } from "../folders.ts";
 import { formatLeaderTables, type LogGroupAnalyses } from "./leader-tables.ts";
 import { leadersJson } from "./leaders-json.ts";
-import { formatReadSummary, withLogsRead, type LogsRead } from "../check/read-summary.ts";
+import {
+  formatReadSummary,
+  mergeReadSummaries,
+  type LogReadSummary,
+} from "../check/read-summary.ts";
 import { findingsText } from "../check/check-report.ts";
 import type { Terminal } from "../terminal.ts";
 import {
@@ -81,7 +85,7 @@ async function leaders(
 ): Promise<number> {
   const [first] = paths;
   if (first === undefined) throw new UsageError("name a FILE or FOLDER");
-  const gathered: Gathered = {
+  const gathered: SearchState = {
     groups: [],
     remarks: new Set(),
     notices: [],
@@ -108,10 +112,14 @@ async function leaders(
   }
   const together = named.map((log) => withInputDoubts(log, gathered.unread));
   const groups = [together, ...gathered.groups].filter((logs) => logs.length > 0);
-  let read: LogsRead = { read: emptyReadStatistics, skipped: gathered.skipped };
+  let read: LogReadSummary = { read: emptyReadStatistics, skipped: gathered.skipped };
   const analysedGroups = groups.flatMap((logs): readonly LogGroupAnalyses[] => {
     const clusters = clustersIn(logs);
-    read = withLogsRead(read, { read: whatWasRead(logs, clusters), skipped: [] }, (file) => file);
+    read = mergeReadSummaries(
+      read,
+      { read: whatWasRead(logs, clusters), skipped: [] },
+      (file) => file,
+    );
     const analyses = analyseLeaders(clusters);
     const files = groups.length === 1 ? [] : logs.map(({ file }) => file);
     return analyses.length === 0 ? [] : [{ files, analyses }];
@@ -146,7 +154,7 @@ async function leaders(
 }
 
 /** What was found so far, beside the logs that the user named. All files are named by their paths. */
-interface Gathered {
+interface SearchState {
   /** The logs below the named folders. Each group is checked by itself. */
   readonly groups: (readonly LabLog[])[];
   /** Lines about files that were not read whole, and about mistakes in `raft-lines.json`. */
@@ -165,7 +173,7 @@ interface Gathered {
 const maxFolders = 10_000;
 
 /** Reads a file, or a folder with all below it. Returns the log, or the logs in the folder itself. */
-async function gather(path: string, gathered: Gathered): Promise<readonly LabLog[]> {
+async function gather(path: string, gathered: SearchState): Promise<readonly LabLog[]> {
   const { options } = gathered;
   if (path === standardInput || !(await stat(path)).isDirectory()) {
     if (!isArchive(path)) {
@@ -178,7 +186,7 @@ async function gather(path: string, gathered: Gathered): Promise<readonly LabLog
   }
   // If the named folder itself cannot be read, the command fails.
   await readdir(path);
-  const { folders } = await foldersFrom(path, maxFolders);
+  const { folders } = await listFoldersRecursively(path, maxFolders);
   if (folders.length === maxFolders) {
     gathered.remarks.add(
       `Only the first ${maxFolders} folders in ${oneLine(path)} were searched.\n`,
@@ -200,7 +208,7 @@ function taken(
   found: FoundFiles,
   folder: string,
   linesFolder: string,
-  gathered: Gathered,
+  gathered: SearchState,
 ): readonly LabLog[] {
   for (const finding of readErrorFindings(found, linesFolder)) {
     gathered.remarks.add(findingsText([finding], folder));

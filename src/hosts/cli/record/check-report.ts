@@ -23,7 +23,7 @@ import { inEnglish } from "../../../views/wording/sentences/index.ts";
 import { quoteForShell } from "./virtual-report.ts";
 
 /** What the report says about one call of the command, besides the lab's result. */
-export interface CheckCall {
+export interface CheckReportOptions {
   /** Whether the code has changed during the check. */
   readonly isOld?: boolean;
   /** The tests that `--run` matches. */
@@ -35,7 +35,7 @@ export interface CheckCall {
 /** Whether the command exits with 0. */
 export function isCheckPassed(
   result: LabCheckResult,
-  { isOld = false, chosen }: CheckCall,
+  { isOld = false, chosen }: CheckReportOptions,
 ): boolean {
   if (isOld) return false;
   return chosen === undefined ? isLabSound(result) : areTestsSound(chosen, result);
@@ -45,8 +45,12 @@ const oldSentence =
   "Your code has changed during the check, so this result is out of date. Check again.";
 
 /** The result of `raft-lab record --check`, as text. `folder` is as the user has typed it. */
-export function labResultText(check: LabCheck, folder: string, call: CheckCall = {}): string {
-  const result = chosenResultOf(check, call);
+export function labResultText(
+  check: LabCheck,
+  folder: string,
+  options: CheckReportOptions = {},
+): string {
+  const result = chosenResultOf(check, options);
   const formatted = formatLabResult(result, inEnglish);
   const { sentence, parts, short, bugs, warnings, summary, limits, last } = formatted;
   const command = (...words: readonly string[]) =>
@@ -55,7 +59,7 @@ export function labResultText(check: LabCheck, folder: string, call: CheckCall =
   const flags = nextFlags(result);
   const advice = seed
     ? [`To see a seed's whole run: ${command("--virtual", "--seed", seed)}`]
-    : call.chosen !== undefined && testsWithoutResult(result).length === 0
+    : options.chosen !== undefined && testsWithoutResult(result).length === 0
       ? []
       : [flags === undefined ? last : `${last} Next: ${command("--check", ...flags)}`];
   const table = [...parts.flatMap(partLines), ...(short === null ? [] : [rowLine(short)])];
@@ -63,11 +67,11 @@ export function labResultText(check: LabCheck, folder: string, call: CheckCall =
     verdictLines(formatted),
     ...bugs.map(bugLines),
     warnings,
-    ...(call.isVerbose === true ? [table, limits] : []),
+    ...(options.isVerbose === true ? [table, limits] : []),
   ];
-  const runs = call.isVerbose === true ? summary : `${summary} --verbose has the details.`;
+  const runs = options.isVerbose === true ? summary : `${summary} --verbose has the details.`;
   const blocks =
-    call.isOld === true
+    options.isOld === true
       ? [[oldSentence], ["Before the change:"], ...results, [runs]]
       : [...results, [sentence, runs, ...advice]];
   const texts = blocks.map((lines) =>
@@ -80,7 +84,7 @@ export function labResultText(check: LabCheck, folder: string, call: CheckCall =
 }
 
 /** With `--run`, the text is about the chosen tests. A part keeps its name only if all its tests are chosen. */
-function chosenResultOf(check: LabCheck, { chosen }: CheckCall): LabCheckResult {
+function chosenResultOf(check: LabCheck, { chosen }: CheckReportOptions): LabCheckResult {
   const whole = labResultOf(check);
   if (chosen === undefined) return whole;
   const result = labResultOf(restrictedTo(chosen, check));
@@ -157,9 +161,9 @@ function rowLine({ name, text }: Pick<FormattedLabPart, "name" | "text">): strin
 const maxResultLines = 12;
 
 /** What is shown while the check runs. `resultLines` has the verdicts and the failures so far. */
-export function checkProgress(check: LabCheck, millis: number, call: CheckCall) {
+export function formatCheckProgress(check: LabCheck, millis: number, options: CheckReportOptions) {
   const { sentence, summary, bugs, verdicts } = formatLabResult(
-    chosenResultOf(check, call),
+    chosenResultOf(check, options),
     inEnglish,
   );
   const resultLines = [
@@ -176,8 +180,8 @@ export function checkProgress(check: LabCheck, millis: number, call: CheckCall) 
 }
 
 /** The same result for other programs: the sentences, and the numbers behind them. It has all tests of the lab. */
-export function labResultJson(check: LabCheck, call: CheckCall = {}): object {
-  const { isOld = false, chosen } = call;
+export function labResultJson(check: LabCheck, options: CheckReportOptions = {}): object {
+  const { isOld = false, chosen } = options;
   const result = labResultOf(check);
   const { sentence, bugs, verdicts, warnings, limits } = formatLabResult(result, inEnglish);
   return {
@@ -185,7 +189,8 @@ export function labResultJson(check: LabCheck, call: CheckCall = {}): object {
     isBuilt: true,
     isSound: !isOld && isLabSound(result),
     isOld,
-    chosen: chosen === undefined ? null : { tests: chosen, isSound: isCheckPassed(result, call) },
+    chosen:
+      chosen === undefined ? null : { tests: chosen, isSound: isCheckPassed(result, options) },
     parts: result.parts,
     short: result.short,
     bugs: result.bugs.map((bug, at) => {

@@ -5,7 +5,12 @@ import {
   type Seed,
 } from "../../../sources/go-tests/index.ts";
 import { UsageError } from "../failure.ts";
-import { isJsonFormat, onlyPath, parseOutOption, type ParsedArguments } from "../subcommand.ts";
+import {
+  isJsonFormat,
+  parseOutOption,
+  requireSinglePath,
+  type ParsedArguments,
+} from "../subcommand.ts";
 
 export interface RecordArguments {
   readonly folder: string;
@@ -88,7 +93,11 @@ function testPatternIn(text: string): TestPattern {
 }
 
 function folderIn({ positionals }: ParsedRecordArguments): string {
-  return onlyPath(positionals, "name the FOLDER that contains the tests", "name one FOLDER only");
+  return requireSinglePath(
+    positionals,
+    "name the FOLDER that contains the tests",
+    "name one FOLDER only",
+  );
 }
 
 export function readRecordArguments(parsed: ParsedRecordArguments): RecordArguments {

@@ -16,14 +16,14 @@ import {
 import { UsageError } from "../failure.ts";
 import { ProgressLine } from "./progress-line.ts";
 import type { RecordArguments } from "./record-arguments.ts";
-import { feedRecording, type Recording } from "./recording-feed.ts";
+import { runRecordingSource, type Recording } from "./run-recording-source.ts";
 import { recordingJson, recordingText, summaryText } from "./recording-report.ts";
 import type { Terminal } from "../terminal.ts";
 import {
-  buildingLine,
+  buildProgressLine,
   formatVirtualReport,
   isImmediateNotice,
-  seedLine,
+  seedResultLine,
 } from "./virtual-report.ts";
 
 export type VirtualRecordResult =
@@ -39,7 +39,7 @@ export type VirtualRecordResult =
     };
 
 /** Runs `raft-lab record --virtual`, and prints its report. */
-export async function recordVirtual(
+export async function recordInVirtualTime(
   options: RecordArguments,
   go: string,
   terminal: Terminal,
@@ -65,10 +65,10 @@ export async function recordVirtual(
     onTried(tried) {
       if (aim.kind !== "once") return;
       seeds.push(tried);
-      write(seedLine(tried));
+      write(seedResultLine(tried));
     },
   });
-  const { result, ...fed } = await feedRecording(source, options, signal).finally(() =>
+  const { result, ...fed } = await runRecordingSource(source, options, signal).finally(() =>
     progress.clear(),
   );
   if (result.kind === "whichTest") throw new UsageError(whichText(seed, result.tests));
@@ -110,7 +110,7 @@ function messagePrinter(
   return (message: VirtualRunMessage): void => {
     switch (message.kind) {
       case "building":
-        return progress.show(buildingLine(message));
+        return progress.show(buildProgressLine(message));
       case "searching": {
         const { count, perSecond } = message;
         const seeds = `${counted(count.seeds, "seed")} in ${(count.millis / 1000).toFixed(1)} s`;

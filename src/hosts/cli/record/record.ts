@@ -19,14 +19,14 @@ import {
   type LabCheckArguments,
   type RecordArguments,
 } from "./record-arguments.ts";
-import { recordCheck } from "./record-check.ts";
-import { recordVirtual } from "./record-virtual.ts";
-import { feedRecording, type Recording } from "./recording-feed.ts";
+import { runLabCheck } from "./run-lab-check.ts";
+import { recordInVirtualTime } from "./record-virtual.ts";
+import { runRecordingSource, type Recording } from "./run-recording-source.ts";
 import { recordingJson, recordingText, summaryText } from "./recording-report.ts";
 import { refuseUnwritable } from "../out-file.ts";
-import { saveOut } from "../save-out.ts";
+import { saveRunToOutFile } from "../save-run-file.ts";
 import type { Terminal } from "../terminal.ts";
-import { formatReadError, UsageError, wrongExitCode } from "../failure.ts";
+import { errorExitCode, formatReadError, UsageError } from "../failure.ts";
 import { subcommand } from "../subcommand.ts";
 
 const help = `Usage: raft-lab record FOLDER --check [--run NAME] [--minutes N] [--race | --real-time]
@@ -101,7 +101,7 @@ async function withLabFolder<Asked extends LabCheckArguments | RecordArguments>(
 async function check(options: LabCheckArguments, terminal: Terminal): Promise<number> {
   const go = await goIn({ ...options, group: undefined });
   const signal = terminal.interrupted?.() ?? new AbortController().signal;
-  const isSound = await recordCheck(options, go, terminal, signal);
+  const isSound = await runLabCheck(options, go, terminal, signal);
   return signal.aborted ? stopped : Number(!isSound);
 }
 
@@ -111,11 +111,11 @@ async function record(options: RecordArguments, terminal: Terminal): Promise<num
   const signal = terminal.interrupted?.() ?? new AbortController().signal;
   const finish = async (recording: Recording, exitCode: number | null): Promise<number> => {
     if (options.out !== undefined && !(await save(recording, options.out, terminal)))
-      return wrongExitCode;
+      return errorExitCode;
     return signal.aborted ? stopped : (exitCode ?? stopped);
   };
   const virtual = options.isVirtual
-    ? await recordVirtual(options, go, terminal, signal)
+    ? await recordInVirtualTime(options, go, terminal, signal)
     : undefined;
   if (virtual?.kind === "reported") return finish(virtual.recording, virtual.exitCode);
   const times = virtual?.isOnce === true ? 1 : (options.times ?? 1);
@@ -202,7 +202,7 @@ async function recordRuns(
       { folder: resolve(folder), run, isRace, group, go, onOutput },
       builds,
     );
-    const recording = await feedRecording(source, options, signal);
+    const recording = await runRecordingSource(source, options, signal);
     const { result } = recording;
     // If the user stops a run before its first test, the run before it is the last one.
     if (signal.aborted && result.tests.length === 0) break;
@@ -224,5 +224,5 @@ async function save(
     terminal.err(`${oneLine(path)} is not written, because no test was recorded.\n`);
     return true;
   }
-  return saveOut(run, path, terminal);
+  return saveRunToOutFile(run, path, terminal);
 }

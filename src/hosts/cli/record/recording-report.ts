@@ -41,7 +41,7 @@ export interface ReportedTest {
 }
 
 /** A finding that stands for all its repeats. */
-type Listed = Omit<Cause, "node"> & { readonly test: string };
+type ListedFinding = Omit<Cause, "node"> & { readonly test: string };
 
 /**
  * The text that follows the output of the tests: the findings that no diagnosis names, and the diagnosis of
@@ -77,14 +77,14 @@ export function findingJson(finding: Finding, chapters: readonly ReportedTest[])
 export function listedFindings(
   findings: readonly Finding[],
   chapters: readonly ReportedTest[],
-): readonly Listed[] {
+): readonly ListedFinding[] {
   const testOf = (finding: Finding): string => momentOf(finding, chapters).test;
   return [...new Set(findings.map(testOf))]
     .flatMap((test) => repeatsIn(findings.filter((finding) => testOf(finding) === test)))
     .map(({ first, repeats }) => ({ ...findingJson(first, chapters), repeats }));
 }
 
-function isCause({ test, check, places }: Listed, diagnoses: readonly Diagnosis[]): boolean {
+function isCause({ test, check, places }: ListedFinding, diagnoses: readonly Diagnosis[]): boolean {
   const { cause, earlier } = diagnoses.find((each) => each.test === test) ?? {};
   return [cause, earlier].some((each) => {
     return each?.check === check && each.places[0]?.line === places[0]?.line;
@@ -165,7 +165,7 @@ export function causeLines(
   ];
 }
 
-export function formatListedFinding(finding: Listed): readonly string[] {
+export function formatListedFinding(finding: ListedFinding): readonly string[] {
   const { text, isHint, places } = finding;
   return [
     `${isHint ? "hint " : "error"}  ${oneLine(text)} ${notesText(finding)}`,
@@ -173,7 +173,7 @@ export function formatListedFinding(finding: Listed): readonly string[] {
   ];
 }
 
-function notesText({ section, method, test, seconds, repeats }: Listed): string {
+function notesText({ section, method, test, seconds, repeats }: ListedFinding): string {
   const about = [
     ...(section === "" ? [] : [`Raft ${section}`]),
     ...(method === null ? [] : [method]),

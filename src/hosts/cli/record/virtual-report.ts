@@ -18,14 +18,14 @@ export function isImmediateNotice({ about }: VirtualNotice): boolean {
   return about === "realTime" || about === "otherGo";
 }
 
-export function buildingLine({ step, fraction }: BuildProgress): string {
+export function buildProgressLine({ step, fraction }: BuildProgress): string {
   return step === "tests"
     ? "Go is building the tests"
     : `Preparing virtual time, once for this Go: ${Math.round(100 * fraction)}%`;
 }
 
 /** One of several tests that run once. */
-export function seedLine({ seed, hasFailed, endlessLoop, isJudged }: TriedSeed): string {
+export function seedResultLine({ seed, hasFailed, endlessLoop, isJudged }: TriedSeed): string {
   if (endlessLoop !== null) return `stuck   ${seed.test}, seed ${seedText(seed)}\n`;
   const note = hasFailed || isJudged ? "" : " (only the tester checked it to the end)";
   return `${hasFailed ? "FAILED" : "passed"}  ${seed.test}, seed ${seedText(seed)}${note}\n`;

@@ -3,7 +3,7 @@ import type { OwnNodesSummary } from "../../../rules/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import { commandLinesOf, setupName } from "../../../sources/own-nodes/index.ts";
 import { toTerminalSafeJson } from "../../../sources/text/index.ts";
-import type { EndedNodes } from "./own-nodes-feed.ts";
+import type { FinishedOwnNodesRun } from "./execute-own-nodes.ts";
 import {
   causeLines,
   findingJson,
@@ -18,17 +18,17 @@ import {
 } from "../../../views/wording/index.ts";
 import { inEnglish } from "../../../views/wording/sentences/index.ts";
 
-export function isBroken({ findings }: EndedNodes): boolean {
+export function hasRuleViolation({ findings }: FinishedOwnNodesRun): boolean {
   return findings.some(({ certainty }) => certainty === "proved");
 }
 
 /** Most rules are about what a leader does, so they say nothing about a run without one. */
-export function isRunUnchecked({ leaders }: EndedNodes): boolean {
+export function isRunUnchecked({ leaders }: FinishedOwnNodesRun): boolean {
   return leaders.length === 0;
 }
 
 /** The text that follows the steps. It begins with what works. */
-export function ownNodesText(ended: EndedNodes, isVerbose = false): string {
+export function ownNodesText(ended: FinishedOwnNodesRun, isVerbose = false): string {
   const { rows, result, notes, details } = summaryOf(ended);
   const table = rows.map((row) => [row.title, rowStatusText(row, inEnglish), oneLine(row.text)]);
   const pointer = details.length === 0 ? [] : ["Add --verbose to see what was not checked."];
@@ -47,7 +47,7 @@ export function ownNodesText(ended: EndedNodes, isVerbose = false): string {
 }
 
 /** The result as JSON, for other programs. It leaves out the trace. */
-export function ownNodesJson(ended: EndedNodes): string {
+export function ownNodesJson(ended: FinishedOwnNodesRun): string {
   const { setup, seed, run, result, series, steps, leaders, findings } = ended;
   const { messages, guesses, warnings, clients, clientReading, coverage } = result;
   const { missing: _, ...told } = clients;
@@ -77,7 +77,7 @@ export function ownNodesJson(ended: EndedNodes): string {
   });
 }
 
-function missingIn({ series, result }: EndedNodes): readonly string[] {
+function missingIn({ series, result }: FinishedOwnNodesRun): readonly string[] {
   return [...new Set([...series.remarks, ...result.missing])];
 }
 
@@ -86,7 +86,7 @@ function section(heading: string, lines: readonly string[]): readonly string[] {
 }
 
 /** Only the guesses that the run has not confirmed. It confirms none before a node leads. */
-function guessLines(ended: EndedNodes): readonly string[] {
+function guessLines(ended: FinishedOwnNodesRun): readonly string[] {
   const { guesses, coverage } = ended.result;
   const isInDoubt = (name: string) =>
     isRunUnchecked(ended) ||
@@ -102,14 +102,14 @@ function guessLines(ended: EndedNodes): readonly string[] {
 
 const listedLeaders = 8;
 
-function leaderLines({ leaders }: EndedNodes): readonly string[] {
+function leaderLines({ leaders }: FinishedOwnNodesRun): readonly string[] {
   if (leaders.length === 0) return [];
   const listed = leaders.slice(0, listedLeaders).map(({ node, term }) => `${node} in term ${term}`);
   const more = leaders.length - listed.length;
   return [oneLine(`Leaders: ${listed.join(", ")}${more > 0 ? `, and ${more} more` : ""}.`)];
 }
 
-function learnedLines({ result }: EndedNodes): readonly string[] {
+function learnedLines({ result }: FinishedOwnNodesRun): readonly string[] {
   const { learned, problem, lines = [] } = result.clientReading ?? {};
   if (learned === undefined) return [];
   // With a problem, the summary offers the lines.
@@ -120,7 +120,7 @@ function learnedLines({ result }: EndedNodes): readonly string[] {
   ];
 }
 
-function findingParts({ run, findings }: EndedNodes): readonly (readonly string[])[] {
+function findingParts({ run, findings }: FinishedOwnNodesRun): readonly (readonly string[])[] {
   const [diagnosis] = run.description.diagnoses ?? [];
   const cause = diagnosis?.cause ?? null;
   const lastLinesOf = (listed: { readonly text: string }) => {
@@ -143,7 +143,7 @@ function findingParts({ run, findings }: EndedNodes): readonly (readonly string[
   ];
 }
 
-function summaryOf(ended: EndedNodes): OwnNodesSummary {
+function summaryOf(ended: FinishedOwnNodesRun): OwnNodesSummary {
   const { setup, run } = ended;
   const hasLed = !isRunUnchecked(ended);
   return ownNodesSummary({ ...ended, wire: setup.wire, members: run.members, hasLed }, inEnglish);

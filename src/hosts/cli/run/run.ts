@@ -17,13 +17,18 @@ import {
 } from "../../../sources/own-nodes/index.ts";
 import { embeddedRunName } from "../../../sources/saved/index.ts";
 import { escapeJsonForTerminal } from "../../../sources/text/index.ts";
-import { UsageError, wrongExitCode } from "../failure.ts";
+import { errorExitCode, UsageError } from "../failure.ts";
 import { subcommand } from "../subcommand.ts";
 import { readRunArguments, runOptions, type RunArguments } from "./run-arguments.ts";
-import { feedOwnNodes } from "./own-nodes-feed.ts";
-import { isBroken, isRunUnchecked, ownNodesJson, ownNodesText } from "./own-nodes-report.ts";
+import { executeOwnNodes } from "./execute-own-nodes.ts";
+import {
+  hasRuleViolation,
+  isRunUnchecked,
+  ownNodesJson,
+  ownNodesText,
+} from "./own-nodes-report.ts";
 import { refuseUnwritable } from "../out-file.ts";
-import { saveOut } from "../save-out.ts";
+import { saveRunToOutFile } from "../save-run-file.ts";
 import type { Terminal } from "../terminal.ts";
 
 const help = `Usage: raft-lab run [--wire W] [--nodes N] [--seconds S] [--faults] [--seed N]
@@ -64,7 +69,7 @@ seen to lead. It is 130 if you stop the command; it then ends all nodes, and sti
 and saves.
 `;
 
-const exitCodes = { fine: 0, broken: 1, wrong: wrongExitCode, unchecked: 3, stopped: 130 } as const;
+const exitCodes = { fine: 0, broken: 1, wrong: errorExitCode, unchecked: 3, stopped: 130 } as const;
 
 export const runSubcommand = subcommand({
   name: "run",
@@ -85,7 +90,7 @@ async function runOwnNodes(asked: RunArguments, terminal: Terminal): Promise<num
   t(`Starting ${nodes} on the wire ${setup.wire}, with the seed ${seed}:\n${commands.join("")}\n`);
   let ended;
   try {
-    ended = await feedOwnNodes(
+    ended = await executeOwnNodes(
       setup,
       { ...asked, seed, name: runNameOf(setup) },
       { report: t },
@@ -105,12 +110,20 @@ async function runOwnNodes(asked: RunArguments, terminal: Terminal): Promise<num
   const folder = ended.result.kept?.folder;
   // With the run beside them, the files of raftos are all that a report needs.
   if (setup.wire === "raftos" && folder != null)
-    await saveOut(ended.run, join(setup.project, folder, embeddedRunName), terminal, ended.steps);
-  if (asked.out !== undefined && !(await saveOut(ended.run, asked.out, terminal, ended.steps))) {
+    await saveRunToOutFile(
+      ended.run,
+      join(setup.project, folder, embeddedRunName),
+      terminal,
+      ended.steps,
+    );
+  if (
+    asked.out !== undefined &&
+    !(await saveRunToOutFile(ended.run, asked.out, terminal, ended.steps))
+  ) {
     return exitCodes.wrong;
   }
   if (signal.aborted) return exitCodes.stopped;
-  if (isBroken(ended)) return exitCodes.broken;
+  if (hasRuleViolation(ended)) return exitCodes.broken;
   return isRunUnchecked(ended) ? exitCodes.unchecked : exitCodes.fine;
 }
 

@@ -7,7 +7,7 @@ import {
 } from "../../../../../src/hosts/cli/record/record-arguments.ts";
 import { runCommandLine } from "../../../../../src/hosts/cli/command-line.ts";
 import {
-  checkProgress,
+  formatCheckProgress,
   isCheckPassed,
   labResultJson,
   labResultText,
@@ -55,7 +55,7 @@ test("--verbose adds the table of parts and the caveats", () => {
 
 test("the progress gives no all-clear while a failed seed is being diagnosed", () => {
   const unread = [{ test: a, way: "harsh", seed: "7" }] as const;
-  const { status } = checkProgress(checkOf([a], passing(a, 3), { unread }), 0, {});
+  const { status } = formatCheckProgress(checkOf([a], passing(a, 3), { unread }), 0, {});
   assert.match(status, /^A run has failed, and is not diagnosed yet\. 3A passes\. \(/);
 });
 

@@ -4,7 +4,7 @@ import { noCoverage } from "../../../../../src/rules/observed/index.ts";
 import { ProgressLine } from "../../../../../src/hosts/cli/record/progress-line.ts";
 import {
   formatVirtualReport,
-  seedLine,
+  seedResultLine,
 } from "../../../../../src/hosts/cli/record/virtual-report.ts";
 import type { CompleteSeed } from "../../../../../src/sources/go-tests/index.ts";
 
@@ -74,9 +74,9 @@ test("a test that passed says so if the rules have not checked all of it", () =>
     missing: [],
     schedule: "",
   };
-  assert.equal(seedLine({ ...tried, isJudged: true }), "passed  TestA, seed 7r-k3f9-A\n");
+  assert.equal(seedResultLine({ ...tried, isJudged: true }), "passed  TestA, seed 7r-k3f9-A\n");
   assert.match(
-    seedLine({ ...tried, isJudged: false }),
+    seedResultLine({ ...tried, isJudged: false }),
     /\(only the tester checked it to the end\)/,
   );
 });

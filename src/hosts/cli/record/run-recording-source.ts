@@ -12,7 +12,7 @@ export interface Recording<Result = RecordedTests> {
 }
 
 /** Runs the source of a recording to its end. */
-export async function feedRecording<Result>(
+export async function runRecordingSource<Result>(
   source: RunSource<Result>,
   { out }: Pick<RecordArguments, "out">,
   signal: AbortSignal,
@@ -23,10 +23,11 @@ export async function feedRecording<Result>(
   };
   // The past of a run costs time and memory, so it is kept only if it will be saved.
   const run = out === undefined ? undefined : new Run(source);
-  const result = await (run?.start(signal, { onEvent }) ?? source.feed(unkept(onEvent), signal));
+  const result = await (run?.start(signal, { onEvent }) ??
+    source.feed(discardingInput(onEvent), signal));
   return { result, chapters, run };
 }
 
-function unkept(take: RunInput["take"]): RunInput {
+function discardingInput(take: RunInput["take"]): RunInput {
   return { take, begin() {}, note() {}, describe() {}, rest: () => undefined };
 }

@@ -16,7 +16,7 @@ import type { TraceEvent } from "../../../trace/index.ts";
 import type { RunArguments } from "./run-arguments.ts";
 
 /** A run of `raft-lab run` whose nodes have ended. */
-export interface EndedNodes {
+export interface FinishedOwnNodesRun {
   readonly setup: Setup;
   readonly seed: number;
   readonly run: Run;
@@ -40,7 +40,7 @@ const maxLeaders = 10_000;
 /** Nobody looks at the past of a run that is not saved, and it would take most of the memory. */
 const fewEvents = 2000;
 
-export interface NodesProgress {
+export interface OwnNodesProgressListener {
   /** Gets the steps and warnings as they come. */
   report(this: void, text: string): void;
   /** Gets the run after each event and each finding. */
@@ -48,16 +48,16 @@ export interface NodesProgress {
 }
 
 /** Starts the nodes, runs the series, and ends the nodes. */
-export async function feedOwnNodes(
+export async function executeOwnNodes(
   setup: Setup,
   asked: Pick<RunArguments, "seconds" | "hasFaults"> & {
     seed: number;
     name: string;
     out?: string | undefined;
   },
-  { report: t, onChange }: NodesProgress,
+  { report: t, onChange }: OwnNodesProgressListener,
   signal: AbortSignal,
-): Promise<EndedNodes> {
+): Promise<FinishedOwnNodesRun> {
   const { name, seed, seconds, hasFaults } = asked;
   const sayNow = (text: string) => t(`${secondsText(control.readTime())}  ${oneLine(text)}\n`);
   const onWarning = ({ kind, node, text, lastLines, hasDied }: OwnNodesWarning) => {
@@ -73,11 +73,11 @@ export async function feedOwnNodes(
   const isSaved = asked.out !== undefined || control.isScripted === true;
   const run = new Run(source, { retention: isSaved ? {} : { keep: fewEvents } });
   const nameOf = (node: NodeId) => members.find(({ id }) => id === node)?.name ?? node;
-  const [steps, findings, leaders]: [EndedNodes["steps"][number][], Finding[], ObservedLeader[]] = [
-    [],
-    [],
-    [],
-  ];
+  const [steps, findings, leaders]: [
+    FinishedOwnNodesRun["steps"][number][],
+    Finding[],
+    ObservedLeader[],
+  ] = [[], [], []];
   const onStep = (step: SeriesStep) => {
     const text = seriesStepText(step, nameOf);
     steps.push({ seq: run.history.count, text, seconds: control.readTime() / 1000 });

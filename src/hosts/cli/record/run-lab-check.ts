@@ -8,13 +8,18 @@ import {
 import { toTerminalSafeJson } from "../../../sources/text/index.ts";
 import { UsageError } from "../failure.ts";
 import type { Terminal } from "../terminal.ts";
-import { checkProgress, isCheckPassed, labResultJson, labResultText } from "./check-report.ts";
+import {
+  formatCheckProgress,
+  isCheckPassed,
+  labResultJson,
+  labResultText,
+} from "./check-report.ts";
 import { ProgressLine } from "./progress-line.ts";
 import type { LabCheckArguments, TestPattern } from "./record-arguments.ts";
-import { buildingLine } from "./virtual-report.ts";
+import { buildProgressLine } from "./virtual-report.ts";
 
 /** Runs `raft-lab record --check`, and prints the result. True if the chosen tests hold and show no bug. */
-export async function recordCheck(
+export async function runLabCheck(
   options: LabCheckArguments,
   go: string,
   terminal: Terminal,
@@ -25,12 +30,12 @@ export async function recordCheck(
   const progress = new ProgressLine(terminal);
   let shown = "";
   const show = (message: CheckProgressMessage): void => {
-    if (message.kind === "building") return progress.show(buildingLine(message));
+    if (message.kind === "building") return progress.show(buildProgressLine(message));
     const {
       resultLines: lines,
       summary,
       status,
-    } = checkProgress(message.check, message.millis, { chosen });
+    } = formatCheckProgress(message.check, message.millis, { chosen });
     if (terminal.isErrOnScreen === true) return progress.show(...lines, status, summary);
     // A file or a pipe gets the progress seldom, but a failure or a verdict at once.
     if (lines.join() === shown) return progress.show(status);

@@ -9,7 +9,7 @@ import { runMetadataOf, saveRun } from "../../sources/saved/index.ts";
 import type { Terminal } from "./terminal.ts";
 
 /** Saves a run in the file of `--out`. Returns false if that fails; the run is then saved elsewhere. */
-export async function saveOut(
+export async function saveRunToOutFile(
   run: Run,
   path: string,
   { err }: Terminal,

@@ -11,7 +11,7 @@ import { setTimeout } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import type { SemanticTokens } from "vscode-languageserver";
 import { figuresLine } from "../tools/fuzz/figures.ts";
-import { defaultLabTiming } from "../src/hosts/language-server/followed-lab.ts";
+import { defaultLabTiming } from "../src/hosts/language-server/watched-lab.ts";
 import { TestEditor, uriOf } from "../test/unit/hosts/language-server/test-editor.ts";
 import { median } from "./median.ts";
 
@@ -52,7 +52,7 @@ async function measure(): Promise<void> {
   const uris = files.map(uriOf);
   const open = uris[0] ?? "";
   // The server waits until the user stops typing. This wait must not be measured.
-  const timing = { ...defaultLabTiming, quiet: 0 };
+  const timing = { ...defaultLabTiming, debounceMillis: 0 };
   const editor = await TestEditor.open({ after: (end) => endings.push(end) }, timing);
 
   console.log(`milliseconds for ${nodes} files of ${lines} lines, as the editor sees them`);

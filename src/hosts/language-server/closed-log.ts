@@ -36,7 +36,7 @@ export type ClosedLog =
   | { readonly kind: "missing" };
 
 /** What the editor can still read. */
-export interface Room {
+export interface LogReadBudget {
   readonly bytes: number;
   readonly statements: number;
 }
@@ -46,7 +46,7 @@ const firstBytes = 256 * 1024;
 
 export interface ClosedLogOptions {
   readonly forms: readonly LineForm[];
-  readonly room: Room;
+  readonly room: LogReadBudget;
   /** A last line without an end counts as unfinished for this time, in milliseconds. */
   readonly settleMillis: number;
   /** True if a file is read on, although its beginning says nothing of Raft. */

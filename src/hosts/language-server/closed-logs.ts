@@ -4,7 +4,7 @@ import { setTimeout } from "node:timers/promises";
 import { isNamedAsLog, parseRotatedLogName } from "../../sources/text/index.ts";
 import { mayBeOfEarlierRun, ofEarlierRuns, type LabLog } from "../../sources/logs/index.ts";
 import type { LabFolder } from "../../sources/files/index.ts";
-import { readClosedLog, type Room } from "./closed-log.ts";
+import { readClosedLog, type LogReadBudget } from "./closed-log.ts";
 import {
   FileVersions,
   isOtherLog,
@@ -29,7 +29,7 @@ const pauseFactor = 10;
 /** In milliseconds. */
 const maxPauseMillis = 10_000;
 
-/** What `ClosedLogs` must know about the editor. */
+/** What `ClosedLogTracker` must know about the editor. */
 export interface ClosedLogsHost {
   isOpen(file: string): boolean;
   /** True if the user has asked to check the folder. Then all of it is read. */
@@ -55,7 +55,7 @@ interface ScannedFile {
  * Follows the logs of other programs in a folder that are not open in the editor. They are read only while
  * there is a log to compare them with.
  */
-export class ClosedLogs {
+export class ClosedLogTracker {
   readonly #path: string;
   readonly #folder: LabFolder;
   readonly #settleMillis: number;
@@ -93,7 +93,7 @@ export class ClosedLogs {
   compareWith(file: string | null): void {
     const before = this.#compared;
     this.#compared = file;
-    if (file === null && before !== null) this.#forget();
+    if (file === null && before !== null) this.#reset();
     if (file !== null && before === null) this.#scheduleRefresh(0);
   }
 
@@ -115,7 +115,7 @@ export class ClosedLogs {
   }
 
   /** Reads all logs again. */
-  readAnew(): void {
+  reloadAll(): void {
     this.#isListed = false;
     if (this.#compared !== null) this.#scheduleRefresh(0);
   }
@@ -165,7 +165,7 @@ export class ClosedLogs {
     clearTimeout(this.#timer);
   }
 
-  #forget(): void {
+  #reset(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
     const gone = [...this.#scannedFiles.keys(), ...this.#changed];
@@ -273,7 +273,7 @@ export class ClosedLogs {
    * logs that the folder does not have yet.
    */
   async #read(file: string, justRead: readonly LabLog[]): Promise<LabLog | "unfinished" | null> {
-    const room = this.#roomFor(file);
+    const room = this.#budgetFor(file);
     this.#unseen.delete(file);
     if (room === null) {
       this.#unseen.add(file);
@@ -329,7 +329,7 @@ export class ClosedLogs {
   }
 
   /** How much of a file can still be read; null if nothing. */
-  #roomFor(file: string): Room | null {
+  #budgetFor(file: string): LogReadBudget | null {
     const others = [...this.#scannedFiles].flatMap(([name, look]) => (name === file ? [] : look));
     const bytes = others.reduce((left, look) => left - look.bytes, maxBytes);
     const statements = others.reduce((left, look) => left - look.statements, maxStatements);

@@ -8,7 +8,7 @@ import {
   type LineInterval,
 } from "../../sources/files/index.ts";
 import { kindOf, type FileKind } from "../../sources/text/index.ts";
-import type { DocumentInLab } from "./labs.ts";
+import type { DocumentInLab } from "./lab-registry.ts";
 
 /** No screen shows more lines in a row. */
 const maxLines = 1_000;

@@ -7,7 +7,7 @@ import { escapeMarkdown, fenceAround } from "../../views/wording/index.ts";
 // effect.
 
 /** The lines of a hover as Markdown. */
-export function markdownOf(
+export function renderHoverMarkdown(
   lines: readonly (readonly HoverPart[])[],
   uriOf: (file: string) => string,
 ): string {
@@ -15,7 +15,7 @@ export function markdownOf(
 }
 
 /** The lines of a hover as plain text, for an editor that shows no Markdown. */
-export function plainTextOf(lines: readonly (readonly HoverPart[])[]): string {
+export function renderHoverPlainText(lines: readonly (readonly HoverPart[])[]): string {
   return lines.map((parts) => parts.map(plainPart).join("")).join("\n");
 }
 

@@ -1,9 +1,9 @@
 import type { FileKind } from "../../sources/text/index.ts";
 import type { FileVersion } from "../../sources/files/node/index.ts";
-import { Settling, type Text } from "./settling.ts";
+import { TextDebouncer, type FileTextOrMissing } from "./text-debouncer.ts";
 
 /** How the editor's text relates to the file on disk. */
-export type Freshness =
+export type DocumentSyncState =
   /** The editor has the file's text, or unsaved edits of that text. */
   | "current"
   /** The file has changed, and the editor has not loaded it again. */
@@ -19,16 +19,16 @@ export type Freshness =
 export class OpenDocument {
   readonly kind: FileKind | undefined;
   /** Decides when a new text of the file counts. */
-  readonly onDisk: Settling;
-  readonly #inEditor: Settling;
+  readonly onDisk: TextDebouncer;
+  readonly #inEditor: TextDebouncer;
   #text: string;
   #previousText: string;
   #isDirty: boolean;
   /** The texts on which the unsaved edits may be based. Empty until the file is read next. */
-  #bases: readonly Text[] = [];
+  #bases: readonly FileTextOrMissing[] = [];
   /** Undefined until the file is read next. */
-  #diskText: Text | undefined;
-  #freshness: Freshness = "current";
+  #diskText: FileTextOrMissing | undefined;
+  #freshness: DocumentSyncState = "current";
   /** Until this time, by `performance.now()`, the editor's text counts as unfinished. */
   #unfinishedUntil = 0;
   /** When the document was first found to lag behind its file, by `performance.now()`. */
@@ -41,16 +41,16 @@ export class OpenDocument {
     this.#text = text;
     this.#previousText = text;
     this.#isDirty = isDirty;
-    this.#inEditor = new Settling(text, settleMillis);
-    this.onDisk = new Settling(null, settleMillis);
+    this.#inEditor = new TextDebouncer(text, settleMillis);
+    this.onDisk = new TextDebouncer(null, settleMillis);
   }
 
-  get freshness(): Freshness {
+  get freshness(): DocumentSyncState {
     return this.#freshness;
   }
 
   /** The text to compare with the other files. */
-  get text(): Text {
+  get text(): FileTextOrMissing {
     return this.#freshness === "current" ? this.#text : (this.#diskText ?? null);
   }
 
@@ -66,7 +66,7 @@ export class OpenDocument {
   changedInEditor(text: string): void {
     this.#previousText = this.#text;
     this.#text = text;
-    const left = this.#inEditor.see(text, Date.now());
+    const left = this.#inEditor.observe(text, Date.now());
     this.#unfinishedUntil = left > 0 ? performance.now() + left : 0;
     this.#staleSince = undefined;
     // The editor has loaded the file again, and may have a newer text than we have.
@@ -90,7 +90,7 @@ export class OpenDocument {
     this.#compare();
   }
 
-  readFromDisk(text: Text): void {
+  readFromDisk(text: FileTextOrMissing): void {
     this.#diskText = text;
     if (this.#bases.length === 0 || isSameText(text, this.#text)) this.#bases = [text];
     this.#compare();
@@ -126,7 +126,7 @@ export class OpenDocument {
 }
 
 /** VS Code gives all lines of a document the same line end. */
-function isSameText(one: Text, other: Text): boolean {
+function isSameText(one: FileTextOrMissing, other: FileTextOrMissing): boolean {
   if (one === other) return true;
   if (one === null || other === null || !(one.includes("\r") || other.includes("\r"))) return false;
   return one.replaceAll(/\r\n?/g, "\n") === other.replaceAll(/\r\n?/g, "\n");

@@ -4,7 +4,7 @@ import type { Problem } from "../../sources/text/index.ts";
 /** A problem must be seen in this many further reads. Time alone also passes while the computer stalls. */
 const minRepeats = 4;
 
-interface Sighting {
+interface PendingProblem {
   /** By `performance.now()`. */
   readonly since: number;
   readonly repeats: number;
@@ -17,7 +17,7 @@ interface Sighting {
 export class ProblemDebouncer {
   readonly #maxDelayMillis: number;
   /** The problems of the last read that were held back. */
-  #held = new Map<string, Sighting>();
+  #held = new Map<string, PendingProblem>();
   /** The problems that are shown. They stay shown if only their text changes. */
   #shown = new Set<string>();
 
@@ -32,7 +32,7 @@ export class ProblemDebouncer {
     isStable: boolean,
   ): { readonly shown: ProblemsByFile; readonly isHolding: boolean } {
     const now = performance.now();
-    const held = new Map<string, Sighting>();
+    const held = new Map<string, PendingProblem>();
     const isDue = (problem: Problem): boolean => {
       if (isStable || this.#shown.has(locationOf(problem))) return true;
       const key = locationOf(problem) + problem.text;

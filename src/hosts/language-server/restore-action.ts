@@ -6,20 +6,20 @@ import {
 } from "vscode-languageserver";
 import { TextDocument } from "vscode-languageserver-textdocument";
 import { originalTextFromWal } from "../../sources/live/written/index.ts";
-import { addressOfDocument, pathOf } from "./addresses.ts";
+import { folderPathOnDisk, splitDocumentUri } from "./document-path.ts";
 import { problemSource } from "./to-lsp.ts";
 
 /**
  * The quick fix for a problem in a file that differs from its node's wal. What the other nodes have is no proof of
  * what this one wrote, so the files of raftos get none.
  */
-export async function restoreActions(
+export async function restoreFromWalActions(
   document: TextDocument,
   atCursor: readonly Diagnostic[],
 ): Promise<CodeAction[]> {
   const { uri, version } = document;
-  const { folder, file } = addressOfDocument(uri);
-  const path = pathOf(folder);
+  const { folder, file } = splitDocumentUri(uri);
+  const path = folderPathOnDisk(folder);
   const diagnostics = atCursor.filter(({ source }) => source === problemSource);
   if (path === null || diagnostics.length === 0) return [];
   const text = document.getText().replaceAll("\r\n", "\n");

@@ -30,25 +30,25 @@ import {
 } from "../../sources/files/index.ts";
 import type { FileKind } from "../../sources/text/index.ts";
 import { decodeHighlightsParameters, documentHighlights } from "./document-highlights.ts";
-import { defaultLabTiming, type LabTiming } from "./followed-lab.ts";
-import { Labs, type Editor, type DocumentInLab } from "./labs.ts";
-import { isLinesFile, LinesDiagnostics } from "./lines-diagnostics.ts";
+import { defaultLabTiming, type LabTiming } from "./watched-lab.ts";
+import { LabRegistry, type DocumentInLab, type EditorConnection } from "./lab-registry.ts";
+import { isLinesFile, LinesFileDiagnostics } from "./lines-file-diagnostics.ts";
 import { linesFileName, printOfLine, Slices } from "../../sources/files/node/index.ts";
-import { Publisher } from "./publisher.ts";
-import { restoreActions } from "./restore-action.ts";
+import { DiagnosticsPublisher } from "./diagnostics-publisher.ts";
+import { restoreFromWalActions } from "./restore-action.ts";
 import { ScenarioDiagnostics } from "./scenario-diagnostics.ts";
 import {
-  legend,
+  SemanticTokenEncoder,
+  semanticTokensLegend,
   toCodeLens,
   toFoldingRange,
   toHover,
-  TokenNumbers,
   toLocation,
   toSymbol,
 } from "./to-lsp.ts";
 
 /** What the editor told about itself at the start. */
-interface Abilities {
+interface EditorCapabilities {
   readonly watches: boolean;
   readonly refreshesTokens: boolean;
   readonly refreshesLenses: boolean;
@@ -59,18 +59,18 @@ interface Abilities {
 
 /** Responds to an editor's requests about the files of labs. The caller must start the connection. */
 export function serve(connection: Connection, timing: LabTiming = defaultLabTiming): void {
-  let abilities: Abilities = {
+  let abilities: EditorCapabilities = {
     watches: false,
     refreshesTokens: false,
     refreshesLenses: false,
     hoverFormat: MarkupKind.PlainText,
     roots: [],
   };
-  const editor = editorBehind(connection, () => abilities);
-  const labs = new Labs(editor, timing);
+  const editor = connectEditor(connection, () => abilities);
+  const labs = new LabRegistry(editor, timing);
   connection.onInitialize((parameters) => {
-    abilities = abilitiesOf(parameters);
-    return whatWeDo;
+    abilities = editorCapabilitiesOf(parameters);
+    return initializeResult;
   });
   connection.onShutdown(() => labs.close());
   const documents = followDocuments(connection, labs, editor);
@@ -79,8 +79,8 @@ export function serve(connection: Connection, timing: LabTiming = defaultLabTimi
 
 function followDocuments(
   connection: Connection,
-  labs: Labs,
-  editor: EditorBehind,
+  labs: LabRegistry,
+  editor: ConnectedEditor,
 ): TextDocuments<TextDocument> {
   const documents = new TextDocuments(TextDocument);
   const scenarios = new ScenarioDiagnostics((uri, found) => editor.publish(uri, found));
@@ -89,17 +89,17 @@ function followDocuments(
     if (isLinesFile(uri)) editor.lines.validate(uri, document.getText());
     else if (languageId === scenarioLanguage) {
       scenarios.validate(document).catch((error: unknown) => editor.failed(error));
-    } else labs.show(uri, document.getText(), kinds[languageId]);
+    } else labs.syncDocument(uri, document.getText(), fileKindByLanguage[languageId]);
   });
   connection.onRequest(firstLookRequest, async (raw: unknown) => {
-    const look = firstLookIn(raw);
+    const look = decodeFirstLook(raw);
     if (look === undefined || documents.get(look.uri) !== undefined) return;
-    if (look.text === null) return labs.hide(look.uri);
-    labs.show(look.uri, look.text, kinds[look.languageId]);
+    if (look.text === null) return labs.removeDocument(look.uri);
+    labs.syncDocument(look.uri, look.text, fileKindByLanguage[look.languageId]);
     await labs.find(look.uri)?.lab.checkNow();
   });
   connection.onNotification(dirtyStateNotification, (raw: unknown) => {
-    const state = dirtyStateIn(raw);
+    const state = decodeDirtyState(raw);
     if (state !== undefined) labs.setDirty(state.uri, state.isDirty);
   });
   documents.onDidSave(({ document: { uri } }) => {
@@ -111,7 +111,7 @@ function followDocuments(
       editor.lines.close(uri);
       labs.changedOnDisk(uri);
     } else if (languageId === scenarioLanguage) scenarios.close(uri);
-    else labs.hide(uri);
+    else labs.removeDocument(uri);
   });
   documents.listen(connection);
   connection.onDidChangeWatchedFiles(({ changes }) => {
@@ -127,9 +127,9 @@ function followDocuments(
 
 interface Server {
   readonly connection: Connection;
-  readonly labs: Labs;
+  readonly labs: LabRegistry;
   readonly documents: TextDocuments<TextDocument>;
-  readonly abilities: () => Abilities;
+  readonly abilities: () => EditorCapabilities;
 }
 
 function registerRequestHandlers({ connection, labs, documents, abilities }: Server): void {
@@ -138,13 +138,13 @@ function registerRequestHandlers({ connection, labs, documents, abilities }: Ser
    */
   const withDocument = async <T>(
     uri: string,
-    cancelled: CancellationToken,
+    token: CancellationToken,
     respond: (found: DocumentInLab) => T | Promise<T>,
   ): Promise<T | null> => {
     const found = labs.find(uri);
     if (found === undefined) return null;
     await found.lab.ready();
-    if (cancelled.isCancellationRequested) throw cancellation();
+    if (token.isCancellationRequested) throw cancellation();
     // We know the text on disk, whose lines are not those of the edited text.
     if (found.lab.freshnessOf(found.file) === "conflict") return null;
     try {
@@ -155,73 +155,78 @@ function registerRequestHandlers({ connection, labs, documents, abilities }: Ser
       return null;
     }
   };
-  connection.onHover(({ textDocument: { uri }, position }, cancelled) =>
-    withDocument(uri, cancelled, ({ lab, file, uriOf }) => {
+  connection.onHover(({ textDocument: { uri }, position }, token) =>
+    withDocument(uri, token, ({ lab, file, uriOf }) => {
       const hover = lab.folder.hover(file, position);
       return hover === null ? null : toHover(hover, abilities().hoverFormat, uriOf);
     }),
   );
-  connection.onCodeAction(({ textDocument: { uri }, context }, cancelled) =>
-    withDocument(uri, cancelled, ({ lab, file }) => {
+  connection.onCodeAction(({ textDocument: { uri }, context }, token) =>
+    withDocument(uri, token, ({ lab, file }) => {
       const document = documents.get(uri);
       const isCurrent = document !== undefined && lab.freshnessOf(file) === "current";
-      return isCurrent ? restoreActions(document, context.diagnostics) : [];
+      return isCurrent ? restoreFromWalActions(document, context.diagnostics) : [];
     }),
   );
-  connection.onDocumentSymbol(({ textDocument: { uri } }, cancelled) =>
-    withDocument(uri, cancelled, ({ lab, file }) => lab.folder.outline(file).map(toSymbol)),
+  connection.onDocumentSymbol(({ textDocument: { uri } }, token) =>
+    withDocument(uri, token, ({ lab, file }) => lab.folder.outline(file).map(toSymbol)),
   );
-  connection.onFoldingRanges(({ textDocument: { uri } }, cancelled) =>
-    withDocument(uri, cancelled, ({ lab, file }) => lab.folder.folds(file).map(toFoldingRange)),
+  connection.onFoldingRanges(({ textDocument: { uri } }, token) =>
+    withDocument(uri, token, ({ lab, file }) => lab.folder.folds(file).map(toFoldingRange)),
   );
   connection.onRequest(highlightsRequest, (raw: unknown) => {
     const asked = decodeHighlightsParameters(raw);
     if (asked === undefined) return null;
     const [found, document] = [labs.find(asked.uri), documents.get(asked.uri)];
     if (found === undefined || document === undefined) return null;
-    return documentHighlights(found, document, kinds[document.languageId], asked.intervals);
+    return documentHighlights(
+      found,
+      document,
+      fileKindByLanguage[document.languageId],
+      asked.intervals,
+    );
   });
-  connection.onCodeLens(({ textDocument: { uri } }, cancelled) =>
-    withDocument(uri, cancelled, ({ lab, file, uriOf }) =>
+  connection.onCodeLens(({ textDocument: { uri } }, token) =>
+    withDocument(uri, token, ({ lab, file, uriOf }) =>
       logCaptionsOf(file, lab.folder.analysisOf(file)).map((caption) => toCodeLens(caption, uriOf)),
     ),
   );
   /** Finds the call in the user's Go source that printed this line of a log. */
   const printAt = async (uri: string, line: number): Promise<Location | null> => {
     const document = documents.get(uri);
-    if (document === undefined || kinds[document.languageId] !== "labLog") return null;
+    if (document === undefined || fileKindByLanguage[document.languageId] !== "labLog") return null;
     const text = document.getText(wholeLine(line)).trimEnd();
     const print = await printOfLine(text, labs.sourcesOf(uri));
     return print && { uri: pathToFileURL(print.path).href, range: wholeLine(print.line) };
   };
-  connection.onDefinition(({ textDocument: { uri }, position }, cancelled) =>
-    withDocument(uri, cancelled, ({ lab, file, uriOf }) => {
+  connection.onDefinition(({ textDocument: { uri }, position }, token) =>
+    withDocument(uri, token, ({ lab, file, uriOf }) => {
       const location = lab.folder.sameEntry(file, position);
       return location === null ? printAt(uri, position.line) : toLocation(location, uriOf);
     }),
   );
-  connection.onImplementation(({ textDocument: { uri }, position }, cancelled) =>
-    withDocument(uri, cancelled, () => printAt(uri, position.line)),
+  connection.onImplementation(({ textDocument: { uri }, position }, token) =>
+    withDocument(uri, token, () => printAt(uri, position.line)),
   );
-  connection.onReferences(({ textDocument: { uri }, position }, cancelled) =>
-    withDocument(uri, cancelled, ({ lab, file, uriOf }) =>
+  connection.onReferences(({ textDocument: { uri }, position }, token) =>
+    withDocument(uri, token, ({ lab, file, uriOf }) =>
       lab.folder.allLocations(file, position).map((location) => toLocation(location, uriOf)),
     ),
   );
   const { semanticTokens } = connection.languages;
-  semanticTokens.on(async ({ textDocument: { uri } }, cancelled) => {
+  semanticTokens.on(async ({ textDocument: { uri } }, token) => {
     const respond = (found: DocumentInLab): Promise<SemanticTokens> =>
-      tokensIn(found, { from: 0, to: Number.POSITIVE_INFINITY }, cancelled, documents);
-    return (await withDocument(uri, cancelled, respond)) ?? { data: [] };
+      tokensIn(found, { from: 0, to: Number.POSITIVE_INFINITY }, token, documents);
+    return (await withDocument(uri, token, respond)) ?? { data: [] };
   });
-  semanticTokens.onRange(async ({ textDocument: { uri }, range }, cancelled) => {
+  semanticTokens.onRange(async ({ textDocument: { uri }, range }, token) => {
     const lines = { from: range.start.line, to: range.end.line + 1 };
     const respond = (found: DocumentInLab): Promise<SemanticTokens> =>
-      tokensIn(found, lines, cancelled, documents);
-    return (await withDocument(uri, cancelled, respond)) ?? { data: [] };
+      tokensIn(found, lines, token, documents);
+    return (await withDocument(uri, token, respond)) ?? { data: [] };
   });
   connection.onRequest(checkFolderRequest, (raw: unknown) => {
-    const folder = folderIn(raw);
+    const folder = decodeFolder(raw);
     return folder === undefined
       ? new ResponseError(LSPErrorCodes.RequestFailed, "no folder was named")
       : labs.check(folder);
@@ -247,19 +252,19 @@ const linesAtATime = 1_000;
 async function tokensIn(
   found: DocumentInLab,
   { from, to }: { readonly from: number; readonly to: number },
-  cancelled: CancellationToken,
+  token: CancellationToken,
   documents: TextDocuments<TextDocument>,
 ): Promise<SemanticTokens> {
   const { lab, file, uri } = found;
   const document = documents.get(uri);
-  const numbers = new TokenNumbers();
+  const numbers = new SemanticTokenEncoder();
   const slices = new Slices();
   const end = Math.min(to, knownLines(found, documents));
   for (let line = from; line < end; line += linesAtATime) {
     numbers.add(lab.folder.tokens(file, line, Math.min(line + linesAtATime, end)));
     const { version } = document ?? {};
     await slices.rest();
-    if (cancelled.isCancellationRequested) throw cancellation();
+    if (token.isCancellationRequested) throw cancellation();
     if (documents.get(uri)?.version !== version) {
       throw new ResponseError(LSPErrorCodes.ContentModified, "the document has changed");
     }
@@ -267,15 +272,18 @@ async function tokensIn(
   return { data: numbers.all };
 }
 
-interface EditorBehind extends Editor {
-  readonly lines: LinesDiagnostics;
+interface ConnectedEditor extends EditorConnection {
+  readonly lines: LinesFileDiagnostics;
 }
 
-function editorBehind(connection: Connection, abilities: () => Abilities): EditorBehind {
-  const publisher = new Publisher((uri, diagnostics) => {
-    void connection.sendDiagnostics({ uri, diagnostics }).catch(ignoreGone);
+function connectEditor(
+  connection: Connection,
+  abilities: () => EditorCapabilities,
+): ConnectedEditor {
+  const publisher = new DiagnosticsPublisher((uri, diagnostics) => {
+    void connection.sendDiagnostics({ uri, diagnostics }).catch(ignoreSendError);
   });
-  const lines = new LinesDiagnostics((uri, diagnostics) => publisher.publish(uri, diagnostics));
+  const lines = new LinesFileDiagnostics((uri, diagnostics) => publisher.publish(uri, diagnostics));
   return {
     lines,
     learned: (uri, problems) => lines.learned(uri, problems),
@@ -292,27 +300,28 @@ function editorBehind(connection: Connection, abilities: () => Abilities): Edito
           { globPattern: `**/${linesFileName}` },
         ],
       });
-      watching.catch(ignoreGone);
-      return () => void watching.then((each) => each.dispose()).catch(ignoreGone);
+      watching.catch(ignoreSendError);
+      return () => void watching.then((each) => each.dispose()).catch(ignoreSendError);
     },
     highlightsChanged: () =>
-      void connection.sendNotification(highlightsChangedNotification).catch(ignoreGone),
+      void connection.sendNotification(highlightsChangedNotification).catch(ignoreSendError),
     checkedAll() {
       const { refreshesTokens, refreshesLenses } = abilities();
-      if (refreshesTokens) void connection.languages.semanticTokens.refresh().catch(ignoreGone);
+      if (refreshesTokens)
+        void connection.languages.semanticTokens.refresh().catch(ignoreSendError);
       if (refreshesLenses)
-        void connection.sendRequest(CodeLensRefreshRequest.type).catch(ignoreGone);
+        void connection.sendRequest(CodeLensRefreshRequest.type).catch(ignoreSendError);
     },
     reload: (uri) =>
-      void connection.sendNotification(staleDocumentNotification, { uri }).catch(ignoreGone),
+      void connection.sendNotification(staleDocumentNotification, { uri }).catch(ignoreSendError),
     failed: (error) => connection.console.error(errorText(error)),
   };
 }
 
 /** Ignores a failed message. The editor may have ended, and then nobody needs the message. */
-function ignoreGone(): void {}
+function ignoreSendError(): void {}
 
-const whatWeDo: InitializeResult = {
+const initializeResult: InitializeResult = {
   serverInfo: { name: "Raft Lab" },
   capabilities: {
     textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental, save: true },
@@ -324,11 +333,14 @@ const whatWeDo: InitializeResult = {
     implementationProvider: true,
     referencesProvider: true,
     codeLensProvider: {},
-    semanticTokensProvider: { legend, full: true, range: true },
+    semanticTokensProvider: { legend: semanticTokensLegend, full: true, range: true },
   },
 };
 
-function abilitiesOf({ capabilities, workspaceFolders }: InitializeParams): Abilities {
+function editorCapabilitiesOf({
+  capabilities,
+  workspaceFolders,
+}: InitializeParams): EditorCapabilities {
   const { workspace, textDocument } = capabilities;
   const files = workspace?.didChangeWatchedFiles;
   const showsMarkdown = textDocument?.hover?.contentFormat?.includes(MarkupKind.Markdown);
@@ -345,25 +357,25 @@ function abilitiesOf({ capabilities, workspaceFolders }: InitializeParams): Abil
 const scenarioLanguage = "raft-scenario";
 
 /** The kind of file for each of our languages. For other languages the file name tells the kind. */
-const kinds: Readonly<Record<string, FileKind | undefined>> = {
+const fileKindByLanguage: Readonly<Record<string, FileKind | undefined>> = {
   "raft-log": "log",
   "raft-account": "nodeOutput",
   "raft-output": "labLog",
 };
 
-function folderIn(raw: unknown): string | undefined {
+function decodeFolder(raw: unknown): string | undefined {
   if (typeof raw !== "object" || raw === null || !("folder" in raw)) return undefined;
   return typeof raw.folder === "string" ? raw.folder : undefined;
 }
 
-function dirtyStateIn(raw: unknown): DirtyState | undefined {
+function decodeDirtyState(raw: unknown): DirtyState | undefined {
   if (typeof raw !== "object" || raw === null || !("uri" in raw && "isDirty" in raw))
     return undefined;
   const { uri, isDirty } = raw;
   return typeof uri === "string" && typeof isDirty === "boolean" ? { uri, isDirty } : undefined;
 }
 
-function firstLookIn(raw: unknown): FirstLook | undefined {
+function decodeFirstLook(raw: unknown): FirstLook | undefined {
   if (typeof raw !== "object" || raw === null) return undefined;
   if (!("uri" in raw && "languageId" in raw && "text" in raw)) return undefined;
   const { uri, languageId, text } = raw;

@@ -1,6 +1,6 @@
 /** Starts the language server. It is a separate process that VS Code talks to. */
 import { createConnection, ProposedFeatures } from "vscode-languageserver/node";
-import { defaultLabTiming } from "./followed-lab.ts";
+import { defaultLabTiming } from "./watched-lab.ts";
 import { serve } from "./serve.ts";
 
 const connection = createConnection(ProposedFeatures.all);

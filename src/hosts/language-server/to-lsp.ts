@@ -22,7 +22,7 @@ import type {
   TokenKind,
 } from "../../sources/text/index.ts";
 import type { LogCaption } from "../../sources/files/index.ts";
-import { markdownOf, plainTextOf } from "./markdown.ts";
+import { renderHoverMarkdown, renderHoverPlainText } from "./markdown.ts";
 import {
   noticeCodes,
   fileNoticeText,
@@ -36,9 +36,9 @@ import {
 export const problemSource = "Raft Lab";
 
 /** Returns the URI of a file in the same folder, by its name. */
-export type UriOf = (file: string) => string;
+export type FileUriResolver = (file: string) => string;
 
-export function toDiagnostic(problem: Problem, uriOf: UriOf): Diagnostic {
+export function toDiagnostic(problem: Problem, uriOf: FileUriResolver): Diagnostic {
   const { at, code, severity, because } = problem;
   return {
     range: at.range,
@@ -67,8 +67,15 @@ export function noticeToDiagnostic(notice: FileNotice): Diagnostic {
   };
 }
 
-export function toHover({ range, lines }: Hover, format: MarkupKind, uriOf: UriOf): LspHover {
-  const value = format === MarkupKind.Markdown ? markdownOf(lines, uriOf) : plainTextOf(lines);
+export function toHover(
+  { range, lines }: Hover,
+  format: MarkupKind,
+  uriOf: FileUriResolver,
+): LspHover {
+  const value =
+    format === MarkupKind.Markdown
+      ? renderHoverMarkdown(lines, uriOf)
+      : renderHoverPlainText(lines);
   return { range, contents: { kind: format, value } };
 }
 
@@ -89,12 +96,12 @@ export function toFoldingRange({ startLine, endLine }: Fold): FoldingRange {
   return { startLine, endLine };
 }
 
-export function toLocation({ file, range }: TextLocation, uriOf: UriOf): Location {
+export function toLocation({ file, range }: TextLocation, uriOf: FileUriResolver): Location {
   return { uri: uriOf(file), range };
 }
 
 /** A lens with an empty command is plain text. */
-export function toCodeLens({ text, file }: LogCaption, uriOf: UriOf): CodeLens {
+export function toCodeLens({ text, file }: LogCaption, uriOf: FileUriResolver): CodeLens {
   const start = { line: 0, character: 0 };
   // The text may have the name of a file, and VS Code would draw `$(name)` as an icon.
   const title = oneLine(text, 200).replaceAll("$(", "\\$(");
@@ -106,13 +113,13 @@ export function toCodeLens({ text, file }: LogCaption, uriOf: UriOf): CodeLens {
 }
 
 /** The names of token types and modifiers. package.json must declare the same names. */
-export const legend: SemanticTokensLegend = {
+export const semanticTokensLegend: SemanticTokensLegend = {
   tokenTypes: ["raftEntry", "raftTerm", "raftNode"],
   tokenModifiers: ["committed", "uncommitted", "conflict", "stale"],
 };
 
 /** Writes tokens as LSP wants them: five numbers each, with positions relative to the token before. */
-export class TokenNumbers {
+export class SemanticTokenEncoder {
   readonly #numbers: number[] = [];
   #line = 0;
   #character = 0;
@@ -133,7 +140,7 @@ export class TokenNumbers {
   }
 }
 
-/** For each kind of token, the index of its type in `legend`, and its modifiers as bits. */
+/** For each kind of token, the index of its type in `semanticTokensLegend`, and its modifiers as bits. */
 const meanings: Readonly<Record<TokenKind, readonly [number, number]>> = {
   committed: [0, 1],
   uncommitted: [0, 2],

@@ -20,8 +20,8 @@ import { checkFolder, type PrintedFinding } from "../../../../src/hosts/cli/chec
 import type { FolderChecked } from "../../../../src/sources/files/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { folderFor } from "../../sources/live/folders.ts";
-import type { LabTiming } from "../../../../src/hosts/language-server/followed-lab.ts";
-import { quiet, testTiming, TestEditor, until, uriOf } from "./test-editor.ts";
+import type { LabTiming } from "../../../../src/hosts/language-server/watched-lab.ts";
+import { TestEditor, testTiming, until, uriOf, waitUntilQuiet } from "./test-editor.ts";
 
 // An open log of another program is compared with the other logs of its folder, which are not open.
 
@@ -129,7 +129,7 @@ test("a closed log that grows, is rotated or is deleted is followed", async (t) 
     "n2.log": "[2] becomes follower, term 1\n[2] starts election, term 1\n",
   });
   await folder.open("n1.log");
-  await quiet();
+  await waitUntilQuiet();
   await folder.hasCodes("n1.log");
   await appendFile(folder.pathOf("n2.log"), "[2] becomes leader, term 1\n");
   await folder.changed("n2.log");
@@ -152,11 +152,11 @@ test("half a line that a program is writing does not count", async (t) => {
   const half = "[2] becomes follower, term 1\n[2] becomes leader, term 1";
   const folder = await Folder.with(t, { "n1.log": leads(1), "n2.log": half }, unhurried);
   await folder.open("n1.log");
-  await quiet();
+  await waitUntilQuiet();
   await folder.hasCodes("n1.log");
   await appendFile(folder.pathOf("n2.log"), "2\n");
   await folder.changed("n2.log");
-  await quiet();
+  await waitUntilQuiet();
   await folder.hasCodes("n1.log");
   await folder.write("n2.log", leads(2));
   await folder.changed("n2.log");
@@ -167,7 +167,7 @@ test("a file whose beginning says nothing of Raft is not read on", async (t) => 
   const other = "GET /index.html 200\n".repeat(60_000);
   const folder = await Folder.with(t, { "n1.log": leads(1), "n2.log": other + leads(2) });
   await folder.open("n1.log");
-  await quiet();
+  await waitUntilQuiet();
   await folder.hasCodes("n1.log");
   await folder.write("n2.log", other.slice(0, 200_000) + leads(2));
   await folder.changed("n2.log");
@@ -187,7 +187,7 @@ test("logs that are too long for the editor are named once, and other long files
   await folder.open("n1.log");
   await folder.hasCodes("n1.log", "election-safety");
   await lengthen("web.log");
-  await quiet();
+  await waitUntilQuiet();
   await folder.hasCodes("n1.log", "election-safety");
   await lengthen("n2.log");
   await folder.hasCodes("n1.log", "not-compared");
@@ -198,7 +198,7 @@ test("logs that are too long for the editor are named once, and other long files
   );
   await folder.write("n3.log", leads(3, 7));
   await folder.open("n3.log");
-  await quiet();
+  await waitUntilQuiet();
   await folder.hasCodes("n3.log");
 });
 
@@ -229,7 +229,7 @@ longTest(
     const many = Array.from({ length: 401 }, (_, at) => [`web-${at}.log`, "GET\n"]);
     const folder = await Folder.with(t, { ...Object.fromEntries(many), "x1.log": leads(1) });
     await folder.open("x1.log");
-    await quiet();
+    await waitUntilQuiet();
     await folder.hasCodes("x1.log");
     // A log with a similar name is read first.
     await folder.write("x2.log", leads(2));
@@ -274,7 +274,7 @@ test("a checked folder with a folder for each node is one cluster, also while a 
   assert.deepEqual([checked.files, checked.errors], [2, 1]);
   await folder.hasCodes("node2/output", "election-safety");
   await folder.open("node2/output");
-  await quiet();
+  await waitUntilQuiet();
   await folder.hasCodes("node2/output", "election-safety");
   await folder.write("node2/output", leads(2, 2));
   await folder.changed("node2/output");
@@ -333,7 +333,7 @@ for (const name of folders) {
       () => isDeepStrictEqual(shown(), expected),
       () => `${JSON.stringify(expected)}; there is ${JSON.stringify(shown())}`,
     );
-    await quiet();
+    await waitUntilQuiet();
     assert.deepEqual(shown(), expected);
   });
 }

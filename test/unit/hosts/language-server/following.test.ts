@@ -7,9 +7,9 @@ import { test, type TestContext } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { promisify } from "node:util";
 import type { FolderChecked } from "../../../../src/sources/files/index.ts";
-import type { LabTiming } from "../../../../src/hosts/language-server/followed-lab.ts";
+import type { LabTiming } from "../../../../src/hosts/language-server/watched-lab.ts";
 import { longTest } from "../../../support/long-test.ts";
-import { log, quiet, testTiming, TestEditor, until, uriOf } from "./test-editor.ts";
+import { log, TestEditor, testTiming, until, uriOf, waitUntilQuiet } from "./test-editor.ts";
 
 const good = log("1: 1:x=1 2:x=2");
 /** This log has another last entry. */
@@ -110,34 +110,34 @@ longTest(
   async (t) => {
     const lab = await Lab.at(unhurried, t, [good, good, good]);
     await lab.editor.hasCodes(lab.open);
-    await quiet();
+    await waitUntilQuiet();
     const before = lab.editor.published.length;
     for (let round = 0; round < 40; round++) {
       await lab.rewrite("");
-      await setTimeout(round % 4 === 0 ? 2 * testTiming.quiet : 2);
+      await setTimeout(round % 4 === 0 ? 2 * testTiming.debounceMillis : 2);
       const torn = good.slice(0, 20 + round);
       await lab.rewrite(torn);
-      await setTimeout(round % 4 === 1 ? 2 * testTiming.quiet : 2);
+      await setTimeout(round % 4 === 1 ? 2 * testTiming.debounceMillis : 2);
       await lab.rewrite(good);
-      await setTimeout(round % 4 === 2 ? 2 * testTiming.quiet : 2);
+      await setTimeout(round % 4 === 2 ? 2 * testTiming.debounceMillis : 2);
     }
-    await quiet();
+    await waitUntilQuiet();
     assert.deepEqual(lab.editor.published.slice(before), []);
   },
 );
 
 test("the same goes for a document that the editor loads again", async (t) => {
   const lab = await Lab.at(unhurried, t, [good, good, good]);
-  await quiet();
+  await waitUntilQuiet();
   const before = lab.editor.published.length;
   for (let round = 0; round < 20; round++) {
     await lab.editor.change(lab.open, { text: "" });
-    await setTimeout(2 * testTiming.quiet);
+    await setTimeout(2 * testTiming.debounceMillis);
     await lab.editor.change(lab.open, { text: good.slice(0, 40) });
-    await setTimeout(2 * testTiming.quiet);
+    await setTimeout(2 * testTiming.debounceMillis);
     await lab.editor.change(lab.open, { text: good });
   }
-  await quiet();
+  await waitUntilQuiet();
   assert.deepEqual(lab.editor.published.slice(before), []);
 });
 

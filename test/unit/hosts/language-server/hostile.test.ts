@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import * as fc from "fast-check";
 import type { Diagnostic, SemanticTokens } from "vscode-languageserver";
-import { log, quiet, TestEditor, until, uriOf } from "./test-editor.ts";
+import { log, TestEditor, until, uriOf, waitUntilQuiet } from "./test-editor.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
 
@@ -142,7 +142,7 @@ test(
       }),
       { numRuns: caseCount(15) },
     );
-    await quiet();
+    await waitUntilQuiet();
   },
 );
 

@@ -2,7 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as fc from "fast-check";
 import type { HoverPart } from "../../../../src/sources/text/index.ts";
-import { markdownOf, plainTextOf } from "../../../../src/hosts/language-server/markdown.ts";
+import {
+  renderHoverMarkdown,
+  renderHoverPlainText,
+} from "../../../../src/hosts/language-server/markdown.ts";
 import { messageOf, oneLine } from "../../../../src/sources/files/node/texts.ts";
 import { codePoint } from "../../../support/code-point.ts";
 
@@ -26,7 +29,7 @@ const hostile = [
 ];
 
 const shown = (kind: "text" | "code", text: string): string =>
-  markdownOf([[{ kind, text }]], String);
+  renderHoverMarkdown([[{ kind, text }]], String);
 
 test("text is nothing but its own characters", () => {
   for (const text of hostile) {
@@ -83,5 +86,5 @@ test("without Markdown it is the text", () => {
     { kind: "code", text: "`x`" },
     { kind: "section", section: "5.3" },
   ];
-  assert.equal(plainTextOf([parts, parts]), "Entry `x`Raft §5.3\nEntry `x`Raft §5.3");
+  assert.equal(renderHoverPlainText([parts, parts]), "Entry `x`Raft §5.3\nEntry `x`Raft §5.3");
 });

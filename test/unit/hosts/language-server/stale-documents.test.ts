@@ -9,7 +9,7 @@ import {
   type Highlights,
 } from "../../../../src/sources/files/index.ts";
 import { until as untilFound } from "../../../support/until.ts";
-import { log, quiet, testTiming, TestEditor, until, uriOf } from "./test-editor.ts";
+import { log, TestEditor, testTiming, until, uriOf, waitUntilQuiet } from "./test-editor.ts";
 
 const timing: typeof testTiming = { ...testTiming, poll: 20 };
 const [logName, stateName] = ["127.0.0.1_8000.log", "127.0.0.1_8000.state_machine"];
@@ -66,14 +66,14 @@ test("a log that the editor has not loaded again counts as it is on disk, and is
   assert.equal((await lab.marks()).length, 2);
   await lab.editor.change(lab.uri, { text: second });
   assert.equal((await lab.marks()).length, 3);
-  await quiet(timing);
+  await waitUntilQuiet(timing);
   assert.deepEqual(lab.everPublished(), []);
 });
 
 test("a log that differs from its file only in its line ends is not reloaded", async (t) => {
   const lab = await openLog(t);
   await lab.write(logName, first.replace("\n", "\r\n"));
-  await quiet(timing);
+  await waitUntilQuiet(timing);
   assert.deepEqual(lab.editor.reloads, []);
 });
 
@@ -97,7 +97,7 @@ test("unsaved edits are checked, but not against files that are newer than their
   await lab.editor.hasCodes(lab.uri, "not-compared");
   // The edited line is not the committed one on disk.
   await untilFound("the marks", async () => (await lab.marks()) === "?✓" || undefined);
-  await quiet(timing);
+  await waitUntilQuiet(timing);
   assert.deepEqual(lab.editor.codes(uriOf(lab.path(stateName))), []);
   assert.equal(lab.editor.reloads.length, requests);
   await lab.editor.setDirty(lab.uri, false);
@@ -122,8 +122,8 @@ test("an open log whose file is gone is not compared with the next cluster", asy
   await rm(lab.path(logName));
   await rm(lab.path(stateName));
   for (const port of [8001, 8002]) await lab.write(`127.0.0.1_${port}.log`, log("1: 1:y=7"));
-  await quiet(timing);
-  await quiet(timing);
+  await waitUntilQuiet(timing);
+  await waitUntilQuiet(timing);
   assert.deepEqual(lab.everPublished(), []);
 });
 
@@ -136,7 +136,7 @@ test("the growing log of another program is reloaded", async (t) => {
 
 test("a server that reads ahead finds a change without the editor's file events, and without a poll", async (t) => {
   const lab = await openLog(t, logName, first, "raft-log", { ...testTiming, readsAhead: true });
-  await quiet(timing);
+  await waitUntilQuiet(timing);
   await lab.commitsSecondEntry();
   await lab.reloads(1);
 });

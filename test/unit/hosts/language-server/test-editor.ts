@@ -13,12 +13,12 @@ import {
   type ProtocolConnection,
   type TextDocumentContentChangeEvent,
 } from "vscode-languageserver/node";
-import type { LabTiming } from "../../../../src/hosts/language-server/followed-lab.ts";
+import type { LabTiming } from "../../../../src/hosts/language-server/watched-lab.ts";
 import { serve } from "../../../../src/hosts/language-server/serve.ts";
 
 /** Fast enough for tests, and slow enough for a machine that is shared. */
 export const testTiming: LabTiming = {
-  quiet: 10,
+  debounceMillis: 10,
   maxDelayMillis: 50,
   settleMillis: 400,
   poll: 600_000,
@@ -166,7 +166,10 @@ export async function until(holds: () => boolean, what: () => string): Promise<v
 }
 
 /** Waits long enough for anything that could still come, to prove that nothing comes. */
-export function quiet({ maxDelayMillis, settleMillis }: LabTiming = testTiming): Promise<void> {
+export function waitUntilQuiet({
+  maxDelayMillis,
+  settleMillis,
+}: LabTiming = testTiming): Promise<void> {
   return setTimeout(settleMillis + 4 * maxDelayMillis);
 }
 

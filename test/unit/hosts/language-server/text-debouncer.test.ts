@@ -1,13 +1,19 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Settling, type Text } from "../../../../src/hosts/language-server/settling.ts";
+import {
+  TextDebouncer,
+  type FileTextOrMissing,
+} from "../../../../src/hosts/language-server/text-debouncer.ts";
 
 const settleMillis = 1_000;
 
 /** For each text, seen at its time, how long it still has to wait before it counts. */
-function waits(whole: Text, ...seen: readonly (readonly [Text, number])[]): readonly number[] {
-  const settling = new Settling(whole, settleMillis);
-  return seen.map(([text, now]) => settling.see(text, now));
+function waits(
+  whole: FileTextOrMissing,
+  ...seen: readonly (readonly [FileTextOrMissing, number])[]
+): readonly number[] {
+  const settling = new TextDebouncer(whole, settleMillis);
+  return seen.map(([text, now]) => settling.observe(text, now));
 }
 
 const one = '{"term": 1, "command": {}}\n';
@@ -48,7 +54,7 @@ test("a file that is whole again starts anew", () => {
 });
 
 test("what was written long ago is not waited for", () => {
-  const settling = new Settling(null, settleMillis);
-  assert.equal(settling.see("", 5_000, 4_500), 1_000);
-  assert.equal(settling.see("", 5_500, 4_500), 0);
+  const settling = new TextDebouncer(null, settleMillis);
+  assert.equal(settling.observe("", 5_000, 4_500), 1_000);
+  assert.equal(settling.observe("", 5_500, 4_500), 0);
 });

@@ -7,7 +7,7 @@ import type { Diagnostic } from "vscode-languageserver";
  * about files that are not open. And only a push can wait until a file is complete: otherwise diagnostics
  * would flash while a program rewrites the file.
  */
-export class Publisher {
+export class DiagnosticsPublisher {
   readonly #send: (uri: string, diagnostics: Diagnostic[]) => void;
   readonly #sent = new Map<string, string>();
 

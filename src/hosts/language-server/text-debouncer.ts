@@ -1,26 +1,26 @@
 /** The text of a file; null if the file does not exist. */
-export type Text = string | null;
+export type FileTextOrMissing = string | null;
 
 /**
  * Decides when the new text of a file counts.
  *
  * raftos empties a file and then writes it again, many times a second. It also appends an entry in several
  * writes. Between two writes the file is empty or ends in half a line, and reporting that as a mistake would
- * be a false alarm. So a text that looks unfinished must stay so for some time before it counts.
+ * be a false positive. So a text that looks unfinished must stay so for some time before it counts.
  */
-export class Settling {
+export class TextDebouncer {
   readonly #settleMillis: number;
-  #settledText: Text;
+  #settledText: FileTextOrMissing;
   #since: number | null = null;
 
   /** `whole` is the text that counts now. An unfinished text counts after `settleMillis` milliseconds. */
-  constructor(whole: Text, settleMillis: number) {
+  constructor(whole: FileTextOrMissing, settleMillis: number) {
     this.#settledText = whole;
     this.#settleMillis = settleMillis;
   }
 
   /** The text that counts now. */
-  get settledText(): Text {
+  get settledText(): FileTextOrMissing {
     return this.#settledText;
   }
 
@@ -28,7 +28,7 @@ export class Settling {
    * Returns how many milliseconds to wait before this text counts; 0 if it counts now. A text that was
    * written long ago counts at once.
    */
-  see(text: Text, now: number, modified = now): number {
+  observe(text: FileTextOrMissing, now: number, modified = now): number {
     if (now - modified >= this.#settleMillis || !isUnfinished(this.#settledText, text)) {
       return this.#settle(text);
     }
@@ -37,7 +37,7 @@ export class Settling {
     return left > 0 ? left : this.#settle(text);
   }
 
-  #settle(text: Text): 0 {
+  #settle(text: FileTextOrMissing): 0 {
     this.#settledText = text;
     this.#since = null;
     return 0;
@@ -45,7 +45,7 @@ export class Settling {
 }
 
 /** True if the new text looks as if a program is still writing it. */
-function isUnfinished(old: Text, text: Text): boolean {
+function isUnfinished(old: FileTextOrMissing, text: FileTextOrMissing): boolean {
   if (text === null || text === "") return old !== text;
   if (old !== null && text.length < old.length && old.startsWith(text)) return true;
   return !endsAs(old === null || old === "" ? text.charAt(0) : old.slice(-1), text);

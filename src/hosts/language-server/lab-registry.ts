@@ -1,8 +1,8 @@
 import type { Diagnostic } from "vscode-languageserver";
 import type { FileKind } from "../../sources/text/index.ts";
 import type { FolderChecked } from "../../sources/files/index.ts";
-import { addressOfDocument, folderUri, pathOf, uriIn } from "./addresses.ts";
-import { FollowedLab, type LabTiming } from "./followed-lab.ts";
+import { fileUriInFolder, folderPathOnDisk, folderUri, splitDocumentUri } from "./document-path.ts";
+import { WatchedLab, type LabTiming } from "./watched-lab.ts";
 import {
   findLines,
   isWithin,
@@ -11,8 +11,8 @@ import {
 } from "../../sources/files/node/index.ts";
 import { noticeToDiagnostic, toDiagnostic } from "./to-lsp.ts";
 
-/** The functions of the editor that `Labs` uses. */
-export interface Editor {
+/** The functions of the editor that `LabRegistry` uses. */
+export interface EditorConnection {
   publish(uri: string, diagnostics: Diagnostic[]): void;
   /** Asks the editor to report file changes in this folder. Call the returned function to end this. */
   watch(folder: string): () => void;
@@ -30,14 +30,14 @@ export interface Editor {
 
 /** An open document, with the lab of its folder. */
 export interface DocumentInLab {
-  readonly lab: FollowedLab;
+  readonly lab: WatchedLab;
   readonly uri: string;
   readonly file: string;
   readonly uriOf: (file: string) => string;
 }
 
 interface LabEntry {
-  readonly lab: FollowedLab;
+  readonly lab: WatchedLab;
   readonly unwatch: () => void;
   /** The URI of each open document, as the editor writes it, by file name. */
   readonly uris: Map<string, string>;
@@ -48,8 +48,8 @@ interface LabEntry {
 const maxCheckedFolders = 8;
 
 /** Follows the folders of open documents, and the folders that the user last checked with the command. */
-export class Labs {
-  readonly #editor: Editor;
+export class LabRegistry {
+  readonly #editor: EditorConnection;
   readonly #timing: LabTiming;
   readonly #entries = new Map<string, LabEntry>();
   /** The folders that the user checked with the command, the latest last. */
@@ -57,14 +57,14 @@ export class Labs {
   /** The documents of which the editor has said that they have no unsaved edits. Any other may have some. */
   readonly #clean = new Set<string>();
 
-  constructor(editor: Editor, timing: LabTiming) {
+  constructor(editor: EditorConnection, timing: LabTiming) {
     this.#editor = editor;
     this.#timing = timing;
   }
 
   /** Takes the current text of a document that the editor has opened or changed. */
-  show(uri: string, text: string, kind: FileKind | undefined): void {
-    const { folder, file } = addressOfDocument(uri);
+  syncDocument(uri: string, text: string, kind: FileKind | undefined): void {
+    const { folder, file } = splitDocumentUri(uri);
     const { lab, uris } = this.#getOrCreateEntry(folder);
     if (uris.has(file)) return lab.change(file, text);
     uris.set(file, uri);
@@ -79,30 +79,30 @@ export class Labs {
     found?.lab.setDirty(found.file, isDirty);
   }
 
-  hide(uri: string): void {
+  removeDocument(uri: string): void {
     this.#clean.delete(uri);
-    const { folder, file } = addressOfDocument(uri);
+    const { folder, file } = splitDocumentUri(uri);
     const entry = this.#entries.get(folder);
     if (entry === undefined || !entry.uris.has(file)) return;
     entry.lab.closeDocument(file);
     entry.uris.delete(file);
-    this.#letGo(folder);
+    this.#releaseIfUnused(folder);
   }
 
   changedOnDisk(uri: string): void {
-    const { folder, file } = addressOfDocument(uri);
+    const { folder, file } = splitDocumentUri(uri);
     if (file === linesFileName) {
-      for (const { lab } of this.#entries.values()) lab.learnAnew();
+      for (const { lab } of this.#entries.values()) lab.reloadLinesFile();
     }
     this.#entries.get(folder)?.lab.changedOnDisk(file);
     if (!this.#isCheckedAbove(folder, file)) return;
-    const above = addressOfDocument(folder);
+    const above = splitDocumentUri(folder);
     this.#entries.get(above.folder)?.lab.changedOnDisk(`${above.file}/${file}`);
   }
 
   /** Finds an open document; undefined if the editor has not opened it. */
   find(uri: string): DocumentInLab | undefined {
-    const { folder, file } = addressOfDocument(uri);
+    const { folder, file } = splitDocumentUri(uri);
     const entry = this.#entries.get(folder);
     if (entry?.uris.has(file) !== true) return undefined;
     return { lab: entry.lab, uri, file, uriOf: entry.uriOf };
@@ -114,7 +114,7 @@ export class Labs {
     const others = this.#checked.filter((each) => each !== folder);
     this.#checked = [...others, folder].slice(-maxCheckedFolders);
     const { lab } = this.#getOrCreateEntry(folder);
-    for (const other of others) this.#letGo(other);
+    for (const other of others) this.#releaseIfUnused(other);
     await lab.check();
     const problems = [...(await lab.problems()).values()].flat();
     const read = lab.folder.whatWasRead();
@@ -138,12 +138,12 @@ export class Labs {
     const known = this.#entries.get(folder);
     if (known !== undefined) return known;
     const uris = new Map<string, string>();
-    const uriOf = (file: string): string => uris.get(file) ?? uriIn(folder, file);
-    const path = pathOf(folder);
-    const lab = new FollowedLab(path, this.#timing, (at) => findLines(at, this.#topOf(at)), {
+    const uriOf = (file: string): string => uris.get(file) ?? fileUriInFolder(folder, file);
+    const path = folderPathOnDisk(folder);
+    const lab = new WatchedLab(path, this.#timing, (at) => findLines(at, this.#topOf(at)), {
       learned: ({ up, problems }) => {
         const above = folder.split("/").slice(0, folder.split("/").length - up);
-        this.#editor.learned(uriIn(above.join("/"), linesFileName), problems);
+        this.#editor.learned(fileUriInFolder(above.join("/"), linesFileName), problems);
       },
       checked: (file, problems, notice) => {
         const diagnostics = problems.map((problem) => toDiagnostic(problem, uriOf));
@@ -164,8 +164,8 @@ export class Labs {
 
   /** The folders that may contain the source code of the program that wrote this log. */
   sourcesOf(uri: string): readonly string[] {
-    const path = pathOf(addressOfDocument(uri).folder);
-    const roots = this.#editor.roots.flatMap((root) => pathOf(folderUri(root)) ?? []);
+    const path = folderPathOnDisk(splitDocumentUri(uri).folder);
+    const roots = this.#editor.roots.flatMap((root) => folderPathOnDisk(folderUri(root)) ?? []);
     if (path === null) return [];
     const around = roots.filter((root) => isWithin(path, root));
     return around.length > 0 ? around : [path, ...roots];
@@ -173,12 +173,12 @@ export class Labs {
 
   /** The highest folder in which to look for the `raft-lines.json` of the logs in `path`. */
   #topOf(path: string): string {
-    const tops = this.#editor.roots.flatMap((root) => pathOf(folderUri(root)) ?? []);
+    const tops = this.#editor.roots.flatMap((root) => folderPathOnDisk(folderUri(root)) ?? []);
     const above = tops.filter((top) => isWithin(path, top));
     return above.toSorted((one, other) => one.length - other.length)[0] ?? path;
   }
 
-  #letGo(folder: string): void {
+  #releaseIfUnused(folder: string): void {
     const entry = this.#entries.get(folder);
     if (entry === undefined || entry.uris.size > 0 || this.#checked.includes(folder)) return;
     this.#entries.delete(folder);
@@ -190,7 +190,7 @@ export class Labs {
 
   /** A log in the folder of its node may be checked with those of the other nodes. These problems stay shown. */
   #isCheckedAbove(folder: string, file: string): boolean {
-    const { folder: above, file: name } = addressOfDocument(folder);
+    const { folder: above, file: name } = splitDocumentUri(folder);
     return this.#entries.get(above)?.lab.folder.files.includes(`${name}/${file}`) === true;
   }
 }

@@ -8,7 +8,7 @@ import {
 } from "../../sources/files/node/index.ts";
 
 /** Reports mistakes in `raft-lines.json` files. Open files are checked while the user types. */
-export class LinesDiagnostics {
+export class LinesFileDiagnostics {
   readonly #publish: (uri: string, diagnostics: Diagnostic[]) => void;
   readonly #open = new Set<string>();
 

@@ -13,7 +13,7 @@ import {
   type FolderView,
   type ProblemsByFile,
 } from "../../sources/files/index.ts";
-import { ClosedLogs } from "./closed-logs.ts";
+import { ClosedLogTracker } from "./closed-logs.ts";
 import {
   FileVersions,
   inSlices,
@@ -29,15 +29,15 @@ import {
 } from "../../sources/files/node/index.ts";
 import { DebouncedWork } from "./debounced-work.ts";
 import { FolderWatcher } from "./folder-watcher.ts";
-import { OpenDocument, type Freshness } from "./open-document.ts";
+import { OpenDocument, type DocumentSyncState } from "./open-document.ts";
 import { ProblemDebouncer } from "./problem-debouncer.ts";
-import { Settling, type Text } from "./settling.ts";
+import { TextDebouncer, type FileTextOrMissing } from "./text-debouncer.ts";
 import { shownProblems } from "./shown-problems.ts";
 
 /** All times are in milliseconds. */
 export interface LabTiming {
   /** Files are checked again when nothing has changed for this long. */
-  readonly quiet: number;
+  readonly debounceMillis: number;
   /** If changes never stop, files are checked after this time anyway. */
   readonly maxDelayMillis: number;
   /** If a file disappears or its text becomes shorter, this counts only after this time. */
@@ -51,7 +51,7 @@ export interface LabTiming {
 }
 
 export const defaultLabTiming: LabTiming = {
-  quiet: 150,
+  debounceMillis: 150,
   maxDelayMillis: 600,
   settleMillis: 1_000,
   poll: 400,
@@ -62,7 +62,7 @@ export const defaultLabTiming: LabTiming = {
 const timeResolutionMillis = 2_000;
 
 /** Finds the `raft-lines.json` that describes the log lines of a folder; null if there is none. */
-export type FindLines = (path: string) => Promise<FoundLines | null>;
+export type LinesFileFinder = (path: string) => Promise<FoundLines | null>;
 
 export interface LabListener {
   /** The folder's `raft-lines.json` was read. */
@@ -82,17 +82,17 @@ export interface LabListener {
  * Follows the files of one folder. Unsaved edits count as the editor has them, everything else as it is on
  * disk. When a file has changed and is complete, all files are checked together.
  */
-export class FollowedLab {
+export class WatchedLab {
   readonly folder = new LabFolder();
   /** The folder's path on disk; null for unsaved documents. */
   readonly #path: string | null;
   readonly #timing: LabTiming;
-  readonly #findLines: FindLines;
+  readonly #findLines: LinesFileFinder;
   /** The text of `raft-lines.json` when it was last read; empty if there is no such file. */
-  #taught = "";
+  #linesFileText = "";
   readonly #listener: LabListener;
   readonly #documents = new Map<string, OpenDocument>();
-  readonly #onDisk = new Map<string, Settling>();
+  readonly #onDisk = new Map<string, TextDebouncer>();
   readonly #notices = new Map<string, FileNotice>();
   /** Null for unsaved documents. */
   readonly #versions: FileVersions | null;
@@ -102,7 +102,7 @@ export class FollowedLab {
   /** True if a file that was changed a moment ago has been read since the last report of problems. */
   #hasRecentChange = false;
   /** The logs of other programs; null for unsaved documents, which have no folder. */
-  readonly #closedLogs: ClosedLogs | null;
+  readonly #closedLogs: ClosedLogTracker | null;
   /** True if the user asked to check the folder. Then the problems of all files are shown. */
   #isChecked = false;
   /** Files that must be read again. */
@@ -114,14 +114,19 @@ export class FollowedLab {
   #checking: Promise<void> | undefined;
   #publishedFiles = new Set<string>();
   /** Counts the changes to `folder`, so that `ready` notices a change that comes while it works. */
-  #edition = 0;
+  #revision = 0;
   #pollTimer: NodeJS.Timeout | undefined;
   readonly #refreshTask: DebouncedWork;
   readonly #watcher: FolderWatcher | undefined;
   #reading = Promise.resolve();
   #isClosed = false;
 
-  constructor(path: string | null, timing: LabTiming, findLines: FindLines, listener: LabListener) {
+  constructor(
+    path: string | null,
+    timing: LabTiming,
+    findLines: LinesFileFinder,
+    listener: LabListener,
+  ) {
     this.#path = path;
     this.#timing = timing;
     this.#findLines = findLines;
@@ -160,7 +165,7 @@ export class FollowedLab {
     this.#edit(file, (document) => document.saved());
   }
 
-  freshnessOf(file: string): Freshness {
+  freshnessOf(file: string): DocumentSyncState {
     return this.#documents.get(file)?.freshness ?? "current";
   }
 
@@ -169,7 +174,7 @@ export class FollowedLab {
     this.#documents.delete(file);
     this.#onDisk.delete(file);
     this.#readAgain(file);
-    this.#refreshTask.schedule(this.#timing.quiet);
+    this.#refreshTask.schedule(this.#timing.debounceMillis);
   }
 
   /** Takes a file event of the editor. It only speeds up what the next poll would find. */
@@ -179,15 +184,15 @@ export class FollowedLab {
   }
 
   /** Reads `raft-lines.json` and the nodes' files again, because they may have changed. */
-  learnAnew(): void {
+  reloadLinesFile(): void {
     this.#isListed = false;
-    this.#refreshTask.schedule(this.#timing.quiet);
+    this.#refreshTask.schedule(this.#timing.debounceMillis);
   }
 
   /** Reads and checks all files again, and shows all their problems from now on. */
   async check(): Promise<void> {
     this.#isChecked = true;
-    this.#closedLogs?.readAnew();
+    this.#closedLogs?.reloadAll();
     await this.#checkFiles();
     await this.#closedLogs?.ready();
     await this.#refreshTask.running;
@@ -205,7 +210,7 @@ export class FollowedLab {
       this.#isListed = false;
       await this.#refreshTask.running;
       await this.#refreshTask.run();
-      if (this.#unfinished.size === 0 && this.#waiting === 0) return;
+      if (this.#unfinished.size === 0 && this.#remainingSettleMillis === 0) return;
       await setTimeout(this.#timing.settleMillis);
     }
     await this.#refreshTask.run();
@@ -223,15 +228,15 @@ export class FollowedLab {
 
   /** Resolves when `folder` has the current text of every document and has checked all files. */
   async ready(): Promise<void> {
-    let edition: number;
+    let revision: number;
     do {
-      edition = this.#edition;
+      revision = this.#revision;
       await Promise.all(this.#applying.values());
       this.#checking ??= inSlices(this.folder.checkInSteps()).finally(() => {
         this.#checking = undefined;
       });
       await this.#checking;
-    } while (edition !== this.#edition && !this.#isClosed);
+    } while (revision !== this.#revision && !this.#isClosed);
   }
 
   /** The problems of all files, one for each mistake. */
@@ -254,7 +259,7 @@ export class FollowedLab {
     if (document === undefined) return;
     this.#update(file, document, edit);
     if (document.needsReading) this.#changed.add(file);
-    this.#refreshTask.schedule(this.#timing.quiet);
+    this.#refreshTask.schedule(this.#timing.debounceMillis);
   }
 
   #update(file: string, document: OpenDocument, update: (document: OpenDocument) => void): void {
@@ -264,7 +269,7 @@ export class FollowedLab {
   }
 
   #applyDocument(file: string, { text, kind }: OpenDocument): void {
-    if (text === null) this.#forget(file);
+    if (text === null) this.#untrackFile(file);
     else this.#apply(file, text, kind);
   }
 
@@ -272,7 +277,7 @@ export class FollowedLab {
     if (this.#closedLogs?.follows(file) === true) return this.#closedLogs.changedOnDisk(file);
     if (!isOfLab(file) && !this.folder.files.includes(file)) return;
     this.#changed.add(file);
-    this.#refreshTask.schedule(this.#timing.quiet);
+    this.#refreshTask.schedule(this.#timing.debounceMillis);
   }
 
   #pollLater(path: string): void {
@@ -292,7 +297,7 @@ export class FollowedLab {
       // A file does not change when the program that held it lets go.
       if (notice.kind === "unreadable" && notice.error === "EBUSY") this.#changed.add(file);
     }
-    if (await this.#learn(path)) this.#isListed = false;
+    if (await this.#loadLinesFile(path)) this.#isListed = false;
     if (this.#changed.size > 0 || !this.#isListed) this.#refreshTask.schedule(0);
     else if (this.#refreshTask.isIdle) this.#requestReloads();
   }
@@ -334,7 +339,7 @@ export class FollowedLab {
 
   /** Only the highlights follow at once. The problems wait until the files are quiet. */
   async #readAhead(): Promise<void> {
-    this.#refreshTask.schedule(this.#timing.quiet);
+    this.#refreshTask.schedule(this.#timing.debounceMillis);
     try {
       await this.#readChanged();
       await this.ready();
@@ -350,7 +355,7 @@ export class FollowedLab {
       this.#requestReloads();
       // If no file has changed since the first scan, the texts are those of one moment.
       await this.#scan();
-      if (this.#changed.size > 0) this.#refreshTask.schedule(this.#timing.quiet);
+      if (this.#changed.size > 0) this.#refreshTask.schedule(this.#timing.debounceMillis);
       await this.#runChecks();
     } catch (error) {
       this.#listener.failed(error);
@@ -368,7 +373,7 @@ export class FollowedLab {
   async #list(): Promise<void> {
     this.#isListed = true;
     if (this.#path === null) return;
-    await this.#learn(this.#path);
+    await this.#loadLinesFile(this.#path);
     const { names, left } = await labFilesIn(this.#path).catch((error: unknown) => {
       this.#listener.failed(error);
       return { names: [], left: [] };
@@ -381,21 +386,21 @@ export class FollowedLab {
   }
 
   /** Reads `raft-lines.json`. If it has changed, all logs are read again with its new forms, and the result is true. */
-  async #learn(path: string): Promise<boolean> {
+  async #loadLinesFile(path: string): Promise<boolean> {
     const lines = await this.#findLines(path);
     if (this.#isClosed) return false;
     if (lines !== null) this.#listener.learned(lines);
     const text = lines?.text ?? "";
-    if (text === this.#taught) return false;
-    this.#taught = text;
+    if (text === this.#linesFileText) return false;
+    this.#linesFileText = text;
     this.folder.forms = lines?.forms ?? [];
     for (const [file, document] of this.#documents) this.#applyDocument(file, document);
-    this.#closedLogs?.readAnew();
+    this.#closedLogs?.reloadAll();
     return true;
   }
 
-  #closedLogsIn(path: string): ClosedLogs {
-    return new ClosedLogs(path, this.folder, this.#timing.settleMillis, {
+  #closedLogsIn(path: string): ClosedLogTracker {
+    return new ClosedLogTracker(path, this.folder, this.#timing.settleMillis, {
       isOpen: (file) => this.#documents.has(file),
       isChecked: () => this.#isChecked,
       idle: async () => {
@@ -403,7 +408,7 @@ export class FollowedLab {
         await this.#refreshTask.running;
       },
       changed: () => {
-        this.#edition++;
+        this.#revision++;
         this.#refreshTask.schedule(0);
       },
       failed: (error) => this.#listener.failed(error),
@@ -413,13 +418,13 @@ export class FollowedLab {
   async #read(file: string): Promise<void> {
     if (this.#path === null || !isOfLab(file)) {
       const isFollowed = this.#documents.has(file) || this.#closedLogs?.follows(file) === true;
-      if (!isFollowed) this.#forget(file);
+      if (!isFollowed) this.#untrackFile(file);
       return;
     }
     const document = this.#documents.get(file);
     // The log of another program only grows and may be long. Its older text contradicts no other file.
     if (document?.kind === "labLog") return void this.#unfinished.delete(file);
-    if (document === undefined && (this.#isBeyond(file) || this.#isCopy(file))) return;
+    if (document === undefined && (this.#skipIfOverLimit(file) || this.#skipIfCopy(file))) return;
     const found = await readLabFile(join(this.#path, file));
     // If the user has opened or closed the file meanwhile, it is read again anyway.
     if (this.#documents.get(file) !== document || this.#isClosed) return;
@@ -432,9 +437,9 @@ export class FollowedLab {
     const mayBeHeld = isUnreadable(found) && this.#onDisk.has(file);
     if (found.kind !== "notice" || mayBeHeld) {
       this.#notices.delete(file);
-      if (!this.#isSettled(file, this.#settlingOf(file, text), found)) return;
+      if (!this.#isSettled(file, this.#textDebouncerFor(file, text), found)) return;
     }
-    if (text === null) this.#forget(file);
+    if (text === null) this.#untrackFile(file);
     else this.#apply(file, text, undefined);
     if (found.kind !== "missing" && found.notice !== null) this.#notices.set(file, found.notice);
   }
@@ -447,36 +452,36 @@ export class FollowedLab {
   }
 
   /** Whether this reading of a file counts. If not, the file is read again later. */
-  #isSettled(file: string, settling: Settling, found: LabFile): boolean {
+  #isSettled(file: string, settling: TextDebouncer, found: LabFile): boolean {
     const now = Date.now();
     const { text, modified } = found.kind === "text" ? found : { text: null, modified: now };
     if (text !== settling.settledText && now - modified < this.#timing.settleMillis) {
       this.#hasRecentChange = true;
     }
-    const left = settling.see(text, now, modified);
+    const left = settling.observe(text, now, modified);
     if (left > 0) this.#scheduleReread(file, left);
     else this.#unfinished.delete(file);
     return left === 0;
   }
 
-  #settlingOf(file: string, text: Text): Settling {
+  #textDebouncerFor(file: string, text: FileTextOrMissing): TextDebouncer {
     const known = this.#onDisk.get(file);
     if (known !== undefined) return known;
     // If the editor has just closed this file, its text on disk counts at once.
     const wasOpen = this.folder.files.includes(file) && text !== null;
-    const settling = new Settling(wasOpen ? text : null, this.#timing.settleMillis);
+    const settling = new TextDebouncer(wasOpen ? text : null, this.#timing.settleMillis);
     this.#onDisk.set(file, settling);
     if (!wasOpen) this.#rereadCopies(file);
     return settling;
   }
 
   /** Checks if another copy of this file is read instead. If so, this one is forgotten and gets a notice. */
-  #isCopy(file: string): boolean {
+  #skipIfCopy(file: string): boolean {
     const instead = copiesAmong([file, ...this.#onDisk.keys(), ...this.#documents.keys()]).get(
       file,
     );
     if (instead === undefined) return false;
-    this.#forget(file);
+    this.#untrackFile(file);
     this.#notices.set(file, { kind: "copy", instead });
     return true;
   }
@@ -488,9 +493,9 @@ export class FollowedLab {
     for (const copy of copies) this.#readAgain(copy);
   }
 
-  #forget(file: string): void {
+  #untrackFile(file: string): void {
     if (this.#onDisk.has(file)) this.#rereadCopies(file);
-    this.#edition++;
+    this.#revision++;
     this.#notices.delete(file);
     this.#unfinished.delete(file);
     this.#onDisk.delete(file);
@@ -498,7 +503,7 @@ export class FollowedLab {
   }
 
   /** True if the file is new and the folder already has `maxLabFiles` files. Then it is not read. */
-  #isBeyond(file: string): boolean {
+  #skipIfOverLimit(file: string): boolean {
     const isNew = !this.#onDisk.has(file) && !this.folder.files.includes(file);
     if (!isNew || this.#onDisk.size < maxLabFiles) return false;
     this.#notices.set(file, { kind: "tooMany", limit: maxLabFiles });
@@ -506,7 +511,7 @@ export class FollowedLab {
   }
 
   #apply(file: string, text: string, kind: FileKind | undefined): void {
-    this.#edition++;
+    this.#revision++;
     const applied = inSlices(this.folder.setInSteps(file, text, kind))
       .catch((error: unknown) => this.#listener.failed(error))
       .finally(() => {
@@ -516,12 +521,12 @@ export class FollowedLab {
   }
 
   /** How many milliseconds to wait until no open document counts as unfinished. */
-  get #waiting(): number {
+  get #remainingSettleMillis(): number {
     return Math.max(0, ...Array.from(this.#documents.values(), (each) => each.unfinishedMillis));
   }
 
   async #runChecks(): Promise<void> {
-    const waiting = this.#waiting;
+    const waiting = this.#remainingSettleMillis;
     if (waiting > 0) return this.#refreshTask.repeatAfter(waiting);
     await this.ready();
     if (this.#path !== null) await updateWalEnds(this.folder, this.#path);
@@ -534,7 +539,7 @@ export class FollowedLab {
     this.#hasRecentChange = false;
     const { shown, isHolding } = this.#debouncer.filter(problems, isStable);
     this.#publish(shown, view);
-    if (isHolding) this.#refreshTask.schedule(this.#timing.quiet);
+    if (isHolding) this.#refreshTask.schedule(this.#timing.debounceMillis);
   }
 
   #publish(problems: ProblemsByFile, view: FolderView): void {

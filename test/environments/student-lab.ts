@@ -1,7 +1,7 @@
 import { basename, join } from "node:path";
 import type { Preset } from "../../src/cluster/index.ts";
 import { runningCluster, type RunningCluster } from "../../src/commands/index.ts";
-import { clusterNow } from "../../src/hosts/vscode/checklist/cluster-now.ts";
+import { currentClusterStatus } from "../../src/hosts/vscode/checklist/cluster-status.ts";
 import { Refresher } from "../../src/hosts/vscode/checklist/refresher.ts";
 import { firstDifference, lastIndex } from "../../src/raft/index.ts";
 import { NodeOutput } from "../../src/run/node-output/index.ts";
@@ -160,7 +160,9 @@ export class StudentLab {
   async #refreshList(): Promise<void> {
     const { truth, running } = this;
     if (this.#isBusy) return;
-    const cluster = running ? clusterNow(running.watch.view, running.format.nameOf) : "none";
+    const cluster = running
+      ? currentClusterStatus(running.watch.view, running.format.nameOf)
+      : "none";
     try {
       await Promise.all([this.cluster?.settled(), this.#started?.storage.save()]);
       const progress = await checkLabProgress(this.paths);

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import * as v from "valibot";
-import { stepKeys } from "../../src/hosts/vscode/ui/manifest.ts";
+import { walkthroughStepKeys } from "../../src/hosts/vscode/ui/manifest.ts";
 import {
   defaultLabTask,
   extraStep,
@@ -53,7 +53,7 @@ function labelOf(command: string): string {
 
 test("each step has a context that ticks it, and names its buttons as the palette does", () => {
   assert.deepEqual(
-    Object.keys(stepKeys),
+    Object.keys(walkthroughStepKeys),
     allSteps.map(({ id }) => id),
   );
   for (const { text, buttons } of allSteps) {
@@ -62,7 +62,7 @@ test("each step has a context that ticks it, and names its buttons as the palett
 });
 
 test("the walkthrough has the steps of the list, and then the extra one", () => {
-  const keys: Readonly<Record<string, string>> = stepKeys;
+  const keys: Readonly<Record<string, string>> = walkthroughStepKeys;
   const manifest = JSON.parse(read("package.json"));
   manifest.contributes.walkthroughs[0].steps = allSteps.map(({ id }) => {
     const name = nameOf(id);

@@ -5,7 +5,7 @@ import {
   type TourGuide,
 } from "../../commands/index.ts";
 import { liveClusterCommands } from "./cluster/commands.ts";
-import { goToLineOfLog, logCommands, type LogState } from "./logs/commands.ts";
+import { goToLineOfLog, logCommands, type LogCommandServices } from "./logs/commands.ts";
 import { markClassCommand } from "./marking/mark-class.ts";
 import { showNodeOutput } from "./node-output/show-node-output.ts";
 import { ownNodesCommands } from "./own-nodes/commands.ts";
@@ -16,7 +16,7 @@ import type { Recordings } from "./recording/recordings.ts";
 import type { ReportEditors } from "./report/report-editors.ts";
 import { writeReportCommand } from "./report/write-report.ts";
 import { savedCommands } from "./saved/commands.ts";
-import type { FailedLines } from "./scenarios/failed-lines.ts";
+import type { FailedLineDiagnostics } from "./scenarios/failed-line-diagnostics.ts";
 import { playScenario } from "./scenarios/play-scenario.ts";
 import { exportPicture } from "./timeline/export-picture.ts";
 import { breakFile } from "./tour/break-file.ts";
@@ -29,8 +29,8 @@ import type { WindowContext } from "./window/window-context.ts";
 export type AllCommands = Readonly<Record<CommandId, WindowCommand>>;
 
 /** The state that features keep between commands. Each feature gets only its own. */
-export interface FeatureState extends LogState {
-  readonly failedLines: FailedLines;
+export interface FeatureState extends LogCommandServices {
+  readonly failedLines: FailedLineDiagnostics;
   readonly reports: ReportEditors;
   readonly practice: Practice;
   readonly guide: TourGuide;

@@ -21,11 +21,11 @@ import {
   labResultViewType,
   nodeOutputViewId,
   panelView,
-  practiceView,
-  reportEditor,
+  practiceViewType,
+  reportEditorViewType,
 } from "./ui/manifest.ts";
-import { refuseFailed } from "./ui/notifications.ts";
-import { Contexts } from "./window/contexts.ts";
+import { reportCommandFailure } from "./ui/notifications.ts";
+import { ContextKeyUpdater } from "./window/context-key-updater.ts";
 import { hasLastRun } from "./window/last-run.ts";
 import { NodesView } from "./window/nodes-view.ts";
 import { StatusBar } from "./window/status-bar.ts";
@@ -51,7 +51,7 @@ export function activate(extension: ExtensionContext): RaftLabApi {
   const channel = window.createOutputChannel(displayName, { log: true });
   const nodes = new NodesView(lab);
   const course = new CourseTree(async () => (await features()).practice.outline());
-  const contexts = new Contexts(lab);
+  const contexts = new ContextKeyUpdater(lab);
   const inWorkspace = new WorkspaceContexts(extension, lab);
   const walkthrough = new WalkthroughContexts(() => {
     // The page may as well be the settings. Where no lab was done, it loads nothing.
@@ -101,7 +101,7 @@ export function activate(extension: ExtensionContext): RaftLabApi {
     window.registerWebviewPanelSerializer(panelView, {
       deserializeWebviewPanel: async (page) => (await features()).panel.adopt(page),
     }),
-    window.registerWebviewPanelSerializer(practiceView, {
+    window.registerWebviewPanelSerializer(practiceViewType, {
       deserializeWebviewPanel: async (page) => (await features()).practice.adopt(page),
     }),
     window.registerWebviewPanelSerializer(labResultViewType, {
@@ -109,7 +109,7 @@ export function activate(extension: ExtensionContext): RaftLabApi {
         (await features()).adoptLabResult(page, state),
     }),
     window.registerCustomEditorProvider(
-      reportEditor,
+      reportEditorViewType,
       {
         // The editor saves each change itself, so VS Code has no unsaved state to keep.
         openCustomDocument: (uri) => ({ uri, dispose() {} }),
@@ -128,7 +128,7 @@ export function activate(extension: ExtensionContext): RaftLabApi {
         try {
           return await (await features()).run(id, given);
         } catch (error) {
-          return refuseFailed(error, channel);
+          return reportCommandFailure(error, channel);
         }
       }),
     ),

@@ -2,34 +2,34 @@
 import type { WebviewPanel } from "vscode";
 import { notifyOfProblems, TourGuide } from "../../commands/index.ts";
 import { ChecklistView } from "./checklist/checklist-view.ts";
-import { EntryPointing } from "./cluster/entry-pointing.ts";
+import { EntryHighlighter } from "./cluster/entry-highlighter.ts";
 import { fileStack } from "./cluster/file-stack.ts";
-import { LogScrolling } from "./cluster/log-scrolling.ts";
+import { LogScrollSynchronizer } from "./cluster/log-scroll-synchronizer.ts";
 import { allCommands, runCommand, type AllCommands, type FeatureState } from "./commands.ts";
 import { NodeOutputView } from "./node-output/node-output-view.ts";
 import type { CourseTree } from "./practice/course-tree.ts";
 import { Practice } from "./practice/practice.ts";
 import { Recordings } from "./recording/recordings.ts";
 import { ReportEditors } from "./report/report-editors.ts";
-import { FailedLines } from "./scenarios/failed-lines.ts";
+import { FailedLineDiagnostics } from "./scenarios/failed-line-diagnostics.ts";
 import type { WalkthroughContexts } from "./tour/walkthrough-contexts.ts";
 import { vscodeHost } from "./ui/host.ts";
 import type { CommandId } from "./ui/manifest.ts";
-import type { Contexts } from "./window/contexts.ts";
+import type { ContextKeyUpdater } from "./window/context-key-updater.ts";
 import { followEditedFiles } from "./window/edited-files.ts";
-import { LastRun } from "./window/last-run.ts";
-import { writeOutput } from "./window/output.ts";
+import { LastRunSaver } from "./window/last-run.ts";
+import { logEventsToOutput } from "./window/output.ts";
 import { ClusterPanel } from "./window/panel.ts";
 import type { WindowContext } from "./window/window-context.ts";
 import { rememberTour } from "./window/tour-taken.ts";
 import type { WorkspaceContexts } from "./window/workspace-contexts.ts";
 
 /** The objects that `activate` creates. */
-export interface Activated
+export interface ActivationContext
   extends
     Omit<WindowContext, "host" | "lastRun" | "panel">,
     Pick<FeatureState, "detection" | "language"> {
-  readonly contexts: Contexts;
+  readonly contexts: ContextKeyUpdater;
   readonly inWorkspace: WorkspaceContexts;
   readonly course: CourseTree;
   readonly walkthrough: WalkthroughContexts;
@@ -54,14 +54,14 @@ export class Features {
     language,
     detection,
     ...window
-  }: Activated) {
+  }: ActivationContext) {
     const { extension, lab, channel } = window;
     const host = vscodeHost(extension, channel);
     const panel = new ClusterPanel(extension, lab, host);
-    const failedLines = new FailedLines();
+    const failedLines = new FailedLineDiagnostics();
     this.panel = panel;
     this.nodeOutput = new NodeOutputView(extension, lab, panel, channel);
-    this.#context = { ...window, host, panel, lastRun: new LastRun(window) };
+    this.#context = { ...window, host, panel, lastRun: new LastRunSaver(window) };
     this.reports = new ReportEditors(this.#context);
     this.checklist = new ChecklistView(this.#context, inWorkspace, walkthrough, (file, write) =>
       this.reports.replace(file, write),
@@ -82,12 +82,12 @@ export class Features {
       recordings: () => this.#openRecordings(),
     });
     contexts.follow(panel);
-    writeOutput(channel, lab);
-    const scrolling = new LogScrolling(fileStack, lab);
+    logEventsToOutput(channel, lab);
+    const scrolling = new LogScrollSynchronizer(fileStack, lab);
     extension.subscriptions.push(
       panel,
       scrolling,
-      new EntryPointing(this.#context, scrolling),
+      new EntryHighlighter(this.#context, scrolling),
       this.nodeOutput,
       this.checklist,
       this.practice,

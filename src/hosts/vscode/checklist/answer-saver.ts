@@ -2,7 +2,7 @@ import { l10n, type Uri } from "vscode";
 import { describeWriteError, saveAnswers } from "../../../teaching/report/index.ts";
 import { notify } from "../ui/notifications.ts";
 import { t } from "../ui/translate.ts";
-import { fileNameOf } from "../ui/uri-of.ts";
+import { fileNameOf } from "../ui/parse-uri-or-path.ts";
 
 /** Lets `write` change a report while nobody else does, neither its editor nor an update. */
 export type ChangeReport = (file: Uri, write: () => Promise<void>) => Promise<void>;

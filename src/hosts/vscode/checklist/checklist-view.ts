@@ -31,16 +31,16 @@ import { readSettings } from "../ui/settings.ts";
 import { onPageRequest, postToPage, showPage } from "../ui/show-page.ts";
 import { threadFor } from "../ui/thread.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
-import { folderOfFinishedFiles } from "../window/finished-files.ts";
+import { findRaftosOutputFolder } from "../window/raftos-output-folder.ts";
 import { savedRunUris } from "../window/autosave-run.ts";
-import { labReportOf } from "../window/lab-report.ts";
+import { labReportUri } from "../window/lab-report.ts";
 import { hasLastRun, isLastRunOfOwnProgram } from "../window/last-run.ts";
 import type { WindowContext } from "../window/window-context.ts";
 import { hasTakenTour } from "../window/tour-taken.ts";
 import { workspaceHasOneOf, type WorkspaceContexts } from "../window/workspace-contexts.ts";
 import { AnswerSaver, type ChangeReport } from "./answer-saver.ts";
-import { clusterNow } from "./cluster-now.ts";
-import { editorErrorIn } from "./editor-error.ts";
+import { currentClusterStatus } from "./cluster-status.ts";
+import { findFirstEditorError } from "./editor-error.ts";
 import { runChecklistAction } from "./run-checklist-action.ts";
 import { labScripts, pathsOfOwnNodes } from "./own-lab.ts";
 import { Refresher } from "./refresher.ts";
@@ -107,7 +107,7 @@ export class ChecklistView implements Disposable {
     this.#inWorkspace = inWorkspace;
     this.#walkthrough = walkthrough;
     this.#answers = new AnswerSaver(
-      () => labReportOf(context.extension),
+      () => labReportUri(context.extension),
       (file, write) => changeReport(file, write).then(() => this.refresh()),
     );
     this.#seenLogs = new ViewedLogs(context.extension.workspaceState, () => this.#showAgain());
@@ -155,7 +155,7 @@ export class ChecklistView implements Disposable {
     const refresh = (): void => this.refresh();
     const refreshNow = (): void => this.refresh(true);
     // The task, the report and the folder of the nodes usually lie side by side.
-    const folder = Uri.joinPath(labReportOf(extension), "..");
+    const folder = Uri.joinPath(labReportUri(extension), "..");
     const watcher = workspace.createFileSystemWatcher(new RelativePattern(folder, "*"));
     return Disposable.from(
       watcher,
@@ -163,7 +163,7 @@ export class ChecklistView implements Disposable {
       watcher.onDidChange(refresh),
       watcher.onDidDelete(refresh),
       languages.onDidChangeDiagnostics(() => {
-        const error = this.#shown && editorErrorIn(this.#shown.paths.folder);
+        const error = this.#shown && findFirstEditorError(this.#shown.paths.folder);
         if (JSON.stringify(error) !== JSON.stringify(this.#shown?.situation.editorError))
           this.#showAgain();
       }),
@@ -223,7 +223,7 @@ export class ChecklistView implements Disposable {
       workspace: workspaceOnDisk()?.fsPath ?? null,
       folder,
       run: savedRunUris(extension).last.fsPath,
-      report: labReportOf(extension).fsPath,
+      report: labReportUri(extension).fsPath,
       ...(await pathsOfOwnNodes(extension)),
       isOwnProgram: isLastRunOfOwnProgram(extension),
     };
@@ -260,7 +260,7 @@ export class ChecklistView implements Disposable {
 
   #show(checked: CheckedLab): void {
     const { progress, situation, paths } = checked;
-    const editorError = editorErrorIn(paths.folder);
+    const editorError = findFirstEditorError(paths.folder);
     const seenLogs = areLogsWorthSeeing(progress)
       ? this.#seenLogs.among(paths.folder, progress.logs)
       : [];
@@ -288,7 +288,7 @@ export class ChecklistView implements Disposable {
     const { started, running } = lab;
     if (started.kind !== "running") return situation(started.kind === "idle" ? "none" : "busy");
     if (running !== started.running) return situation("hidden");
-    return situation(clusterNow(running.watch.view, running.format.nameOf));
+    return situation(currentClusterStatus(running.watch.view, running.format.nameOf));
   }
 
   async #projects(): Promise<Pick<WindowSituation, "projects" | "scripts" | "hasFinishedFiles">> {
@@ -303,7 +303,7 @@ export class ChecklistView implements Disposable {
       ...(hasOwnNodes ? (["ownNodes"] as const) : []),
     ];
     const isUnstarted = scripts !== undefined && !hasLastRun(extension);
-    const hasFinishedFiles = isUnstarted && (await folderOfFinishedFiles()) !== undefined;
+    const hasFinishedFiles = isUnstarted && (await findRaftosOutputFolder()) !== undefined;
     return { projects, scripts, hasFinishedFiles };
   }
 

@@ -1,10 +1,10 @@
 import { DiagnosticSeverity, languages, Uri } from "vscode";
 import type { FileError } from "../../../teaching/checklist/index.ts";
 import { diagnosticSource } from "../ui/manifest.ts";
-import { fileNameOf } from "../ui/uri-of.ts";
+import { fileNameOf } from "../ui/parse-uri-or-path.ts";
 
 /** The first error that the editor shows in the nodes' folder. Unlike the checker, it also reads unsaved text. */
-export function editorErrorIn(folder: string): FileError | undefined {
+export function findFirstEditorError(folder: string): FileError | undefined {
   const { fsPath } = Uri.file(folder);
   for (const [uri, diagnostics] of languages.getDiagnostics()) {
     const error = diagnostics.find(

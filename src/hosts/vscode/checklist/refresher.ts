@@ -1,4 +1,4 @@
-/** After work that took long, the pause is that much longer. So the work leaves the processor to the cluster. */
+/** After work that took long, the pause is that much longer. So the work leaves the CPU to the cluster. */
 const restPerWork = 2;
 /** Work also takes long if the computer stalls or sleeps. Without a limit, the list would then stand still. */
 const restMillis = { min: 300, max: 800 };

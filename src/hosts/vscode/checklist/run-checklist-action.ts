@@ -2,7 +2,7 @@ import { commands, Range, Uri, ViewColumn, window } from "vscode";
 import { unreachable } from "../../../raft/index.ts";
 import type { ChecklistAction } from "../../../teaching/checklist/index.ts";
 import type { LabWorkPaths } from "../../../teaching/checklist/node/index.ts";
-import { reportEditor, type CommandId } from "../ui/manifest.ts";
+import { reportEditorViewType, type CommandId } from "../ui/manifest.ts";
 import { manageTrust } from "../ui/trust.ts";
 
 /** With this argument a command acts as for a button of the panel: it never changes a cluster that is out of sight. */
@@ -63,7 +63,7 @@ export function runChecklistAction(move: ChecklistAction, paths: LabWorkPaths): 
     case "updateReport":
       return run("raftLab.writeReport", { lab: true });
     case "openReport":
-      return commands.executeCommand("vscode.openWith", Uri.file(report), reportEditor);
+      return commands.executeCommand("vscode.openWith", Uri.file(report), reportEditorViewType);
     case "openTask":
       return window.showTextDocument(Uri.file(move.path));
     case "showFault": {

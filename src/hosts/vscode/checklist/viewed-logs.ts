@@ -1,6 +1,6 @@
 import { TabInputText, Uri, window, type Disposable, type Memento } from "vscode";
 import { nodeOf } from "../../../sources/text/index.ts";
-import { fileNameOf } from "../ui/uri-of.ts";
+import { fileNameOf } from "../ui/parse-uri-or-path.ts";
 
 const key = "raftLab.seenLogs";
 const maxRemembered = 100;

@@ -18,15 +18,15 @@ import { startCluster } from "./start-command.ts";
 /** The commands that need the folder of a live cluster. */
 export const liveClusterCommands = {
   "raftLab.startCluster": startCluster,
-  "raftLab.openNodeAccount": onFiles("nodeOutput"),
-  "raftLab.openReplicatedLog": onFiles("log"),
+  "raftLab.openNodeAccount": openFileCommand("nodeOutput"),
+  "raftLab.openReplicatedLog": openFileCommand("log"),
 } satisfies CommandHandlers;
 
 /**
  * Makes a command that opens files of a node. They tell of the past, too, so the panel need not return to
  * the present. They also exist after the cluster was stopped, and the next day. A simulation has no files.
  */
-function onFiles(which: "nodeOutput" | "log"): WindowCommand {
+function openFileCommand(which: "nodeOutput" | "log"): WindowCommand {
   const open = (raw: unknown, cluster: RunningCluster, context: WindowContext) => {
     const shown = isPanelArgument(raw) ? panelContentKind(context.panel) : "live";
     if (isOtherRun(shown)) return refuseWhileOtherRunShown(shown, context.host);
@@ -51,7 +51,7 @@ function onFiles(which: "nodeOutput" | "log"): WindowCommand {
       const opened = await openStoredFile(raw, which, context);
       if (opened !== "noCluster") return opened;
     }
-    const whileThere = requireRunningCluster((_raw, running) => open(raw, running, context));
-    return await whileThere(raw, context, isByHand);
+    const openIfRunning = requireRunningCluster((_raw, running) => open(raw, running, context));
+    return await openIfRunning(raw, context, isByHand);
   };
 }

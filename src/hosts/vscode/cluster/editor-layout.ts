@@ -17,7 +17,7 @@ const minGroupWidth = 220;
 const minSharedWidth = 690;
 const panelShare = 0.52;
 
-export interface StackPlan {
+export interface EditorStackOptions {
   readonly count: number;
   /** The number of the panel's group, from 1. */
   readonly panelGroup: number;
@@ -29,19 +29,19 @@ export interface StackPlan {
  * Adds a stack of groups to the right of the user's own, or below them in a narrow window. The user's groups
  * keep their numbers, so no tab moves.
  */
-export function withStack(
+export function withEditorStack(
   own: EditorLayout,
-  { count, panelGroup, width }: StackPlan,
+  { count, panelGroup, width }: EditorStackOptions,
 ): EditorLayout {
   const stack = Array.from({ length: count }, () => ({ size: 1 }));
   if (width < minSharedWidth) {
-    const rows = turned(own, 1).groups;
+    const rows = withOrientation(own, 1).groups;
     return {
       orientation: 1,
       groups: [...scaled(rows, panelShare), ...scaled(stack, 1 - panelShare)],
     };
   }
-  const columns = turned(own, 0).groups;
+  const columns = withOrientation(own, 0).groups;
   const ofPanel = firstGroups(columns, panelGroup).length - 1;
   const shared = Math.max(width - minGroupWidth * (columns.length - 1), 2 * minGroupWidth);
   const sized = columns.map((column, at) => {
@@ -54,7 +54,7 @@ export function withStack(
 }
 
 /** The same arrangement, described with this orientation at the top. */
-export function turned(layout: EditorLayout, orientation: 0 | 1): EditorLayout {
+export function withOrientation(layout: EditorLayout, orientation: 0 | 1): EditorLayout {
   if (layout.orientation === orientation) return layout;
   const [first, ...others] = layout.groups;
   const groups = others.length === 0 ? (first?.groups ?? [{}]) : [{ groups: layout.groups }];

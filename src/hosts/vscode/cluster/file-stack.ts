@@ -15,14 +15,14 @@ import {
   type Uri,
 } from "vscode";
 import { kindOf } from "../../../sources/text/index.ts";
-import { fileNameOf } from "../ui/uri-of.ts";
+import { fileNameOf } from "../ui/parse-uri-or-path.ts";
 import type { ClusterPanel } from "../window/panel.ts";
 import {
   firstGroups,
   groupCount,
   totalSize,
-  turned,
-  withStack,
+  withEditorStack,
+  withOrientation,
   type EditorLayout,
 } from "./editor-layout.ts";
 import { isPanelTab } from "./leftover-tabs.ts";
@@ -58,7 +58,7 @@ class FileStack {
   readonly #shown = new EventEmitter<{ readonly isAtEnd: boolean }>();
   #savedLayout: SavedLayout | undefined;
   /** Settles when the last change of the layout is over. A double click must not start two at once. */
-  #turn: Promise<unknown> = Promise.resolve();
+  #queue: Promise<unknown> = Promise.resolve();
   #pending = 0;
 
   /** Fires when logs have been opened in the stack. */
@@ -84,7 +84,7 @@ class FileStack {
 
   /** Shows the panel, and exactly these logs beside it. The panel gets the focus at the start, and never later. */
   async showLogs(logs: readonly FileLocation[], panel: PanelTab): Promise<void> {
-    await this.#inTurn(async () => {
+    await this.#enqueue(async () => {
       // A new panel would open in the active group, which may be one of the stack.
       if (!allTabs().some(isPanelTab)) await this.#close();
       panel.show();
@@ -108,7 +108,7 @@ class FileStack {
   /** Opens one file with the focus. It never covers the panel. */
   async showFile(file: FileLocation, panel: PanelTab): Promise<void> {
     if (!panel.isVisible && this.#savedLayout === undefined) return await open(file, {});
-    await this.#inTurn(async () => {
+    await this.#enqueue(async () => {
       const viewColumn =
         this.#groupFor(file.uri)?.viewColumn ??
         (await this.#arrange(this.#groups().length + 1)).at(-1);
@@ -119,13 +119,13 @@ class FileStack {
 
   /** Files with unsaved edits stay open. */
   close(): Promise<void> {
-    return this.#inTurn(() => this.#close());
+    return this.#enqueue(() => this.#close());
   }
 
-  #inTurn(change: () => Promise<void>): Promise<void> {
+  #enqueue(change: () => Promise<void>): Promise<void> {
     this.#pending++;
-    const done = this.#turn.then(change).finally(() => this.#pending--);
-    this.#turn = done.catch(() => {});
+    const done = this.#queue.then(change).finally(() => this.#pending--);
+    this.#queue = done.catch(() => {});
     return done;
   }
 
@@ -137,7 +137,7 @@ class FileStack {
     const all = allGroups();
     if (this.#savedLayout !== undefined) {
       return all.filter(
-        ({ tabs }) => tabs.some((tab) => this.#isOurs(tab)) && !tabs.some(isPanelTab),
+        ({ tabs }) => tabs.some((tab) => this.#ownsTab(tab)) && !tabs.some(isPanelTab),
       );
     }
     if (!allTabs().some(isPanelTab)) return [];
@@ -147,10 +147,10 @@ class FileStack {
   }
 
   #tabs(): readonly Tab[] {
-    return this.#groups().flatMap(({ tabs }) => tabs.filter((tab) => this.#isOurs(tab)));
+    return this.#groups().flatMap(({ tabs }) => tabs.filter((tab) => this.#ownsTab(tab)));
   }
 
-  #isOurs(tab: Tab): boolean {
+  #ownsTab(tab: Tab): boolean {
     return isNodeTab(tab) && this.#savedLayout?.tabs.includes(keyOf(tab)) !== true;
   }
 
@@ -179,10 +179,10 @@ class FileStack {
     // The user may have resized the groups.
     if (present.length >= count) return present;
     // VS Code reports widths only for a layout of columns.
-    if (layout.orientation !== 0) await setLayout(turned(layout, 0));
+    if (layout.orientation !== 0) await setLayout(withOrientation(layout, 0));
     const width = totalSize((await currentLayout()).groups);
     const panelGroup = allTabs().find(isPanelTab)?.group.viewColumn ?? 1;
-    await setLayout(withStack(own, { count, panelGroup, width }));
+    await setLayout(withEditorStack(own, { count, panelGroup, width }));
     const added = allGroups()
       .filter(({ tabs }) => tabs.length === 0)
       .slice(present.length - count);
@@ -199,7 +199,7 @@ class FileStack {
     });
     // A panel that was closed opens again in the active group, which is one of the stack.
     const isPanelCramped = opened.some(
-      (tab) => isPanelTab(tab) && tab.group.tabs.some((each) => this.#isOurs(each)),
+      (tab) => isPanelTab(tab) && tab.group.tabs.some((each) => this.#ownsTab(each)),
     );
     // The user may close one of the tabs at the same moment. The layout then stays as it is.
     if (stack.length === 0 || isPageCramped || isPanelCramped) this.close().catch(() => {});

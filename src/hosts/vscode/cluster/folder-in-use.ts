@@ -1,7 +1,7 @@
 import { l10n } from "vscode";
 import { unreachable } from "../../../raft/index.ts";
 import type { FolderInUse } from "../../../sources/live/index.ts";
-import { choose, notify, refuse, type Refused } from "../ui/notifications.ts";
+import { notify, notifyWithButtons, refuse, type Refused } from "../ui/notifications.ts";
 import type { ClusterFolder } from "../ui/settings.ts";
 import type { WindowContext } from "../window/window-context.ts";
 
@@ -9,16 +9,16 @@ import type { WindowContext } from "../window/window-context.ts";
  * Tells the user that another process runs the cluster. If that process can be asked to stop, a button calls
  * `startHere`. A program passes null: it is only refused.
  */
-export function refuseUsed(
+export function refuseFolderInUse(
   { shown }: ClusterFolder,
   used: FolderInUse,
   startHere: (() => void) | null,
 ): Refused {
   if (startHere === null) return refuse(stopItThereText(shown, used));
-  const text = usedText(shown, used);
+  const text = folderInUseText(shown, used);
   const buttons =
     used.holder === "cannotBeAsked" ? [] : [{ label: l10n.t("Stop It and Start Here") }];
-  void choose("warning", text, buttons).then((pressed) => pressed && startHere());
+  void notifyWithButtons("warning", text, buttons).then((pressed) => pressed && startHere());
   return { refused: text };
 }
 
@@ -39,7 +39,7 @@ export async function stopForOtherWindow(
   notify("warning", text, []);
 }
 
-function usedText(folder: string, used: FolderInUse): string {
+function folderInUseText(folder: string, used: FolderInUse): string {
   const { holder, host, processId, isUncertain } = used;
   if (isUncertain || (host !== null && holder !== "canBeAsked")) {
     return stopItThereText(folder, used);

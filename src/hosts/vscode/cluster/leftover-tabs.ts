@@ -16,7 +16,7 @@ export function isPanelTab({ input }: Tab): boolean {
 }
 
 /** Closes those of the tabs that the user does not look at. */
-export async function closeUnseen(tabs: readonly Tab[]): Promise<void> {
+export async function closeHiddenTabs(tabs: readonly Tab[]): Promise<void> {
   await window.tabGroups.close(
     tabs.filter(({ isActive }) => !isActive),
     true,

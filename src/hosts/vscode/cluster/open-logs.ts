@@ -15,7 +15,7 @@ import { pickSome } from "../ui/ask.ts";
 import { refuse, showDoneStatus, type Refused } from "../ui/notifications.ts";
 import { readSettings } from "../ui/settings.ts";
 import type { WindowContext } from "../window/window-context.ts";
-import { differingLogs } from "./node/differing-logs.ts";
+import { pickDifferingLogs } from "./node/differing-logs.ts";
 import { defaultStackSize, fileStack } from "./file-stack.ts";
 
 export interface LogsRequest {
@@ -54,7 +54,7 @@ export async function openLogs(
   const isOpen = shown.length >= minShown;
   const isRepeated = isOpen && panel.isVisible && index === null && from !== "program";
   let chosen: readonly LogItem[] | undefined = shown;
-  if (!isOpen) chosen = await differingLogs(logs, defaultStackSize);
+  if (!isOpen) chosen = await pickDifferingLogs(logs, defaultStackSize);
   else if (isRepeated && hasMore) chosen = await askForLogs(logs, shown);
   else if (isRepeated && from === "panel") chosen = [];
   if (chosen === undefined) return undefined;

@@ -31,9 +31,9 @@ export async function openNodeFile(
 ): Promise<Opened | Refused | undefined> {
   const { cluster, files } = running;
   if (files === null) return refuse(l10n.t("A simulated cluster has no files."));
-  const meant = resolveSelectionArgument(raw, context);
-  if (which === "log" && nodeArgument(meant) === null) return await openLogsOfLab(raw, context);
-  const node = await resolveOrPickNode(meant, running, context.host, {
+  const resolved = resolveSelectionArgument(raw, context);
+  if (which === "log" && nodeArgument(resolved) === null) return await openLogsOfLab(raw, context);
+  const node = await resolveOrPickNode(resolved, running, context.host, {
     title: l10n.t("Open Node Output as a File"),
     among: acceptAnyNode,
     none: l10n.t("The cluster has no nodes."),
@@ -73,22 +73,22 @@ export async function openStoredFile(
   if (settings.kind === "bad") return "noCluster";
   const nodes = await storedNodes(settings.folder.path);
   if (nodes.length === 0) return "noCluster";
-  const called = nodeArgument(raw);
-  if (which === "log" && called === null) return await openLogsOfLab(raw, context);
+  const nodeRef = nodeArgument(raw);
+  if (which === "log" && nodeRef === null) return await openLogsOfLab(raw, context);
   const items = nodes.map(({ member, files }) => {
     return { label: member.name, description: member.address, member, files };
   });
   const chosen =
-    called === null
+    nodeRef === null
       ? await pickOne({
           title: l10n.t("Open Node Output as a File"),
           placeholder: l10n.t("Which node?"),
           items,
           active: items[0],
         })
-      : items.find(({ member }) => matchesMember(called, member));
+      : items.find(({ member }) => matchesMember(nodeRef, member));
   if (chosen === undefined) {
-    return called === null ? undefined : refuse(l10n.t("The cluster has no node {0}.", called));
+    return nodeRef === null ? undefined : refuse(l10n.t("The cluster has no node {0}.", nodeRef));
   }
   const { files } = chosen;
   const index = which === "log" ? entryArgument(raw) : null;
@@ -117,7 +117,7 @@ async function show(
   line: number | null,
   { panel }: WindowContext,
 ): Promise<void> {
-  if (kind === "nodeOutput") await asNodeOutput(uri);
+  if (kind === "nodeOutput") await setNodeOutputLanguage(uri);
   await fileStack.showFile({ uri, line }, panel);
 }
 
@@ -125,7 +125,7 @@ async function show(
  * Tells VS Code that a file is a node's output. In a folder that the user has named, the name of the file does
  * not tell this.
  */
-async function asNodeOutput(uri: Uri): Promise<void> {
+async function setNodeOutputLanguage(uri: Uri): Promise<void> {
   try {
     const document = await workspace.openTextDocument(uri);
     if (document.languageId !== "log") return;

@@ -27,26 +27,26 @@ import type { Started } from "../ui/api.ts";
 import { startArgument, type StartArgument } from "../ui/arguments.ts";
 import { pickOne } from "../ui/ask.ts";
 import { folderFailureText } from "./folder-failure.ts";
-import { refuseUsed, stopForOtherWindow } from "./folder-in-use.ts";
-import { closeUnseen, leftoverPanelTabs } from "./leftover-tabs.ts";
+import { refuseFolderInUse, stopForOtherWindow } from "./folder-in-use.ts";
+import { closeHiddenTabs, leftoverPanelTabs } from "./leftover-tabs.ts";
 import {
   notify,
-  offerOutput,
   refuse,
-  refuseFailed,
+  reportCommandFailure,
   showDoneStatus,
-  type Offer,
+  showOutputButton,
+  type NotificationButton,
   type Refused,
 } from "../ui/notifications.ts";
 import type { WindowContext } from "../window/window-context.ts";
 import { withProgress, withProgressIfLong } from "../ui/progress.ts";
 import { t } from "../ui/translate.ts";
 import { readSettings, type ClusterFolder } from "../ui/settings.ts";
-import { continueOrResetChoices, startsAnew } from "../ui/size-choices.ts";
+import { continueOrResetChoices, requiresFreshStart } from "../ui/size-choices.ts";
 import { refuseUntrusted } from "../ui/trust.ts";
 
 /** VS Code keeps the size that was chosen last under this key, for all workspaces. */
-const rememberedSize = "raftLab.size";
+const lastSizeKey = "raftLab.size";
 
 /** Starts a cluster in the lab's folder. Asks for its size and for nothing else. */
 export async function startCluster(
@@ -58,14 +58,14 @@ export async function startCluster(
   if (context.lab.started.kind !== "idle") return showStarted(argument, context);
   const settings = readSettings(context.extension);
   if (settings.kind === "bad") {
-    return refuse(settings.text, offerSetting(settings.setting));
+    return refuse(settings.text, openSettingButton(settings.setting));
   }
   const { folder: defaults, preset, extensions, quickElections, snapshotAfter } = settings;
-  const looking = l10n.t("Reading the folder {0}", defaults.shown);
+  const progressTitle = l10n.t("Reading the folder {0}", defaults.shown);
   let contents: FolderContents;
   let elsewhere: readonly FoundCluster[] = [];
   try {
-    contents = await withProgressIfLong(looking, () => inspectFolder(defaults.path));
+    contents = await withProgressIfLong(progressTitle, () => inspectFolder(defaults.path));
     // The lab's folder may have another name now, or the user has opened that folder itself.
     if (contents.kind === "nothing" && argument.size === null && settings.workspace !== null) {
       elsewhere = await clustersWithin(settings.workspace);
@@ -80,7 +80,7 @@ export async function startCluster(
   const choice = await resolveStartChoice(argument, contents, elsewhere, defaults, context);
   if (choice === undefined) return undefined;
   if (!clusterSizes.includes(choice.size)) return refuse(l10n.t("A cluster has 1 to 9 nodes."));
-  await context.extension.globalState.update(rememberedSize, choice.size);
+  await context.extension.globalState.update(lastSizeKey, choice.size);
   const tuning = { preset, extensions, quickElections, snapshotAfter };
   return await startAndShow({ ...choice, tuning, wasAsked: argument.size === null }, context);
 }
@@ -98,14 +98,14 @@ function showStarted({ size, startAnew }: StartArgument, context: WindowContext)
 }
 
 /** A start for which all questions are answered. */
-interface Plan extends Choice {
+interface StartPlan extends StartChoice {
   readonly tuning: Pick<OpenOptions, "preset" | "extensions" | "quickElections" | "snapshotAfter">;
   /** False if a program has given the size. */
   readonly wasAsked: boolean;
 }
 
 async function startAndShow(
-  plan: Plan,
+  plan: StartPlan,
   context: WindowContext,
 ): Promise<Started | Refused | undefined> {
   const { size, startAnew, folder, tuning, wasAsked, stopsHolder = false, keepsCrashes } = plan;
@@ -119,26 +119,30 @@ async function startAndShow(
     keepsCrashes: keepsCrashes === true,
     askedToStop: () =>
       stopForOtherWindow(folder, context).catch(
-        (error) => void refuseFailed(error, context.channel),
+        (error) => void reportCommandFailure(error, context.channel),
       ),
     folder: folder.path,
     // On a slow computer, the first election could be over before the panel is drawn. A program does not look.
     ...(wasAsked && { beforeStart: (signal) => context.panel.showForCluster(signal) }),
     fileFailed: (node, file, error) => notifyWriteFailed({ node, file, error }, context),
-    folderLost: (error) => void stopWithout(folder, error, context),
+    folderLost: (error) => void stopOnFolderLost(folder, error, context),
     waitsFor: (file) => notifyFileLocked(file, context.channel),
     wroteAgain: (file, keptAs) => notifyWalRewritten(file, keptAs, context.channel),
   });
   if (started instanceof FolderInUse) {
-    return refuseUsed(folder, started, wasAsked ? () => void startHere(plan, context) : null);
+    return refuseFolderInUse(
+      folder,
+      started,
+      wasAsked ? () => void startHere(plan, context) : null,
+    );
   }
   if (started === undefined || "refused" in started) return started;
   for (const { name } of keepsCrashes ? await crashedIn(folder.path) : []) {
     const label = l10n.t("Restart {0}", name);
-    const restart: Offer = { label, command: "raftLab.restartNode", argument: name };
+    const restart: NotificationButton = { label, command: "raftLab.restartNode", argument: name };
     notify("information", l10n.t("{0} is still down, as you left it.", name), [restart]);
   }
-  if (context.panel.isOpen) await closeUnseen(leftoverTabs);
+  if (context.panel.isOpen) await closeHiddenTabs(leftoverTabs);
   // The first time, the user learns where the tree of the nodes is. Later it would only take room again
   // that the user has given to something else.
   if (wasAsked && isFirst) await context.nodes.show();
@@ -146,14 +150,14 @@ async function startAndShow(
 }
 
 /** Stop It and Start Here. No command runs this, so it reports its own failures. */
-async function startHere(plan: Plan, context: WindowContext): Promise<void> {
+async function startHere(plan: StartPlan, context: WindowContext): Promise<void> {
   try {
     // The other window may have added or removed a node since the user chose to continue.
     const contents = await inspectFolder(plan.folder.path);
     const size = contents.kind === "cluster" && !plan.startAnew ? contents.size : plan.size;
     await startAndShow({ ...plan, size, stopsHolder: true }, context);
   } catch (error) {
-    refuseFailed(error, context.channel);
+    reportCommandFailure(error, context.channel);
   }
 }
 
@@ -190,7 +194,7 @@ async function start(
         : refuseFiles(folder, error.problems, options, channel);
     }
     if (error instanceof FolderInUse) return error;
-    if (error instanceof FolderLost) return refuse(lostText(folder, error));
+    if (error instanceof FolderLost) return refuse(folderLostText(folder, error));
     if (error instanceof FileIsHeld) return refuseLockedFile(error, channel);
     return refuseAccess(folder, error, channel);
   }
@@ -202,7 +206,7 @@ function progressText(share: number): string {
     : l10n.t("checking the other files against these entries");
 }
 
-interface Choice {
+interface StartChoice {
   readonly size: number;
   readonly startAnew: boolean;
   readonly folder: ClusterFolder;
@@ -218,8 +222,9 @@ async function resolveStartChoice(
   elsewhere: readonly FoundCluster[],
   folder: ClusterFolder,
   { extension }: WindowContext,
-): Promise<Choice | undefined> {
-  if (size !== null) return { size, startAnew: startAnew || startsAnew(contents, size), folder };
+): Promise<StartChoice | undefined> {
+  if (size !== null)
+    return { size, startAnew: startAnew || requiresFreshStart(contents, size), folder };
   const title = l10n.t("Start Raft Cluster");
   const isHeld = contents.kind === "cluster" && (await hasStoppableHolder(folder.path));
   const down =
@@ -252,7 +257,7 @@ async function resolveStartChoice(
         workspace.asRelativePath(folder.path, true),
       )
     : l10n.t("How many nodes?");
-  const preferred = sizeIfNew ?? extension.globalState.get<unknown>(rememberedSize) ?? 3;
+  const preferred = sizeIfNew ?? extension.globalState.get<unknown>(lastSizeKey) ?? 3;
   const placeholder = hasFiles
     ? l10n.t(
         "How many nodes? Your steps and points start over; the files move to {0}",
@@ -300,18 +305,18 @@ function refuseFiles(
           problems.length - 1,
         )
       : l10n.t("The files in {0} cannot be used. {1}", shown, what);
-  const anew: Offer = {
+  const anew: NotificationButton = {
     label: l10n.t("Start Over"),
     command: "raftLab.startCluster",
     argument: { startAnew: true },
   };
   // If the files could not be moved away this time, another try would fail, too.
-  return refuse(text, ...(startAnew ? [] : [anew]), offerOutput());
+  return refuse(text, ...(startAnew ? [] : [anew]), showOutputButton());
 }
 
 function refuseFolder({ shown }: ClusterFolder, { reason }: FolderProblem): Refused {
   const text = l10n.t("The folder {0} cannot be used: {1}.", shown, reason);
-  return refuse(text, offerFolderSetting());
+  return refuse(text, folderSettingButton());
 }
 
 /**
@@ -327,14 +332,14 @@ function refuseAccess(
   const text = folderFailureText(error, shown);
   if (text === undefined) throw error;
   channel.error(error instanceof Error ? error : String(error));
-  return refuse(text, offerFolderSetting(), offerOutput());
+  return refuse(text, folderSettingButton(), showOutputButton());
 }
 
-function offerFolderSetting(): Offer {
-  return offerSetting("raftLab.folder");
+function folderSettingButton(): NotificationButton {
+  return openSettingButton("raftLab.folder");
 }
 
-function offerSetting(argument: string): Offer {
+function openSettingButton(argument: string): NotificationButton {
   return { label: l10n.t("Open Settings"), command: "workbench.action.openSettings", argument };
 }
 
@@ -351,24 +356,27 @@ function refuseLockedFile(error: FileIsHeld, channel: LogOutputChannel): Refused
     "Another program has {0} open, so it cannot be replaced. Close that program, then try again.",
     error.file,
   );
-  return refuse(text, offerOutput());
+  return refuse(text, showOutputButton());
 }
 
 /** Two clusters that write to one folder would damage its files, so this one ends. */
-async function stopWithout(
+async function stopOnFolderLost(
   folder: ClusterFolder,
   error: FolderLost,
   { lab, channel }: WindowContext,
 ): Promise<void> {
-  const text = lostText(folder, error);
+  const text = folderLostText(folder, error);
   channel.error(text);
   // Start Raft Cluster finds the folder under its new name.
-  const again: Offer = { label: l10n.t("Start Raft Cluster"), command: "raftLab.startCluster" };
-  notify("error", text, error.loss.kind === "moved" ? [again] : [offerOutput()]);
+  const again: NotificationButton = {
+    label: l10n.t("Start Raft Cluster"),
+    command: "raftLab.startCluster",
+  };
+  notify("error", text, error.loss.kind === "moved" ? [again] : [showOutputButton()]);
   await lab.stopStarted();
 }
 
-function lostText({ shown }: ClusterFolder, { loss }: FolderLost): string {
+function folderLostText({ shown }: ClusterFolder, { loss }: FolderLost): string {
   if (loss.kind === "moved") {
     return l10n.t(
       "The folder {0} was moved, renamed or deleted, so its cluster has been stopped.",
@@ -390,7 +398,7 @@ function notifyFileLocked(file: string, channel: LogOutputChannel): void {
     file,
   );
   channel.warn(text);
-  notify("warning", text, [offerOutput()]);
+  notify("warning", text, [showOutputButton()]);
 }
 
 function notifyWalRewritten(file: string, keptAs: string | null, channel: LogOutputChannel): void {
@@ -403,7 +411,7 @@ function notifyWalRewritten(file: string, keptAs: string | null, channel: LogOut
           keptAs,
         );
   channel.warn(text);
-  notify("warning", text, [offerOutput()]);
+  notify("warning", text, [showOutputButton()]);
 }
 
 interface FailedFile {
@@ -424,5 +432,5 @@ function notifyWriteFailed(
   const name = lab.latestStarted?.format.nameOf(node) ?? node.replace("n", "node");
   const text = l10n.t("{0} can no longer write {1}: {2}", name, file, errorText(error));
   channel.error(text);
-  notify("warning", text, [offerOutput()]);
+  notify("warning", text, [showOutputButton()]);
 }

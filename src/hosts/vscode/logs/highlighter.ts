@@ -49,18 +49,18 @@ export class Highlighter implements Disposable {
   constructor(lab: Lab, request: RequestHighlights) {
     this.#lab = lab;
     this.#request = request;
-    const roles = new Throttle(100, () => this.#updateRoles());
+    const roleThrottle = new Throttle(100, () => this.#updateRoles());
     this.#disposables = [
       this.#painter,
-      roles,
-      lab.onDidChange(() => roles.schedule()),
-      lab.onDidHappen(() => roles.schedule()),
+      roleThrottle,
+      lab.onDidChange(() => roleThrottle.schedule()),
+      lab.onDidHappen(() => roleThrottle.schedule()),
       window.onDidChangeVisibleTextEditors(() => this.refresh()),
       // This event also comes when a document gets another language.
       workspace.onDidOpenTextDocument(() => this.refresh()),
-      workspace.onDidChangeTextDocument((event) => this.#changed(event)),
+      workspace.onDidChangeTextDocument((event) => this.#onDocumentChanged(event)),
       window.onDidChangeTextEditorSelection(({ textEditor }) => this.#paint(textEditor)),
-      window.onDidChangeTextEditorVisibleRanges(({ textEditor }) => this.#scrolled(textEditor)),
+      window.onDidChangeTextEditorVisibleRanges(({ textEditor }) => this.#onScroll(textEditor)),
     ];
   }
 
@@ -76,7 +76,7 @@ export class Highlighter implements Disposable {
     for (const each of this.#disposables) each.dispose();
   }
 
-  #changed(event: TextDocumentChangeEvent): void {
+  #onDocumentChanged(event: TextDocumentChangeEvent): void {
     const { document, contentChanges } = event;
     const line = contentChanges.reduce(
       (min, { range }) => Math.min(min, range.start.line),
@@ -91,7 +91,7 @@ export class Highlighter implements Disposable {
     }
   }
 
-  #scrolled(editor: TextEditor): void {
+  #onScroll(editor: TextEditor): void {
     const state = this.#states.get(editor);
     if (state === undefined) return;
     if (JSON.stringify(intervalsOf(editor)) !== JSON.stringify(state.intervals))

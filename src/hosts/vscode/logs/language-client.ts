@@ -4,7 +4,7 @@ import type { Lab } from "../../../commands/index.ts";
 import type { FolderChecked } from "../../../sources/files/index.ts";
 import type { LanguageServer, ServerOptions } from "./node/language-client-entry.ts";
 import { isMistakenForLog } from "../ui/document-start.ts";
-import { notify, offerOutput } from "../ui/notifications.ts";
+import { notify, showOutputButton } from "../ui/notifications.ts";
 
 /**
  * The documents that the language server reads. Documents of other schemes, as in a diff, have the same
@@ -23,7 +23,7 @@ const documents = ["file", "untitled", "vscode-vfs"].flatMap((scheme) => [
 const stopTimeoutMillis = 400;
 
 /** The pause before a server that has crashed too often is started again. */
-const pauseMillis = 60_000;
+const restartDelayMillis = 60_000;
 
 /**
  * Starts the language server, which reads the files of nodes. Its bundle is only loaded when the first such
@@ -33,10 +33,10 @@ export class LanguageClient implements Disposable {
   readonly #extension: ExtensionContext;
   readonly #channel: LogOutputChannel;
   readonly #lab: Lab;
-  readonly #opening: Disposable;
+  readonly #openListener: Disposable;
   readonly #load: (options: ServerOptions) => Promise<LanguageServer>;
   #server: Promise<LanguageServer> | undefined;
-  #pause: NodeJS.Timeout | undefined;
+  #restartTimer: NodeJS.Timeout | undefined;
   #isClosed = false;
   /** True if the user has been told that the server crashes again and again. */
   #hasReportedFailure = false;
@@ -46,12 +46,14 @@ export class LanguageClient implements Disposable {
     this.#channel = channel;
     this.#lab = lab;
     this.#load = load;
-    this.#opening = workspace.onDidOpenTextDocument((document) => this.#see(document));
-    this.#seeAll();
+    this.#openListener = workspace.onDidOpenTextDocument((document) =>
+      this.#startIfNeeded(document),
+    );
+    this.#startForOpenDocuments();
   }
 
   /** Resolves when the server is ready. */
-  async started(): Promise<void> {
+  async ensureStarted(): Promise<void> {
     await this.#start();
   }
 
@@ -81,23 +83,24 @@ export class LanguageClient implements Disposable {
 
   dispose(): void {
     this.#isClosed = true;
-    clearTimeout(this.#pause);
-    this.#opening.dispose();
+    clearTimeout(this.#restartTimer);
+    this.#openListener.dispose();
   }
 
-  #seeAll(): void {
-    for (const document of workspace.textDocuments) this.#see(document);
+  #startForOpenDocuments(): void {
+    for (const document of workspace.textDocuments) this.#startIfNeeded(document);
   }
 
-  #see(document: TextDocument): void {
-    if (this.#server !== undefined || !isOurs(document) || isMistakenForLog(document)) return;
+  #startIfNeeded(document: TextDocument): void {
+    if (this.#server !== undefined || !matchesSelector(document) || isMistakenForLog(document))
+      return;
     // `#start` has written the error to the output. No notification: the user opened a file and did not ask
     // for a server.
     this.#start().catch(() => {});
   }
 
   #start(): Promise<LanguageServer> {
-    clearTimeout(this.#pause);
+    clearTimeout(this.#restartTimer);
     if (this.#server !== undefined) return this.#server;
     const server = this.#load({
       extension: this.#extension,
@@ -123,7 +126,7 @@ export class LanguageClient implements Disposable {
   #startLater(): void {
     if (this.#isClosed) return;
     this.#server = undefined;
-    this.#pause = setTimeout(() => this.#seeAll(), pauseMillis);
+    this.#restartTimer = setTimeout(() => this.#startForOpenDocuments(), restartDelayMillis);
     const text = l10n.t(
       "The Raft Lab language server crashed five times in a row. Node files are not checked until it restarts in a minute.",
     );
@@ -131,7 +134,7 @@ export class LanguageClient implements Disposable {
     if (this.#hasReportedFailure) return;
     this.#hasReportedFailure = true;
     const now = { label: l10n.t("Start Now"), command: "raftLab.restartLanguageServer" } as const;
-    notify("warning", text, [now, offerOutput()]);
+    notify("warning", text, [now, showOutputButton()]);
   }
 }
 
@@ -139,7 +142,7 @@ async function loadServer(options: ServerOptions): Promise<LanguageServer> {
   return (await import("./node/language-client-entry.ts")).startLanguageServer(options);
 }
 
-function isOurs({ languageId, fileName, uri }: TextDocument): boolean {
+function matchesSelector({ languageId, fileName, uri }: TextDocument): boolean {
   return documents.some(
     ({ scheme, language, pattern }) =>
       scheme === uri.scheme &&

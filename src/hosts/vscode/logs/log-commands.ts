@@ -9,7 +9,7 @@ import { askForFolder } from "./ask-for-folder.ts";
 import { folderAt } from "./folder-at.ts";
 import type { LanguageClient } from "./language-client.ts";
 import type { LogDetection } from "./log-detection.ts";
-import { skippedSentence } from "./skipped-sentence.ts";
+import { formatSkippedFiles } from "./skipped-files-message.ts";
 
 /** Checks the files of nodes in the given folder, or in one that the user chooses. */
 export async function checkLogs(
@@ -26,7 +26,7 @@ export async function checkLogs(
   const teach = { label: l10n.t("Describe My Log Format"), command: "raftLab.teachForm" } as const;
   const readSummary = [
     ...(read === undefined ? [] : readSummarySentences(read)),
-    ...skippedSentence(skipped),
+    ...formatSkippedFiles(skipped),
     ...(await archivesSentence(folder)),
   ];
   if (files === 0) {
@@ -109,7 +109,7 @@ function readSummarySentences(read: WhatWasRead): readonly string[] {
 export async function goToSameEntry(language: LanguageClient): Promise<SameEntry | Refused> {
   const editor = window.activeTextEditor;
   if (editor === undefined) return refuse(l10n.t("Open the log of a node first."));
-  await language.started();
+  await language.ensureStarted();
   const { document, selection } = editor;
   const found: unknown = await commands.executeCommand(
     "vscode.executeDefinitionProvider",
@@ -136,7 +136,7 @@ export async function treatAsRaftLog(
       ? window.activeTextEditor?.document
       : await workspace.openTextDocument(Uri.parse(uri));
   if (document === undefined) return refuse(l10n.t("Open the log of a node first."));
-  await detection.treat(document);
+  await detection.treatAsLog(document);
 }
 
 /** The given folder, the folder of the given file, or a folder that the user chooses. */

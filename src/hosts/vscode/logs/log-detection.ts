@@ -8,13 +8,13 @@ import {
   type ExtensionContext,
   type TextDocument,
 } from "vscode";
-import { isDetection, settingDefaults, type Detection } from "../ui/manifest.ts";
-import { choose } from "../ui/notifications.ts";
+import { isLogDetectionMode, settingDefaults, type LogDetectionMode } from "../ui/manifest.ts";
+import { notifyWithButtons } from "../ui/notifications.ts";
 import { isMistakenForLog } from "../ui/document-start.ts";
 import { detectedLanguage, isLanguageCertain, requestedLanguage } from "./log-language.ts";
 
 /** The state of the workspace keeps the user's answers about single files under this key, by their URIs. */
-const memoryKey = "raftLab.detectedLogs";
+const answersKey = "raftLab.detectedLogs";
 const maxRemembered = 500;
 
 type Answer = "yes" | "no";
@@ -29,7 +29,7 @@ type Answer = "yes" | "no";
  */
 export class LogDetection implements Disposable {
   readonly #extension: ExtensionContext;
-  readonly #watching: readonly Disposable[];
+  readonly #disposables: readonly Disposable[];
   /** The files that the user has been asked about. The question comes once while this window is open. */
   readonly #asked = new Set<string>();
   /** The open files whose language we have set. */
@@ -39,29 +39,29 @@ export class LogDetection implements Disposable {
 
   constructor(extension: ExtensionContext) {
     this.#extension = extension;
-    this.#watching = [
+    this.#disposables = [
       window.onDidChangeActiveTextEditor((editor) => {
         if (editor !== undefined) void this.#detect(editor.document);
       }),
-      workspace.onDidCloseTextDocument((document) => void this.#seeClosed(document)),
-      workspace.onDidOpenTextDocument((document) => this.#release(document)),
+      workspace.onDidCloseTextDocument((document) => void this.#onDocumentClosed(document)),
+      workspace.onDidOpenTextDocument((document) => this.#releaseIfMistaken(document)),
     ];
-    for (const document of workspace.textDocuments) this.#release(document);
+    for (const document of workspace.textDocuments) this.#releaseIfMistaken(document);
     const { activeTextEditor } = window;
     if (activeTextEditor !== undefined) void this.#detect(activeTextEditor.document);
   }
 
   dispose(): void {
-    for (const each of this.#watching) each.dispose();
+    for (const each of this.#disposables) each.dispose();
   }
 
   /** Sets the language of a document because the user has asked for it. */
-  async treat(document: TextDocument): Promise<void> {
+  async treatAsLog(document: TextDocument): Promise<void> {
     await this.#remember(document, "yes");
     await this.#claim(document, await requestedLanguage(document));
   }
 
-  #release(document: TextDocument): void {
+  #releaseIfMistaken(document: TextDocument): void {
     if (!isMistakenForLog(document) || isAssociated(document)) return;
     const isChosen =
       document === this.#justClosed || this.#answers[document.uri.toString()] === "yes";
@@ -97,7 +97,7 @@ export class LogDetection implements Disposable {
       { means: "never", label: l10n.t("Never") },
     ] as const;
     const text = l10n.t("{0} looks like the log of a Raft node. Open it as one?", name);
-    const chosen = (await choose("information", text, answers))?.means;
+    const chosen = (await notifyWithButtons("information", text, answers))?.means;
     if (chosen === "no" || chosen === "yes") await this.#remember(document, chosen);
     if (chosen === "never" || chosen === "always") await setDetection(chosen);
     const isWanted = chosen === "yes" || chosen === "always";
@@ -115,7 +115,7 @@ export class LogDetection implements Disposable {
    * To change the language of a document, VS Code closes it and opens it again at once. If the user has
    * taken back our language in this way, we do not set it again.
    */
-  async #seeClosed(document: TextDocument): Promise<void> {
+  async #onDocumentClosed(document: TextDocument): Promise<void> {
     const { uri } = document;
     const wasClaimed = this.#claimed.delete(uri.toString());
     this.#justClosed = document;
@@ -127,23 +127,23 @@ export class LogDetection implements Disposable {
   }
 
   get #answers(): Readonly<Record<string, unknown>> {
-    const saved: unknown = this.#extension.workspaceState.get(memoryKey);
+    const saved: unknown = this.#extension.workspaceState.get(answersKey);
     return typeof saved === "object" && saved !== null ? { ...saved } : {};
   }
 
   async #remember({ uri }: TextDocument, answer: Answer): Promise<void> {
     const others = Object.entries(this.#answers).filter(([key]) => key !== uri.toString());
     const saved = [...others, [uri.toString(), answer] as const].slice(-maxRemembered);
-    await this.#extension.workspaceState.update(memoryKey, Object.fromEntries(saved));
+    await this.#extension.workspaceState.update(answersKey, Object.fromEntries(saved));
   }
 }
 
-function currentDetection({ uri }: TextDocument): Detection {
+function currentDetection({ uri }: TextDocument): LogDetectionMode {
   const value: unknown = workspace.getConfiguration("raftLab", uri).get("detectLogs");
-  return isDetection(value) ? value : settingDefaults["raftLab.detectLogs"];
+  return isLogDetectionMode(value) ? value : settingDefaults["raftLab.detectLogs"];
 }
 
-async function setDetection(detection: Detection): Promise<void> {
+async function setDetection(detection: LogDetectionMode): Promise<void> {
   await workspace
     .getConfiguration("raftLab")
     .update("detectLogs", detection, ConfigurationTarget.Global);

@@ -30,12 +30,12 @@ export class PanelLogLineSynchronizer implements Disposable {
   readonly #logged: LoggedRun;
   /** The URIs of the logs, by the names of the files. */
   readonly #uris: ReadonlyMap<string, Uri>;
-  readonly #marking = window.createTextEditorDecorationType({
+  readonly #decoration = window.createTextEditorDecorationType({
     isWholeLine: true,
     backgroundColor: new ThemeColor("editor.stackFrameHighlightBackground"),
     overviewRulerColor: new ThemeColor("editor.stackFrameHighlightBackground"),
   });
-  readonly #watching: Disposable;
+  readonly #subscriptions: Disposable;
   #seq = -1;
 
   /** Connects the lines with the panel until it shows another run. */
@@ -59,8 +59,8 @@ export class PanelLogLineSynchronizer implements Disposable {
     this.#run = run;
     this.#logged = logged;
     this.#uris = uris;
-    this.#watching = Disposable.from(
-      this.#marking,
+    this.#subscriptions = Disposable.from(
+      this.#decoration,
       panel.onDidChange(() => this.#onPanelChanged()),
       window.onDidChangeVisibleTextEditors(() => this.#highlightLine(false)),
       window.onDidChangeTextEditorSelection(({ textEditor, kind }) => {
@@ -68,13 +68,13 @@ export class PanelLogLineSynchronizer implements Disposable {
         const isByHand =
           kind === TextEditorSelectionChangeKind.Mouse ||
           kind === TextEditorSelectionChangeKind.Keyboard;
-        if (isByHand) this.#travelTo(textEditor);
+        if (isByHand) this.#seekToCursor(textEditor);
       }),
     );
   }
 
   dispose(): void {
-    this.#watching.dispose();
+    this.#subscriptions.dispose();
   }
 
   #onPanelChanged(): void {
@@ -91,17 +91,17 @@ export class PanelLogLineSynchronizer implements Disposable {
       const file = this.#fileIn(editor);
       if (file === undefined) continue;
       if (statement === undefined || statement.log.file !== file) {
-        editor.setDecorations(this.#marking, []);
+        editor.setDecorations(this.#decoration, []);
         continue;
       }
       const range = new Range(statement.line, 0, statement.line, 0);
-      editor.setDecorations(this.#marking, [range]);
+      editor.setDecorations(this.#decoration, [range]);
       const isOutOfSight = !editor.visibleRanges.some((each) => each.contains(range));
       if (isMoved && isOutOfSight) editor.revealRange(range, TextEditorRevealType.InCenter);
     }
   }
 
-  #travelTo(editor: TextEditor): void {
+  #seekToCursor(editor: TextEditor): void {
     const file = this.#fileIn(editor);
     if (file === undefined || this.#panel.run !== this.#run) return;
     const seq = this.#lastEventUpTo(file, editor.selection.active.line);

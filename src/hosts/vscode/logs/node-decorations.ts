@@ -40,17 +40,19 @@ export class NodeDecorations implements FileDecorationProvider, Disposable {
       this.#changed,
       window.registerFileDecorationProvider(this),
       // The user's settings may keep VS Code from watching the lab's folder.
-      lab.onDidChange(() => this.#forget()),
+      lab.onDidChange(() => this.#invalidate()),
     ];
   }
 
   async provideFileDecoration(uri: Uri): Promise<FileDecoration | undefined> {
-    const [, stem, ending] = nodeFile.exec(uri.path.slice(uri.path.lastIndexOf("/") + 1)) ?? [];
-    if (stem === undefined || ending === undefined) return undefined;
+    const [, stem, extension] = nodeFile.exec(uri.path.slice(uri.path.lastIndexOf("/") + 1)) ?? [];
+    if (stem === undefined || extension === undefined) return undefined;
     this.#watch();
     const names = await this.#namesIn(Uri.joinPath(uri, "..", membersFileName));
     const name = names.get(addressOf(stem));
-    return name === undefined ? undefined : { ...badgeOf(name), tooltip: tooltipOf(name, ending) };
+    return name === undefined
+      ? undefined
+      : { ...badgeOf(name), tooltip: tooltipOf(name, extension) };
   }
 
   dispose(): void {
@@ -71,12 +73,12 @@ export class NodeDecorations implements FileDecorationProvider, Disposable {
     this.#isWatching = true;
     const watcher = workspace.createFileSystemWatcher(`**/${membersFileName}`);
     for (const event of [watcher.onDidCreate, watcher.onDidChange, watcher.onDidDelete]) {
-      event(() => this.#forget());
+      event(() => this.#invalidate());
     }
     this.#disposables.push(watcher);
   }
 
-  #forget(): void {
+  #invalidate(): void {
     this.#pendingReads.clear();
     if (this.#isWatching) this.#changed.fire(undefined);
   }
@@ -99,8 +101,8 @@ function badgeOf(name: string): Pick<FileDecoration, "badge"> {
   return number.length > 2 ? {} : { badge: number.padStart(2, "n") };
 }
 
-function tooltipOf(name: string, ending: string): string {
-  switch (ending) {
+function tooltipOf(name: string, extension: string): string {
+  switch (extension) {
     case "log":
       return l10n.t("{0}'s replicated log", name);
     case "storage":

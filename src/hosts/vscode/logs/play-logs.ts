@@ -25,12 +25,12 @@ import { uriArgument } from "../ui/arguments.ts";
 import { notify, refuse, type Refused } from "../ui/notifications.ts";
 import type { WindowContext } from "../window/window-context.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
-import { uriInFront } from "../ui/uri-in-front.ts";
-import { fileNameOf, uriOf } from "../ui/uri-of.ts";
+import { activeFileUri } from "../ui/active-file-uri.ts";
+import { fileNameOf, parseUriOrPath } from "../ui/parse-uri-or-path.ts";
 import { PanelLogLineSynchronizer } from "./log-line-synchronizer.ts";
 import { askForFolder } from "./ask-for-folder.ts";
-import { skippedSentence } from "./skipped-sentence.ts";
-import { formsFor } from "./taught-forms.ts";
+import { formatSkippedFiles } from "./skipped-files-message.ts";
+import { loadLineForms } from "./taught-forms.ts";
 
 /** Plays logs on the panel: the given file, the logs in the given folder, or the file in front. */
 export async function playLogs(
@@ -38,14 +38,14 @@ export async function playLogs(
   { panel }: Pick<WindowContext, "panel">,
 ): Promise<LogsPlayed | Refused | undefined> {
   const given = uriArgument(raw);
-  const uri = given === null ? await activeLogOrPickFolder() : uriOf(given);
+  const uri = given === null ? await activeLogOrPickFolder() : parseUriOrPath(given);
   if (given === null && uri === undefined) return undefined;
   if (uri === undefined) return refuse(l10n.t("Open a log first, or choose a folder with logs."));
   const name = workspace.asRelativePath(uri);
   const played = await withProgressIfLong(l10n.t("Reading {0}", name), async (signal) => {
     try {
-      const forms = await formsFor(uri);
-      const found = await logsAt(uri, forms, signal);
+      const forms = await loadLineForms(uri);
+      const found = await loadLogs(uri, forms, signal);
       if ("refused" in found) return found;
       if (found.logs.length === 0) return refuseUnknown(name, found.remarks);
       const logs = found.logs.map(({ content }) => content);
@@ -61,7 +61,7 @@ export async function playLogs(
   const { logs, remarks, run, logged } = played;
   if (remarks.length > 0) notify("information", remarks.join(" "), []);
   // The log stays in sight, because its lines and the panel follow each other.
-  const isInFront = uri.toString() === uriInFront()?.toString();
+  const isInFront = uri.toString() === activeFileUri()?.toString();
   if (isInFront && !panel.isOpen) panel.show(ViewColumn.Beside);
   panel.showOtherRun(run);
   panel.session?.seek(momentWorthSeeing(run.history));
@@ -77,10 +77,11 @@ export async function playLogs(
 
 /** The Explorer's menu lacks this command in a workspace without Raft files, so the palette asks for a folder. */
 async function activeLogOrPickFolder(): Promise<Uri | undefined> {
-  const inFront = uriInFront();
+  const activeUri = activeFileUri();
   const language = window.activeTextEditor?.document.languageId ?? "plaintext";
   const mayBeLog = /^(?:log|plaintext|json|csv|raft-)/.test(language);
-  if (inFront !== undefined && (mayBeLog || isNamedAsLog(fileNameOf(inFront)))) return inFront;
+  if (activeUri !== undefined && (mayBeLog || isNamedAsLog(fileNameOf(activeUri))))
+    return activeUri;
   return await askForFolder(l10n.t("Play"));
 }
 
@@ -104,7 +105,7 @@ const maxMegabytes = maxBytesToPlay / megabyte;
 const maxNotices = 3;
 
 /** The editor's text counts for a file that is open, because it may not be saved. */
-async function logsAt(
+async function loadLogs(
   uri: Uri,
   forms: readonly LineForm[],
   signal: AbortSignal,
@@ -119,7 +120,7 @@ async function logsAt(
     !isArchive(uri.path) &&
     (await detectExportFormat(uri.path, new TextEncoder().encode(start))) === null;
   if ((open !== undefined && isPlain) || uri.scheme !== "file") {
-    return logsOfEditor(uri, isFolder ? await namedLogsIn(uri) : [uri], forms);
+    return loadLogsViaEditor(uri, isFolder ? await namedLogsIn(uri) : [uri], forms);
   }
   const read = await logsToPlay(uri.fsPath, { forms, limit: maxBytesToPlay, signal });
   if (read.kind === "tooLarge") return refuseLarge(uri, read.bytes);
@@ -141,13 +142,13 @@ async function logsAt(
       .slice(0, maxNotices)
       .map(({ name, notice }) => `${named(name)}: ${fileNoticeText(notice)}`),
     ...(more > 0 ? [l10n.t("Other files that were only partly read: {0}.", more)] : []),
-    ...skippedSentence(isFolder ? read.found.skipped.map(({ file }) => file) : []),
+    ...formatSkippedFiles(isFolder ? read.found.skipped.map(({ file }) => file) : []),
   ];
   return { logs, remarks };
 }
 
 /** Reads files that are open or in a virtual workspace. Only the editor can read them. */
-async function logsOfEditor(
+async function loadLogsViaEditor(
   asked: Uri,
   files: readonly Uri[],
   forms: readonly LineForm[],

@@ -7,8 +7,8 @@ import { notify } from "../ui/notifications.ts";
  * The forms of lines that the user has taught for a log, or for the logs of a folder. If their file has a
  * mistake, the user is told.
  */
-export async function formsFor(uri: Uri): Promise<readonly LineForm[]> {
-  const lines = await linesFor(uri);
+export async function loadLineForms(uri: Uri): Promise<readonly LineForm[]> {
+  const lines = await findLinesFileForUri(uri);
   const [problem] = lines?.problems ?? [];
   if (lines !== null && problem !== undefined) {
     const name = workspace.asRelativePath(lines.path);
@@ -22,7 +22,7 @@ export async function formsFor(uri: Uri): Promise<readonly LineForm[]> {
  * Finds the file with the forms that apply to a log or a folder. It looks in the log's folder first, then
  * in the folders above, within the workspace.
  */
-export async function linesFor(uri: Uri): Promise<FoundLines | null> {
+export async function findLinesFileForUri(uri: Uri): Promise<FoundLines | null> {
   if (uri.scheme !== "file") return null;
   const top = workspace.getWorkspaceFolder(uri)?.uri ?? Uri.joinPath(uri, "..");
   return findLines(uri.fsPath, top.fsPath);
@@ -34,6 +34,6 @@ export async function linesFor(uri: Uri): Promise<FoundLines | null> {
  */
 export async function isLabLog(uri: Uri, start: string, excerpt: string): Promise<boolean> {
   if (unreadIn(start) !== null || unreadIn(excerpt) !== null) return false;
-  const forms = (await linesFor(uri))?.forms;
+  const forms = (await findLinesFileForUri(uri))?.forms;
   return looksLikeRaftLog(start, forms) || looksLikeRaftLog(excerpt, forms);
 }

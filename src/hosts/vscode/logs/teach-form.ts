@@ -23,9 +23,9 @@ import { uriArgument } from "../ui/arguments.ts";
 import { folderAt } from "./folder-at.ts";
 import { notify, refuse, showDoneStatus, type Refused } from "../ui/notifications.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
-import { uriInFront } from "../ui/uri-in-front.ts";
-import { fileNameOf, uriOf } from "../ui/uri-of.ts";
-import { linesFor } from "./taught-forms.ts";
+import { activeFileUri } from "../ui/active-file-uri.ts";
+import { fileNameOf, parseUriOrPath } from "../ui/parse-uri-or-path.ts";
+import { findLinesFileForUri } from "./taught-forms.ts";
 
 /**
  * Learns from the logs of the user's Raft, and from its Go source if there is any, how it prints its lines.
@@ -35,7 +35,7 @@ import { linesFor } from "./taught-forms.ts";
  */
 export async function teachForm(raw: unknown): Promise<FormTaught | Refused | undefined> {
   const given = uriArgument(raw);
-  const at = given === null ? defaultLocation() : uriOf(given);
+  const at = given === null ? defaultLocation() : parseUriOrPath(given);
   if (at?.scheme !== "file") {
     return refuse(
       l10n.t(
@@ -44,13 +44,13 @@ export async function teachForm(raw: unknown): Promise<FormTaught | Refused | un
     );
   }
   const folder = workspace.getWorkspaceFolder(at)?.uri ?? (await folderAt(at));
-  const existing = await linesFor(at);
+  const existing = await findLinesFileForUri(at);
   const [problem] = existing?.problems ?? [];
   if (existing !== null && problem !== undefined) {
     await window.showTextDocument(Uri.file(existing.path), { selection: rangeOf(problem.range) });
     return refuse(l10n.t("Correct this file first: {0}", problem.message));
   }
-  if (existing !== null && (await isMisread(existing))) {
+  if (existing !== null && (await hasEncodingMismatch(existing))) {
     return refuse(
       l10n.t(
         "Nothing was added: {0} is not in UTF-8. Run Change File Encoding on it, reopen it with its encoding, and save it as UTF-8.",
@@ -72,14 +72,14 @@ export async function teachForm(raw: unknown): Promise<FormTaught | Refused | un
   );
   const file = existing === null ? Uri.joinPath(folder, linesFileName) : Uri.file(existing.path);
   if (existing === null) await openNew(file, suggested, given !== null);
-  else await addTo(file, suggested, given !== null);
+  else await appendSuggestions(file, suggested, given !== null);
   const lines = suggested.filter(({ isSure }) => isSure).length;
   if (given === null) showResult(suggested, found.result);
   return { file: file.fsPath, lines };
 }
 
 /** Whether the editor cannot decode some characters of the file. They would be lost when it is saved. */
-async function isMisread({ path, text }: FoundLines): Promise<boolean> {
+async function hasEncodingMismatch({ path, text }: FoundLines): Promise<boolean> {
   const document = await workspace.openTextDocument(Uri.file(path));
   return document.getText().includes("\ufffd") && !text.includes("\ufffd");
 }
@@ -104,7 +104,7 @@ function showResult(suggested: readonly SuggestedLine[], result: string | null):
   }
 }
 
-interface Search {
+interface LearnOptions {
   /** The forms that the user has described before. */
   readonly forms: readonly LineForm[];
   readonly signal: AbortSignal;
@@ -118,15 +118,15 @@ interface Suggestions<Line = SuggestedLine> {
 }
 
 /** The logs come first, because a guess can be tested against them. The Go source adds the other lines. */
-async function suggestionsFor(at: Uri, folder: Uri, search: Search): Promise<Suggestions> {
+async function suggestionsFor(at: Uri, folder: Uri, search: LearnOptions): Promise<Suggestions> {
   const isLog = mayBeLog(fileNameOf(at));
   const own = await folderAt(at);
   const near = isLog || own.fsPath === at.fsPath ? own : folder;
   let learned =
-    isLog && near.fsPath !== at.fsPath ? await learnedFrom([at.fsPath], near, search) : null;
+    isLog && near.fsPath !== at.fsPath ? await learnFromLogs([at.fsPath], near, search) : null;
   // The node of the open log may never have led.
   if (learned?.result == null)
-    learned = await learnedFrom(await logsToLearnFrom(near.fsPath), near, search);
+    learned = await learnFromLogs(await logsToLearnFrom(near.fsPath), near, search);
   const sure = learned.lines.filter(({ isSure }) => isSure).map(({ form }) => form);
   const prints = await printsBelow(folder.fsPath, search.signal);
   const ofSource = suggestLines(prints, [...search.forms, ...sure]);
@@ -134,10 +134,10 @@ async function suggestionsFor(at: Uri, folder: Uri, search: Search): Promise<Sug
   return { lines: [...ofLogs, ...ofSource], result: learned.result };
 }
 
-async function learnedFrom(
+async function learnFromLogs(
   paths: readonly string[],
   folder: Uri,
-  { forms, signal, report }: Search,
+  { forms, signal, report }: LearnOptions,
 ): Promise<Suggestions<LearnedLine>> {
   const { sample } = await sampledLogs(paths, {
     forms,
@@ -164,7 +164,7 @@ async function learnedFrom(
  * file in front.
  */
 function defaultLocation(): Uri | undefined {
-  const inFront = uriInFront();
+  const inFront = activeFileUri();
   const isInside = inFront !== undefined && workspace.getWorkspaceFolder(inFront) !== undefined;
   return isInside ? inFront : (workspace.workspaceFolders?.[0]?.uri ?? inFront);
 }
@@ -173,23 +173,23 @@ function defaultLocation(): Uri | undefined {
 async function openNew(
   file: Uri,
   suggested: readonly SuggestedLine[],
-  isSaved: boolean,
+  shouldSave: boolean,
 ): Promise<void> {
   const text = newLinesFile(suggested);
-  if (isSaved) {
+  if (shouldSave) {
     await workspace.fs.writeFile(file, new TextEncoder().encode(text));
     await window.showTextDocument(file);
     return;
   }
   const draft = file.with({ scheme: "untitled" });
   const isEmpty = (await workspace.openTextDocument(draft)).getText().trim() === "";
-  await (isEmpty ? showWith(draft, text) : addTo(draft, suggested, false));
+  await (isEmpty ? showWithText(draft, text) : appendSuggestions(draft, suggested, false));
 }
 
-async function addTo(
+async function appendSuggestions(
   file: Uri,
   suggested: readonly SuggestedLine[],
-  isSaved: boolean,
+  shouldSave: boolean,
 ): Promise<void> {
   const document = await workspace.openTextDocument(file);
   const old = document.getText();
@@ -198,12 +198,12 @@ async function addTo(
     ({ line }) => !document.isDirty || !old.includes(JSON.stringify(line)),
   );
   const text = added.length === 0 ? null : addLines(old, added);
-  await showWith(file, text);
-  if (isSaved) await document.save();
+  await showWithText(file, text);
+  if (shouldSave) await document.save();
 }
 
 /** Shows a file with another text, which the user may undo or save. */
-async function showWith(file: Uri, text: string | null): Promise<void> {
+async function showWithText(file: Uri, text: string | null): Promise<void> {
   const editor = await window.showTextDocument(await workspace.openTextDocument(file));
   if (text === null) return;
   const { end } = editor.document.lineAt(editor.document.lineCount - 1).range;

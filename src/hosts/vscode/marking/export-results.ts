@@ -8,7 +8,7 @@ import {
   type MarkedClass,
 } from "../../../teaching/marking/index.ts";
 import { notify, refuse } from "../ui/notifications.ts";
-import { fileNameOf } from "../ui/uri-of.ts";
+import { fileNameOf } from "../ui/parse-uri-or-path.ts";
 
 const writers = [
   { ending: ".csv", write: csvText },

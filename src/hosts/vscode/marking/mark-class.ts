@@ -2,10 +2,10 @@ import { FileType, l10n, Uri, window, workspace } from "vscode";
 import type { ClassMarked } from "../ui/api.ts";
 import { fileArgument } from "../ui/arguments.ts";
 import { markInThread } from "./mark-in-thread.ts";
-import { choose, refuse, type Refused } from "../ui/notifications.ts";
+import { notifyWithButtons, refuse, type Refused } from "../ui/notifications.ts";
 import type { WindowContext } from "../window/window-context.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
-import { uriOf } from "../ui/uri-of.ts";
+import { parseUriOrPath } from "../ui/parse-uri-or-path.ts";
 import { MarksPanel, type ClassMarks } from "./marks-panel.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import { threadFor } from "../ui/thread.ts";
@@ -16,7 +16,7 @@ export async function markClassCommand(
   context: WindowContext,
 ): Promise<ClassMarked | Refused | undefined> {
   const given = fileArgument(raw);
-  const folder = given === null ? await chosenFolder() : uriOf(given);
+  const folder = given === null ? await chosenFolder() : parseUriOrPath(given);
   if (folder === undefined) return undefined;
   if (folder.scheme !== "file") return refuse(l10n.t("Only a folder on disk can be marked."));
   const marks = await marksOf(folder, context);
@@ -71,7 +71,7 @@ async function marksOf(
 function refuseTask(task: Uri, line: number, problem: string): Refused {
   const name = workspace.asRelativePath(task);
   const text = l10n.t("The task {0} has a mistake in line {1}. {2}", name, line, problem);
-  void choose("warning", text, [{ label: l10n.t("Open") }]).then(async (button) => {
+  void notifyWithButtons("warning", text, [{ label: l10n.t("Open") }]).then(async (button) => {
     if (button === undefined) return;
     const editor = await window.showTextDocument(task);
     editor.revealRange(editor.document.lineAt(line - 1).range);

@@ -1,6 +1,6 @@
 import { runInThread, type Thread } from "../../../platform/node/index.ts";
 import type { JobName } from "../ui/thread.ts";
-import type { ClassToMark, Marking, MarkingProgress } from "./mark-job.ts";
+import type { ClassToMark, MarkingProgress, MarkJobResult } from "./mark-job.ts";
 
 /** Marks the class in a folder, in a thread of its own. Returns undefined if the signal stopped it. */
 export async function markInThread(
@@ -8,12 +8,12 @@ export async function markInThread(
   folder: string,
   signal: AbortSignal,
   reportProgress: (...progress: MarkingProgress) => void,
-): Promise<Marking | undefined> {
+): Promise<MarkJobResult | undefined> {
   const onMessage = (progress: MarkingProgress) => reportProgress(...progress);
   const job: JobName = "submissions";
   const asked: ClassToMark = { folder, thread: { ...thread, job } };
   try {
-    return await runInThread<MarkingProgress, Marking>(thread, asked, { signal, onMessage });
+    return await runInThread<MarkingProgress, MarkJobResult>(thread, asked, { signal, onMessage });
   } catch (error) {
     if (signal.aborted) return undefined;
     throw error;

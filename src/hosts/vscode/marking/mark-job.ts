@@ -17,7 +17,7 @@ export interface ClassToMark {
 /** How many submissions are marked, of how many. */
 export type MarkingProgress = readonly [done: number, all: number];
 
-export type Marking =
+export type MarkJobResult =
   /** `task` is the path of its file; null for the default task. */
   | { readonly kind: "marked"; readonly marked: MarkedClass; readonly task: string | null }
   | { readonly kind: "unreadTask"; readonly problem: string }
@@ -28,7 +28,7 @@ export type Marking =
     };
 
 /** Marks the class in a folder, by the task that the folder has. */
-export const markJob: Job<ClassToMark, MarkingProgress, Marking> = async (
+export const markJob: Job<ClassToMark, MarkingProgress, MarkJobResult> = async (
   { folder, thread },
   link,
 ) => {

@@ -22,11 +22,11 @@ import {
   type MarksUpdate,
 } from "../../../views/marks/index.ts";
 import { unreachable } from "../../../raft/index.ts";
-import { runExtension } from "../ui/manifest.ts";
+import { runFileExtension } from "../ui/manifest.ts";
 import type { Refused } from "../ui/notifications.ts";
 import type { WindowContext } from "../window/window-context.ts";
 import { onPageRequest, pageStrings, panelIcon, postToPage, showPage } from "../ui/show-page.ts";
-import { fileNameOf } from "../ui/uri-of.ts";
+import { fileNameOf } from "../ui/parse-uri-or-path.ts";
 import { exportAnswers, exportMarks } from "./export-results.ts";
 import { pickSubmissionFile, SubmissionFiles } from "./submission-files.ts";
 
@@ -126,7 +126,7 @@ export class MarksPanel {
     const stored = this.#stored(folder);
     // The run in a report is opened by opening the report as a run.
     const holder = file.slice(0, Math.max(0, file.lastIndexOf("/")));
-    const run = file.endsWith(runExtension)
+    const run = file.endsWith(runFileExtension)
       ? ((await pathOnDisk(stored, file)) ?? (await pathOnDisk(stored, holder)))
       : null;
     if (run !== null) {

@@ -18,7 +18,7 @@ import {
   type ShownOutput,
 } from "../../../views/presenter/index.ts";
 import type { Run } from "../../../run/index.ts";
-import { notify, offerOutput } from "../ui/notifications.ts";
+import { notify, showOutputButton } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
 import { onPageRequest, pageStrings, postToPage, showPage } from "../ui/show-page.ts";
 import { manageTrust } from "../ui/trust.ts";
@@ -69,7 +69,7 @@ export class NodeOutputView implements Disposable {
       failed: (error) => {
         this.#channel.error(error instanceof Error ? error : String(error));
         const text = l10n.t("The node output view stopped working. Close it and open it again.");
-        notify("error", text, [offerOutput()]);
+        notify("error", text, [showOutputButton()]);
       },
       now: () => performance.now(),
     });

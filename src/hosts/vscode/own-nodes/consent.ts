@@ -1,13 +1,13 @@
 import { l10n, workspace, type Memento, type Uri } from "vscode";
 import { visible } from "../../../cluster/index.ts";
 import { commandLinesOf, setupName, type Setup } from "../../../sources/own-nodes/index.ts";
-import { choose } from "../ui/notifications.ts";
+import { notifyWithButtons } from "../ui/notifications.ts";
 
 /**
  * Shows what would run, unless the user has agreed to exactly that before. `edit`: they want to change the
  * file first. Undefined: they have cancelled.
  */
-export async function consentTo(
+export async function askConsentToRun(
   setup: Setup,
   file: Uri,
   memento: Memento,
@@ -26,7 +26,7 @@ export async function consentTo(
     { label: l10n.t("Edit {0}", setupName), answer: "edit" },
   ] as const;
   const detail = `${text}\n\n${l10n.t("These programs run with your permissions on this computer.")}`;
-  const chosen = await choose("information", question, buttons, { modal: true, detail });
+  const chosen = await notifyWithButtons("information", question, buttons, { modal: true, detail });
   if (chosen?.answer === "start") await memento.update(key, text);
   return chosen?.answer;
 }

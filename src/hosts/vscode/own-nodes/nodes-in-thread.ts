@@ -30,7 +30,7 @@ export interface NodesListener {
 }
 
 /** The nodes could not start. The message says why. */
-export class NodesNotStarted extends Error {}
+export class NodesStartError extends Error {}
 
 /** How long the thread may take to end the processes and to check the run. */
 const stopTimeoutMillis = 15_000;
@@ -87,7 +87,7 @@ export class NodesInThread implements RunSource, HostedCluster {
     signal.removeEventListener("abort", stop);
     if (signal.aborted) await nodes.#ended;
     signal.throwIfAborted();
-    if (reason !== undefined) throw new NodesNotStarted(reason?.message ?? "");
+    if (reason !== undefined) throw new NodesStartError(reason?.message ?? "");
     return nodes;
   }
 

@@ -47,7 +47,7 @@ export const ownNodesJob = sourceJob<OwnNodesTask, OwnNodesMessage, NodesFailure
     const source = await openOwnNodes(setup, { name, seed, onWarning, onFolder }).catch(reasonOf);
     if ("lastLines" in source) return failed(source);
     const { description, members, control } = source;
-    link.onRequest(obeying(control, send, link.signal));
+    link.onRequest(handlingRequests(control, send, link.signal));
     return {
       description,
       members,
@@ -73,7 +73,7 @@ export const ownNodesJob = sourceJob<OwnNodesTask, OwnNodesMessage, NodesFailure
   },
 );
 
-function obeying(
+function handlingRequests(
   control: OwnNodesControl,
   send: (message: OwnNodesMessage) => void,
   stopped: AbortSignal,

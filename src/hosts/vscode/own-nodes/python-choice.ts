@@ -10,14 +10,14 @@ import {
   type Setup,
 } from "../../../sources/own-nodes/index.ts";
 import { askText, pickOne } from "../ui/ask.ts";
-import { choose } from "../ui/notifications.ts";
+import { notifyWithButtons } from "../ui/notifications.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
 
 /** VS Code keeps the Python that the student chose last under this key, for all workspaces. */
 const rememberedPython = "raftLab.raftosPython";
 
 /** The Python that the student chose last, if raftos still starts in it; otherwise those that a search finds. */
-export async function fittingPythons(
+export async function findUsablePythons(
   memento: Memento,
   folder?: string,
 ): Promise<readonly RaftosPython[]> {
@@ -39,7 +39,7 @@ const pythonName = /python[\d.]{0,5}(?:\.exe)?$/i;
  * If raftos cannot start in the setup's Python, lets the student choose another, and puts that into the file.
  * Without `hasConsent`, no Python runs in the project. Undefined: the nodes must not start.
  */
-export async function settlePython(
+export async function ensureUsablePython(
   { wire, project, nodes }: Setup,
   file: Uri,
   { memento, hasConsent }: { readonly memento: Memento; readonly hasConsent: boolean },
@@ -49,7 +49,7 @@ export async function settlePython(
   const folder = hasConsent ? project : undefined;
   let program = old;
   while ((await pythonWithRaftos(program, folder)) === undefined) {
-    const chosen = await chosenPython(program, () => fittingPythons(memento, folder));
+    const chosen = await chosenPython(program, () => findUsablePythons(memento, folder));
     if (chosen === undefined) return undefined;
     if (chosen === program) break;
     program = chosen;
@@ -119,6 +119,6 @@ async function showHelp(): Promise<void> {
   ].join("\n\n");
   const buttons = [{ label: l10n.t("Copy the Command") }];
   const text = l10n.t("raftos needs Python 3.9 or older.");
-  const chosen = await choose("information", text, buttons, { modal: true, detail });
+  const chosen = await notifyWithButtons("information", text, buttons, { modal: true, detail });
   if (chosen !== undefined) await env.clipboard.writeText(command);
 }

@@ -9,7 +9,7 @@ import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import { lastSetupFile } from "../window/last-setup.ts";
 import { copySample, writeNew } from "./node/new-files.ts";
 import { pythonProgram } from "./node/python-program.ts";
-import { fittingPythons } from "./python-choice.ts";
+import { findUsablePythons } from "./python-choice.ts";
 
 type PickResult = Promise<Uri | Refused | undefined>;
 
@@ -35,7 +35,7 @@ export async function pickSetupFile(isAgain: boolean, extension: ExtensionContex
     choose: () => Promise.resolve(file),
   }));
   const title = l10n.t("Looking for your node's program");
-  const propose = () => proposeSetup(root.fsPath, () => fittingPythons(extension.globalState));
+  const propose = () => proposeSetup(root.fsPath, () => findUsablePythons(extension.globalState));
   const proposal = hasDefault ? undefined : await withProgressIfLong(title, propose);
   // The search for a Python may take seconds, in which the student may have pressed the button twice.
   if (!hasDefault && (await pathExists(defaultFile.fsPath))) return undefined;

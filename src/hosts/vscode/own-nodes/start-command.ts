@@ -20,19 +20,25 @@ import {
 import type { OwnNodesStarted } from "../ui/api.ts";
 import { fileArgument } from "../ui/arguments.ts";
 import { pickOne } from "../ui/ask.ts";
-import { notify, offerOutput, refuse, type Offer, type Refused } from "../ui/notifications.ts";
+import {
+  notify,
+  refuse,
+  showOutputButton,
+  type NotificationButton,
+  type Refused,
+} from "../ui/notifications.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
 import { threadFor } from "../ui/thread.ts";
 import { refuseUntrusted } from "../ui/trust.ts";
-import { uriOf } from "../ui/uri-of.ts";
+import { parseUriOrPath } from "../ui/parse-uri-or-path.ts";
 import { t } from "../ui/translate.ts";
 import { copyLastRunTo } from "../window/autosave-run.ts";
 import { lastRunFolder, rememberRunFolder } from "../window/last-run.ts";
 import { lastSetupFile, lastSetupTask, rememberSetup } from "../window/last-setup.ts";
 import type { WindowContext } from "../window/window-context.ts";
-import { consentTo } from "./consent.ts";
-import { drawSeed, NodesInThread, NodesNotStarted } from "./nodes-in-thread.ts";
-import { canTryPythonUnasked, settlePython } from "./python-choice.ts";
+import { askConsentToRun } from "./consent.ts";
+import { drawSeed, NodesInThread, NodesStartError } from "./nodes-in-thread.ts";
+import { canTryPythonUnasked, ensureUsablePython } from "./python-choice.ts";
 import { pickSetupFile } from "./setup-choice.ts";
 
 type StartResult = Promise<OwnNodesStarted | Refused | undefined>;
@@ -48,7 +54,8 @@ export async function startOwnNodes(raw: unknown, context: WindowContext): Start
   if (context.lab.started.kind !== "idle") return refuseBusy(context);
   const given = fileArgument(raw);
   const isAgain = argumentFields(raw)["isAgain"] === true;
-  const file = given === null ? await pickSetupFile(isAgain, context.extension) : uriOf(given);
+  const file =
+    given === null ? await pickSetupFile(isAgain, context.extension) : parseUriOrPath(given);
   if (file === undefined || "refused" in file) return file;
   // Trust is given to a workspace, and not to a file that somebody has opened beside it.
   const isInside = file.scheme === "file" && workspace.getWorkspaceFolder(file) !== undefined;
@@ -91,7 +98,7 @@ async function startFrom(
   const { setup } = loaded;
   const { globalState: memento, workspaceState } = context.extension;
   const agrees = async () => {
-    const consent = await consentTo(setup, file, workspaceState);
+    const consent = await askConsentToRun(setup, file, workspaceState);
     if (consent === "edit") await showFile(file);
     return consent === "start";
   };
@@ -100,7 +107,7 @@ async function startFrom(
   if (asksFirst && !(await agrees())) return undefined;
   const python = isPythonChosen
     ? "kept"
-    : await settlePython(setup, file, { memento, hasConsent: asksFirst });
+    : await ensureUsablePython(setup, file, { memento, hasConsent: asksFirst });
   if (python === "changed") return await startFrom(file, task, context, true);
   if (python === undefined) return undefined;
   return asksFirst || (await agrees()) ? await start(setup, file, context) : undefined;
@@ -114,12 +121,15 @@ async function start(setup: Setup, file: Uri, context: WindowContext): StartResu
   // Another cluster may have been started while the user was asked.
   if (lab.started.kind !== "idle") return refuseBusy(context);
   const task = { setup, name: runNameOf(setup), seed: drawSeed() };
-  const edit: Offer = {
+  const edit: NotificationButton = {
     label: l10n.t("Open {0}", setupName),
     command: "raftLab.openNodesFile",
   };
   const listener = {
-    onWarning: warningTeller(channel, () => panel.isVisible && panel.otherRun === undefined),
+    onWarning: createWarningReporter(
+      channel,
+      () => panel.isVisible && panel.otherRun === undefined,
+    ),
     onFolder: (folder: string) => {
       rememberRunFolder(extension, folder);
       channel.info(l10n.t("What your nodes write is kept in {0}.", folder));
@@ -127,7 +137,7 @@ async function start(setup: Setup, file: Uri, context: WindowContext): StartResu
     onBreak: (text: string, lastLines: readonly string[]) => {
       channel.error([text, ...lastLines].join("\n"));
       // Most programs end with the line that names their error.
-      notify("error", [text, ...lastLines.slice(-1)].join(" "), [edit, offerOutput()]);
+      notify("error", [text, ...lastLines.slice(-1)].join(" "), [edit, showOutputButton()]);
       void lab.stopStarted();
     },
   };
@@ -142,7 +152,7 @@ async function start(setup: Setup, file: Uri, context: WindowContext): StartResu
       return { members: cluster.members, file: file.fsPath };
     } catch (error) {
       if (signal.aborted) return undefined;
-      if (error instanceof NodesNotStarted) return refuse(error.message, edit);
+      if (error instanceof NodesStartError) return refuse(error.message, edit);
       throw error;
     }
   });
@@ -179,7 +189,7 @@ async function showFile(file: Uri, line = 1): Promise<void> {
  * each kind is a notification, because the other nodes mostly have the same problem. The very first one
  * heads the panel, so it needs none while the user sees that.
  */
-function warningTeller(
+function createWarningReporter(
   channel: Pick<LogOutputChannel, "warn">,
   isPanelInSight: () => boolean,
 ): (warning: OwnNodesWarning) => void {

@@ -4,7 +4,7 @@ import { answerLimits, answersFileName } from "../../../teaching/answers/index.t
 import { AnswerStorage, type FallbackStorageBackend } from "../../../teaching/practice/index.ts";
 import { describeWriteError } from "../../../teaching/report/index.ts";
 import { t } from "../ui/translate.ts";
-import { putAnswers } from "./node/put-answers.ts";
+import { writeAnswersFile } from "./node/write-answers-file.ts";
 import { readSmallFile } from "./small-file.ts";
 
 /** Keeps the answers in VS Code, for all windows that have no file for them. */
@@ -46,7 +46,7 @@ function textIn(state: Memento, key: string): string | undefined {
 }
 
 async function write(file: Uri, text: string): Promise<void> {
-  if (file.scheme === "file") await putAnswers(file.fsPath, text);
+  if (file.scheme === "file") await writeAnswersFile(file.fsPath, text);
   else await workspace.fs.writeFile(file, new TextEncoder().encode(text));
 }
 

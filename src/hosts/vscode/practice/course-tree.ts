@@ -11,8 +11,8 @@ import {
   type TreeView,
 } from "vscode";
 import type { OutlineRow } from "../../../teaching/practice/index.ts";
-import { courseView, practisingKey, type CommandId } from "../ui/manifest.ts";
-import { plainText } from "../ui/plain-text.ts";
+import { courseViewId, practisingKey, type CommandId } from "../ui/manifest.ts";
+import { escapeUiText } from "../ui/plain-text.ts";
 
 /**
  * The lessons, questions and puzzles in the side bar. The section begins closed, and asks for its rows when it
@@ -28,7 +28,7 @@ export class CourseTree implements TreeDataProvider<OutlineRow>, Disposable {
 
   constructor(outline: () => Promise<readonly OutlineRow[]>) {
     this.#outline = outline;
-    this.#view = window.createTreeView(courseView, { treeDataProvider: this });
+    this.#view = window.createTreeView(courseViewId, { treeDataProvider: this });
     this.#view.onDidChangeVisibility(({ visible }) =>
       commands.executeCommand("setContext", practisingKey, visible),
     );
@@ -48,10 +48,10 @@ export class CourseTree implements TreeDataProvider<OutlineRow>, Disposable {
   getTreeItem(row: OutlineRow): TreeItem {
     const { Collapsed, Expanded, None } = TreeItemCollapsibleState;
     const folding = row.isOpen ? Expanded : Collapsed;
-    const item = new TreeItem(plainText(row.label), row.children.length === 0 ? None : folding);
+    const item = new TreeItem(escapeUiText(row.label), row.children.length === 0 ? None : folding);
     item.id = row.key;
-    item.description = plainText(row.description);
-    item.tooltip = plainText(row.tooltip);
+    item.description = escapeUiText(row.description);
+    item.tooltip = escapeUiText(row.tooltip);
     item.accessibilityInformation = { label: row.accessibleLabel };
     if (row.icon !== null) {
       const { id, colour } = row.icon;

@@ -5,7 +5,7 @@ import {
   type PracticeScreen,
   type PracticeAction,
 } from "../../../views/practice/index.ts";
-import { practiceView } from "../ui/manifest.ts";
+import { practiceViewType } from "../ui/manifest.ts";
 import { onPageRequest, pageStrings, panelIcon, postToPage, showPage } from "../ui/show-page.ts";
 import type { WindowContext } from "../window/window-context.ts";
 
@@ -27,7 +27,7 @@ export class PracticePanel implements Disposable {
 
   reveal(): void {
     if (this.#panel !== undefined) return this.#panel.reveal();
-    this.adopt(window.createWebviewPanel(practiceView, titleOfPage(), ViewColumn.Active));
+    this.adopt(window.createWebviewPanel(practiceViewType, titleOfPage(), ViewColumn.Active));
   }
 
   /** Shows the page in this webview. VS Code brings one back after a reload of the window. */

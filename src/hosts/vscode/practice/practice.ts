@@ -17,17 +17,17 @@ import {
   type SavedPracticeState,
 } from "../../../teaching/practice/index.ts";
 import type { PracticeScreen } from "../../../views/practice/index.ts";
-import { refuseFailed } from "../ui/notifications.ts";
+import { reportCommandFailure } from "../ui/notifications.ts";
 import { t } from "../ui/translate.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import type { WindowContext } from "../window/window-context.ts";
 import { hasTakenTour } from "../window/tour-taken.ts";
-import { fileNameOf } from "../ui/uri-of.ts";
+import { fileNameOf } from "../ui/parse-uri-or-path.ts";
 import { createFolderAnswerStorage, createGlobalAnswerStorage } from "./answer-storages.ts";
 import type { CourseTree } from "./course-tree.ts";
 import { PracticePanel } from "./practice-panel.ts";
 import { nameInReport } from "./student-name.ts";
-import { noFolderTask, taskInFolder, type TaskMistake } from "./task-in-folder.ts";
+import { noFolderTask, readFolderTask, type TaskFileError } from "./task-in-folder.ts";
 
 /** Puzzles, questions and lessons in one window: the command, the page, the tree, and the files behind them. */
 export class Practice implements Disposable {
@@ -36,7 +36,7 @@ export class Practice implements Disposable {
   readonly #page: PracticePanel;
   readonly #disposables: Disposable[];
   #folder: WatchedFolder | undefined;
-  #mistake: TaskMistake | null = null;
+  #mistake: TaskFileError | null = null;
   /** Until the user opens the tree or the page, no file is read. */
   #isInUse = false;
   #isRefreshWaiting = false;
@@ -101,7 +101,7 @@ export class Practice implements Disposable {
   }
 
   #guarded(work: Promise<unknown>): void {
-    work.catch((error: unknown) => refuseFailed(error, this.#context.channel));
+    work.catch((error: unknown) => reportCommandFailure(error, this.#context.channel));
   }
 
   async #showMistake(): Promise<void> {
@@ -121,7 +121,9 @@ export class Practice implements Disposable {
     this.#isInUse = true;
     this.#isRefreshWaiting = false;
     const folder = this.#watchedFolder();
-    const { task, mistake, keepsAnswers } = folder ? await taskInFolder(folder.uri) : noFolderTask;
+    const { task, mistake, keepsAnswers } = folder
+      ? await readFolderTask(folder.uri)
+      : noFolderTask;
     this.#mistake = mistake;
     return {
       task,

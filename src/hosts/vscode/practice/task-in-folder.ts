@@ -13,12 +13,12 @@ import { readSmallFile } from "./small-file.ts";
 export interface FolderTask {
   /** Null if there is no task, if it asks for no practice, or if it has a mistake. */
   readonly task: PracticeTask | null;
-  readonly mistake: TaskMistake | null;
+  readonly mistake: TaskFileError | null;
   /** Whether the answers belong into this folder. */
   readonly keepsAnswers: boolean;
 }
 
-export interface TaskMistake {
+export interface TaskFileError {
   /** It begins with the name of the file and the line. */
   readonly text: string;
   readonly file: Uri;
@@ -31,7 +31,7 @@ const maxTaskBytes = 1024 * 1024;
 const maxPuzzleBytes = 100 * 1024;
 
 /** Reads the task as marking does, but through VS Code, because the folder may be virtual. It never rejects. */
-export async function taskInFolder(folder: Uri): Promise<FolderTask> {
+export async function readFolderTask(folder: Uri): Promise<FolderTask> {
   const entries = await workspace.fs.readDirectory(folder).then(undefined, () => []);
   const names = entries.map(([name]) => name);
   const without = { ...noFolderTask, keepsAnswers: names.includes(answersFileName) };
@@ -63,7 +63,7 @@ async function withOwnPuzzles(
   taskFile: { readonly name: string; readonly text: string },
 ): Promise<Omit<FolderTask, "keepsAnswers">> {
   const puzzles = [];
-  let mistake: TaskMistake | null = null;
+  let mistake: TaskFileError | null = null;
   for (const puzzle of task.puzzles) {
     const { id } = puzzle;
     if (!isCustomPuzzle(id)) {
@@ -99,7 +99,7 @@ function mistakeAt(
   folder: Uri,
   name: string,
   { line, text }: { readonly line: number; readonly text: string },
-): TaskMistake {
+): TaskFileError {
   const file = Uri.joinPath(folder, name);
   return { text: l10n.t("{0}, line {1}: {2}", name, line, text), file, line };
 }

@@ -9,15 +9,15 @@ import {
 import { virtualSeedOf } from "../../../views/panel/index.ts";
 import type { DebuggerStarted } from "../ui/api.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
-import { momentMeant } from "./debugged-moment.ts";
+import { resolveDebuggedMoment } from "./debugged-moment.ts";
 import { SeedDebugger } from "./debugging/seed-debugger.ts";
 import type { FailingSeeds } from "./failing-seeds.ts";
 import { goFilesOf, type StudentLab } from "./labs.ts";
 import type { Problems } from "./problems.ts";
-import { readyToDebug, type DebuggingTools } from "./readiness.ts";
-import type { RecordingContext, SeedOrigin, TestRuns, TestsEnded } from "./test-runs.ts";
+import { prepareLabForDebugging, type DebuggingTools } from "./prepare-lab.ts";
+import type { RecordingContext, SeedOrigin, TestRunOutcome, TestRuns } from "./test-runs.ts";
 import type { LabTest } from "./test-tree.ts";
-import { offerAgain, offerSearch } from "./virtual-result.ts";
+import { offerSearch, offerSeedRerun } from "./virtual-result.ts";
 import type { TestMode } from "./test-mode-choice.ts";
 
 /** A test that has not failed always gets this seed, so that each start of the debugger gives the same run. */
@@ -41,17 +41,17 @@ export class DebugCommands {
   }
 
   async atMoment(raw: unknown): Promise<DebuggerStarted | Refused | undefined> {
-    const meant = momentMeant(raw, this.#context.panel, this.#problems);
+    const meant = resolveDebuggedMoment(raw, this.#context.panel, this.#problems);
     if ("refused" in meant) return meant;
     const { run, location } = meant;
     const origin = this.#runs.originOf(run);
     if (origin === undefined) return refuseWithoutOrigin(run);
-    const tools = await readyToDebug(origin.lab);
+    const tools = await prepareLabForDebugging(origin.lab);
     if ("refused" in tools) return tools;
     if ((await digestOfLab(origin.lab)) !== origin.digest) {
       return refuse(
         l10n.t("Your code has changed since this run. Run its seed again, and debug the new run."),
-        offerAgain(origin.again),
+        offerSeedRerun(origin.again),
       );
     }
     if (location === undefined) {
@@ -68,10 +68,10 @@ export class DebugCommands {
   async fromStart(
     [{ lab, name }, ...others]: readonly [LabTest, ...LabTest[]],
     mode: TestMode,
-    record: (mode: TestMode) => Promise<TestsEnded>,
-  ): Promise<TestsEnded> {
+    record: (mode: TestMode) => Promise<TestRunOutcome>,
+  ): Promise<TestRunOutcome> {
     if (others.length > 0) return refuse(l10n.t("The debugger runs one test. Choose that test."));
-    const tools = await readyToDebug(lab);
+    const tools = await prepareLabForDebugging(lab);
     if ("refused" in tools) return tools;
     const failing = this.#seeds.of(lab.uri.toString(), name);
     const seed = mode.seed ?? (failing && seedIn(failing.seed)) ?? firstSeed;
@@ -123,7 +123,7 @@ function refuseWithoutOrigin({ description: { about } }: Run): Refused {
     l10n.t(
       "A saved run does not include the source code. Open its lab, run its seed again, and debug the new run.",
     ),
-    offerAgain({ seed }),
+    offerSeedRerun({ seed }),
   );
 }
 

@@ -23,7 +23,7 @@ export interface DebuggedMoment {
  * `{ diagnosis, isEarlier }` of a bug in the result. By default, it means the
  * selected message, or else the moment that the panel shows.
  */
-export function momentMeant(
+export function resolveDebuggedMoment(
   raw: unknown,
   { run, session }: Pick<ClusterPanel, "run" | "session">,
   problems: Pick<Problems, "byId" | "byMessage">,

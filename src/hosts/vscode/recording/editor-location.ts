@@ -8,7 +8,7 @@ type CodeLocation = Pick<SourceLocation, "file" | "line"> & Partial<SourceLocati
  * The range of a location in the student's source: the name of the function, or the code of the line.
  * Undefined if the lab has no such line. A saved run may name any path, so only Go files of the lab count.
  */
-export async function locationOf(
+export async function toEditorLocation(
   location: CodeLocation,
   lab: StudentLab,
 ): Promise<Location | undefined> {
@@ -28,17 +28,17 @@ export async function locationOf(
   return new Location(uri, new Range(line, from, line, to));
 }
 
-/** As `locationOf`, for a file that was edited since. Undefined if the location's line itself has changed. */
-export async function movedLocationOf(
+/** As `toEditorLocation`, for a file that was edited since. Undefined if the location's line itself has changed. */
+export async function toEditorLocationAfterEdit(
   location: SourceLocation,
   lab: StudentLab,
 ): Promise<Location | undefined> {
-  const first = await locationOf({ ...location, line: 1 }, lab);
+  const first = await toEditorLocation({ ...location, line: 1 }, lab);
   const lines = first === undefined ? [] : await linesOf(first.uri);
   const [line] = lines
     .flatMap((text, at) => (text.trim() === location.code ? [at + 1] : []))
     .toSorted((one, other) => Math.abs(one - location.line) - Math.abs(other - location.line));
-  return line === undefined ? undefined : await locationOf({ ...location, line }, lab);
+  return line === undefined ? undefined : await toEditorLocation({ ...location, line }, lab);
 }
 
 /** Go has built the file on the disk, so the numbers of lines are those of that file. */

@@ -2,7 +2,7 @@ import { env, l10n, window, workspace } from "vscode";
 import { runName } from "../../../commands/index.ts";
 import { explanationOf } from "../../../views/presenter/index.ts";
 import type { RunExplained } from "../ui/api.ts";
-import { choose, refuse, showDoneStatus, type Refused } from "../ui/notifications.ts";
+import { notifyWithButtons, refuse, showDoneStatus, type Refused } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
 import { t } from "../ui/translate.ts";
 
@@ -25,7 +25,8 @@ export async function explainRun({
 
 async function offerCopy(text: string): Promise<void> {
   const question = l10n.t("You can copy this explanation and paste it into a question.");
-  if ((await choose("information", question, [{ label: l10n.t("Copy") }])) === undefined) return;
+  if ((await notifyWithButtons("information", question, [{ label: l10n.t("Copy") }])) === undefined)
+    return;
   await env.clipboard.writeText(text);
   showDoneStatus(l10n.t("Explanation copied"));
 }

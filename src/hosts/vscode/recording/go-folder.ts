@@ -1,7 +1,7 @@
 import { ConfigurationTarget, env, l10n, window, workspace } from "vscode";
 import { goIn, type Go } from "../../../sources/go-tests/index.ts";
 import type { GoChosen } from "../ui/api.ts";
-import { notify, refuse, type Offer, type Refused } from "../ui/notifications.ts";
+import { notify, refuse, type NotificationButton, type Refused } from "../ui/notifications.ts";
 import { refuseUntrusted } from "../ui/trust.ts";
 
 /** Only the user's own settings can hold it, so no workspace can name a program with it. */
@@ -57,11 +57,11 @@ export async function findConfiguredGo(): Promise<Go | Refused | undefined> {
   );
 }
 
-export function offerGoFolder(): Offer {
+export function offerGoFolder(): NotificationButton {
   return { label: l10n.t("Choose Go's Folder"), command: "raftLab.chooseGoFolder" };
 }
 
-function offerSetting(): Offer {
+function offerSetting(): NotificationButton {
   const label = l10n.t("Open Settings");
   // In a remote window, such as one in WSL, only the tab of that computer shows this setting.
   return env.remoteName === undefined

@@ -23,7 +23,7 @@ const lastLines = 20;
  * Why a test failed, in the words of `go test`. After an apply error, the lab's tester ends the whole
  * program, and the output has no line for the test. Then the last lines of the output give the reason.
  */
-export function failureOf(test: string, output: string): string {
+export function extractFailureText(test: string, output: string): string {
   const told = output.trimEnd();
   const failures = new TestFailures();
   failures.add(`${told}\n`);

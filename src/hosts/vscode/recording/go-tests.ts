@@ -18,7 +18,7 @@ export function packageLineIn(text: string): number {
 }
 
 /** The first method with this name, of any type; undefined if the file has none. */
-export function methodIn(text: string, name: string): GoFunctionName | undefined {
+export function findGoMethod(text: string, name: string): GoFunctionName | undefined {
   for (const [line, code] of codeOnly(text).split("\n").entries()) {
     if (!/^func[ \t]*\(/.test(code)) continue;
     // The name follows the receiver, as in `(rf *Raft) RequestVote`.

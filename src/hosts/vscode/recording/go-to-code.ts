@@ -4,9 +4,9 @@ import type { Finding, SourceLocation } from "../../../rules/index.ts";
 import type { HandlerShown } from "../ui/api.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
-import { methodIn, type GoFunctionName } from "./go-tests.ts";
+import { findGoMethod, type GoFunctionName } from "./go-tests.ts";
 import { goFilesOf, type StudentLab } from "./labs.ts";
-import { locationOf } from "./editor-location.ts";
+import { toEditorLocation } from "./editor-location.ts";
 
 /**
  * Opens the student's code: the named `{ file, line }` or `{ method }`, or the method that handles the named
@@ -42,7 +42,7 @@ async function goToLocation(
   labs: readonly StudentLab[],
 ): Promise<HandlerShown | Refused> {
   for (const lab of labs) {
-    const found = await locationOf(location, lab);
+    const found = await toEditorLocation(location, lab);
     // To show a whole selected line, a narrow editor would scroll its beginning out of sight.
     if (found !== undefined)
       return await show(new Location(found.uri, found.range.start), isOnPanel);
@@ -100,7 +100,7 @@ async function show({ uri, range }: Location, isOnPanel: boolean): Promise<Handl
 /** Finds the student's method with this name, such as `RequestVote`; undefined if there is none. */
 async function handlerIn(lab: StudentLab, method: string): Promise<Location | undefined> {
   for (const { uri, name, text } of await goFilesOf(Uri.file(lab.raftFolder))) {
-    const found = name.endsWith("_test.go") ? undefined : methodIn(text, method);
+    const found = name.endsWith("_test.go") ? undefined : findGoMethod(text, method);
     if (found !== undefined) return new Location(uri, rangeOf(found));
   }
   return undefined;

@@ -4,7 +4,7 @@ import type { CommandId } from "../ui/manifest.ts";
 import type { CheckedLab } from "./check/checked-lab.ts";
 import type { FailingSeeds, LabSeed } from "./failing-seeds.ts";
 import { packageLineIn, testsOfFile } from "./go-tests.ts";
-import { searchMinutes } from "./search-choice.ts";
+import { defaultSearchMinutes } from "./search-choice.ts";
 
 /** A command above a line, which counts from 0. */
 export interface Lens {
@@ -62,7 +62,7 @@ function commandsFor(test: object, failing: LabSeed | undefined): readonly OurCo
       title: l10n.t("Find a Failure"),
       tooltip: l10n.t(
         "Runs this test in virtual time, seed after seed, for up to {0} minutes, and shows the run that fails",
-        searchMinutes,
+        defaultSearchMinutes,
       ),
       arguments: [test],
     },

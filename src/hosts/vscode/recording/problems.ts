@@ -22,7 +22,7 @@ import type { CommandId } from "../ui/manifest.ts";
 import { t } from "../ui/translate.ts";
 import { diagnosisLines } from "./diagnosis-lines.ts";
 import type { StudentLab } from "./labs.ts";
-import { locationOf } from "./editor-location.ts";
+import { toEditorLocation } from "./editor-location.ts";
 import type { LabTest } from "./test-tree.ts";
 
 const showFinding: CommandId = "raftLab.showFinding";
@@ -180,7 +180,7 @@ export class Problems {
     this.#seen.set(key, id);
     const ofTest = new Location(item.uri, item.range);
     const [first, ...further] = await Promise.all(
-      locations.map((location) => locationOf(location, lab)),
+      locations.map((location) => toEditorLocation(location, lab)),
     );
     const { uri, range } = first ?? ofTest;
     const diagnostic = new Diagnostic(range, text, severity);

@@ -19,7 +19,7 @@ import { Throttle } from "../ui/throttle.ts";
 import { runPattern } from "./go-tests.ts";
 import type { Problems } from "./problems.ts";
 import { summaryOfTests } from "./result-text.ts";
-import { TestReport, type KnownComplaint } from "./test-report.ts";
+import { TestExplorerReporter, type KnownFailureLookup } from "./test-explorer-reporter.ts";
 import type { LabTest } from "./test-tree.ts";
 import type { VirtualProgress } from "./virtual-progress.ts";
 import type { TestMode } from "./test-mode-choice.ts";
@@ -30,7 +30,7 @@ export interface RecordingConfig extends TestMode {
   readonly go: string;
 }
 
-export interface RecorderWindow extends Pick<WindowContext, "extension" | "panel"> {
+export interface RecorderContext extends Pick<WindowContext, "extension" | "panel"> {
   readonly problems: Problems;
   readonly testRun: TestRun;
   readonly signal: AbortSignal;
@@ -40,11 +40,11 @@ export interface RecorderWindow extends Pick<WindowContext, "extension" | "panel
   /** Keeps a recording in memory, so that its problems can show it again. */
   readonly keep: (run: Run) => void;
   /** Adds this run to the lab's check result. Returns what all runs of this code hold against a test. */
-  readonly note: (result: TestsResult) => Promise<KnownComplaint>;
+  readonly note: (result: TestsResult) => Promise<KnownFailureLookup>;
 }
 
 /** How many events of a recording are kept. The panel can travel through these. */
-const keptEvents = 200_000;
+const maxKeptEvents = 200_000;
 
 /** If the build takes longer than this, the user is told that Go builds the test. */
 const longBuildMillis = 2000;
@@ -58,11 +58,11 @@ const restMillis = 33;
 /** Runs tests and shows on the panel what the nodes do. Returns undefined if the run was stopped. */
 export async function record(
   config: RecordingConfig,
-  recorder: RecorderWindow,
+  recorder: RecorderContext,
 ): Promise<TestRecorded | undefined> {
   const { extension, problems, testRun, signal, reportProgress } = recorder;
   const { tests, isRace, repeat, search, seed, go, group } = config;
-  const report = await TestReport.of(testRun, tests, isPlain(config));
+  const report = await TestExplorerReporter.of(testRun, tests, isPlain(config));
   problems.forget(tests);
   const names = tests.map(({ name }) => name);
   const source = inThread<RecordingMessage, TestsResult | undefined>(
@@ -77,11 +77,11 @@ export async function record(
       repeat,
       search: search && { ...search, thread: threadFor("search", extension) },
       seed,
-      keep: keptEvents,
+      keep: maxKeptEvents,
     } satisfies RecordingTask,
     { stopTimeoutMillis, onMessage: (message) => onMessage(message, report, recorder) },
   );
-  const run = new Run(source, { retention: { keep: keptEvents } });
+  const run = new Run(source, { retention: { keep: maxKeptEvents } });
   const show = new Show(run, config, recorder);
   // The very first build compiles Go's own library, which takes a minute or more.
   const building = setTimeout(() => {
@@ -108,8 +108,8 @@ export async function record(
 
 function onMessage(
   message: RecordingMessage,
-  report: TestReport,
-  { reportProgress, progress }: RecorderWindow,
+  report: TestExplorerReporter,
+  { reportProgress, progress }: RecorderContext,
 ): void {
   if (message.kind === "output") return report.print(message.text);
   if (message.kind === "brokenRules") return report.takeBrokenRules(message.diagnoses);
@@ -131,12 +131,12 @@ function isPlain({ repeat, search, seed }: TestMode): boolean {
 class Show {
   readonly #run: Run;
   readonly #config: RecordingConfig;
-  readonly #recorder: RecorderWindow;
+  readonly #recorder: RecorderContext;
   readonly #refreshing: Throttle;
   #test: LabTest;
   #hasBegun = false;
 
-  constructor(run: Run, config: RecordingConfig, recorder: RecorderWindow) {
+  constructor(run: Run, config: RecordingConfig, recorder: RecorderContext) {
     this.#run = run;
     this.#config = config;
     this.#recorder = recorder;

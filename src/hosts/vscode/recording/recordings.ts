@@ -18,7 +18,7 @@ import type {
   RunExplained,
   TestRecorded,
 } from "../ui/api.ts";
-import { confirmed } from "../ui/ask.ts";
+import { askToConfirm } from "../ui/ask.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import { Throttle } from "../ui/throttle.ts";
 import { CheckCommands, defaultCheckMode, parseCheckMode } from "./check/check-commands.ts";
@@ -38,7 +38,7 @@ import {
   promptForTests,
   testsFromArguments,
 } from "./test-choice.ts";
-import { TestRuns, type RecordingContext, type TestsEnded } from "./test-runs.ts";
+import { TestRuns, type RecordingContext, type TestRunOutcome } from "./test-runs.ts";
 import { TestTree, type LabTest } from "./test-tree.ts";
 import { offerSearch } from "./virtual-result.ts";
 import {
@@ -47,7 +47,7 @@ import {
   parseTestMode,
   promptForTestMode,
   testModeItems,
-  withGroup,
+  withShardGroup,
   type TestMode,
   type TestModeItem,
 } from "./test-mode-choice.ts";
@@ -262,7 +262,7 @@ export class Recordings implements Disposable {
     if (testMode.seed !== undefined && others.length > 0) {
       return refuse(l10n.t("A seed runs one test. Name that test."));
     }
-    const chosen = await withGroup(testMode, first.lab, argumentFields(raw)["group"]);
+    const chosen = await withShardGroup(testMode, first.lab, argumentFields(raw)["group"]);
     if (chosen === undefined) return undefined;
     const request = new TestRunRequest(tests.map(({ item }) => item));
     return await this.#start(request, [first, ...others], chosen);
@@ -273,7 +273,7 @@ export class Recordings implements Disposable {
     tests: readonly [LabTest, ...LabTest[]],
     testMode: TestMode,
     token?: CancellationToken,
-  ): Promise<TestsEnded> {
+  ): Promise<TestRunOutcome> {
     const run = (mode: TestMode) =>
       this.#runs.start(this.#tree.controller.createTestRun(request), tests, mode, token);
     return testMode.isDebugged === true
@@ -319,7 +319,7 @@ export class Recordings implements Disposable {
       const testMode = await ask();
       if (testMode === undefined || "refused" in testMode || token.isCancellationRequested) return;
       for (const [first, ...others] of this.#tree.requested(request)) {
-        const chosen = first && (await withGroup(testMode, first.lab));
+        const chosen = first && (await withShardGroup(testMode, first.lab));
         if (first === undefined || chosen === undefined) return;
         const ended = await this.#start(request, [first, ...others], chosen, token);
         if (testMode.isDebugged === true) return;
@@ -335,7 +335,7 @@ export class Recordings implements Disposable {
    * the same tests. They measure time, so they would disturb each other. That is why we ask first.
    */
   #areAllMeant(): Promise<boolean> {
-    return confirmed({
+    return askToConfirm({
       question: l10n.t("Record all {0} tests of the lab?", this.tests.length),
       detail: l10n.t(
         "This takes many minutes. If the Go extension runs the same tests at the same time, some may fail because the computer is busy.",

@@ -18,7 +18,7 @@ export async function promptForRepeat(): Promise<Repeat | Refused | undefined> {
     title: l10n.t("Repeat Until It Fails"),
     placeholder: l10n.t("How often or how long? Type a number of runs, or a time such as 30 min"),
     items,
-    typed: repeatItemOf,
+    typed: parseRepeatInput,
   });
   if (chosen === undefined) return undefined;
   return (
@@ -54,7 +54,7 @@ interface RepeatItem {
 }
 
 /** Reads the text that a user types, such as `200` or `30 min`. */
-export function repeatItemOf(text: string): RepeatItem {
+export function parseRepeatInput(text: string): RepeatItem {
   const [, number, unit] = /^(\d{1,6})\s*(m|min|minutes?)?$/i.exec(text) ?? [];
   const amount = unit === undefined ? { times: Number(number) } : { minutes: Number(number) };
   const repeat = number === undefined ? undefined : parseRepeatOptions(amount);

@@ -9,7 +9,7 @@ import {
   type VerdictSummary,
 } from "../../../views/wording/index.ts";
 import type { TestRecorded } from "../ui/api.ts";
-import { notify, showDoneStatus, type Offer } from "../ui/notifications.ts";
+import { notify, showDoneStatus, type NotificationButton } from "../ui/notifications.ts";
 import { t } from "../ui/translate.ts";
 
 export interface RecordingNotificationOptions {
@@ -34,7 +34,7 @@ export function showRecordingResult(options: RecordingNotificationOptions): void
     return undefined;
   }
   if (diagnoses.length > 0 || findings.some(({ isHint }) => !isHint)) {
-    const problems: Offer = { label: l10n.t("Show Problems"), command: showProblems };
+    const problems: NotificationButton = { label: l10n.t("Show Problems"), command: showProblems };
     return notify("warning", recordingFailureText(options), [problems, ...explain]);
   }
   if (exitCode !== 0 && tests.length === 0 && recorded.isPlain !== true) {
@@ -43,7 +43,7 @@ export function showRecordingResult(options: RecordingNotificationOptions): void
   if (exitCode !== 0) return notify("warning", recordingFailureText(options), explain);
   if (isRepeated) {
     const text = l10n.t("{0} did not fail in {1} runs. The last run:", name, run);
-    return notify("information", `${text} ${briefOfTests(recorded)}`, offersForGaps(recorded));
+    return notify("information", `${text} ${briefTestSummary(recorded)}`, offersForGaps(recorded));
   }
   // The status bar has no room for the summary.
   showDoneStatus(
@@ -58,12 +58,12 @@ export function summaryOfTests(recorded: TestRecorded): VerdictSummary {
   return recordingSummary(recorded, seed === null ? search : null, t);
 }
 
-export function briefOfTests(recorded: TestRecorded): string {
+export function briefTestSummary(recorded: TestRecorded): string {
   const where = l10n.t("The test output shows what was not checked.");
   return verdictBrief(summaryOfTests(recorded), where, t);
 }
 
-export function offersForGaps(recorded: TestRecorded): readonly Offer[] {
+export function offersForGaps(recorded: TestRecorded): readonly NotificationButton[] {
   return hasGaps(summaryOfTests(recorded)) ? [offerTestOutput()] : [];
 }
 
@@ -103,11 +103,11 @@ export function recordingFailureText({
   return hint === undefined ? how : `${how} ${l10n.t("A hint: {0}", hint.text)}`;
 }
 
-export function offersToExplain(isShown: boolean): readonly Offer[] {
+export function offersToExplain(isShown: boolean): readonly NotificationButton[] {
   return isShown ? [{ label: l10n.t("Explain"), command: "raftLab.explainRun" }] : [];
 }
 
-export function offerTestOutput(): Offer {
+export function offerTestOutput(): NotificationButton {
   return { label: l10n.t("Show Test Output"), command: "testing.showMostRecentOutput" };
 }
 

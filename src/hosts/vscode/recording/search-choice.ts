@@ -4,9 +4,12 @@ import { seedIn, type Search, type Seed } from "../../../sources/go-tests/index.
 import { refuse, type Refused } from "../ui/notifications.ts";
 
 /** A search asks no question. It ends after this time, unless a seed fails or the user stops it. */
-export const searchMinutes = 5;
+export const defaultSearchMinutes = 5;
 
-export const defaultSearchOptions: Search = { seeds: Infinity, millis: searchMinutes * 60_000 };
+export const defaultSearchOptions: Search = {
+  seeds: Infinity,
+  millis: defaultSearchMinutes * 60_000,
+};
 
 /** Reads `{ seeds, minutes }` from a command's arguments. */
 export function parseSearchOptions(raw: unknown): Search | Refused {

@@ -3,9 +3,9 @@ import { argumentFields, type PickItem } from "../../../commands/index.ts";
 import { partOf } from "../../../rules/lab-check/index.ts";
 import { uriArgument } from "../ui/arguments.ts";
 import { pickOne } from "../ui/ask.ts";
-import { uriOf } from "../ui/uri-of.ts";
+import { parseUriOrPath } from "../ui/parse-uri-or-path.ts";
 import type { StudentLab } from "./labs.ts";
-import { groupsOf, type LabTest } from "./test-tree.ts";
+import { groupTestsBy, type LabTest } from "./test-tree.ts";
 
 interface TestsItem extends PickItem {
   readonly tests: readonly LabTest[];
@@ -16,7 +16,7 @@ export async function promptForTests(
   all: readonly LabTest[],
   title: string,
 ): Promise<readonly LabTest[] | undefined> {
-  const items = groupsOf(all, ({ lab }) => lab.name).flatMap(itemsOfLab);
+  const items = groupTestsBy(all, ({ lab }) => lab.name).flatMap(itemsOfLab);
   const placeholder = l10n.t("Which test?");
   return (await pickOne({ title, placeholder, items, active: undefined }))?.tests;
 }
@@ -34,7 +34,7 @@ export async function promptForLab(
 }
 
 function itemsOfLab(all: readonly LabTest[]): readonly TestsItem[] {
-  const parts = groupsOf(all, ({ name }) => partOf(name));
+  const parts = groupTestsBy(all, ({ name }) => partOf(name));
   const items = parts.flatMap((tests): readonly TestsItem[] => {
     const [first] = tests;
     if (first === undefined) return [];
@@ -73,11 +73,11 @@ export function testsFromArguments(
 /** The folder that the arguments of a command name. */
 export function folderFromArguments(raw: unknown): Uri | null {
   const location = uriArgument(argumentFields(raw)["folder"]);
-  return location === null ? null : uriOf(location);
+  return location === null ? null : parseUriOrPath(location);
 }
 
 /** The arguments that name these tests of one lab. If no arguments name just these, they name a few more. */
-export function argumentsFor(tests: readonly [LabTest, ...LabTest[]]): object {
+export function commandArgumentsForTests(tests: readonly [LabTest, ...LabTest[]]): object {
   const [{ lab, name }] = tests;
   const folder = lab.uri.toString();
   if (tests.length === 1) return { folder, test: name };

@@ -85,7 +85,7 @@ async function askedMode(isRace: boolean): Promise<TestMode | Refused | undefine
 }
 
 /** In a sharded lab, adds the group: the one that is named, or else the one that the user chooses. */
-export async function withGroup(
+export async function withShardGroup(
   mode: TestMode,
   { groups }: GoLab,
   named?: unknown,

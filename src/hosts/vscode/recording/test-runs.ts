@@ -15,11 +15,11 @@ import { endedRunsOf, failureMessageFor } from "./check/test-verdicts.ts";
 import { labSeed, type FailingSeeds, type LabSeed } from "./failing-seeds.ts";
 import type { StudentLab } from "./labs.ts";
 import type { Problems } from "./problems.ts";
-import { readyFor } from "./readiness.ts";
+import { prepareLabForTests } from "./prepare-lab.ts";
 import { record, type RecordingConfig } from "./record.ts";
 import { showRecordingResult } from "./result-text.ts";
-import { argumentsFor } from "./test-choice.ts";
-import type { KnownComplaint } from "./test-report.ts";
+import { commandArgumentsForTests } from "./test-choice.ts";
+import type { KnownFailureLookup } from "./test-explorer-reporter.ts";
 import type { LabTest } from "./test-tree.ts";
 import { seedName, VirtualProgress } from "./virtual-progress.ts";
 import {
@@ -30,11 +30,11 @@ import {
 } from "./virtual-result.ts";
 import type { TestMode } from "./test-mode-choice.ts";
 
-/** The parts of the extension that recordings use. */
+/** The part of the extension's context that recordings use. */
 export type RecordingContext = Pick<WindowContext, "channel" | "extension" | "lab" | "panel">;
 
 /** The result of tests; undefined if they were stopped. */
-export type TestsEnded = TestsResult | Refused | undefined;
+export type TestRunOutcome = TestsResult | Refused | undefined;
 
 /** How a run in virtual time was made in this window. */
 export interface SeedOrigin {
@@ -56,7 +56,7 @@ export class TestRuns {
   readonly #checked: CheckedLabs;
   readonly #origins = new WeakMap<Run, SeedOrigin>();
   readonly #closing = new AbortController();
-  readonly #under = new Set<Promise<unknown>>();
+  readonly #activeRuns = new Set<Promise<unknown>>();
   #recentRuns: readonly Run[] = [];
 
   constructor(
@@ -94,24 +94,24 @@ export class TestRuns {
     tests: RecordingConfig["tests"],
     mode: TestMode,
     token?: CancellationToken,
-  ): Promise<TestsEnded> {
+  ): Promise<TestRunOutcome> {
     const stopping = new AbortController();
     const stop = () => stopping.abort();
-    const listening = [run.token, token].map((each) => each?.onCancellationRequested(stop));
+    const subscriptions = [run.token, token].map((each) => each?.onCancellationRequested(stop));
     const signal = AbortSignal.any([stopping.signal, this.#closing.signal]);
     const recording = this.#start(run, tests, mode, signal).finally(() => {
-      for (const each of listening) each?.dispose();
+      for (const each of subscriptions) each?.dispose();
       run.end();
-      this.#under.delete(recording);
+      this.#activeRuns.delete(recording);
     });
-    this.#under.add(recording);
+    this.#activeRuns.add(recording);
     return recording;
   }
 
   /** Stops the tests that are running. */
   async close(): Promise<void> {
     this.#closing.abort();
-    await Promise.allSettled(this.#under);
+    await Promise.allSettled(this.#activeRuns);
   }
 
   async #start(
@@ -119,8 +119,8 @@ export class TestRuns {
     tests: RecordingConfig["tests"],
     mode: TestMode,
     signal: AbortSignal,
-  ): Promise<TestsEnded> {
-    const ready = await readyFor(tests[0].lab);
+  ): Promise<TestRunOutcome> {
+    const ready = await prepareLabForTests(tests[0].lab);
     if ("refused" in ready) {
       run.appendOutput(`${ready.refused}\r\n`);
       for (const { item } of tests) run.skipped(item);
@@ -156,7 +156,7 @@ export class TestRuns {
       const again = seedToRepeat(config, progress);
       if (seed && again) this.#origins.set(run, { lab, seed, again, digest });
     };
-    const note = async (result: TestsResult): Promise<KnownComplaint> => {
+    const note = async (result: TestsResult): Promise<KnownFailureLookup> => {
       const known = await this.#checked.note(lab, digest, endedRunsOf(result, config));
       return (test) => Promise.resolve(known && failureMessageFor(test, known));
     };
@@ -171,11 +171,11 @@ export class TestRuns {
       note,
     };
     const recorded = await record(config, recorder);
-    if (!this.#closing.signal.aborted) await this.#conclude(config, recorded, progress);
+    if (!this.#closing.signal.aborted) await this.#reportResult(config, recorded, progress);
     return recorded;
   }
 
-  async #conclude(
+  async #reportResult(
     config: RecordingConfig,
     recorded: TestsResult | undefined,
     progress: VirtualProgress,
@@ -183,7 +183,7 @@ export class TestRuns {
     const { tests, isRace, repeat, search, group } = config;
     const name = nameOfTests(tests);
     const again = seedToRepeat(config, progress);
-    const run = { name, same: { ...argumentsFor(tests), isRace, group }, again };
+    const run = { name, same: { ...commandArgumentsForTests(tests), isRace, group }, again };
     const isShown = this.#context.panel.otherRun === this.#recentRuns[0];
     const isInSight = isShown && this.#context.panel.isVisible;
     if (recorded === undefined) {

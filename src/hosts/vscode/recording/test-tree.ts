@@ -33,7 +33,7 @@ export class TestTree {
 
   /** Our own short test of each Raft lab. It runs only from a seed, so the Test Explorer does not list it. */
   get shortTests(): readonly LabTest[] {
-    const firsts = groupsOf(this.#tests, ({ lab }) => lab.folder).flatMap((tests) =>
+    const firsts = groupTestsBy(this.#tests, ({ lab }) => lab.folder).flatMap((tests) =>
       tests.slice(0, 1),
     );
     return firsts
@@ -64,7 +64,7 @@ export class TestTree {
     const tests = this.#tests.filter((test) => {
       return (include === undefined || isAmong(include, test)) && !isAmong(exclude, test);
     });
-    return groupsOf(tests, ({ lab }) => lab.folder);
+    return groupTestsBy(tests, ({ lab }) => lab.folder);
   }
 
   dispose(): void {
@@ -104,7 +104,7 @@ function isWithin(item: TestItem, above: TestItem): boolean {
 }
 
 /** Groups the tests by their key, and keeps their order. */
-export function groupsOf(
+export function groupTestsBy(
   tests: readonly LabTest[],
   keyOf: (test: LabTest) => string,
 ): readonly (readonly LabTest[])[] {

@@ -6,10 +6,10 @@ import type {
   VirtualNotice,
   VirtualOutcome,
 } from "../../../sources/go-tests/index.ts";
-import { notify, showDoneStatus, type Offer } from "../ui/notifications.ts";
+import { notify, showDoneStatus, type NotificationButton } from "../ui/notifications.ts";
 import type { LabSeed } from "./failing-seeds.ts";
 import {
-  briefOfTests,
+  briefTestSummary,
   offersForGaps,
   offersToExplain,
   recordingFailureText,
@@ -53,7 +53,7 @@ export function showVirtualResult(
   const textsAbout = (...kinds: readonly VirtualNotice["about"][]) =>
     notices.filter(({ about }) => kinds.includes(about)).map(({ text }) => text);
   if (seed === null || again === undefined) {
-    const sentences = [`${name}:`, briefOfTests(recorded), ...textsAbout("nothingFound")];
+    const sentences = [`${name}:`, briefTestSummary(recorded), ...textsAbout("nothingFound")];
     return notify("information", sentences.join(" "), [
       offerRealRun(same),
       ...offersForGaps(recorded),
@@ -79,7 +79,7 @@ export function showVirtualResult(
       ? textsAbout("otherGo", "otherRun")
       : [l10n.t("You can add prints and run this seed again: the run stays the same.")]),
   ];
-  notify("warning", sentences.join(" "), [offerAgain(again), ...offersToExplain(isShown)]);
+  notify("warning", sentences.join(" "), [offerSeedRerun(again), ...offersToExplain(isShown)]);
 }
 
 /** Tells the user how far a search had come when they stopped it. */
@@ -89,7 +89,7 @@ export function showStoppedSearch(
 ): void {
   if (seed !== undefined && again !== undefined) {
     const text = `${failingText(seed, null)} ${l10n.t("You stopped its recording.")}`;
-    return notify("warning", text, [offerAgain(again)]);
+    return notify("warning", text, [offerSeedRerun(again)]);
   }
   if (count === undefined || count.seeds === 0) return undefined;
   const sentences = [
@@ -118,18 +118,18 @@ function failingText(seed: CompleteSeed, search: SearchCount | null): string {
       );
 }
 
-export function offerAgain(argument: Pick<LabSeed, "seed">): Offer {
+export function offerSeedRerun(argument: Pick<LabSeed, "seed">): NotificationButton {
   return { label: l10n.t("Run This Seed Again"), command: "raftLab.runSeedAgain", argument };
 }
 
-export function offerSearch(argument?: object): Offer {
+export function offerSearch(argument?: object): NotificationButton {
   return { label: l10n.t("Find a Failure"), command: "raftLab.findFailure", argument };
 }
 
-function offerCheck({ folder }: LabSeed): Offer {
+function offerCheck({ folder }: LabSeed): NotificationButton {
   return { label: l10n.t("Check My Lab"), command: "raftLab.checkLab", argument: { folder } };
 }
 
-function offerRealRun(argument: object): Offer {
+function offerRealRun(argument: object): NotificationButton {
   return { label: l10n.t("Run in Real Time"), command: "raftLab.recordTest", argument };
 }

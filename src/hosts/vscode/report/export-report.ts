@@ -1,9 +1,9 @@
 import { commands, env, l10n, Uri, workspace, type ExtensionContext } from "vscode";
 import { findBrowser, printPdf, safePage } from "../../../teaching/report/index.ts";
-import { choose, notify, refuse } from "../ui/notifications.ts";
+import { notify, notifyWithButtons, refuse } from "../ui/notifications.ts";
 import { withProgress } from "../ui/progress.ts";
 import { t } from "../ui/translate.ts";
-import { fileNameOf } from "../ui/uri-of.ts";
+import { fileNameOf } from "../ui/parse-uri-or-path.ts";
 import { openInBrowser } from "./node/open-in-browser.ts";
 import type { PrintCopies } from "./node/print-copies.ts";
 
@@ -22,7 +22,7 @@ interface OpenReport {
 /** Prints the report to a PDF beside it. If that fails, offers to print it in the user's own browser. */
 export async function savePdf(html: string, report: OpenReport): Promise<void> {
   const browser = await findBrowser();
-  if (browser === undefined) return await printElsewhere(html, report);
+  if (browser === undefined) return await printInBrowser(html, report);
   const out = Uri.joinPath(report.uri, "..", `${stemOf(report.uri)}.pdf`);
   const name = fileNameOf(out);
   const printed = await withProgress(l10n.t("Saving {0}", name), (signal) =>
@@ -38,19 +38,19 @@ export async function savePdf(html: string, report: OpenReport): Promise<void> {
   } else if (printed.kind === "notPrinted") {
     const label = isRemote ? l10n.t("Download to Print") : l10n.t("Open in Browser to Print");
     const text = l10n.t("The PDF was not saved. {0}", printed.reason);
-    if ((await choose("warning", text, [{ label }])) !== undefined)
-      await printElsewhere(html, report);
+    if ((await notifyWithButtons("warning", text, [{ label }])) !== undefined)
+      await printInBrowser(html, report);
   } else {
     notifyOfBackup(printed.keptAs);
     const label = isRemote ? l10n.t("Download") : l10n.t("Show File");
     const text = l10n.t("The PDF is saved as {0}.", workspace.asRelativePath(out));
-    if ((await choose("information", text, [{ label }])) !== undefined)
-      await offerFile(out, report.download);
+    if ((await notifyWithButtons("information", text, [{ label }])) !== undefined)
+      await revealOrDownloadFile(out, report.download);
   }
 }
 
 /** Gives the user's own browser the harmless part of the report, because the file may be somebody else's. */
-export async function printElsewhere(html: string, report: OpenReport): Promise<void> {
+export async function printInBrowser(html: string, report: OpenReport): Promise<void> {
   const name = `print-${stemOf(report.uri)}.html`;
   const page = Buffer.from(safePage(html));
   if (env.remoteName !== undefined) return report.download(name, page);
@@ -60,7 +60,7 @@ export async function printElsewhere(html: string, report: OpenReport): Promise<
 }
 
 /** Shows a file in its folder, or downloads it if that folder is on another computer. */
-export async function offerFile(file: Uri, download: Download): Promise<void> {
+export async function revealOrDownloadFile(file: Uri, download: Download): Promise<void> {
   if (env.remoteName === undefined) await commands.executeCommand("revealFileInOS", file);
   else download(fileNameOf(file), await workspace.fs.readFile(file));
 }

@@ -5,9 +5,9 @@ import { answersFileName } from "../../../teaching/answers/index.ts";
 import { isDraftReport } from "../../../teaching/report/index.ts";
 import { readSettings } from "../ui/settings.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
-import { folderOfFinishedFiles } from "../window/finished-files.ts";
+import { findRaftosOutputFolder } from "../window/raftos-output-folder.ts";
 import { savedRunUris } from "../window/autosave-run.ts";
-import { labReportOf } from "../window/lab-report.ts";
+import { labReportUri } from "../window/lab-report.ts";
 import { isLastRunOfOwnProgram, lastRunFolder } from "../window/last-run.ts";
 import type { WindowContext } from "../window/window-context.ts";
 import type { ReportSubject } from "./report-source.ts";
@@ -17,7 +17,9 @@ import type { ReportSubject } from "./report-source.ts";
  * else its files or those of raftos, else a simulation, else the user's practice alone.
  * Undefined if there is none of these.
  */
-export async function labSubject(context: WindowContext): Promise<ReportSubject | undefined> {
+export async function findLabReportSubject(
+  context: WindowContext,
+): Promise<ReportSubject | undefined> {
   const { extension, lab, lastRun } = context;
   const { latestStarted } = lab;
   const files = latestStarted?.files;
@@ -30,15 +32,15 @@ export async function labSubject(context: WindowContext): Promise<ReportSubject 
   if (latestStarted?.history.start.seq === 0) return { kind: "run", run: latestStarted.run };
   const { last } = savedRunUris(extension);
   await lastRun.settled();
-  if (await isThere(last)) return { kind: "file", uri: last, ...(folder && { folder }) };
+  if (await uriExists(last)) return { kind: "file", uri: last, ...(folder && { folder }) };
   if (latestStarted !== undefined) return { kind: "run", run: latestStarted.run };
-  const withFiles = folder ?? (await folderOfFinishedFiles());
+  const withFiles = folder ?? (await findRaftosOutputFolder());
   if (withFiles !== undefined) return { kind: "file", uri: withFiles };
   if (lab.front !== undefined) return { kind: "run", run: lab.front.run };
   const answers = practiceAnswersUri();
-  if (answers === undefined || !(await isThere(answers))) return undefined;
+  if (answers === undefined || !(await uriExists(answers))) return undefined;
   // The student may have brought a report from another computer. It keeps its run then.
-  const report = labReportOf(extension);
+  const report = labReportUri(extension);
   const html = await workspace.fs.readFile(report).then(textOfUserFile, () => undefined);
   return { kind: "file", uri: html === undefined || isDraftReport(html) ? answers : report };
 }
@@ -60,7 +62,7 @@ async function labFolder({ extension }: WindowContext): Promise<Uri | undefined>
   return entries.some(([name]) => /\.(?:log|storage)$/.test(name)) ? folder : undefined;
 }
 
-export async function isThere(file: Uri): Promise<boolean> {
+export async function uriExists(file: Uri): Promise<boolean> {
   return await workspace.fs.stat(file).then(
     () => true,
     () => false,

@@ -30,10 +30,10 @@ import type { CommandId } from "../ui/manifest.ts";
 import { notify } from "../ui/notifications.ts";
 import { t } from "../ui/translate.ts";
 import { onPageRequest, pageStrings, postToPage, showPage } from "../ui/show-page.ts";
-import { labReportOf } from "../window/lab-report.ts";
+import { labReportUri } from "../window/lab-report.ts";
 import type { WindowContext } from "../window/window-context.ts";
-import { fileNameOf } from "../ui/uri-of.ts";
-import { offerFile, printElsewhere, savePdf, type Download } from "./export-report.ts";
+import { fileNameOf } from "../ui/parse-uri-or-path.ts";
+import { printInBrowser, revealOrDownloadFile, savePdf, type Download } from "./export-report.ts";
 import type { PrintCopies } from "./node/print-copies.ts";
 
 /** What was typed is saved at most this much later. So a large report is not written for every key. */
@@ -173,7 +173,7 @@ export class ReportEditor {
     if (this.#file === undefined) return [];
     const isRemote = env.remoteName !== undefined;
     // Any other report is about another run, perhaps another person's, which an update would replace.
-    const isOfLab = this.uri.fsPath === labReportOf(this.#context.extension).fsPath;
+    const isOfLab = this.uri.fsPath === labReportUri(this.#context.extension).fsPath;
     return [
       ...(isOfLab ? (["anew"] as const) : []),
       this.#hasBrowser ? "pdf" : isRemote ? "downloadPage" : "openPage",
@@ -202,11 +202,11 @@ export class ReportEditor {
         return await savePdf(await file.save(), report);
       case "openPage":
       case "downloadPage":
-        return await printElsewhere(await file.save(), report);
+        return await printInBrowser(await file.save(), report);
       case "showFile":
       case "downloadFile":
         await file.save();
-        return await offerFile(uri, download);
+        return await revealOrDownloadFile(uri, download);
       case "anew":
         return await run("raftLab.writeReport", { lab: true });
       case "other":

@@ -1,5 +1,5 @@
 import { commands, ViewColumn, window, type Uri, type WebviewPanel } from "vscode";
-import { reportEditor } from "../ui/manifest.ts";
+import { reportEditorViewType } from "../ui/manifest.ts";
 import type { WindowContext } from "../window/window-context.ts";
 import { PrintCopies } from "./node/print-copies.ts";
 import { ReportEditor } from "./report-editor.ts";
@@ -31,7 +31,7 @@ export class ReportEditors {
     }
     const viewColumn = this.#of(file)?.column ?? ViewColumn.Active;
     const options = { viewColumn, preview: false };
-    await commands.executeCommand("vscode.openWith", file, reportEditor, options);
+    await commands.executeCommand("vscode.openWith", file, reportEditorViewType, options);
   }
 
   /** Lets `write` replace a file, after each earlier one has ended. If it is open, nothing that the user types there gets lost. */

@@ -5,12 +5,12 @@ import type { Run } from "../../../run/index.ts";
 import { runMetadataOf, saveRun as write } from "../../../sources/saved/index.ts";
 import { removePatiently } from "../../../platform/node/index.ts";
 import { runBackupItems } from "../window/run-backup-items.ts";
-import { folderOfFinishedFiles } from "../window/finished-files.ts";
+import { findRaftosOutputFolder } from "../window/raftos-output-folder.ts";
 import { savedRunUris } from "../window/autosave-run.ts";
 import { hasLastRun, lastRunFolder } from "../window/last-run.ts";
-import { runExtension, type CommandId } from "../ui/manifest.ts";
+import { runFileExtension, type CommandId } from "../ui/manifest.ts";
 import type { WindowContext } from "../window/window-context.ts";
-import { fileNameOf } from "../ui/uri-of.ts";
+import { fileNameOf } from "../ui/parse-uri-or-path.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 
 /** The files from which a report is made. The thread that writes the report can read them. */
@@ -27,7 +27,7 @@ export interface ReportFiles {
  * Finds the files for a report: the chosen file, or a run of this window, which is first saved for the
  * thread.
  */
-export async function sourceOf(
+export async function prepareReportFiles(
   subject: ReportSubject,
   { extension, lab }: WindowContext,
   signal: AbortSignal,
@@ -43,7 +43,7 @@ export async function sourceOf(
   const { storageUri, globalStorageUri } = extension;
   const folder = Uri.joinPath(storageUri ?? globalStorageUri, "reports");
   await workspace.fs.createDirectory(folder);
-  const path = Uri.joinPath(folder, `${crypto.randomUUID()}${runExtension}`).fsPath;
+  const path = Uri.joinPath(folder, `${crypto.randomUUID()}${runFileExtension}`).fsPath;
   const release = (): Promise<void> => removePatiently(path);
   try {
     // Only the cluster that the user started has files. They are as new as its run.
@@ -132,7 +132,7 @@ export async function chooseSubject(
     detail: l10n.t("A file written by Save Run, or an HTML report"),
     choose: () =>
       opened({
-        filters: { [l10n.t("Raft runs and lab reports")]: [runExtension.slice(1), "html"] },
+        filters: { [l10n.t("Raft runs and lab reports")]: [runFileExtension.slice(1), "html"] },
       }),
   };
   const folder = {
@@ -169,7 +169,7 @@ export async function chooseSubject(
 }
 
 async function finishedFilesItems() {
-  const uri = await folderOfFinishedFiles();
+  const uri = await findRaftosOutputFolder();
   if (uri === undefined) return [];
   return [
     {

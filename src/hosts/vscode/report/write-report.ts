@@ -4,23 +4,29 @@ import { reportExtensions, type ReportLoss } from "../../../teaching/report/inde
 import { unreachable } from "../../../raft/index.ts";
 import type { ReportWritten } from "../ui/api.ts";
 import { reportArgument } from "../ui/arguments.ts";
-import { confirmed, pickOne } from "../ui/ask.ts";
-import { choose, notify, refuse, showDoneStatus, type Refused } from "../ui/notifications.ts";
+import { askToConfirm, pickOne } from "../ui/ask.ts";
+import {
+  notify,
+  notifyWithButtons,
+  refuse,
+  showDoneStatus,
+  type Refused,
+} from "../ui/notifications.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
 import { threadFor } from "../ui/thread.ts";
-import { fileNameOf, uriOf } from "../ui/uri-of.ts";
+import { fileNameOf, parseUriOrPath } from "../ui/parse-uri-or-path.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
-import { labReportOf } from "../window/lab-report.ts";
+import { labReportUri } from "../window/lab-report.ts";
 import type { WindowContext } from "../window/window-context.ts";
 import { notifyOfBackup } from "./export-report.ts";
-import { isThere, labSubject, practiceAnswersUri } from "./lab-subject.ts";
+import { findLabReportSubject, practiceAnswersUri, uriExists } from "./lab-subject.ts";
 import type { ReportEditors } from "./report-editors.ts";
 import { reportInThread } from "./report-in-thread.ts";
 import type { ReportResult, ReportTask } from "./report-job.ts";
-import { chooseSubject, sourceOf, type ReportSubject } from "./report-source.ts";
+import { chooseSubject, prepareReportFiles, type ReportSubject } from "./report-source.ts";
 
 /** The report that a user or a program wants. */
-interface Wanted extends Pick<
+interface WriteRequest extends Pick<
   ReportTask,
   "replaces" | "keepsBetter" | "title" | "name" | "answers" | "isOfLab"
 > {
@@ -28,7 +34,7 @@ interface Wanted extends Pick<
   readonly out: Uri;
 }
 
-interface Writing extends WindowContext {
+interface WriteContext extends WindowContext {
   readonly editors: ReportEditors;
 }
 
@@ -38,13 +44,14 @@ type Result = ReportWritten | Refused | undefined;
  * Writes a lab report. A program names the file and gets a result. `{ lab: true }` writes the lab's own report
  * and opens it, and so does a user who looks at the lab's cluster. Anybody else chooses the subject and the file.
  */
-export async function writeReportCommand(raw: unknown, context: Writing): Promise<Result> {
+export async function writeReportCommand(raw: unknown, context: WriteContext): Promise<Result> {
   const given = reportArgument(raw);
   if (given === null) {
     const { lab } = argumentFields(raw);
-    if (lab === true) return await writeOfLab(await labSubject(context), context);
+    if (lab === true) return await writeOfLab(await findLabReportSubject(context), context);
     const { run } = context.panel;
-    const subject = lab !== false && run !== undefined ? await labSubject(context) : undefined;
+    const subject =
+      lab !== false && run !== undefined ? await findLabReportSubject(context) : undefined;
     const ofLab = subject?.kind === "run" ? subject.run : context.lab.latestStarted?.run;
     const isShown = subject !== undefined && ofLab === run;
     return await (isShown ? writeOfLab(subject, context) : writeByHand(context));
@@ -52,20 +59,23 @@ export async function writeReportCommand(raw: unknown, context: Writing): Promis
   const { out, from, title, name, replaces } = given;
   const { run } = context.panel;
   const subject: ReportSubject | undefined =
-    from === null ? run && { kind: "run", run } : { kind: "file", uri: uriOf(from) };
+    from === null ? run && { kind: "run", run } : { kind: "file", uri: parseUriOrPath(from) };
   if (subject === undefined) {
     return refuse(l10n.t("There is no run to write about. Start a cluster or open a run first."));
   }
   const about = { ...(title !== null && { title }), ...(name !== null && { name }) };
-  const wanted = { subject, out: uriOf(out), replaces, ...about };
+  const wanted = { subject, out: parseUriOrPath(out), replaces, ...about };
   return refusalOf(wanted) ?? toResult(await write(wanted, context), wanted);
 }
 
-async function writeOfLab(subject: ReportSubject | undefined, context: Writing): Promise<Result> {
-  const out = labReportOf(context.extension);
+async function writeOfLab(
+  subject: ReportSubject | undefined,
+  context: WriteContext,
+): Promise<Result> {
+  const out = labReportUri(context.extension);
   if (subject === undefined) {
     // The student may have brought the report from another computer.
-    if (await isThere(out)) await context.editors.show(out);
+    if (await uriExists(out)) await context.editors.show(out);
     const start = { label: l10n.t("Start Raft Cluster"), command: "raftLab.startCluster" } as const;
     return refuse(l10n.t("No cluster has run here yet, so there is nothing new to report."), start);
   }
@@ -77,15 +87,15 @@ async function writeOfLab(subject: ReportSubject | undefined, context: Writing):
   return await shown(toResult(result, wanted), out, context);
 }
 
-async function writeByHand(context: Writing): Promise<Result> {
+async function writeByHand(context: WriteContext): Promise<Result> {
   const answers = practiceAnswersUri();
-  const hasPractised = answers !== undefined && (await isThere(answers));
-  const subject = await chooseSubject(context, hasPractised, await labSubject(context));
+  const hasPractised = answers !== undefined && (await uriExists(answers));
+  const subject = await chooseSubject(context, hasPractised, await findLabReportSubject(context));
   const out = subject && (await chosenFile());
   if (subject === undefined || out === undefined) return undefined;
   // The dialog has asked before it replaces the file. It has not asked about a folder of pictures beside
   // the file.
-  const replaces = await isThere(out);
+  const replaces = await uriExists(out);
   // Any other subject may be somebody else's work.
   const isOwn =
     subject.kind === "run" ? subject.run === context.lab.run : subject.isClusterHistory === true;
@@ -97,13 +107,13 @@ async function writeByHand(context: Writing): Promise<Result> {
 
 /** Writes a user's report, but asks before it replaces pictures or a better report. Undefined if they decline. */
 async function writeAfterAsking(
-  wanted: Wanted,
-  context: Writing,
+  wanted: WriteRequest,
+  context: WriteContext,
 ): Promise<ReportResult | undefined> {
   const result = await write({ ...wanted, keepsBetter: true }, context);
   if (result?.kind !== "exists") return result;
   const isConfirmed = await (result.loss === undefined
-    ? confirmed({
+    ? askToConfirm({
         question: l10n.t("{0} already exists.", workspace.asRelativePath(result.path)),
         detail: l10n.t("The pictures in it will be replaced."),
         yes: l10n.t("Replace"),
@@ -112,7 +122,11 @@ async function writeAfterAsking(
   return isConfirmed ? await write({ ...wanted, replaces: true }, context) : undefined;
 }
 
-async function confirmLoss(loss: ReportLoss, out: Uri, { editors }: Writing): Promise<boolean> {
+async function confirmLoss(
+  loss: ReportLoss,
+  out: Uri,
+  { editors }: WriteContext,
+): Promise<boolean> {
   const { oldPoints, newPoints, maxPoints, steps } = loss;
   const question =
     newPoints < oldPoints
@@ -131,18 +145,21 @@ async function confirmLoss(loss: ReportLoss, out: Uri, { editors }: Writing): Pr
   ].join("\n");
   // Enter presses the first button, so that one must lose nothing.
   const [keep, replace] = [{ label: l10n.t("Keep and Open") }, { label: l10n.t("Replace") }];
-  const button = await choose("warning", question, [keep, replace], { modal: true, detail });
+  const button = await notifyWithButtons("warning", question, [keep, replace], {
+    modal: true,
+    detail,
+  });
   if (button === keep) await editors.show(out);
   return button === replace;
 }
 
 /** What a report shows beside its subject, if that is the user's own work. */
-function ownWork(): Pick<Wanted, "answers"> {
+function ownWork(): Pick<WriteRequest, "answers"> {
   const answers = practiceAnswersUri();
   return answers ? { answers: answers.fsPath } : {};
 }
 
-async function shown(result: Result, out: Uri, { editors }: Writing): Promise<Result> {
+async function shown(result: Result, out: Uri, { editors }: WriteContext): Promise<Result> {
   if (result === undefined || "refused" in result) return result;
   if (!/\.pdf$/i.test(out.path)) await editors.show(out);
   else notify("information", l10n.t("The PDF is saved as {0}.", workspace.asRelativePath(out)), []);
@@ -150,7 +167,7 @@ async function shown(result: Result, out: Uri, { editors }: Writing): Promise<Re
 }
 
 /** Refuses a report that cannot be written; undefined if it can. */
-function refusalOf({ subject, out }: Wanted): Refused | undefined {
+function refusalOf({ subject, out }: WriteRequest): Refused | undefined {
   // A run that we have kept lies in our storage, which is on disk whatever its scheme says.
   const isOnDisk = (uri: Uri): boolean => ["file", "vscode-userdata"].includes(uri.scheme);
   if (out.scheme !== "file" || (subject.kind === "file" && !isOnDisk(subject.uri))) {
@@ -160,7 +177,7 @@ function refusalOf({ subject, out }: Wanted): Refused | undefined {
   return refuse(l10n.t("The name of the report must end with .html, .pdf or .md."));
 }
 
-function write(wanted: Wanted, context: Writing): Promise<ReportResult | undefined> {
+function write(wanted: WriteRequest, context: WriteContext): Promise<ReportResult | undefined> {
   const { subject, out, ...rest } = wanted;
   const { extension, editors } = context;
   const thread = threadFor("report", extension);
@@ -168,7 +185,7 @@ function write(wanted: Wanted, context: Writing): Promise<ReportResult | undefin
   return withProgressIfLong(l10n.t("Writing the lab report"), async (signal, reportProgress) => {
     const progress = (share: number): void => reportProgress(`${Math.round(100 * share)} %`);
     try {
-      const { path, folder, release } = await sourceOf(subject, context, signal);
+      const { path, folder, release } = await prepareReportFiles(subject, context, signal);
       const request = {
         ...rest,
         ...(taskFolder !== undefined && { taskFolder }),
@@ -191,7 +208,7 @@ function write(wanted: Wanted, context: Writing): Promise<ReportResult | undefin
   });
 }
 
-function toResult(result: ReportResult | undefined, { out }: Wanted): Result {
+function toResult(result: ReportResult | undefined, { out }: WriteRequest): Result {
   if (result === undefined) return undefined;
   switch (result.kind) {
     case "written":
@@ -236,7 +253,7 @@ function notifyOfEarlier(count: number): void {
 function refuseTask({ task, line, text }: Extract<ReportResult, { kind: "wrongTask" }>): Refused {
   const name = workspace.asRelativePath(task);
   const refused = l10n.t("The task {0} has a mistake in line {1}. {2}", name, line, text);
-  void choose("warning", refused, [{ label: l10n.t("Open") }]).then(async (button) => {
+  void notifyWithButtons("warning", refused, [{ label: l10n.t("Open") }]).then(async (button) => {
     if (button !== undefined) await window.showTextDocument(Uri.file(task));
   });
   return { refused };

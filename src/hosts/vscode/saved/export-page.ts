@@ -17,7 +17,7 @@ import { exportPrivacyNotice } from "../../../views/wording/index.ts";
 import type { RunSaved } from "../ui/api.ts";
 import { fileArgument } from "../ui/arguments.ts";
 import { notify, refuse, type Refused } from "../ui/notifications.ts";
-import { fileNameOf, uriOf } from "../ui/uri-of.ts";
+import { fileNameOf, parseUriOrPath } from "../ui/parse-uri-or-path.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import type { WindowContext } from "../window/window-context.ts";
 
@@ -36,7 +36,7 @@ export async function exportPage(
   if (detail !== undefined && !(await host.confirmed({ question, detail, yes }))) return undefined;
 
   const given = fileArgument(raw);
-  const uri = given === null ? await chosenFile(run) : uriOf(given);
+  const uri = given === null ? await chosenFile(run) : parseUriOrPath(given);
   if (uri === undefined) return undefined;
   if (uri.scheme !== "file") return refuse(l10n.t("A run can only be saved in a folder on disk."));
   if (!isNamedAsPage(uri.path)) {

@@ -13,10 +13,10 @@ import { fileArgument } from "../ui/arguments.ts";
 import { pickOne } from "../ui/ask.ts";
 import { runBackupItems, type RunItem } from "../window/run-backup-items.ts";
 import { savedRunUris } from "../window/autosave-run.ts";
-import { runExtension } from "../ui/manifest.ts";
+import { runFileExtension } from "../ui/manifest.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import type { WindowContext } from "../window/window-context.ts";
-import { fileNameOf, uriOf } from "../ui/uri-of.ts";
+import { fileNameOf, parseUriOrPath } from "../ui/parse-uri-or-path.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 
 /** Shows a saved run: that of the given file, report or exported page, or of one that the user chooses. */
@@ -25,7 +25,7 @@ export async function openRunCommand(
   context: WindowContext,
 ): Promise<RunOpened | Refused | undefined> {
   const given = fileArgument(raw);
-  const uri = given === null ? await chosenFile() : uriOf(given);
+  const uri = given === null ? await chosenFile() : parseUriOrPath(given);
   if (uri === undefined) return undefined;
   if (uri.scheme !== "file") return refuse(l10n.t("Only a file on disk can be opened as a run."));
   const name = fileNameOf(uri);
@@ -128,7 +128,7 @@ async function chosenFile(): Promise<Uri | undefined> {
   const chosen = await window.showOpenDialog({
     title: l10n.t("Open Run"),
     openLabel: l10n.t("Open"),
-    filters: { [l10n.t("Raft runs and lab reports")]: [runExtension.slice(1), "html"] },
+    filters: { [l10n.t("Raft runs and lab reports")]: [runFileExtension.slice(1), "html"] },
     ...(defaultUri && { defaultUri }),
   });
   return chosen?.[0];

@@ -10,7 +10,7 @@ import {
   type Uri,
   type WebviewPanel,
 } from "vscode";
-import { runEditor, runExtension, type CommandId } from "../ui/manifest.ts";
+import { runEditorViewType, runFileExtension, type CommandId } from "../ui/manifest.ts";
 
 const openRun: CommandId = "raftLab.openRun";
 
@@ -24,7 +24,7 @@ export function registerRunEditor(): Disposable {
  */
 function registerLink(): Disposable {
   return languages.registerCodeLensProvider(
-    { scheme: "file", pattern: `**/*${runExtension}` },
+    { scheme: "file", pattern: `**/*${runFileExtension}` },
     {
       provideCodeLenses: ({ uri }: TextDocument) => [
         new CodeLens(new Range(0, 0, 0, 0), {
@@ -42,7 +42,7 @@ function registerLink(): Disposable {
  * closes.
  */
 function registerEditor(): Disposable {
-  return window.registerCustomEditorProvider(runEditor, {
+  return window.registerCustomEditorProvider(runEditorViewType, {
     openCustomDocument: (uri) => ({ uri, dispose() {} }),
     resolveCustomEditor({ uri }, tab) {
       if (uri.scheme !== "file") {

@@ -10,8 +10,8 @@ import type { RunSaved } from "../ui/api.ts";
 import { fileArgument } from "../ui/arguments.ts";
 import { notify, refuse, type Refused } from "../ui/notifications.ts";
 import type { WindowContext } from "../window/window-context.ts";
-import { runExtension } from "../ui/manifest.ts";
-import { uriOf } from "../ui/uri-of.ts";
+import { runFileExtension } from "../ui/manifest.ts";
+import { parseUriOrPath } from "../ui/parse-uri-or-path.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 
 /**
@@ -25,13 +25,13 @@ export async function saveRunCommand(
   const { run, session } = panel;
   if (run === undefined) return refuseNothingToSave(host);
   const given = fileArgument(raw);
-  const uri = given === null ? await chosenFile(run) : uriOf(given);
+  const uri = given === null ? await chosenFile(run) : parseUriOrPath(given);
   if (uri === undefined) return undefined;
   if (uri.scheme !== "file") return refuse(l10n.t("A run can only be saved in a folder on disk."));
   // VS Code recognises a run by the ending of its name. This check also protects other files from being
   // replaced by mistake.
-  if (!uri.path.endsWith(runExtension)) {
-    return refuse(l10n.t("The name of the file must end with {0}.", runExtension));
+  if (!uri.path.endsWith(runFileExtension)) {
+    return refuse(l10n.t("The name of the file must end with {0}.", runFileExtension));
   }
   const name = workspace.asRelativePath(uri);
   const { history } = run;
@@ -49,10 +49,10 @@ export async function saveRunCommand(
 
 async function chosenFile(run: Run): Promise<Uri | undefined> {
   const folder = workspaceOnDisk();
-  const file = `${proposedFileName(run)}${runExtension}`;
+  const file = `${proposedFileName(run)}${runFileExtension}`;
   return await window.showSaveDialog({
     title: l10n.t("Save Run"),
-    filters: { [l10n.t("Raft runs")]: [runExtension.slice(1)] },
+    filters: { [l10n.t("Raft runs")]: [runFileExtension.slice(1)] },
     ...(folder && { defaultUri: Uri.joinPath(folder, file) }),
   });
 }

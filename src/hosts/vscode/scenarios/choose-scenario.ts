@@ -2,7 +2,7 @@ import { FileType, l10n, Uri, window, workspace } from "vscode";
 import { textOfUserFile } from "../../../cluster/index.ts";
 import { pickScenario, scenarioHeadings, type OfferedScenario } from "../../../commands/index.ts";
 import type { WindowContext } from "../window/window-context.ts";
-import { fileNameOf } from "../ui/uri-of.ts";
+import { fileNameOf } from "../ui/parse-uri-or-path.ts";
 
 interface Listed extends OfferedScenario {
   readonly uri: Uri;

@@ -5,15 +5,15 @@ import type { Played } from "../ui/api.ts";
 import { uriArgument } from "../ui/arguments.ts";
 import { chooseScenario } from "./choose-scenario.ts";
 import { scenarioLanguage } from "../ui/manifest.ts";
-import type { FailedLines } from "./failed-lines.ts";
+import type { FailedLineDiagnostics } from "./failed-line-diagnostics.ts";
 import { openScenario } from "./open-scenario.ts";
 import type { Refused } from "../ui/notifications.ts";
 import type { WindowContext } from "../window/window-context.ts";
 import { threadFor } from "../ui/thread.ts";
-import { uriOf } from "../ui/uri-of.ts";
+import { parseUriOrPath } from "../ui/parse-uri-or-path.ts";
 
 export interface ScenarioState {
-  readonly failedLines: FailedLines;
+  readonly failedLines: FailedLineDiagnostics;
   readonly openPuzzle: (name: string, text: string, level: Level) => Promise<void>;
 }
 
@@ -52,7 +52,7 @@ export async function playScenario(
 /** The given file; else the scenario in an open editor; else one that the user chooses. */
 async function documentOf(raw: unknown, context: WindowContext): Promise<TextDocument | undefined> {
   const given = uriArgument(raw);
-  if (given !== null) return workspace.openTextDocument(uriOf(given));
+  if (given !== null) return workspace.openTextDocument(parseUriOrPath(given));
   const editors = [window.activeTextEditor, ...window.visibleTextEditors];
   const editor = editors.find((each) => each?.document.languageId === scenarioLanguage);
   if (editor !== undefined) return editor.document;

@@ -15,10 +15,10 @@ import { runInThread } from "../../../platform/node/index.ts";
 import type { PictureExported } from "../ui/api.ts";
 import { fileArgument } from "../ui/arguments.ts";
 import { requestFromPage } from "./request-from-page.ts";
-import { choose, refuse, type Refused } from "../ui/notifications.ts";
+import { notifyWithButtons, refuse, type Refused } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
 import type { WindowContext } from "../window/window-context.ts";
-import { uriOf } from "../ui/uri-of.ts";
+import { parseUriOrPath } from "../ui/parse-uri-or-path.ts";
 import { threadFor } from "../ui/thread.ts";
 
 /** Draws the moment that the panel shows, and saves the picture as an SVG or a PNG. */
@@ -38,7 +38,7 @@ export async function exportPicture(
   // Take the moment now: the run may go on while the user chooses a file.
   const span = kind === "time" ? await spanOf(panel) : undefined;
   const request = pictureRequest(kind, session, span, host);
-  const uri = given === null ? await chosenFile(kind, host) : uriOf(given);
+  const uri = given === null ? await chosenFile(kind, host) : parseUriOrPath(given);
   if (uri === undefined) return undefined;
   const format = formatOf(uri);
   if (format === undefined) {
@@ -98,7 +98,7 @@ async function pngOf({ svg }: DrawnPicture, panel: ClusterPanel): Promise<Buffer
 
 async function offerToOpen(uri: Uri): Promise<void> {
   const text = l10n.t("The picture was saved as {0}.", workspace.asRelativePath(uri));
-  const chosen = await choose("information", text, [{ label: l10n.t("Open") }]);
+  const chosen = await notifyWithButtons("information", text, [{ label: l10n.t("Open") }]);
   // An SVG would open as text otherwise.
   const editor = "imagePreview.previewEditor";
   if (chosen !== undefined) await commands.executeCommand("vscode.openWith", uri, editor);

@@ -10,7 +10,7 @@ type PageResponse = Extract<PanelRequest, { readonly kind: "answered" }>["answer
  * An order without its ticket. Each kind is treated alone, because `Omit` on all kinds together would drop
  * the fields that only one kind has.
  */
-type Untold<Request> = Request extends PageExportRequest ? Omit<Request, "ticket"> : never;
+type WithoutTicket<Request> = Request extends PageExportRequest ? Omit<Request, "ticket"> : never;
 
 /** The page must load and answer within this time. */
 const timeoutMillis = 10_000;
@@ -18,11 +18,11 @@ let tickets = 0;
 
 /**
  * Asks the panel's page for something that only a page can do. A hidden page loads anew when it is shown,
- * so it is asked again once it is ready. Answers undefined if the page does not answer in time.
+ * so it is asked again once it is ready. Returns undefined if the page does not answer in time.
  */
 export function requestFromPage(
   { webview }: Pick<WebviewPanel, "webview">,
-  pageRequest: Untold<PageExportRequest>,
+  pageRequest: WithoutTicket<PageExportRequest>,
 ): Promise<PageResponse | undefined> {
   const ticket = ++tickets;
   const ask = () => void webview.postMessage({ ...pageRequest, ticket });

@@ -1,7 +1,13 @@
 import { commands, FileType, l10n, Range, Uri, window, workspace } from "vscode";
 import type { Opened } from "../ui/api.ts";
 import { startArgument } from "../ui/arguments.ts";
-import { exerciseOf, isLog, sampleLogs, type Exercise, type NamedText } from "./exercise.ts";
+import {
+  createBreakLogExercise,
+  isRaftosLogName,
+  sampleLogs,
+  type BreakLogExercise,
+  type NamedFileText,
+} from "./exercise.ts";
 import { notify, refuse, type Refused } from "../ui/notifications.ts";
 import type { WindowContext } from "../window/window-context.ts";
 import { readSettings } from "../ui/settings.ts";
@@ -22,7 +28,8 @@ export async function breakFile(raw: unknown, context: WindowContext): Promise<O
       l10n.t("This copies files into the workspace. Trust this workspace first."),
     );
   }
-  const exercise = exerciseOf(await logsOfLab(context)) ?? exerciseOf(sampleLogs);
+  const exercise =
+    createBreakLogExercise(await logsOfLab(context)) ?? createBreakLogExercise(sampleLogs);
   if (exercise === undefined) return refuse(l10n.t("There is no log to break."));
   const folder = Uri.joinPath(workspaceOrStorage(context.extension), folderName);
   const file = Uri.joinPath(folder, exercise.open);
@@ -35,7 +42,11 @@ export async function breakFile(raw: unknown, context: WindowContext): Promise<O
 }
 
 /** Selects the value to change. */
-async function open(file: Uri, { line, from, to }: Exercise, isAnew: boolean): Promise<void> {
+async function open(
+  file: Uri,
+  { line, from, to }: BreakLogExercise,
+  isAnew: boolean,
+): Promise<void> {
   const document = await workspace.openTextDocument(file);
   // The file may have changed since it was copied. VS Code keeps a range within the document.
   const selection = new Range(line - 1, from, line - 1, to);
@@ -45,7 +56,7 @@ async function open(file: Uri, { line, from, to }: Exercise, isAnew: boolean): P
   await window.showTextDocument(document, { selection, preview: false });
 }
 
-function showInstructions({ line, open: name }: Exercise, isAnew: boolean): void {
+function showInstructions({ line, open: name }: BreakLogExercise, isAnew: boolean): void {
   const anew = {
     label: l10n.t("Make a New Copy"),
     command: "raftLab.breakFile",
@@ -64,7 +75,7 @@ function showInstructions({ line, open: name }: Exercise, isAnew: boolean): void
 }
 
 /** Deletes the logs of an earlier exercise first, because they would contradict the new ones. */
-async function copyTo(folder: Uri, { files }: Exercise): Promise<void> {
+async function copyTo(folder: Uri, { files }: BreakLogExercise): Promise<void> {
   await workspace.fs.createDirectory(folder);
   for (const { name } of await logsIn(folder)) {
     await workspace.fs.delete(Uri.joinPath(folder, name));
@@ -74,7 +85,7 @@ async function copyTo(folder: Uri, { files }: Exercise): Promise<void> {
   }
 }
 
-async function logsOfLab({ lab, extension }: WindowContext): Promise<readonly NamedText[]> {
+async function logsOfLab({ lab, extension }: WindowContext): Promise<readonly NamedFileText[]> {
   // After this, the files hold everything that was submitted.
   await lab.latest?.files?.settled();
   const settings = readSettings(extension);
@@ -82,10 +93,10 @@ async function logsOfLab({ lab, extension }: WindowContext): Promise<readonly Na
   return path === null ? [] : logsIn(Uri.file(path));
 }
 
-async function logsIn(folder: Uri): Promise<readonly NamedText[]> {
+async function logsIn(folder: Uri): Promise<readonly NamedFileText[]> {
   if (!(await exists(folder))) return [];
   const names = (await workspace.fs.readDirectory(folder))
-    .filter(([name, type]) => type === FileType.File && isLog(name))
+    .filter(([name, type]) => type === FileType.File && isRaftosLogName(name))
     .map(([name]) => name);
   return Promise.all(
     names.map(async (name) => {

@@ -1,12 +1,12 @@
 /** The name and the text of a lab's file. */
-export interface NamedText {
+export interface NamedFileText {
   readonly name: string;
   readonly text: string;
 }
 
 /** Logs in which the user may break something, and a good place to begin. */
-export interface Exercise {
-  readonly files: readonly NamedText[];
+export interface BreakLogExercise {
+  readonly files: readonly NamedFileText[];
   /** The name of the file to open. */
   readonly open: string;
   /** Counted from 1. */
@@ -23,7 +23,7 @@ const maxLines = 200;
 const lastValue = /: ("[^"\\]*"|-?[0-9.]+|true|false|null)\}\}$/;
 
 /** Whether a file is the log of a node as raftos writes it. */
-export function isLog(name: string): boolean {
+export function isRaftosLogName(name: string): boolean {
   return /^[^/\\]{1,100}_[0-9]{1,5}\.log$/.test(name);
 }
 
@@ -31,9 +31,11 @@ export function isLog(name: string): boolean {
  * Makes an exercise of a lab's logs. It looks for the last entry that two logs share: if the user changes
  * it in one log, this log contradicts the other. Returns undefined if the logs share none.
  */
-export function exerciseOf(logs: readonly NamedText[]): Exercise | undefined {
+export function createBreakLogExercise(
+  logs: readonly NamedFileText[],
+): BreakLogExercise | undefined {
   const files = logs
-    .filter(({ name }) => isLog(name))
+    .filter(({ name }) => isRaftosLogName(name))
     .map(({ name, text }) => ({ name, lines: wholeLines(text).slice(0, maxLines) }))
     .toSorted((a, b) => (a.name < b.name ? -1 : 1));
   const location = lastShared(files);
@@ -49,7 +51,7 @@ export function exerciseOf(logs: readonly NamedText[]): Exercise | undefined {
 
 function lastShared(
   files: readonly { readonly name: string; readonly lines: readonly string[] }[],
-): Omit<Exercise, "files"> | undefined {
+): Omit<BreakLogExercise, "files"> | undefined {
   for (let at = maxLines - 1; at >= 0; at--) {
     for (const [i, { name, lines }] of files.entries()) {
       const line = lines[at];
@@ -63,7 +65,7 @@ function lastShared(
 }
 
 /** Sample logs of three nodes that agree, for users who have not run a cluster yet. */
-export const sampleLogs: readonly NamedText[] = [8000, 8001, 8002].map((port) => ({
+export const sampleLogs: readonly NamedFileText[] = [8000, 8001, 8002].map((port) => ({
   name: `127.0.0.1_${port}.log`,
   text: [
     '{"term": 1, "command": {}}',

@@ -1,5 +1,5 @@
 import { commands, Uri, window, workspace } from "vscode";
-import { checklistViewId, startFile } from "../ui/manifest.ts";
+import { checklistViewId, startMarkerFileName } from "../ui/manifest.ts";
 
 /**
  * Shows the user where to begin after `npm start`, and does nothing after any other start. It opens the
@@ -8,7 +8,7 @@ import { checklistViewId, startFile } from "../ui/manifest.ts";
 export async function showWhereToBegin(): Promise<void> {
   const folder = workspace.workspaceFolders?.[0]?.uri;
   if (folder === undefined) return;
-  const isFirst = await consumeStartFile(Uri.joinPath(folder, startFile));
+  const isFirst = await consumeStartFile(Uri.joinPath(folder, startMarkerFileName));
   if (isFirst === undefined) return;
   const isEmpty = window.tabGroups.all.every(({ tabs }) => tabs.length === 0);
   if (!isFirst && !isEmpty) return;

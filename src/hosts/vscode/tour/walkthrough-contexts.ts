@@ -7,7 +7,7 @@ import {
   type ExtensionContext,
   type Tab,
 } from "vscode";
-import { diagnosticSource, stepKeys, walkthroughId } from "../ui/manifest.ts";
+import { diagnosticSource, walkthroughId, walkthroughStepKeys } from "../ui/manifest.ts";
 import type { WindowContext } from "../window/window-context.ts";
 
 /** VS Code reads the walkthrough within this time after its page has opened, in milliseconds. */
@@ -50,7 +50,7 @@ export class WalkthroughContexts implements Disposable {
 
   /** Passes over the steps that only a teacher's task has. A tick is never taken back. */
   tick(steps: readonly string[]): void {
-    for (const [step, key] of Object.entries(stepKeys)) {
+    for (const [step, key] of Object.entries(walkthroughStepKeys)) {
       if (!steps.includes(step) || this.#done.has(key)) continue;
       this.#done.add(key);
       flash(key);

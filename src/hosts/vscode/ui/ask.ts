@@ -15,10 +15,10 @@ import type {
   TextInputOptions,
   TextInputResult,
 } from "../../../commands/index.ts";
-import { choose } from "./notifications.ts";
-import { plainText } from "./plain-text.ts";
+import { notifyWithButtons } from "./notifications.ts";
+import { escapeUiText } from "./plain-text.ts";
 
-// Questions to the user. Each answers undefined if the user closes it without an answer.
+// Questions to the user. Each returns undefined if the user closes it without an answer.
 
 export function pickOne<Item extends PickItem>(
   options: PickOptions<Item>,
@@ -45,7 +45,7 @@ export function pickSome<Item extends PickItem>(
   pick.canSelectMany = true;
   pick.selectedItems = pick.items.filter(({ item }) => ticked.includes(item));
   pick.matchOnDescription = true;
-  return accepted(pick, () => pick.selectedItems.map(({ item }) => item));
+  return showUntilAccepted(pick, () => pick.selectedItems.map(({ item }) => item));
 }
 
 /** Lets the user choose an item or type another text. */
@@ -73,9 +73,9 @@ type WrappedItem<Item> = QuickPickItem & { readonly item: Item };
 function toQuickPickItem<Item extends PickItem>(item: Item): WrappedItem<Item> {
   const { label, description, detail, icon, isHeading } = item;
   return {
-    label: plainText(label),
-    ...(description === undefined ? {} : { description: plainText(description) }),
-    ...(detail === undefined ? {} : { detail: plainText(detail) }),
+    label: escapeUiText(label),
+    ...(description === undefined ? {} : { description: escapeUiText(description) }),
+    ...(detail === undefined ? {} : { detail: escapeUiText(detail) }),
     ...(icon && { iconPath: new ThemeIcon(icon.name, new ThemeColor(icon.colour)) }),
     ...(isHeading === true && { kind: QuickPickItemKind.Separator }),
     item,
@@ -84,14 +84,14 @@ function toQuickPickItem<Item extends PickItem>(item: Item): WrappedItem<Item> {
 
 /** Shows the list and returns the chosen item, or undefined if the user closes the list. */
 function showSinglePick<Item>(pick: QuickPick<WrappedItem<Item>>): Promise<Item | undefined> {
-  return accepted(pick, () => pick.selectedItems[0]?.item);
+  return showUntilAccepted(pick, () => pick.selectedItems[0]?.item);
 }
 
 /**
- * Shows the list. Calls `answer` when the user accepts, and answers its result. Answers undefined if the
+ * Shows the list. Calls `answer` when the user accepts, and returns its result. Returns undefined if the
  * user closes the list.
  */
-function accepted<Item extends QuickPickItem, Answer>(
+function showUntilAccepted<Item extends QuickPickItem, Answer>(
   pick: QuickPick<Item>,
   answer: () => Answer,
 ): Promise<Answer | undefined> {
@@ -114,7 +114,7 @@ function accepted<Item extends QuickPickItem, Answer>(
 export function askText(options: TextInputOptions): Promise<TextInputResult | undefined> {
   const box = window.createInputBox();
   box.title = options.title;
-  box.prompt = plainText(options.prompt);
+  box.prompt = escapeUiText(options.prompt);
   box.placeholder = options.placeholder;
   box.value = options.value;
   box.ignoreFocusOut = true;
@@ -125,7 +125,7 @@ export function askText(options: TextInputOptions): Promise<TextInputResult | un
     const validation = options.validate(box.value);
     const { message: remark } = validation;
     box.validationMessage = remark && {
-      message: plainText(remark.message),
+      message: escapeUiText(remark.message),
       severity: InputBoxValidationSeverity[remark.severity === "error" ? "Error" : "Info"],
     };
     return validation;
@@ -141,7 +141,7 @@ export function askText(options: TextInputOptions): Promise<TextInputResult | un
     box.onDidAccept(() => {
       const { isAcceptable, refusal } = validate();
       if (isAcceptable) answer("text");
-      else if (refusal !== undefined) box.validationMessage = plainText(refusal);
+      else if (refusal !== undefined) box.validationMessage = escapeUiText(refusal);
     });
     box.onDidHide(() => {
       resolve(undefined);
@@ -152,7 +152,10 @@ export function askText(options: TextInputOptions): Promise<TextInputResult | un
 }
 
 /** Asks the user to confirm something that cannot be undone. Returns true if they do. */
-export async function confirmed({ question, detail, yes }: Confirmation): Promise<boolean> {
-  const answer = await choose("warning", question, [{ label: yes }], { modal: true, detail });
+export async function askToConfirm({ question, detail, yes }: Confirmation): Promise<boolean> {
+  const answer = await notifyWithButtons("warning", question, [{ label: yes }], {
+    modal: true,
+    detail,
+  });
   return answer !== undefined;
 }

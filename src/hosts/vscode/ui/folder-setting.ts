@@ -6,7 +6,10 @@
  * files. So no folder outside the workspace is allowed. The workspace itself is refused, too, because
  * starting anew moves the files in the folder.
  */
-export function folderWithin(workspace: string, setting: string): readonly string[] | undefined {
+export function parseFolderSetting(
+  workspace: string,
+  setting: string,
+): readonly string[] | undefined {
   const names = pathSegments(setting.trim());
   // Settings know neither variables nor `~`. They would become folders with odd names.
   if (names.some((name) => name === ".." || /^~|\$\{/.test(name))) return undefined;

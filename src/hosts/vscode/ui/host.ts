@@ -1,6 +1,6 @@
 import { commands, env, Uri, type ExtensionContext, type LogOutputChannel } from "vscode";
 import type { Host } from "../../../commands/index.ts";
-import { askText, confirmed, pickOne, pickOrType, pickSome } from "./ask.ts";
+import { askText, askToConfirm, pickOne, pickOrType, pickSome } from "./ask.ts";
 import type { CommandId } from "./manifest.ts";
 import { notify, refuse, showDoneStatus } from "./notifications.ts";
 import { withProgress, withProgressIfLong } from "./progress.ts";
@@ -14,7 +14,7 @@ export function vscodeHost(extension: ExtensionContext, output: LogOutputChannel
     pickSome,
     pickOrType,
     askText,
-    confirmed,
+    confirmed: askToConfirm,
     notify,
     refuse,
     showDoneStatus,

@@ -97,10 +97,10 @@ export type CommandId = (typeof commandIds)[number];
 export const checklistViewId = "raftLab.checklist";
 
 /** The view of the nodes. */
-export const nodesView = "raftLab.nodes";
+export const nodesViewId = "raftLab.nodes";
 
 /** The view of the lessons, questions and puzzles. */
-export const courseView = "raftLab.course";
+export const courseViewId = "raftLab.course";
 
 /** This context is true while that view is open. The view of the nodes then hides, unless a cluster runs. */
 export const practisingKey = "raftLab.practising";
@@ -112,16 +112,16 @@ export const nodeOutputViewId = "raftLab.accounts";
 export const panelView = "raftLab.panel";
 
 /** The webview of puzzles and questions. */
-export const practiceView = "raftLab.practice";
+export const practiceViewType = "raftLab.practice";
 
 /** The webview with the result of Check My Lab. */
 export const labResultViewType = "raftLab.answer";
 
 /** The editor of saved runs, which hands them to the panel. */
-export const runEditor = "raftLab.run";
+export const runEditorViewType = "raftLab.run";
 
 /** The editor of lab reports. */
-export const reportEditor = "raftLab.report";
+export const reportEditorViewType = "raftLab.report";
 
 /** The debugger for a seed. It names no language and offers no configuration, so F5 never chooses it. */
 export const debuggerType = "raftLab";
@@ -130,7 +130,7 @@ export const debuggerType = "raftLab";
 export const seedMessageContext = "raftLabSeed";
 
 /** The ending of the files of saved runs. */
-export const runExtension = ".rafttrace";
+export const runFileExtension = ".rafttrace";
 
 /** The language of scenarios. */
 export const scenarioLanguage = "raft-scenario";
@@ -166,20 +166,20 @@ export const contextKeys = [
 export type ContextKey = (typeof contextKeys)[number];
 
 /** The contexts that say what the workspace holds. The palette shows the commands that can open it. */
-export const workspaceKeys = [
+export const workspaceContextKeys = [
   "raftLab.hasLastRun",
   "raftLab.hasStoredCluster",
   "raftLab.hasGoLab",
   "raftLab.hasRaftFiles",
 ] as const;
 
-export type WorkspaceKey = (typeof workspaceKeys)[number];
+export type WorkspaceContextKey = (typeof workspaceContextKeys)[number];
 
 /** A folder with one of these files holds the Raft lab of MIT 6.5840. VS Code then starts the extension. */
 export const goLabFiles = ["src/labrpc/labrpc.go", "labrpc/labrpc.go"] as const;
 
 /** The context that ticks each step of the walkthrough. All but `extra` are steps of the lab's list. */
-export const stepKeys = {
+export const walkthroughStepKeys = {
   tour: "raftLab.tourEnded",
   leader: "raftLab.hasLeader",
   crash: "raftLab.nextLeads",
@@ -191,7 +191,7 @@ export const stepKeys = {
   extra: "raftLab.findingSeen",
 } as const;
 
-export const progressKeys = Object.values(stepKeys);
+export const progressKeys = Object.values(walkthroughStepKeys);
 
 /** The source that the language server gives to its diagnostics. */
 export const diagnosticSource = "Raft Lab";
@@ -200,7 +200,7 @@ export const diagnosticSource = "Raft Lab";
 export const walkthroughId = "raftLab.start";
 
 /** `npm start` leaves this file in the lab that it opens. If VS Code finds it, it starts the extension. */
-export const startFile = ".raft-lab-start";
+export const startMarkerFileName = ".raft-lab-start";
 
 /** Every setting, with its default. */
 export const settingDefaults = {
@@ -215,12 +215,12 @@ export const settingDefaults = {
 } as const;
 
 /** Every value of the setting `raftLab.detectLogs`. */
-export const detections = ["never", "ask", "always"] as const;
+export const logDetectionModes = ["never", "ask", "always"] as const;
 
-export type Detection = (typeof detections)[number];
+export type LogDetectionMode = (typeof logDetectionModes)[number];
 
-export function isDetection(value: unknown): value is Detection {
-  return detections.some((each) => each === value);
+export function isLogDetectionMode(value: unknown): value is LogDetectionMode {
+  return logDetectionModes.some((each) => each === value);
 }
 
 /** Whether a value fits the setting `raftLab.snapshotAfterEntries`. */

@@ -1,7 +1,7 @@
 import { commands, l10n, window, type LogOutputChannel, type MessageOptions } from "vscode";
 import type { Refused } from "../../../commands/index.ts";
 import type { CommandId } from "./manifest.ts";
-import { plainText } from "./plain-text.ts";
+import { escapeUiText } from "./plain-text.ts";
 import { unreachable } from "../../../raft/index.ts";
 
 export type { Refused } from "../../../commands/index.ts";
@@ -10,13 +10,13 @@ export type { Refused } from "../../../commands/index.ts";
 // text.
 
 /** The status bar shows a confirmation for this time. */
-const saidMillis = 4000;
+const statusMessageMillis = 4000;
 
 /** How serious a notification is. */
 type NotificationSeverity = "warning" | "error";
 
 /** A button of a notification. */
-export interface Offer {
+export interface NotificationButton {
   readonly label: string;
   readonly command: CommandId | BuiltInCommand;
   readonly argument?: unknown;
@@ -33,26 +33,29 @@ type BuiltInCommand =
  * Tells the user why nothing was done. The buttons offer what they can do. This does not wait for an
  * answer.
  */
-export function refuse(text: string, ...offers: readonly Offer[]): Refused {
+export function refuse(text: string, ...offers: readonly NotificationButton[]): Refused {
   notify("warning", text, offers);
   return { refused: text };
 }
 
 /** Tells the user that a command has failed: the disk, a socket or VS Code itself did not do its part. */
-export function refuseFailed(error: unknown, channel: Pick<LogOutputChannel, "error">): Refused {
+export function reportCommandFailure(
+  error: unknown,
+  channel: Pick<LogOutputChannel, "error">,
+): Refused {
   channel.error(error instanceof Error ? error : String(error));
   const reason = error instanceof Error ? error.message : String(error);
   const text = l10n.t("Raft Lab could not do this: {0}", reason);
-  notify("error", text, [offerOutput()]);
+  notify("error", text, [showOutputButton()]);
   return { refused: text };
 }
 
 export function notify(
   severity: NotificationSeverity | "information",
   text: string,
-  offers: readonly Offer[],
+  offers: readonly NotificationButton[],
 ): void {
-  void choose(severity, text, offers).then((offer) => {
+  void notifyWithButtons(severity, text, offers).then((offer) => {
     // If one of our commands fails, it tells the user itself.
     if (offer !== undefined) void commands.executeCommand(offer.command, offer.argument);
   });
@@ -62,16 +65,16 @@ export function notify(
  * Shows a text with buttons. Returns the button that the user pressed, or undefined if they closed the
  * text.
  */
-export async function choose<Button extends { readonly label: string }>(
+export async function notifyWithButtons<Button extends { readonly label: string }>(
   severity: NotificationSeverity | "information",
   text: string,
   buttons: readonly Button[],
   options: MessageOptions = {},
 ): Promise<Button | undefined> {
-  const labels = buttons.map(({ label }) => plainText(label));
+  const labels = buttons.map(({ label }) => escapeUiText(label));
   const { detail } = options;
-  const plain = detail === undefined ? options : { ...options, detail: plainText(detail) };
-  const label = await show(severity, plainText(text), plain, labels);
+  const plain = detail === undefined ? options : { ...options, detail: escapeUiText(detail) };
+  const label = await show(severity, escapeUiText(text), plain, labels);
   return label === undefined ? undefined : buttons[labels.indexOf(label)];
 }
 
@@ -80,15 +83,15 @@ export async function choose<Button extends { readonly label: string }>(
  * not see.
  */
 export function showDoneStatus(text: string): void {
-  window.setStatusBarMessage(`$(check) ${plainText(text)}`, saidMillis);
+  window.setStatusBarMessage(`$(check) ${escapeUiText(text)}`, statusMessageMillis);
 }
 
 /** Says in the status bar what is going on, until the work has ended. */
 export function showStatusWhile(text: string, work: Promise<unknown>): void {
-  window.setStatusBarMessage(`$(loading~spin) ${plainText(text)}`, work);
+  window.setStatusBarMessage(`$(loading~spin) ${escapeUiText(text)}`, work);
 }
 
-export function offerOutput(): Offer {
+export function showOutputButton(): NotificationButton {
   return { label: l10n.t("Show Output"), command: "raftLab.showOutput" };
 }
 

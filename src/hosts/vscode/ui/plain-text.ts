@@ -12,9 +12,11 @@ const wordJoiner = "\u2060";
  * Characters that move a cursor or turn the direction of writing are written out. With them, one name could
  * look like another.
  */
-export function plainText(text: string): string {
-  return text.replaceAll(bending, visible).replaceAll(/(?<=[\]$])\(/g, `${wordJoiner}(`);
+export function escapeUiText(text: string): string {
+  return text
+    .replaceAll(controlAndBidiCharacters, visible)
+    .replaceAll(/(?<=[\]$])\(/g, `${wordJoiner}(`);
 }
 
 /** Control characters except tabs and newlines, and characters that turn the direction of writing. */
-const bending = /(?![\t\n])[\p{Cc}\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu;
+const controlAndBidiCharacters = /(?![\t\n])[\p{Cc}\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu;

@@ -1,15 +1,15 @@
 import { ProgressLocation, window, type CancellationToken } from "vscode";
 import type { CancellableTask } from "../../../commands/index.ts";
-import { plainText } from "./plain-text.ts";
+import { escapeUiText } from "./plain-text.ts";
 
 /** After this time, the user is shown that a task is still running. */
-const shortMillis = 1000;
+const progressDelayMillis = 1000;
 
 /** Runs a task. If it takes long, a notification shows its progress, and the user can cancel it there. */
 export async function withProgressIfLong<Result>(
   title: string,
   task: CancellableTask<Result>,
-  delayMillis = shortMillis,
+  delayMillis = progressDelayMillis,
 ): Promise<Result> {
   const cancelling = new AbortController();
   let forwardProgress = (_message: string): void => {};
@@ -29,7 +29,7 @@ export function withProgress<Result>(
 ): Promise<Result> {
   const options = {
     location: ProgressLocation.Notification,
-    title: plainText(title),
+    title: escapeUiText(title),
     cancellable: true,
   };
   return Promise.resolve(
@@ -38,9 +38,9 @@ export function withProgress<Result>(
       let pendingMessage: string | undefined;
       let reportProgress = (message: string): void => void (pendingMessage = message);
       const timer = setTimeout(() => {
-        reportProgress = (message) => progress.report({ message: plainText(message) });
+        reportProgress = (message) => progress.report({ message: escapeUiText(message) });
         if (pendingMessage !== undefined) reportProgress(pendingMessage);
-      }, shortMillis);
+      }, progressDelayMillis);
       try {
         return await task(signalOf(token), (message) => reportProgress(message));
       } finally {

@@ -3,7 +3,7 @@ import { isTiming } from "../../../commands/index.ts";
 import type { Extensions } from "../../../raft/index.ts";
 import type { PresetName } from "../../../cluster/index.ts";
 import type { SnapshotThreshold } from "../../../sources/live/index.ts";
-import { folderWithin } from "./folder-setting.ts";
+import { parseFolderSetting } from "./folder-setting.ts";
 import { isEntryCount, settingDefaults } from "./manifest.ts";
 import { workspaceOnDisk } from "./workspace-on-disk.ts";
 
@@ -72,7 +72,7 @@ export function readSettings(context: ExtensionContext): LabSettings {
     };
   }
   const folder: unknown = settings.get("folder");
-  const path = typeof folder === "string" ? folderWithin(root.fsPath, folder) : undefined;
+  const path = typeof folder === "string" ? parseFolderSetting(root.fsPath, folder) : undefined;
   if (path === undefined) {
     const text = l10n.t("The setting raftLab.folder must name a folder inside the workspace.");
     return { kind: "bad", setting: "raftLab.folder", text };

@@ -1,9 +1,9 @@
 import { env, l10n, Uri, type LogOutputChannel, type Webview } from "vscode";
 import type { Strings } from "../../../views/wording/index.ts";
-import { refuseFailed } from "./notifications.ts";
+import { reportCommandFailure } from "./notifications.ts";
 import { panelHtml } from "./panel-html.ts";
 
-export interface Page {
+export interface WebviewPageOptions {
   /** The name of its folder in `views`, and of its script and style sheet in `dist`. */
   readonly name:
     | "panel"
@@ -19,7 +19,11 @@ export interface Page {
 }
 
 /** Shows one of our pages in a webview. It can load only our own files, and call no commands by links. */
-export function showPage(webview: Webview, extensionUri: Uri, { name, ...page }: Page): void {
+export function showPage(
+  webview: Webview,
+  extensionUri: Uri,
+  { name, ...page }: WebviewPageOptions,
+): void {
   const at = (...path: readonly string[]) => Uri.joinPath(extensionUri, ...path);
   const uri = (...path: readonly string[]) => webview.asWebviewUri(at(...path)).toString();
   webview.options = {
@@ -49,7 +53,7 @@ export function onPageRequest<Request>(
     try {
       if (request !== undefined) await handle(request);
     } catch (error) {
-      refuseFailed(error, channel);
+      reportCommandFailure(error, channel);
     }
   });
 }

@@ -33,15 +33,15 @@ export function continueOrResetChoices(
 ): readonly ContinueOrResetChoice[] {
   const hasFiles = contents.kind !== "nothing";
   const present = hasFiles
-    ? presentChoice(contents, folder, isHeld)
-    : elsewhere.map((found) => ({ ...continued(found.size, found.name), elsewhere: found }));
+    ? existingFilesChoices(contents, folder, isHeld)
+    : elsewhere.map((found) => ({ ...continueChoice(found.size, found.name), elsewhere: found }));
   if (present.length === 0) return [];
   const description = hasFiles
     ? l10n.t("moves the current files to {0}", `${folder}/earlier/`)
     : l10n.t("a new cluster in {0}", folder);
   const detail = l10n.t("The steps and points of Your Lab start over, too.");
   return [
-    ...present.flatMap((each) => withDown(each, down)),
+    ...present.flatMap((each) => withCrashedNodes(each, down)),
     { label: l10n.t("Start Over…"), description, detail, size: null },
   ];
 }
@@ -50,7 +50,7 @@ export function continueOrResetChoices(
  * True if a cluster of this size must start anew, because the files in the folder are of another size. This
  * is for programs, which are not asked.
  */
-export function startsAnew(contents: FolderContents, size: number): boolean {
+export function requiresFreshStart(contents: FolderContents, size: number): boolean {
   switch (contents.kind) {
     case "nothing":
       return false;
@@ -65,7 +65,7 @@ export function startsAnew(contents: FolderContents, size: number): boolean {
   }
 }
 
-function presentChoice(
+function existingFilesChoices(
   contents: FolderContents,
   folder: string,
   isHeld: boolean,
@@ -75,7 +75,7 @@ function presentChoice(
     case "unusable":
       return [];
     case "cluster":
-      return [isHeld ? takeOverChoice(contents.size) : continued(contents.size, folder)];
+      return [isHeld ? takeOverChoice(contents.size) : continueChoice(contents.size, folder)];
     case "raftosFiles": {
       const { size } = contents;
       const label = l10n.t("Import {0}", formatNodeCount(size, t));
@@ -87,7 +87,7 @@ function presentChoice(
   }
 }
 
-function withDown(
+function withCrashedNodes(
   choice: ContinueOrResetChoice,
   down: readonly string[],
 ): readonly ContinueOrResetChoice[] {
@@ -105,7 +105,7 @@ function takeOverChoice(size: number): ContinueOrResetChoice {
   return { label: l10n.t("Stop It and Start Here"), description, size };
 }
 
-function continued(size: number, folder: string): ContinueOrResetChoice {
+function continueChoice(size: number, folder: string): ContinueOrResetChoice {
   const label = l10n.t("Continue with {0}", formatNodeCount(size, t));
   return { label, description: l10n.t("the cluster in {0}", folder), size };
 }

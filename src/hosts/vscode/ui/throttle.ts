@@ -1,13 +1,13 @@
-/** Calls `act` soon after `schedule`, but at most once in `millis`. */
+/** Calls `callback` soon after `schedule`, but at most once in `millis`. */
 export class Throttle {
-  readonly #act: () => void;
+  readonly #callback: () => void;
   readonly #millis: number;
   #isScheduled = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(millis: number, act: () => void) {
+  constructor(millis: number, callback: () => void) {
     this.#millis = millis;
-    this.#act = act;
+    this.#callback = callback;
   }
 
   schedule(): void {
@@ -25,7 +25,7 @@ export class Throttle {
       if (!this.#isScheduled) return;
       this.#isScheduled = false;
       this.#wait(this.#millis);
-      this.#act();
+      this.#callback();
     }, millis);
   }
 }

@@ -1,5 +1,5 @@
 import { commands, l10n, workspace, type Disposable } from "vscode";
-import { refuse, type Offer, type Refused } from "./notifications.ts";
+import { refuse, type NotificationButton, type Refused } from "./notifications.ts";
 
 // What happens in Restricted Mode. Granting trust does not restart the extension host, so a start that waits
 // for it is kept in memory.
@@ -13,9 +13,16 @@ type Start = () => Thenable<unknown>;
 let pendingStart: Disposable | undefined;
 
 /** Tells the user why a command needs trust. If `start` is given, it runs once trust is granted. */
-export function refuseUntrusted(text: string, start?: Start, ...offers: readonly Offer[]): Refused {
+export function refuseUntrusted(
+  text: string,
+  start?: Start,
+  ...offers: readonly NotificationButton[]
+): Refused {
   if (start !== undefined) startWhenTrusted(start);
-  const manage: Offer = { label: l10n.t("Manage Workspace Trust"), command: manageCommand };
+  const manage: NotificationButton = {
+    label: l10n.t("Manage Workspace Trust"),
+    command: manageCommand,
+  };
   return refuse(text, manage, ...offers);
 }
 

@@ -9,7 +9,7 @@ import { errorText, pathExists } from "../../../platform/node/index.ts";
 import { notify } from "../ui/notifications.ts";
 
 /** The extension in whose storage runs are kept, and the output that is told of failures. */
-export interface Keeping {
+export interface AutosaveContext {
   readonly extension: ExtensionContext;
   readonly channel: LogOutputChannel;
 }
@@ -23,7 +23,7 @@ export type AutosavedRun = Pick<RunStorage, "close" | "save" | "saveForgotten" |
  */
 export function autosaveRun(
   { cluster, history, run }: RunningCluster,
-  { extension, channel }: Keeping,
+  { extension, channel }: AutosaveContext,
   before: Promise<void> = Promise.resolve(),
   folderOfFiles: () => string | undefined = () => undefined,
 ): AutosavedRun {
@@ -61,7 +61,7 @@ export function autosaveRun(
 /** Puts the last run beside the files that its nodes wrote, unless it is there. Never rejects. */
 export async function copyLastRunTo(
   folder: string,
-  { extension, channel }: Keeping,
+  { extension, channel }: AutosaveContext,
 ): Promise<void> {
   const copy = Uri.joinPath(Uri.file(folder), embeddedRunName);
   if (!(await pathExists(folder)) || (await pathExists(copy.fsPath))) return;
@@ -72,7 +72,7 @@ export async function copyLastRunTo(
 /** Adds the run to the history in the cluster's folder. Undefined for a cluster without files. */
 export function autosaveClusterHistory(
   { cluster, history, run, files }: RunningCluster,
-  { channel }: Keeping,
+  { channel }: AutosaveContext,
 ): ClusterHistoryStorage | undefined {
   if (files === null) return undefined;
   return new ClusterHistoryStorage({

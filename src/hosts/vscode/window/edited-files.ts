@@ -16,11 +16,13 @@ export function followEditedFiles({ lab, panel, channel }: WindowContext): Dispo
     hasEdits = found.length > 0;
     panel.showEdited(run, [...new Set(found.map(({ file }) => file))]);
   };
-  const saving = workspace.onDidSaveTextDocument(({ uri }) => {
+  const saveListener = workspace.onDidSaveTextDocument(({ uri }) => {
     const folder = lab.latestStarted?.files?.folder;
     if (folder && Uri.joinPath(uri, "..").fsPath === Uri.file(folder).fsPath) void compare();
   });
   // A node says so when it has written an edited file again.
-  const noticing = lab.onDidHappen(({ what }) => hasEdits && what.kind === "noticed" && compare());
-  return Disposable.from(saving, noticing, { dispose: () => comparing.abort() });
+  const noticeListener = lab.onDidHappen(
+    ({ what }) => hasEdits && what.kind === "noticed" && compare(),
+  );
+  return Disposable.from(saveListener, noticeListener, { dispose: () => comparing.abort() });
 }

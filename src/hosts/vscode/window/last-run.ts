@@ -4,25 +4,25 @@ import type { ClusterHistoryStorage } from "../../../sources/saved/index.ts";
 import {
   autosaveClusterHistory,
   autosaveRun,
+  type AutosaveContext,
   type AutosavedRun,
-  type Keeping,
 } from "./autosave-run.ts";
 
-const rememberedRun = "raftLab.hasLastRun";
-const rememberedKind = "raftLab.isLastRunOfOwnProgram";
-const rememberedFolder = "raftLab.lastRunFolder";
+const hasLastRunKey = "raftLab.hasLastRun";
+const isOwnProgramKey = "raftLab.isLastRunOfOwnProgram";
+const lastRunFolderKey = "raftLab.lastRunFolder";
 
 /** Saves the run of each cluster that is started, until the cluster is stopped: as the last run, and in its history. */
-export class LastRun implements Disposable {
+export class LastRunSaver implements Disposable {
   #saved: AutosavedRun | undefined;
   #clusterHistory: ClusterHistoryStorage | undefined;
   #closing = Promise.resolve();
 
-  constructor({ lab, ...context }: Keeping & { readonly lab: Lab }) {
+  constructor({ lab, ...context }: AutosaveContext & { readonly lab: Lab }) {
     lab.onDidChange(() => this.#onLabChanged(lab, context));
   }
 
-  #onLabChanged({ started }: Lab, context: Keeping): void {
+  #onLabChanged({ started }: Lab, context: AutosaveContext): void {
     if (started.kind === "idle") this.dispose();
     if (started.kind !== "running" || this.#saved !== undefined) return;
     const { running } = started;
@@ -30,8 +30,8 @@ export class LastRun implements Disposable {
       lastRunFolder(context.extension),
     );
     this.#clusterHistory = autosaveClusterHistory(running, context);
-    void mementoOf(context.extension).update(rememberedRun, true);
-    void mementoOf(context.extension).update(rememberedKind, running.isOwnProgram);
+    void mementoOf(context.extension).update(hasLastRunKey, true);
+    void mementoOf(context.extension).update(isOwnProgramKey, running.isOwnProgram);
   }
 
   dispose(): void {
@@ -77,22 +77,22 @@ export class LastRun implements Disposable {
 
 /** True if a run was saved here, by this window or an earlier one. */
 export function hasLastRun(extension: ExtensionContext): boolean {
-  return mementoOf(extension).get(rememberedRun) === true;
+  return mementoOf(extension).get(hasLastRunKey) === true;
 }
 
 /** True if the last run here was one of a student's own nodes. The files of our nodes say nothing about it. */
 export function isLastRunOfOwnProgram(extension: ExtensionContext): boolean {
-  return mementoOf(extension).get(rememberedKind) === true;
+  return mementoOf(extension).get(isOwnProgramKey) === true;
 }
 
 /** The folder that keeps what the student's own nodes wrote in the last run, if they wrote something. */
 export function lastRunFolder(extension: ExtensionContext): string | undefined {
-  const folder = mementoOf(extension).get(rememberedFolder);
+  const folder = mementoOf(extension).get(lastRunFolderKey);
   return isLastRunOfOwnProgram(extension) && typeof folder === "string" ? folder : undefined;
 }
 
 export function rememberRunFolder(extension: ExtensionContext, folder: string | undefined): void {
-  void mementoOf(extension).update(rememberedFolder, folder);
+  void mementoOf(extension).update(lastRunFolderKey, folder);
 }
 
 /** The memento that lives as long as the files in the extension's storage. */

@@ -13,8 +13,8 @@ import {
 } from "vscode";
 import type { Member } from "../../../cluster/index.ts";
 import type { Lab, RunningCluster } from "../../../commands/index.ts";
-import { nodesView, type CommandId } from "../ui/manifest.ts";
-import { changedNodes, clusterText, nodeRow, stoppedRow, type NodeRow } from "./node-row.ts";
+import { nodesViewId, type CommandId } from "../ui/manifest.ts";
+import { changedNodes, clusterSpeedText, nodeRow, stoppedRow, type NodeRow } from "./node-row.ts";
 import { Throttle } from "../ui/throttle.ts";
 
 /** The minimum time between two updates. VS Code itself waits 200 ms when they come faster. */
@@ -31,7 +31,7 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
   /** The rows that VS Code has got since it last asked for the list of nodes. */
   readonly #shownRows = new Map<string, NodeRow>();
   /** The cluster whose nodes VS Code shows. */
-  #listed: RunningCluster | undefined;
+  #listedCluster: RunningCluster | undefined;
   /** The nodes that VS Code shows. */
   #members: readonly Member[] = [];
   /** The change that VS Code has not fetched yet. */
@@ -42,12 +42,12 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
 
   constructor(lab: Lab) {
     this.#lab = lab;
-    this.#view = window.createTreeView(nodesView, { treeDataProvider: this });
+    this.#view = window.createTreeView(nodesViewId, { treeDataProvider: this });
     this.#view.onDidChangeVisibility(() => this.#throttle.schedule());
     lab.onDidChange(() => {
       this.#showMessage(lab.state.kind === "starting" ? l10n.t("Starting…") : "");
       this.#showFindings();
-      if (this.#pending !== "list") this.#announce(undefined);
+      if (this.#pending !== "list") this.#fireChange(undefined);
       this.#throttle.schedule();
     });
     lab.onDidHappen(() => this.#throttle.schedule());
@@ -56,8 +56,8 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
 
   getChildren(parent?: Member): Member[] {
     if (parent !== undefined) return [];
-    this.#listed = this.#lab.running;
-    this.#members = this.#listed?.cluster.members ?? [];
+    this.#listedCluster = this.#lab.running;
+    this.#members = this.#listedCluster?.cluster.members ?? [];
     this.#shownRows.clear();
     this.#endPending();
     return [...this.#members];
@@ -84,7 +84,7 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
 
   /** Brings the tree to the front, and leaves the focus where it is. */
   async show(): Promise<void> {
-    await commands.executeCommand(`${nodesView}.focus`, { preserveFocus: true });
+    await commands.executeCommand(`${nodesViewId}.focus`, { preserveFocus: true });
   }
 
   dispose(): void {
@@ -101,17 +101,18 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
   #refresh(): void {
     const { running } = this.#lab;
     if (!this.#view.visible) return;
-    if (running !== undefined) this.#showMessage(clusterText(running.watch.view));
+    if (running !== undefined) this.#showMessage(clusterSpeedText(running.watch.view));
     if (this.#pending !== undefined) return;
     const members = running?.cluster.members ?? this.#members;
-    if (this.#listed !== running || this.#members !== members) return this.#announce(undefined);
+    if (this.#listedCluster !== running || this.#members !== members)
+      return this.#fireChange(undefined);
     const rows = new Map(members.map((member) => [member.id, this.#rowOf(member)]));
     const changed = new Set(changedNodes(this.#shownRows, rows));
-    if (changed.size > 0) this.#announce(members.filter(({ id }) => changed.has(id)));
+    if (changed.size > 0) this.#fireChange(members.filter(({ id }) => changed.has(id)));
   }
 
   /** Undefined stands for the whole list. */
-  #announce(changed: Member[] | undefined): void {
+  #fireChange(changed: Member[] | undefined): void {
     this.#pending = changed === undefined ? "list" : "rows";
     clearTimeout(this.#retry);
     this.#retry = setTimeout(() => this.#endPending(), retryMillis);
@@ -137,7 +138,7 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
 
   /** VS Code may fetch a row after its cluster has been stopped. */
   #rowOf(member: Member): NodeRow {
-    const listed = this.#listed;
+    const listed = this.#listedCluster;
     if (listed === undefined || this.#lab.running === undefined) return stoppedRow(member);
     return nodeRow(member, listed.watch.view, listed.format);
   }

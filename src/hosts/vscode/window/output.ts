@@ -8,7 +8,7 @@ import {
 } from "../../../views/wording/sentences/index.ts";
 
 /** Writes the events of the cluster into the output. The log level of the output decides which events. */
-export function writeOutput(channel: Output, lab: Lab): void {
+export function logEventsToOutput(channel: Output, lab: Lab): void {
   lab.onDidHappen(({ running, what }) => {
     // The output tells only of the cluster that the user started.
     if (running.isSimulated) return;

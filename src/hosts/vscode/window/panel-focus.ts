@@ -8,8 +8,8 @@ const timeoutMillis = 400;
 export class PanelFocus {
   #isHere = false;
   /** The page has lost the focus, but the panel is still the active editor. */
-  #isLent = false;
-  #waiting: (() => void)[] = [];
+  #isReturnExpected = false;
+  #waiters: (() => void)[] = [];
 
   get isHere(): boolean {
     return this.#isHere;
@@ -19,8 +19,8 @@ export class PanelFocus {
   update(isHere: boolean, isActive: boolean): boolean {
     const isNew = isHere !== this.#isHere;
     this.#isHere = isHere;
-    this.#isLent = isActive && !isHere && (isNew || this.#isLent);
-    if (!this.#isLent) this.#endWaiting();
+    this.#isReturnExpected = isActive && !isHere && (isNew || this.#isReturnExpected);
+    if (!this.#isReturnExpected) this.#endWaiting();
     return isNew;
   }
 
@@ -29,17 +29,17 @@ export class PanelFocus {
    * page may take it late. A question that is there already would lose the focus, and typed letters would be
    * keys of the panel. So a command waits for this before it begins.
    */
-  async returned(): Promise<void> {
-    if (!this.#isLent) return;
+  async waitForReturn(): Promise<void> {
+    if (!this.#isReturnExpected) return;
     await new Promise<void>((resolve) => {
-      this.#waiting.push(resolve);
+      this.#waiters.push(resolve);
       setTimeout(resolve, timeoutMillis);
     });
     // The command may have been called elsewhere, so that the page does not get the focus back.
-    this.#isLent = false;
+    this.#isReturnExpected = false;
   }
 
   #endWaiting(): void {
-    for (const resolve of this.#waiting.splice(0)) resolve();
+    for (const resolve of this.#waiters.splice(0)) resolve();
   }
 }

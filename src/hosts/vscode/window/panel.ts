@@ -55,7 +55,7 @@ export class ClusterPanel extends Panel implements Disposable {
 
   /** Resolves when the page has the focus that VS Code gives back to it; see `PanelFocus`. */
   focusReturned(): Promise<void> {
-    return this.#focus.returned();
+    return this.#focus.waitForReturn();
   }
 
   get isOpen(): boolean {

@@ -1,7 +1,7 @@
 import { StatusBarAlignment, window, type Disposable, type StatusBarItem } from "vscode";
 import type { Lab } from "../../../commands/index.ts";
 import type { CommandId } from "../ui/manifest.ts";
-import { passingStatus, statusOf, type Status } from "./status.ts";
+import { statusBarContent, transitionalStatus, type StatusBarContent } from "./status.ts";
 import { Throttle } from "../ui/throttle.ts";
 import { unreachable } from "../../../raft/index.ts";
 import { leaderIn } from "../../../trace/index.ts";
@@ -11,7 +11,7 @@ export class StatusBar implements Disposable {
   readonly #lab: Lab;
   readonly #item: StatusBarItem;
   readonly #throttle = new Throttle(100, () => this.#refresh());
-  #shown: Status | undefined;
+  #shown: StatusBarContent | undefined;
 
   constructor(lab: Lab, name: string) {
     this.#lab = lab;
@@ -39,17 +39,17 @@ export class StatusBar implements Disposable {
     this.#item.show();
   }
 
-  #status(): Status | undefined {
+  #status(): StatusBarContent | undefined {
     const { state } = this.#lab;
     switch (state.kind) {
       case "idle":
         return undefined;
       case "starting":
       case "stopping":
-        return passingStatus(state.kind);
+        return transitionalStatus(state.kind);
       case "running": {
         const { watch, format } = state.running;
-        return statusOf({ view: watch.view, leader: leaderIn(watch.view), format });
+        return statusBarContent({ view: watch.view, leader: leaderIn(watch.view), format });
       }
       default:
         return unreachable(state);
@@ -57,6 +57,9 @@ export class StatusBar implements Disposable {
   }
 }
 
-function isSameStatus(one: Status | undefined, other: Status | undefined): boolean {
+function isSameStatus(
+  one: StatusBarContent | undefined,
+  other: StatusBarContent | undefined,
+): boolean {
   return one?.text === other?.text && one?.tooltip === other?.tooltip;
 }

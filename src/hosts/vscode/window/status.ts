@@ -3,10 +3,10 @@ import { isStaleLeaderIn } from "../../../commands/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { ClusterView, NodeView } from "../../../trace/index.ts";
 import type { FormatContext } from "../../../views/wording/sentences/index.ts";
-import { plainText } from "../ui/plain-text.ts";
+import { escapeUiText } from "../ui/plain-text.ts";
 
 /** What the status bar says of the cluster. */
-export interface Status {
+export interface StatusBarContent {
   readonly text: string;
   readonly tooltip: string;
   /** What a screen reader says. */
@@ -14,13 +14,17 @@ export interface Status {
 }
 
 /** The facts from which the text is made. */
-export interface StatusSource {
+export interface StatusBarInput {
   readonly view: ClusterView;
   readonly leader: NodeView | undefined;
   readonly format: FormatContext;
 }
 
-export function statusOf({ view, leader: newest, format }: StatusSource): Status {
+export function statusBarContent({
+  view,
+  leader: newest,
+  format,
+}: StatusBarInput): StatusBarContent {
   const running = [...view.nodes.values()].filter(({ life }) => life.kind === "running");
   const stale = running.filter((node) => isStaleLeaderIn(view, node));
   const staleNames = stale.map(({ id }) => format.nameOf(id));
@@ -45,19 +49,19 @@ export function statusOf({ view, leader: newest, format }: StatusSource): Status
     ...(view.speed === 1 ? [] : [l10n.t("the speed is {0}", view.speed)]),
   ];
   return {
-    text: `$(${icon}) ${plainText(parts.join(" · "))}`,
+    text: `$(${icon}) ${escapeUiText(parts.join(" · "))}`,
     tooltip: sentences.join("\n"),
     accessibleLabel: sentences.join(", "),
   };
 }
 
 /** The text while a cluster starts or stops. */
-export function passingStatus(kind: "starting" | "stopping"): Status {
-  const text = passingText(kind);
+export function transitionalStatus(kind: "starting" | "stopping"): StatusBarContent {
+  const text = transitionText(kind);
   return { text: `$(loading~spin) ${text}`, tooltip: text, accessibleLabel: text };
 }
 
-function passingText(kind: "starting" | "stopping"): string {
+function transitionText(kind: "starting" | "stopping"): string {
   switch (kind) {
     case "starting":
       return l10n.t("Raft: starting");

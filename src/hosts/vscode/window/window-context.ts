@@ -1,6 +1,6 @@
 import type { ExtensionContext, LogOutputChannel } from "vscode";
 import type { CommandContext } from "../../../commands/index.ts";
-import type { LastRun } from "./last-run.ts";
+import type { LastRunSaver } from "./last-run.ts";
 import type { NodesView } from "./nodes-view.ts";
 import type { ClusterPanel } from "./panel.ts";
 
@@ -10,5 +10,5 @@ export interface WindowContext extends CommandContext {
   readonly channel: LogOutputChannel;
   readonly nodes: NodesView;
   readonly panel: ClusterPanel;
-  readonly lastRun: LastRun;
+  readonly lastRun: LastRunSaver;
 }

@@ -1,7 +1,7 @@
 import { commands, Uri, workspace, type Disposable, type ExtensionContext } from "vscode";
 import type { Lab } from "../../../commands/index.ts";
 import { membersFileName } from "../../../sources/files/index.ts";
-import { goLabFiles, workspaceKeys, type WorkspaceKey } from "../ui/manifest.ts";
+import { goLabFiles, workspaceContextKeys, type WorkspaceContextKey } from "../ui/manifest.ts";
 import { readSettings } from "../ui/settings.ts";
 import { hasRaftFiles, isRaftDocument } from "./has-raft-files.ts";
 import { hasLastRun } from "./last-run.ts";
@@ -10,16 +10,16 @@ import { hasLastRun } from "./last-run.ts";
 export class WorkspaceContexts implements Disposable {
   readonly #extension: ExtensionContext;
   readonly #lab: Lab;
-  readonly #watching: readonly Disposable[];
+  readonly #disposables: readonly Disposable[];
   #isGoLabOpened = false;
   #hasRaftFiles = false;
   /** Settles when the last look at the disk is over. An older look must not overwrite a newer one. */
-  #looking = Promise.resolve();
+  #pendingScan = Promise.resolve();
 
   constructor(extension: ExtensionContext, lab: Lab) {
     this.#extension = extension;
     this.#lab = lab;
-    this.#watching = [
+    this.#disposables = [
       workspace.onDidOpenTextDocument((document) => {
         if (!this.#hasRaftFiles && isRaftDocument(document)) this.#refresh();
       }),
@@ -43,11 +43,11 @@ export class WorkspaceContexts implements Disposable {
   }
 
   dispose(): void {
-    for (const each of this.#watching) each.dispose();
+    for (const each of this.#disposables) each.dispose();
   }
 
   #refresh(): void {
-    this.#looking = this.#looking.then(() => this.#scanWorkspace());
+    this.#pendingScan = this.#pendingScan.then(() => this.#scanWorkspace());
   }
 
   async #scanWorkspace(): Promise<void> {
@@ -59,13 +59,14 @@ export class WorkspaceContexts implements Disposable {
     const hasStoredCluster = await existsOneOf(clusters);
     const hasGoLab = await this.hasGoLab();
     this.#hasRaftFiles ||= hasStoredCluster || hasGoLab || (await hasRaftFiles());
-    const contexts: Readonly<Record<WorkspaceKey, boolean>> = {
+    const contexts: Readonly<Record<WorkspaceContextKey, boolean>> = {
       "raftLab.hasStoredCluster": hasStoredCluster,
       "raftLab.hasGoLab": hasGoLab,
       "raftLab.hasRaftFiles": this.#hasRaftFiles,
       "raftLab.hasLastRun": this.#lab.latestStarted !== undefined || hasLastRun(this.#extension),
     };
-    for (const key of workspaceKeys) void commands.executeCommand("setContext", key, contexts[key]);
+    for (const key of workspaceContextKeys)
+      void commands.executeCommand("setContext", key, contexts[key]);
   }
 }
 

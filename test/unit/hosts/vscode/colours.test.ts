@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import * as v from "valibot";
-import { contrast, distance, hue, parsed, visions } from "./colours.ts";
+import { colourVisionMatrices, contrast, distance, hue, parseHexColour } from "./colours.ts";
 
 // Tests the colours of terms, for eyes that see all colours and for those that do not.
 
@@ -75,7 +75,7 @@ for (const kind of kinds) {
     assert.equal(hues.filter((each) => each > 115 && each < 215).length, 1);
   });
 
-  for (const [vision, matrix] of Object.entries(visions)) {
+  for (const [vision, matrix] of Object.entries(colourVisionMatrices)) {
     test(`${kind}: no two look alike, with ${vision} vision`, () => {
       for (const [at, one] of set.entries()) {
         for (const [to, other] of set.entries()) {
@@ -94,7 +94,7 @@ test("the measure itself: black on white is 21 to 1, and blue and pink are alike
   assert.equal(Math.round(contrast("#000000", "#ffffff")), 21);
   // The colours of two neighbouring terms in RaftScope.
   const [blue, pink] = ["#8da0cb", "#e78ac3"];
-  const { normal, protanopia } = visions;
+  const { normal, protanopia } = colourVisionMatrices;
   assert(normal !== undefined && protanopia !== undefined);
   assert(distance(blue, pink, normal) > 30);
   assert(distance(blue, pink, protanopia) < 5);
@@ -103,7 +103,7 @@ test("the measure itself: black on white is 21 to 1, and blue and pink are alike
 test("term 1, which everybody sees first, is a clear blue or violet in every theme", () => {
   for (const kind of kinds) {
     const colour = colors[0]?.defaults[kind] ?? "#000000";
-    const [red, green, blue] = parsed(colour);
+    const [red, green, blue] = parseHexColour(colour);
     assert(blue - Math.max(red, green) >= 64, `${kind}: ${colour}`);
   }
 });

@@ -4,14 +4,14 @@
 
 export type Rgb = readonly [number, number, number];
 
-export function parsed(hex: string): Rgb {
+export function parseHexColour(hex: string): Rgb {
   const value = Number.parseInt(hex.slice(1), 16);
   return [(value >> 16) & 255, (value >> 8) & 255, value & 255];
 }
 
 /** The contrast of two colours by WCAG 2.2, §1.4.3: from 1 to 21. */
 export function contrast(one: string, other: string): number {
-  const [a, b] = [luminance(parsed(one)), luminance(parsed(other))];
+  const [a, b] = [luminance(parseHexColour(one)), luminance(parseHexColour(other))];
   return (Math.max(a, b) + 0.05) / (Math.min(a, b) + 0.05);
 }
 
@@ -34,7 +34,7 @@ type Matrix = readonly [Rgb, Rgb, Rgb];
  * How eyes see colours: with full colour vision, and without parts of it (Machado, Oliveira and
  * Fernandes 2009, severity 1). Each matrix is for linear RGB.
  */
-export const visions: Readonly<Record<string, Matrix>> = {
+export const colourVisionMatrices: Readonly<Record<string, Matrix>> = {
   normal: [
     [1, 0, 0],
     [0, 1, 0],
@@ -59,13 +59,13 @@ export const visions: Readonly<Record<string, Matrix>> = {
 
 /** The distance of two colours in CIE L*a*b* (1976), as seen with that vision. */
 export function distance(one: string, other: string, vision: Matrix): number {
-  const [a, b] = [lab(seen(parsed(one), vision)), lab(seen(parsed(other), vision))];
+  const [a, b] = [lab(seen(parseHexColour(one), vision)), lab(seen(parseHexColour(other), vision))];
   return Math.hypot(a[0] - b[0], a[1] - b[1], a[2] - b[2]);
 }
 
 /** The angle of a colour in CIE L*a*b*, in degrees: red is near 30, yellow 100, green 140, blue 290. */
 export function hue(colour: string): number {
-  const [, a, b] = lab(linear(parsed(colour)));
+  const [, a, b] = lab(linear(parseHexColour(colour)));
   return ((Math.atan2(b, a) * 180) / Math.PI + 360) % 360;
 }
 

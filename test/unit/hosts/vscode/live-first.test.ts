@@ -9,7 +9,7 @@ import {
   type PanelContent,
 } from "../../commands/cluster/lab-showing.ts";
 import { editorWindow } from "./cluster/editor-window.ts";
-import { vscodeCalls } from "./vscode-calls.ts";
+import { recordVscodeCalls } from "./vscode-calls.ts";
 import { standInForVscode } from "./vscode-stand-in.ts";
 
 // Tests what the host's own commands do while the panel does not show the cluster as it is now.
@@ -28,7 +28,7 @@ const others = commandIds.filter((id) => !(id in shared) && !opening.includes(id
 const otherRuns = ["tour", "scenario", "run", "recording"] as const;
 
 function extension(shows: PanelContent) {
-  const calls = vscodeCalls(vscode);
+  const calls = recordVscodeCalls(vscode);
   const { lab, panel, done, isLive } = labShowing(shows);
   editorWindow(vscode, 1000);
   const { executeCommand: builtIn } = vscode.commands;

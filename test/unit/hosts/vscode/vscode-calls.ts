@@ -1,14 +1,14 @@
 import type * as vscode from "vscode";
 
-/** Everything that was shown to the user since `vscodeCalls` prepared the stand-in for VS Code. */
-export interface Calls {
+/** Everything that was shown to the user since `recordVscodeCalls` prepared the stand-in for VS Code. */
+export interface RecordedCalls {
   /** Every text in which VS Code would look for links and icons. */
   readonly texts: readonly string[];
   /**
    * The notifications, questions and lists that were shown, each with its text and its buttons or
    * items.
    */
-  readonly shown: readonly Shown[];
+  readonly shown: readonly ShownPrompt[];
   /**
    * From now on, this button or item is the answer to every notification and question. Null closes
    * them without an answer.
@@ -18,7 +18,7 @@ export interface Calls {
   grantTrust(): void;
 }
 
-export interface Shown {
+export interface ShownPrompt {
   readonly kind: "message" | "pick" | "input";
   readonly text: string;
   readonly choices: readonly string[];
@@ -27,9 +27,9 @@ export interface Shown {
 type Module = typeof vscode;
 
 /** Gives the stand-in for VS Code functions that record what they show. */
-export function vscodeCalls({ EventEmitter, window, workspace, Uri }: Module): Calls {
+export function recordVscodeCalls({ EventEmitter, window, workspace, Uri }: Module): RecordedCalls {
   const texts: string[] = [];
-  const shown: Shown[] = [];
+  const shown: ShownPrompt[] = [];
   let pressed: number | null = null;
   const message = (text: string, { detail }: vscode.MessageOptions, ...choices: string[]) => {
     texts.push(text, ...choices, ...(detail === undefined ? [] : [detail]));

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { clusterNow } from "../../../../src/hosts/vscode/checklist/cluster-now.ts";
+import { currentClusterStatus } from "../../../../src/hosts/vscode/checklist/cluster-status.ts";
 import { runMetadataOf, saveRun } from "../../../../src/sources/saved/index.ts";
 import { checklistOf, type WindowSituation } from "../../../../src/teaching/checklist/index.ts";
 import { checkLabProgress } from "../../../../src/teaching/checklist/node/index.ts";
@@ -346,7 +346,7 @@ test("a student with their own nodes is led by their run, and never to our clust
     const { run, history } = await savedOwnRun(plan);
     await saveRun(history, one.paths.run, runMetadataOf(run));
     const progress = await checkLabProgress({ ...one.paths, isOwnProgram: true });
-    const cluster = isStopped ? "none" : clusterNow(history.view, (node) => node);
+    const cluster = isStopped ? "none" : currentClusterStatus(history.view, (node) => node);
     const situation = { isTourTaken: true, isOwnProgram: true, cluster } as const;
     const { items } = checklistOf(
       withOneCrash(progress),
@@ -375,7 +375,7 @@ test("with raftos, nobody is asked to submit, and the kept files are compared", 
       isOwnProgram: true,
       hasOwnFiles: true,
     });
-    const cluster = { ...clusterNow(history.view, (node) => node), down: [] };
+    const cluster = { ...currentClusterStatus(history.view, (node) => node), down: [] };
     const now = { isTourTaken: true, isOwnProgram: true, scripts: { tasks: [] }, cluster };
     return JSON.stringify(checklistOf(progress, now, createTranslator({})).checklist);
   };

@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after } from "node:test";
-import { clusterNow } from "../../../../src/hosts/vscode/checklist/cluster-now.ts";
+import { currentClusterStatus } from "../../../../src/hosts/vscode/checklist/cluster-status.ts";
 import { saveRun } from "../../../../src/sources/saved/index.ts";
 import {
   checklistOf,
@@ -44,7 +44,7 @@ export async function labStudent(
       for (const [name, text] of played.files) await writeFile(join(paths.folder, name), text);
       const { history } = await finishedRun({ about: null, recorded: "everything" }, played.events);
       await saveRun(history, paths.run, { members: [], date: 0, run: { kind: "live" } });
-      cluster = clusterNow(history.view, (node) => node.replace("n", "node"));
+      cluster = currentClusterStatus(history.view, (node) => node.replace("n", "node"));
     },
     async writesReport(questions: readonly string[] = []) {
       const { run: source, folder, report: out } = paths;

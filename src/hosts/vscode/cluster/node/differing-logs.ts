@@ -23,7 +23,7 @@ const tailBytes = 16_384;
  * Chooses the leader's log, or else the longest, and then each time the log that is farthest from those chosen.
  * The logs keep their order.
  */
-export async function differingLogs<Log extends LogCandidate>(
+export async function pickDifferingLogs<Log extends LogCandidate>(
   logs: readonly Log[],
   count: number,
 ): Promise<readonly Log[]> {

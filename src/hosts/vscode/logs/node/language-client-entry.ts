@@ -23,7 +23,7 @@ import {
   type Highlights,
   type HighlightsParameters,
 } from "../../../../sources/files/index.ts";
-import { Crashes } from "../crashes.ts";
+import { CrashCounter } from "../crash-counter.ts";
 import { Highlighter } from "../highlighter.ts";
 import { syncOpenLogsWithDisk } from "./sync-with-disk.ts";
 
@@ -130,7 +130,7 @@ async function requestFirstLook(client: LanguageClient, look: FirstLook): Promis
 const maxErrors = 3;
 
 function errorHandler(onGone: () => void): ErrorHandler {
-  const crashes = new Crashes();
+  const crashes = new CrashCounter();
   return {
     error(_error, _message, count) {
       if (count !== undefined && count <= maxErrors) return { action: ErrorAction.Continue };

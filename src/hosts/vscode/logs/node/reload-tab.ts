@@ -5,11 +5,11 @@ import { commands, TabInputText, window, type Disposable, type Tab } from "vscod
 const settleMillis = 1000;
 
 /** A reload brings its tab to the front. With an outdated list of tabs, it would undo a switch to another tab. */
-export class FrontTabs implements Disposable {
-  #labels = frontLabels();
+export class ActiveTabTracker implements Disposable {
+  #labels = activeTabLabels();
   #switchedAt = performance.now();
-  readonly #listening = window.tabGroups.onDidChangeTabs(() => {
-    const labels = frontLabels();
+  readonly #subscription = window.tabGroups.onDidChangeTabs(() => {
+    const labels = activeTabLabels();
     if (labels !== this.#labels) this.#switchedAt = performance.now();
     this.#labels = labels;
   });
@@ -26,11 +26,11 @@ export class FrontTabs implements Disposable {
   }
 
   dispose(): void {
-    this.#listening.dispose();
+    this.#subscription.dispose();
   }
 }
 
-function frontLabels(): string {
+function activeTabLabels(): string {
   return window.tabGroups.all.map(({ activeTab }) => activeTab?.label).join("\n");
 }
 
@@ -62,7 +62,7 @@ export async function reloadIfVisible(uri: unknown): Promise<void> {
 
   // The user may switch to another tab, or close this one, before the window gets our command.
   const meanwhile: { chosenIndex?: number; isClosed?: boolean; isReopened?: boolean } = {};
-  const listening = window.tabGroups.onDidChangeTabs(({ closed, opened }) => {
+  const subscription = window.tabGroups.onDidChangeTabs(({ closed, opened }) => {
     if (closed.some(isOurs)) meanwhile.isClosed = true;
     if (meanwhile.isClosed === true && opened.some(isOurs)) meanwhile.isReopened = true;
     const activeTab = currentGroup()?.activeTab;
@@ -75,7 +75,7 @@ export async function reloadIfVisible(uri: unknown): Promise<void> {
     const column = viewColumn - 1;
     await commands.executeCommand("_workbench.open", tab.input.uri, [column, reloadOptions]);
   } finally {
-    listening.dispose();
+    subscription.dispose();
   }
 
   const { chosenIndex, isReopened = false } = meanwhile;

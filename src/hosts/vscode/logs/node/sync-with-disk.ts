@@ -5,7 +5,7 @@ import {
   staleDocumentNotification,
   type DirtyState,
 } from "../../../../sources/files/index.ts";
-import { FrontTabs, reloadIfVisible } from "./reload-tab.ts";
+import { ActiveTabTracker, reloadIfVisible } from "./reload-tab.ts";
 
 /**
  * Keeps open logs in step with their files, also where VS Code gets no file events. The server polls the files.
@@ -26,7 +26,7 @@ export function syncOpenLogsWithDisk(
     // A server that has crashed gets all states again when it has restarted.
     client.sendNotification(dirtyStateNotification, state).catch(() => {});
   };
-  const tabs = new FrontTabs();
+  const tabs = new ActiveTabTracker();
   return Disposable.from(
     tabs,
     client.onDidChangeState(() => workspace.textDocuments.forEach(send)),

@@ -6,7 +6,7 @@ import {
   Location,
 } from "vscode";
 import type { FormattedBug } from "../../../../views/wording/index.ts";
-import { locationOf, movedLocationOf } from "../editor-location.ts";
+import { toEditorLocation, toEditorLocationAfterEdit } from "../editor-location.ts";
 import type { BugProblem } from "../problems.ts";
 import type { LabTest } from "../test-tree.ts";
 
@@ -23,7 +23,7 @@ export async function bugProblems(
     const ofTests = own.flatMap(({ name, item: { uri, range } }) =>
       uri && range ? [new DiagnosticRelatedInformation(new Location(uri, range), name)] : [],
     );
-    const find = isOld ? movedLocationOf : locationOf;
+    const find = isOld ? toEditorLocationAfterEdit : toEditorLocation;
     const editorLocation =
       location && tests[0] ? await find(location, tests[0].lab) : ofTests[0]?.location;
     if (editorLocation === undefined) return [];

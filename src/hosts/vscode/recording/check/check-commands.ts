@@ -19,9 +19,9 @@ import { refuse, showStatusWhile, type Refused } from "../../ui/notifications.ts
 import { Throttle } from "../../ui/throttle.ts";
 import type { WindowContext } from "../../window/window-context.ts";
 import type { StudentLab } from "../labs.ts";
-import { locationOf, movedLocationOf } from "../editor-location.ts";
+import { toEditorLocation, toEditorLocationAfterEdit } from "../editor-location.ts";
 import type { Problems } from "../problems.ts";
-import { readyFor } from "../readiness.ts";
+import { prepareLabForTests } from "../prepare-lab.ts";
 import type { LabTest, TestTree } from "../test-tree.ts";
 import { LabResultPanel } from "./lab-result-panel.ts";
 import { bugProblems } from "./bug-problems.ts";
@@ -68,7 +68,7 @@ export class CheckCommands implements Disposable {
     this.#tree = tree;
     this.#problems = problems;
     this.#panel = new LabResultPanel(context, checked, (request, shown) =>
-      this.#obey(request, shown),
+      this.#handleRequest(request, shown),
     );
     const files = workspace.createFileSystemWatcher("**/*.go");
     const read = () => this.#reading.schedule();
@@ -86,7 +86,7 @@ export class CheckCommands implements Disposable {
         this.#panel.replay().catch((error: unknown) => context.channel.error(String(error)));
       }),
       window.onDidEndTerminalShellExecution(read),
-      checked.onDidChange((lab) => void this.#spread(lab)),
+      checked.onDidChange((lab) => void this.#publishResult(lab)),
     ];
   }
 
@@ -113,7 +113,7 @@ export class CheckCommands implements Disposable {
     mode: CheckMode,
     token?: CancellationToken,
   ): Promise<LabChecked | Refused> {
-    const ready = await readyFor(lab);
+    const ready = await prepareLabForTests(lab);
     if ("refused" in ready) return ready;
     const ofShort = this.#tree.shortTests.filter((test) => test.lab.folder === lab.folder);
     this.#problems.forget([...this.#testsOf(lab), ...ofShort]);
@@ -145,7 +145,7 @@ export class CheckCommands implements Disposable {
     };
   }
 
-  async #spread({ lab, result, isOld }: CheckedLab): Promise<void> {
+  async #publishResult({ lab, result, isOld }: CheckedLab): Promise<void> {
     if (result === null) return;
     const tests = this.#testsOf(lab);
     await this.#problems.showBugs(lab, bugProblems(tests, result.formatted.bugs, isOld));
@@ -170,7 +170,7 @@ export class CheckCommands implements Disposable {
     if (isOld) controller.invalidateTestResults(items);
   }
 
-  async #obey(
+  async #handleRequest(
     request: Exclude<LabResultRequest, { kind: "ready" }>,
     { lab, result }: CheckedLab,
   ): Promise<void> {
@@ -191,7 +191,8 @@ export class CheckCommands implements Disposable {
         request.kind === "open" ? bug.cause?.places[0] : bug.failure.diagnosis.harm?.mistake?.place;
       const location =
         sourceLocation &&
-        ((await movedLocationOf(sourceLocation, lab)) ?? (await locationOf(sourceLocation, lab)));
+        ((await toEditorLocationAfterEdit(sourceLocation, lab)) ??
+          (await toEditorLocation(sourceLocation, lab)));
       const options = { viewColumn: ViewColumn.One };
       if (location)
         await window.showTextDocument(location.uri, { ...options, selection: location.range });

@@ -11,7 +11,7 @@ import type { StudentLab } from "../labs.ts";
 export interface CheckedLab {
   readonly lab: StudentLab;
   /** Null if the lab has not been checked. */
-  readonly result: LabResult | null;
+  readonly result: DisplayedLabResult | null;
   /** Whether the code has changed since. */
   readonly isOld: boolean;
   /** How far the running check is; null if none runs. */
@@ -22,13 +22,13 @@ export interface CheckedLab {
   readonly isReplay: boolean;
 }
 
-export interface LabResult {
+export interface DisplayedLabResult {
   readonly check: LabCheck;
   readonly checkResult: LabCheckResult;
   readonly formatted: FormattedLabResult;
 }
 
-export function resultOfCheck(check: LabCheck): LabResult {
+export function createDisplayedResult(check: LabCheck): DisplayedLabResult {
   const checkResult = labResultOf(check);
   return { check, checkResult, formatted: formatLabResult(checkResult, t) };
 }

@@ -17,7 +17,7 @@ import {
 import { threadFor } from "../../ui/thread.ts";
 import type { StudentLab } from "../labs.ts";
 import { formatBuildProgress } from "../virtual-progress.ts";
-import { resultOfCheck, type CheckedLab, type LabResult } from "./checked-lab.ts";
+import { createDisplayedResult, type CheckedLab, type DisplayedLabResult } from "./checked-lab.ts";
 
 export type CheckRequest = Pick<CheckTask, "go" | "isReplayOnly" | "millis" | "only" | "way">;
 
@@ -57,7 +57,10 @@ export class CheckedLabs implements Disposable {
       const check = (await loadSavedCheck(lab.folder)) ?? known?.result?.check;
       const isOld = check !== undefined && check.digest !== (await digestOfLab(lab));
       if (this.isRunning(lab)) continue;
-      this.#change(lab, { isOld, ...(check !== undefined && { result: resultOfCheck(check) }) });
+      this.#change(lab, {
+        isOld,
+        ...(check !== undefined && { result: createDisplayedResult(check) }),
+      });
     }
   }
 
@@ -102,17 +105,17 @@ export class CheckedLabs implements Disposable {
     lab: StudentLab,
     digest: string,
     runs: readonly EndedRun[],
-  ): Promise<LabResult | undefined> {
-    const keeping = await updateSavedCheck(lab.folder, (saved) => {
+  ): Promise<DisplayedLabResult | undefined> {
+    const saveResult = await updateSavedCheck(lab.folder, (saved) => {
       if (saved?.digest !== digest) return undefined;
       // A seed that has failed before is no new run.
       const isNew = ({ failure }: EndedRun) =>
         !saved.failures.some(({ seed }) => seed !== null && seed === failure?.seed);
       return runs.filter(isNew).reduce(withRun, saved);
     });
-    if (keeping.kind !== "kept") return undefined;
+    if (saveResult.kind !== "kept") return undefined;
     await this.read([lab]);
-    return resultOfCheck(keeping.check);
+    return createDisplayedResult(saveResult.check);
   }
 
   async close(): Promise<void> {
@@ -137,7 +140,7 @@ export class CheckedLabs implements Disposable {
         return;
       }
       this.#endStart(lab, request);
-      const result = resultOfCheck(message.check);
+      const result = createDisplayedResult(message.check);
       // The old result stays until there is a verdict, so that the page does not go blank at each save.
       if (isReplay && result.checkResult.verdicts.every(({ kind }) => kind === "unsure")) return;
       const progress = isReplay
@@ -151,7 +154,7 @@ export class CheckedLabs implements Disposable {
     if (end.kind === "notBuilt") this.#change(lab, { output: end.output });
     if (end.kind === "checked") {
       const isOld = end.check.digest !== (await digestOfLab(lab));
-      this.#change(lab, { result: resultOfCheck(end.check), isOld });
+      this.#change(lab, { result: createDisplayedResult(end.check), isOld });
     }
     return end;
   }

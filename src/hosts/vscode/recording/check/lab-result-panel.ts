@@ -11,7 +11,7 @@ import type { WindowContext } from "../../window/window-context.ts";
 import type { CheckedLab } from "./checked-lab.ts";
 import type { CheckedLabs } from "./checked-labs.ts";
 
-type Obey = (
+type RequestHandler = (
   request: Exclude<LabResultRequest, { kind: "ready" }>,
   shown: CheckedLab,
 ) => Promise<void>;
@@ -20,7 +20,7 @@ type Obey = (
 export class LabResultPanel implements Disposable {
   readonly #context: Pick<WindowContext, "channel" | "extension">;
   readonly #labs: CheckedLabs;
-  readonly #obey: Obey;
+  readonly #handleRequest: RequestHandler;
   readonly #listening: Disposable;
   #panel: WebviewPanel | undefined;
   #folder = "";
@@ -29,11 +29,11 @@ export class LabResultPanel implements Disposable {
   constructor(
     context: Pick<WindowContext, "channel" | "extension">,
     labs: CheckedLabs,
-    obey: Obey,
+    handleRequest: RequestHandler,
   ) {
     this.#context = context;
     this.#labs = labs;
-    this.#obey = obey;
+    this.#handleRequest = handleRequest;
     this.#listening = labs.onDidChange(({ lab }) => {
       if (lab.uri.toString() === this.#folder) void this.#post();
     });
@@ -68,7 +68,7 @@ export class LabResultPanel implements Disposable {
     onPageRequest(panel.webview, channel, decodeLabResultRequest, async (request) => {
       const shown = this.#labs.of(this.#folder);
       if (request.kind === "ready") await this.#post();
-      else if (shown !== undefined) await this.#obey(request, shown);
+      else if (shown !== undefined) await this.#handleRequest(request, shown);
     });
     showPage(panel.webview, extension.extensionUri, { name: "lab-answer", title: titleOf() });
   }

@@ -3,15 +3,15 @@ import type { EndedRun } from "../../../../rules/lab-check/index.ts";
 import { endedRunIn, seedText, type TestsResult } from "../../../../sources/go-tests/index.ts";
 import { testResultText } from "../../../../views/wording/index.ts";
 import { t } from "../../ui/translate.ts";
-import { locationOf } from "../editor-location.ts";
+import { toEditorLocation } from "../editor-location.ts";
 import type { LabTest } from "../test-tree.ts";
 import type { TestMode } from "../test-mode-choice.ts";
-import type { LabResult } from "./checked-lab.ts";
+import type { DisplayedLabResult } from "./checked-lab.ts";
 
 /** What the result holds against a test; undefined if it has passed, or has not run. */
 export async function failureMessageFor(
   { name, lab }: LabTest,
-  { checkResult, formatted }: LabResult,
+  { checkResult, formatted }: DisplayedLabResult,
 ): Promise<TestMessage | undefined> {
   const test = checkResult.parts.flatMap(({ tests }) => tests).find((each) => each.name === name);
   if (test?.state !== "fails" && test?.state !== "breaksRule") return undefined;
@@ -24,7 +24,7 @@ export async function failureMessageFor(
   ];
   const message = new TestMessage(lines.join("\n"));
   const sourceLocation = bugs[0]?.location;
-  const location = sourceLocation ? await locationOf(sourceLocation, lab) : undefined;
+  const location = sourceLocation ? await toEditorLocation(sourceLocation, lab) : undefined;
   if (location !== undefined) message.location = location;
   return message;
 }
@@ -33,7 +33,7 @@ export async function failureMessageFor(
 export async function reportTestVerdicts(
   run: TestRun,
   tests: readonly LabTest[],
-  result: LabResult,
+  result: DisplayedLabResult,
 ): Promise<void> {
   const all = result.checkResult.parts.flatMap((part) => part.tests);
   for (const test of tests) {

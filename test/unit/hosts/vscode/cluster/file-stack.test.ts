@@ -3,9 +3,9 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { differingLogs } from "../../../../../src/hosts/vscode/cluster/node/differing-logs.ts";
+import { pickDifferingLogs } from "../../../../../src/hosts/vscode/cluster/node/differing-logs.ts";
 import { crashed, viewOf } from "../../../commands/cluster/three-nodes.ts";
-import { vscodeCalls } from "../vscode-calls.ts";
+import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 import { editorWindow } from "./editor-window.ts";
 
@@ -25,7 +25,7 @@ async function windowWith(nodes: number, context: TestContext, width = 1000) {
     await writeFile(logOf(at), "abc");
     await writeFile(join(folder, `node${at + 1}.log`), "");
   }
-  const calls = vscodeCalls(vscode);
+  const calls = recordVscodeCalls(vscode);
   const window = editorWindow(vscode, width);
   context.after(async () => {
     await fileStack.close();
@@ -104,7 +104,7 @@ test("of equal logs, those of the leader and of a crashed node are chosen", asyn
     node,
     path: logOf(at),
   }));
-  assert.deepEqual(await differingLogs(logs, 2), logs.slice(1));
+  assert.deepEqual(await pickDifferingLogs(logs, 2), logs.slice(1));
 });
 
 test("a folder without logs is refused", async (context) => {

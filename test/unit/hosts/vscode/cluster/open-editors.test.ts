@@ -8,8 +8,10 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
 const vscode = await import("vscode");
-const { EntryPointing } = await import("../../../../../src/hosts/vscode/cluster/entry-pointing.ts");
-const { LogScrolling } = await import("../../../../../src/hosts/vscode/cluster/log-scrolling.ts");
+const { EntryHighlighter } =
+  await import("../../../../../src/hosts/vscode/cluster/entry-highlighter.ts");
+const { LogScrollSynchronizer } =
+  await import("../../../../../src/hosts/vscode/cluster/log-scroll-synchronizer.ts");
 
 const height = 5;
 const ids = ["n1", "n2", "n3"];
@@ -108,11 +110,11 @@ async function openLogs(context: TestContext) {
     onDidChange: emitter().event,
     showCursor: (entry: unknown) => (cursor = entry),
   };
-  const scrolling: unknown = Reflect.construct(LogScrolling, [
+  const scrolling: unknown = Reflect.construct(LogScrollSynchronizer, [
     { logEditors: editors, onDidShowLogs: shown.event },
     lab,
   ]);
-  Reflect.construct(EntryPointing, [{ lab, panel }, scrolling]);
+  Reflect.construct(EntryHighlighter, [{ lab, panel }, scrolling]);
   const tops = async () => {
     await setImmediate();
     context.mock.timers.tick(1000);

@@ -12,7 +12,7 @@ import {
 } from "../../../../../src/sources/live/folder-lock/folder-lock.ts";
 import { prepareLab } from "../../../../../tools/lab-folder.mjs";
 import { until } from "../../../../support/until.ts";
-import { vscodeCalls } from "../vscode-calls.ts";
+import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 import { scriptedContext } from "../../../commands/scripted-host.ts";
 
@@ -28,7 +28,7 @@ const isWindows = process.platform === "win32";
 /** A window with an empty workspace. The run of its cluster is saved when `saved` resolves. */
 async function emptyWindow(context: TestContext, saved: Promise<unknown> = Promise.resolve()) {
   const root = await mkdtemp(join(tmpdir(), "raft-lab-unit-"));
-  const calls = vscodeCalls(vscode);
+  const calls = recordVscodeCalls(vscode);
   const shared = scriptedContext(context);
   const { host, lab } = shared;
   context.after(() => rm(root, { recursive: true }));

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import type { ServerOptions } from "../../../../../src/hosts/vscode/logs/node/language-client-entry.ts";
-import { Crashes } from "../../../../../src/hosts/vscode/logs/crashes.ts";
-import { vscodeCalls } from "../vscode-calls.ts";
+import { CrashCounter } from "../../../../../src/hosts/vscode/logs/crash-counter.ts";
+import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
@@ -16,7 +16,7 @@ type Open = (document: unknown) => void;
  */
 function clientIn(t: TestContext, text = "") {
   t.mock.timers.enable({ apis: ["setTimeout"] });
-  const calls = vscodeCalls(vscode);
+  const calls = recordVscodeCalls(vscode);
   const path = "/127.0.0.1_8080.log";
   const document = {
     languageId: "raft-log",
@@ -67,7 +67,7 @@ test("who opens a file or asks for a check does not wait for the pause to end", 
   open();
   assert.equal(servers.length, 2);
   servers[1]?.onGone();
-  await client.started();
+  await client.ensureStarted();
   assert.equal(servers.length, 3);
   t.mock.timers.tick(60_000);
   assert.equal(servers.length, 3);
@@ -105,7 +105,7 @@ test("no server starts in a window that is closed", (t) => {
 test("five crashes in three minutes are too many, and five in more time are not", () => {
   const minute = 60_000;
   const tooMany = (...minutes: readonly number[]) => {
-    const crashes = new Crashes();
+    const crashes = new CrashCounter();
     return minutes.map((each) => crashes.add(each * minute)).at(-1);
   };
   assert.equal(tooMany(0, 1, 2, 3), false);

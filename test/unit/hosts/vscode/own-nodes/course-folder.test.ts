@@ -4,8 +4,8 @@ import { test } from "node:test";
 import { hasRaftosScripts } from "../../../../../src/sources/own-nodes/index.ts";
 import { editorWith } from "./editor-with.ts";
 
-const { folderOfFinishedFiles } =
-  await import("../../../../../src/hosts/vscode/window/finished-files.ts");
+const { findRaftosOutputFolder } =
+  await import("../../../../../src/hosts/vscode/window/raftos-output-folder.ts");
 
 test("the files of raftos count as finished, but not those of our cluster or a web server", async (context) => {
   const { root, write } = await editorWith(context, {
@@ -14,7 +14,7 @@ test("the files of raftos count as finished, but not those of our cluster or a w
   });
   const foundWithNodeIn = async (folder: string) => {
     for (const ending of ["log", "storage"]) await write(`${folder}/127.0.0.1_8000.${ending}`, "");
-    return (await folderOfFinishedFiles())?.fsPath;
+    return (await findRaftosOutputFolder())?.fsPath;
   };
   assert.equal(await foundWithNodeIn("ours"), undefined);
   assert.equal(await foundWithNodeIn("src"), join(root, "src"));

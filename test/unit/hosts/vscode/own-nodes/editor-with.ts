@@ -5,7 +5,7 @@ import type { TestContext } from "node:test";
 import type { AllCommands } from "../../../../../src/hosts/vscode/commands.ts";
 import type { CommandId } from "../../../../../src/hosts/vscode/ui/manifest.ts";
 import { sourceThread } from "../thread.ts";
-import { vscodeCalls } from "../vscode-calls.ts";
+import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
@@ -46,7 +46,7 @@ export async function editorWith(
     await writeFile(join(root, name), text);
   };
   for (const [name, text] of Object.entries(files)) await write(name, text);
-  const calls = vscodeCalls(vscode);
+  const calls = recordVscodeCalls(vscode);
   const lab = new Lab();
   context.after(async () => {
     await lab.close();

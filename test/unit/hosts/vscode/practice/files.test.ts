@@ -11,7 +11,8 @@ const { FileType, Uri, workspace } = await import("vscode");
 const { createFolderAnswerStorage } =
   await import("../../../../../src/hosts/vscode/practice/answer-storages.ts");
 const { nameInReport } = await import("../../../../../src/hosts/vscode/practice/student-name.ts");
-const { taskInFolder } = await import("../../../../../src/hosts/vscode/practice/task-in-folder.ts");
+const { readFolderTask } =
+  await import("../../../../../src/hosts/vscode/practice/task-in-folder.ts");
 
 interface Named {
   readonly path: string;
@@ -54,7 +55,7 @@ function folderWith(texts: Readonly<Record<string, string>>, isReadOnly = false)
   return {
     files,
     storage,
-    task: () => taskInFolder(folder),
+    task: () => readFolderTask(folder),
     name: (): Promise<string | undefined> => Reflect.apply(nameInReport, undefined, [extension]),
   };
 }

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { RunOrigin } from "../../../../../src/trace/index.ts";
 import { virtualRun } from "../../../../support/virtual-run.ts";
 import { historyOf } from "../../../run/history/runs.ts";
-import { vscodeCalls } from "../vscode-calls.ts";
+import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
@@ -16,7 +16,7 @@ const ofSeed: RunOrigin = { kind: "recording", test: "TestB", seed: "7-k3f9-B" }
 
 /** What the user is told, with the buttons. The stand-ins have only what the commands use. */
 async function refusalOf(raw: unknown, about?: RunOrigin, origin?: object): Promise<string> {
-  const calls = vscodeCalls(vscode);
+  const calls = recordVscodeCalls(vscode);
   const panel = about ? { run: { history, description: { about } }, session: { seq: 9 } } : {};
   const problems = { byId() {}, byMessage() {} };
   const commands: InstanceType<typeof DebugCommands> = Reflect.construct(DebugCommands, [

@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { homedir, tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { after, test } from "node:test";
-import { vscodeCalls } from "../vscode-calls.ts";
+import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
@@ -21,7 +21,7 @@ await writeFile(join(bin, "go"), "#!/bin/sh\necho go version go1.24.2\n", { mode
 
 /** A window whose setting is `stored`, and whose user answers the dialog with `picked`. */
 function windowWith({ stored = "", picked = "", isTrusted = true }) {
-  const calls = vscodeCalls(vscode);
+  const calls = recordVscodeCalls(vscode);
   const settings = new Map([["raftLab.goFolder", stored]]);
   const getConfiguration = () => ({
     get: (name: string) => settings.get(name),

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  failureOf,
+  extractFailureText,
   LineBuffer,
   parseFailureLocation,
 } from "../../../../../src/hosts/vscode/recording/go-output.ts";
@@ -18,7 +18,7 @@ exit status 1
 
 test("the reason for a failure stands below the name of the test, and not below another name", () => {
   assert.equal(
-    failureOf("TestBasicAgree3B", output),
+    extractFailureText("TestBasicAgree3B", output),
     `--- FAIL: TestBasicAgree3B (2.10s)
     config.go:602: one(100) failed to reach agreement
         see above`,
@@ -28,7 +28,7 @@ test("the reason for a failure stands below the name of the test, and not below 
 test("if the tester has ended the program, the last lines of the output give the reason", () => {
   const said = "2026/12/19 apply error: commit index=2 server=0 4 != server=1 7\nexit status 1";
   const early = Array.from({ length: 50 }, (_, at) => `line ${at}`).join("\n");
-  const text = failureOf("TestRejoin3B", `${early}\n${said}\n`);
+  const text = extractFailureText("TestRejoin3B", `${early}\n${said}\n`);
   assert(text.endsWith(said) && text.split("\n").length === 20);
 });
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  methodIn,
+  findGoMethod,
   runPattern,
   testsOfFile,
 } from "../../../../../src/hosts/vscode/recording/go-tests.ts";
@@ -40,8 +40,12 @@ func (rf *Raft) sendRequestVote(server int) bool {}
 
 func (this *Raft) RequestVote(args *Args, reply *Reply) {
 `;
-  assert.deepEqual(methodIn(text, "RequestVote"), { name: "RequestVote", line: 4, character: 18 });
-  assert.equal(methodIn(text, "AppendEntries"), undefined);
+  assert.deepEqual(findGoMethod(text, "RequestVote"), {
+    name: "RequestVote",
+    line: 4,
+    character: 18,
+  });
+  assert.equal(findGoMethod(text, "AppendEntries"), undefined);
 });
 
 test("tests are run by their whole names", () => {

@@ -5,7 +5,7 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
 const { lensesIn } = await import("../../../../../src/hosts/vscode/recording/lenses.ts");
-const { resultOfCheck } =
+const { createDisplayedResult } =
   await import("../../../../../src/hosts/vscode/recording/check/checked-lab.ts");
 
 const folder = "file:///lab/raft";
@@ -48,7 +48,7 @@ test("the check of the lab stands above the package's name, in a file that has t
 });
 
 test("the result stands beside it, and says if it is old", () => {
-  const result = resultOfCheck(checkOf(["TestA3A"], passing("TestA3A", 1)));
+  const result = createDisplayedResult(checkOf(["TestA3A"], passing("TestA3A", 1)));
   const beside = (isOld: boolean) => lensesIn(text, folder, seeds, { result, isOld })[1]?.command;
   assert.equal(beside(false)?.title, "3A passes. No bug was found.");
   assert.equal(beside(true)?.title, "Before your edit: 3A passes. No bug was found.");

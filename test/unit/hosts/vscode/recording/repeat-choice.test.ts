@@ -3,14 +3,14 @@ import { test } from "node:test";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
-const { repeatItemOf, parseRepeatOptions } =
+const { parseRepeatInput, parseRepeatOptions } =
   await import("../../../../../src/hosts/vscode/recording/repeat-choice.ts");
 
 test("a test is repeated for a number of runs, or for a number of minutes", () => {
-  assert.equal(repeatItemOf("200").repeat?.times, 200);
-  assert.equal(repeatItemOf("30 min").repeat?.millis, 30 * 60_000);
+  assert.equal(parseRepeatInput("200").repeat?.times, 200);
+  assert.equal(parseRepeatInput("30 min").repeat?.millis, 30 * 60_000);
   assert.deepEqual(
-    [repeatItemOf("5m").label, repeatItemOf("5 minutes").label],
+    [parseRepeatInput("5m").label, parseRepeatInput("5 minutes").label],
     ["5 minutes", "5 minutes"],
   );
   const both = parseRepeatOptions({ times: 500, minutes: 10, atOnce: 3 });
@@ -19,7 +19,7 @@ test("a test is repeated for a number of runs, or for a number of minutes", () =
 
 test("a text that is neither a number of runs nor a time is refused", () => {
   for (const text of ["often", "-3", "0", "1.5", "10 hours", "9999999", "30 min or so"]) {
-    assert.equal(repeatItemOf(text).repeat, null, text);
+    assert.equal(parseRepeatInput(text).repeat, null, text);
   }
   for (const raw of [undefined, {}, { times: 0 }, { times: "9" }, { times: 3, atOnce: 0 }]) {
     assert.equal(parseRepeatOptions(raw), undefined, JSON.stringify(raw));

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { noCoverage } from "../../../../../src/rules/observed/index.ts";
 import type { TestRecorded } from "../../../../../src/hosts/vscode/ui/api.ts";
 import { diagnosis, undiagnosed } from "../../../../support/diagnoses.ts";
-import { vscodeCalls } from "../vscode-calls.ts";
+import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
@@ -27,7 +27,7 @@ function said(
   isShown = true,
   isInSight = false,
 ) {
-  const calls = vscodeCalls(vscode);
+  const calls = recordVscodeCalls(vscode);
   const recorded = {
     tests: [passed],
     exitCode: 0,
@@ -94,7 +94,7 @@ test("after repeated runs, the user is told which run failed, or how many runs p
 });
 
 test("a test that passes with unchecked calls does not simply pass", () => {
-  const calls = vscodeCalls(vscode);
+  const calls = recordVscodeCalls(vscode);
   const missing = ["3 calls of Sync were not checked."];
   const recorded = {
     tests: [passed],

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { vscodeCalls } from "../vscode-calls.ts";
+import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
@@ -11,7 +11,7 @@ const { parseSearchMode, parseTestMode } =
   await import("../../../../../src/hosts/vscode/recording/test-mode-choice.ts");
 
 test("More… offers the modes that have no command above the test", async () => {
-  const calls = vscodeCalls(vscode);
+  const calls = recordVscodeCalls(vscode);
   calls.press(1);
   assert.deepEqual(await parseTestMode({ way: "ask" }), parseSearchMode({ isRace: true }));
   assert.deepEqual(calls.shown[0]?.choices, [
@@ -24,7 +24,7 @@ test("More… offers the modes that have no command above the test", async () =>
 });
 
 function limitsOf(raw: unknown) {
-  vscodeCalls(vscode);
+  recordVscodeCalls(vscode);
   const mode = parseSearchMode(raw);
   return "refused" in mode ? "refused" : [mode.search?.seeds, mode.search?.millis];
 }
@@ -37,7 +37,7 @@ test("a search takes five minutes at most, unless its arguments name other limit
 });
 
 test("a seed is named by its text or by a plain number", () => {
-  vscodeCalls(vscode);
+  recordVscodeCalls(vscode);
   const plain = { number: 34, faults: "own", isRace: false, identity: null, test: null };
   assert.deepEqual(parseSeedArgument({ seed: 34 }), plain);
   const whole = { ...plain, isRace: true, identity: "k3f9", test: "TestB" };

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { VirtualRunMessage } from "../../../../../src/sources/go-tests/index.ts";
-import { vscodeCalls } from "../vscode-calls.ts";
+import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 import { countOf, noticesOf, seed } from "./virtual-runs.ts";
 
@@ -11,7 +11,7 @@ const { VirtualProgress } =
   await import("../../../../../src/hosts/vscode/recording/virtual-progress.ts");
 
 function heard(...updates: readonly VirtualRunMessage[]) {
-  const calls = vscodeCalls(vscode);
+  const calls = recordVscodeCalls(vscode);
   const messages: string[] = [];
   const progress = new VirtualProgress((message) => messages.push(message));
   for (const each of updates) progress.onMessage(each);

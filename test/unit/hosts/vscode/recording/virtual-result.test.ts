@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
-import { vscodeCalls } from "../vscode-calls.ts";
+import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 import { brokenWith, countOf, failedWith, noticesOf, passedWith, seed } from "./virtual-runs.ts";
 
@@ -18,7 +18,7 @@ const withoutSeed = { ...run, again: undefined };
 
 /** The notifications with their buttons, and the commands that their first buttons call. */
 async function told(tell: () => void) {
-  const calls = vscodeCalls(vscode);
+  const calls = recordVscodeCalls(vscode);
   const called: unknown[] = [];
   Object.assign(vscode.commands, { executeCommand: (...call: unknown[]) => called.push(...call) });
   calls.press(0);
@@ -57,7 +57,7 @@ test("a broken rule is a failure, although the tester passes", async () => {
 
 test("a seed that runs again says only that it is the same run, or else where it differs and how it fails", async () => {
   const sameRun = failedWith({ notices: noticesOf("harsh", "sameRun") });
-  const calls = vscodeCalls(vscode);
+  const calls = recordVscodeCalls(vscode);
   showVirtualResult(run, sameRun, true);
   assert.deepEqual([calls.texts, calls.shown], [["$(check) <sameRun>"], []]);
   const otherRun = failedWith({ notices: noticesOf("otherGo", "otherRun") });

@@ -3,13 +3,14 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { vscodeCalls } from "../vscode-calls.ts";
+import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
 const vscode = await import("vscode");
 const { chooseSubject } = await import("../../../../../src/hosts/vscode/report/report-source.ts");
-const { labSubject } = await import("../../../../../src/hosts/vscode/report/lab-subject.ts");
+const { findLabReportSubject } =
+  await import("../../../../../src/hosts/vscode/report/lab-subject.ts");
 
 const nothing = () => Promise.resolve();
 const lastRun = { settled: nothing, saveForgotten: nothing, saveClusterHistory: nothing };
@@ -18,7 +19,7 @@ const panelFrom = (seq: number) => ({
 });
 
 test("who wants a report before anything has run is offered to start a cluster", async () => {
-  const calls = vscodeCalls(vscode);
+  const calls = recordVscodeCalls(vscode);
   const given: string[] = [];
   Object.assign(vscode.commands, { executeCommand: (command: string) => void given.push(command) });
   calls.press(0);
@@ -34,7 +35,7 @@ test("who wants a report before anything has run is offered to start a cluster",
 });
 
 test("a student who has only practised is offered the report of that", async () => {
-  const calls = vscodeCalls(vscode);
+  const calls = recordVscodeCalls(vscode);
   const given: unknown[] = [];
   Object.assign(vscode.commands, { executeCommand: (...call: unknown[]) => void given.push(call) });
   calls.press(0);
@@ -46,7 +47,7 @@ test("a student who has only practised is offered the report of that", async () 
 });
 
 test("who has started the cluster again can still report on the run before", async () => {
-  const calls = vscodeCalls(vscode);
+  const calls = recordVscodeCalls(vscode);
   const joinPath = (_base: unknown, ...names: readonly string[]) => ({ fsPath: names.join("/") });
   Object.assign(vscode.Uri, { joinPath });
   Object.assign(vscode.workspace.fs, { stat: () => Promise.resolve({}) });
@@ -65,7 +66,7 @@ test("a report can be about work that the panel has forgotten", async (context) 
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-storage-"));
   context.after(() => rm(folder, { recursive: true }));
   const copy = join(folder, `until-${new Date(2026, 11, 1, 11, 45).getTime()}.rafttrace`);
-  const calls = vscodeCalls(vscode);
+  const calls = recordVscodeCalls(vscode);
   Object.assign(vscode.Uri, {
     joinPath: () => ({ fsPath: folder }),
     file: (fsPath: string) => ({ fsPath }),
@@ -90,7 +91,7 @@ test("after a long rest the lab's report is about the saved run, which still has
     const { run } = panelFrom(seq);
     const files = { folder: "raft-lab", settled: () => Promise.resolve() };
     const lab = { latestStarted: { run, history: run.history, files } };
-    return Reflect.apply(labSubject, undefined, [
+    return Reflect.apply(findLabReportSubject, undefined, [
       { extension: { globalStorageUri: {} }, lastRun, lab },
     ]);
   };

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { longTest } from "../../../../support/long-test.ts";
 import { labStudent } from "../../../teaching/checklist/lab-student.ts";
 import { sourceThread } from "../thread.ts";
-import { vscodeCalls } from "../vscode-calls.ts";
+import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
@@ -25,7 +25,7 @@ longTest(
     const finished = await readFile(report, "utf8");
     await student.does();
 
-    const calls = vscodeCalls(vscode);
+    const calls = recordVscodeCalls(vscode);
     Object.assign(vscode.Uri, {
       file,
       joinPath: ({ fsPath }: File, ...names: string[]) => file(join(fsPath, ...names)),

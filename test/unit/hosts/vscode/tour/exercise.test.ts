@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  exerciseOf,
-  isLog,
+  createBreakLogExercise,
+  isRaftosLogName,
   sampleLogs,
-  type NamedText,
+  type NamedFileText,
 } from "../../../../../src/hosts/vscode/tour/exercise.ts";
 import { LabFolder } from "../../../../../src/sources/files/index.ts";
 
@@ -17,7 +17,7 @@ function logs(...texts: readonly (readonly string[])[]) {
 }
 
 /** The problems that the editor shows for these files. */
-function check(files: readonly NamedText[]) {
+function check(files: readonly NamedFileText[]) {
   const lab = new LabFolder();
   for (const { name, text } of files) lab.set(name, text);
   return files.flatMap(({ name }) =>
@@ -26,7 +26,7 @@ function check(files: readonly NamedText[]) {
 }
 
 test("logs are told by their names", () => {
-  for (const name of ["127.0.0.1_8000.log", "localhost_1.log"]) assert(isLog(name), name);
+  for (const name of ["127.0.0.1_8000.log", "localhost_1.log"]) assert(isRaftosLogName(name), name);
   for (const name of [
     "node1.log",
     "127.0.0.1_8000.wal",
@@ -34,12 +34,12 @@ test("logs are told by their names", () => {
     "_8000.log",
     "x_123456.log",
   ]) {
-    assert(!isLog(name), name);
+    assert(!isRaftosLogName(name), name);
   }
 });
 
 test("the place to break is the last entry with a value that two logs have in the same line", () => {
-  const found = exerciseOf(
+  const found = createBreakLogExercise(
     logs(
       [line(1, "{}"), line(1, '{"x": 1}'), line(1, '{"y": "a"}')],
       [line(1, "{}"), line(1, '{"x": 1}'), line(2, '{"y": "a"}')],
@@ -54,7 +54,7 @@ test("the place to break is the last entry with a value that two logs have in th
 
 test("a log that lags behind, or has nothing yet, does not matter", () => {
   const [one, two] = [line(1, '{"x": 1}'), line(1, '{"x": 2}')];
-  const found = exerciseOf(logs([one], [one, two], [one, two], []));
+  const found = createBreakLogExercise(logs([one], [one, two], [one, two], []));
   assert.deepEqual([found?.open, found?.line], ["127.0.0.1_8002.log", 2]);
   assert.equal(found?.files.length, 4);
 });
@@ -62,22 +62,25 @@ test("a log that lags behind, or has nothing yet, does not matter", () => {
 test("a line that a node has only begun to write is not copied", () => {
   const [one, two] = logs([line(1, '{"x": 1}')], [line(1, '{"x": 1}')]);
   assert(one && two);
-  const found = exerciseOf([{ ...one, text: `${one.text}{"term": 1, "com` }, two]);
+  const found = createBreakLogExercise([{ ...one, text: `${one.text}{"term": 1, "com` }, two]);
   assert.deepEqual(found?.files, [one, two]);
   assert.deepEqual(check(found.files), []);
 });
 
 test("logs without a common entry, or fewer than two, are no exercise", () => {
-  assert.equal(exerciseOf([]), undefined);
-  assert.equal(exerciseOf(logs([line(1, '{"x": 1}')])), undefined);
-  assert.equal(exerciseOf(logs([line(1, '{"x": 1}')], [])), undefined);
-  assert.equal(exerciseOf(logs([line(1, "{}")], [line(1, "{}")])), undefined);
-  assert.equal(exerciseOf(logs([line(1, '{"x": [1]}')], [line(1, '{"x": [1]}')])), undefined);
+  assert.equal(createBreakLogExercise([]), undefined);
+  assert.equal(createBreakLogExercise(logs([line(1, '{"x": 1}')])), undefined);
+  assert.equal(createBreakLogExercise(logs([line(1, '{"x": 1}')], [])), undefined);
+  assert.equal(createBreakLogExercise(logs([line(1, "{}")], [line(1, "{}")])), undefined);
+  assert.equal(
+    createBreakLogExercise(logs([line(1, '{"x": [1]}')], [line(1, '{"x": [1]}')])),
+    undefined,
+  );
 });
 
 test("a long log is copied in part, and lines are kept whole", () => {
   const many = Array.from({ length: 5000 }, (_, i) => line(1, `{"x": ${i}}`));
-  const found = exerciseOf(logs(many, many));
+  const found = createBreakLogExercise(logs(many, many));
   assert.equal(found?.line, 200);
   for (const { text } of found?.files ?? []) {
     assert.equal(text.split("\n").length, 201);
@@ -88,12 +91,14 @@ test("a long log is copied in part, and lines are kept whole", () => {
 test("a line of any length and kind is gone through quickly", () => {
   const long = `${'{"term": 1, "command": {"x": '.repeat(20_000)}}}`;
   const start = performance.now();
-  exerciseOf(logs([long, `: ${'"'.repeat(100_000)}`], [long, `: ${'"'.repeat(100_000)}`]));
+  createBreakLogExercise(
+    logs([long, `: ${'"'.repeat(100_000)}`], [long, `: ${'"'.repeat(100_000)}`]),
+  );
   assert(performance.now() - start < 1000);
 });
 
 test("the sample has nothing wrong with it until its value is changed", () => {
-  const sample = exerciseOf(sampleLogs);
+  const sample = createBreakLogExercise(sampleLogs);
   assert(sample);
   assert.deepEqual(check(sample.files), []);
   const broken = sample.files.map(({ name, text }) => {

@@ -7,18 +7,18 @@ import {
   checklistViewId,
   commandIds,
   contextKeys,
-  courseView,
-  detections,
+  courseViewId,
   goLabFiles,
   labResultViewType,
+  logDetectionModes,
   nodeStates,
-  nodesView,
+  nodesViewId,
   panelView,
-  practiceView,
+  practiceViewType,
   practisingKey,
   settingDefaults,
-  startFile,
-  workspaceKeys,
+  startMarkerFileName,
+  workspaceContextKeys,
 } from "../../../../../src/hosts/vscode/ui/manifest.ts";
 import { timingNames } from "../../../../../src/commands/simulation/timings.ts";
 
@@ -158,9 +158,9 @@ test("what is asked by name is always enabled, and other commands when they make
 test("conditions name only contexts, views and nodes that the source knows", () => {
   const known = new Set<string>([
     ...contextKeys,
-    ...workspaceKeys,
+    ...workspaceContextKeys,
     practisingKey,
-    nodesView,
+    nodesViewId,
     panelView,
   ]);
   const conditions = [
@@ -185,7 +185,7 @@ test("conditions name only contexts, views and nodes that the source knows", () 
 
 test("every context decides something", () => {
   const text = JSON.stringify(contributes);
-  for (const key of [...contextKeys, ...workspaceKeys]) assert(text.includes(key), key);
+  for (const key of [...contextKeys, ...workspaceContextKeys]) assert(text.includes(key), key);
 });
 
 /**
@@ -242,18 +242,18 @@ test("the side bar has the lab as a list, below it the nodes, and then the cours
     contributes.views[container.id]?.map(({ id, when }) => [id, when]),
     [
       [checklistViewId, undefined],
-      [nodesView, `!${practisingKey} || raftLab.running || raftLab.busy`],
-      [courseView, undefined],
+      [nodesViewId, `!${practisingKey} || raftLab.running || raftLab.busy`],
+      [courseViewId, undefined],
     ],
   );
-  assert(contributes.viewsWelcome.every(({ view }) => view === nodesView));
+  assert(contributes.viewsWelcome.every(({ view }) => view === nodesViewId));
 });
 
 test("the settings and their defaults are those that the source reads", () => {
   const { properties } = contributes.configuration;
   const defaults = Object.entries(properties).map(([name, setting]) => [name, setting.default]);
   assert.deepEqual(Object.fromEntries(defaults), settingDefaults);
-  assert.deepEqual(properties["raftLab.detectLogs"]?.enum, detections);
+  assert.deepEqual(properties["raftLab.detectLogs"]?.enum, logDetectionModes);
   assert.deepEqual(properties["raftLab.timing"]?.enum, timingNames);
   assert.equal(properties["raftLab.timing"]?.markdownEnumDescriptions?.length, timingNames.length);
 });
@@ -288,8 +288,8 @@ test("VS Code starts the extension only for a log, Go file or saved run, a panel
     "onLanguage:raft-run",
     `onWebviewPanel:${labResultViewType}`,
     `onWebviewPanel:${panelView}`,
-    `onWebviewPanel:${practiceView}`,
-    `workspaceContains:${startFile}`,
+    `onWebviewPanel:${practiceViewType}`,
+    `workspaceContains:${startMarkerFileName}`,
     // Whole paths, because a pattern would make VS Code search every workspace that anybody opens.
     `workspaceContains:${settingDefaults["raftLab.folder"]}/cluster.json`,
     "workspaceContains:cluster.json",

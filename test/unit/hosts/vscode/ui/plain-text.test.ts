@@ -2,22 +2,22 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { plainText } from "../../../../../src/hosts/vscode/ui/plain-text.ts";
+import { escapeUiText } from "../../../../../src/hosts/vscode/ui/plain-text.ts";
 import { paperTiming } from "../../../../../src/raft/index.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { fairWeather, Simulator } from "../../../../../src/sources/simulator/index.ts";
 import { emptyView, leaderIn, viewAfter } from "../../../../../src/trace/index.ts";
-import { vscodeCalls } from "../vscode-calls.ts";
+import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
 const vscode = await import("vscode");
-const { choose, notify, refuse, showDoneStatus } =
+const { notifyWithButtons, notify, refuse, showDoneStatus } =
   await import("../../../../../src/hosts/vscode/ui/notifications.ts");
-const { askText, confirmed, pickOne, pickOrType } =
+const { askText, askToConfirm, pickOne, pickOrType } =
   await import("../../../../../src/hosts/vscode/ui/ask.ts");
 const { withProgress } = await import("../../../../../src/hosts/vscode/ui/progress.ts");
-const { statusOf } = await import("../../../../../src/hosts/vscode/window/status.ts");
+const { statusBarContent } = await import("../../../../../src/hosts/vscode/window/status.ts");
 
 /**
  * The patterns by which VS Code 1.100 and 1.139 find links and icons in a text, copied from their
@@ -49,25 +49,25 @@ function assertPlain(shown: string, text: string): void {
 }
 
 test("what looks like a link or an icon is text, and reads as it was written", () => {
-  for (const text of hostile) assertPlain(plainText(text), text);
-  for (const text of ["x=1 (y) [1, 2] {}", "a$b (c)"]) assert.equal(plainText(text), text);
+  for (const text of hostile) assertPlain(escapeUiText(text), text);
+  for (const text of ["x=1 (y) [1, 2] {}", "a$b (c)"]) assert.equal(escapeUiText(text), text);
 });
 
 test("what moves the cursor or turns the writing around is written out", () => {
-  assert.equal(plainText("\u001b[2Ja\u202egol.exe"), "\\u001b[2Ja\\u202egol.exe");
-  assert.equal(plainText("one\n\ttwo 👩‍🔬"), "one\n\ttwo 👩‍🔬");
+  assert.equal(escapeUiText("\u001b[2Ja\u202egol.exe"), "\\u001b[2Ja\\u202egol.exe");
+  assert.equal(escapeUiText("one\n\ttwo 👩‍🔬"), "one\n\ttwo 👩‍🔬");
 });
 
 test("whatever shows a text shows it as text", async () => {
   for (const text of hostile) {
-    const calls = vscodeCalls(vscode);
+    const calls = recordVscodeCalls(vscode);
     const button = { label: text };
     const yes = (answer: unknown) => assert.equal(answer, button);
     refuse(text, { ...button, command: "raftLab.showOutput" });
     notify("error", text, []);
     calls.press(0);
-    yes(await choose("information", text, [button]));
-    assert(await confirmed({ question: text, detail: text, yes: text }));
+    yes(await notifyWithButtons("information", text, [button]));
+    assert(await askToConfirm({ question: text, detail: text, yes: text }));
     showDoneStatus(text);
     await withProgress(text, () => Promise.resolve());
     const item = { label: text, description: text, detail: text };
@@ -88,7 +88,7 @@ test("the status bar shows a name as text", () => {
   let view = emptyView;
   cluster.subscribe((event) => void (view = viewAfter(view, event)));
   cluster.runUntil(1000);
-  const { text } = statusOf({
+  const { text } = statusBarContent({
     view,
     leader: leaderIn(view),
     format: { t: inEnglish, nameOf: () => "$(zap)" },

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
-const { continueOrResetChoices, startsAnew } =
+const { continueOrResetChoices, requiresFreshStart } =
   await import("../../../../../src/hosts/vscode/ui/size-choices.ts");
 
 test("an empty folder has nothing to continue", () => {
@@ -56,9 +56,9 @@ test("files of raftos are offered for import", () => {
 });
 
 test("a size that is given goes on with a cluster of that size, and replaces another", () => {
-  assert.equal(startsAnew({ kind: "cluster", size: 3 }, 3), false);
-  assert.equal(startsAnew({ kind: "cluster", size: 3 }, 5), true);
-  assert.equal(startsAnew({ kind: "raftosFiles", size: 3 }, 3), false);
-  assert.equal(startsAnew({ kind: "nothing" }, 5), false);
-  assert.equal(startsAnew({ kind: "unusable", problems: [] }, 5), false);
+  assert.equal(requiresFreshStart({ kind: "cluster", size: 3 }, 3), false);
+  assert.equal(requiresFreshStart({ kind: "cluster", size: 3 }, 5), true);
+  assert.equal(requiresFreshStart({ kind: "raftosFiles", size: 3 }, 3), false);
+  assert.equal(requiresFreshStart({ kind: "nothing" }, 5), false);
+  assert.equal(requiresFreshStart({ kind: "unusable", problems: [] }, 5), false);
 });

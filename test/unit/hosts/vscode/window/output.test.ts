@@ -6,7 +6,7 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
 const { LogLevel } = await import("vscode");
-const { writeOutput } = await import("../../../../../src/hosts/vscode/window/output.ts");
+const { logEventsToOutput } = await import("../../../../../src/hosts/vscode/window/output.ts");
 
 test("the output tells where the files are of a node that has left", async (context) => {
   const { lab, start } = await newLab(context);
@@ -14,7 +14,7 @@ test("the output tells where the files are of a node that has left", async (cont
   const info = (line: string) => void lines.push(line);
   const [logLevel, others] = [LogLevel.Info, () => {}];
   const rest = { trace: others, debug: others, warn: others, error: others };
-  writeOutput({ logLevel, info, ...rest }, lab);
+  logEventsToOutput({ logLevel, info, ...rest }, lab);
   const running = await start();
   await running.watch.until((view) => leaderIn(view) !== undefined, timeoutSignal());
   await running.perform({ kind: "submit", node: null, command: '{"x": 1}' }, timeoutSignal());

@@ -14,7 +14,7 @@ test("a command of the palette begins once the panel has its focus back", async 
   const focus = new PanelFocus();
   focus.update(true, true);
   focus.update(false, true);
-  const returned = focus.returned();
+  const returned = focus.waitForReturn();
   assert.equal(await isDone(returned), false);
   focus.update(true, true);
   assert(await isDone(returned));
@@ -22,12 +22,12 @@ test("a command of the palette begins once the panel has its focus back", async 
 
 test("a command does not wait while the panel has the focus, or has never had it, or is left", async () => {
   const focus = new PanelFocus();
-  assert(await isDone(focus.returned()));
+  assert(await isDone(focus.waitForReturn()));
   focus.update(true, true);
-  assert(await isDone(focus.returned()));
+  assert(await isDone(focus.waitForReturn()));
   focus.update(false, true);
   focus.update(false, false);
-  assert(await isDone(focus.returned()));
+  assert(await isDone(focus.waitForReturn()));
 });
 
 test("a command waits only once for a focus that does not return", async (t) => {
@@ -35,9 +35,9 @@ test("a command waits only once for a focus that does not return", async (t) => 
   const focus = new PanelFocus();
   focus.update(true, true);
   focus.update(false, true);
-  const first = focus.returned();
+  const first = focus.waitForReturn();
   assert.equal(await isDone(first), false);
   t.mock.timers.tick(1000);
   assert(await isDone(first));
-  assert(await isDone(focus.returned()));
+  assert(await isDone(focus.waitForReturn()));
 });

@@ -3,7 +3,7 @@ import { test, type TestContext } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import { Lab } from "../../../../../src/commands/lab/lab.ts";
 import { ScriptedHost } from "../../../commands/scripted-host.ts";
-import { vscodeCalls } from "../vscode-calls.ts";
+import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
@@ -15,7 +15,7 @@ function nothing(): void {}
 /** The panel of a window without a cluster, on a clock that the test moves. */
 function windowWith(context: TestContext, { isTrusted = true, opensWithCluster = true }) {
   context.mock.timers.enable({ apis: ["setTimeout"] });
-  const calls = vscodeCalls(vscode);
+  const calls = recordVscodeCalls(vscode);
   const executed: string[] = [];
   const execute = (id: string) => Promise.resolve(executed.push(id));
   const messages = new vscode.EventEmitter<unknown>();

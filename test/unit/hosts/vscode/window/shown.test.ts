@@ -9,9 +9,9 @@ import { crashed, members, viewOf } from "../../../commands/cluster/three-nodes.
 // Tests how the tree, the status bar and the menus show a cluster.
 
 standInForVscode();
-const { changedNodes, clusterText, nodeRow } =
+const { changedNodes, clusterSpeedText, nodeRow } =
   await import("../../../../../src/hosts/vscode/window/node-row.ts");
-const { statusOf } = await import("../../../../../src/hosts/vscode/window/status.ts");
+const { statusBarContent } = await import("../../../../../src/hosts/vscode/window/status.ts");
 const { inEnglish, namesOf } = await import("../../../../../src/views/wording/sentences/index.ts");
 
 const format = { t: inEnglish, nameOf: namesOf(members) };
@@ -27,7 +27,7 @@ function rowsOf(view: ClusterView) {
 }
 
 function statusIn(view: ClusterView) {
-  return statusOf({ view, leader: leaderIn(view), format });
+  return statusBarContent({ view, leader: leaderIn(view), format });
 }
 
 const failed = {
@@ -127,9 +127,12 @@ test("only rows that differ are drawn again", () => {
 });
 
 test("the tree tells of a clock that is not as usual", () => {
-  assert.equal(clusterText(viewOf()), "");
-  assert.equal(clusterText(viewOf({ kind: "speedSet", speed: 0.5, action: "a" })), "Speed: 0.5 ×");
-  assert.match(clusterText(viewOf({ kind: "paused", action: "a" })), /paused/);
+  assert.equal(clusterSpeedText(viewOf()), "");
+  assert.equal(
+    clusterSpeedText(viewOf({ kind: "speedSet", speed: 0.5, action: "a" })),
+    "Speed: 0.5 ×",
+  );
+  assert.match(clusterSpeedText(viewOf({ kind: "paused", action: "a" })), /paused/);
 });
 
 test("the status bar tells leader and term", () => {

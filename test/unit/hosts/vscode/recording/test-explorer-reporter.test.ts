@@ -1,18 +1,22 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { KnownComplaint } from "../../../../../src/hosts/vscode/recording/test-report.ts";
+import type { KnownFailureLookup } from "../../../../../src/hosts/vscode/recording/test-explorer-reporter.ts";
 import type { TestsResult } from "../../../../../src/sources/go-tests/index.ts";
-import { vscodeCalls } from "../vscode-calls.ts";
+import { recordVscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 import { brokenWith, countOf, failedWith, noticesOf, passedWith, seed } from "./virtual-runs.ts";
 
 standInForVscode();
 const vscode = await import("vscode");
-const { TestReport } = await import("../../../../../src/hosts/vscode/recording/test-report.ts");
+const { TestExplorerReporter } =
+  await import("../../../../../src/hosts/vscode/recording/test-explorer-reporter.ts");
 
 /** What the Test Explorer shows for the seed's test, and for another one. */
-async function marksAfter(result: TestsResult, known?: KnownComplaint): Promise<readonly string[]> {
-  vscodeCalls(vscode);
+async function marksAfter(
+  result: TestsResult,
+  known?: KnownFailureLookup,
+): Promise<readonly string[]> {
+  recordVscodeCalls(vscode);
   const marks: string[] = [];
   const run = {
     appendOutput() {},
@@ -25,8 +29,8 @@ async function marksAfter(result: TestsResult, known?: KnownComplaint): Promise<
   };
   const tests = [seed.test, "TestOther"].map((name) => ({ name, item: {}, lab: {} }));
   // The stand-ins have only what a report uses.
-  const report: Awaited<ReturnType<typeof TestReport.of>> = await Reflect.apply(
-    TestReport.of.bind(TestReport),
+  const report: Awaited<ReturnType<typeof TestExplorerReporter.of>> = await Reflect.apply(
+    TestExplorerReporter.of.bind(TestExplorerReporter),
     undefined,
     [run, tests, false],
   );
@@ -53,7 +57,7 @@ test("a seed that passes takes the mark of the failure away, even if harsh fault
 });
 
 test("a test that other runs of the same code have failed stays red after a run that passes", async () => {
-  const known: KnownComplaint = ({ name }) =>
+  const known: KnownFailureLookup = ({ name }) =>
     Promise.resolve(name === seed.test ? new vscode.TestMessage("fails in 1 of 9") : undefined);
   const notices = noticesOf("seedPassed");
   assert.deepEqual(await marksAfter(passedWith({ notices }), known), ["failed"]);
@@ -61,7 +65,7 @@ test("a test that other runs of the same code have failed stays red after a run 
 
 /** A report on three tests that run once. `told` has its calls since the last look. */
 async function runOnce() {
-  vscodeCalls(vscode);
+  recordVscodeCalls(vscode);
   const calls: string[] = [];
   const note =
     (mark: string) =>
@@ -73,8 +77,8 @@ async function runOnce() {
     appendOutput: (text: string, _: unknown, item = "all") => calls.push(`${item}: ${text.trim()}`),
   };
   const tests = ["TestA", "TestB", "TestC"].map((name) => ({ name, item: name, lab: {} }));
-  const report: Awaited<ReturnType<typeof TestReport.of>> = await Reflect.apply(
-    TestReport.of.bind(TestReport),
+  const report: Awaited<ReturnType<typeof TestExplorerReporter.of>> = await Reflect.apply(
+    TestExplorerReporter.of.bind(TestExplorerReporter),
     undefined,
     [run, tests, true],
   );

@@ -9,7 +9,7 @@ import {
 import type { FailedLine } from "../../../sources/scenario/index.ts";
 
 /** Underlines the lines of a scenario that failed when it was played, until its text changes. */
-export class FailedLines implements Disposable {
+export class FailedLineDiagnostics implements Disposable {
   readonly #shown = languages.createDiagnosticCollection("raftLab.scenario");
   readonly #listeners = [
     workspace.onDidChangeTextDocument(({ document, contentChanges }) => {

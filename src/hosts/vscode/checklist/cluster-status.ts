@@ -3,7 +3,10 @@ import type { ClusterNow } from "../../../teaching/checklist/index.ts";
 import { leaderIn, type ClusterView } from "../../../trace/index.ts";
 
 /** The state of a running cluster, as far as it decides what the student can do next. */
-export function clusterNow(view: ClusterView, nameOf: (node: NodeId) => string): ClusterNow {
+export function currentClusterStatus(
+  view: ClusterView,
+  nameOf: (node: NodeId) => string,
+): ClusterNow {
   const nodes = [...view.nodes.values()];
   const isUp = (node: NodeId): boolean => view.nodes.get(node)?.life.kind === "running";
   const leader = leaderIn(view);

@@ -1,7 +1,7 @@
 import { l10n } from "vscode";
 
 /** Names the files that seem to be logs, but in which too little is understood. Empty if there are none. */
-export function skippedSentence(files: readonly string[]): readonly string[] {
+export function formatSkippedFiles(files: readonly string[]): readonly string[] {
   if (files.length === 0) return [];
   const names = files.slice(0, maxNamed).join(", ");
   const more = files.length - maxNamed;

@@ -13,7 +13,7 @@ import type { fileStack } from "./file-stack.ts";
 import { logOwner } from "../window/log-owner.ts";
 
 /** With `editor.smoothScrolling`, an editor moves for 125 ms. */
-const glideMillis = 200;
+const smoothScrollMillis = 200;
 
 type Stack = Pick<typeof fileStack, "logEditors" | "onDidShowLogs">;
 
@@ -21,11 +21,11 @@ type Stack = Pick<typeof fileStack, "logEditors" | "onDidShowLogs">;
  * The logs beside the panel follow their ends. When the user scrolls one of them up, all show the same entries,
  * until the user scrolls to an end again.
  */
-export class LogScrolling implements Disposable {
+export class LogScrollSynchronizer implements Disposable {
   readonly #stack: Stack;
   readonly #lab: Pick<Lab, "latestStarted">;
   readonly #disposables: readonly Disposable[];
-  readonly #tops = new WeakMap<TextEditor, number>();
+  readonly #topLines = new WeakMap<TextEditor, number>();
   /** The editors that move without the user, each with its latest move. VS Code does not report who has scrolled. */
   readonly #moving = new WeakMap<TextEditor, symbol>();
   #isFollowing = true;
@@ -63,8 +63,8 @@ export class LogScrolling implements Disposable {
 
   /** A log gets a new editor when it is reloaded or comes to the front. VS Code then restores its old position. */
   #adoptEditors(): void {
-    for (const editor of this.#stack.logEditors.filter((each) => !this.#tops.has(each))) {
-      this.#tops.set(editor, topOf(editor));
+    for (const editor of this.#stack.logEditors.filter((each) => !this.#topLines.has(each))) {
+      this.#topLines.set(editor, topOf(editor));
       if (this.#isFollowing) void windowSettled().then(() => this.#follow());
       else void this.#ignoreScrolling(editor);
     }
@@ -98,8 +98,8 @@ export class LogScrolling implements Disposable {
 
   #onScroll(editor: TextEditor): void {
     const top = topOf(editor);
-    const before = this.#tops.get(editor) ?? top;
-    this.#tops.set(editor, top);
+    const before = this.#topLines.get(editor) ?? top;
+    this.#topLines.set(editor, top);
     if (top === before || this.#moving.has(editor)) return;
     const editors = this.#stack.logEditors;
     if (!editors.includes(editor)) return;
@@ -123,7 +123,10 @@ export class LogScrolling implements Disposable {
     const move = Symbol();
     this.#moving.set(editor, move);
     await windowSettled();
-    setTimeout(() => this.#moving.get(editor) === move && this.#moving.delete(editor), glideMillis);
+    setTimeout(
+      () => this.#moving.get(editor) === move && this.#moving.delete(editor),
+      smoothScrollMillis,
+    );
   }
 
   #firstIndexOf({ document }: TextEditor): number {

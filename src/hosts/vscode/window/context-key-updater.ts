@@ -5,7 +5,7 @@ import type { ClusterPanel } from "./panel.ts";
 import { Throttle } from "../ui/throttle.ts";
 
 /** Sets the contexts from which VS Code decides which commands to show. */
-export class Contexts implements Disposable {
+export class ContextKeyUpdater implements Disposable {
   readonly #lab: Lab;
   readonly #throttle = new Throttle(50, () => this.#refresh());
   readonly #lastValues = new Map<ContextKey, boolean>();
@@ -17,7 +17,7 @@ export class Contexts implements Disposable {
     this.#lab = lab;
     lab.onDidChange(() => this.#throttle.schedule());
     lab.onDidHappen(({ what }) => {
-      if (mattersTo.has(what.kind)) this.#throttle.schedule();
+      if (relevantEventKinds.has(what.kind)) this.#throttle.schedule();
     });
     // After a restart of the extension host, the window may still have the old contexts.
     this.#throttle.schedule();
@@ -46,7 +46,7 @@ export class Contexts implements Disposable {
 }
 
 /** The kinds of events that can change a context. */
-const mattersTo: ReadonlySet<string> = new Set([
+const relevantEventKinds: ReadonlySet<string> = new Set([
   "started",
   "appeared",
   "crashed",

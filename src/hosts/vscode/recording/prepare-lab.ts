@@ -8,13 +8,13 @@ import {
   type DebugLaunch,
   type GoForLab,
 } from "../../../sources/go-tests/index.ts";
-import { choose, refuse, type Refused } from "../ui/notifications.ts";
+import { notifyWithButtons, refuse, type Refused } from "../ui/notifications.ts";
 import { refuseUntrusted } from "../ui/trust.ts";
 import { findConfiguredGo, offerGoFolder } from "./go-folder.ts";
 import type { StudentLab } from "./labs.ts";
 
 /** Saves the open files of a lab and finds Go for its tests, or says why the tests cannot run. */
-export async function readyFor(
+export async function prepareLabForTests(
   known: StudentLab,
 ): Promise<Extract<GoForLab, { readonly kind: "found" }> | Refused> {
   if (!workspace.isTrusted) {
@@ -36,13 +36,13 @@ export async function readyFor(
 
 export type DebuggingTools = Pick<DebugLaunch, "delve" | "go">;
 
-/** As `readyFor`, and also finds Delve. */
-export async function readyToDebug(lab: StudentLab): Promise<DebuggingTools | Refused> {
-  const ready = await readyFor(lab);
+/** As `prepareLabForTests`, and also finds Delve. */
+export async function prepareLabForDebugging(lab: StudentLab): Promise<DebuggingTools | Refused> {
+  const ready = await prepareLabForTests(lab);
   if ("refused" in ready) return ready;
   const delve = await findDelve(ready.go, namedTool(lab.uri, "dlv"));
   if (delve.kind === "found") return { go: ready.go.path, delve: delve.path };
-  void choose("warning", delve.text, [{ label: l10n.t("Copy the Command") }]).then(
+  void notifyWithButtons("warning", delve.text, [{ label: l10n.t("Copy the Command") }]).then(
     (pressed) => pressed && env.clipboard.writeText(delve.command),
   );
   return { refused: delve.text };

@@ -7,9 +7,9 @@ import {
 } from "../../../sources/go-tests/index.ts";
 import { seedMessageContext } from "../ui/manifest.ts";
 import { diagnosisLines } from "./diagnosis-lines.ts";
-import { failureOf, LineBuffer, parseFailureLocation } from "./go-output.ts";
+import { extractFailureText, LineBuffer, parseFailureLocation } from "./go-output.ts";
 import { goFilesOf, type StudentLab } from "./labs.ts";
-import { locationOf } from "./editor-location.ts";
+import { toEditorLocation } from "./editor-location.ts";
 import { recordingFailureText } from "./result-text.ts";
 import type { LabTest } from "./test-tree.ts";
 import { hasSeedPassed, isVirtual } from "./virtual-result.ts";
@@ -19,12 +19,12 @@ const maxOutputLength = 100_000;
 
 type Ending = Exclude<TestStatusLine, { readonly kind: "running" }>;
 
-export type KnownComplaint = (test: LabTest) => Promise<TestMessage | undefined>;
+export type KnownFailureLookup = (test: LabTest) => Promise<TestMessage | undefined>;
 
-const nothingKnown: KnownComplaint = () => Promise.resolve(undefined);
+const nothingKnown: KnownFailureLookup = () => Promise.resolve(undefined);
 
 /** Reports the tests of one `go test` to the Test Explorer. */
-export class TestReport {
+export class TestExplorerReporter {
   readonly #run: TestRun;
   readonly #tests: readonly LabTest[];
   readonly #files: ReadonlyMap<string, Uri>;
@@ -54,10 +54,19 @@ export class TestReport {
   /**
    * `isOnce` if the tests run once, one after the other. In a search or a repetition they take turns.
    */
-  static async of(run: TestRun, tests: readonly LabTest[], isOnce: boolean): Promise<TestReport> {
+  static async of(
+    run: TestRun,
+    tests: readonly LabTest[],
+    isOnce: boolean,
+  ): Promise<TestExplorerReporter> {
     const folder = tests[0]?.lab.uri;
     const files = folder === undefined ? [] : await goFilesOf(folder);
-    return new TestReport(run, tests, new Map(files.map(({ name, uri }) => [name, uri])), isOnce);
+    return new TestExplorerReporter(
+      run,
+      tests,
+      new Map(files.map(({ name, uri }) => [name, uri])),
+      isOnce,
+    );
   }
 
   /** The output that follows belongs to this test. */
@@ -95,7 +104,7 @@ export class TestReport {
   }
 
   /** `result` is null if the tests were stopped. `known` says what other runs of this code hold against a test. */
-  async end(result: TestsResult | null, known: KnownComplaint = nothingKnown): Promise<void> {
+  async end(result: TestsResult | null, known: KnownFailureLookup = nothingKnown): Promise<void> {
     this.#lines.end();
     this.#current = undefined;
     for (const test of this.#tests) {
@@ -129,12 +138,16 @@ export class TestReport {
   }
 
   /** A test that this run has not checked keeps its verdict. */
-  async #leave(test: LabTest, known: KnownComplaint): Promise<void> {
+  async #leave(test: LabTest, known: KnownFailureLookup): Promise<void> {
     const complaint = await known(test);
     if (complaint !== undefined) this.#run.failed(test.item, complaint);
   }
 
-  async #reportVerdict(test: LabTest, result: TestsResult, known: KnownComplaint): Promise<void> {
+  async #reportVerdict(
+    test: LabTest,
+    result: TestsResult,
+    known: KnownFailureLookup,
+  ): Promise<void> {
     const { item, name, lab } = test;
     const recordedTest = result.tests.find((each) => each.name === name);
     const ending = this.#endings.get(name);
@@ -175,14 +188,14 @@ export class TestReport {
   async #messageWith(diagnosis: Diagnosis, lab: StudentLab): Promise<TestMessage> {
     const message = new TestMessage(diagnosisLines(diagnosis).join("\n"));
     const sourceLocation = diagnosis.cause?.places[0];
-    const ofCause = sourceLocation && (await locationOf(sourceLocation, lab));
+    const ofCause = sourceLocation && (await toEditorLocation(sourceLocation, lab));
     const location = ofCause ?? this.#messageFor(diagnosis.test).location;
     if (location !== undefined) message.location = location;
     return message;
   }
 
   #messageFor(test: string): TestMessage {
-    const text = failureOf(test, this.#output);
+    const text = extractFailureText(test, this.#output);
     const message = new TestMessage(text);
     const locations = text.split("\n").map((line) => this.#locationIn(line));
     const location = locations.find((each) => each !== undefined);

@@ -3,7 +3,7 @@ import { access } from "node:fs/promises";
 import { isAbsence, writeAtomically } from "../../../../platform/node/index.ts";
 
 /** Writes the whole file or nothing. */
-export async function putAnswers(path: string, text: string): Promise<void> {
+export async function writeAnswersFile(path: string, text: string): Promise<void> {
   // The rename would also replace a file that the user has made read-only.
   await access(path, constants.W_OK).catch((error: unknown) => {
     if (!isAbsence(error)) throw error;

@@ -12,13 +12,13 @@ import type { ClusterView, NodeView } from "../../../trace/index.ts";
 import type { NodeEntry } from "../../../views/panel/index.ts";
 import type { WindowContext } from "../window/window-context.ts";
 import { logOwner } from "../window/log-owner.ts";
-import type { LogScrolling } from "./log-scrolling.ts";
+import type { LogScrollSynchronizer } from "./log-scroll-synchronizer.ts";
 
 /**
  * Links the panel's grid and the open logs. Pointing at an entry highlights its line in each file, and the cursor in
  * a file highlights its cell.
  */
-export class EntryPointing implements Disposable {
+export class EntryHighlighter implements Disposable {
   readonly #context: Pick<WindowContext, "lab" | "panel">;
   readonly #disposables: readonly Disposable[];
   readonly #highlight = window.createTextEditorDecorationType({
@@ -34,7 +34,7 @@ export class EntryPointing implements Disposable {
 
   constructor(
     context: Pick<WindowContext, "lab" | "panel">,
-    scrolling: Pick<LogScrolling, "peek">,
+    scrolling: Pick<LogScrollSynchronizer, "peek">,
   ) {
     this.#context = context;
     const refresh = (): void => {

@@ -1,9 +1,9 @@
 import manifest from "../package.json" with { type: "json" };
 import texts from "../package.nls.json" with { type: "json" };
-import type { Contributed } from "../src/hosts/web/menus/contributed.ts";
+import type { PanelContributions } from "../src/hosts/web/menus/contributions.ts";
 
 /** The panel's context menus and keys in package.json, for the web page. */
-export function contributedToPanel(): Contributed {
+export function contributedToPanel(): PanelContributions {
   const { commands, menus, keybindings } = manifest.contributes;
   const titles = new Map(Object.entries(texts).map(([name, text]) => [`%${name}%`, text]));
   const described = <Entry extends { readonly command: string }>(entry: Entry) => {

@@ -6,21 +6,21 @@ import { Lab, notifyOfProblems, sharedCommands, TourGuide } from "../../commands
 import { WebCourse } from "./course/course.ts";
 import { LandingPage } from "./landing/landing-page.ts";
 import { installDeepLinks } from "./link/links.ts";
-import { offerMenusAndKeys } from "./menus/menus.ts";
+import { installMenusAndKeys } from "./menus/menus.ts";
 import { downloadPicture } from "./pictures/download-picture.ts";
-import { addSavedRuns, showEmbeddedRun } from "./saved/saved-runs.ts";
+import { registerSavedRunCommands, showEmbeddedRun } from "./saved/saved-runs.ts";
 import { WebScenarios } from "./scenarios/scenarios.ts";
 import { tourButton } from "./scenarios/tour-button.ts";
 import { acceptDroppedFiles } from "./ui/dropped-files.ts";
 import { WebHost } from "./ui/host.ts";
 import { embeddedAssetText } from "./ui/embedded-assets.ts";
 import { addStyles } from "./ui/styles.ts";
-import { showReady } from "./ui/unready.ts";
-import { offerLicences } from "./window/licences.ts";
+import { markPageReady } from "./ui/load-status.ts";
+import { addLicencesMenuItem } from "./window/licences.ts";
 import { PanelInFrame } from "./window/panel.ts";
 import type { WebContext } from "./window/web-context.ts";
 import { Shell } from "./window/shell.ts";
-import { neverEmpty, offerSimulation } from "./window/simulation.ts";
+import { addSimulationButtons, withFallbackSimulation } from "./window/simulation.ts";
 
 addStyles(document, embeddedAssetText("shell.css"));
 acceptDroppedFiles(document);
@@ -30,17 +30,17 @@ const lab = new Lab();
 const panel = new PanelInFrame(shell, lab, host);
 const context: WebContext = { host, lab, panel, shell };
 notifyOfProblems(context);
-offerSimulation(context);
+addSimulationButtons(context);
 const course = new WebCourse(context);
 const guide = new TourGuide(panel, () => void course.guide.playedToEnd("tour"));
-host.offer(neverEmpty(sharedCommands(guide)), context);
+host.offer(withFallbackSimulation(sharedCommands(guide)), context);
 const scenarios = new WebScenarios(context, course.guide);
 for (const item of [tourButton(context, guide), scenarios.section, course.section]) shell.add(item);
 const door = new LandingPage(context);
-addSavedRuns(context);
-offerMenusAndKeys(context);
+registerSavedRunCommands(context);
+installMenusAndKeys(context);
 host.offer({ "raftLab.exportPicture": downloadPicture }, context);
-showReady();
+markPageReady();
 
 installDeepLinks(context, {
   guide,
@@ -51,4 +51,4 @@ installDeepLinks(context, {
   showLandingPage: () => door.open(),
   showOwnRun: () => showEmbeddedRun(context),
 });
-offerLicences(context);
+addLicencesMenuItem(context);

@@ -1,7 +1,7 @@
 import { html, render } from "lit";
 import type { ShownRun } from "../../../commands/index.ts";
 import type { WebContext } from "../window/web-context.ts";
-import { startOpening, startSeeded } from "../window/simulation.ts";
+import { startDefaultSimulation, startSeededSimulation } from "../window/simulation.ts";
 import { landingPicture } from "./landing-picture.ts";
 
 /** With this seed, node1 is the only candidate. After these events, it has asked for votes. */
@@ -21,7 +21,7 @@ export class LandingPage {
     render(
       [
         button(host.t("Take the tour · 7 min"), () => host.execute("raftLab.startTour"), "primary"),
-        button(host.t("Play with a cluster"), () => startOpening(context)),
+        button(host.t("Play with a cluster"), () => startDefaultSimulation(context)),
         button(host.t("Solve a puzzle"), () => host.execute("raftLab.practise")),
       ],
       shell.door.ways,
@@ -38,7 +38,7 @@ export class LandingPage {
 
   async open(): Promise<void> {
     const { host, lab, panel, shell } = this.#context;
-    await startSeeded(doorCluster, this.#context);
+    await startSeededSimulation(doorCluster, this.#context);
     const shown = lab.runs.of(panel.run);
     if (shown === undefined) return;
     this.#shown = shown;

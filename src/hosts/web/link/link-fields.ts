@@ -18,7 +18,7 @@ export const countFieldSchema = v.pipe(v.string(), v.digits(), v.toNumber(), v.s
 export const nameFieldSchema = v.pipe(v.string(), v.maxLength(100), v.slug());
 
 /** Splits a text at a sign, and decodes the pieces. */
-export function splitAt<Output>(sign: string, pieces: v.GenericSchema<unknown, Output>) {
+export function delimitedSchema<Output>(sign: string, pieces: v.GenericSchema<unknown, Output>) {
   const split = v.transform((whole: string): unknown => whole.split(sign));
   return v.pipe(v.string(), split, pieces);
 }
@@ -52,7 +52,7 @@ const action: v.GenericSchema<unknown, Action> = v.union([
   form([is("transfer"), node], ([kind, to]) => ({ kind, to })),
   form([is("cutLink", "healLink"), node, node], ([kind, from, to]) => ({ kind, from, to })),
   v.pipe(
-    v.tupleWithRest([is("partition")], splitAt(".", v.array(node))),
+    v.tupleWithRest([is("partition")], delimitedSchema(".", v.array(node))),
     v.transform(([kind, ...groups]) => ({ kind, groups })),
   ),
   form([is("disturb"), anyNode, anyNode, amount, amount, amount], (words) => {
@@ -78,10 +78,10 @@ const action: v.GenericSchema<unknown, Action> = v.union([
 
 /** `5230:crash:n3` is at 5,230 ms, before all that is due then. `5230s2:…` is after two such steps. */
 export const timedActionFieldSchema: v.GenericSchema<unknown, TimedAction> = v.pipe(
-  splitAt(":", v.array(v.string())),
+  delimitedSchema(":", v.array(v.string())),
   v.transform(([position, ...words]): unknown => [position, words]),
   form(
-    [splitAt("s", v.strictTuple([amount, v.optional(count, "0")])), action],
+    [delimitedSchema("s", v.strictTuple([amount, v.optional(count, "0")])), action],
     ([[time, stepsAtTime], done]) => ({ time, stepsAtTime, action: done }),
   ),
 );
@@ -135,7 +135,7 @@ function wordsOf(done: Action): readonly (string | number | null)[] {
   }
 }
 
-export const selectionFieldSchema: v.GenericSchema<unknown, Selection> = splitAt(
+export const selectionFieldSchema: v.GenericSchema<unknown, Selection> = delimitedSchema(
   ":",
   v.union([
     form([is("node"), node], ([kind, id]) => ({ kind, node: id })),

@@ -3,11 +3,11 @@ import { clusterSizes, isRule, maxSeed, timingNames } from "../../../commands/in
 import {
   amountFieldSchema,
   countFieldSchema,
+  delimitedSchema,
   nameFieldSchema,
   selectionFieldSchema,
   serializeSelection,
   serializeTimedAction,
-  splitAt,
   timedActionFieldSchema,
 } from "./link-fields.ts";
 
@@ -33,7 +33,7 @@ const flag = v.pipe(
 );
 const exerciseId = v.pipe(v.string(), v.nonEmpty(), v.maxLength(200));
 const pastMoment = v.pipe(
-  splitAt(":", v.strictTuple([countFieldSchema, v.optional(amountFieldSchema, "0")])),
+  delimitedSchema(":", v.strictTuple([countFieldSchema, v.optional(amountFieldSchema, "0")])),
   v.transform(([seq, time]) => ({ seq, time })),
 );
 
@@ -54,8 +54,8 @@ const fields = v.partial(
     nodes: v.pipe(countFieldSchema, v.values(clusterSizes)),
     timing: v.pipe(v.string(), v.values(timingNames)),
     lossy: flag,
-    without: splitAt(",", v.array(v.pipe(v.string(), v.check(isRule)))),
-    do: splitAt(",", v.array(timedActionFieldSchema)),
+    without: delimitedSchema(",", v.array(v.pipe(v.string(), v.check(isRule)))),
+    do: delimitedSchema(",", v.array(timedActionFieldSchema)),
     select: selectionFieldSchema,
     slide: flag,
     play: flag,

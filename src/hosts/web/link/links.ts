@@ -1,12 +1,12 @@
 import type { Run } from "../../../run/index.ts";
 import type { WebContext } from "../window/web-context.ts";
-import { startOpening } from "../window/simulation.ts";
+import { startDefaultSimulation } from "../window/simulation.ts";
 import { lastLocation, rememberLocation } from "./last-location.ts";
 import { PageAddress, type AddressContext, type BrowserHistory } from "./page-address.ts";
 import { serializeLink } from "./link.ts";
 
 /** What links need of the other features. */
-export interface LinkedFeatures extends Pick<
+export interface DeepLinkDependencies extends Pick<
   AddressContext,
   "guide" | "lessonOf" | "showTask" | "showLandingPage"
 > {
@@ -20,7 +20,7 @@ export interface LinkedFeatures extends Pick<
 }
 
 /** Shows what the address holds, keeps the address current, and offers to copy it. */
-export function installDeepLinks(context: WebContext, features: LinkedFeatures): void {
+export function installDeepLinks(context: WebContext, features: DeepLinkDependencies): void {
   const { host, panel, shell } = context;
   let packed: Run | undefined;
   const address = new PageAddress(
@@ -38,7 +38,7 @@ export function installDeepLinks(context: WebContext, features: LinkedFeatures):
         const exercise = features.exercise();
         return exercise === undefined ? "notInPage" : { [exercise.kind]: exercise.id };
       },
-      startSimulation: () => startOpening(context),
+      startSimulation: () => startDefaultSimulation(context),
       lastLocation: lastLocation(),
       isSlide: () => shell.isSlide,
       showAsSlide: (isSlide) => shell.showAsSlide(isSlide),

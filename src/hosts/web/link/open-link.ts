@@ -10,7 +10,7 @@ import { rules } from "../../../raft/index.ts";
 import type { Run } from "../../../run/index.ts";
 import type { Translate } from "../../../views/wording/index.ts";
 import { fingerprint } from "./fingerprint.ts";
-import { rootOf, startLinkOf, type LinkContext } from "./link-of.ts";
+import { createLinkToStart, rootRunOf, type LinkContext } from "./create-link.ts";
 import {
   defaultLinkNodeCount,
   linkLimits,
@@ -19,7 +19,7 @@ import {
   type LinkProblem,
 } from "./link.ts";
 
-export interface LinkOpening {
+export interface OpenLinkOptions {
   readonly signal: AbortSignal;
   /** After Back or Forward: the name of the run that the page showed at this address. */
   readonly runName?: string | undefined;
@@ -29,7 +29,7 @@ export interface LinkOpening {
 export async function openLink(
   link: Link,
   context: LinkContext,
-  opening: LinkOpening,
+  opening: OpenLinkOptions,
 ): Promise<boolean> {
   const { host, panel } = context;
   const exercise = link.puzzle ?? link.questions;
@@ -137,7 +137,7 @@ async function showWatched({ lesson, tour, beat }: Link, context: LinkContext): 
 async function showSimulation(
   link: Link & { readonly seed: number },
   context: LinkContext,
-  { signal, runName }: LinkOpening,
+  { signal, runName }: OpenLinkOptions,
 ): Promise<Shown> {
   const { host, lab, panel } = context;
   const name = runName ?? host.t("Simulation {0}", link.seed);
@@ -189,7 +189,7 @@ async function startFor(
     const isUnreliable = link.lossy === true;
     return { kind: "new", seed, size, speed: null, timing, isUnreliable, without };
   }
-  if (replaces !== undefined) return { kind: "branch", of: rootOf(replaces).run, seq, seed };
+  if (replaces !== undefined) return { kind: "branch", of: rootRunOf(replaces).run, seq, seed };
   if ((await showWatched(link, context)) === "failed") return undefined;
   const { run, session } = context.panel;
   // The user finds the original run at the place where the branch begins.
@@ -200,7 +200,7 @@ async function startFor(
 function beginsAs(run: Run, link: Link, context: LinkContext): boolean {
   const { lesson, tour, beat, branch, seed, nodes, timing, lossy, without } = link;
   const wanted = { lesson, tour, beat, branch, seed, nodes, timing, lossy, without };
-  return serializeLink(startLinkOf(run, context) ?? {}) === serializeLink(wanted);
+  return serializeLink(createLinkToStart(run, context) ?? {}) === serializeLink(wanted);
 }
 
 /** The link of a running cluster ends with a pause that the cluster itself never had. */

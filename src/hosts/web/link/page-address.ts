@@ -2,13 +2,19 @@ import type { Action } from "../../../cluster/index.ts";
 import type { Run } from "../../../run/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { PanelSession } from "../../../views/presenter/index.ts";
-import { linkAt, linkOf, startLinkOf, type LinkContext, type NoLink } from "./link-of.ts";
+import {
+  createLink,
+  createLinkToMoment,
+  createLinkToStart,
+  type LinkContext,
+  type NoLinkReason,
+} from "./create-link.ts";
 import { namesNoRun, readLink, serializeLink, type Link } from "./link.ts";
 import { openLink, linkProblemText } from "./open-link.ts";
 
 export interface AddressContext extends LinkContext {
   /** The link of the exercise, while the practice is in front. */
-  readonly exercise: () => Link | NoLink | undefined;
+  readonly exercise: () => Link | NoLinkReason | undefined;
   /** Shows the teacher's task. Returns false if the page has none. */
   readonly showTask: () => Promise<boolean>;
   /** Where the visitor was before the page was loaded; undefined for a new visitor. */
@@ -63,7 +69,7 @@ export class PageAddress {
   }
 
   /** The link to what the page shows now. */
-  get link(): Link | NoLink {
+  get link(): Link | NoLinkReason {
     return this.#linkOf(this.#see());
   }
 
@@ -156,7 +162,7 @@ export class PageAddress {
       this.#write("replace", this.#linkOf(before), before);
     const { shown, actions } = now;
     const isStarting = shown?.session.runs === true && actions.length === 0;
-    const start = isStarting ? startLinkOf(shown.run, this.#context) : undefined;
+    const start = isStarting ? createLinkToStart(shown.run, this.#context) : undefined;
     this.#write("push", start ?? this.#linkOf(now), now);
   }
 
@@ -166,7 +172,7 @@ export class PageAddress {
     if (now.shown !== undefined && index !== -1) {
       // So Back takes the action back.
       const { run, session } = now.shown;
-      const earlier = linkAt(
+      const earlier = createLinkToMoment(
         { run, at: "end", selection: session.selection, before: index },
         this.#context,
       );
@@ -206,8 +212,8 @@ export class PageAddress {
     };
   }
 
-  #linkOf({ shown }: PageState): Link | NoLink {
-    if (shown !== undefined) return linkOf(shown.run, shown.session, this.#context);
+  #linkOf({ shown }: PageState): Link | NoLinkReason {
+    if (shown !== undefined) return createLink(shown.run, shown.session, this.#context);
     return this.#context.exercise() ?? "notInPage";
   }
 
@@ -216,7 +222,7 @@ export class PageAddress {
   }
 
   /** What no link can hold gets an address without one. */
-  #write(how: "push" | "replace", link: Link | NoLink, seen: PageState): void {
+  #write(how: "push" | "replace", link: Link | NoLinkReason, seen: PageState): void {
     const isNone = typeof link === "string" || namesNoRun(link);
     const text = isNone ? "" : serializeLink({ ...link, slide: seen.isSlide });
     this.#entries.write(how, text, this.#nameOf(seen));

@@ -1,6 +1,6 @@
 import { html, render } from "lit";
 import { inEnglish as t } from "../../../views/wording/sentences/index.ts";
-import type { MenuItem } from "./contributed.ts";
+import type { MenuItem } from "./contributions.ts";
 
 /** The least distance between the menu and the edge of its page, in pixels. */
 const edge = 4;

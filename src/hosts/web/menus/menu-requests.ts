@@ -15,14 +15,14 @@ const longPress = { millis: 500, slack: 10 };
 /** Listens for a right click, the menu key and a long press. `open` returns false if there is no menu. */
 export function onMenuRequest(page: Document, open: (request: MenuRequest) => boolean): void {
   page.addEventListener("contextmenu", (event) => {
-    const about = aboutOf(elementOf(event, page));
+    const about = aboutOf(eventTargetElement(event, page));
     // Selected words keep the browser's menu, which can copy them.
     if (about["preventDefaultContextMenuItems"] === false) return;
     if (open({ about, x: event.clientX, y: event.clientY })) event.preventDefault();
   });
   // A Mac sends no `contextmenu` for these keys.
   page.addEventListener("keydown", (event) => {
-    const element = elementOf(event, page);
+    const element = eventTargetElement(event, page);
     const isMenuKey = event.key === "ContextMenu" || (event.key === "F10" && event.shiftKey);
     if (!isMenuKey || element === null) return;
     const { left, top, width, height } = element.getBoundingClientRect();
@@ -31,7 +31,7 @@ export function onMenuRequest(page: Document, open: (request: MenuRequest) => bo
   });
   // Safari sends none for a finger.
   page.addEventListener("pointerdown", (down) => {
-    const element = elementOf(down, page);
+    const element = eventTargetElement(down, page);
     if (down.pointerType === "mouse" || !down.isPrimary || element === null) return;
     // A message may have arrived before the press is long.
     const about = aboutOf(element);
@@ -64,7 +64,10 @@ function afterLongPress(down: PointerEvent, page: Document, pressed: () => void)
 }
 
 /** The target of an event. A frame has its own class of elements. */
-export function elementOf({ target }: Event, { defaultView: view }: Document): Element | null {
+export function eventTargetElement(
+  { target }: Event,
+  { defaultView: view }: Document,
+): Element | null {
   return view !== null && target instanceof view.Element ? target : null;
 }
 

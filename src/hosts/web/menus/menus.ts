@@ -3,15 +3,20 @@ import { currentContextKeys } from "../../../commands/index.ts";
 import { showDialog } from "../ui/dialog.ts";
 import type { WebContext } from "../window/web-context.ts";
 import { chooseInMenu } from "./context-menu.ts";
-import { boundTo, keyList, menuGroups, type Contributed } from "./contributed.ts";
-import { elementOf, onMenuRequest, type MenuRequest } from "./menu-requests.ts";
+import {
+  findKeybinding,
+  listKeybindings,
+  menuGroups,
+  type PanelContributions,
+} from "./contributions.ts";
+import { eventTargetElement, onMenuRequest, type MenuRequest } from "./menu-requests.ts";
 import type { ContextValues } from "./when-clause.ts";
 
 /** tools/web-page.ts puts the value into the script. */
-declare const contributedToPanel: Contributed;
+declare const contributedToPanel: PanelContributions;
 
 /** Gives the panel the context menus and the keys that it has in VS Code. */
-export function offerMenusAndKeys(context: WebContext): void {
+export function installMenusAndKeys(context: WebContext): void {
   const { host, panel, shell } = context;
   shell.add({
     area: "menu",
@@ -30,7 +35,7 @@ export function offerMenusAndKeys(context: WebContext): void {
 }
 
 /** Only the commands that this page has. */
-function offered({ host }: WebContext): Contributed {
+function offered({ host }: WebContext): PanelContributions {
   const { items, keys } = contributedToPanel;
   const isHere = ({ command }: { readonly command: string }) => host.has(command);
   return { items: items.filter(isHere), keys: keys.filter(isHere) };
@@ -67,9 +72,10 @@ function listenForKeys(page: Document, context: WebContext): void {
     const field = "input, textarea, select";
     // The space bar presses a button.
     const taker = event.key === " " ? `${field}, button, summary` : field;
-    if (event.defaultPrevented || isCovered || elementOf(event, page)?.closest(taker)) return;
+    if (event.defaultPrevented || isCovered || eventTargetElement(event, page)?.closest(taker))
+      return;
     if (event.key === "Escape") context.shell.showAsSlide(false);
-    const bound = boundTo(event, offered(context), contextsOfPage(context));
+    const bound = findKeybinding(event, offered(context), contextsOfPage(context));
     if (bound === undefined) return;
     event.preventDefault();
     const { command, args } = bound;
@@ -79,7 +85,7 @@ function listenForKeys(page: Document, context: WebContext): void {
 
 function keyTable(context: WebContext) {
   const { t } = context.host;
-  const rows = keyList(offered(context)).map(({ title, keys }) => {
+  const rows = listKeybindings(offered(context)).map(({ title, keys }) => {
     return html`<div>
       <dt>${title}</dt>
       <dd>${keys.map((key) => html`<kbd>${key}</kbd>`)}</dd>

@@ -28,7 +28,7 @@ import { readEmbeddedPageData } from "../ui/embedded-page-data.ts";
 import type { WebContext } from "../window/web-context.ts";
 
 /** Lets the user open a run from a file, and save the run on the panel as a download. */
-export function addSavedRuns(context: WebContext): void {
+export function registerSavedRunCommands(context: WebContext): void {
   const { host, shell } = context;
   host.offer(
     { "raftLab.openRun": () => openChosen(context), "raftLab.saveRun": () => downloadRun(context) },
@@ -131,10 +131,10 @@ async function downloadRun({ host, panel: { run, session } }: WebContext): Promi
   return await saveWithProgress(host, name, async (options) => {
     const written = wholeRun(run.history, runMetadataOf(run), session?.bookmarks.items);
     const pieces: string[] = [];
-    const pace = new Pace();
+    const slicer = new Pace();
     for (const piece of withWriteProgress(written, options)) {
       pieces.push(piece);
-      if (pace.isOver) await pace.rest();
+      if (slicer.isOver) await slicer.rest();
     }
     // For a type that it knows, a browser would add its ending to the name.
     download(name, "application/octet-stream", new Blob(pieces));

@@ -36,7 +36,7 @@ export class WebScenarios {
     this.#context = context;
     this.#practice = practice;
     const play = (raw: unknown) =>
-      typeof raw === "string" ? this.#playBrought(raw) : this.#choose();
+      typeof raw === "string" ? this.#playBundled(raw) : this.#choose();
     host.offer({ "raftLab.playScenario": play }, context);
     this.section = {
       area: "sections",
@@ -58,18 +58,18 @@ export class WebScenarios {
   }
 
   async #choose(): Result {
-    const brought = Array.from(broughtTexts(), ([name, text]) => {
+    const bundled = Array.from(bundledTexts(), ([name, text]) => {
       return { name, title: name, shows: "", ...scenarioHeadings(text) };
     });
-    const chosen = await pickScenario([], brought, this.#context.host);
-    if (chosen !== null) return chosen && (await this.#playBrought(chosen.name));
+    const chosen = await pickScenario([], bundled, this.#context.host);
+    if (chosen !== null) return chosen && (await this.#playBundled(chosen.name));
     const file = await chooseFile([".raft"]);
     return file && (await this.#playFile(file));
   }
 
-  async #playBrought(name: string): Result {
+  async #playBundled(name: string): Result {
     const { host } = this.#context;
-    const text = broughtTexts().get(name);
+    const text = bundledTexts().get(name);
     if (text === undefined) return host.refuse(host.t("There is no lesson “{0}”.", name));
     return await this.#play(`${name}.raft`, text, name);
   }
@@ -81,7 +81,7 @@ export class WebScenarios {
     return await this.#play(file.name, textOfUserFile(new Uint8Array(await file.arrayBuffer())));
   }
 
-  async #play(name: string, text: string, brought?: string): Result {
+  async #play(name: string, text: string, bundled?: string): Result {
     // A long scenario must not appear later, in place of the one that the user has chosen since.
     this.#running.abort();
     const { signal: replaced } = (this.#running = new AbortController());
@@ -92,12 +92,12 @@ export class WebScenarios {
           text,
           open: async (task, cancelled) => {
             const run = new Run(scenarioSource(task), { retention: { keep: task.keep } });
-            if (brought !== undefined) this.#names.set(run, brought);
+            if (bundled !== undefined) this.#names.set(run, bundled);
             return { ...(await run.start(AbortSignal.any([cancelled, replaced]))), run };
           },
           openPuzzle: (level) => this.#practice.openFile(name, text, level),
           playedToEnd: () => {
-            if (brought !== undefined) void this.#practice.playedToEnd(brought);
+            if (bundled !== undefined) void this.#practice.playedToEnd(bundled);
           },
         },
         this.#context,
@@ -109,7 +109,7 @@ export class WebScenarios {
   }
 }
 
-function broughtTexts(): ReadonlyMap<string, string> {
+function bundledTexts(): ReadonlyMap<string, string> {
   const texts: unknown = JSON.parse(embeddedAssetText("scenarios.json"));
   return new Map(Object.entries(v.parse(v.record(v.string(), v.string()), texts)));
 }

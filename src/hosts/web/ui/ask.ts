@@ -13,7 +13,7 @@ import { showDialog } from "./dialog.ts";
 import { icon } from "./icon.ts";
 import { headingRow, matchingItems, moveInList, rowTexts } from "./pick-list.ts";
 
-// Questions to the user. Each answers undefined if the user closes it without an answer.
+// Questions to the user. Each returns undefined if the user closes it without an answer.
 
 /** A list with more items has a field that filters it. */
 const maxWithoutFilter = 10;
@@ -136,7 +136,7 @@ export function enterText(options: TextInputOptions): Promise<TextInputResult | 
   return answered;
 }
 
-export async function isConfirmed({ question, detail, yes }: Confirmation): Promise<boolean> {
+export async function showConfirmDialog({ question, detail, yes }: Confirmation): Promise<boolean> {
   const answered = await showDialog<true>(question, (answer) => {
     return html`<p class="prompt">${detail}</p>
       <div class="buttons">

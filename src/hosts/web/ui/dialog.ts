@@ -9,7 +9,7 @@ export type DialogContent<Answer> = (
 ) => TemplateResult;
 
 /**
- * Shows a dialog until it has an answer. Answers undefined if the user closes it. The element with `autofocus`
+ * Shows a dialog until it has an answer. Returns undefined if the user closes it. The element with `autofocus`
  * gets the focus.
  */
 export function showDialog<Answer>(

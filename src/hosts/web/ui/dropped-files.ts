@@ -2,12 +2,12 @@ import { inEnglish as t } from "../../../views/wording/sentences/index.ts";
 import { showNotice } from "./notices.ts";
 
 /** Opens a file. Returns false, and tells the user nothing, if the file is not of its kind. */
-export type FileTaker = (file: File) => boolean | Promise<boolean>;
+export type DroppedFileHandler = (file: File) => boolean | Promise<boolean>;
 
-const takers: FileTaker[] = [];
+const takers: DroppedFileHandler[] = [];
 
 /** Offers each dropped file to `take`, unless a taker that was added earlier has taken it. */
-export function onDroppedFile(take: FileTaker): void {
+export function onDroppedFile(take: DroppedFileHandler): void {
   takers.push(take);
 }
 

@@ -7,7 +7,7 @@ import {
   type Refused,
 } from "../../../commands/index.ts";
 import { inEnglish } from "../../../views/wording/sentences/index.ts";
-import { chooseOne, chooseOrType, chooseSome, enterText, isConfirmed } from "./ask.ts";
+import { chooseOne, chooseOrType, chooseSome, enterText, showConfirmDialog } from "./ask.ts";
 import { showDialog } from "./dialog.ts";
 import { showNotice, type ShownNotice } from "./notices.ts";
 
@@ -29,7 +29,7 @@ export class WebHost implements Host {
   readonly pickSome = chooseSome;
   readonly pickOrType = chooseOrType;
   readonly askText = enterText;
-  readonly confirmed = isConfirmed;
+  readonly confirmed = showConfirmDialog;
   readonly output = console;
 
   /** Adds commands that `execute` can carry out. */

@@ -1,7 +1,7 @@
 import { acceptDroppedFiles } from "./dropped-files.ts";
 import { embeddedAssetText } from "./embedded-assets.ts";
 import { addStyles } from "./styles.ts";
-import { showUnready } from "./unready.ts";
+import { showLoadFailure } from "./load-status.ts";
 
 export interface FrameOptions {
   /** The name of the page's folder in `views`. */
@@ -25,7 +25,7 @@ export class PageFrame {
       this.element.addEventListener("load", () => {
         const page = this.element.contentDocument;
         // A sandbox without `allow-same-origin` keeps each frame apart from the page around it.
-        if (page === null) return showUnready();
+        if (page === null) return showLoadFailure();
         page.title = title;
         addStyles(page, embeddedAssetText(`${name}.css`));
         acceptDroppedFiles(page);
@@ -34,7 +34,7 @@ export class PageFrame {
         const textContent = embeddedAssetText(`${name}.js`);
         page.body.append(Object.assign(page.createElement("script"), { textContent }));
         if (hasRun) resolve(page);
-        else showUnready();
+        else showLoadFailure();
       });
     });
   }

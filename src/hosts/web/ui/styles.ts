@@ -1,5 +1,5 @@
 import { embeddedAssetText } from "./embedded-assets.ts";
-import { showUnready } from "./unready.ts";
+import { showLoadFailure } from "./load-status.ts";
 
 /** The classes that VS Code gives to the body of a webview, and when. */
 const looks = {
@@ -12,7 +12,7 @@ export function addStyles(page: Document, own: string): void {
   for (const textContent of [embeddedAssetText("shared.css"), own]) {
     const style = Object.assign(page.createElement("style"), { textContent });
     page.head.append(style);
-    if (style.sheet === null) showUnready();
+    if (style.sheet === null) showLoadFailure();
   }
   page.body.classList.add("in-browser");
   for (const [name, query] of Object.entries(looks)) {

@@ -3,7 +3,7 @@ import { showDialog } from "../ui/dialog.ts";
 import { embeddedAssetText } from "../ui/embedded-assets.ts";
 import type { WebContext } from "./web-context.ts";
 
-export function offerLicences({ host, shell }: WebContext): void {
+export function addLicencesMenuItem({ host, shell }: WebContext): void {
   const label = host.t("Licences");
   const text = () => html`<pre tabindex="0" autofocus>${embeddedAssetText("notices.txt")}</pre>`;
   shell.add({ area: "menu", label, icon: "info", press: () => showDialog(label, text) });

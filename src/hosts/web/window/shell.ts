@@ -5,7 +5,7 @@ import { icon } from "../ui/icon.ts";
 import { extensionHintText, hideMenu, topBar, type BarItem } from "./bar.ts";
 import { magnification } from "./magnify.ts";
 
-export type Front = "panel" | "practice";
+export type ActiveFrame = "panel" | "practice";
 
 /** The page around the frames: the bar, the warnings below it, and a place for each frame. */
 export class Shell {
@@ -13,7 +13,7 @@ export class Shell {
   readonly #header = document.createElement("header");
   readonly #items: BarItem[] = [];
   readonly #warnings = new Set<{ readonly text: string }>();
-  #front: Front = "panel";
+  #front: ActiveFrame = "panel";
   #isSlide = false;
 
   /** Where a feature puts its frame. The course's outline is shown together with the practice. */
@@ -48,7 +48,7 @@ export class Shell {
     this.refresh();
   }
 
-  get front(): Front {
+  get front(): ActiveFrame {
     return this.#front;
   }
 
@@ -57,7 +57,7 @@ export class Shell {
     return this.#isSlide;
   }
 
-  toFront(front: Front): void {
+  toFront(front: ActiveFrame): void {
     if (front === this.#front) return;
     this.#front = front;
     this.refresh();

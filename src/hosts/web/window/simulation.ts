@@ -8,12 +8,12 @@ import type { WebContext } from "./web-context.ts";
 const opening = { size: 5, seed: 383, events: 12 };
 
 /** Starts the simulation that the page shows unless the visitor chooses another. */
-export function startOpening(context: WebContext): Promise<void> {
-  return startSeeded(opening, context);
+export function startDefaultSimulation(context: WebContext): Promise<void> {
+  return startSeededSimulation(opening, context);
 }
 
 /** Starts a simulation that has had its first `events` already. */
-export async function startSeeded(
+export async function startSeededSimulation(
   { size, seed, events }: typeof opening,
   context: WebContext,
 ): Promise<void> {
@@ -33,7 +33,7 @@ export async function startSeeded(
 }
 
 /** Adds the ways to a simulation to the bar. */
-export function offerSimulation(context: WebContext): void {
+export function addSimulationButtons(context: WebContext): void {
   const { host, lab, panel, shell } = context;
   shell.add({
     area: "sections",
@@ -43,7 +43,7 @@ export function offerSimulation(context: WebContext): void {
     press: () => {
       const shown =
         lab.runs.of(lab.run) ?? lab.runs.all.findLast(({ running }) => running !== null);
-      return shown === undefined ? startOpening(context) : panel.showRun(shown);
+      return shown === undefined ? startDefaultSimulation(context) : panel.showRun(shown);
     },
   });
   shell.add({
@@ -57,7 +57,7 @@ export function offerSimulation(context: WebContext): void {
 const closing = ["closeSimulation", "closeScenario", "closeRun", "endTour"];
 
 /** The same commands, but one that closes the last run starts a new simulation. So the page is never empty. */
-export function neverEmpty(
+export function withFallbackSimulation(
   commands: Readonly<Record<string, CommandHandler<WebContext>>>,
 ): Readonly<Record<string, CommandHandler<WebContext>>> {
   const changed = closing.map((name) => {
@@ -66,7 +66,7 @@ export function neverEmpty(
       await commands[id]?.(raw, context, isByHand);
       if (context.panel.run !== undefined) return;
       const other = context.lab.runs.all.at(-1);
-      if (other === undefined) await startOpening(context);
+      if (other === undefined) await startDefaultSimulation(context);
       else context.panel.showRun(other);
     };
     return [id, close] as const;

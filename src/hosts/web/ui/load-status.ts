@@ -4,12 +4,12 @@
 let isBroken = !CSS.supports("color", "light-dark(#000, #fff)") || !("popover" in document.body);
 
 /** Call this when the page is put together. */
-export function showReady(): void {
+export function markPageReady(): void {
   document.getElementById("unready")?.toggleAttribute("hidden", !isBroken);
 }
 
 /** Call this if the browser has refused a part of the file, for example because the part no longer has its hash. */
-export function showUnready(): void {
+export function showLoadFailure(): void {
   isBroken = true;
-  showReady();
+  markPageReady();
 }

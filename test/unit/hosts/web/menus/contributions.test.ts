@@ -2,11 +2,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { computeContextKeys } from "../../../../../src/commands/lab/context-keys.ts";
 import {
-  boundTo,
-  keyList,
+  findKeybinding,
+  listKeybindings,
   menuGroups,
   type PressedKey,
-} from "../../../../../src/hosts/web/menus/contributed.ts";
+} from "../../../../../src/hosts/web/menus/contributions.ts";
 import { contributedToPanel } from "../../../../../tools/web-menus.ts";
 import { viewOf } from "../../../commands/cluster/three-nodes.ts";
 
@@ -34,7 +34,7 @@ function commandOf(pressed: Partial<PressedKey>, contexts: object = {}) {
     altKey: false,
     metaKey: false,
   };
-  const bound = boundTo({ ...alone, ...pressed }, contributed, { ...live, ...contexts });
+  const bound = findKeybinding({ ...alone, ...pressed }, contributed, { ...live, ...contexts });
   return bound?.command.replace("raftLab.", "");
 }
 
@@ -87,7 +87,9 @@ test("a key with Ctrl, Alt or the command key stays the browser's", () => {
 });
 
 test("the list names each command once, with all its keys", () => {
-  const previous = keyList(contributed).filter(({ title }) => title.includes("Previous Major"));
+  const previous = listKeybindings(contributed).filter(({ title }) =>
+    title.includes("Previous Major"),
+  );
   assert.deepEqual(
     previous.map(({ keys }) => keys),
     [[":", "Shift+E"]],

@@ -2,7 +2,7 @@ import { grouped } from "../../../platform/index.ts";
 import { clauseHolds, type ContextValues } from "./when-clause.ts";
 
 /** What package.json contributes to the panel. tools/web-menus.ts takes it from there. */
-export interface Contributed {
+export interface PanelContributions {
   readonly items: readonly ContributedItem[];
   readonly keys: readonly ContributedKey[];
 }
@@ -32,7 +32,7 @@ export interface MenuItem {
 
 /** The groups of a context menu, in VS Code's order. */
 export function menuGroups(
-  { items }: Contributed,
+  { items }: PanelContributions,
   contexts: ContextValues,
 ): readonly (readonly MenuItem[])[] {
   const shown = items
@@ -51,9 +51,9 @@ export type PressedKey = Readonly<
 >;
 
 /** What a key does now. With Ctrl, Alt or the command key, it is the browser's. */
-export function boundTo(
+export function findKeybinding(
   pressed: PressedKey,
-  { keys }: Contributed,
+  { keys }: PanelContributions,
   contexts: ContextValues,
 ): ContributedKey | undefined {
   if (pressed.ctrlKey || pressed.altKey || pressed.metaKey) return undefined;
@@ -75,7 +75,7 @@ function nameOf({ key, code, shiftKey }: PressedKey): string {
 }
 
 /** Each command with its keys, as the user reads them. */
-export function keyList({ keys }: Contributed) {
+export function listKeybindings({ keys }: PanelContributions) {
   const capital = (part: string) => part.charAt(0).toUpperCase() + part.slice(1);
   const spelt = (key: string) => (key === "shift+;" ? ":" : key.split("+").map(capital).join("+"));
   return [...grouped(keys, ({ title }) => title)].map(([title, same]) => {

@@ -19,10 +19,14 @@ export interface LinkContext extends CommandContext {
   readonly showPacked: () => Promise<boolean>;
 }
 
-export type NoLink = "notInPage" | "tooLarge";
+export type NoLinkReason = "notInPage" | "tooLarge";
 
 /** The link to the moment that a session shows of its run. */
-export function linkOf(run: Run, session: PanelSession, context: LinkContext): Link | NoLink {
+export function createLink(
+  run: Run,
+  session: PanelSession,
+  context: LinkContext,
+): Link | NoLinkReason {
   const { seq, selection } = session;
   const { history } = run;
   const start = watchedStartOf(run, context);
@@ -30,11 +34,12 @@ export function linkOf(run: Run, session: PanelSession, context: LinkContext): L
   if (start?.beat !== undefined) return start;
   const isAtBeat = start?.lesson !== undefined && session.beats.isThere;
   const beat = isAtBeat ? session.beats.at + 1 : undefined;
-  if (seq === history.count) return linkAt({ run, at: "end", selection, beat }, context);
+  if (seq === history.count)
+    return createLinkToMoment({ run, at: "end", selection, beat }, context);
   // A tenth of a millisecond moves no message visibly.
   const time = Math.floor(session.time * 10) / 10;
   const at = { seq, time: time > history.timeAt(seq) ? time : 0 };
-  return linkAt({ run, at, selection, beat }, context);
+  return createLinkToMoment({ run, at, selection, beat }, context);
 }
 
 interface Wanted {
@@ -47,11 +52,11 @@ interface Wanted {
   readonly before?: number;
 }
 
-export function linkAt(
+export function createLinkToMoment(
   { run, at, selection, beat, before }: Wanted,
   context: LinkContext,
-): Link | NoLink {
-  const start = startLinkOf(run, context);
+): Link | NoLinkReason {
+  const start = createLinkToStart(run, context);
   if (start === undefined) return "notInPage";
   const { history } = run;
   const cluster = context.lab.runs.of(run)?.running?.cluster;
@@ -72,7 +77,7 @@ export function linkAt(
 const pauseAction = { kind: "pause" } as const;
 
 /** The link to the start of a run. Undefined if the page cannot make the run again, as for a dropped file. */
-export function startLinkOf(run: Run, context: LinkContext): Link | undefined {
+export function createLinkToStart(run: Run, context: LinkContext): Link | undefined {
   const shown = context.lab.runs.of(run);
   const options = shown?.running?.cluster.recipe?.options;
   if (shown === undefined || options === undefined) return watchedStartOf(run, context);
@@ -89,7 +94,7 @@ export function startLinkOf(run: Run, context: LinkContext): Link | undefined {
       without: [...without],
     };
   }
-  const start = watchedStartOf(rootOf(shown).run, context, past.seq);
+  const start = watchedStartOf(rootRunOf(shown).run, context, past.seq);
   return start && { ...start, branch: past.seq, seed };
 }
 
@@ -109,6 +114,6 @@ function watchedStartOf(
 }
 
 /** The run from which all branches up to this one began. */
-export function rootOf(shown: ShownRun): ShownRun {
-  return shown.origin === null ? shown : rootOf(shown.origin.of);
+export function rootRunOf(shown: ShownRun): ShownRun {
+  return shown.origin === null ? shown : rootRunOf(shown.origin.of);
 }

@@ -10,15 +10,15 @@ export function conflictOriginalOf(name: string, stem: RegExp): string | undefin
   const [original] = stem.exec(name) ?? [];
   if (original === undefined) return undefined;
   const dot = name.lastIndexOf(".");
-  const ending = dot < original.length ? "" : name.slice(dot);
-  const suffix = name.slice(original.length, name.length - ending.length);
+  const extension = dot < original.length ? "" : name.slice(dot);
+  const suffix = name.slice(original.length, name.length - extension.length);
   // A person or a program would write `-debug` or `-old`. Most computers have a capital in their name.
   const isComputer =
-    /^-[^.]{1,80}$/.test(suffix) && (/\p{Lu}/u.test(suffix) || ownEndings.test(ending));
-  return isComputer || otherConflictSuffixes.test(suffix) ? original + ending : undefined;
+    /^-[^.]{1,80}$/.test(suffix) && (/\p{Lu}/u.test(suffix) || ownExtensions.test(extension));
+  return isComputer || otherConflictSuffixes.test(suffix) ? original + extension : undefined;
 }
 
 /** Few other programs write files with these endings. */
-const ownEndings = /^\.(?:wal|snapshot|crashed|storage|state_machine|rafttrace)$/;
+const ownExtensions = /^\.(?:wal|snapshot|crashed|storage|state_machine|rafttrace)$/;
 
 const otherConflictSuffixes = /^(?: \d{1,3}| \([^()]{0,80}conflicted copy[^()]{0,30}\))$/;

@@ -17,7 +17,7 @@ export function addToGroup<Key, Item>(groups: Map<Key, Item[]>, key: Key, item: 
 }
 
 /** Does what `Map.groupBy` does, which Node 20 lacks. The items of a group keep their order. */
-export function grouped<Key, Item>(
+export function groupBy<Key, Item>(
   items: Iterable<Item>,
   keyOf: (item: Item) => Key,
 ): ReadonlyMap<Key, Item[]> {

@@ -1,5 +1,5 @@
 import type { Action, Member } from "../cluster/index.ts";
-import { Pace } from "../platform/index.ts";
+import { TimeSlicer } from "../platform/index.ts";
 import { invariant } from "../raft/index.ts";
 import type { Finding } from "../rules/index.ts";
 import type { ActionId, TraceEvent } from "../trace/index.ts";
@@ -100,7 +100,7 @@ export class Run<Result = unknown> {
   }
 
   #input(): RunInput {
-    const pace = new Pace();
+    const pace = new TimeSlicer();
     return {
       begin: (beginning) => this.#begin(beginning),
       take: (event) => {

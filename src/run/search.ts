@@ -1,4 +1,4 @@
-import { Pace } from "../platform/index.ts";
+import { TimeSlicer } from "../platform/index.ts";
 import { Awaited, type WaitCondition, type History } from "./history/index.ts";
 
 /** This many events are searched at a time. That takes a millisecond or two. */
@@ -13,7 +13,7 @@ export async function search(
 ): Promise<number | "cancelled" | undefined> {
   const awaited = new Awaited(condition, history.moment(seq));
   const findingSeqs = new Set(history.findings.map(({ at }) => at.seq));
-  const pace = new Pace();
+  const pace = new TimeSlicer();
   // The run may go on during a rest, so the next slice begins where this one has really ended.
   for (let from = seq; from < history.count;) {
     const to = Math.min(from + sliceLength, history.count);

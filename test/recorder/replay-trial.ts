@@ -11,7 +11,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { median } from "../../bench/median.ts";
-import { grouped } from "../../src/platform/index.ts";
+import { groupBy } from "../../src/platform/index.ts";
 import {
   emptyCheck,
   isViolation,
@@ -56,7 +56,7 @@ const rows: { isFix: boolean; verdict: string; seconds: number; floor: number }[
 
 for (const folder of positionals) await withCopyOf(folder, (lab) => tryMistakes(folder, lab));
 worker.close();
-for (const [name, same] of grouped(
+for (const [name, same] of groupBy(
   rows,
   ({ isFix, verdict }) => `${isFix ? "fix" : "no fix"}, ${verdict}`,
 )) {

@@ -9,7 +9,7 @@
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { grouped } from "../../src/platform/index.ts";
+import { groupBy } from "../../src/platform/index.ts";
 import { findGo, recordTests } from "../../src/sources/go-tests/index.ts";
 import { labIn } from "../../src/sources/go-tests/lab/lab.ts";
 import { scriptText } from "../../src/sources/go-tests/request/script.ts";
@@ -76,7 +76,7 @@ function kindOf({ violation, mismatch, trace }: PlayedRound): string {
 async function printFailures(built: BuiltSolution): Promise<number> {
   const failures: PlayedRound[] = [];
   for await (const each of failuresOf(built)) failures.push(each);
-  for (const [kind, [first, ...others]] of grouped(failures, kindOf)) {
+  for (const [kind, [first, ...others]] of groupBy(failures, kindOf)) {
     const told = first?.violation
       ? await shrunkRound(first, roundPlayer(built, signal), 8000, exampleScriptsIn(scopeOf(built)))
       : first;
@@ -123,7 +123,7 @@ async function countViolations(file: string): Promise<void> {
     Object.values(verdicts).every((each) => each === "passed"),
   );
   const counts: Record<string, number> = {};
-  for (const [folder, own] of grouped(passed, (each) => each.folder)) {
+  for (const [folder, own] of groupBy(passed, (each) => each.folder)) {
     await withCopyOf(folder, async (lab) => {
       if ((await withBuild(lab, go, outcomeOf)) === "harm")
         return console.log(`${folder} is left out`);

@@ -1,4 +1,4 @@
-import { Pace } from "../../platform/index.ts";
+import { TimeSlicer } from "../../platform/index.ts";
 import type { Run } from "../../run/index.ts";
 import {
   recipeOfScript,
@@ -102,7 +102,7 @@ async function optionsFor(
 async function recipeFor(options: SimulatorOptions, repetition: RepeatSimulationOptions) {
   const { script, limits, signal, progress } = repetition;
   const end = script.actions.at(-1)?.time ?? 0;
-  const slicer = new Pace(() => signal.throwIfAborted());
+  const slicer = new TimeSlicer(() => signal.throwIfAborted());
   const work = recipeOfScript(options, script, limits);
   for (let step = work.next(); ; step = work.next()) {
     if (step.done === true) return step.value;

@@ -1,7 +1,7 @@
 import { access, constants, lstat, stat } from "node:fs/promises";
 import { dirname } from "node:path";
 import { errorName } from "../../cluster/index.ts";
-import { hasErrorCode, isAbsence } from "../../platform/node/index.ts";
+import { hasErrorCode, isNotFoundError } from "../../platform/node/index.ts";
 import { UsageError } from "./failure.ts";
 
 /** Refuses a file that cannot be written. A command calls this before its work, which would be in vain. */
@@ -17,7 +17,7 @@ async function obstacleAt(path: string): Promise<string | undefined> {
     if (!(await stat(folder)).isDirectory()) return `${folder} is not a folder`;
     await access(folder, constants.W_OK | constants.X_OK);
   } catch (error) {
-    if (isAbsence(error)) return `the folder ${folder} does not exist`;
+    if (isNotFoundError(error)) return `the folder ${folder} does not exist`;
     if (hasErrorCode(error, "EACCES", "EPERM")) return "you have no permission to write there";
     if (hasErrorCode(error, "EROFS")) return "the disk is read-only";
     return `the system reports ${errorName(error)}`;

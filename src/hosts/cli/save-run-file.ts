@@ -2,7 +2,11 @@ import { lstat, mkdtemp, rename, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { errorName } from "../../cluster/index.ts";
-import { createReplacement, renameToBackup, temporaryBeside } from "../../platform/node/index.ts";
+import {
+  createReplacement,
+  renameToBackup,
+  temporaryPathBeside,
+} from "../../platform/node/index.ts";
 import type { Bookmark, Run } from "../../run/index.ts";
 import { oneLine } from "../../sources/files/node/index.ts";
 import { runMetadataOf, saveRun } from "../../sources/saved/index.ts";
@@ -16,7 +20,7 @@ export async function saveRunToOutFile(
   bookmarks: readonly Bookmark[] = [],
 ): Promise<boolean> {
   const saveAs = (file: string) => saveRun(run.history, file, runMetadataOf(run), { bookmarks });
-  const temporary = temporaryBeside(path);
+  const temporary = temporaryPathBeside(path);
   try {
     // The empty file carries the mode of the old one, and saving keeps it.
     await (await createReplacement(temporary, path)).close();

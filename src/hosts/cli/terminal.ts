@@ -1,4 +1,4 @@
-import type { Thread } from "../../platform/node/index.ts";
+import type { ThreadSpec } from "../../platform/node/index.ts";
 
 /** What a command needs from the terminal in which it runs. */
 export interface Terminal {
@@ -13,11 +13,11 @@ export interface Terminal {
    */
   readonly interrupted?: () => AbortSignal;
   /** Where submissions are marked, so that none of them can end the process. */
-  readonly markingThread?: Thread;
+  readonly markingThread?: ThreadSpec;
   /** Where the workers of a search for a failing seed run, so that all cores read recordings. */
-  readonly searchThread?: Thread;
+  readonly searchThread?: ThreadSpec;
   /** Where `testWorkerJob` is served. */
-  readonly checkThread?: Thread;
+  readonly checkThread?: ThreadSpec;
   /** The folder of this program. The build puts the web page there, too. */
   readonly programFolder?: string;
   /** True if stderr is a screen, on which a line can be written over. */

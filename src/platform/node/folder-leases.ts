@@ -24,9 +24,9 @@ export interface FolderLease {
 /** Thrown when a folder that we held is no longer ours. */
 export class FolderLost extends Error {
   override readonly name = "FolderLost";
-  readonly loss: Loss;
+  readonly loss: FolderLossReason;
 
-  constructor(loss: Loss) {
+  constructor(loss: FolderLossReason) {
     super(
       loss.kind === "moved"
         ? "the folder of this cluster has been moved or deleted"
@@ -36,7 +36,7 @@ export class FolderLost extends Error {
   }
 }
 
-export type Loss =
+export type FolderLossReason =
   /** Another process has it; `host` is its computer, or null if we do not know it. */
   | { readonly kind: "taken"; readonly host: string | null }
   /** There is no folder of this name any more, or it is another one. */
@@ -55,7 +55,7 @@ export interface FolderListener {
   wroteAgain(file: string, keptAs: string | null): void;
 }
 
-export const nobodyListens: FolderListener = { waitsFor() {}, hasRead() {}, wroteAgain() {} };
+export const noopFolderListener: FolderListener = { waitsFor() {}, hasRead() {}, wroteAgain() {} };
 
 /** The folders that this process holds. */
 const leases = new Map<string, FolderLease>();

@@ -23,8 +23,8 @@ export interface RetryOptions {
 }
 
 /** We report a wait only if it takes longer than this. Most are shorter. */
-const quietMillis = 3000;
-const maxPauseMillis = 100;
+const reportAfterMillis = 3000;
+const maxRetryDelayMillis = 100;
 
 /** Repeats `act` while another program holds the file. After the timeout, rejects with the last error. */
 export async function retryWhileHeld<T>(
@@ -34,18 +34,18 @@ export async function retryWhileHeld<T>(
 ): Promise<T> {
   let waited = 0;
   let isReported = false;
-  for (let pause = 10; ; pause = Math.min(2 * pause, maxPauseMillis)) {
+  for (let delayMillis = 10; ; delayMillis = Math.min(2 * delayMillis, maxRetryDelayMillis)) {
     try {
       return await act();
     } catch (error) {
-      if (!isHolding(error) || waited >= timeoutMillis || (await isDenied?.())) throw error;
+      if (!isFileHeldError(error) || waited >= timeoutMillis || (await isDenied?.())) throw error;
     }
-    if (waited >= quietMillis && !isReported) {
+    if (waited >= reportAfterMillis && !isReported) {
       isReported = true;
       reportWaitingForFile(path);
     }
-    await timers.setTimeout(pause, undefined, { signal });
-    waited += pause;
+    await timers.setTimeout(delayMillis, undefined, { signal });
+    waited += delayMillis;
   }
 }
 
@@ -68,6 +68,6 @@ export function lacksPermission(path: string, mode: number): Promise<boolean> {
 }
 
 /** Whether this error may mean that another program keeps the file open. */
-export function isHolding(error: unknown): boolean {
+export function isFileHeldError(error: unknown): boolean {
   return hasErrorCode(error, "EPERM", "EACCES", "EBUSY");
 }

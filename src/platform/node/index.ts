@@ -1,18 +1,18 @@
 export {
   FileIsHeld,
   removeLeftovers,
-  removePatiently,
-  renamePatiently,
+  removeWithRetry,
+  renameWithRetry,
   syncFolder,
-  temporaryBeside,
+  temporaryPathBeside,
   writeAtomically,
 } from "./write-atomically.ts";
-export { heldTimeoutMillis, isHolding, retryRead, retryWhileHeld } from "./held-file.ts";
-export { find, isAbsence } from "./find.ts";
+export { heldTimeoutMillis, isFileHeldError, retryRead, retryWhileHeld } from "./held-file.ts";
+export { isNotFoundError, toFileResult } from "./file-result.ts";
 export {
   createRegular,
   createReplacement,
-  isPresence,
+  isAlreadyExistsError,
   isSameFile,
   NotAFile,
   openRegular,
@@ -21,26 +21,26 @@ export {
   writeAt,
   writeAtEnd,
   writeDurably,
-  type Access,
+  type FileAccessMode,
 } from "./regular-file.ts";
 export { listFolder, streamFolder, type FolderEntry } from "./list-folder.ts";
 export { pathExists } from "./path-exists.ts";
 export { makeRunFolder, runFolderNumber, runFoldersIn, runFoldersName } from "./run-folders.ts";
 export { withFileLock } from "./with-file-lock.ts";
 export { renameToBackup } from "./rename-to-backup.ts";
-export { guardFolder, guardGroup, guardGroupOf } from "./guard-group.ts";
+export { killGroupIdOnExit, killGroupOnExit, removeFolderOnExit } from "./cleanup-on-exit.ts";
 export { makeTemporaryFolder, NoTemporaryFolder } from "./temporary-folder.ts";
 export { errorText, hasErrorCode } from "./errors.ts";
 export {
   findFolderLease,
   FolderLost,
   hasFolderLease,
-  nobodyListens,
+  noopFolderListener,
   reportBytesRead,
   setFolderLease,
   type FolderLease,
   type FolderListener,
-  type Loss,
+  type FolderLossReason,
 } from "./folder-leases.ts";
 export {
   runInThread,
@@ -49,6 +49,6 @@ export {
   type Job,
   type JobLoader,
   type ThreadChannel,
-  type Thread,
   type ThreadOptions,
+  type ThreadSpec,
 } from "./thread.ts";

@@ -14,7 +14,7 @@ export class NotAFile extends Error {
 }
 
 /** What we may do with an open file. Open it as "durable" for `writeDurably`. */
-export type Access = "read" | "write" | "append" | "durable";
+export type FileAccessMode = "read" | "write" | "append" | "durable";
 
 /**
  * On Linux, a file can be opened so that each write ends only when its bytes are on the disk. That costs
@@ -33,20 +33,20 @@ const hasDurableWrites = process.platform === "linux";
  */
 export function openRegular(
   path: string,
-  access: Access,
+  access: FileAccessMode,
   timeoutMillis?: number,
 ): Promise<FileHandle> {
   const attempt = async (): Promise<FileHandle> => {
     if (!(await lstat(path)).isFile()) throw new NotAFile(path);
     // Windows does not have the flag O_NOFOLLOW.
-    return open(path, flagsOf[access] | (constants.O_NOFOLLOW ?? 0));
+    return open(path, openFlags[access] | (constants.O_NOFOLLOW ?? 0));
   };
   const mode = access === "read" ? constants.R_OK : constants.R_OK | constants.W_OK;
   const isDenied = () => lacksPermission(path, mode);
   return retryWhileHeld(path, attempt, { timeoutMillis, isDenied });
 }
 
-const flagsOf = {
+const openFlags = {
   read: constants.O_RDONLY,
   write: constants.O_RDWR,
   append: constants.O_RDWR | constants.O_APPEND,
@@ -54,15 +54,15 @@ const flagsOf = {
 } as const;
 
 /** Who may read a new file: everybody whom the umask allows, or only the user. */
-export type Readers = "umask" | "user";
+export type ReadPermission = "umask" | "user";
 
 const modeFor = { umask: 0o666, user: 0o600 } as const;
 
 /** Creates a file. Rejects if the name exists already. */
 export function createRegular(
   path: string,
-  access: Access = "write",
-  readers: Readers = "umask",
+  access: FileAccessMode = "write",
+  readers: ReadPermission = "umask",
   timeoutMillis?: number,
 ): Promise<FileHandle> {
   return create(path, access, modeFor[readers], timeoutMillis);
@@ -72,7 +72,7 @@ export function createRegular(
 export async function createReplacement(
   path: string,
   target: string,
-  readers: Readers = "umask",
+  readers: ReadPermission = "umask",
 ): Promise<FileHandle> {
   const old = await lstat(target).catch(() => undefined);
   // Windows has only one bit, for read-only, and such a file cannot be replaced there.
@@ -88,11 +88,11 @@ export async function createReplacement(
 /** On Windows, a deleted file keeps its name for as long as another program holds it. */
 function create(
   path: string,
-  access: Access,
+  access: FileAccessMode,
   mode: number,
   timeoutMillis?: number,
 ): Promise<FileHandle> {
-  const flags = flagsOf[access] | constants.O_CREAT | constants.O_EXCL;
+  const flags = openFlags[access] | constants.O_CREAT | constants.O_EXCL;
   return retryWhileHeld(path, () => open(path, flags | (constants.O_NOFOLLOW ?? 0), mode), {
     timeoutMillis,
     isDenied: () => lacksPermission(dirname(path), constants.W_OK),
@@ -100,7 +100,7 @@ function create(
 }
 
 /** Whether a file could not be created because its name exists already. */
-export function isPresence(error: unknown): boolean {
+export function isAlreadyExistsError(error: unknown): boolean {
   return hasErrorCode(error, "EEXIST");
 }
 

@@ -1,17 +1,17 @@
 import { rename, rm, writeFile } from "node:fs/promises";
 import { basename, dirname, extname, join } from "node:path";
-import { isPresence } from "./regular-file.ts";
+import { isAlreadyExistsError } from "./regular-file.ts";
 
 /** Renames `marks.csv` to the first free name of `marks.old-1.csv`, `marks.old-2.csv` and so on. */
 export async function renameToBackup(file: string): Promise<string> {
-  const ending = extname(file);
+  const extension = extname(file);
   for (let count = 1; ; count++) {
-    const backup = join(dirname(file), `${basename(file, ending)}.old-${count}${ending}`);
+    const backup = join(dirname(file), `${basename(file, extension)}.old-${count}${extension}`);
     try {
       // A rename would replace a file of this name, so we claim the name first.
       await writeFile(backup, "", { flag: "wx" });
     } catch (error) {
-      if (isPresence(error)) continue;
+      if (isAlreadyExistsError(error)) continue;
       throw error;
     }
     await rename(file, backup).catch(async (error: unknown) => {

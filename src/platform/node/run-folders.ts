@@ -1,7 +1,7 @@
 import { lstat, mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { listFolder } from "./list-folder.ts";
-import { isPresence } from "./regular-file.ts";
+import { isAlreadyExistsError } from "./regular-file.ts";
 
 /** The folder of a project that keeps what the student's own nodes wrote, in a folder for each run. */
 export const runFoldersName = "raft-lab-runs";
@@ -35,7 +35,7 @@ export async function makeRunFolder(project: string): Promise<string> {
       await mkdir(folder);
       return folder;
     } catch (error) {
-      if (!isPresence(error) || !Number.isSafeInteger(number)) throw error;
+      if (!isAlreadyExistsError(error) || !Number.isSafeInteger(number)) throw error;
     }
   }
 }

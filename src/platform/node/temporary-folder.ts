@@ -3,7 +3,7 @@ import { lstat, mkdtemp, readdir, readFile, readlink, realpath, rm } from "node:
 import { hostname, tmpdir } from "node:os";
 import { join } from "node:path";
 import { errorText, hasErrorCode } from "./errors.ts";
-import { isAbsence } from "./find.ts";
+import { isNotFoundError } from "./file-result.ts";
 
 /**
  * Makes a folder that the caller removes after its work, and returns its real path. `purpose` is one word.
@@ -33,7 +33,7 @@ export class NoTemporaryFolder extends Error {
   override readonly name = "NoTemporaryFolder";
 
   constructor(parent: string, cause: unknown) {
-    const why = isAbsence(cause) ? "does not exist" : `cannot be used (${errorText(cause)})`;
+    const why = isNotFoundError(cause) ? "does not exist" : `cannot be used (${errorText(cause)})`;
     const variable = process.platform === "win32" ? "TEMP" : "TMPDIR";
     const advice = `Set ${variable} to a folder in which you can write.`;
     super(`The folder for temporary files, ${parent}, ${why}. ${advice}`, { cause });

@@ -17,7 +17,7 @@ import { hasErrorCode } from "./errors.ts";
  */
 export type Job<Task, Message, Result> = (
   task: Task,
-  link: ThreadChannel<Message>,
+  channel: ThreadChannel<Message>,
 ) => Promise<Result>;
 
 /** A job's end of the channel to the thread that started it. */
@@ -32,7 +32,7 @@ export interface ThreadChannel<Message> {
 }
 
 /** Where a job is: the path of a module that calls `serveJobs`, and the job's name there. */
-export interface Thread {
+export interface ThreadSpec {
   readonly module: string;
   readonly job: string;
   /** The limit of its heap, in place of the default. */
@@ -88,7 +88,7 @@ function limitsFor(heapMegabytes = maxHeapMegabytes): ResourceLimits {
  * @throws ThreadOutOfMemory
  */
 export async function runInThread<Message, Result>(
-  { module, job, heapMegabytes }: Thread,
+  { module, job, heapMegabytes }: ThreadSpec,
   task: unknown,
   { signal, onMessage, connect, stopTimeoutMillis = 0 }: ThreadOptions<Message>,
 ): Promise<Result> {
@@ -107,9 +107,9 @@ export async function runInThread<Message, Result>(
   try {
     for await (const [message] of on(worker, "message", { close: ["exit"] })) {
       if (stopTimeoutMillis === 0) signal.throwIfAborted();
-      const said: ThreadMessage<Message, Result> = message;
-      if (said.kind === "result") return said.result;
-      onMessage?.(said.message);
+      const received: ThreadMessage<Message, Result> = message;
+      if (received.kind === "result") return received.result;
+      onMessage?.(received.message);
       worker.postMessage("ack" satisfies ParentMessage);
       await setImmediate();
     }
@@ -126,7 +126,7 @@ export async function runInThread<Message, Result>(
 
 /** Loads one job. Its task and its messages are not checked here: both ends of the channel are our own code. */
 export type JobLoader = () => Promise<
-  (task: never, link: ThreadChannel<unknown>) => Promise<unknown>
+  (task: never, channel: ThreadChannel<unknown>) => Promise<unknown>
 >;
 
 /** Does the job for which `runInThread` has started this thread. If the job fails, so does the thread. */
@@ -135,13 +135,13 @@ export async function serveJobs(jobs: Readonly<Record<string, JobLoader>>): Prom
   const { job, task }: { readonly job: string; readonly task: never } = workerData;
   const load = jobs[job];
   if (load === undefined) throw new Error(`there is no job "${job}"`);
-  const link = new PortLink(parentPort);
+  const channel = new PortChannel(parentPort);
   let result: unknown;
   try {
-    result = await (await load())(task, link);
+    result = await (await load())(task, channel);
   } finally {
     // An error takes another way to the listener, and could arrive before the last messages.
-    await link.allHeard();
+    await channel.allAcknowledged();
   }
   parentPort.postMessage({ kind: "result", result } satisfies ThreadMessage<never, unknown>);
 }
@@ -149,50 +149,54 @@ export async function serveJobs(jobs: Readonly<Record<string, JobLoader>>): Prom
 /** The listener unpacks all messages that wait for it at once. So only this many are under way. */
 const maxUnacknowledged = 4;
 
-class PortLink implements ThreadChannel<unknown> {
+class PortChannel implements ThreadChannel<unknown> {
   readonly #port: MessagePort;
-  readonly #stopping = new AbortController();
+  readonly #abortController = new AbortController();
   readonly #unsent: unknown[] = [];
-  readonly #resting: (() => void)[] = [];
-  #unheard = 0;
-  #obey: ((request: never) => void) | undefined;
+  readonly #drainWaiters: (() => void)[] = [];
+  #unacknowledged = 0;
+  #requestListener: ((request: never) => void) | undefined;
 
-  readonly signal = this.#stopping.signal;
+  readonly signal = this.#abortController.signal;
 
   constructor(port: MessagePort) {
     this.#port = port;
     port.on("message", (message: ParentMessage<never>) => {
-      if (message === "stop") return this.#stopping.abort();
-      if (message !== "ack") return this.#obey?.(message.request);
-      this.#unheard--;
-      this.#send();
+      if (message === "stop") return this.#abortController.abort();
+      if (message !== "ack") return this.#requestListener?.(message.request);
+      this.#unacknowledged--;
+      this.#flush();
     });
   }
 
   send(message: unknown): void {
     this.#unsent.push(message);
-    this.#send();
+    this.#flush();
   }
 
   drain(): Promise<void> | undefined {
     if (this.#unsent.length === 0) return undefined;
-    return new Promise((resolve) => this.#resting.push(resolve));
+    return new Promise((resolve) => this.#drainWaiters.push(resolve));
   }
 
   onRequest(listener: (request: never) => void): void {
-    this.#obey = listener;
+    this.#requestListener = listener;
   }
 
   /** Resolves when the listener has acknowledged every message. */
-  async allHeard(): Promise<void> {
-    while (this.#unheard > 0) await once(this.#port, "message");
+  async allAcknowledged(): Promise<void> {
+    while (this.#unacknowledged > 0) await once(this.#port, "message");
   }
 
-  #send(): void {
-    for (; this.#unheard < maxUnacknowledged && this.#unsent.length > 0; this.#unheard++) {
+  #flush(): void {
+    for (
+      ;
+      this.#unacknowledged < maxUnacknowledged && this.#unsent.length > 0;
+      this.#unacknowledged++
+    ) {
       const message = this.#unsent.shift();
       this.#port.postMessage({ kind: "message", message } satisfies ThreadMessage<unknown, never>);
     }
-    if (this.#unsent.length === 0) for (const resolve of this.#resting.splice(0)) resolve();
+    if (this.#unsent.length === 0) for (const resolve of this.#drainWaiters.splice(0)) resolve();
   }
 }

@@ -1,11 +1,11 @@
 import { lstat, mkdir, rm } from "node:fs/promises";
 import timers from "node:timers/promises";
-import { isPresence } from "./regular-file.ts";
+import { isAlreadyExistsError } from "./regular-file.ts";
 
 /** A lock that is older than this was left by a process that was killed. */
 const staleMillis = 10_000;
 
-const pauseMillis = 20;
+const retryDelayMillis = 20;
 
 /** Lets the processes that read and then replace a file take turns. `work` must take only a moment. */
 export async function withFileLock<T>(path: string, work: () => Promise<T>): Promise<T> {
@@ -14,7 +14,7 @@ export async function withFileLock<T>(path: string, work: () => Promise<T>): Pro
   while (!(await tryAcquire(lock))) {
     const held = await lstat(lock).catch(() => undefined);
     if (held !== undefined && Math.abs(Date.now() - held.mtimeMs) > staleMillis) await release();
-    else await timers.setTimeout(pauseMillis);
+    else await timers.setTimeout(retryDelayMillis);
   }
   try {
     return await work();
@@ -28,7 +28,7 @@ async function tryAcquire(lock: string): Promise<boolean> {
     await mkdir(lock);
     return true;
   } catch (error) {
-    if (isPresence(error)) return false;
+    if (isAlreadyExistsError(error)) return false;
     throw error;
   }
 }

@@ -1,10 +1,10 @@
 import { randomBytes } from "node:crypto";
 import { open, readdir, rename, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
-import { heldTimeoutMillis, isHolding, retryWhileHeld } from "./held-file.ts";
+import { heldTimeoutMillis, isFileHeldError, retryWhileHeld } from "./held-file.ts";
 import { errorText, hasErrorCode } from "./errors.ts";
 import { findFolderLease } from "./folder-leases.ts";
-import { createReplacement, type Readers } from "./regular-file.ts";
+import { createReplacement, type ReadPermission } from "./regular-file.ts";
 
 /** The text of a file, as a whole or in pieces. It may also be given as bytes. */
 type FileText = string | Uint8Array | Iterable<string> | AsyncIterable<string | Buffer>;
@@ -19,7 +19,7 @@ type FileText = string | Uint8Array | Iterable<string> | AsyncIterable<string | 
 export async function writeAtomically(
   path: string,
   text: FileText,
-  readers: Readers = "umask",
+  readers: ReadPermission = "umask",
 ): Promise<void> {
   await replace(path, text, readers);
   await syncFolder(dirname(path));
@@ -52,7 +52,7 @@ export async function removeLeftovers(folder: string): Promise<void> {
   const leftovers = names.filter((name) => temporaryName.test(name));
   for (const name of leftovers) {
     await rm(join(folder, name), { force: true }).catch((error: unknown) => {
-      if (!isHolding(error)) throw error;
+      if (!isFileHeldError(error)) throw error;
     });
   }
 }
@@ -60,13 +60,13 @@ export async function removeLeftovers(folder: string): Promise<void> {
 const temporaryName = /^\..+\.[0-9a-f]{16}\.raft-lab$/;
 
 /** A path for a new version of the file. If this process is killed, `removeLeftovers` finds it by its name. */
-export function temporaryBeside(path: string): string {
+export function temporaryPathBeside(path: string): string {
   const unique = randomBytes(8).toString("hex");
   return join(dirname(path), `.${basename(path)}.${unique}.raft-lab`);
 }
 
-async function replace(path: string, text: FileText, readers: Readers): Promise<void> {
-  const temporary = temporaryBeside(path);
+async function replace(path: string, text: FileText, readers: ReadPermission): Promise<void> {
+  const temporary = temporaryPathBeside(path);
   await findFolderLease(path)?.look();
   try {
     const file = await createReplacement(temporary, path, readers);
@@ -80,7 +80,7 @@ async function replace(path: string, text: FileText, readers: Readers): Promise<
       await file.close();
     }
     await findFolderLease(path)?.confirm();
-    await renamePatiently(temporary, path);
+    await renameWithRetry(temporary, path);
   } catch (error) {
     await rm(temporary, { force: true });
     throw error;
@@ -104,20 +104,20 @@ export class FileIsHeld extends Error {
  *
  * @throws FileIsHeld
  */
-export function renamePatiently(from: string, to: string, signal?: AbortSignal): Promise<void> {
+export function renameWithRetry(from: string, to: string, signal?: AbortSignal): Promise<void> {
   // Report the name that the file has in the cluster's folder, because the user knows only that one.
-  return patiently(findFolderLease(to) === undefined ? from : to, () => rename(from, to), signal);
+  return withRetry(findFolderLease(to) === undefined ? from : to, () => rename(from, to), signal);
 }
 
 /**
  * Removes a file if it exists. If another program keeps it open, tries for a minute,
- * as `renamePatiently` does.
+ * as `renameWithRetry` does.
  */
-export function removePatiently(path: string): Promise<void> {
-  return patiently(path, () => rm(path, { force: true }));
+export function removeWithRetry(path: string): Promise<void> {
+  return withRetry(path, () => rm(path, { force: true }));
 }
 
-async function patiently(
+async function withRetry(
   path: string,
   act: () => Promise<void>,
   signal?: AbortSignal,
@@ -125,6 +125,6 @@ async function patiently(
   try {
     await retryWhileHeld(path, act, { timeoutMillis: heldTimeoutMillis.essential, signal });
   } catch (error) {
-    throw isHolding(error) ? new FileIsHeld(path, error) : error;
+    throw isFileHeldError(error) ? new FileIsHeld(path, error) : error;
   }
 }

@@ -1,4 +1,4 @@
-import { grouped } from "../../platform/index.ts";
+import { groupBy } from "../../platform/index.ts";
 import type { Cause } from "../diagnosis.ts";
 import { causeKeyOf, vaguenessOf } from "./causes.ts";
 import {
@@ -29,7 +29,7 @@ export function courseBugsIn(check: LabCheck): readonly CourseBug[] {
   const sightings = trueFailures(check).flatMap(sightingsIn);
   const keys = joinedKeysOf(sightings);
   const rank = ({ tests }: CourseBug) => check.tests.findIndex(({ name }) => name === tests[0]);
-  return [...grouped(sightings, ({ cause }) => keys.get(causeKeyOf(cause)) ?? "")]
+  return [...groupBy(sightings, ({ cause }) => keys.get(causeKeyOf(cause)) ?? "")]
     .flatMap(([key, same]) => bugOf(key, same, check) ?? [])
     .toSorted((one, other) => rank(one) - rank(other) || other.shown - one.shown);
 }
@@ -58,19 +58,19 @@ function joinedKeysOf(sightings: readonly Sighting[]): ReadonlyMap<string, strin
 function sameBugsIn(sightings: readonly Sighting[]): readonly (readonly string[])[] {
   const causes = sightings.flatMap(({ cause }) => cause ?? []);
   const withLine = causes.filter(hasLine);
-  const byLine = grouped(
+  const byLine = groupBy(
     withLine,
     ({ places: [location] }) => `${location?.file}:${location?.line}`,
   );
   // One wrong line may break several rules.
   const atOneLine = [...byLine.values()].map((same) => same.map(causeKeyOf).toSorted());
   // A cause without a location belongs to the same cause with one.
-  const withoutLocation = [...grouped(causes, ({ check }) => check)].flatMap(([check, same]) => {
+  const withoutLocation = [...groupBy(causes, ({ check }) => check)].flatMap(([check, same]) => {
     const placed = same.find(({ places }) => places.length > 0);
     return placed === undefined ? [] : [[causeKeyOf(placed), check]];
   });
   // One run may show the line, and another only its function.
-  const byFunction = grouped(causes, ({ check, places }) => `${check} ${places[0]?.function}`);
+  const byFunction = groupBy(causes, ({ check, places }) => `${check} ${places[0]?.function}`);
   const withoutLine = [...byFunction.values()].flatMap((same) => {
     const line = same.find(hasLine);
     const whole = same.find((each) => !hasLine(each));

@@ -1,4 +1,4 @@
-import { grouped } from "../../platform/index.ts";
+import { groupBy } from "../../platform/index.ts";
 import { bugsIn, type LabBug } from "./bugs.ts";
 import { fixVerdictsIn, isStillFailing, type FixVerdict } from "./fix-verdicts.ts";
 import {
@@ -77,7 +77,7 @@ export function labResultOf(check: LabCheck): LabCheckResult {
     return testResult(each, check.failures, failures, inDoubt.has(each.name));
   });
   const short = check.short && shortResult(check.short, check);
-  const parts = [...grouped(tests, ({ name }) => partOf(name))].map(([name, own]) =>
+  const parts = [...groupBy(tests, ({ name }) => partOf(name))].map(([name, own]) =>
     partResult(name, own, unwrittenFor(own[0]?.name ?? "", check) ?? null),
   );
   const verdicts = fixVerdictsIn(check);

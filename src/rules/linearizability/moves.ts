@@ -1,4 +1,4 @@
-import { grouped } from "../../platform/index.ts";
+import { groupBy } from "../../platform/index.ts";
 import { partitionPoint, type Value } from "./values.ts";
 
 /** An operation as the search sees it. */
@@ -117,7 +117,7 @@ export function ringOf(all: readonly Waiting[]): Waiting {
 
 /** Groups the moves that do the same. `moves` must be in the order of their calls. */
 export function sparesOf(moves: readonly SearchMove[]): readonly Spares[] {
-  const same = grouped(
+  const same = groupBy(
     moves,
     ({ endless, needs, sets, appends }) =>
       `${endless === null} ${needs?.id} ${sets?.id} ${appends}`,

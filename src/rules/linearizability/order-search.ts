@@ -1,4 +1,4 @@
-import { grouped } from "../../platform/index.ts";
+import { groupBy } from "../../platform/index.ts";
 import type { Allowance } from "./allowance.ts";
 import {
   changes,
@@ -98,9 +98,9 @@ class OrderSearch {
     this.#canBeLate = this.#spares.some(({ untils }) =>
       untils.some((each) => Number.isFinite(each)),
     );
-    this.#appending = grouped(this.#spares, ({ move }) => move.appends);
+    this.#appending = groupBy(this.#spares, ({ move }) => move.appends);
     this.#lengths = [...new Set(Array.from(this.#appending.keys(), (text) => text?.length ?? 0))];
-    this.#setting = grouped(this.#spares, ({ move }) => move.sets);
+    this.#setting = groupBy(this.#spares, ({ move }) => move.sets);
   }
 
   run(): boolean | undefined {

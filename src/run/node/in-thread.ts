@@ -2,8 +2,8 @@ import {
   runInThread,
   type Job,
   type ThreadChannel,
-  type Thread,
   type ThreadOptions,
+  type ThreadSpec,
 } from "../../platform/node/index.ts";
 import { unreachable } from "../../raft/index.ts";
 import type { Finding } from "../../rules/index.ts";
@@ -39,7 +39,7 @@ export interface InThreadOptions<Message> extends Pick<ThreadOptions<Message>, "
  * caller can send requests to the job.
  */
 export function inThread<Message, Result>(
-  thread: Thread,
+  thread: ThreadSpec,
   task: unknown,
   { onMessage: onSourceMessage, ...options }: InThreadOptions<Message> = {},
 ): RunSource<Result> {

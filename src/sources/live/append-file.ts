@@ -1,14 +1,14 @@
 import type { FileHandle } from "node:fs/promises";
 import { RetryTimer } from "./retry-timer.ts";
 import {
-  find,
   createRegular,
-  isPresence,
+  isAlreadyExistsError,
+  isFileHeldError,
   NotAFile,
   openRegular,
   readAt,
+  toFileResult,
   writeAtEnd,
-  isHolding,
 } from "../../platform/node/index.ts";
 import { readFileStamp } from "./file-guard.ts";
 
@@ -99,7 +99,7 @@ export class AppendFile {
       } while (!isThere);
       this.#isHeld = false;
     } catch (error) {
-      this.#isHeld = isHolding(error);
+      this.#isHeld = isFileHeldError(error);
       if (this.#isHeld) this.#buffer = text + this.#buffer;
       if (!this.#hasFailed) this.#failed(error);
       this.#hasFailed = true;
@@ -122,7 +122,7 @@ export class AppendFile {
 async function append(path: string, text: string): Promise<boolean> {
   const mark = await readFileStamp(path);
   if (mark === null) await create(path);
-  const found = await find(openRegular(path, "append"));
+  const found = await toFileResult(openRegular(path, "append"));
   if (found.kind === "notAFile") throw new NotAFile(path);
   if (found.kind === "absent") return false;
   const file = found.value;
@@ -140,7 +140,7 @@ async function create(path: string): Promise<void> {
     const file = await createRegular(path);
     await file.close();
   } catch (error) {
-    if (!isPresence(error)) throw error;
+    if (!isAlreadyExistsError(error)) throw error;
   }
 }
 
@@ -153,8 +153,8 @@ async function endsLine(file: FileHandle): Promise<boolean> {
 }
 
 async function endsWith(path: string, text: string): Promise<boolean> {
-  const found = await find(openRegular(path, "read")).catch((error: unknown) => {
-    if (!isHolding(error)) throw error;
+  const found = await toFileResult(openRegular(path, "read")).catch((error: unknown) => {
+    if (!isFileHeldError(error)) throw error;
   });
   // The text was written. If we cannot check where it went, we must not risk writing it twice.
   if (found === undefined) return true;

@@ -2,7 +2,7 @@ import { lstat, mkdir, rmdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { conflictOriginalOf } from "../../platform/index.ts";
 import { storyFolderName } from "../../cluster/index.ts";
-import { isPresence, renamePatiently, listFolder } from "../../platform/node/index.ts";
+import { isAlreadyExistsError, listFolder, renameWithRetry } from "../../platform/node/index.ts";
 
 const folderName = "earlier";
 
@@ -46,12 +46,12 @@ export async function archiveCluster(folder: string, signal?: AbortSignal): Prom
   try {
     for (const name of names) {
       signal?.throwIfAborted();
-      await renamePatiently(join(folder, name), join(target, name), signal);
+      await renameWithRetry(join(folder, name), join(target, name), signal);
       moved.push(name);
     }
   } catch (error) {
     for (const name of moved.toReversed()) {
-      await renamePatiently(join(target, name), join(folder, name));
+      await renameWithRetry(join(target, name), join(folder, name));
     }
     await rmdir(target);
     // This fails if the folder still holds an earlier cluster. Then it must stay.
@@ -71,7 +71,7 @@ async function newFolder(parent: string): Promise<string> {
       await mkdir(target);
       return target;
     } catch (error) {
-      if (!isPresence(error)) throw error;
+      if (!isAlreadyExistsError(error)) throw error;
     }
   }
 }

@@ -3,8 +3,8 @@ import * as v from "valibot";
 import { memberLimit, textOfBytes, type Member } from "../../cluster/index.ts";
 import type { NodeId } from "../../raft/index.ts";
 import {
-  isAbsence,
   errorText,
+  isNotFoundError,
   NotAFile,
   readRegular,
   writeAtomically,
@@ -81,7 +81,7 @@ export async function readClusterFile(folder: string): Promise<ClusterFileConten
     if (bytes === undefined) return { kind: "bad", reason: `longer than ${lengthLimit} bytes` };
     text = textOfBytes(bytes);
   } catch (error) {
-    if (isAbsence(error)) return { kind: "absent" };
+    if (isNotFoundError(error)) return { kind: "absent" };
     if (error instanceof NotAFile) return { kind: "bad", reason: error.message };
     throw error;
   }

@@ -13,11 +13,11 @@ import {
   type Persistent,
   type Term,
 } from "../../raft/index.ts";
-import { isAbsence, errorText, readRegular } from "../../platform/node/index.ts";
+import { errorText, isNotFoundError, readRegular } from "../../platform/node/index.ts";
 import { readClusterFile } from "./cluster-file.ts";
 import { Roster } from "./roster.ts";
 import { pathsOf, type NodePaths } from "./node-paths.ts";
-import { Pace, withLfEnds } from "../../platform/index.ts";
+import { TimeSlicer, withLfEnds } from "../../platform/index.ts";
 import { logLine, storageText } from "./raftos/raftos-format.ts";
 import { lags } from "./raftos/raftos-storage-file.ts";
 import { findIndexMatchingState } from "./raftos/raftos-state-file.ts";
@@ -95,7 +95,7 @@ export interface CompareOptions {
 export async function compareFiles(options: CompareOptions): Promise<readonly FileDifference[]> {
   const found: FileDifference[] = [];
   const logs: ComparedLog[] = [];
-  const pace = new Pace(() => options.signal.throwIfAborted());
+  const pace = new TimeSlicer(() => options.signal.throwIfAborted());
   for (const node of options.nodes) {
     options.signal.throwIfAborted();
     const { differences, saved } = await compareNode(node, options, pace);
@@ -125,7 +125,7 @@ interface NodeComparison {
 async function compareNode(
   { member, running }: ComparedNode,
   { folder, cluster, addressOf, signal }: CompareOptions,
-  pace: Pace,
+  pace: TimeSlicer,
 ): Promise<NodeComparison> {
   const paths = pathsOf(folder, member);
   const differences: FileDifference[] = [];
@@ -235,13 +235,13 @@ async function bytesOf(path: string): Promise<Buffer | undefined> {
   try {
     return await readRegular(path, Number.POSITIVE_INFINITY);
   } catch (error) {
-    if (isAbsence(error)) return undefined;
+    if (isNotFoundError(error)) return undefined;
     throw error;
   }
 }
 
 /** The bytes of a `.log` with our line ends. */
-async function normalizeLineEnds(file: Buffer, pace: Pace): Promise<Buffer> {
+async function normalizeLineEnds(file: Buffer, pace: TimeSlicer): Promise<Buffer> {
   if (!file.includes("\r")) return file;
   const pieces = Array.from({ length: Math.ceil(file.length / chunkBytes) }, (_, at) =>
     file.subarray(at * chunkBytes, (at + 1) * chunkBytes),
@@ -269,7 +269,7 @@ interface WrittenLog {
 async function logDifference(
   file: Buffer,
   { log, logFile, committed }: WrittenLog,
-  pace: Pace,
+  pace: TimeSlicer,
 ): Promise<Difference | undefined> {
   let position = logFile.bytes;
   if (!(await isBegun(file, logFile, pace))) return { kind: "otherBeginning", upTo: log.start };
@@ -295,7 +295,7 @@ async function logDifference(
 async function isBegun(
   file: Buffer,
   { bytes, crc }: LogFileBeginning,
-  pace: Pace,
+  pace: TimeSlicer,
 ): Promise<boolean> {
   let found = 0;
   for (let at = 0; at < bytes; at += chunkBytes) {
@@ -327,7 +327,7 @@ interface ComparedLog extends ComparedNode {
 async function compareLogs(
   logs: readonly ComparedLog[],
   folder: string,
-  pace: Pace,
+  pace: TimeSlicer,
 ): Promise<readonly FileDifference[]> {
   const committed = (log: ComparedLog): LogIndex => log.running?.committed ?? 0;
   const reference = logs.toSorted((one, other) => committed(other) - committed(one))[0];

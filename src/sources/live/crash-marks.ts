@@ -2,9 +2,9 @@ import { lstat, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { Member } from "../../cluster/index.ts";
 import {
-  find,
   findFolderLease,
   retryWhileHeld,
+  toFileResult,
   writeAtomically,
 } from "../../platform/node/index.ts";
 import { fileStem, readClusterFile } from "./cluster-file.ts";
@@ -13,7 +13,9 @@ import { fileStem, readClusterFile } from "./cluster-file.ts";
 export async function crashedIn(folder: string): Promise<readonly Member[]> {
   const found = await readClusterFile(folder);
   const members = found.kind === "cluster" ? found.file.members : [];
-  const marks = await Promise.all(members.map((each) => find(lstat(crashMarkOf(folder, each)))));
+  const marks = await Promise.all(
+    members.map((each) => toFileResult(lstat(crashMarkOf(folder, each)))),
+  );
   return members.filter((_, at) => marks[at]?.kind === "found");
 }
 

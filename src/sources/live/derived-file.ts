@@ -1,7 +1,7 @@
 import { readdir, rename } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import type { Notice } from "../../trace/index.ts";
-import { isAbsence, readRegular, retryWhileHeld } from "../../platform/node/index.ts";
+import { isNotFoundError, readRegular, retryWhileHeld } from "../../platform/node/index.ts";
 import { readFileStamp } from "./file-guard.ts";
 
 // A node writes its derived files from the wal, for people and programs that want to read them. The node
@@ -68,7 +68,7 @@ export async function moveAsideIfExists(path: string): Promise<MovedAsideNotice 
   try {
     return await moveAside(path);
   } catch (error) {
-    if (isAbsence(error)) return null;
+    if (isNotFoundError(error)) return null;
     throw error;
   }
 }

@@ -1,5 +1,5 @@
 import { lstat } from "node:fs/promises";
-import { findFolderLease, isAbsence } from "../../platform/node/index.ts";
+import { findFolderLease, isNotFoundError } from "../../platform/node/index.ts";
 
 /** What the file system tells about a file. Another file with the same name has another `id`. */
 export interface FileStamp {
@@ -18,7 +18,7 @@ export async function readFileStamp(path: string): Promise<FileStamp | null> {
     const { dev, ino, size, mtimeNs, ctimeNs } = await lstat(path, { bigint: true });
     return { id: `${dev}:${ino}`, bytes: Number(size), times: `${mtimeNs} ${ctimeNs}` };
   } catch (error) {
-    if (!isAbsence(error)) throw error;
+    if (!isNotFoundError(error)) throw error;
     await findFolderLease(path)?.look();
     return null;
   }

@@ -16,7 +16,7 @@ import { portOf } from "./cluster-file.ts";
 import type { Connection, IncomingFrame } from "./sockets/connection.ts";
 import { errorText } from "../../platform/node/index.ts";
 import type { NodeFiles } from "./node-files.ts";
-import { paced } from "../../platform/index.ts";
+import { runInTimeSlices } from "../../platform/index.ts";
 import { Peers } from "./sockets/peers.ts";
 import { listen, type NodeServer } from "./sockets/socket-server.ts";
 import type { LiveNodeEnvironment } from "./node-environment.ts";
@@ -173,7 +173,7 @@ export class NodeLife implements World {
       });
     };
     if (first.done === true) end(first.value);
-    else void paced(steps).then(end);
+    else void runInTimeSlices(steps).then(end);
   }
 
   apply(first: LogIndex, entries: readonly Entry[]): void {

@@ -8,7 +8,7 @@ import {
   type PresetName,
 } from "../../cluster/index.ts";
 import { logOf, paperOnly, unreachable, type Extensions, type NodeId } from "../../raft/index.ts";
-import { isAbsence, find, removeLeftovers } from "../../platform/node/index.ts";
+import { isNotFoundError, removeLeftovers, toFileResult } from "../../platform/node/index.ts";
 import {
   largestSize,
   readClusterFile,
@@ -176,7 +176,7 @@ export async function openCluster(options: OpenOptions): Promise<LiveCluster> {
       fileFailed: (...args) => {
         // After a cancelled start, a file that was not written is no problem to report. If even the folder is
         // gone, `folderLost` reports that.
-        const isWithoutFolder = lost !== undefined || isAbsence(args[2]);
+        const isWithoutFolder = lost !== undefined || isNotFoundError(args[2]);
         if (!signal.aborted && !isWithoutFolder) fileFailed(...args);
       },
       extensions,
@@ -217,7 +217,7 @@ class ReadProgress {
 
   async begin(nodes: readonly NodePaths[]): Promise<void> {
     for (const file of nodes.flatMap(({ wal, log }) => [wal, log])) {
-      const found = await find(stat(file));
+      const found = await toFileResult(stat(file));
       if (found.kind === "found") this.#total += found.value.size;
     }
   }
@@ -271,7 +271,7 @@ async function strayWal(folder: string): Promise<string | undefined> {
   try {
     return (await readdir(folder)).find((name) => /_\d{1,5}\.(?:wal|snapshot)$/.test(name));
   } catch (error) {
-    if (isAbsence(error)) return undefined;
+    if (isNotFoundError(error)) return undefined;
     throw error;
   }
 }

@@ -1,7 +1,7 @@
 import type { Member } from "../../cluster/index.ts";
 import type { LogIndex } from "../../raft/index.ts";
 import { readClusterFile } from "./cluster-file.ts";
-import { find, openRegular, readAt } from "../../platform/node/index.ts";
+import { openRegular, readAt, toFileResult } from "../../platform/node/index.ts";
 import { pathsOf, type NodePaths } from "./node-paths.ts";
 import { decodeLine } from "./wal/wal-record.ts";
 
@@ -23,7 +23,7 @@ const beginningBytes = 1024;
 
 /** The first line of the node's `.log` holds the entry after this one. Its wal says so in the second line. */
 export async function logFileBeginsAfter({ wal }: NodePaths): Promise<LogIndex> {
-  const found = await find(openRegular(wal, "read"));
+  const found = await toFileResult(openRegular(wal, "read"));
   if (found.kind !== "found") return 0;
   const file = found.value;
   try {

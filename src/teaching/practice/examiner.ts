@@ -1,4 +1,4 @@
-import { Pace } from "../../platform/index.ts";
+import { TimeSlicer } from "../../platform/index.ts";
 import {
   answerLimits,
   isAnsweredRight,
@@ -19,7 +19,7 @@ export class Examiner {
   #levels: ReadonlyMap<string, Level> = new Map();
 
   async examine(setting: PracticeSetting, answers: PracticeAnswers): Promise<CourseStatus> {
-    const pace = new Pace();
+    const pace = new TimeSlicer();
     const verdicts = new Map<string, boolean>();
     const holds = async (
       claim: unknown,
@@ -56,7 +56,10 @@ export class Examiner {
     return new CourseStatus(setting, answers, { customLevels, won, right });
   }
 
-  async #customLevels(task: PracticeTask | null, pace: Pace): Promise<ReadonlyMap<string, Level>> {
+  async #customLevels(
+    task: PracticeTask | null,
+    pace: TimeSlicer,
+  ): Promise<ReadonlyMap<string, Level>> {
     const [byId, byText] = [new Map<string, Level>(), new Map<string, Level>()];
     for (const { id, text } of task?.puzzles ?? []) {
       if (pace.isOver) await pace.rest();

@@ -1,4 +1,4 @@
-import { paced } from "../../platform/index.ts";
+import { runInTimeSlices } from "../../platform/index.ts";
 import { invariant, unreachable } from "../../raft/index.ts";
 import type { Film, PracticeScreen, PracticeAction } from "../../views/practice/index.ts";
 import type { Translate } from "../../views/wording/index.ts";
@@ -253,7 +253,7 @@ export class PracticeSession {
     if (action.kind === "answer") {
       await this.#storage.change((answers) => asked.withPicked(answers, shown, action.picked));
     } else if (action.kind === "play" && action.film === "proof" && asked.isAnsweredIn(shown)) {
-      this.#film = await paced(asked.question.proof());
+      this.#film = await runInTimeSlices(asked.question.proof());
     }
   }
 

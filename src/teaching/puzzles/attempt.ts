@@ -1,4 +1,4 @@
-import { paced } from "../../platform/index.ts";
+import { runInTimeSlices } from "../../platform/index.ts";
 import { Game, serializeMove } from "../../sources/scenario/index.ts";
 import type { Film, PuzzleScreen } from "../../views/practice/index.ts";
 import type { CitedSentence, Translate } from "../../views/wording/index.ts";
@@ -76,7 +76,7 @@ export class Attempt {
 
   /** Starts over and plays these lines, up to the first one that is no possible move. */
   replay(lines: readonly string[]): Promise<void> {
-    return paced(this.#replaying(lines));
+    return runInTimeSlices(this.#replaying(lines));
   }
 
   /** Shows one more hint, if there is one. */
@@ -87,12 +87,12 @@ export class Attempt {
   /** The player's moves with the rule back in. Null before a win, and if the puzzle keeps every rule. */
   async ruleBackFilm(): Promise<Film | null> {
     if (!this.isWon || this.#level.ignoring.length === 0) return null;
-    return await paced(ruleBackFilm(this.#level, this.lines, this.#t));
+    return await runInTimeSlices(ruleBackFilm(this.#level, this.lines, this.#t));
   }
 
   /** Null if the file has no solution, or one that does not win. */
   solutionFilm(): Promise<Film | null> {
-    return paced(solutionFilm(this.#level, this.#t));
+    return runInTimeSlices(solutionFilm(this.#level, this.#t));
   }
 
   /** The attempt changes only in the last step, so its screen is never one from the middle. */

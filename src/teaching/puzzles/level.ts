@@ -1,4 +1,4 @@
-import { Pace } from "../../platform/index.ts";
+import { TimeSlicer } from "../../platform/index.ts";
 import {
   Game,
   parseScenario,
@@ -35,7 +35,7 @@ export function readLevel(text: string): ReadLevel {
 export async function isWonBy(
   level: Level,
   lines: readonly string[],
-  pace = new Pace(),
+  pace = new TimeSlicer(),
 ): Promise<boolean> {
   const game = new Game(level, { isQuick: true });
   for (const line of lines) {

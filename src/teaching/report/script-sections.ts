@@ -1,4 +1,4 @@
-import { grouped } from "../../platform/index.ts";
+import { groupBy } from "../../platform/index.ts";
 import type { FolderView } from "../../sources/files/index.ts";
 import { taskNumberOfOutputFile } from "../../sources/text/index.ts";
 import { outputIn } from "./file-output.ts";
@@ -11,7 +11,7 @@ export function scriptSections(
   { nodeOutputs, format }: Telling,
 ): readonly Section[] {
   const { t } = format;
-  const byTask = grouped(files.nodeOutputs, ({ file }) => taskNumberOfOutputFile(file) ?? Infinity);
+  const byTask = groupBy(files.nodeOutputs, ({ file }) => taskNumberOfOutputFile(file) ?? Infinity);
   const tasks = [...byTask].toSorted(([one], [other]) => one - other);
   return tasks.flatMap(([task, ofTask]) => {
     // An earlier task may have the very same lines.

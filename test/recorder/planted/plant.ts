@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { grouped } from "../../../src/platform/index.ts";
+import { groupBy } from "../../../src/platform/index.ts";
 import type { EndedRun } from "../../../src/rules/lab-check/index.ts";
 import { readStudentCode } from "../../../src/sources/go-tests/lab/student-code.ts";
 import { lineMistakesIn, type LineMistake } from "./line-mistakes.ts";
@@ -62,7 +62,7 @@ export async function plantAgain(
   earlier: readonly PlantedResult[],
   { go, keep }: Pick<Planting, "go" | "keep">,
 ): Promise<void> {
-  for (const [folder, results] of grouped(earlier.filter(hasFailure), (each) => each.folder)) {
+  for (const [folder, results] of groupBy(earlier.filter(hasFailure), (each) => each.folder)) {
     await withCopyOf(folder, async (lab) => {
       for (const result of results) {
         const tests = result.runs.map(({ test }) => test);

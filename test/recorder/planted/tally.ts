@@ -1,4 +1,4 @@
-import { grouped } from "../../../src/platform/index.ts";
+import { groupBy } from "../../../src/platform/index.ts";
 import type { Cause, SourceLocation } from "../../../src/rules/index.ts";
 import {
   labResultOf,
@@ -26,7 +26,7 @@ export function locationsTable(results: readonly PlantedResult[]) {
     const distinct = new Map(pointers.map((each) => [keyOf(each), each]));
     return [...distinct.values()].map((each) => ({ ...each, mistake: result.mistake }));
   });
-  const rows = [...grouped(said, ({ row }) => row)].map(([row, same]) => {
+  const rows = [...groupBy(said, ({ row }) => row)].map(([row, same]) => {
     const right = (isRight: typeof isNear) =>
       same.filter(({ places, mistake }) => places.some((location) => isRight(location, mistake)))
         .length;

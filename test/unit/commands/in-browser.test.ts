@@ -31,7 +31,7 @@ async function nodeGlobalsIn(contents: string): Promise<readonly string[]> {
     // This replaces only the global, and no variable or property of that name.
     define: Object.fromEntries(nodeGlobals.map((name) => [name, `OF_NODE_${name}_`])),
   });
-  // `Pace` calls `setImmediate` only where it exists.
+  // `TimeSlicer` calls `setImmediate` only where it exists.
   const guarded = 'typeof OF_NODE_setImmediate_ === "function") OF_NODE_setImmediate_(';
   const code = outputFiles.map(({ text }) => text.replace(guarded, "")).join();
   return nodeGlobals.filter((name) => code.includes(`OF_NODE_${name}_`));

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { getOrInsert, grouped } from "../../../src/platform/index.ts";
+import { getOrInsert, groupBy } from "../../../src/platform/index.ts";
 
 test("a value is made once and then kept, even if it is 0 or null", () => {
   for (const value of [0, null, "text"]) {
@@ -11,7 +11,7 @@ test("a value is made once and then kept, even if it is 0 or null", () => {
 });
 
 test("groups and their items keep the order in which they came", () => {
-  const groups = grouped(["bb", "a", "aa", "c"], (word) => word.length);
+  const groups = groupBy(["bb", "a", "aa", "c"], (word) => word.length);
   assert.deepEqual([...groups.keys()], [2, 1]);
   assert.deepEqual([...groups.values()].map(String), ["bb,aa", "a,c"]);
 });

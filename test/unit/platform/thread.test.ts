@@ -11,28 +11,28 @@ function run(
   stopTimeoutMillis = 0,
 ) {
   const stopping = new AbortController();
-  const heard: unknown[] = [];
+  const received: unknown[] = [];
   const result = runInThread({ module: join(import.meta.dirname, "jobs.ts"), job }, task, {
     signal: stopping.signal,
     stopTimeoutMillis,
     onMessage: (message) => {
-      heard.push(message);
+      received.push(message);
       onMessage(() => stopping.abort());
     },
   });
-  return { heard, result };
+  return { received, result };
 }
 
 const numbers = (length: number) => Array.from({ length }, (_, number) => number);
 
 test("the messages of a job come in order and before its result, and it never runs far ahead", async () => {
-  const said = new Int32Array(new SharedArrayBuffer(4));
+  const sent = new Int32Array(new SharedArrayBuffer(4));
   let maxAhead = 0;
-  const { heard, result } = run("count", [300, said], () => {
-    maxAhead = Math.max(maxAhead, Atomics.load(said, 0) - heard.length);
+  const { received, result } = run("count", [300, sent], () => {
+    maxAhead = Math.max(maxAhead, Atomics.load(sent, 0) - received.length);
   });
   assert.equal(await result, "counted");
-  assert.deepEqual(heard, numbers(300));
+  assert.deepEqual(received, numbers(300));
   assert(maxAhead <= 5, `${maxAhead} words ahead`);
 });
 
@@ -48,9 +48,9 @@ test("a job gets a request while it works", async () => {
 });
 
 test("a job that fails delivers all its messages, and then rejects with its error", async () => {
-  const { heard, result } = run("fail", null);
+  const { received, result } = run("fail", null);
   await assert.rejects(result, /the job has failed/);
-  assert.deepEqual(heard, numbers(20));
+  assert.deepEqual(received, numbers(20));
 });
 
 test("a thread that ends without a result is an error", async () => {
@@ -58,9 +58,9 @@ test("a thread that ends without a result is an error", async () => {
 });
 
 test("a stopped job can clean up if it is given time", async () => {
-  const { heard, result } = run("cleanUp", null, (stop) => stop(), 60_000);
+  const { received, result } = run("cleanUp", null, (stop) => stop(), 60_000);
   await assert.rejects(result, { name: "AbortError" });
-  assert.deepEqual(heard, ["working", "cleaned up"]);
+  assert.deepEqual(received, ["working", "cleaned up"]);
 });
 
 test("a job that never waits is stopped all the same", async () => {

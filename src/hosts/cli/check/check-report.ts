@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { counted } from "../../../cluster/index.ts";
-import { grouped } from "../../../platform/index.ts";
+import { groupBy } from "../../../platform/index.ts";
 import {
   leaderSummaryLines,
   summarizeLeaders,
@@ -59,7 +59,7 @@ const [maxSeriesLength, shownOfSeries] = [5, 3];
 
 /** The last finding that is printed of a long series tells of the others, in one more indented line. */
 function folded(findings: readonly PrintedFinding[]): readonly PrintedFinding[] {
-  const all = grouped(findings, ({ file, code, severity }) => `${code} ${severity} ${file}`);
+  const all = groupBy(findings, ({ file, code, severity }) => `${code} ${severity} ${file}`);
   const shown = new Map(findings.map((each) => [each, each]));
   const cutFiles = new Set(
     findings.flatMap(({ file, code }) => (code === "too-many-problems" ? file : [])),

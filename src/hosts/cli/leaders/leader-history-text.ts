@@ -1,5 +1,5 @@
 import { counted } from "../../../cluster/index.ts";
-import { addToGroup, grouped } from "../../../platform/index.ts";
+import { addToGroup, groupBy } from "../../../platform/index.ts";
 import {
   elapsedText,
   endingTexts,
@@ -134,7 +134,7 @@ function foldText(
   to: number,
 ): string {
   const rows = history.leaderships.slice(from, to);
-  const counts = [...grouped(rows, ({ leader }) => leader)]
+  const counts = [...groupBy(rows, ({ leader }) => leader)]
     .toSorted(([, one], [, other]) => other.length - one.length)
     .map(([leader, { length }]) => `${oneLine(leader)} (${length})`);
   const [first, last] = [rows[0], rows.at(-1)];

@@ -1,10 +1,10 @@
-import { runInThread, type Thread } from "../../../platform/node/index.ts";
+import { runInThread, type ThreadSpec } from "../../../platform/node/index.ts";
 import type { JobName } from "../ui/thread.ts";
 import type { ClassToMark, MarkingProgress, MarkJobResult } from "./mark-job.ts";
 
 /** Marks the class in a folder, in a thread of its own. Returns undefined if the signal stopped it. */
 export async function markInThread(
-  thread: Thread,
+  thread: ThreadSpec,
   folder: string,
   signal: AbortSignal,
   reportProgress: (...progress: MarkingProgress) => void,

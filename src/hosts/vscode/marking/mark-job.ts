@@ -1,4 +1,4 @@
-import type { Job, Thread } from "../../../platform/node/index.ts";
+import type { Job, ThreadSpec } from "../../../platform/node/index.ts";
 import {
   defaultTask,
   findTask,
@@ -11,7 +11,7 @@ import {
 export interface ClassToMark {
   readonly folder: string;
   /** The submissions are read in a further thread, so that none of them can end this one. */
-  readonly thread: Thread;
+  readonly thread: ThreadSpec;
 }
 
 /** How many submissions are marked, of how many. */

@@ -1,6 +1,6 @@
 import type { Action, Listener, Member, Unsubscribe } from "../../../cluster/index.ts";
 import type { HostedCluster } from "../../../commands/index.ts";
-import type { Thread } from "../../../platform/node/index.ts";
+import type { ThreadSpec } from "../../../platform/node/index.ts";
 import { unreachable, type Millis } from "../../../raft/index.ts";
 import type { Finding, OwnNodesSummary } from "../../../rules/index.ts";
 import type { Description, RunInput, RunSource } from "../../../run/index.ts";
@@ -72,7 +72,7 @@ export class NodesInThread implements RunSource, HostedCluster {
    * If it rejects, no process is left.
    */
   static async open(
-    thread: Thread,
+    thread: ThreadSpec,
     task: OwnNodesTask,
     listener: NodesListener,
     signal: AbortSignal,
@@ -158,7 +158,7 @@ export class NodesInThread implements RunSource, HostedCluster {
     }
   }
 
-  async #work(thread: Thread, task: OwnNodesTask): Promise<NodesFailure | null> {
+  async #work(thread: ThreadSpec, task: OwnNodesTask): Promise<NodesFailure | null> {
     const source = inThread<OwnNodesMessage, NodesFailure | null>(thread, task, {
       onMessage: (message) => this.#onMessage(message),
       connect: (send) => void (this.#send = send),

@@ -6,7 +6,7 @@ import {
   type TestItem,
   type TestRunRequest,
 } from "vscode";
-import { grouped } from "../../../platform/index.ts";
+import { groupBy } from "../../../platform/index.ts";
 import { partOf, shortTest } from "../../../rules/lab-check/index.ts";
 import { testsOfFile } from "./go-tests.ts";
 import { goFilesOf, type StudentLab } from "./labs.ts";
@@ -108,5 +108,5 @@ export function groupTestsBy(
   tests: readonly LabTest[],
   keyOf: (test: LabTest) => string,
 ): readonly (readonly LabTest[])[] {
-  return [...grouped(tests, keyOf).values()];
+  return [...groupBy(tests, keyOf).values()];
 }

@@ -1,8 +1,8 @@
-import { runInThread, type Thread } from "../../../platform/node/index.ts";
+import { runInThread, type ThreadSpec } from "../../../platform/node/index.ts";
 import type { ReportResult, ReportTask } from "./report-job.ts";
 
 export interface ReportThreadOptions {
-  readonly thread: Thread;
+  readonly thread: ThreadSpec;
   readonly request: ReportTask;
   readonly signal: AbortSignal;
   readonly progress: (share: number) => void;

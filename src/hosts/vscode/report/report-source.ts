@@ -3,7 +3,7 @@ import { runName } from "../../../commands/index.ts";
 import { pickOne } from "../ui/ask.ts";
 import type { Run } from "../../../run/index.ts";
 import { runMetadataOf, saveRun as write } from "../../../sources/saved/index.ts";
-import { removePatiently } from "../../../platform/node/index.ts";
+import { removeWithRetry } from "../../../platform/node/index.ts";
 import { runBackupItems } from "../window/run-backup-items.ts";
 import { findRaftosOutputFolder } from "../window/raftos-output-folder.ts";
 import { savedRunUris } from "../window/autosave-run.ts";
@@ -44,7 +44,7 @@ export async function prepareReportFiles(
   const folder = Uri.joinPath(storageUri ?? globalStorageUri, "reports");
   await workspace.fs.createDirectory(folder);
   const path = Uri.joinPath(folder, `${crypto.randomUUID()}${runFileExtension}`).fsPath;
-  const release = (): Promise<void> => removePatiently(path);
+  const release = (): Promise<void> => removeWithRetry(path);
   try {
     // Only the cluster that the user started has files. They are as new as its run.
     const { latestStarted } = lab;

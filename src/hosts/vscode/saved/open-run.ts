@@ -5,7 +5,7 @@ import {
   openWithProgress,
   showOpenedRun,
 } from "../../../commands/index.ts";
-import { isAbsence } from "../../../platform/node/index.ts";
+import { isNotFoundError } from "../../../platform/node/index.ts";
 import type { Run } from "../../../run/index.ts";
 import { openRun as read } from "../../../sources/saved/index.ts";
 import type { RunOpened } from "../ui/api.ts";
@@ -112,7 +112,7 @@ async function open(
   const opened = await openWithProgress(host, name, (options) => {
     return read(uri.fsPath, { name, ...options });
   }).catch((error: unknown) => {
-    if (isAbsence(error)) return refuse(missing);
+    if (isNotFoundError(error)) return refuse(missing);
     throw error;
   });
   if (opened === undefined || "refused" in opened) return opened;

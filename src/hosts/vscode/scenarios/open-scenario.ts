@@ -1,10 +1,10 @@
-import type { Thread } from "../../../platform/node/index.ts";
+import type { ThreadSpec } from "../../../platform/node/index.ts";
 import { Run } from "../../../run/index.ts";
 import { inThread } from "../../../run/node/index.ts";
 import type { PlayedScenario, ScenarioTask } from "../../../sources/scenario/index.ts";
 
 export interface ScenarioOptions extends ScenarioTask {
-  readonly thread: Thread;
+  readonly thread: ThreadSpec;
   readonly signal: AbortSignal;
 }
 

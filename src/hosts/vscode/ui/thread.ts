@@ -1,5 +1,5 @@
 import type { ExtensionContext } from "vscode";
-import type { Thread } from "../../../platform/node/index.ts";
+import type { ThreadSpec } from "../../../platform/node/index.ts";
 
 /** The jobs of worker.ts. Each takes longer than the extension host may be blocked. */
 export type JobName =
@@ -16,6 +16,6 @@ export type JobName =
   | "search"
   | "submissions";
 
-export function threadFor(job: JobName, extension: ExtensionContext): Thread {
+export function threadFor(job: JobName, extension: ExtensionContext): ThreadSpec {
   return { module: extension.asAbsolutePath("dist/worker.cjs"), job };
 }

@@ -1,4 +1,4 @@
-import { grouped } from "../../../platform/index.ts";
+import { groupBy } from "../../../platform/index.ts";
 import { clauseHolds, type ContextValues } from "./when-clause.ts";
 
 /** What package.json contributes to the panel. tools/web-menus.ts takes it from there. */
@@ -38,7 +38,7 @@ export function menuGroups(
   const shown = items
     .filter(({ when }) => clauseHolds(when, contexts))
     .toSorted((one, other) => one.group.localeCompare(other.group, "en", { numeric: true }));
-  return [...grouped(shown, ({ group }) => group.split("@")[0]).values()].map((group) =>
+  return [...groupBy(shown, ({ group }) => group.split("@")[0]).values()].map((group) =>
     group.map(({ command, title, enablement }) => {
       return { command, title, isEnabled: clauseHolds(enablement, contexts) };
     }),
@@ -78,7 +78,7 @@ function nameOf({ key, code, shiftKey }: PressedKey): string {
 export function listKeybindings({ keys }: PanelContributions) {
   const capital = (part: string) => part.charAt(0).toUpperCase() + part.slice(1);
   const spelt = (key: string) => (key === "shift+;" ? ":" : key.split("+").map(capital).join("+"));
-  return [...grouped(keys, ({ title }) => title)].map(([title, same]) => {
+  return [...groupBy(keys, ({ title }) => title)].map(([title, same]) => {
     return { title, keys: same.map(({ key }) => spelt(key)) };
   });
 }

@@ -6,7 +6,7 @@ import {
   saveWithProgress,
   showOpenedRun,
 } from "../../../commands/index.ts";
-import { Pace } from "../../../platform/index.ts";
+import { TimeSlicer } from "../../../platform/index.ts";
 import {
   CannotUnpack,
   mayHoldRun,
@@ -131,7 +131,7 @@ async function downloadRun({ host, panel: { run, session } }: WebContext): Promi
   return await saveWithProgress(host, name, async (options) => {
     const written = wholeRun(run.history, runMetadataOf(run), session?.bookmarks.items);
     const pieces: string[] = [];
-    const slicer = new Pace();
+    const slicer = new TimeSlicer();
     for (const piece of withWriteProgress(written, options)) {
       pieces.push(piece);
       if (slicer.isOver) await slicer.rest();

@@ -1,4 +1,4 @@
-import { grouped } from "../../../platform/index.ts";
+import { groupBy } from "../../../platform/index.ts";
 import { noLineCounts, type StatementAtLine } from "../../logs/index.ts";
 import type { ExportedLog } from "./exports/export-row-buffer.ts";
 import { joinedNotices, type FileNotice, type ReadLog } from "./notice.ts";
@@ -22,7 +22,7 @@ export function withExportLineNumbers(
   );
   const nameSeveralNodes =
     writer === null &&
-    [...grouped(ofPrograms, ({ statement }) => statement.group).values()].some((own) =>
+    [...groupBy(ofPrograms, ({ statement }) => statement.group).values()].some((own) =>
       own.some(({ statement }) => statement.node !== own[0]?.statement.node),
     );
   const areMixed = lacksLabel || nameSeveralNodes;

@@ -1,8 +1,8 @@
 import { rm } from "node:fs/promises";
 import {
   makeTemporaryFolder,
-  type Thread,
   type ThreadChannel,
+  type ThreadSpec,
 } from "../../../platform/node/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import {
@@ -42,7 +42,7 @@ export interface CheckTask extends Pick<RecordOptions, "environment" | "folder" 
   /** Then only the failures of the code before the last edit run again. */
   readonly isReplayOnly?: boolean;
   /** Where `testWorkerJob` is served. Without it, the caller's thread reads all recordings, which is slower. */
-  readonly thread?: Thread | undefined;
+  readonly thread?: ThreadSpec | undefined;
 }
 
 export type CheckProgressMessage =

@@ -1,5 +1,5 @@
 import { sleep } from "../../../platform/index.ts";
-import { runInThread, type Thread } from "../../../platform/node/index.ts";
+import { runInThread, type ThreadSpec } from "../../../platform/node/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import type { LabCheck } from "../../../rules/lab-check/index.ts";
 import { digestOfLab } from "../debugging/lab-digest.ts";
@@ -20,7 +20,7 @@ interface CheckConfig {
   /** With `replay`, the short tests look for no new failures. */
   readonly shortTests: "none" | "replay" | "search";
   readonly millis: Millis;
-  readonly thread: Thread | undefined;
+  readonly thread: ThreadSpec | undefined;
   readonly signal: AbortSignal;
   readonly onProgress: (check: LabCheck, millis: Millis) => void;
 }

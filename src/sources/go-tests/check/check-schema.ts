@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { grouped } from "../../../platform/index.ts";
+import { groupBy } from "../../../platform/index.ts";
 import {
   runsIn,
   shortTest,
@@ -133,7 +133,7 @@ function fromVersion1(old: v.InferOutput<typeof version1>): Version2 {
 /** Version 2 has the short tests among the course's tests, with all their runs as harsh ones. */
 function fromVersion2(old: Version2): LabCheck {
   const tried = old.tests.find(({ name }) => name === shortTest);
-  const bySymptom = grouped(old.failures.filter(isOfShortTest), ({ symptom }) => symptom);
+  const bySymptom = groupBy(old.failures.filter(isOfShortTest), ({ symptom }) => symptom);
   const unread = old.unread.find(isOfShortTest);
   const short = old.short && {
     ...old.short,

@@ -1,4 +1,4 @@
-import { runInThread, type Thread, type ThreadChannel } from "../../../platform/node/index.ts";
+import { runInThread, type ThreadChannel, type ThreadSpec } from "../../../platform/node/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import {
   checkLab,
@@ -33,7 +33,7 @@ export class CheckWorker {
   #timeout: NodeJS.Timeout | undefined;
 
   /** `thread` serves `checkJob`. */
-  constructor(thread: Thread) {
+  constructor(thread: ThreadSpec) {
     this.#ready = new Promise((resolve) => void (this.#onMessage = () => resolve()));
     this.#exited = this.#runThread(thread);
     // A running check reports the error.
@@ -84,7 +84,7 @@ export class CheckWorker {
     this.#timeout = setTimeout(() => this.close(), millis).unref();
   }
 
-  async #runThread(thread: Thread): Promise<CheckOutcome> {
+  async #runThread(thread: ThreadSpec): Promise<CheckOutcome> {
     try {
       await runInThread<WorkerMessage, never>(thread, null, {
         signal: this.#closing.signal,

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { readFile, realpath } from "node:fs/promises";
 import { join } from "node:path";
-import { isAbsence, withFileLock, writeAtomically } from "../../../platform/node/index.ts";
+import { isNotFoundError, withFileLock, writeAtomically } from "../../../platform/node/index.ts";
 import type { LabCheck } from "../../../rules/lab-check/index.ts";
 import { keepingFolder } from "../virtual/index.ts";
 import { decodeCheck, isNewerCheck } from "./check-schema.ts";
@@ -46,7 +46,7 @@ async function jsonAt(path: string): Promise<unknown> {
   try {
     return JSON.parse(await readFile(path, "utf8"));
   } catch (error) {
-    if (error instanceof SyntaxError || isAbsence(error)) return undefined;
+    if (error instanceof SyntaxError || isNotFoundError(error)) return undefined;
     throw error;
   }
 }

@@ -1,6 +1,10 @@
 import { rm } from "node:fs/promises";
 import * as v from "valibot";
-import { errorText, guardFolder, makeTemporaryFolder } from "../../../platform/node/index.ts";
+import {
+  errorText,
+  makeTemporaryFolder,
+  removeFolderOnExit,
+} from "../../../platform/node/index.ts";
 import { DebugClient, WorkCancelled, type DapRequest } from "./debug-client.ts";
 import { buildForDebugger, type DebugProgram } from "./debug-program.ts";
 import { debugStopEvent, lastWriteRequest } from "./debug-protocol.ts";
@@ -220,7 +224,7 @@ class SeedSession implements DebugAdapter {
   async #build(signal: AbortSignal): Promise<void> {
     if (this.#folder !== undefined) throw new Error("The test has already been launched.");
     const path = await makeTemporaryFolder("debug");
-    this.#folder = { path, release: guardFolder(path) };
+    this.#folder = { path, release: removeFolderOnExit(path) };
     const program = await buildForDebugger(this.#launch, path, signal, ({ step, fraction }) => {
       if (step !== "tests") this.#client.progress(fraction);
     });

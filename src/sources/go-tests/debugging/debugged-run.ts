@@ -1,6 +1,6 @@
 import { appendFile, open, readFile, rm, type FileHandle } from "node:fs/promises";
 import * as v from "valibot";
-import { guardGroupOf } from "../../../platform/node/index.ts";
+import { killGroupIdOnExit } from "../../../platform/node/index.ts";
 import { startOfSeed } from "../running/virtual-program.ts";
 import type { ConsolePrints } from "./console-prints.ts";
 import { lastReportIn, prepareRun, type DebugProgram } from "./debug-program.ts";
@@ -73,7 +73,7 @@ export class DebuggedRun {
     const greeting = await this.#report(greetingSchema);
     if (greeting === undefined) throw new Error("The test did not start under Delve.");
     if (this.#closing !== undefined) return;
-    this.#process = { id: greeting.process, release: guardGroupOf(greeting.process) };
+    this.#process = { id: greeting.process, release: killGroupIdOnExit(greeting.process) };
   }
 
   async #startDelve(prints: ConsolePrints): Promise<readonly string[]> {

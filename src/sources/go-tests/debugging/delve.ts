@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createServer, type Socket } from "node:net";
 import * as v from "valibot";
-import { guardGroup } from "../../../platform/node/index.ts";
+import { killGroupOnExit } from "../../../platform/node/index.ts";
 import { withMacAdvice } from "./mac-advice.ts";
 
 export interface DelveConfig {
@@ -67,7 +67,7 @@ export class Delve {
         stdio: ["ignore", "pipe", "pipe"],
         detached: !isWindows,
       });
-      guardGroup(child);
+      killGroupOnExit(child);
       for (const stream of [child.stdout, child.stderr]) {
         stream.setEncoding("utf8").on("data", onOutput);
       }

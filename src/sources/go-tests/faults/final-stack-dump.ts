@@ -1,4 +1,4 @@
-import { grouped } from "../../../platform/index.ts";
+import { groupBy } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import type { CallWait, Hang, ProgramLine, Wait } from "../../../rules/observed/index.ts";
 import { goroutinesIn, type StackFrame } from "../output/goroutines.ts";
@@ -89,7 +89,7 @@ export class FinalStackDump {
 
   /** The locks that are held, and then the lines at which goroutines wait, the most unusual first. */
   get facts(): readonly TestEndObservation[] {
-    const locations = grouped(this.#workers, ({ own: [top], wait }) => {
+    const locations = groupBy(this.#workers, ({ own: [top], wait }) => {
       return `${top.file}:${top.line} ${wait.kind}`;
     });
     const waits = [...locations.values()]

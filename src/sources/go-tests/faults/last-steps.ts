@@ -1,4 +1,4 @@
-import { grouped } from "../../../platform/index.ts";
+import { groupBy } from "../../../platform/index.ts";
 import type { NodeNumber } from "../../../rules/observed/index.ts";
 import { type FieldValue, type ObservedCall, type ObservedFact } from "../../translation/index.ts";
 import type { StackFrame } from "../output/goroutines.ts";
@@ -85,7 +85,7 @@ export class LastSteps {
 
   get #appliedTexts(): readonly string[] {
     const byNode = [...this.#applied].toSorted(([one], [other]) => one - other);
-    return [...grouped(byNode, ([, message]) => appliedText(message))].map(([text, nodes]) => {
+    return [...groupBy(byNode, ([, message]) => appliedText(message))].map(([text, nodes]) => {
       return `the last ApplyMsg of ${numberedNodesText(nodes.map(([node]) => node))} had ${text}`;
     });
   }

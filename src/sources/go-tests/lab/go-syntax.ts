@@ -1,5 +1,5 @@
 import type { Parser, TreeCursor } from "web-tree-sitter";
-import { getOrInsert, paced } from "../../../platform/index.ts";
+import { getOrInsert, runInTimeSlices } from "../../../platform/index.ts";
 
 /**
  * A part of a Go file: a declaration, a statement, an expression or a single token. Comments are left out.
@@ -42,7 +42,7 @@ export function parseGo(text: string): Promise<GoSyntax> {
   for (const oldest of [...parsed.keys()].slice(0, -maxKept)) parsed.delete(oldest);
   return getOrInsert(parsed, text, async () => {
     const parse = await (loaded ??= loadGoParser());
-    return await paced(parse(text));
+    return await runInTimeSlices(parse(text));
   });
 }
 

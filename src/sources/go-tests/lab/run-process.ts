@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { guardGroup } from "../../../platform/node/index.ts";
+import { killGroupOnExit } from "../../../platform/node/index.ts";
 
 export interface ProcessRun {
   readonly program: string;
@@ -50,7 +50,7 @@ export function runProcess(run: ProcessRun): Promise<Ended | null> {
       // The program gets a process group of its own, so that we can stop all processes of the test.
       detached: !isWindows,
     });
-    guardGroup(child);
+    killGroupOnExit(child);
     const timers: NodeJS.Timeout[] = [];
     let wasTooLong = false;
     const send = (how: NodeJS.Signals): void => {

@@ -1,6 +1,6 @@
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import { isPresence, type ThreadChannel } from "../../../platform/node/index.ts";
+import { isAlreadyExistsError, type ThreadChannel } from "../../../platform/node/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import type { RunnableSeed } from "../request/seed.ts";
 import { completeSeedOf } from "../running/virtual-program.ts";
@@ -74,7 +74,7 @@ async function* seedsNotTaken(
     try {
       await mkdir(join(folder, `test-${at}`));
     } catch (error) {
-      if (isPresence(error)) continue;
+      if (isAlreadyExistsError(error)) continue;
       throw error;
     }
     yield { number, faults: "own", test };

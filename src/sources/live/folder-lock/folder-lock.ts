@@ -4,8 +4,8 @@ import timers from "node:timers/promises";
 import {
   FolderLost,
   hasFolderLease,
-  nobodyListens,
-  removePatiently,
+  noopFolderListener,
+  removeWithRetry,
   setFolderLease,
   type FolderListener,
 } from "../../../platform/node/index.ts";
@@ -102,7 +102,7 @@ const markFile = ".running.json";
  * @throws FolderInUse
  */
 export async function lockFolder(folder: string, options: LockOptions = {}): Promise<Unlock> {
-  const { machine = await thisMachine(), lost = () => {}, listener = nobodyListens } = options;
+  const { machine = await thisMachine(), lost = () => {}, listener = noopFolderListener } = options;
   const {
     responseTimeoutMillis: millis = responseTimeoutMillis,
     signal,
@@ -229,7 +229,7 @@ async function acquireMark(paths: LockPaths, mark: RunningMark, taker: Taker): P
   try {
     await acquireProcessFile(paths, machine);
   } catch (error) {
-    await removePatiently(paths.mark);
+    await removeWithRetry(paths.mark);
     throw error;
   }
 }
@@ -258,7 +258,7 @@ async function acquireProcessFile({ process: path }: LockPaths, machine: Machine
       const found = await machine.lookFor(holder);
       if (found.kind === "alive") throw new FolderInUse(holder, path, { isUncertain: true });
     }
-    await removePatiently(path);
+    await removeWithRetry(path);
   }
 }
 
@@ -267,7 +267,7 @@ async function acquireProcessFile({ process: path }: LockPaths, machine: Machine
  * id, nobody could take the folder.
  */
 async function removeProcessFile({ process: path }: LockPaths, { mark }: FoundMark): Promise<void> {
-  if (mark !== undefined && (await holderOf(path)) === mark.processId) await removePatiently(path);
+  if (mark !== undefined && (await holderOf(path)) === mark.processId) await removeWithRetry(path);
 }
 
 function inUse(paths: LockPaths, mark: RunningMark, machine: Machine, holder: Holder): FolderInUse {

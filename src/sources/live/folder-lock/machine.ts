@@ -1,7 +1,7 @@
 import { execFile } from "node:child_process";
 import { readFile, readlink } from "node:fs/promises";
 import { hostname, uptime } from "node:os";
-import { hasErrorCode, isAbsence } from "../../../platform/node/index.ts";
+import { hasErrorCode, isNotFoundError } from "../../../platform/node/index.ts";
 
 /** Where a process runs. The id of a process has a meaning only for other processes on the same machine. */
 export interface ProcessHome {
@@ -103,7 +103,7 @@ async function lookFor(processId: number): Promise<FoundProcess> {
   try {
     return processIn(await readFile(`/proc/${processId}/stat`, "utf8"));
   } catch (error) {
-    return isAbsence(error) ? { kind: "gone" } : { kind: "alive", start: null };
+    return isNotFoundError(error) ? { kind: "gone" } : { kind: "alive", start: null };
   }
 }
 

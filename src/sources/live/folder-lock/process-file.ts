@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-import { isAbsence, heldTimeoutMillis, retryRead } from "../../../platform/node/index.ts";
+import { heldTimeoutMillis, isNotFoundError, retryRead } from "../../../platform/node/index.ts";
 
 /** The process id in the file; undefined if the file does not exist or holds something else. */
 export async function holderOf(path: string): Promise<number | undefined> {
@@ -8,7 +8,7 @@ export async function holderOf(path: string): Promise<number | undefined> {
     const processId = Number(text.trim());
     return Number.isSafeInteger(processId) && processId > 0 ? processId : undefined;
   } catch (error) {
-    if (isAbsence(error)) return undefined;
+    if (isNotFoundError(error)) return undefined;
     throw error;
   }
 }

@@ -3,14 +3,14 @@ import timers from "node:timers/promises";
 import {
   FolderLost,
   heldTimeoutMillis,
-  isAbsence,
-  isHolding,
+  isFileHeldError,
+  isNotFoundError,
   openRegular,
-  removePatiently,
+  removeWithRetry,
   writeAt,
   type FolderLease,
   type FolderListener,
-  type Loss,
+  type FolderLossReason,
 } from "../../../platform/node/index.ts";
 import type { Machine } from "./machine.ts";
 import { holderOf } from "./process-file.ts";
@@ -98,8 +98,8 @@ export class RenewingLease implements FolderLease {
     const found = await readMark(paths.mark);
     if (this.#lost !== undefined || (found !== undefined && found.key !== mark.id)) return;
     // Remove the mark last. As long as it exists, no other process can take the folder.
-    if ((await holderOf(paths.process)) === mark.processId) await removePatiently(paths.process);
-    await removePatiently(paths.mark);
+    if ((await holderOf(paths.process)) === mark.processId) await removeWithRetry(paths.process);
+    await removeWithRetry(paths.mark);
   }
 
   async look(): Promise<void> {
@@ -139,7 +139,7 @@ export class RenewingLease implements FolderLease {
   }
 
   /** Checks that the mark in the folder is ours, and renews it if that is needed. */
-  async #checkMark(now: number): Promise<Loss | undefined> {
+  async #checkMark(now: number): Promise<FolderLossReason | undefined> {
     const { folder, identity, paths, mark } = this.#options;
     const isDue = this.#isUsed && Math.abs(now - this.#renewedAt) >= renewMillis;
     const next = encodeMark({ ...mark, beats: this.#beats + 1 });
@@ -170,13 +170,13 @@ export class RenewingLease implements FolderLease {
    * ignores our mark: it reads only the process id, and thinks that the id of a process on another
    * computer is a leftover.
    */
-  async #otherProcess(): Promise<Loss | undefined> {
+  async #otherProcess(): Promise<FolderLossReason | undefined> {
     const { folder, identity, paths, mark } = this.#options;
     const holder = await holderOf(paths.process);
     if (holder === mark.processId) return undefined;
     if (holder !== undefined) return { kind: "taken", host: null };
     if ((await identityOf(folder)) !== identity) return { kind: "moved" };
-    await removePatiently(paths.process);
+    await removeWithRetry(paths.process);
     await createExclusively(paths.process, `${mark.processId}\n`);
     return undefined;
   }
@@ -189,7 +189,7 @@ export async function identityOf(folder: string): Promise<string | null> {
     // On Linux, a new folder may get the number of a deleted one, but not its time.
     return process.platform === "linux" ? `${ino} ${birthtimeNs}` : `${ino}`;
   } catch (error) {
-    if (isAbsence(error)) return null;
+    if (isNotFoundError(error)) return null;
     throw error;
   }
 }
@@ -200,7 +200,7 @@ interface Renewal {
   readonly isDue: boolean;
 }
 
-type MarkState = "unchanged" | "renewed" | "missing" | "empty" | Loss;
+type MarkState = "unchanged" | "renewed" | "missing" | "empty" | FolderLossReason;
 
 /**
  * Writes `next` over our mark if that is due, or if another process has asked whether we are here. Otherwise we
@@ -225,11 +225,11 @@ async function renew(path: string, renewal: Renewal): Promise<MarkState> {
         return "renewed" as const;
       });
     } catch (error) {
-      if (isAsked || !isHolding(error)) throw error;
+      if (isAsked || !isFileHeldError(error)) throw error;
       return "unchanged";
     }
   } catch (error) {
-    if (isAbsence(error)) return "missing";
+    if (isNotFoundError(error)) return "missing";
     throw error;
   }
 }
@@ -244,7 +244,7 @@ async function withMark<T extends string>(
   file: FileHandle,
   { id }: Renewal,
   use: (file: FileHandle) => Promise<T>,
-): Promise<T | "empty" | Loss> {
+): Promise<T | "empty" | FolderLossReason> {
   try {
     const found = decodeMark(await file.readFile("utf8"));
     if (found === undefined) return "empty";

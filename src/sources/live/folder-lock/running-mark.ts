@@ -4,13 +4,13 @@ import { dirname, join } from "node:path";
 import timers from "node:timers/promises";
 import * as v from "valibot";
 import {
-  isAbsence,
   createRegular,
-  isPresence,
+  heldTimeoutMillis,
+  isAlreadyExistsError,
+  isNotFoundError,
   openRegular,
   readRegular,
-  heldTimeoutMillis,
-  removePatiently,
+  removeWithRetry,
 } from "../../../platform/node/index.ts";
 import { isSameMachine, type Machine } from "./machine.ts";
 
@@ -105,7 +105,7 @@ export async function readMark(path: string): Promise<FoundMark | undefined> {
     const hash = createHash("sha256").update(`${mtimeMs} ${text}`).digest("hex");
     return { mark, key: hash.slice(0, 16) };
   } catch (error) {
-    if (isAbsence(error)) return undefined;
+    if (isNotFoundError(error)) return undefined;
     throw error;
   }
 }
@@ -124,7 +124,7 @@ export async function createExclusively(path: string, text: string): Promise<boo
     }
     return true;
   } catch (error) {
-    if (isPresence(error)) return false;
+    if (isAlreadyExistsError(error)) return false;
     throw error;
   }
 }
@@ -198,7 +198,7 @@ async function sendPing(path: string, id: string): Promise<void> {
       await file.close();
     }
   } catch (error) {
-    if (!isAbsence(error)) throw error;
+    if (!isNotFoundError(error)) throw error;
   }
 }
 
@@ -218,11 +218,11 @@ export async function isYoungerThan(millis: number, path: string): Promise<boole
     const [now, then] = [(await probe.stat()).mtimeMs, (await stat(path)).mtimeMs];
     return Math.abs(now - then) < millis;
   } catch (error) {
-    if (isAbsence(error)) return false;
+    if (isNotFoundError(error)) return false;
     throw error;
   } finally {
     await probe.close();
-    await removePatiently(probePath);
+    await removeWithRetry(probePath);
   }
 }
 
@@ -249,9 +249,9 @@ export async function removeStale(
     // a new one.
     if ((await readMark(path))?.key !== found.key) return;
     await before();
-    await removePatiently(path);
+    await removeWithRetry(path);
   } finally {
-    await removePatiently(claim);
+    await removeWithRetry(claim);
   }
 }
 

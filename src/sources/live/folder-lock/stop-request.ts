@@ -1,7 +1,7 @@
 import { lstat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import timers from "node:timers/promises";
-import { find, removePatiently } from "../../../platform/node/index.ts";
+import { removeWithRetry, toFileResult } from "../../../platform/node/index.ts";
 import type { Machine } from "./machine.ts";
 import {
   createExclusively,
@@ -53,16 +53,16 @@ export async function askToStop(
     }
     return false;
   } finally {
-    await removePatiently(request);
+    await removeWithRetry(request);
   }
 }
 
 /** Removes the request to the holder with this mark. Returns true if there was one, and it was fresh. */
 export async function takeStopRequest(markPath: string, id: string): Promise<boolean> {
   const request = requestPath(markPath, id);
-  if ((await find(lstat(request))).kind !== "found") return false;
+  if ((await toFileResult(lstat(request))).kind !== "found") return false;
   const isFresh = await isYoungerThan(freshMillis, request);
-  await removePatiently(request);
+  await removeWithRetry(request);
   return isFresh;
 }
 

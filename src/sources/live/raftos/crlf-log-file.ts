@@ -5,9 +5,9 @@ import {
   findFolderLease,
   openRegular,
   readAt,
-  renamePatiently,
+  renameWithRetry,
   reportBytesRead,
-  temporaryBeside,
+  temporaryPathBeside,
   writeAt,
 } from "../../../platform/node/index.ts";
 
@@ -22,7 +22,7 @@ export async function restoreLineEnds(
   isOurs: (file: FileHandle, size: number) => Promise<boolean>,
 ): Promise<boolean> {
   await findFolderLease(path)?.look();
-  const temporary = temporaryBeside(path);
+  const temporary = temporaryPathBeside(path);
   try {
     const copy = await createReplacement(temporary, path);
     try {
@@ -33,7 +33,7 @@ export async function restoreLineEnds(
     } finally {
       await copy.close();
     }
-    await renamePatiently(temporary, path);
+    await renameWithRetry(temporary, path);
     return true;
   } finally {
     await rm(temporary, { force: true });

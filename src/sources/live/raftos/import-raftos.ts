@@ -2,8 +2,8 @@ import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { commandLimit } from "../../../cluster/index.ts";
 import { sameEntry, type Entry, type LogIndex, type Term } from "../../../raft/index.ts";
-import { isAbsence, NotAFile, readRegular } from "../../../platform/node/index.ts";
-import { Pace } from "../../../platform/index.ts";
+import { isNotFoundError, NotAFile, readRegular } from "../../../platform/node/index.ts";
+import { TimeSlicer } from "../../../platform/index.ts";
 import { decodeLogLine, decodeStorage, type Decoded } from "./raftos-decode.ts";
 import type { RaftosStorage } from "./raftos-format.ts";
 import { loopback } from "../sockets/sockets.ts";
@@ -75,7 +75,7 @@ async function namesIn(folder: string): Promise<readonly string[]> {
   try {
     return await readdir(folder);
   } catch (error) {
-    if (isAbsence(error)) return [];
+    if (isNotFoundError(error)) return [];
     throw error;
   }
 }
@@ -170,7 +170,7 @@ async function readLog(context: ReadContext, name: string): Promise<readonly Ent
   const bytes = await readFile(context, name, logLimit);
   if (bytes === undefined) return entries;
 
-  const pace = new Pace();
+  const pace = new TimeSlicer();
   let lastTerm: Term = 0;
   for (let start = 0, line = 1; start < bytes.length; line++) {
     const newline = bytes.indexOf(lineFeed, start);
@@ -250,7 +250,7 @@ async function readFile(
  */
 async function mismatches(nodes: readonly ReadNode[]): Promise<readonly RaftosProblem[]> {
   const problems: RaftosProblem[] = [];
-  const pace = new Pace();
+  const pace = new TimeSlicer();
   for (const [position, node] of nodes.entries()) {
     for (const other of nodes.slice(0, position)) {
       const index = firstMismatch(node.entries, other.entries);

@@ -3,7 +3,7 @@ import { crc32 } from "node:zlib";
 import { entryAt, type Log, type LogIndex } from "../../../raft/index.ts";
 import { readAt, reportBytesRead } from "../../../platform/node/index.ts";
 import { linesFrom } from "./log-file-lines.ts";
-import { Pace } from "../../../platform/index.ts";
+import { TimeSlicer } from "../../../platform/index.ts";
 import type { LogFileBeginning } from "../wal-follower.ts";
 
 /** The beginning of a `.log` that holds no entry up to `index`. */
@@ -20,7 +20,7 @@ export async function extendLogFileBeginning(
   log: Log,
   start: LogIndex,
 ): Promise<LogFileBeginning> {
-  const pace = new Pace();
+  const pace = new TimeSlicer();
   const longer = { bytes, crc };
   const lostEntryAt = (index: LogIndex) => (index <= start ? entryAt(log, index) : undefined);
   for (let first = log.start + 1; ;) {

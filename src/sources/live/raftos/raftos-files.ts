@@ -1,6 +1,6 @@
 import { basename } from "node:path";
 import { RetryTimer } from "../retry-timer.ts";
-import { hasErrorCode, isHolding } from "../../../platform/node/index.ts";
+import { hasErrorCode, isFileHeldError } from "../../../platform/node/index.ts";
 import {
   emptyLog,
   type Change,
@@ -330,7 +330,7 @@ export class RaftosFiles implements WalFollower {
         return opened.notice;
       } catch (error) {
         // Any other error would stay, and the backlog would grow for as long as the node runs.
-        this.#stateBacklog = isHolding(error) ? backlog : undefined;
+        this.#stateBacklog = isFileHeldError(error) ? backlog : undefined;
         throw error;
       }
     });

@@ -19,17 +19,17 @@ import {
 } from "../derived-file.ts";
 import {
   createRegular,
-  find,
   findFolderLease,
-  isPresence,
+  isAlreadyExistsError,
   isSameFile,
   openRegular,
   readAt,
   reportBytesRead,
   retryWhileHeld,
+  toFileResult,
   writeAt,
   writeAtEnd,
-  type Access,
+  type FileAccessMode,
 } from "../../../platform/node/index.ts";
 import { FileGuard } from "../file-guard.ts";
 import { beginsWith, nothingBefore } from "./log-file-beginning.ts";
@@ -97,7 +97,7 @@ export class RaftosLogFile {
    */
   static async open(path: string, options: LogFileOptions): Promise<RaftosLogFile> {
     const { log, beginning, onNotice } = options;
-    const found = await find(openRegular(path, access));
+    const found = await toFileResult(openRegular(path, access));
     if (found.kind !== "found") {
       if (beginning.bytes > 0) await options.lost();
       const kept = found.kind === "absent" ? null : await moveAside(path);
@@ -167,11 +167,11 @@ export class RaftosLogFile {
    */
   async isUnchanged(): Promise<boolean> {
     // Open our file first. On Windows, nobody can replace it from then on.
-    const ours = await find(this.#opened());
+    const ours = await toFileResult(this.#opened());
     if (ours.kind !== "found") return false;
     const since = await this.#guard.check();
     if (since !== "touched") return since === "asLeft";
-    const found = await find(openRegular(this.#path, "read"));
+    const found = await toFileResult(openRegular(this.#path, "read"));
     if (found.kind !== "found") return false;
     const file = found.value;
     try {
@@ -194,7 +194,7 @@ export class RaftosLogFile {
    */
   async #goOnWith(file: FileHandle, ours: FileHandle): Promise<boolean> {
     if (await isSameFile(file, ours)) return true;
-    const found = await find(openRegular(this.#path, access));
+    const found = await toFileResult(openRegular(this.#path, access));
     if (found.kind !== "found") return false;
     if (!(await isSameFile(file, found.value))) {
       await found.value.close();
@@ -236,7 +236,7 @@ export class RaftosLogFile {
         return await file.#filledFrom(before);
       } catch (error) {
         // An editor may have saved the file again in the meantime. Then we begin again.
-        if (!isPresence(error)) throw error;
+        if (!isAlreadyExistsError(error)) throw error;
       }
     }
   }
@@ -387,7 +387,7 @@ export class RaftosLogFile {
  * On Windows, a file that is open for appending cannot be cut. So we must write at the position there, and
  * only the next comparison finds such a gap.
  */
-const access: Access = process.platform === "win32" ? "write" : "append";
+const access: FileAccessMode = process.platform === "win32" ? "write" : "append";
 
 const canReplaceOpenFiles = process.platform !== "win32";
 

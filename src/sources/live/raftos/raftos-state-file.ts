@@ -15,8 +15,8 @@ import {
 } from "../../../raft/index.ts";
 import type { Notice } from "../../../trace/index.ts";
 import { completed, moveAside, type OnNotice } from "../derived-file.ts";
-import { find, openRegular, reportBytesRead } from "../../../platform/node/index.ts";
-import { Pace, paced } from "../../../platform/index.ts";
+import { openRegular, reportBytesRead, toFileResult } from "../../../platform/node/index.ts";
+import { runInTimeSlices, TimeSlicer } from "../../../platform/index.ts";
 import { WholeFile } from "./whole-file.ts";
 
 export interface OpenedStateFile {
@@ -73,8 +73,8 @@ export class RaftosStateFile {
     source: StateSource,
     onNotice: OnNotice,
   ): Promise<OpenedStateFile> {
-    const found = await find(readState(path, source));
-    const pace = new Pace(() => reportBytesRead(path, 0));
+    const found = await toFileResult(readState(path, source));
+    const pace = new TimeSlicer(() => reportBytesRead(path, 0));
     const held =
       found.kind === "found" ? await findIndexMatchingState(found.value, source, pace) : undefined;
     const isWrong = found.kind !== "absent" && held === undefined;
@@ -97,7 +97,7 @@ export class RaftosStateFile {
   /** Takes the state from a snapshot, unless the state machine is already further. */
   async #restore({ index, data }: Snapshot): Promise<void> {
     if (index <= this.#lastApplied) return;
-    const isState = await paced(this.#machine.restoring(data));
+    const isState = await runInTimeSlices(this.#machine.restoring(data));
     if (!isState) throw new Error("the snapshot holds no state");
     this.#lastApplied = index;
     this.#isDue = index > this.#heldIndex && this.#machine.size > 0;
@@ -129,7 +129,7 @@ export class RaftosStateFile {
 
   /** The file gets this state with the next call of `apply`. */
   async applyInMemory(applied: readonly Applied[]): Promise<void> {
-    const pace = new Pace();
+    const pace = new TimeSlicer();
     for (const entry of applied) {
       if (entry.kind === "snapshot") {
         await this.#restore(entry.snapshot);
@@ -149,7 +149,7 @@ export class RaftosStateFile {
     this.#isDue = false;
     this.#lastWriteTime = performance.now();
     try {
-      await this.#file.write(await paced(this.#machine.writing()));
+      await this.#file.write(await runInTimeSlices(this.#machine.writing()));
       return true;
     } catch (error) {
       this.#isDue = true;
@@ -196,17 +196,17 @@ async function readState(path: string, source: StateSource): Promise<string | un
 export async function findIndexMatchingState(
   text: string | undefined,
   { log, snapshot }: StateSource,
-  pace: Pace,
+  pace: TimeSlicer,
 ): Promise<LogIndex | undefined> {
   // A crash can leave an empty file while we replace it. So an empty file is not a user's change.
   if (text === "") return 0;
-  const state = text === undefined ? undefined : await paced(readingMembers(text), pace);
+  const state = text === undefined ? undefined : await runInTimeSlices(readingMembers(text), pace);
   if (state === undefined) return undefined;
 
   const comparison = new StateComparison(state);
   let held: LogIndex | undefined;
   if (snapshot !== undefined) {
-    const values = await paced(readingMembers(valuesIn(snapshot.data)), pace);
+    const values = await runInTimeSlices(readingMembers(valuesIn(snapshot.data)), pace);
     if (values === undefined) return undefined;
     for (const [name, value] of values) {
       if (!comparison.set(name, value)) return undefined;

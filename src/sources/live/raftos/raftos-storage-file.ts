@@ -1,4 +1,4 @@
-import { find, readRegular } from "../../../platform/node/index.ts";
+import { readRegular, toFileResult } from "../../../platform/node/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { Notice } from "../../../trace/index.ts";
 import { completed, moveAside } from "../derived-file.ts";
@@ -16,7 +16,7 @@ export async function reconcileStorageFile(
   path: string,
   storage: RaftosStorage,
 ): Promise<Notice | undefined> {
-  const found = await find(readRegular(path, storageLimit));
+  const found = await toFileResult(readRegular(path, storageLimit));
   const text = storageText(storage);
   switch (found.kind) {
     case "absent":

@@ -2,15 +2,15 @@ import { rename, rm } from "node:fs/promises";
 import { crc32 } from "node:zlib";
 import { completed, moveAsideIfExists, type OnNotice } from "../derived-file.ts";
 import {
-  find,
   createReplacement,
+  isFileHeldError,
   NotAFile,
   openRegular,
   readRegular,
-  writeAt,
-  isHolding,
-  temporaryBeside,
   retryWhileHeld,
+  temporaryPathBeside,
+  toFileResult,
+  writeAt,
 } from "../../../platform/node/index.ts";
 import { FileGuard } from "../file-guard.ts";
 
@@ -50,7 +50,7 @@ export class WholeFile {
   }
 
   async #isSame(): Promise<boolean> {
-    const found = await find(readRegular(this.#path, this.#bytes));
+    const found = await toFileResult(readRegular(this.#path, this.#bytes));
     if (found.kind !== "found" || found.value === undefined) return false;
     return found.value.length === this.#bytes && crc32(found.value) === this.#crc;
   }
@@ -63,7 +63,7 @@ export class WholeFile {
  * can write to the file, so we do that then. A node must not wait for the readers of its files.
  */
 export async function putText(path: string, text: string): Promise<void> {
-  const temporary = temporaryBeside(path);
+  const temporary = temporaryPathBeside(path);
   try {
     const file = await createReplacement(temporary, path);
     try {
@@ -82,13 +82,13 @@ async function replaceOrWriteOver(temporary: string, path: string, text: string)
     await rename(temporary, path);
   } catch (error) {
     // The program that keeps the file open may have deleted it. Then we can replace it in a moment.
-    if (!isHolding(error) || !(await tryOverwrite(path, text))) throw error;
+    if (!isFileHeldError(error) || !(await tryOverwrite(path, text))) throw error;
   }
 }
 
 /** Writes over the text of the file. False if the file does not exist. */
 async function tryOverwrite(path: string, text: string): Promise<boolean> {
-  const found = await find(openRegular(path, "write", 0));
+  const found = await toFileResult(openRegular(path, "write", 0));
   if (found.kind === "notAFile") throw new NotAFile(path);
   if (found.kind === "absent") return false;
   const file = found.value;

@@ -1,6 +1,6 @@
 import type { FileHandle } from "node:fs/promises";
 import type { Log } from "../../../raft/index.ts";
-import { isAbsence, openRegular, readAt } from "../../../platform/node/index.ts";
+import { isNotFoundError, openRegular, readAt } from "../../../platform/node/index.ts";
 import { WalReader, type Recovery, type WalOwner } from "./wal.ts";
 
 /**
@@ -17,7 +17,7 @@ export async function readWal(
   try {
     file = await openRegular(path, "read");
   } catch (error) {
-    if (isAbsence(error)) return undefined;
+    if (isNotFoundError(error)) return undefined;
     throw error;
   }
   try {

@@ -1,7 +1,12 @@
 import type { FileHandle } from "node:fs/promises";
 import * as v from "valibot";
 import type { Snapshot } from "../../../raft/index.ts";
-import { isAbsence, openRegular, readAt, writeAtomically } from "../../../platform/node/index.ts";
+import {
+  isNotFoundError,
+  openRegular,
+  readAt,
+  writeAtomically,
+} from "../../../platform/node/index.ts";
 import { decodeJson, encodeJson, recordLimit } from "./wal-record.ts";
 import { foreignTo, type ForeignFile, type WalOwner } from "./wal.ts";
 
@@ -79,7 +84,7 @@ export async function readSnapshot(path: string, owner: WalOwner): Promise<ReadS
   try {
     file = await openRegular(path, "read");
   } catch (error) {
-    if (isAbsence(error)) return { kind: "missing" };
+    if (isNotFoundError(error)) return { kind: "missing" };
     throw error;
   }
   try {

@@ -16,7 +16,7 @@ import type { Notice } from "../../../trace/index.ts";
 import {
   findFolderLease,
   heldTimeoutMillis,
-  isAbsence,
+  isNotFoundError,
   openRegular,
   readAt,
   reportBytesRead,
@@ -31,7 +31,7 @@ import { extendLogFileBeginning, nothingBefore } from "../raftos/log-file-beginn
 import { snapshotBeside } from "../node-paths.ts";
 import { SerialQueue } from "./serial-queue.ts";
 import { FileCheckTimer } from "./file-check-timer.ts";
-import { paced } from "../../../platform/index.ts";
+import { runInTimeSlices } from "../../../platform/index.ts";
 import { readWalFromHandle } from "./read-wal.ts";
 import { readSnapshot, writeSnapshot, type ReadSnapshot } from "./snapshot-file.ts";
 import { walWithSnapshot, type Joined, type UnusableSnapshot } from "./wal-and-snapshot.ts";
@@ -169,7 +169,7 @@ export class WalFile implements FollowedWal {
     try {
       file = await openRegular(path, "durable", startTimeoutMillis);
     } catch (error) {
-      if (!isAbsence(error)) throw error;
+      if (!isNotFoundError(error)) throw error;
       await findFolderLease(path)?.look();
       return { kind: "missing" };
     }
@@ -309,7 +309,7 @@ export class WalFile implements FollowedWal {
 
   /** Encodes a long write in slices. That takes time, so we then check again that the folder is ours. */
   async #encodeRest(steps: Generator<void, EncodedRecords>): Promise<EncodedRecords> {
-    const encoded = await paced(steps);
+    const encoded = await runInTimeSlices(steps);
     await findFolderLease(this.#path)?.confirm();
     return encoded;
   }

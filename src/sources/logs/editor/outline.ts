@@ -1,4 +1,4 @@
-import { grouped } from "../../../platform/index.ts";
+import { groupBy } from "../../../platform/index.ts";
 import { counted } from "../../../cluster/index.ts";
 import { listed, sanitizeForDisplay, type OutlineItem } from "../../text/index.ts";
 import { clustersIn, type LoggedCluster } from "../runs/clusters.ts";
@@ -115,7 +115,7 @@ function termsOf(
     range: { start: lineRange(document, from).start, end: lineRange(document, to).end },
     children: [],
   });
-  const byTerm = grouped(all, ({ term }) => term);
+  const byTerm = groupBy(all, ({ term }) => term);
   return [
     ...[...terms].map(([term, { first, last }]) => {
       return itemOf(term, byTerm.get(term) ?? [], first.line, last.line);

@@ -1,4 +1,4 @@
-import { addToGroup, getOrInsert, grouped } from "../../../platform/index.ts";
+import { addToGroup, getOrInsert, groupBy } from "../../../platform/index.ts";
 import type { Millis, Term } from "../../../raft/index.ts";
 import {
   hasOnlyWarnings,
@@ -52,7 +52,7 @@ export function* weighedClaimsIn(
   const stale = new Set(
     claims.all.filter((claim, at) => mayHaveLedBefore(claim, claims.all[at - 1])),
   );
-  const byVerdict = grouped(
+  const byVerdict = groupBy(
     claims.all,
     (claim) => isConfirmed(claim) && !twice.has(claim) && !stale.has(claim),
   );

@@ -1,4 +1,4 @@
-import { addToGroup, countWhile, grouped } from "../../../platform/index.ts";
+import { addToGroup, countWhile, groupBy } from "../../../platform/index.ts";
 import type { Millis, Term } from "../../../raft/index.ts";
 import { lineCountsOf, type LabLog } from "../runs/document.ts";
 import { isGuessedOrTaught, termOf, type NodeStatement } from "../runs/node-statement.ts";
@@ -59,7 +59,7 @@ export function gapsIn(
   const maySkipTerms = isWholeTest && showsOnlyTaughtWins(statements, claims);
   const ofSurvey = [...survey.signs()].filter(({ kind }) => kind !== "terms" || !maySkipTerms);
   const signs = [...doubts, ...ofSurvey, ...unread, ...winsOfNobodyIn(statements)];
-  const ofLines = grouped(signs, (sign) => (sign.terms === null ? rowAfter(sign) : null));
+  const ofLines = groupBy(signs, (sign) => (sign.terms === null ? rowAfter(sign) : null));
   const ofTerms = (ofLines.get(null) ?? []).toSorted((a, b) => firstTermOf(a) - firstTermOf(b));
   const below = (term: Term) => countWhile(ofTerms, (sign) => firstTermOf(sign) < term);
   const byRow = new Map<number, MissingLeaderHint[]>();

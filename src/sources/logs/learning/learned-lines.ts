@@ -1,5 +1,5 @@
 import { counted } from "../../../cluster/index.ts";
-import { grouped } from "../../../platform/index.ts";
+import { groupBy } from "../../../platform/index.ts";
 import { clustersInSteps, type LoggedCluster } from "../runs/clusters.ts";
 import type { LabLog } from "../runs/document.ts";
 import { termNamedIn } from "../runs/node-statement.ts";
@@ -155,7 +155,7 @@ export function* resultWith(
 ): Generator<void, LearnedResult> {
   const forms = [...sample.forms, ...added];
   const logs: LabLog[] = [];
-  for (const [file, lines] of grouped(sample.lines, (each) => each.file)) {
+  for (const [file, lines] of groupBy(sample.lines, (each) => each.file)) {
     const statements: StatementAtLine[] = [];
     for (const { text, line } of lines) {
       const statement = readStatement(text, 0, text.length, forms);

@@ -1,4 +1,4 @@
-import { grouped } from "../../../platform/index.ts";
+import { groupBy } from "../../../platform/index.ts";
 import { nodeOfSource, processOfSource } from "./prefix.ts";
 import type { StatementAtLine } from "./statement.ts";
 
@@ -17,7 +17,7 @@ export function withSteadySources(lines: readonly StatementAtLine[]): readonly S
     if (!isOfStudent && source !== "") counts.set(source, (counts.get(source) ?? 0) + 1);
   }
   const steady = new Map<string, string>();
-  for (const [word, sources] of grouped([...counts.keys()], firstWordOf)) {
+  for (const [word, sources] of groupBy([...counts.keys()], firstWordOf)) {
     const labels = new Set(sources.map((source) => processOfSource(source).label));
     const count = sources.reduce((sum, source) => sum + (counts.get(source) ?? 0), 0);
     if (count < minLines || labels.size < count) continue;

@@ -1,4 +1,4 @@
-import { grouped } from "../../../platform/index.ts";
+import { groupBy } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { sanitizeForDisplay } from "../../text/index.ts";
 import type { LeaderClaim } from "../leaders/leader-claim.ts";
@@ -284,7 +284,7 @@ function firstOfEach<Key extends string, Event extends Record<Key, unknown> & { 
 ): readonly Event[] {
   if (events.length < 2) return events;
   const sorted = events.toSorted((one, other) => one.time - other.time);
-  return [...grouped(sorted, (each) => each[key]).values()].flatMap(([first]) => first ?? []);
+  return [...groupBy(sorted, (each) => each[key]).values()].flatMap(([first]) => first ?? []);
 }
 
 function timeoutsOf(left: readonly LeaderSearch[]): readonly NodeStatement[] {

@@ -1,4 +1,4 @@
-import { countWhile, getOrInsert, grouped } from "../../../platform/index.ts";
+import { countWhile, getOrInsert, groupBy } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { sanitizeForDisplay } from "../../text/index.ts";
 import { sameEvent } from "./leaderless.ts";
@@ -98,7 +98,7 @@ export class LeaderChangeClueFinder {
 
   constructor({ statements, names = new Map() }: Pick<LoggedCluster, "statements" | "names">) {
     this.#names = names;
-    this.#byNode = grouped(statements, ({ node }) => node);
+    this.#byNode = groupBy(statements, ({ node }) => node);
     const own: ClueLine[] = [];
     for (const at of statements) {
       const { log, line, node, time, said } = at;

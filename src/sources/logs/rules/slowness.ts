@@ -1,4 +1,4 @@
-import { grouped } from "../../../platform/index.ts";
+import { groupBy } from "../../../platform/index.ts";
 import { counted } from "../../../cluster/index.ts";
 import type { Findings, ProblemKind } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
@@ -20,7 +20,7 @@ const soonMillis = 10_000;
 export function checkSlowness({ statements }: LoggedCluster, found: Findings): void {
   const saidSlow = statements.filter(({ said }) => said.kind === "isSlow");
   const elections = statements.filter(({ said }) => said.kind === "stands");
-  for (const [node, lines] of grouped(saidSlow, (each) => each.node)) {
+  for (const [node, lines] of groupBy(saidSlow, (each) => each.node)) {
     const [first, last] = [lines[0], lines.at(-1)];
     if (first === undefined || last === undefined || lines.length < minSlow) continue;
     const caused = electionsAfter(lines, elections);

@@ -1,4 +1,4 @@
-import { grouped } from "../../../platform/index.ts";
+import { groupBy } from "../../../platform/index.ts";
 import type { NodeStatement } from "./node-statement.ts";
 import { othersIn } from "./renamed.ts";
 
@@ -26,7 +26,7 @@ export function splitByMembers(
   }
   const sure = new Set([...known].map((node) => clusters.of(node)));
   if (sure.size < 2) return [statements];
-  return [...grouped(statements, ({ node }) => clusters.of(node)).values()];
+  return [...groupBy(statements, ({ node }) => clusters.of(node)).values()];
 }
 
 /** True if no other node in the world has this name: it is an address, or an id of etcd. */

@@ -1,4 +1,4 @@
-import { grouped } from "../../../platform/index.ts";
+import { groupBy } from "../../../platform/index.ts";
 import { parseRotatedLogName } from "../../text/index.ts";
 import type { LabLog } from "./document.ts";
 import { withoutLinesOfNobody } from "./mixed-lines.ts";
@@ -11,9 +11,9 @@ import { groupRotatedLogs, type RotatedLog } from "./rotated-logs.ts";
 export function logsOfNodes(logs: readonly LabLog[]): readonly RotatedLog[] {
   const nameOf = (log?: LabLog) => parseRotatedLogName(log?.file ?? "").whole;
   const isQuiet = (log: LabLog) => log.statements.length === 0 && log.healthWarnings.length > 0;
-  const quiet = grouped(logs.filter(isQuiet), nameOf);
+  const quiet = groupBy(logs.filter(isQuiet), nameOf);
   const wholes = groupRotatedLogs(logs.filter((log) => !isQuiet(log)));
-  const byName = grouped(wholes, ({ files }) => nameOf(files[0]));
+  const byName = groupBy(wholes, ({ files }) => nameOf(files[0]));
   return wholes.flatMap(({ files, mayFollow }): RotatedLog | RotatedLog[] => {
     const split = files
       .flatMap((whole) => whole.parts?.map((part) => ({ ...whole, ...part, whole })) ?? whole)

@@ -1,4 +1,4 @@
-import { grouped } from "../../../platform/index.ts";
+import { groupBy } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { moment } from "../lines/times.ts";
 import { statementsInStep, termOf, type NodeStatement } from "./node-statement.ts";
@@ -66,7 +66,7 @@ export function joinedLogs(log: Statements): readonly Statements[] {
     ({ node }, at) => node === log[at - 1]?.node || nodes.size < nodes.add(node).size,
   );
   if (!areInBlocks || nodes.size < 2) return [log];
-  const logs = [...grouped(log, ({ node }) => node).values()];
+  const logs = [...groupBy(log, ({ node }) => node).values()];
   return (firstTime(log) === null ? termsGoBack(logs) : goesBack(log)) ? logs : [log];
 }
 
@@ -75,7 +75,7 @@ export function joinedLogs(log: Statements): readonly Statements[] {
  * back in the lines of one node shows several runs, whose order must stay.
  */
 export function logsOfSources(log: Statements): readonly Statements[] {
-  const logs = hasSeveralSources(log) ? [...grouped(log, ({ node }) => node).values()] : [log];
+  const logs = hasSeveralSources(log) ? [...groupBy(log, ({ node }) => node).values()] : [log];
   return logs.length > 1 && logs.some(goesBack) ? [log] : logs;
 }
 

@@ -1,4 +1,4 @@
-import { grouped } from "../../../platform/index.ts";
+import { groupBy } from "../../../platform/index.ts";
 import { isUnique, Linked } from "./apart.ts";
 import { hasDate } from "./merge-logs.ts";
 import { termOf, type NodeStatement } from "./node-statement.ts";
@@ -46,7 +46,7 @@ function splitByPrograms(logs: readonly Spoken[]): readonly (readonly Spoken[])[
   }
   const named = logs.filter((log) => namingStylesOf(log).length > 0);
   const unnamed = logs.filter((log) => namingStylesOf(log).length === 0);
-  const programs = grouped(named, (log) => linked.of(namingStylesOf(log)[0] ?? ""));
+  const programs = groupBy(named, (log) => linked.of(namingStylesOf(log)[0] ?? ""));
   // The lines of some programs name no node. If the folder has logs of one program only, they belong to it.
   return programs.size < 2 ? [logs] : [...programs.values(), ...unnamed.map((log) => [log])];
 }
@@ -76,7 +76,7 @@ function splitByNodes(logs: readonly Spoken[]): readonly (readonly Spoken[])[] {
 /** The logs of which a node speaks in another of these logs, too. */
 function speakingElsewhere(logs: readonly Spoken[]): readonly Spoken[] {
   const nodes = logs.flatMap(({ mainNodes }) => [...mainNodes]);
-  const counts = grouped(nodes, (node) => node);
+  const counts = groupBy(nodes, (node) => node);
   return logs.filter(({ mainNodes }) =>
     [...mainNodes].some((node) => counts.get(node)?.length !== 1),
   );

@@ -1,4 +1,4 @@
-import { getOrInsert, grouped } from "../../../platform/index.ts";
+import { getOrInsert, groupBy } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { processOfSource } from "../lines/prefix.ts";
 import { moment } from "../lines/times.ts";
@@ -21,7 +21,7 @@ interface NumberedProcess {
 export function unnamedProcessesIn(
   log: Pick<LabLog, "statements" | "healthWarnings">,
 ): ReadonlySet<string> {
-  const unnamed = [...grouped(processesIn(log), ({ label }) => label).values()]
+  const unnamed = [...groupBy(processesIn(log), ({ label }) => label).values()]
     .filter((all) => !followEachOther(all))
     .flat()
     .filter(({ namesItself }) => !namesItself);

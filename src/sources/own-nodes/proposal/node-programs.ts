@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import type { Pace } from "../../../platform/index.ts";
+import type { TimeSlicer } from "../../../platform/index.ts";
 import type { WireName } from "../setup/index.ts";
 import { findPerNodeScripts } from "./per-node-scripts.ts";
 import { isCode, shortLinesOf, type CodeKind, type ProjectFile } from "./project-files.ts";
@@ -53,7 +53,7 @@ const maxPrograms = 60;
 /** The programs of a project that look like a Raft node, the likeliest first. */
 export async function findNodePrograms(
   files: readonly ProjectFile[],
-  pace: Pace,
+  pace: TimeSlicer,
 ): Promise<readonly NodeProgram[]> {
   const code = files.filter(isCode);
   const signs = new Map<ProjectFile, ReadonlySet<RegExp>>();

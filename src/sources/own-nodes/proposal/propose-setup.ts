@@ -1,4 +1,4 @@
-import { Pace } from "../../../platform/index.ts";
+import { TimeSlicer } from "../../../platform/index.ts";
 import type { WireName } from "../setup/index.ts";
 import { whyNoDetour } from "../wires/calls/index.ts";
 import type { RaftosPython } from "../wires/raftos/index.ts";
@@ -29,7 +29,7 @@ export async function proposeSetup(
   findPythons?: () => Promise<readonly RaftosPython[]>,
 ): Promise<SetupProposal> {
   const read = await readProjectFiles(project);
-  const [program, ...others] = await findNodePrograms(read.files, new Pace());
+  const [program, ...others] = await findNodePrograms(read.files, new TimeSlicer());
   if (program === undefined) return blankProposal();
   const isRaftos = program.wire === "raftos";
   const pythons = isRaftos ? await findPythons?.() : [];

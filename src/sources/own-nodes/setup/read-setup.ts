@@ -1,7 +1,7 @@
 import { isAbsolute, join, resolve } from "node:path";
 import * as v from "valibot";
 import { textOfUserFile } from "../../../cluster/index.ts";
-import { errorText, isAbsence, readRegular } from "../../../platform/node/index.ts";
+import { errorText, isNotFoundError, readRegular } from "../../../platform/node/index.ts";
 import { parseSettings, type Setting } from "../../settings/index.ts";
 import { correctionsIn } from "../../translation/index.ts";
 import { commandLineOf } from "./command-words.ts";
@@ -65,7 +65,7 @@ export async function loadSetup(
     if (bytes !== undefined) return readSetup(textOfUserFile(bytes), project, flags);
     return mistaken({ line: 1, sentence: `The file is larger than ${maxBytes / 1000} kB.` });
   } catch (error) {
-    if (isAbsence(error)) return undefined;
+    if (isNotFoundError(error)) return undefined;
     return mistaken({ line: 1, sentence: `The file cannot be read: ${errorText(error)}.` });
   }
 }

@@ -1,7 +1,7 @@
 import { lstat, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { storyFolderName, textOfBytes } from "../../../cluster/index.ts";
-import { find, readRegular } from "../../../platform/node/index.ts";
+import { readRegular, toFileResult } from "../../../platform/node/index.ts";
 import {
   parseClusterId,
   parsePartFileName,
@@ -17,12 +17,12 @@ export async function listClusterHistoryFiles(
 ): Promise<readonly ClusterHistoryFile[]> {
   const historyFolder = join(folder, storyFolderName);
   // We do not follow a link, because it could lead out of the workspace.
-  const found = await find(lstat(historyFolder));
+  const found = await toFileResult(lstat(historyFolder));
   if (found.kind !== "found" || !found.value.isDirectory()) return [];
   const files: StoredFile[] = [];
   for (const name of await readdir(historyFolder)) {
     const path = join(historyFolder, name);
-    const file = parsePartFileName(name) && (await find(lstat(path)));
+    const file = parsePartFileName(name) && (await toFileResult(lstat(path)));
     if (file?.kind !== "found") continue;
     const read = async () => (await readRegular(path, carryLimits.fileBytes)) ?? new Uint8Array();
     files.push({ name, bytes: file.value.size, read });
@@ -32,7 +32,9 @@ export async function listClusterHistoryFiles(
 
 /** What the parts call the cluster in a folder; undefined if the folder holds none. */
 export async function clusterIn(folder: string): Promise<string | undefined> {
-  const found = await find(readRegular(join(folder, "cluster.json"), carryLimits.fileBytes));
+  const found = await toFileResult(
+    readRegular(join(folder, "cluster.json"), carryLimits.fileBytes),
+  );
   const bytes = found.kind === "found" ? found.value : undefined;
   return bytes && parseClusterId(textOfBytes(bytes));
 }

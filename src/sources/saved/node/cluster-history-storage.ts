@@ -3,12 +3,12 @@ import { join } from "node:path";
 import * as timers from "node:timers/promises";
 import { storyFolderName, type Cluster, type Unsubscribe } from "../../../cluster/index.ts";
 import {
-  find,
   findFolderLease,
   FolderLost,
-  isPresence,
+  isAlreadyExistsError,
   openRegular,
   removeLeftovers,
+  toFileResult,
   writeAtEnd,
   writeAtomically,
   type FolderLease,
@@ -203,7 +203,7 @@ export class ClusterHistoryStorage {
   async #rewindIfChanged(): Promise<void> {
     const [part, name] = [this.#part, this.#name];
     if (part === undefined || name === undefined) return;
-    const found = await find(lstat(part.path));
+    const found = await toFileResult(lstat(part.path));
     if (found.kind === "found" && found.value.size === part.bytes && !part.isTorn) return;
     this.#part = undefined;
     // The file has moments that the history has forgotten. It stays, and the next part follows it.
@@ -285,7 +285,7 @@ export class ClusterHistoryStorage {
     if (cluster === undefined || cluster !== (this.#name?.cluster ?? cluster)) return undefined;
     const historyFolder = join(folder, storyFolderName);
     await mkdir(historyFolder).catch((error: unknown) => {
-      if (!isPresence(error)) throw error;
+      if (!isAlreadyExistsError(error)) throw error;
     });
     if (!(await lstat(historyFolder)).isDirectory())
       throw new Error(`${historyFolder} is not a folder`);

@@ -1,6 +1,6 @@
 import { readdir, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { find, writeAtomically } from "../../../platform/node/index.ts";
+import { toFileResult, writeAtomically } from "../../../platform/node/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { withStart } from "./with-start.ts";
 
@@ -73,7 +73,7 @@ export class RunBackups {
 
 /** The copies in a folder, newest first. */
 export async function listRunBackups(folder: string): Promise<readonly RunBackup[]> {
-  const names = await find(readdir(folder));
+  const names = await toFileResult(readdir(folder));
   if (names.kind !== "found") return [];
   const copies = names.value.flatMap((name) => {
     const until = /^until-(\d{1,15})\.rafttrace$/.exec(name)?.[1];
@@ -93,6 +93,6 @@ async function remove(copies: readonly RunBackup[]): Promise<void> {
 }
 
 async function writtenAt(path: string): Promise<number | null> {
-  const found = await find(stat(path));
+  const found = await toFileResult(stat(path));
   return found.kind === "found" ? Math.floor(found.value.mtimeMs) : null;
 }

@@ -3,10 +3,10 @@ import { dirname } from "node:path";
 import type { Cluster, Unsubscribe } from "../../../cluster/index.ts";
 import type { History } from "../../../run/history/index.ts";
 import {
-  isAbsence,
+  isNotFoundError,
   openRegular,
   removeLeftovers,
-  renamePatiently,
+  renameWithRetry,
   writeAtEnd,
   writeAtomically,
 } from "../../../platform/node/index.ts";
@@ -232,7 +232,7 @@ export class RunStorage {
     await mkdir(dirname(path), { recursive: true });
     if ((await sizeOf(path)) !== null) {
       await this.#backups.forgetRun(previousPath);
-      await renamePatiently(path, previousPath);
+      await renameWithRetry(path, previousPath);
     }
     await removeLeftovers(dirname(path));
   }
@@ -266,7 +266,7 @@ async function sizeOf(path: string): Promise<number | null> {
   try {
     return (await stat(path)).size;
   } catch (error) {
-    if (isAbsence(error)) return null;
+    if (isNotFoundError(error)) return null;
     throw error;
   }
 }

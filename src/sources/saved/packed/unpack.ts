@@ -1,4 +1,4 @@
-import { Pace } from "../../../platform/index.ts";
+import { TimeSlicer } from "../../../platform/index.ts";
 
 /** Why packed data cannot be read, as a whole sentence. */
 export class CannotUnpack extends Error {
@@ -45,7 +45,7 @@ const pieceLength = 16 * 1024;
 
 /** Decodes base64 piece by piece. An editor may have broken its lines. */
 function decoded(base64: string): ReadableStream<Uint8Array<ArrayBuffer>> {
-  const pace = new Pace();
+  const pace = new TimeSlicer();
   let [at, rest] = [0, ""];
   return new ReadableStream({
     async pull(stream) {

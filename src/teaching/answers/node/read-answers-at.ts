@@ -1,6 +1,6 @@
 import { realpath } from "node:fs/promises";
 import { errorName, textOfUserFile } from "../../../cluster/index.ts";
-import { isAbsence, readRegular } from "../../../platform/node/index.ts";
+import { isNotFoundError, readRegular } from "../../../platform/node/index.ts";
 import { answerLimits } from "../answers.ts";
 import { readAnswers, tooLarge, unreadable, type ReadAnswers } from "../read-answers.ts";
 
@@ -18,7 +18,7 @@ export async function readAnswersAt(path: string): Promise<AnswersFileContents |
     if (bytes === undefined) return { read: tooLarge, text: null };
     return { read: readAnswers(bytes), text: textOfUserFile(bytes) };
   } catch (error) {
-    if (isAbsence(error)) return null;
+    if (isNotFoundError(error)) return null;
     return { read: unreadable(`cannot be read (${errorName(error)})`), text: null };
   }
 }

@@ -1,7 +1,7 @@
 import { stat } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { textOfUserFile } from "../../../cluster/index.ts";
-import { isAbsence, readRegular } from "../../../platform/node/index.ts";
+import { isNotFoundError, readRegular } from "../../../platform/node/index.ts";
 import { hasRaftosViolation } from "../../../rules/index.ts";
 import { condensedProblems, type LabFolder } from "../../../sources/files/index.ts";
 import { editedIn } from "../../../sources/live/index.ts";
@@ -163,6 +163,6 @@ async function reportAt(
 }
 
 function unlessAbsent(error: unknown): null {
-  if (isAbsence(error)) return null;
+  if (isNotFoundError(error)) return null;
   throw error;
 }

@@ -2,7 +2,7 @@ import {
   runInThread,
   ThreadOutOfMemory,
   type Job,
-  type Thread,
+  type ThreadSpec,
 } from "../../../platform/node/index.ts";
 import {
   markOne,
@@ -30,7 +30,7 @@ export const submissionsJob: Job<Pile, MarkedOne | null, void> = async (pile, li
 
 export interface ApartOptions {
   /** A thread that does `submissionsJob`. */
-  readonly thread: Thread;
+  readonly thread: ThreadSpec;
   readonly signal?: AbortSignal | undefined;
   /** How long one submission may take. */
   readonly timeoutSeconds?: number;

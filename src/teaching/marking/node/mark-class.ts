@@ -1,6 +1,6 @@
 import { realpath, stat } from "node:fs/promises";
 import { basename, dirname, resolve } from "node:path";
-import type { Thread } from "../../../platform/node/index.ts";
+import type { ThreadSpec } from "../../../platform/node/index.ts";
 import { invariant } from "../../../raft/index.ts";
 import type { LineForm } from "../../../sources/logs/index.ts";
 import { findLines, taughtLines } from "../../../sources/files/node/index.ts";
@@ -27,7 +27,7 @@ export interface MarkOptions {
   /** Files in the class's folder that are no submissions, such as the task and the results. */
   readonly ownFiles?: readonly string[];
   /** A thread that does `submissionsJob`. Without it, one submission could use up the caller's memory. */
-  readonly thread?: Thread | undefined;
+  readonly thread?: ThreadSpec | undefined;
   readonly signal?: AbortSignal;
   /** Called with the number of submissions that are marked, and the number of all submissions. */
   readonly progress?: (done: number, all: number) => void;

@@ -1,7 +1,7 @@
 import { realpath } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { errorName, textOfUserFile } from "../../../cluster/index.ts";
-import { isAbsence, NotAFile, readRegular } from "../../../platform/node/index.ts";
+import { isNotFoundError, NotAFile, readRegular } from "../../../platform/node/index.ts";
 import { isCustomPuzzle } from "../../answers/index.ts";
 import { readLevel } from "../../puzzles/index.ts";
 import { lineOfPuzzle, readTask, type ReadTask, type TaskProblem } from "../read-task.ts";
@@ -36,7 +36,8 @@ async function puzzleAt(path: string): Promise<{ readonly text: string } | strin
   try {
     bytes = await readRegular(await realpath(path), maxPuzzleBytes);
   } catch (error) {
-    if (isAbsence(error)) return "is missing. Its path is relative to the folder of the task.";
+    if (isNotFoundError(error))
+      return "is missing. Its path is relative to the folder of the task.";
     return error instanceof NotAFile ? "is not a file." : `cannot be read (${errorName(error)}).`;
   }
   if (bytes === undefined) return "is larger than 100 KB.";

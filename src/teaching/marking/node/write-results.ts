@@ -3,9 +3,9 @@ import { dirname, resolve } from "node:path";
 import { errorName } from "../../../cluster/index.ts";
 import {
   createReplacement,
-  isAbsence,
+  isNotFoundError,
   renameToBackup,
-  temporaryBeside,
+  temporaryPathBeside,
 } from "../../../platform/node/index.ts";
 import { isWithin } from "../../../sources/files/node/index.ts";
 
@@ -25,7 +25,7 @@ export async function writeResults(
   text: string,
   marked: string,
 ): Promise<WriteResultsOutcome> {
-  const temporary = temporaryBeside(file);
+  const temporary = temporaryPathBeside(file);
   try {
     const link = await linkOnTheWay(dirname(resolve(file)), await realpath(marked));
     if (link !== undefined) return { kind: "notWritten", why: `${link} is a link` };
@@ -48,7 +48,7 @@ export async function writeResults(
     return { kind: "written", backup, wasLink };
   } catch (error) {
     await rm(temporary, { force: true }).catch(() => {});
-    const why = isAbsence(error)
+    const why = isNotFoundError(error)
       ? `the folder ${dirname(file)} does not exist`
       : (causes[errorName(error)] ?? `the system reports ${errorName(error)}`);
     return { kind: "notWritten", why };

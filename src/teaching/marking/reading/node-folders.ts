@@ -5,7 +5,7 @@ import {
   mayBeLog,
   nodeOf,
 } from "../../../sources/text/index.ts";
-import { grouped } from "../../../platform/index.ts";
+import { groupBy } from "../../../platform/index.ts";
 import { runFolderNumber, runFoldersName } from "../../../platform/node/index.ts";
 import { isGzippedLog, isOtherArchive } from "../file-types.ts";
 import { isOfEarlierAttempt } from "../group-submissions.ts";
@@ -62,7 +62,7 @@ function foldersBy(
   isWanted: (name: string) => boolean,
 ): readonly NodeFolder[] {
   const wanted = files.filter((file) => isWanted(submissionFileName(file)));
-  const folders = grouped(wanted, folderOf);
+  const folders = groupBy(wanted, folderOf);
   const countOf = (folder: NodeFolder) =>
     folder.files.filter((file) => nodeOf(submissionFileName(file)) !== null).length;
   const bytesOf = (folder: NodeFolder) => folder.files.reduce((sum, { bytes }) => sum + bytes, 0);

@@ -1,13 +1,13 @@
 import { constants } from "node:fs";
 import { copyFile, readFile, stat } from "node:fs/promises";
 import { errorName } from "../../../cluster/index.ts";
-import { find, isPresence, retryRead } from "../../../platform/node/index.ts";
+import { isAlreadyExistsError, retryRead, toFileResult } from "../../../platform/node/index.ts";
 import { carryLimits } from "../../../sources/saved/index.ts";
 import type { Translate } from "../../../views/wording/index.ts";
 
 /** The bytes of a report. Empty if the file is far too large for one, and null if there is no such file. */
 export async function readReportFile(path: string): Promise<Buffer | null> {
-  const found = await find(stat(path));
+  const found = await toFileResult(stat(path));
   if (found.kind !== "found" || !found.value.isFile()) return null;
   return found.value.size > carryLimits.fileBytes
     ? Buffer.alloc(0)
@@ -22,7 +22,7 @@ export async function createBackupCopy(path: string): Promise<string> {
       await copyFile(path, copy, constants.COPYFILE_EXCL);
       return copy;
     } catch (error) {
-      if (!isPresence(error)) throw error;
+      if (!isAlreadyExistsError(error)) throw error;
     }
   }
 }

@@ -5,7 +5,7 @@ import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { errorName } from "../../../cluster/index.ts";
 import {
-  guardGroup,
+  killGroupOnExit,
   makeTemporaryFolder,
   NoTemporaryFolder,
   writeAtomically,
@@ -157,7 +157,7 @@ function runBrowser(
       windowsHide: true,
       stdio: ["ignore", "ignore", "pipe"],
     });
-    guardGroup(child);
+    killGroupOnExit(child);
     const end = (): void => {
       try {
         if (detached && child.pid !== undefined) process.kill(-child.pid, "SIGKILL");

@@ -1,4 +1,4 @@
-import { grouped } from "../../../platform/index.ts";
+import { groupBy } from "../../../platform/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { FixVerdict } from "../../../rules/lab-check/index.ts";
 import type { Translate } from "../translate.ts";
@@ -36,7 +36,7 @@ function verdictText({ kind, passed, before: { failed, runs } }: FixVerdict, t: 
 
 /** The headline after a save, such as "1 case no longer fails. 2 cases still fail." */
 export function verdictsSentence(verdicts: readonly FixVerdict[], t: Translate): string {
-  const byKind = [...grouped(verdicts, ({ kind }) => kind)];
+  const byKind = [...groupBy(verdicts, ({ kind }) => kind)];
   if (byKind.length <= 1) return labelOf(verdicts[0]?.kind ?? "unsure", t);
   return byKind.map(([kind, { length }]) => countedLabelOf(kind, length, t)).join(" ");
 }

@@ -1,4 +1,4 @@
-import { grouped } from "../../../platform/index.ts";
+import { groupBy } from "../../../platform/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { LabCheckResult, LabPartResult } from "../../../rules/lab-check/index.ts";
 import { joined } from "../joined.ts";
@@ -13,7 +13,7 @@ export function labResultSentence(result: LabCheckResult, t: Translate): string 
   if (result.isReplayOnly) return verdictsSentence(result.verdicts, t);
   if (parts.length === 0 && short === null) return t("The lab has no tests.");
   const byVerdict = (some: readonly LabPartResult[]) =>
-    grouped(some, (part) => verdictOn(part, unread));
+    groupBy(some, (part) => verdictOn(part, unread));
   const verdicts = byVerdict(parts);
   const named = byVerdict(parts.filter(({ name }) => name !== ""));
   const rest = byVerdict(parts.filter(({ name }) => name === ""));

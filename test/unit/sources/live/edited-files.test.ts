@@ -7,7 +7,7 @@ import * as fc from "fast-check";
 import { StateMachine } from "../../../../src/cluster/index.ts";
 import type { Entry } from "../../../../src/raft/index.ts";
 import { logLine } from "../../../../src/sources/live/raftos/raftos-format.ts";
-import { removePatiently } from "../../../../src/platform/node/write-atomically.ts";
+import { removeWithRetry } from "../../../../src/platform/node/write-atomically.ts";
 import { codePoint } from "../../../support/code-point.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { watchDisk } from "./disk-steps.ts";
@@ -376,7 +376,7 @@ test("while people save and nodes write at the same time, no entry is missing in
       const editing = (async () => {
         for (const [count, { ending, way: how }] of steps.entries()) {
           const path = pathOf(node.folder, ending);
-          if (how === "deletes") await removePatiently(path);
+          if (how === "deletes") await removeWithRetry(path);
           else await savings[how](path, `mine ${count}\n`.repeat(count));
         }
       })();

@@ -1,7 +1,7 @@
 import { open, rename, utimes, writeFile, type FileHandle } from "node:fs/promises";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
-import { renamePatiently } from "../../../../src/platform/node/write-atomically.ts";
+import { renameWithRetry } from "../../../../src/platform/node/write-atomically.ts";
 import { folderFor } from "./folders.ts";
 
 /** Ways in which editors replace the text of a file. */
@@ -15,7 +15,7 @@ export const savings = {
   byRenaming: async (path: string, text: string) => {
     await writeFile(`${path}~`, text);
     const isPatient = process.platform === "win32";
-    await (isPatient ? renamePatiently(`${path}~`, path) : rename(`${path}~`, path));
+    await (isPatient ? renameWithRetry(`${path}~`, path) : rename(`${path}~`, path));
   },
 };
 

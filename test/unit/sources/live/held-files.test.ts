@@ -5,7 +5,7 @@ import { test, type TestContext } from "node:test";
 import timers from "node:timers/promises";
 import { imitateOneDrive } from "../../../support/one-drive.ts";
 import { archiveCluster } from "../../../../src/sources/live/archive-cluster.ts";
-import { nobodyListens } from "../../../../src/platform/node/folder-leases.ts";
+import { noopFolderListener } from "../../../../src/platform/node/folder-leases.ts";
 import { lockFolder } from "../../../../src/sources/live/folder-lock/folder-lock.ts";
 import { writeAtomically } from "../../../../src/platform/node/write-atomically.ts";
 import { watchDisk } from "./disk-steps.ts";
@@ -32,7 +32,7 @@ test("a file that is held for half a minute is replaced all the same, and that i
   const told: string[] = [];
   t.after(
     await lockFolder(folder, {
-      listener: { ...nobodyListens, waitsFor: (file) => told.push(file) },
+      listener: { ...noopFolderListener, waitsFor: (file) => told.push(file) },
     }),
   );
   const waited = countWaiting(t);

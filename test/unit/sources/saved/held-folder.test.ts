@@ -2,7 +2,11 @@ import assert from "node:assert/strict";
 import { rename } from "node:fs/promises";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { FolderLost, nobodyListens, setFolderLease } from "../../../../src/platform/node/index.ts";
+import {
+  FolderLost,
+  noopFolderListener,
+  setFolderLease,
+} from "../../../../src/platform/node/index.ts";
 import {
   listClusterHistoryFiles,
   openClusterHistory,
@@ -17,7 +21,7 @@ async function running(t: TestContext, limits = {}) {
     const error = errors.shift();
     if (error !== undefined) throw error;
   };
-  setFolderLease(lab.folder, { confirm: look, look, listener: nobodyListens });
+  setFolderLease(lab.folder, { confirm: look, look, listener: noopFolderListener });
   t.after(() => setFolderLease(lab.folder, undefined));
   await lab.start();
   return { lab, errors, leader: await lab.elect() };

@@ -14,7 +14,11 @@ import {
 import { join } from "node:path";
 import { test } from "node:test";
 import type { Action } from "../../../../src/cluster/index.ts";
-import { FolderLost, nobodyListens, setFolderLease } from "../../../../src/platform/node/index.ts";
+import {
+  FolderLost,
+  noopFolderListener,
+  setFolderLease,
+} from "../../../../src/platform/node/index.ts";
 import { draw, lastIndex, slice } from "../../../../src/raft/index.ts";
 import { cite } from "../../../../src/rules/index.ts";
 import { clusterCommit, type History } from "../../../../src/run/history/index.ts";
@@ -215,7 +219,11 @@ test("nothing is written into a folder that another process has taken", async (c
   let isLost = false;
   const confirm = () =>
     isLost ? Promise.reject(new FolderLost({ kind: "taken", host: null })) : undefined;
-  setFolderLease(lab.folder, { confirm, look: async () => confirm(), listener: nobodyListens });
+  setFolderLease(lab.folder, {
+    confirm,
+    look: async () => confirm(),
+    listener: noopFolderListener,
+  });
   context.after(() => setFolderLease(lab.folder, undefined));
   await lab.start();
   await lab.elect();
@@ -232,7 +240,7 @@ test("a write that fails once loses nothing", async (context) => {
   let failures = 0;
   // The storage asks the hold before each write, so this makes a write fail.
   const confirm = () => (failures-- > 0 ? assert.fail("the file is busy") : undefined);
-  setFolderLease(lab.folder, { confirm, look: async () => {}, listener: nobodyListens });
+  setFolderLease(lab.folder, { confirm, look: async () => {}, listener: noopFolderListener });
   context.after(() => setFolderLease(lab.folder, undefined));
   await lab.start();
   await lab.elect();

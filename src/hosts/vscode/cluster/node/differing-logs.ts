@@ -1,4 +1,4 @@
-import { find, openRegular, readAt } from "../../../../platform/node/index.ts";
+import { openRegular, readAt, toFileResult } from "../../../../platform/node/index.ts";
 import type { NodeView } from "../../../../trace/index.ts";
 
 interface LogCandidate {
@@ -49,7 +49,7 @@ function distance(one: LogSample, other: LogSample): number {
 async function sampleOf({ path, node }: LogCandidate): Promise<LogSample> {
   const state = node === undefined ? "" : `${node.life.kind} ${node.currentTerm}`;
   const ledTerm = node?.life.kind === "running" && node.role === "leader" ? node.currentTerm : 0;
-  const found = await find(openRegular(path, "read"));
+  const found = await toFileResult(openRegular(path, "read"));
   if (found.kind !== "found") return { size: 0, tail: "", state, ledTerm };
   const file = found.value;
   try {

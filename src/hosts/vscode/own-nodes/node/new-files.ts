@@ -1,6 +1,6 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { isPresence } from "../../../../platform/node/index.ts";
+import { isAlreadyExistsError } from "../../../../platform/node/index.ts";
 import { setupName } from "../../../../sources/own-nodes/index.ts";
 
 // Files that we add to a user's project. None replaces a file that is there.
@@ -33,7 +33,7 @@ async function newFolder(parent: string): Promise<string> {
       await mkdir(folder);
       return folder;
     } catch (error) {
-      if (!isPresence(error)) throw error;
+      if (!isAlreadyExistsError(error)) throw error;
     }
   }
 }

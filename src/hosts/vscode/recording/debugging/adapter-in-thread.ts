@@ -1,5 +1,5 @@
 import { EventEmitter, type DebugAdapter, type DebugProtocolMessage } from "vscode";
-import { runInThread, type Thread } from "../../../../platform/node/index.ts";
+import { runInThread, type ThreadSpec } from "../../../../platform/node/index.ts";
 import type { DapMessage, DebugLaunch } from "../../../../sources/go-tests/index.ts";
 import type { DebugJobMessage } from "./debug-job.ts";
 
@@ -18,7 +18,7 @@ export class AdapterInThread implements DebugAdapter {
   /** Resolves when the thread and its processes have ended. Rejects if the thread has failed. */
   readonly ended: Promise<void>;
 
-  constructor(thread: Thread, launch: DebugLaunch) {
+  constructor(thread: ThreadSpec, launch: DebugLaunch) {
     this.ended = this.#run(thread, launch);
   }
 
@@ -31,7 +31,7 @@ export class AdapterInThread implements DebugAdapter {
     this.#stopping.abort();
   }
 
-  async #run(thread: Thread, launch: DebugLaunch): Promise<void> {
+  async #run(thread: ThreadSpec, launch: DebugLaunch): Promise<void> {
     const { signal } = this.#stopping;
     try {
       await runInThread<DebugJobMessage, void>(thread, launch, {

@@ -1,7 +1,7 @@
 import { mkdir } from "node:fs/promises";
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
-import { removePatiently, writeAtomically } from "../../../../platform/node/index.ts";
+import { removeWithRetry, writeAtomically } from "../../../../platform/node/index.ts";
 
 /** The browser needs the file only to load it. The first start of a browser can take a minute. */
 const lifetimeMillis = 5 * 60_000;
@@ -42,6 +42,6 @@ export class PrintCopies {
     clearTimeout(this.#timers.get(path));
     this.#timers.delete(path);
     // A copy that stays is replaced by the next one.
-    await removePatiently(path).catch(() => {});
+    await removeWithRetry(path).catch(() => {});
   }
 }

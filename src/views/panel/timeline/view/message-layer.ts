@@ -1,4 +1,4 @@
-import { grouped } from "../../../../platform/index.ts";
+import { groupBy } from "../../../../platform/index.ts";
 import {
   messageLinePath,
   messageTipPath,
@@ -39,7 +39,7 @@ export class MessageLayer {
   }
 
   draw(messages: readonly TimelineMessage[]): void {
-    const bundles = grouped(messages, ({ look, flight }) => `${look} ${(flight.term - 1) % 6}`);
+    const bundles = groupBy(messages, ({ look, flight }) => `${look} ${(flight.term - 1) % 6}`);
     this.#bundles.draw(bundles, (bundle, alike) => bundle.draw(alike));
   }
 }
@@ -91,7 +91,7 @@ class Strips {
   }
 
   draw(messages: readonly TimelineMessage[]): void {
-    const strips = grouped(messages, ({ start }) => Math.floor(start.x / stripWidth));
+    const strips = groupBy(messages, ({ start }) => Math.floor(start.x / stripWidth));
     this.#paths.draw(strips, ({ element }, inside) => {
       set(element, { d: inside.map(this.#partOf).join("") });
     });

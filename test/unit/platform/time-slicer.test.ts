@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { paced } from "../../../src/platform/pace.ts";
+import { runInTimeSlices } from "../../../src/platform/time-slicer.ts";
 
 /** Runs jobs of 20 ms each on a mock clock. Returns how long they took in each turn of the event loop. */
 async function turnsOf(jobs: number, context: TestContext): Promise<readonly number[]> {
@@ -13,7 +13,7 @@ async function turnsOf(jobs: number, context: TestContext): Promise<readonly num
       yield;
     }
   }
-  const ended = Promise.all(Array.from({ length: jobs }, () => paced(job())));
+  const ended = Promise.all(Array.from({ length: jobs }, () => runInTimeSlices(job())));
   const turns = [now];
   for (let before = now; before < jobs * 20; before = now) {
     await nextTurn();

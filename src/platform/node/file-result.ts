@@ -8,17 +8,17 @@ export type FileResult<T> =
   /** The name belongs to a link, a folder or the like. */
   | { readonly kind: "notAFile" };
 
-export async function find<T>(looking: Promise<T>): Promise<FileResult<T>> {
+export async function toFileResult<T>(operation: Promise<T>): Promise<FileResult<T>> {
   try {
-    return { kind: "found", value: await looking };
+    return { kind: "found", value: await operation };
   } catch (error) {
-    if (isAbsence(error)) return { kind: "absent" };
+    if (isNotFoundError(error)) return { kind: "absent" };
     if (error instanceof NotAFile) return { kind: "notAFile" };
     throw error;
   }
 }
 
 /** Whether the file system reports with this error that a file or a folder does not exist. */
-export function isAbsence(error: unknown): boolean {
+export function isNotFoundError(error: unknown): boolean {
   return hasErrorCode(error, "ENOENT");
 }

@@ -2,10 +2,10 @@
 const turnMillis = 5;
 
 /** The first slice is short, because all nodes often begin the same work in the same turn. */
-const firstMillis = 1;
+const firstSliceMillis = 1;
 
 /** How many jobs wait for their next slice. They all continue in the same turn, so they share its time. */
-let resting = 0;
+let waitingJobs = 0;
 
 /** Only Node has `setImmediate`, and this file must run without Node. A timer would wait a millisecond. */
 declare const setImmediate: ((act: () => void) => void) | undefined;
@@ -21,13 +21,13 @@ function nextTurn(act: () => void): void {
  *
  *     if (pace.isOver) await pace.rest();
  */
-export class Pace {
-  readonly #goesOn: () => void;
-  #deadline = performance.now() + firstMillis;
+export class TimeSlicer {
+  readonly #throwIfCancelled: () => void;
+  #deadline = performance.now() + firstSliceMillis;
 
   /** `goesOn` is called after each slice. It throws if the work is no longer needed. */
   constructor(goesOn: () => void = () => {}) {
-    this.#goesOn = goesOn;
+    this.#throwIfCancelled = goesOn;
   }
 
   /** Whether this slice has lasted long enough. */
@@ -37,20 +37,23 @@ export class Pace {
 
   /** Lets the extension host do its other work, then begins the next slice. */
   async rest(): Promise<void> {
-    resting++;
+    waitingJobs++;
     await new Promise<void>((resolve) => nextTurn(resolve));
-    const sliceMillis = turnMillis / resting;
-    resting--;
-    this.#goesOn();
+    const sliceMillis = turnMillis / waitingJobs;
+    waitingJobs--;
+    this.#throwIfCancelled();
     this.#deadline = performance.now() + sliceMillis;
   }
 }
 
 /** Does all steps of some long work, in slices. Each step must be much shorter than a slice. */
-export async function paced<T>(steps: Generator<void, T>, pace = new Pace()): Promise<T> {
+export async function runInTimeSlices<T>(
+  steps: Generator<void, T>,
+  slicer = new TimeSlicer(),
+): Promise<T> {
   for (;;) {
     const step = steps.next();
     if (step.done === true) return step.value;
-    if (pace.isOver) await pace.rest();
+    if (slicer.isOver) await slicer.rest();
   }
 }

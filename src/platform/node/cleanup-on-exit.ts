@@ -1,7 +1,7 @@
 import { spawn, type ChildProcess } from "node:child_process";
 
 /** `read` fails if its input ends without a line. */
-const guardScript = 'read -r line || kill -s KILL -- "-$0"';
+const killGroupScript = 'read -r line || kill -s KILL -- "-$0"';
 
 /**
  * Ends the process group of `leader` if this process or thread ends before it, also by `kill -9`. Call it
@@ -10,31 +10,31 @@ const guardScript = 'read -r line || kill -s KILL -- "-$0"';
  * The guard is a shell, whose input the system closes when we end. A search starts many programs a second,
  * and a guard that runs Node would take longer to start than they run.
  */
-export function guardGroup(leader: ChildProcess): void {
+export function killGroupOnExit(leader: ChildProcess): void {
   if (leader.pid === undefined) return;
   // After its exit, the system may give the leader's id to a process that is not ours.
-  leader.once("exit", guardGroupOf(leader.pid));
+  leader.once("exit", killGroupIdOnExit(leader.pid));
 }
 
-/** As `guardGroup`, for a group that another program has started. Call the result when the leader has ended. */
-export function guardGroupOf(leader: number): () => void {
-  return startGuard(guardScript, String(leader));
+/** As `killGroupOnExit`, for a group that another program has started. Call the result when the leader has ended. */
+export function killGroupIdOnExit(leader: number): () => void {
+  return startWatchdog(killGroupScript, String(leader));
 }
 
 /** Removes a temporary folder if we end before the result is called. The programs that use it end first. */
-export function guardFolder(folder: string): () => void {
-  return startGuard('read -r line || { sleep 1; rm -rf -- "$0"; }', folder);
+export function removeFolderOnExit(folder: string): () => void {
+  return startWatchdog('read -r line || { sleep 1; rm -rf -- "$0"; }', folder);
 }
 
-function startGuard(script: string, parameter: string): () => void {
+function startWatchdog(script: string, parameter: string): () => void {
   if (process.platform === "win32") return () => {};
-  const guard = spawn("/bin/sh", ["-c", script, parameter], {
+  const watchdog = spawn("/bin/sh", ["-c", script, parameter], {
     stdio: ["pipe", "ignore", "ignore"],
     // A signal to our own group must not end the guard, too.
     detached: true,
   });
   // The work can go on without a guard.
-  guard.on("error", () => {});
-  guard.stdin?.on("error", () => {});
-  return () => void guard.stdin?.end("\n");
+  watchdog.on("error", () => {});
+  watchdog.stdin?.on("error", () => {});
+  return () => void watchdog.stdin?.end("\n");
 }
